@@ -478,9 +478,15 @@ uint64_t cluster_range_live_leader(const struct cluster *cluster, uint32_t range
 /* The term of cluster_range_leader; 0 if unknown. */
 uint64_t cluster_range_term(const struct cluster *cluster, uint32_t range);
 
-/* The presumed leader of a range, or else a live node with a replica; 0 if there is none. The
- * settings must be known. */
-uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range);
+/* The presumed leader of a range, or else a live node with a replica; 0 if there is none. Only some
+ * replicas of a lost range may be readable, so a read asks each in turn: `declined` counts those
+ * that it has asked. The settings must be known. */
+uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range, uint32_t declined);
+
+/* Returns true if the local replica has caught up with a leader since this node started. Until then
+ * it is as old as its snapshot, and may have erased names and revoked tokens, so nothing that a
+ * client sees may come from it. */
+bool cluster_range_readable(const struct cluster *cluster, uint32_t range);
 
 /* If a range has been leaderless long enough for stale reads, returns the Unix time in ms after
  * which acknowledged writes may be missing from them. Otherwise 0. */
@@ -623,8 +629,8 @@ struct cluster_backup {
     uint64_t boards;      /* their digest at the epoch's end (ranges/range_backup.h) */
     uint64_t purge_epoch; /* of the oldest erasure or deletion whose data it may hold; 0: none */
 };
-/* Returns false if the group is absent or not yet durable, the range has not closed `epoch`, or its
- * snapshot is from a later one. Epoch 0 means any. */
+/* Returns false if the replica is absent, not yet durable or has not caught up since the start, the
+ * range has not closed `epoch`, or its snapshot is from a later one. Epoch 0 means any. */
 bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoch,
                     struct cluster_backup *ret_backup);
 

@@ -318,6 +318,10 @@ bool group_ready_to_lead(const struct group *group);
  * start, or after losing contact with the leader, it is false until that is confirmed. */
 bool group_in_sync(const struct group *group);
 
+/* Returns true if this replica is in sync or ready to lead, and has applied what is left of the log
+ * with which it started. Its state is then no older than it was before a restart. */
+bool group_is_current(const struct group *group);
+
 /* Like group_in_sync, but stays true for GROUP_LAGGING_MS after the contact with a leader is lost,
  * and is true for a replica that does not vote, because its group does not depend on it. */
 bool group_keeps_up(const struct group *group);

@@ -31,6 +31,7 @@ static void forget_log(struct group *group, const struct group_turn *turn)
         effect->ticket = turn->ticket;
         effect->truncate.from = group->terms.base + 1;
     }
+    group->restored_index = 0;
     group->writes_count = 0;
     outbox_clear(&group->outbox);
     tail_defer_free(&group->tail, group->kept_block);

@@ -139,6 +139,12 @@ bool group_in_sync(const struct group *group)
     return !group->broken && group->now_ms < group->contact_until_ms && !group->lag.behind;
 }
 
+bool group_is_current(const struct group *group)
+{
+    return (group_in_sync(group) || group_ready_to_lead(group)) &&
+           group->applied >= group->restored_index;
+}
+
 bool group_keeps_up(const struct group *group)
 {
     return !group->broken && (group->now_ms < group->keeps_up_until_ms || !group_votes(group));

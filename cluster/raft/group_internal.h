@@ -126,6 +126,7 @@ struct group {
     uint64_t contact_until_ms;    /* we count as in contact with a leader until then */
     uint64_t keeps_up_until_ms;   /* see group_keeps_up */
     struct lag lag;               /* our own */
+    uint64_t restored_index;      /* last index of the log at the start, lowered by truncations */
     uint64_t commit, applied;
     uint64_t applied_bytes;              /* payload, since the start */
     struct group_base base;              /* the snapshot's; index 0: none */

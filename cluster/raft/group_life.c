@@ -140,7 +140,7 @@ static void start(struct group *group, const struct group_turn *turn, struct har
         write_founding(group, turn, founding, founding_count);
     } else {
         tail_init(&group->tail, group->terms.last_index + 1);
-        group->durable_index = group->terms.last_index;
+        group->durable_index = group->restored_index = group->terms.last_index;
         group->commit = group->base.index;
         group->applied = group->base.index;
     }

@@ -216,8 +216,9 @@ static bool take_inventory(struct backup_download *backup)
     poll_nodes(backup, 0);
     if (backup->head.epoch > 0)
         return true;
-    return backup->failure.json != NULL ? false
-                                        : give_up(backup, "no reachable node holds a range");
+    return backup->failure.json != NULL
+               ? false
+               : give_up(backup, "no reachable node has a current replica");
 }
 
 /* Renews the pins, because copying may outlast them. */

@@ -47,8 +47,8 @@ info:
 
     **Reads of all ranges.** Awards, `leaderboard/around`, and the lists of players, finders and wrong answers query
     every range's leader, so they wait for an election. If a range stays leaderless, its replicas serve stale reads,
-    marked by `behind_since_ms`. If no replica responds within three seconds, or all are known to be down, the read
-    fails with 503 `no_leader` and `missing_ranges`.
+    marked by `behind_since_ms`, unless they have restarted since. If no replica serves it within three seconds, the
+    read fails with 503 `no_leader` and `missing_ranges`.
 
     **Overload.** A node sheds load when too much is queued: actions (`limits.waiting_actions`), bytes waiting for the
     disk, or a queueing delay of one second. It completes the requests that it has accepted, and rejects new ones with
@@ -4091,12 +4091,13 @@ components:
     Player:
       description: |
         A player's state. If the player joined through the hunt's `join`, other callers get it without treasures and
-        `last_seq`. A desk token gets only `player`, `name`, `banned` and `won`; all others get `score` and `epoch`.
+        `last_seq`. A desk token gets only `player`, `name`, `banned`, `won` and `behind_since_ms`; all others get
+        `score` and `epoch`.
       type: object
       additionalProperties: false
       required: [player]
       if: { required: [won], not: { required: [last_seq] } }
-      then: { propertyNames: { enum: [player, name, banned, won] } }
+      then: { propertyNames: { enum: [player, name, banned, won, behind_since_ms] } }
       else: { required: [score, epoch] }
       dependentRequired:
         rank: [rank_epoch]

@@ -159,15 +159,12 @@ class Cells(unittest.TestCase):
             fault["probes"] += [{**ready, "node": "n4", "status": status} for status in statuses]
             self.assertEqual(len(check(fault)[0]), violations)
 
-    def test_a_lost_page_is_unavailable_only_if_its_last_replica_has_restarted(self) -> None:
-        def violations(node, response):
-            restarts = {"restarts": [{"node": node, "begun_us": SECOND, "started_us": 2 * SECOND}]}
-            return "".join(check(outage("RS", page_lost=response) | restarts)[0])
-
+    def test_a_lost_page_comes_from_a_replica_that_has_not_restarted(self) -> None:
         # n3 has the last replica of the lost range.
-        for node, response in (("n3", UNAVAILABLE), ("n3", STALE), ("n4", STALE)):
-            self.assertEqual(violations(node, response), "")
-        self.assertIn("lost range' got", violations("n4", UNAVAILABLE))
+        for node, right, wrong in (("n3", UNAVAILABLE, STALE), ("n4", STALE, UNAVAILABLE)):
+            restarts = {"restarts": [{"node": node, "begun_us": SECOND, "started_us": 2 * SECOND}]}
+            self.assertEqual(check(outage("RS", page_lost=right) | restarts)[0], [])
+            self.assertIn("lost range' got", "".join(check(outage("RS", page_lost=wrong) | restarts)[0]))
 
     def test_a_live_board_must_be_current(self) -> None:
         self.assertTrue(check(outage("R", board=board([1], epoch="9")))[0])

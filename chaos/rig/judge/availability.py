@@ -104,12 +104,12 @@ def fails(probe: Probe) -> bool:
 
 
 def stale(probe: Probe) -> bool:
-    """A restarted replica of a lost range has only its last snapshot, if any: it cannot tell what was committed."""
+    """A restarted replica of a lost range stays stopped, because no quorum confirms that its directory is current."""
     replicas = set(probe.lost["voters"][probe.record["range"]]) & set(probe.lost["serving"])
+    replicas -= {one["node"] for one in probe.restarts if one["begun_us"] < probe.record["invoked_us"]}
     if probe.record["consistent"] or not replicas:
         return probe.status == 503
-    restarted = {one["node"] for one in probe.restarts if one["begun_us"] < probe.record["invoked_us"]}
-    return (probe.status == 200 and "behind_since_ms" in probe.body) or (probe.status == 503 and replicas <= restarted)
+    return probe.status == 200 and "behind_since_ms" in probe.body
 
 
 def is_current(probe: Probe) -> bool:

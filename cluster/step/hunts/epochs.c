@@ -88,17 +88,19 @@ static void publish(struct cluster *cluster, uint64_t epoch, enum status status,
 static enum status add_to_merge(struct cluster *cluster, struct summary *summary)
 {
     frozen_note_summary(cluster, summary);
-    return merge_add(cluster->boards.merge, summary);
+    const enum status status = merge_add(cluster->boards.merge, summary);
+    /* Different boards imply different claims, so settlement is unsafe too. */
+    if (status == STATUS_CONFLICT)
+        settle_diverged(cluster, summary->range, summary->from);
+    return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
-static enum status take_summary(struct cluster *cluster, struct summary *summary)
+/* Gives the ledger to settlement and, with `boards`, the boards to the merge. */
+static enum status take_summary(struct cluster *cluster, struct summary *summary, bool boards)
 {
-    const enum status added = add_to_merge(cluster, summary);
-    /* Different boards imply different claims, so settlement is unsafe too. */
-    if (added == STATUS_CONFLICT)
-        settle_diverged(cluster, summary->range, summary->from);
+    const enum status added = boards ? add_to_merge(cluster, summary) : STATUS_OK;
     const enum status settled = settle_summary(cluster, summary);
-    return added == STATUS_NO_MEMORY ? added : settled;
+    return added != STATUS_OK ? added : settled;
 }
 
 static size_t work_max(const struct cluster *cluster)
@@ -126,7 +128,7 @@ enum status epochs_received(struct cluster *cluster, struct summary *summary, bo
 {
     if (!whole)
         return settle_fill(cluster, summary);
-    const enum status status = take_summary(cluster, summary);
+    const enum status status = take_summary(cluster, summary, true);
     if (status == STATUS_OK)
         advance(cluster, work_max(cluster));
     return status;
@@ -155,7 +157,7 @@ enum status epochs_applied(struct cluster *cluster, const struct range_replica *
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         count_closing(cluster, applied->summaries[i]);
         if (status == STATUS_OK)
-            status = take_summary(cluster, applied->summaries[i]);
+            status = take_summary(cluster, applied->summaries[i], local->replica.readable);
         summary_release(applied->summaries[i]);
     }
     if (status == STATUS_OK)
@@ -163,15 +165,12 @@ enum status epochs_applied(struct cluster *cluster, const struct range_replica *
     return status;
 }
 
-/* Restores the ledgers of the retained summaries, and the boards of those that have them. */
-static enum status take_kept(struct cluster *cluster, const struct range_state *state)
+static enum status restore_ledgers(struct cluster *cluster, const struct range_state *state)
 {
     uint32_t count, whole;
     struct summary *const *kept = range_state_kept(state, &count, &whole);
     for (uint32_t i = 0; i < count; i++) {
-        enum status status = settle_summary(cluster, kept[i]);
-        if (status == STATUS_OK && i >= whole)
-            status = add_to_merge(cluster, kept[i]);
+        const enum status status = settle_summary(cluster, kept[i]);
         if (status != STATUS_OK)
             return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
     }
@@ -189,11 +188,23 @@ enum status epochs_restored(struct cluster *cluster)
         if (cluster->range_replicas[i] == NULL)
             continue;
         frozen_note_replica(cluster, cluster->range_replicas[i]);
-        const enum status status = take_kept(cluster, cluster->range_replicas[i]->state);
+        const enum status status = restore_ledgers(cluster, cluster->range_replicas[i]->state);
         if (status != STATUS_OK)
             return status;
     }
-    advance(cluster, SIZE_MAX); /* no group is running yet */
+    return STATUS_OK;
+}
+
+enum status epochs_readable(struct cluster *cluster, const struct range_replica *local)
+{
+    uint32_t count, whole;
+    struct summary *const *kept = range_state_kept(local->state, &count, &whole);
+    for (uint32_t i = whole; i < count; i++) {
+        const enum status status = add_to_merge(cluster, kept[i]);
+        if (status != STATUS_OK)
+            return status;
+    }
+    advance(cluster, work_max(cluster));
     return STATUS_OK;
 }
 
@@ -205,8 +216,9 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
     struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     for (uint32_t i = 0; i < count; i++) {
         /* Summaries without boards may span different epochs from those already received. */
-        const enum status status =
-            i >= whole ? take_summary(cluster, kept[i]) : settle_fill(cluster, kept[i]);
+        const enum status status = i >= whole
+                                       ? take_summary(cluster, kept[i], local->replica.readable)
+                                       : settle_fill(cluster, kept[i]);
         if (status != STATUS_OK)
             return status;
     }

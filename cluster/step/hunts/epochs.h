@@ -46,10 +46,14 @@ MUST_USE enum status epochs_applied(struct cluster *cluster, const struct range_
 /* Adds a summary from another node. `whole`: it has boards; otherwise only its ledger is used. */
 MUST_USE enum status epochs_received(struct cluster *cluster, struct summary *summary, bool whole);
 
-/* Loads the summaries that the restored ranges retain. Returns STATUS_CORRUPT if they conflict. */
+/* Loads the ledgers that the restored ranges retain. Returns STATUS_CORRUPT if they conflict. */
 MUST_USE enum status epochs_restored(struct cluster *cluster);
 
-/* Does the same for one range, after it has installed a leader's snapshot. */
+/* Merges the boards that a replica retains, once it has become readable (cluster_range_readable).
+ * Its earlier ones may be long out of date, and are never merged. */
+MUST_USE enum status epochs_readable(struct cluster *cluster, const struct range_replica *local);
+
+/* Loads the summaries that a range retains, after it has installed a leader's snapshot. */
 MUST_USE enum status epochs_adopted(struct cluster *cluster, const struct range_replica *local);
 
 #endif

@@ -118,7 +118,8 @@ void exchange_closed(struct cluster *cluster, const struct range_replica *local,
 static struct summary_offer offer_for(const struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
     struct summary_offer offer = {.whole = true};
-    offer.summary = find_kept(cluster, range, epoch, &offer.whole);
+    if (cluster_range_readable(cluster, range))
+        offer.summary = find_kept(cluster, range, epoch, &offer.whole);
     if (offer.summary == NULL)
         offer.summary = merge_summary(cluster->boards.merge, epoch, range);
     return offer;

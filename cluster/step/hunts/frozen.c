@@ -243,10 +243,10 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
     if (looked > LOOKS_OFTEN && looked % LOOKS_SELDOM != 0)
         return;
     for (uint32_t i = 0; i < ranges && frozen->board == NULL; i++) {
-        const struct range_replica *local = cluster_range_replica(cluster, i);
-        struct summary *own = local != NULL && local->state != NULL
-                                  ? range_state_frozen(local->state, frozen->last)
-                                  : NULL;
+        struct summary *own =
+            cluster_range_readable(cluster, i)
+                ? range_state_frozen(cluster_range_state(cluster, i), frozen->last)
+                : NULL;
         if (frozen->summaries[i] != NULL)
             continue;
         if (own != NULL)

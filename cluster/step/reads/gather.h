@@ -26,6 +26,7 @@ struct scatter {
     struct query_message ask; /* the current request; `ranges`: not yet sent */
     uint32_t asked_count;
     struct asked asked[NODES_MAX];
+    uint8_t holders_asked[RANGES_MAX]; /* in this round, for a stale read */
 
     /* The merged responses. */
     uint64_t work; /* of the largest */

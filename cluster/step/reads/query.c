@@ -45,7 +45,7 @@ static struct range_replica *replica_to_read(const struct cluster *cluster,
         return NULL;
     const uint32_t range = hash_range(hash_player(player), settings->ranges);
     struct range_replica *local = cluster_range_replica(cluster, range);
-    if (local == NULL || local->state == NULL ||
+    if (!cluster_range_readable(cluster, range) ||
         (!group_leads(local->replica.group) && cluster_behind_since_ms(cluster, range) == 0))
         return NULL;
     return local;
@@ -366,8 +366,8 @@ bool cluster_player_tag(const struct cluster *cluster, uint16_t hunt,
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
         return false;
-    const struct range_replica *local =
-        cluster_range_replica(cluster, hash_range(hash_player(player), settings->ranges));
-    return local != NULL && local->state != NULL &&
-           engine_player_tag(range_state_engine(local->state), hunt, player, ret_tag);
+    const uint32_t range = hash_range(hash_player(player), settings->ranges);
+    return cluster_range_readable(cluster, range) &&
+           engine_player_tag(range_state_engine(cluster_range_state(cluster, range)), hunt, player,
+                             ret_tag);
 }

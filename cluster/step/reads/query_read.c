@@ -12,14 +12,13 @@
 
 bool query_may_serve(const struct cluster *cluster, uint32_t range)
 {
-    const struct range_replica *local = cluster_range_replica(cluster, range);
-    if (local == NULL || local->state == NULL)
+    if (!cluster_range_readable(cluster, range))
         return false;
     /* A leaderless range serves stale reads. */
     if (cluster_behind_since_ms(cluster, range) != 0)
         return true;
     if (cluster_level(cluster) >= LEVEL_SCATTER)
-        return group_leads(local->replica.group);
+        return cluster_serves(cluster, range);
     /* A follower in contact with its leader is at most a heartbeat behind. */
     return cluster_range_leader(cluster, range) != 0;
 }
@@ -274,12 +273,12 @@ static bool is_of_ended_hunt(const struct range_replica *local, const struct que
            range_state_hunt_ended(local->state, ask->hunt);
 }
 
-/* Any replica can serve events, because the response says how far it has applied. */
+/* A follower too can serve events, because the response says how far it has applied. */
 static bool can_serve(const struct cluster *cluster, const struct query_message *ask,
                       uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
-    const bool reads = ask->kind == ASK_EVENTS ? local != NULL && local->state != NULL
+    const bool reads = ask->kind == ASK_EVENTS ? cluster_range_readable(cluster, range)
                                                : query_may_serve(cluster, range);
     return reads && !is_of_ended_hunt(local, ask) && is_caught_up(cluster, ask, range);
 }

@@ -1,6 +1,7 @@
 #include "cluster/step/reads/scatter.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
@@ -200,6 +201,13 @@ static void send_asked(struct cluster *cluster, const struct scatter *scatter, s
     cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .query = ask});
 }
 
+/* Returns the next replica's node to ask for a stale read, or 0. Only some may be readable. */
+static uint64_t next_holder(const struct cluster *cluster, const struct scatter *scatter,
+                            uint32_t range)
+{
+    return leaders_next_holder(cluster, range, scatter->holders_asked[range]);
+}
+
 /* Sends each leader one request for all of its outstanding ranges. */
 static void ask_others(struct cluster *cluster, struct scatter *scatter)
 {
@@ -211,12 +219,16 @@ static void ask_others(struct cluster *cluster, struct scatter *scatter)
     for (uint32_t range = 0; range < ranges; range++) {
         if (!range_set_has(&scatter->ask.ranges, range))
             continue;
-        const uint64_t leader = leader_retry_peer(cluster, range);
-        if (leader == 0)
+        const uint64_t holder =
+            cluster_behind_since_ms(cluster, range) != 0 ? next_holder(cluster, scatter, range) : 0;
+        const uint64_t node = holder != 0 ? holder : leader_retry_peer(cluster, range);
+        if (node == 0)
             continue;
-        struct asked *asked = find_asked(scatter, first, leader);
+        struct asked *asked = find_asked(scatter, first, node);
         if (asked == NULL)
             break; /* a later tick sends the rest */
+        if (holder != 0)
+            scatter->holders_asked[range]++;
         range_set_add(&asked->ranges, range);
         range_set_drop(&scatter->ask.ranges, range);
     }
@@ -253,6 +265,7 @@ static void drop_asked(struct scatter *scatter, struct asked *asked)
 static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
 {
     scatter->ask.kind = kind;
+    memset(scatter->holders_asked, 0, sizeof scatter->holders_asked);
     if (kind == ASK_PLACE || scatter->ask.one_player) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
         range_set_add(&scatter->ask.ranges, hash_range(hash_player(&scatter->ask.player), ranges));
@@ -507,13 +520,13 @@ static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
     }
 }
 
-/* Returns true if all ranges that have yet to respond are lost, and have no live replica. */
+/* Returns true if all ranges that have yet to respond are lost, with no replica left to ask. */
 static bool is_hopeless(const struct cluster *cluster, const struct scatter *scatter)
 {
     struct range_set left = scatter->ask.ranges;
     for (uint32_t range = 0; range_set_take(&left, &range);) {
-        if (!cluster_range_lost(cluster, range) || cluster_range_state(cluster, range) != NULL ||
-            leaders_live_holder(cluster, range, 0) != 0)
+        if (!cluster_range_lost(cluster, range) || cluster_range_readable(cluster, range) ||
+            next_holder(cluster, scatter, range) != 0)
             return false;
     }
     return scatter->asked_count == 0 && !is_answered(scatter);

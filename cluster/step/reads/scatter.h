@@ -14,8 +14,9 @@
  * the coordinator's newest complete board; leaders report their players' scores on it.
  *
  * A round ends once every range has responded. Ranges are retried as in leader_retry.h, and at the
- * deadline the query fails, listing the missing ranges. It fails sooner if those have no live
- * replica. Only EVENTS and USAGE return a partial result. */
+ * deadline the query fails, listing the missing ranges. A leaderless range's replicas are asked in
+ * turn, and the query fails sooner if the range is lost and none of them serves it. Only EVENTS and
+ * USAGE return a partial result. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SCATTER_H
 #define CAIRN_CLUSTER_STEP_READS_SCATTER_H
 

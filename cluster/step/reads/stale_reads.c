@@ -143,6 +143,12 @@ bool stale_reads_reconnected(const struct cluster *cluster)
     return was_paused(cluster) || (reconnected_ms != 0 && now_ms - reconnected_ms < wait_ms);
 }
 
+bool cluster_range_readable(const struct cluster *cluster, uint32_t range)
+{
+    const struct range_replica *local = cluster_range_replica(cluster, range);
+    return local != NULL && local->replica.readable;
+}
+
 /* If no leader was seen since boot, falls back to the last applied stamp or the newest board. */
 static uint64_t last_known_ms(const struct cluster *cluster, uint32_t range)
 {

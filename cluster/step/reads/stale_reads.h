@@ -1,7 +1,7 @@
 /* cluster/step/reads/stale_reads.h -- Stale reads from the replicas of leaderless ranges. A range
- * may stay leaderless indefinitely. Once the outage has outlasted any election, its replicas serve
- * reads and report the time up to which they are complete. The freshness of the system state is
- * tracked here too (hunt_numbers.h). */
+ * may stay leaderless indefinitely. Once the outage has outlasted any election, its readable
+ * replicas (cluster_range_readable) serve reads and report the time up to which they are complete.
+ * The freshness of the system state is tracked here too (hunt_numbers.h). */
 #ifndef CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 #define CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 

@@ -356,6 +356,16 @@ static enum status apply_group(struct cluster *cluster, const struct local_repli
     return STATUS_OK;
 }
 
+static enum status apply_range(struct cluster *cluster, struct range_replica *local)
+{
+    const enum status status =
+        worklists_can_apply(local) ? apply_group(cluster, &local->replica) : STATUS_OK;
+    if (status != STATUS_OK || !worklists_becomes_readable(local))
+        return status;
+    local->replica.readable = true;
+    return epochs_readable(cluster, local);
+}
+
 /* Takes the next range that has entries to apply, cyclically. */
 static bool take_ready(struct cluster *cluster, uint32_t *range)
 {
@@ -374,6 +384,7 @@ static enum status apply_all(struct cluster *cluster)
             status = system_applied(cluster, group_applied(cluster->system_replica->group));
         if (status != STATUS_OK)
             return status;
+        cluster->system_replica->readable |= group_is_current(cluster->system_replica->group);
     }
     worklists_update(cluster);
     if (cluster_settings(cluster) == NULL)
@@ -384,11 +395,9 @@ static enum status apply_all(struct cluster *cluster)
         struct range_replica *local = cluster->range_replicas[range];
         if (local == NULL)
             continue;
-        if (worklists_can_apply(local)) {
-            const enum status status = apply_group(cluster, &local->replica);
-            if (status != STATUS_OK)
-                return status;
-        }
+        const enum status status = apply_range(cluster, local);
+        if (status != STATUS_OK)
+            return status;
         actions_check_term(cluster, local);
         proposals_check_term(cluster, local, WAITER_ANY);
     }

@@ -71,7 +71,6 @@ void moves_tick(struct cluster *cluster)
     const uint64_t now_ms = cluster_now_ms(cluster);
     const struct local_replica *system = cluster->system_replica;
     const bool led = system != NULL && group_leader_node(system->group) != 0;
-    moves->was_led |= led;
     if (system == NULL || (led && cluster_settings(cluster) != NULL) || moves->led_ms == 0)
         moves->led_ms = now_ms;
     if (cluster_settings(cluster) == NULL || cluster_level(cluster) < LEVEL_MOVES ||

@@ -31,7 +31,6 @@ struct moves {
     uint32_t gone_count;
     uint64_t gone[MOVES_AT_ONCE];
 
-    bool was_led;           /* the local system replica has known a leader since the start */
     uint64_t led_ms;        /* when the local system replica last knew a leader */
     uint64_t dropped_index; /* the system log index of the last drop */
     uint64_t dropped_ticket;

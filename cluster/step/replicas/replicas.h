@@ -28,6 +28,7 @@ struct cluster_event;
 struct local_replica {
     uint64_t applied_work; /* engine_take_work(), since the start */
     uint32_t number;       /* the range, or GROUP_SYSTEM */
+    bool readable;         /* group_is_current() has held since the start */
     struct group *group;
     struct hard_state hard_state; /* as restored; unused after the start */
     struct snapshot_mark snapshot;

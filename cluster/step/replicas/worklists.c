@@ -54,6 +54,11 @@ bool worklists_can_apply(const struct range_replica *local)
            (local->state != NULL && range_state_is_deleting(local->state));
 }
 
+bool worklists_becomes_readable(const struct range_replica *local)
+{
+    return !local->replica.readable && group_is_current(local->replica.group);
+}
+
 static void update(struct worklists *lists, uint32_t range, const struct range_replica *local)
 {
     const struct group *group = local != NULL ? local->replica.group : NULL;
@@ -61,7 +66,8 @@ static void update(struct worklists *lists, uint32_t range, const struct range_r
     put(&lists->batched, range, group != NULL && actions_batched(&local->actions) > 0);
     put(&lists->serving, range, group != NULL && is_serving(local));
     put(&lists->ready, range,
-        group != NULL && (worklists_can_apply(local) || has_lost_requests(local)));
+        group != NULL && (worklists_can_apply(local) || has_lost_requests(local) ||
+                          worklists_becomes_readable(local)));
     if (group != NULL && needs_ticks(local))
         range_set_add(&lists->active, range);
     lists->due_ms[range] = group != NULL ? group_next_tick(group) : UINT64_MAX;

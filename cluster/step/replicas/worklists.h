@@ -17,12 +17,12 @@ struct cluster;
 struct range_replica;
 
 struct worklists {
-    struct range_set touched;    /* in this step */
-    struct range_set unsynced;   /* a write is not durable yet */
-    struct range_set batched;    /* actions wait for EVENT_FLUSH */
-    struct range_set serving;    /* requests are unfinished */
-    struct range_set ready;      /* entries can be applied, or requests of a lost term rejected */
-    struct range_set active;     /* the next tick visits it, even if its timer is not due */
+    struct range_set touched;  /* in this step */
+    struct range_set unsynced; /* a write is not durable yet */
+    struct range_set batched;  /* actions wait for EVENT_FLUSH */
+    struct range_set serving;  /* requests are unfinished */
+    struct range_set ready;    /* it can apply, become readable, or reject a lost term's requests */
+    struct range_set active;   /* the next tick visits it, even if its timer is not due */
     uint64_t due_ms[RANGES_MAX]; /* group_next_tick() */
     uint32_t in_flight;          /* actions proposed and not yet answered, in all ranges */
 };
@@ -43,5 +43,8 @@ void worklists_add_due(const struct cluster *cluster, uint64_t now_ms, struct ra
 
 /* Returns true if the replica has committed entries to apply, or a deletion to continue. */
 bool worklists_can_apply(const struct range_replica *local);
+
+/* Returns true if the replica has caught up for the first time, and is not marked readable yet. */
+bool worklists_becomes_readable(const struct range_replica *local);
 
 #endif

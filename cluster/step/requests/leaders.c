@@ -55,6 +55,17 @@ uint64_t leaders_live_holder(const struct cluster *cluster, uint32_t group, uint
     return 0;
 }
 
+uint64_t leaders_next_holder(const struct cluster *cluster, uint32_t range, uint32_t asked)
+{
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
+    for (uint32_t i = 0, live = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[i].node;
+        if (node != cluster->config.node && !membership_gone(cluster, node) && live++ == asked)
+            return node;
+    }
+    return 0;
+}
+
 /* Returns the range's leader, or else rotates through the nodes with a replica. */
 static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
 {
@@ -86,16 +97,15 @@ void leaders_fill_hint(const struct cluster *cluster, uint32_t range,
         answer->leader.term = 0;
 }
 
-uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range)
+uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range, uint32_t declined)
 {
+    if (cluster_range_readable(cluster, range) && cluster_behind_since_ms(cluster, range) != 0)
+        return cluster->config.node;
+    if (cluster_range_lost(cluster, range))
+        return leaders_next_holder(cluster, range, declined);
     /* Without a local replica the route cache is updated only by responses and may be stale, so
      * prefer gossip. A replica that is still empty may not have heard of its leader. */
     const bool here = cluster_applied(cluster, range) > 0;
-    if (here && cluster_behind_since_ms(cluster, range) != 0)
-        return cluster->config.node;
-    /* Replicas that were placed during the outage are empty, so ask the oldest. */
-    if (cluster_range_lost(cluster, range))
-        return leaders_live_holder(cluster, range, 0);
     const uint64_t hinted = here ? 0 : membership_hint(cluster, range);
     return hinted != 0 ? hinted : find_holder(cluster, range);
 }

@@ -50,10 +50,7 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
                     struct cluster_backup *ret_backup)
 {
     const struct local_replica *replica = replicas_find(cluster, group);
-    if (replica == NULL || !group_started(replica->group) || snapshots_is_storing(cluster, group))
-        return false;
-    /* After a restart, a replica is as old as its snapshot until it hears from a leader. */
-    if (group == GROUP_SYSTEM && !system_is_ours(cluster) && !cluster->moves.was_led)
+    if (replica == NULL || !replica->readable || snapshots_is_storing(cluster, group))
         return false;
     struct cluster_backup backup = {
         .through = group_applied(replica->group),
@@ -64,7 +61,7 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
         return false;
     if (group != GROUP_SYSTEM && epoch != 0) {
         const struct range_state *state = cluster_range_state(cluster, group);
-        if (state == NULL || range_state_open_epoch(state) <= epoch)
+        if (range_state_open_epoch(state) <= epoch)
             return false;
         /* A later snapshot was received or taken meanwhile, so that epoch's state is gone. */
         if (replica->snapshot.epoch > epoch)

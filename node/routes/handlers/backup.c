@@ -62,15 +62,15 @@ static void write_group(struct json_text *text, uint32_t group, const struct nod
     json_text_object_end(text);
 }
 
-/* Returns the newest open epoch of this node's replicas, or 0 if it holds none. The clock is not
- * used: if it were ahead, the backup would wait for an epoch that no range has begun. */
+/* Returns the newest open epoch of this node's readable replicas, or 0. The clock is not used:
+ * if it were ahead, the backup would wait for an epoch that no range has begun. */
 static uint64_t newest_epoch(const struct call *call, const struct settings *settings)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     uint64_t newest = 0;
     for (uint32_t range = 0; range < settings->ranges; range++) {
         const struct range_state *state = cluster_range_state(cluster, range);
-        if (state != NULL && range_state_open_epoch(state) > newest)
+        if (cluster_range_readable(cluster, range) && range_state_open_epoch(state) > newest)
             newest = range_state_open_epoch(state);
     }
     return newest;

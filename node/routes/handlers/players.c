@@ -105,6 +105,7 @@ static void reply_to_desk(const struct call *call, const struct page_read *read,
             json_text_string(&text, treasure->id.text);
     }
     json_text_array_end(&text);
+    routes_write_behind(&text, reply->behind_since_ms);
     json_text_object_end(&text);
     routes_reply_cached(call->request, &text, ROUTES_CACHE_PRIVATE);
 }

@@ -18,7 +18,8 @@
  * The node that has the client's connection retries it with a backoff until RETRY_MS after the
  * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. So does a
  * correction that a node has declined, because that has certainly had no effect. A request for a
- * lost range (cluster_range_lost()) is not retried, and only a read of it is forwarded. */
+ * lost range (cluster_range_lost()) does not wait, and only a read of it is forwarded: to each node
+ * with a replica in turn, until one serves it. */
 #include "node/routes/request/forward.h"
 
 #include <stdio.h>
@@ -74,8 +75,10 @@ struct forwarded_request {
     uint64_t node;
     uint64_t number; /* of the RPC; 0 while it waits for a retry */
     uint64_t retry_at_ms, retry_until_ms;
-    uint64_t lost_by; /* the node that lost an earlier attempt, or 0 */
+    uint64_t lost_by;  /* the node that lost an earlier attempt, or 0 */
+    uint32_t declined; /* the nodes that did not serve this read of a lost range */
     struct confirmation confirmation;
+    bool reads_lost;   /* it went to a replica of a lost range, and the next may serve it */
     bool corrects;     /* it is retried only if it was declined */
     bool checks_token; /* the RPC carries only the token; a retry means that it was accepted */
 };
@@ -122,12 +125,18 @@ static bool is_for_lost_range(const struct call *call)
            player_range(call, &range) && cluster_range_lost(core_of(call), range);
 }
 
+static uint32_t count_declined(const struct call *call)
+{
+    const struct forwarder *forwarder = call->routes->forwarder;
+    return forwarder->again == call->request ? forwarder->declined : 0;
+}
+
 static uint64_t player_node(const struct call *call)
 {
     uint32_t range;
     if (!player_range(call, &range) || (!is_read(call->request) && is_for_lost_range(call)))
         return 0;
-    return unless_own(call, cluster_range_holder(core_of(call), range));
+    return unless_own(call, cluster_range_holder(core_of(call), range, count_declined(call)));
 }
 
 uint64_t routes_system_node(const struct call *call)
@@ -284,6 +293,7 @@ bool forwarder_retry_next(struct forwarder *forwarder)
     struct http_request *request = forwarded->request;
     forwarder->again = request;
     forwarder->lost_by = forwarded->lost_by;
+    forwarder->declined = forwarded->declined;
     forwarder->retry_until_ms = forwarded->retry_until_ms;
     forwarder->confirmation = forwarded->confirmation;
     forwarder->token_accepted = forwarded->checks_token;
@@ -381,6 +391,11 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     const bool may_retry = end == RPC_ANSWERED
                                ? is_leaderless(answer, bytes, forwarded->corrects ? DECLINED : NULL)
                                : end == RPC_LOST && !forwarded->corrects;
+    if (may_retry && forwarded->reads_lost) {
+        forwarded->declined++;
+        queue_retry(forwarded, 0);
+        return;
+    }
     if (may_retry && forwarder_now_ms(forwarder->routes) < forwarded->retry_until_ms) {
         queue_retry(forwarded, BACKOFF_MS);
         return;
@@ -435,15 +450,18 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
         routes_refuse_memory(request);
         return;
     }
-    *forwarded = (struct forwarded_request){.forwarder = forwarder,
-                                            .request = request,
-                                            .amendment = call->amendment,
-                                            .head = head,
-                                            .node = node,
-                                            .retry_until_ms = routes_retry_deadline_ms(call),
-                                            .lost_by = lost_by(call),
-                                            .corrects = is_correction(call),
-                                            .checks_token = checks_token};
+    *forwarded = (struct forwarded_request){
+        .forwarder = forwarder,
+        .request = request,
+        .amendment = call->amendment,
+        .head = head,
+        .node = node,
+        .retry_until_ms = routes_retry_deadline_ms(call),
+        .lost_by = lost_by(call),
+        .declined = count_declined(call),
+        .reads_lost = is_read(request) && is_for_lost_range(call) && node == player_node(call),
+        .corrects = is_correction(call),
+        .checks_token = checks_token};
     outgoing.text.head = head;
     outgoing.until_ms =
         forwarder_now_ms(call->routes) +
@@ -519,7 +537,7 @@ bool routes_forward_to_owner(const struct call *call)
 bool routes_forward_to_player(const struct call *call, const struct player_id *player)
 {
     const uint32_t range = hash_range(hash_player(player), cluster_settings(core_of(call))->ranges);
-    return routes_forward(call, unless_own(call, cluster_range_holder(core_of(call), range)));
+    return routes_forward(call, unless_own(call, cluster_range_holder(core_of(call), range, 0)));
 }
 
 bool routes_require_system_leader(const struct call *call)

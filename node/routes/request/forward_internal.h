@@ -22,6 +22,7 @@ struct forwarder {
     const struct http_request *again; /* the request being retried */
     uint64_t lost_by;                 /* the node that the retry should avoid */
     uint64_t retry_until_ms;          /* of the request being retried */
+    uint32_t declined;                /* likewise */
     struct confirmation confirmation; /* likewise */
     bool token_accepted;              /* likewise */
 };

@@ -49,7 +49,7 @@ static void look_at_ranges(const struct cluster *cluster, struct feed_hunt *hunt
     hunt->whole = true;
     hunt->heartbeat = 0;
     for (uint32_t range = 0; range < hunt->ranges; range++) {
-        hunt->whole = hunt->whole && cluster_range_state(cluster, range) != NULL;
+        hunt->whole = hunt->whole && cluster_range_readable(cluster, range);
         hunt->heartbeat += cluster_applied(cluster, range);
     }
 }

@@ -279,6 +279,7 @@ void player_page_write_brief(struct json_text *text, const struct player_id *pla
 {
     write_head(text, player, reply);
     json_text_add_quoted(text, "epoch", reply->player.epoch);
+    routes_write_behind(text, reply->behind_since_ms);
 }
 
 void player_page_write(struct json_text *text, const struct hunt *hunt,

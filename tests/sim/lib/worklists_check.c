@@ -32,6 +32,8 @@ static const char *check_range(const struct cluster *cluster, const struct range
     if ((group_has_committed(group) || has_stale_request(local)) &&
         !range_set_has(&lists->ready, range))
         return "a range would not apply its entries, or not reject the requests of a lost term";
+    if (worklists_becomes_readable(local) && !range_set_has(&lists->ready, range))
+        return "a range would not become readable";
     if (group_next_tick(group) != lists->due_ms[range])
         return "a range's Raft timer is listed with the wrong time";
     if ((local->waiters != NULL || group_has_unsent(group)) &&

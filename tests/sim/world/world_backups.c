@@ -42,7 +42,7 @@ uint64_t backups_epoch(const struct world *world, uint32_t nodes)
             continue;
         for (uint32_t range = 0; range < world->settings.ranges; range++) {
             const struct range_state *state = cluster_range_state(node->core, range);
-            if (state != NULL && range_state_open_epoch(state) > newest)
+            if (cluster_range_readable(node->core, range) && range_state_open_epoch(state) > newest)
                 newest = range_state_open_epoch(state);
         }
     }

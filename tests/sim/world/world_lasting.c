@@ -102,10 +102,8 @@ static void score_and_freeze(struct outage *outage)
     for (uint32_t i = 0; i < world->settings.ranges * ROLES; i++) {
         struct player_id *player = &outage->scorers[i / ROLES][i % ROLES];
         *player = call_new_player(world, i / ROLES);
-        const struct result *result =
-            &probes_claim(outage, &world->nodes[0], outage->frozen, player, 0)->result;
-        outage->scored_hlc[i / ROLES][i % ROLES] = result->hlc;
-        if (result->outcome != OUTCOME_FOUND)
+        if (probes_claim(outage, &world->nodes[0], outage->frozen, player, 0)->result.outcome !=
+            OUTCOME_FOUND)
             world_fail(world, "a claim failed in a healthy cluster");
     }
     struct definition *definition = clients_plain_hunt(outage->frozen->name, 1);

@@ -25,7 +25,6 @@ struct outage {
     struct played_hunt *steady; /* never changes; treasure 1 is limited */
     struct played_hunt *frozen, *changing, *doomed;
     struct player_id scorers[WORLD_RANGES_MAX][ROLES];
-    uint64_t scored_hlc[WORLD_RANGES_MAX][ROLES];
     uint32_t moderated; /* the ranges whose scorers have been renamed, banned and erased */
     bool deleted;       /* `doomed` */
 };

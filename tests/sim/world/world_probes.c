@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "cluster/base/hash.h"
-#include "cluster/base/hlc.h"
 #include "cluster/hunt_numbers.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/replicas/replicas.h"
@@ -91,12 +90,17 @@ static struct call_answer ask_holder(struct outage *outage, struct node *node,
     const uint32_t range = range_of(world, player);
     const uint64_t asked_us = world->now_us;
     struct call_answer answer = {.status = STATUS_NOT_LEADER};
-    for (;;) {
-        struct node *holder = probes_node(world, cluster_range_holder(node->core, range));
+    for (uint32_t declined = 0;;) {
+        struct node *holder = probes_node(world, cluster_range_holder(node->core, range, declined));
         const bool lost = cluster_range_lost(node->core, range);
         if (probes_reach(outage, node, holder) && (!lost || event.kind == EVENT_QUERY))
             answer = *call_node(world, holder, event);
         answer.took_us = world->now_us - asked_us;
+        if (answer.status == STATUS_NOT_LEADER && lost && event.kind == EVENT_QUERY &&
+            holder != NULL && holder != node) {
+            declined++;
+            continue;
+        }
         if (answer.status != STATUS_NOT_LEADER || lost || world->report->failed ||
             answer.took_us > regions_extend_us(world, RETRY_US, TIMEOUTS_FAILOVER_TRIPS))
             return answer;
@@ -274,7 +278,7 @@ enum service probe_prize(struct outage *outage, struct node *node)
 
 /* --- Players' pages --------------------------------------------------------------------------- */
 
-/* A restarted replica of a lost range does not count: it has only its last snapshot, if any. */
+/* A restarted replica of a lost range does not count: it must serve no read. */
 static bool reaches_replica(const struct outage *outage, const struct node *node, uint32_t group)
 {
     const struct world *world = outage->world;
@@ -301,13 +305,11 @@ static enum service read_page(struct outage *outage, struct node *node, uint32_t
         return consistent || !reaches_replica(outage, node, range)
                    ? classify(outage->world, &answer, STATUS_OK)
                    : SERVICE_WRONG;
-    const uint64_t behind_since_ms = answer.reply.behind_since_ms;
-    const bool may_lack_find =
-        outage->restarted != 0 && behind_since_ms != 0 &&
-        behind_since_ms <= hlc_us(outage->scored_hlc[range][ROLE_RENAMED]) / 1000;
-    if (answer.reply.player.page.found_count != 1 && !may_lack_find)
+    if (answer.reply.player.page.found_count != 1 ||
+        (set_has(outage->lost, range) && !reaches_replica(outage, node, range)))
         return SERVICE_WRONG;
-    return behind_since_ms != 0 ? SERVICE_STALE : classify(outage->world, &answer, STATUS_OK);
+    return answer.reply.behind_since_ms != 0 ? SERVICE_STALE
+                                             : classify(outage->world, &answer, STATUS_OK);
 }
 
 enum service probe_page(struct outage *outage, struct node *node)

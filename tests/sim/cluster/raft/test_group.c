@@ -835,3 +835,76 @@ TEST(followers_apply_two_changes_from_a_restarted_leader)
     settle();
     assert_int_equal(group_world_view(&world, 3).replica_count, 3);
 }
+
+/* --- Being current after a restart ------------------------------------------------------------ */
+
+static bool is_current(uint64_t node)
+{
+    return group_is_current(world.nodes[node].group);
+}
+
+/* Returns the index that the node had applied when it became current. */
+static uint64_t await_current(uint64_t node)
+{
+    for (uint32_t ms = 0; !is_current(node); ms++) {
+        assert_in_range(ms, 0, 10000);
+        group_world_run(&world, 1);
+    }
+    return group_world_view(&world, node).applied_index;
+}
+
+static uint64_t commit_twenty_on_three(void)
+{
+    group_world_found(&world, 3);
+    group_world_elect(&world, 1);
+    for (uint64_t value = 1; value <= 20; value++)
+        submit(1, value);
+    settle();
+    group_world_run(&world, 100);
+    return group_world_view(&world, 1).last_index;
+}
+
+TEST(a_restarted_leader_is_not_current_until_it_has_applied_its_log)
+{
+    const uint64_t last = commit_twenty_on_three();
+    world.short_reads = true;
+    for (uint64_t node = 1; node <= 3; node++) {
+        group_world_crash_losing(&world, node);
+        group_world_restart(&world, node);
+    }
+    world.only_candidate = 1;
+    assert_in_range(await_current(1), last, UINT64_MAX);
+}
+
+TEST(a_restarted_follower_is_not_current_until_it_has_what_it_missed)
+{
+    const uint64_t last = commit_twenty_on_three();
+    group_world_crash_losing(&world, 3);
+    group_world_isolate(&world, 3, true);
+    submit(1, 21);
+    group_world_run(&world, 100);
+    world.trim_after = last;
+    group_world_isolate(&world, 3, false);
+    group_world_restart(&world, 3);
+    group_world_run(&world, 2000);
+    assert_int_equal(group_world_view(&world, 3).applied_index, last);
+    assert_false(is_current(3));
+    world.trim_after = 0;
+    assert_int_equal(await_current(3), last + 1);
+}
+
+TEST(a_restarted_replica_does_not_wait_for_truncated_entries)
+{
+    const uint64_t last = commit_twenty_on_three();
+    group_world_isolate(&world, 1, true);
+    for (uint64_t value = 21; value <= 30; value++)
+        submit(1, value);
+    group_world_run(&world, 100);
+    group_world_crash_losing(&world, 1);
+    group_world_elect(&world, 2);
+    submit(2, 31);
+    group_world_restart(&world, 1);
+    assert_int_equal(group_world_view(&world, 1).last_index, last + 10);
+    group_world_isolate(&world, 1, false);
+    assert_in_range(await_current(1), last + 1, last + 2);
+}

@@ -194,7 +194,7 @@ TEST_WITH(stale_reads_go_to_the_replica_that_has_the_data, begin_replacing_soon,
         if (cluster_range_state(core, range) == NULL || cluster_applied(core, range) > 0)
             continue;
         empty_replicas++;
-        assert_int_equal(cluster_range_holder(core, range), rig.members[other].id);
+        assert_int_equal(cluster_range_holder(core, range, 0), rig.members[other].id);
     }
     assert_true(empty_replicas > 0);
 }

@@ -90,12 +90,12 @@ TEST(a_new_leader_is_found_without_a_claim)
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
     const uint32_t deputy = rig_leader(rig, range);
     assert_int_not_equal(deputy, home);
-    assert_int_equal(cluster_range_holder(stranger(), range), id_of(deputy));
+    assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(deputy));
 
     rig_restart(rig, home);
     RIG_POLL(rig, rig_leader(rig, range) == home, GROWN_MS, 10);
     rig_run(rig, HEARD_MS);
-    assert_int_equal(cluster_range_holder(stranger(), range), id_of(home));
+    assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(home));
     play_fini(&play);
 }
 
@@ -116,7 +116,7 @@ TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
     const uint32_t range = first_held();
     rig->nodes[STRANGER].deaf_to = range;
     for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
-        assert_int_equal(cluster_range_holder(stranger(), range), id_of(rig_leader(rig, range)));
+        assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(rig_leader(rig, range)));
         rig_run(rig, 10);
     }
     assert_int_equal(cluster_applied(stranger(), range), 0);

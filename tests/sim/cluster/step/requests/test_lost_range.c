@@ -250,7 +250,7 @@ static void assert_never_chosen(uint32_t dead)
                         is_among(system, system_holders & ~dead));
             assert_false(is_among(system, dead));
             for (uint32_t range = 0; range < RANGES; range++) {
-                assert_false(is_among(cluster_range_holder(core(node), range), dead));
+                assert_false(is_among(cluster_range_holder(core(node), range, 0), dead));
                 assert_false(is_among(leaders_to_ask(core(node), range), dead));
             }
         }

@@ -2,6 +2,7 @@
  * report, what they retain on disk during a backup, and the state of a restored cluster. */
 #include "tests/lib/test.h"
 #include "tests/sim/lib/recover_disks.h"
+#include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -170,6 +171,35 @@ TEST(a_range_is_reported_once_its_epoch_has_ended)
     rig_run(rig, 200);
     assert_true(cluster_backup(core(0), 0, epoch, &backup));
     assert_int_equal(cluster_applied(core(0), 0), backup.through);
+    play_fini(&play);
+}
+
+TEST(a_restarted_system_replica_is_not_offered_until_it_has_caught_up)
+{
+    struct cluster_backup backup;
+    uint32_t voters[3], count = 0;
+    rig_init_alone(rig, 5, 3, RANGES, EPOCH_MS);
+    play_begin(&play, play_hunt(SUPPLY));
+    play_grow(&play, 5);
+    roster_await_stable(&play);
+    const uint64_t applied = cluster_applied(core(rig_leader(rig, GROUP_SYSTEM)), GROUP_SYSTEM);
+    for (uint32_t node = 0; node < 5; node++) {
+        if (roster_holds(&play, node, GROUP_SYSTEM))
+            voters[count++] = node;
+    }
+    assert_int_equal(count, 3);
+    for (uint32_t i = 0; i < count; i++)
+        rig_off(rig, voters[i]);
+    rig->silent_group = GROUP_SYSTEM;
+    for (uint32_t i = 0; i < 2; i++) {
+        rig_restart(rig, voters[i]);
+        rig_run(rig, 5000);
+    }
+    rig->silent_group = RIG_NO_GROUP;
+    for (uint32_t i = 0; i < 2; i++) {
+        RIG_AWAIT(rig, cluster_backup(core(voters[i]), GROUP_SYSTEM, 0, &backup), 5000);
+        assert_in_range(backup.through, applied, UINT64_MAX);
+    }
     play_fini(&play);
 }
 
