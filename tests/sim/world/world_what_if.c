@@ -108,13 +108,15 @@ static void range_new(const struct world *world, uint32_t range, struct what_if_
     CHECK(ret_begin->played != NULL && ret_begin->changed != NULL);
 }
 
-static bool has_claim(const struct log_entry *entry, uint16_t hunt)
+/* The definition decides a claim, and also whether a player can still join. */
+static bool has_play(const struct log_entry *entry, uint16_t hunt)
 {
     struct record record;
     if (entry->type != ENTRY_COMMAND ||
-        record_decode(&record, entry->data, entry->bytes) != STATUS_OK ||
-        record.kind != RECORD_ACTIONS)
+        record_decode(&record, entry->data, entry->bytes) != STATUS_OK)
         return false;
+    if (record.kind != RECORD_ACTIONS)
+        return record.kind == RECORD_OWN_ENTER && record.hunt == hunt;
     struct reader reader;
     reader_init(&reader, record.body, record.body_bytes);
     for (uint32_t i = 0; i < record.count; i++) {
@@ -144,15 +146,15 @@ static bool is_known(const struct range_state *state, uint16_t hunt)
            !range_state_unresolved(state, 0, &learned);
 }
 
-/* Skips the log up to the first claim, or starts from the beginning if the hunt is not known by
- * then. */
+/* Skips the log up to the first claim or join, or starts from the beginning if the hunt is not
+ * known by then. */
 static void begin_late(const struct replay *replay, struct log_of *log, struct what_if_range *begin)
 {
     struct arena arena;
     arena_init(&arena);
     for (;;) {
         const struct log_entry *entry = play_entry(log->play, log->range, log->index + 1);
-        if (entry == NULL || has_claim(entry, replay->hunt))
+        if (entry == NULL || has_play(entry, replay->hunt))
             break;
         log->index++;
         if (entry->type != ENTRY_COMMAND)
