@@ -278,7 +278,8 @@ void backup_download_report(struct ctl *ctl, uint64_t epoch)
     (void)snprintf(target, sizeof target, "/v1/backup?epoch=%" PRIu64, epoch);
     for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
         answer = ctl_send(ctl, &(struct ctl_request){.method = "POST", .target = target});
-        if (answer.status != 503 || asked == BUSY_MAX || system_lacks_quorum(ctl))
+        if ((answer.status != 503 && answer.status != 504) || asked == BUSY_MAX ||
+            system_lacks_quorum(ctl))
             break;
         json_decref(answer.json);
     }

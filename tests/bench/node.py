@@ -92,7 +92,7 @@ class BenchNode(Node):
         try:
             return json.loads(self.ask("PUT", "/v1/hunts/" + definition["hunt"], json.dumps(definition).encode()))
         except urllib.error.HTTPError as error:
-            if error.code not in (409, 503):
+            if error.code not in (409, 503, 504):
                 raise
             return None
 

@@ -178,6 +178,11 @@ export const longTests = {
     await button(question, "Cancel").tap();
     assert.equal((await home.ask("GET", "/v1/hunts/stuck/info")).play, "open");
     await button(page, "Pause").tap();
+    const unknown = { status: 504, json: { code: "unknown" }, headers: { "Access-Control-Allow-Origin": "*" } };
+    await page.route("**/stuck/pause", (route) => route.fulfill(unknown));
+    await button(question, "Pause").tap();
+    await question.getByText("Your change may still take effect.").waitFor();
+    await page.unroute("**/stuck/pause");
     await button(question, "Pause").tap();
     await button(page, "Message").tap();
     await page.getByRole("dialog").getByRole("textbox").fill("Storm: come back to the tent");

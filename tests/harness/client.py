@@ -84,10 +84,12 @@ def request(node: Endpoint, method: str, target: str, body: Any = None, token: s
 
 def insist(node: Endpoint, method: str, target: str, *more: Any, status: int | None = None,
            retry: Callable[[Answer], bool] = lambda answer: answer.status == 503, **options: Any) -> Answer:
-    """Repeats a request() as a client does. The final response must have `status`, if that is given."""
+    """Repeats a request() as a client does, also if a change of leader has left its outcome unknown. The final response
+    must have `status`, if that is given."""
     def attempt() -> Answer | None:
         answer = request(node, method, target, *more, **options)
-        return None if retry(answer) else answer
+        in_doubt = answer.status == 504 and status != 504 and b'"version"' not in answer.body
+        return None if in_doubt or retry(answer) else answer
 
     answer = wait_until(f"{method} {target}", attempt)
     assert answer is not None

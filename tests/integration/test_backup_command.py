@@ -200,6 +200,16 @@ def test_a_system_group_without_a_quorum_is_asked_only_once_to_record_it(file):
         assert code == 0 and "did not record it" in said and len(cluster.noted) == 1, (said, cluster.noted)
 
 
+def test_the_report_of_a_backup_is_repeated_while_its_outcome_is_unknown(file):
+    with FakeCluster({"n1": [group("system", 5), group("0", 8)]}) as cluster:
+        cluster.note = (504, {"code": "unknown", "detail": "not confirmed"})
+        process = cluster.back_up(file)
+        wait_until("a second report", lambda: len(cluster.noted) > 1 or process.poll() is not None)
+        cluster.note = (200, {"last_backup_ms": 1})
+        code, said = finish(process)
+        assert code == 0 and "did not record it" not in said, (said, cluster.noted)
+
+
 def test_the_cluster_hears_of_a_whole_one(file):
     groups = {"n1": [group("system", 5), group("0", 8)]}
     for number, (note, complains) in enumerate((

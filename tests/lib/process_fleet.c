@@ -204,7 +204,8 @@ json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, cons
     struct link link;
     link_init(&link);
     struct answer answer = http_ask(&link, process->port, method, target, body);
-    while (answer.status != status && (answer.status == 503 || answer.status == 409) &&
+    while (answer.status != status &&
+           (answer.status == 503 || answer.status == 504 || answer.status == 409) &&
            process_now_ms() < until) {
         (void)poll(NULL, 0, AGAIN_MS);
         link_close(&link);

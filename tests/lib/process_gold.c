@@ -46,7 +46,8 @@ void gold_put(struct gold *gold, uint32_t number)
         const struct answer answer = http_ask(&link, process->port, "PUT", "/v1/hunts/gold", hunt);
         if (answer.status == 200)
             break;
-        if (answer.status != 503 || process_now_ms() - start > PROCESS_WAIT_MS)
+        if ((answer.status != 503 && answer.status != 504) ||
+            process_now_ms() - start > PROCESS_WAIT_MS)
             fail_msg("the hunt is refused: %d %s", answer.status, answer.body);
         (void)poll(NULL, 0, AGAIN_MS);
     }

@@ -54,6 +54,7 @@ export const isServerFault = (/** @type {Refusal} */ error) =>
 function fail(/** @type {Refusal} */ error) {
   if (isServerFault(error)) error.message = admin.outage.server;
   else if (error instanceof Silence) error.message = admin.outage.offline;
+  if (error instanceof Silence && error.inDoubt) error.message += ` ${admin.outage.inDoubt}`;
   throw error;
 }
 

@@ -44,11 +44,13 @@ export class Silence extends Error {
    * @param {string} message
    * @param {boolean} busy a node responded with 503, so the network works
    * @param {boolean} [responded] a node or its proxy responded at all
+   * @param {boolean} [inDoubt] one responded with 504, so a write may still take effect
    */
-  constructor(message, busy, responded = busy) {
+  constructor(message, busy, responded = busy, inDoubt = false) {
     super(message);
     this.busy = busy;
     this.responded = responded;
+    this.inDoubt = inDoubt;
   }
 }
 
@@ -182,6 +184,7 @@ function isOfNodeOnly(answer, node) {
 export async function send(path, asking = {}) {
   let trouble = "";
   let busy = false;
+  let inDoubt = false;
   for (const node of nodesInTurn()) {
     try {
       const answer = await askOne(node + path, asking).catch((error) => {
@@ -195,11 +198,12 @@ export async function send(path, asking = {}) {
       }
       trouble = readProblem(answer).message;
       busy ||= answer.status === 503;
+      inDoubt ||= answer.status === 504 && (asking.method ?? "GET") !== "GET";
     } catch (error) {
       if (asking.signal?.aborted) throw error;
     }
   }
-  throw new Silence(trouble || "no node responded", busy, trouble !== "");
+  throw new Silence(trouble || "no node responded", busy, trouble !== "", inDoubt);
 }
 
 /**

@@ -164,7 +164,7 @@ class Node {
         answer.setEncoding("utf8").on("data", (part) => (got += part));
         answer.on("end", () => {
           if (answer.statusCode < 300) resolve(got);
-          else if (answer.statusCode === 503) resolve(undefined);
+          else if (answer.statusCode === 503 || answer.statusCode === 504) resolve(undefined);
           else reject(new Error(`${method} ${path}: ${answer.statusCode} ${got}`));
         });
       });

@@ -30,6 +30,7 @@ export default {
   loading: "Wird geladen …",
   outage: {
     server: "Der Server hat ein Problem.",
+    inDoubt: "Deine Änderung kann trotzdem noch wirksam werden.",
     saved: "Antworten bleiben auf den Telefonen gespeichert.",
     tellAdministrator: "Sag der Administration Bescheid.",
     tellOrganiser: "Sag der Organisation Bescheid.",

@@ -31,6 +31,7 @@ export default {
   loading: "Loading…",
   outage: {
     server: "The server has a problem.",
+    inDoubt: "Your change may still take effect.",
     saved: "Answers are saved on the phones.",
     tellAdministrator: "Tell your administrator.",
     tellOrganiser: "Tell the organiser.",

@@ -30,6 +30,7 @@ export default {
   loading: "Cargando…",
   outage: {
     server: "El servidor tiene un problema.",
+    inDoubt: "Es posible que tu cambio se aplique de todos modos.",
     saved: "Las respuestas quedan guardadas en los teléfonos.",
     tellAdministrator: "Avisa a la administración.",
     tellOrganiser: "Avisa a la organización.",

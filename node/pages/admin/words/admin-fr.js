@@ -30,6 +30,7 @@ export default {
   loading: "Chargement…",
   outage: {
     server: "Le serveur a un problème.",
+    inDoubt: "Votre modification peut encore prendre effet.",
     saved: "Les réponses restent enregistrées sur les téléphones.",
     tellAdministrator: "Prévenez votre administrateur.",
     tellOrganiser: "Prévenez l’organisateur.",
