@@ -134,9 +134,9 @@ struct restored_chunk {
 };
 
 /* An operator's command for a member, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); NOT_FOUND (no such member); CONFLICT
- * (only a dead member can be removed); or FULL (fewer nodes than the replication factor would
- * remain, or the removal would leave ranges without a quorum). */
+ * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); NOT_FOUND (no such member);
+ * CONFLICT (only a dead member can be removed); or FULL (fewer nodes than the replication factor
+ * would remain, or the removal would leave ranges without a quorum). */
 struct member_command {
     uint64_t token;
     uint64_t node;
@@ -145,7 +145,7 @@ struct member_command {
 };
 
 /* An operator's change of settings, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); or INVALID (it would lower
+ * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); or INVALID (it would lower
  * `players_max`, or a value is above its limit). */
 struct settings_command {
     uint64_t token;
@@ -161,9 +161,9 @@ struct define_command {
 };
 
 /* An organiser's command for a hunt, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNSUPPORTED (the level is too low); CONFLICT (a rollout is in progress);
- * INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. A pause, message or
- * file that the hunt has already is not logged again. */
+ * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); CONFLICT (a rollout is in
+ * progress); INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. A pause,
+ * message or file that the hunt has already is not logged again. */
 enum hunt_command_kind {
     HUNT_PAUSE,    /* `missing` lists the ranges that have yet to pause */
     HUNT_RESUME,   /* creates a version */
@@ -398,6 +398,10 @@ struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch
  * Every `final` of a board, a rank or a list comes from here. */
 bool cluster_board_final(const struct cluster *cluster, const struct global_board *board,
                          uint16_t hunt);
+
+/* Returns true if the hunt is to be shown as paused in `epoch`, the current one. A pause that
+ * reached every range only after the end does not count. */
+bool cluster_hunt_paused(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch);
 
 /* Returns true if the hunt has a `frozen_at` in `epoch`, the current one, and gets the last epoch
  * whose board is public. It errs towards hiding (step/hunts/frozen.h). */

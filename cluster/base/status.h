@@ -23,6 +23,7 @@ enum status {
     STATUS_FORBIDDEN, /* the caller may not do this */
     STATUS_LOCKED,    /* an organiser has locked the value */
     STATUS_ENDED,     /* the hunt has ended */
+    STATUS_UNKNOWN,   /* a proposal may have taken effect, or may still */
 };
 
 /* Returns a lower-case name for logs: "ok", "invalid", ... */

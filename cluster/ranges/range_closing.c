@@ -60,6 +60,34 @@ bool range_closing_roster(const struct range_state *state, uint16_t hunt, uint64
     return state->rules >= LEVEL_CLOSED_ROSTER && hunt < HUNTS_MAX && has_ended(state, hunt, hlc);
 }
 
+static uint64_t later(uint64_t a, uint64_t b)
+{
+    return a > b ? a : b;
+}
+
+/* The open epoch's start counts, because the summary before it may have listed the ending. */
+uint64_t range_closing_pause_start(const struct range_state *state, uint16_t hunt,
+                                   uint64_t since_us, uint64_t stamp)
+{
+    const uint64_t logged =
+        later(later(stamp, state->last_hlc), epoch_start(state->open_epoch, state->epoch_ms));
+    const uint64_t start = later(logged, hlc_from_us(since_us));
+    return state->rules >= LEVEL_LATE_PAUSES && has_ended(state, hunt, start) ? hlc_us(start)
+                                                                              : since_us;
+}
+
+uint64_t range_closing_paused(const struct range_state *state, uint64_t hlc)
+{
+    uint64_t paused = state->pauses.paused;
+    if (state->rules < LEVEL_LATE_PAUSES)
+        return paused;
+    for (uint16_t hunt = 0; hunt < HUNTS_MAX && paused >> hunt != 0; hunt++) {
+        if ((paused >> hunt & 1) != 0 && has_ended(state, hunt, hlc))
+            paused &= ~(UINT64_C(1) << hunt);
+    }
+    return paused;
+}
+
 const struct definition *const *range_closing_waiting(const struct range_state *state,
                                                       const struct definition *buffer[HUNTS_MAX])
 {

@@ -15,8 +15,8 @@
 struct range_pauses {
     uint64_t paused; /* bitmap by hunt */
     struct {
-        uint32_t number; /* 0: none */
-        uint64_t since_us;
+        uint32_t number;   /* 0: none */
+        uint64_t since_us; /* in this range: see range_closing_pause_start() */
     } newest[HUNTS_MAX];
 };
 

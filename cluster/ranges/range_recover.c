@@ -5,6 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/ranges/range_closing.h"
 #include "cluster/ranges/range_state_internal.h"
 
 uint64_t range_recover_began(const struct range_state *state, uint16_t hunt)
@@ -99,8 +100,10 @@ void range_recover_set_pause(struct range_state *state, uint16_t hunt,
                              const struct range_pause *pause)
 {
     CHECK(hunt < HUNTS_MAX);
+    if (state->pauses.newest[hunt].number != pause->number)
+        state->pauses.newest[hunt].since_us =
+            range_closing_pause_start(state, hunt, pause->since_us, 0);
     state->pauses.newest[hunt].number = pause->number;
-    state->pauses.newest[hunt].since_us = pause->since_us;
     state->pauses.paused &= ~(UINT64_C(1) << hunt);
     if (pause->number != 0 && pause->until_epoch > state->open_epoch)
         state->pauses.paused |= UINT64_C(1) << hunt;

@@ -194,7 +194,7 @@ static void judge_all(struct range_state *state, struct moment moment, const str
     const uint32_t n = applied->count;
     /* Both are read after closing the earlier epochs. */
     const struct definition *waiting[HUNTS_MAX];
-    moment.paused = state->pauses.paused;
+    moment.paused = range_closing_paused(state, moment.hlc);
     moment.waiting = range_closing_waiting(state, waiting);
     engine_judge_all(state->engine, actions, n, &moment, applied->results);
     for (uint32_t i = 0; i < n; i++) {
@@ -305,7 +305,7 @@ static enum status apply_correction(struct range_state *state,
     const enum status status = open_epoch_of(state, &moment, position->arena, applied);
     if (status != STATUS_OK)
         return status;
-    moment.paused = state->pauses.paused;
+    moment.paused = range_closing_paused(state, moment.hlc);
     struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
@@ -342,7 +342,9 @@ static enum status apply_paused(struct range_state *state, const struct record *
     reader_init(&reader, record->body, record->body_bytes);
     const uint64_t since_us = take_u64(&reader);
     applied->ignored = !reader_done(&reader) || record->hunt >= HUNTS_MAX ||
-                       !range_pauses_begin(&state->pauses, record->hunt, record->version, since_us);
+                       !range_pauses_begin(
+                           &state->pauses, record->hunt, record->version,
+                           range_closing_pause_start(state, record->hunt, since_us, record->stamp));
     return STATUS_OK;
 }
 

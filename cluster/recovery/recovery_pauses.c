@@ -3,7 +3,8 @@
  * Pauses are numbered, so the highest number in any group is the newest pause. It is over if any
  * group that knows it has ended it. Every group gets exactly that state: a range that kept a higher
  * number would ignore the new cluster's next pause, and one that missed the resuming version would
- * stay paused for ever. */
+ * stay paused for ever. Only the start stays each range's own, so that a pause which came after the
+ * end still holds nothing (ranges/range_closing.h). */
 #include "cluster/ranges/range_recover.h"
 #include "cluster/recovery/recovery_parts.h"
 #include "cluster/system/system_recover.h"
@@ -15,8 +16,13 @@ static struct range_pause newest_pause(const struct recovery *recovery, const st
         const struct range_pause own = range_recover_pause(recovery->ranges[range], hunt->number);
         if (own.number > newest.number)
             newest = own;
-        else if (own.number == newest.number && own.until_epoch < newest.until_epoch)
+        if (own.number != newest.number)
+            continue;
+        if (own.until_epoch < newest.until_epoch)
             newest.until_epoch = own.until_epoch;
+        /* A resume extends the hunt from the true start, which a late range does not have. */
+        if (own.until_epoch == RECORD_NO_EPOCH && own.since_us < newest.since_us)
+            newest.since_us = own.since_us;
     }
     return newest;
 }
@@ -44,8 +50,12 @@ void recovery_reconcile_pauses(struct recovery *recovery)
             pause.until_epoch != RECORD_NO_EPOCH && pause.until_epoch > recovery->first_epoch;
         if (ends_later && !all_will_resume(recovery, hunt->number, &pause))
             pause.until_epoch = recovery->first_epoch;
-        system_recover_pause(recovery->system, hunt->number,
-                             &(struct hunt_pause){pause.number, pause.since_us, pause.until_epoch});
+        system_recover_pause(
+            recovery->system, hunt->number,
+            &(struct hunt_pause){.number = pause.number,
+                                 .may_lapse = recovery_level(recovery) >= LEVEL_LATE_PAUSES,
+                                 .since_us = pause.since_us,
+                                 .until_epoch = pause.until_epoch});
         for (uint32_t range = 0; range < recovery->settings.ranges; range++)
             range_recover_set_pause(recovery->ranges[range], hunt->number, &pause);
     }

@@ -8,6 +8,9 @@
  *
  * A PAUSE that arrives before that epoch starts at that epoch, so pauses never overlap.
  *
+ * LAPSE ends a pause, as of its start, that reached every range only after the end. It adds no
+ * version, whose rollout could withdraw `final`, so the ranges drop the pause with the next one.
+ *
  * DELETE adds a final version, a tombstone. Once it is decided, the hunt's id can be reused. Its
  * number can be reused once FREE records that every range has purged the hunt
  * (ranges/range_ended.h). */
@@ -55,6 +58,7 @@ static enum status pause_hunt(const struct system_state *state, struct hunt *hun
     const uint64_t logged_us = hlc_us(record->stamp);
     hunt->pause = (struct hunt_pause){
         .number = hunt->pause.number + 1,
+        .may_lapse = state->rules >= LEVEL_LATE_PAUSES,
         .since_us = logged_us > resumed_us ? logged_us : resumed_us,
         .until_epoch = RECORD_NO_EPOCH,
     };
@@ -83,6 +87,21 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     definition->paused_at_ms = extends == 1 && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
     definition->keeps_freeze = definition->paused_at_ms != 0 && state->rules >= LEVEL_FROZEN_FIXED;
     system_state_enter_version(state, record, hunt, definition, active->version);
+    return STATUS_OK;
+}
+
+/* A version that was added since the proposal may have moved the end, and the pause then holds. */
+static enum status lapse_pause(const struct system_state *state, struct hunt *hunt,
+                               const struct record *record)
+{
+    const struct hunt_version *active = hunt_newest_active(hunt);
+    struct reader reader;
+    reader_init(&reader, record->body, record->body_bytes);
+    const uint32_t number = take_u32(&reader);
+    if (!reader_done(&reader) || !pause_is_open(hunt) || number != hunt->pause.number ||
+        active == NULL || active->version != record->version || hunt_undecided(hunt) != NULL)
+        return STATUS_INVALID;
+    hunt->pause.until_epoch = epoch_of(hlc_from_us(hunt->pause.since_us), state->settings.epoch_ms);
     return STATUS_OK;
 }
 
@@ -151,6 +170,8 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)
         return resume_hunt(state, hunt, record);
+    if (record->kind == RECORD_LAPSE)
+        return lapse_pause(state, hunt, record);
     return record->kind == RECORD_MESSAGE ? set_message(hunt, record)
                                           : end_hunt(state, hunt, record);
 }

@@ -119,8 +119,18 @@ bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_
 bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, uint64_t epoch)
 {
     const struct hunt_version *newest = hunt_newest_active(hunt);
-    return newest != NULL && newest->version >= version &&
-           !has_ended(hunt, newest->definition, epoch_ms, epoch);
+    if (newest == NULL || newest->version < version ||
+        (newest->version == version && hunt->pause.may_lapse))
+        return false;
+    return !has_ended(hunt, newest->definition, epoch_ms, epoch);
+}
+
+bool hunt_pause_is_late(const struct hunt *hunt, uint32_t version)
+{
+    const struct hunt_version *newest = hunt_newest_active(hunt);
+    return hunt->pause.may_lapse && hunt->pause.until_epoch == RECORD_NO_EPOCH && newest != NULL &&
+           newest->version == version && newest->definition != NULL &&
+           (int64_t)(hunt->pause.since_us / 1000) < hunt_end_ms(newest->definition);
 }
 
 /* Cancelled versions go first, so that failed uploads never displace active ones. Then the oldest

@@ -27,8 +27,14 @@ bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next);
 
 /* Returns true if a version from `version` on, or a pause, keeps the hunt from having ended at the
- * start of `epoch`. A state that lacks the version knows nothing that the ranges do not. */
+ * start of `epoch`, although every range has ended it under `version`. A state that lacks the
+ * version knows nothing that the ranges do not. Nor does one whose only news is a pause that may
+ * lapse. */
 bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, uint64_t epoch);
+
+/* Given that every range has ended the hunt under `version`, returns true if its open pause began
+ * before that end. The pause then came too late for all ranges, and holds nothing. */
+bool hunt_pause_is_late(const struct hunt *hunt, uint32_t version);
 
 /* Returns the index of the version to evict from a full list in this epoch, under these rules. */
 uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch);

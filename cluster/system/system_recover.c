@@ -86,7 +86,9 @@ void system_recover_delete(struct system_state *state, uint16_t number)
         .number = number,
         .name = hunt->name,
         .newest = hunt->newest,
-        .pause = {hunt->pause.number, hunt->pause.since_us, ended_from},
+        .pause = {.number = hunt->pause.number,
+                  .since_us = hunt->pause.since_us,
+                  .until_epoch = ended_from},
         .ended_from = ended_from,
         .freed = true,
     };

@@ -72,10 +72,11 @@ static enum status add_head(const struct system_state *state, const struct snaps
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
 }
 
-/* Hunt fields added by level 3. */
-#define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1)
+/* Hunt fields added by levels 3 and 14. */
+#define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1 + 1)
 
-static void put_hunt_commands(struct writer *writer, const struct hunt *hunt)
+static void put_hunt_commands(const struct system_state *state, struct writer *writer,
+                              const struct hunt *hunt)
 {
     put_u32(writer, hunt->pause.number);
     put_u64(writer, hunt->pause.since_us);
@@ -83,9 +84,12 @@ static void put_hunt_commands(struct writer *writer, const struct hunt *hunt)
     put_string(writer, hunt->message);
     put_u64(writer, hunt->ended_from);
     put_u8(writer, hunt->freed);
+    if (state->rules >= LEVEL_LATE_PAUSES)
+        put_u8(writer, hunt->pause.may_lapse);
 }
 
-static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
+static bool take_hunt_commands(const struct system_state *state, struct reader *reader,
+                               struct hunt *hunt)
 {
     hunt->pause.number = take_u32(reader);
     hunt->pause.since_us = take_u64(reader);
@@ -94,7 +98,10 @@ static bool take_hunt_commands(struct reader *reader, struct hunt *hunt)
     hunt->ended_from = take_u64(reader);
     const uint8_t freed = take_u8(reader);
     hunt->freed = freed == 1;
-    return reader_ok(reader) && freed <= 1 && (freed == 0 || hunt->ended_from != 0);
+    const uint8_t may_lapse = state->rules >= LEVEL_LATE_PAUSES ? take_u8(reader) : 0;
+    hunt->pause.may_lapse = may_lapse == 1;
+    return reader_ok(reader) && may_lapse <= 1 && freed <= 1 &&
+           (freed == 0 || hunt->ended_from != 0);
 }
 
 /* Hunt fields added by levels 4, 7 and 12. A range that has reported a place has a quota. */
@@ -249,7 +256,7 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     writer_init(&writer, bytes, HUNT_BYTES_MAX);
     put_hunt(&writer, hunt);
     if (state->rules >= LEVEL_HUNT_COMMANDS)
-        put_hunt_commands(&writer, hunt);
+        put_hunt_commands(state, &writer, hunt);
     if (state->rules >= LEVEL_TOKENS)
         put_quotas(state, &writer, hunt);
     if (state->rules >= LEVEL_FILES)
@@ -533,7 +540,7 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     const bool ok =
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
         take_ids(&reader, &hunt->names) &&
-        (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(&reader, hunt)) &&
+        (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(state, &reader, hunt)) &&
         (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
         (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) &&
         (state->rules < LEVEL_VERSIONS || take_rollouts(&reader, hunt)) &&

@@ -361,6 +361,7 @@ static enum status apply_record(struct system_state *state, const struct record 
         return hunt_rerun_apply(state, record, change);
     case RECORD_PAUSE:
     case RECORD_RESUME:
+    case RECORD_LAPSE:
     case RECORD_MESSAGE:
     case RECORD_DELETE:
     case RECORD_FREE:

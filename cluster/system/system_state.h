@@ -51,6 +51,9 @@ struct hunt_version {
 /* The newest pause of a hunt. */
 struct hunt_pause {
     uint32_t number; /* counts up; 0: never paused */
+    /* It began at LEVEL_LATE_PAUSES or above, so every range logs it under those rules, even one
+     * whose leader's system state is old. */
+    bool may_lapse;
     uint64_t since_us;
     uint64_t until_epoch; /* first epoch after it; RECORD_NO_EPOCH: no end is scheduled */
 };

@@ -104,9 +104,10 @@ struct effect {
         } reply;
         struct {
             uint64_t token;
-            /* OK; CONFLICT: another change is in progress; NOT_LEADER; FULL: too many hunts or
-             * treasure numbers; INVALID: a forbidden change; NOT_FOUND: nothing has changed,
-             * because not all ranges took part. */
+            /* OK; CONFLICT: another change is in progress; NOT_LEADER: the record was not proposed,
+             * or was overwritten; UNKNOWN: it was proposed, and leadership was lost; FULL: too many
+             * hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND: nothing has
+             * changed, because not all ranges took part. */
             enum status status;
             uint16_t hunt; /* of `version`; by now its name may be free, or another run's */
             uint32_t version;

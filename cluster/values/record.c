@@ -70,6 +70,7 @@ static const struct {
     [RECORD_CONFIRM] = {LEVEL_VERSIONS, HAS_HUNT | HAS_EPOCH},
     [RECORD_HASH_START] = {LEVEL_HASHED_STARTS, HAS_HUNT | HAS_PLAYER},
     [RECORD_RERUN] = {LEVEL_RERUN, HAS_HUNT | HAS_EPOCH | HAS_BODY},
+    [RECORD_LAPSE] = {LEVEL_LATE_PAUSES, HAS_HUNT | HAS_BODY},
 };
 
 /* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */

@@ -99,6 +99,9 @@ enum record_kind {
     /* LEVEL_RERUN; replaces `hunt`, whose newest version is `version`, by its next run from `epoch`
      * on (system/hunt_rerun.h); body: u8 the hunt numbers that must stay free. */
     RECORD_RERUN = 50,
+    /* LEVEL_LATE_PAUSES; every range had ended `hunt` under `version` before it logged a pause,
+     * which therefore ends (system/hunt_command.c); body: u32 the pause's number. */
+    RECORD_LAPSE = 54,
 };
 
 struct record {

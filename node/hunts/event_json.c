@@ -114,9 +114,9 @@ void event_json_write(struct json_text *text, const struct event_labels *labels,
     json_text_object_end(text);
 }
 
-void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present)
+void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present,
+                            bool paused)
 {
-    const bool paused = hunt_paused(hunt, present);
     const struct hunt_version *version = hunt_active_in(hunt, present);
     write_text(text, "play", paused ? "paused" : "open");
     if (paused)

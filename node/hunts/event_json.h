@@ -33,7 +33,8 @@ struct event_labels event_labels_of(const struct hunt *hunt);
 void event_json_write(struct json_text *text, const struct event_labels *labels,
                       const struct hunt_event *event, enum event_view view);
 
-/* Writes the members `play` (as of the epoch `present`), `version` and `message` of the hunt. */
-void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present);
+/* Writes the members `play`, `version` (as of the epoch `present`) and `message` of the hunt. */
+void event_json_write_state(struct json_text *text, const struct hunt *hunt, uint64_t present,
+                            bool paused);
 
 #endif

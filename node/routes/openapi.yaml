@@ -2233,6 +2233,7 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
     delete:
       operationId: deleteFile
       tags: [hunts]
@@ -2266,6 +2267,7 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/preview:
     post:
       operationId: previewHunt
@@ -2404,8 +2406,9 @@ paths:
       description: |
         Further actions return `not_open` with `why: paused` and do not consume a `seq`. Earlier results stand, and
         epochs, leaderboards and awards continue. Ranges in `missing_ranges` have no leader and apply the pause once
-        they have one. Pausing a paused hunt keeps the original start of the pause. The optional body is recorded in
-        the Raft log.
+        they have one. Pausing a paused hunt keeps the original start of the pause. From level 14, a pause holds nothing
+        in a range where the hunt had ended before it arrived, and lapses if that is so in all ranges. The optional body
+        is recorded in the Raft log.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2538,6 +2541,7 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/hunts/{hunt}/organiser:
     get:
       operationId: getOrganiser
@@ -2993,6 +2997,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
     delete:
       operationId: keepNode
       tags: [cluster]
@@ -3031,6 +3036,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/cluster/nodes/{name}:
     delete:
       operationId: removeNode
@@ -3080,6 +3086,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/backup:
     get:
       operationId: getBackup
@@ -3156,6 +3163,7 @@ paths:
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
   /v1/backup/{group}:
     get:
       operationId: getBackupPiece
@@ -3531,8 +3539,8 @@ components:
         application/problem+json: { schema: { $ref: "#/components/schemas/LevelProblem" } }
     NotKnown:
       description: |
-        The request was forwarded to another node, which did not respond, so it may or may not have been applied
-        (`unknown`). It is safe to retry.
+        The change was proposed but not confirmed, or was forwarded to a node that did not respond. It may have taken
+        effect, or may still (`unknown`). It is safe to retry.
       headers: { Vary: { $ref: "#/components/headers/vary_origin" } }
       content:
         application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }

@@ -287,7 +287,7 @@ static void time_out(struct requests *requests, struct request *request)
     request->reply = &requests->unknown;
     request->defined = (struct effect){
         .kind = EFFECT_DEFINED,
-        .defined = {.token = request->token, .status = STATUS_NOT_LEADER},
+        .defined = {.token = request->token, .status = STATUS_UNKNOWN},
     };
     answer(requests, request);
 }

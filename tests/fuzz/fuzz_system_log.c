@@ -152,6 +152,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_RERUN;
         record.rules = LEVEL_RERUN;
     }
+    if (how == 0x73) {
+        record.kind = RECORD_LAPSE;
+        record.rules = LEVEL_LATE_PAUSES;
+    }
     if (how == 0x75) {
         record.kind = RECORD_HASH_START;
         record.rules = LEVEL_HASHED_STARTS;
@@ -162,7 +166,8 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     }
     if (record.kind == RECORD_FOUND || record.kind == RECORD_DEFINE ||
         record.kind == RECORD_AMEND || record.kind == RECORD_MEMBER ||
-        record.kind == RECORD_SETTINGS || record.kind == RECORD_RERUN)
+        record.kind == RECORD_SETTINGS || record.kind == RECORD_RERUN ||
+        record.kind == RECORD_LAPSE)
         body = fuzz_bytes(input, fuzz_u16(input) % 4096, &record.body_bytes);
     record.body = body;
     const size_t bytes = record_bytes(&record);

@@ -1,11 +1,13 @@
 """A system group leader that is cut off gives no final answers from its own state: the others may have replaced it,
-and issued the token, created the hunt or paused it."""
+and issued the token, created the hunt or paused it. What it has proposed may still commit, however late."""
 
 import json
 import os
 import select
 import signal
+import time
 import uuid
+from datetime import datetime, timezone
 
 from harness import Cluster, head_of, insist, metric, receive, send, stopped, wait_until
 from harness.cases import main
@@ -106,6 +108,38 @@ def test_an_isolated_leader_gives_no_final_answer():
         statuses, _ = flood(leader, *requests[0][1:])
         statuses |= {finish(connection).status for connection in connections}
         assert statuses <= {503, 504}, statuses  # 504: it stepped down, and forwarded the request
+
+
+def pause_without_a_quorum(nodes):
+    """Returns the leader, the hunt's path and its end. Returns None if the pause was not proposed before that end."""
+    name = uuid.uuid4().hex
+    path, end = "/v1/hunts/" + name, int(time.time()) + 4
+    ask(nodes[0], 200, ADMIN, "PUT", path,
+        HUNT | {"hunt": name, "closes_at": datetime.fromtimestamp(end, timezone.utc).isoformat()})
+    leader = isolate_leader(nodes)
+    if leader is None:
+        return None
+    in_time = time.time() < end - 1
+    answer = finish(start(leader, ADMIN, "PUT", path + "/pause", {}))
+    if in_time and answer.status == 504 and b"was proposed" in answer.body:
+        return leader, path, end
+    for node in nodes:
+        node.process.send_signal(signal.SIGCONT)
+    return None
+
+
+def test_a_pause_that_commits_after_the_end_gets_504_and_lapses():
+    with Cluster(3, SLOW, token=ADMIN) as cluster:
+        nodes = cluster.wait_replicated()
+        create(nodes[0])
+        leader, path, end = wait_until("a pause in doubt", lambda: pause_without_a_quorum(nodes))
+        wait_until("the end", lambda: time.time() > end)
+        # With one follower, only the log that has the pause can win the election.
+        next(node for node in nodes if node is not leader).process.send_signal(signal.SIGCONT)
+        ask(leader, 200, ADMIN, "PUT", path + "/message", {"text": "It commits after the pause"})
+        wait_until("a final board", lambda: send(leader, "GET", path + "/leaderboard").body.count(b'"final":true'))
+        assert ask(leader, 200, ADMIN, "GET", path + "/info")["play"] == "open"
+        ask(leader, 403, None, "POST", path + "/join", {"key": 22 * "k", "code": "HAFEN"})
 
 
 if __name__ == "__main__":

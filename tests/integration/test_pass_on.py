@@ -96,6 +96,7 @@ def test_after_the_end_a_repeat_finishes_it_and_the_board_becomes_final_again(no
 
     stamps = [one["hlc"] for one in race.finders()]
     wait_until("a final board", lambda: final_leader() == [(winner, "50", stamps[0])])
+    race.ctl("pause")  # it holds nothing after the end
     race.ctl("void", winner, "1", "--yes")
     race.pass_on(winner)
     wait_until("the runner-up's final board", lambda: final_leader() == [(second, "50", stamps[1])])

@@ -208,6 +208,8 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->reruns += report->reruns;
     total->probes += report->probes;
     total->rose_in_rollout += report->rose_in_rollout;
+    total->late_pauses += report->late_pauses;
+    total->lapses += report->lapses;
     total->passed_on += report->passed_on;
     total->accepted += report->accepted;
     total->broken_links += report->broken_links;
@@ -370,6 +372,8 @@ static void print_promises(const struct world_report *total)
                  "on %llu, answers accepted %llu\n",
                  (unsigned long long)total->sides, (unsigned long long)total->passed_on,
                  (unsigned long long)total->accepted);
+    (void)printf("  pauses that a range logged after the end %llu; that lapsed %llu\n",
+                 (unsigned long long)total->late_pauses, (unsigned long long)total->lapses);
 }
 
 static void print_tenants(const struct world_report *total)

@@ -2,11 +2,13 @@
 
 #include <stdlib.h>
 
+#include "cluster/epochs/merge.h"
 #include "cluster/ranges/range_pauses.h"
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/requests/leaders.h"
 #include "cluster/step/state.h"
+#include "cluster/system/hunt_versions.h"
 
 #define REPORT_MS 50
 #define YOUNG_US  10000000
@@ -108,6 +110,52 @@ bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t rang
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
     const struct pause_reports *reports = cluster->pausing.reports[hunt->number];
     return reports == NULL || reports->number != hunt->pause.number || !reports->taken[range];
+}
+
+/* --- Late pauses ------------------------------------------------------------------------------ */
+
+/* The board may be old: a range that has ended the hunt reopens it only for another version. */
+static bool is_late(const struct cluster *cluster, const struct hunt *hunt)
+{
+    const struct merge *merge = cluster_merge(cluster);
+    uint64_t epoch;
+    if (hunt->pause.number == 0 || hunt->pause.until_epoch != RECORD_NO_EPOCH || merge == NULL ||
+        !merge_complete(merge, &epoch))
+        return false;
+    struct global_board *board = cluster_board(cluster, epoch);
+    const bool late = board != NULL && hunt_pause_is_late(hunt, board->ended[hunt->number]);
+    global_board_release(board);
+    return late;
+}
+
+bool cluster_hunt_paused(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch)
+{
+    return hunt_paused(hunt, epoch) && !is_late(cluster, hunt);
+}
+
+void pausing_tick_system(struct cluster *cluster)
+{
+    struct pausing *pausing = &cluster->pausing;
+    struct group *group = cluster->system_replica->group;
+    if (pausing->lapse_term == group_term(group) && pausing->lapse_index > group_applied(group))
+        return;
+    for (uint32_t i = 0; i < system_state_hunts(cluster->system); i++) {
+        const struct hunt *hunt = system_state_hunt(cluster->system, i);
+        if (!is_late(cluster, hunt) || hunt_undecided(hunt) != NULL ||
+            !cluster_has_capacity(cluster))
+            continue;
+        uint8_t body[sizeof(uint32_t)];
+        struct writer writer;
+        writer_init(&writer, body, sizeof body);
+        put_u32(&writer, hunt->pause.number);
+        const struct record record = {.kind = RECORD_LAPSE,
+                                      .hunt = hunt->number,
+                                      .version = hunt_newest_active(hunt)->version,
+                                      .body = body,
+                                      .body_bytes = writer.used};
+        if (replicas_propose(cluster, group, &record, &pausing->lapse_index) == STATUS_OK)
+            pausing->lapse_term = group_term(group);
+    }
 }
 
 void pausing_free(struct cluster *cluster)

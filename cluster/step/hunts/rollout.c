@@ -391,8 +391,8 @@ void rollout_applied(struct cluster *cluster, uint64_t index, uint64_t term,
         note_decisions(cluster);
 }
 
-/* Leadership lost: pending DEFINEs have an unknown outcome. Compare the role too, not only the
- * term: a leader without a quorum steps down within its term. */
+/* Fails the pending requests once leadership is lost. A proposed record may still commit. Compare
+ * the role too, not only the term: a leader without a quorum steps down within its term. */
 static void drop_defining(struct cluster *cluster)
 {
     const bool leads = group_role(cluster->system_replica->group) == GROUP_LEADER;
@@ -400,7 +400,8 @@ static void drop_defining(struct cluster *cluster)
     for (uint32_t i = 0; i < SYSTEM_REQUESTS_MAX; i++) {
         struct system_request *system_request = &cluster->rollout.system_request[i];
         if (system_request->in_use && (!leads || system_request->term != term))
-            reply_status(cluster, system_request, STATUS_NOT_LEADER);
+            reply_status(cluster, system_request,
+                         system_request->index != 0 ? STATUS_UNKNOWN : STATUS_NOT_LEADER);
     }
 }
 
@@ -472,6 +473,7 @@ void rollout_tick(struct cluster *cluster)
         return;
     propose_deletions(cluster);
     hunt_commands_tick(cluster);
+    pausing_tick_system(cluster);
     if (cluster_level(cluster) >= LEVEL_VERSIONS)
         deciding_tick(cluster);
     else

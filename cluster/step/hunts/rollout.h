@@ -40,7 +40,7 @@ struct system_caller {
 struct system_request {
     bool in_use, applied;
     uint64_t token;
-    uint64_t index, term; /* of the record */
+    uint64_t index, term; /* of the record; `index` is 0 if there is none */
     bool extends;         /* RESUME: shift the hunt's times by the pause */
     bool deletes;         /* DEFINE: delete the hunt once this version is active */
     bool delete_due;      /* that deletion can be proposed */

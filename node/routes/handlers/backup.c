@@ -133,7 +133,7 @@ static void noted(const struct call *call, void *state, const struct effect *def
     } else if (defined->defined.status == STATUS_INVALID) {
         routes_refuse(call->request, 422, "out_of_range", "epoch", "this epoch has not ended yet");
     } else {
-        routes_refuse_leaderless(call->request);
+        routes_refuse_uncommitted(call->request, defined->defined.status);
     }
 }
 

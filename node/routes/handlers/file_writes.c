@@ -103,7 +103,7 @@ static void refuse(const struct call *call, const struct file_change *change,
     else if (status == STATUS_FULL)
         refuse_full(call, change, hunt);
     else
-        routes_refuse_leaderless(call->request);
+        routes_refuse_uncommitted(call->request, status);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */

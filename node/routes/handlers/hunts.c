@@ -92,7 +92,7 @@ static void note_reopening(const struct node *node, const struct definition *bef
         return;
     const int64_t now_ms = (int64_t)(node_now(node).physical_us / 1000);
     const int64_t paused_at_ms =
-        hunt_paused(hunt, (uint64_t)now_ms / cluster_settings(cluster)->epoch_ms)
+        cluster_hunt_paused(cluster, hunt, (uint64_t)now_ms / cluster_settings(cluster)->epoch_ms)
             ? (int64_t)(hunt->pause.since_us / 1000)
             : NOT_PAUSED;
     if (hunt_phase(before, paused_at_ms, now_ms) == PHASE_ENDED &&

@@ -99,6 +99,8 @@ static void decided(const struct call *call, void *state, const struct effect *d
         refuse_waited_for(call);
     else if (status == STATUS_FULL)
         refuse_few(call, change);
+    else if (status == STATUS_UNKNOWN)
+        routes_refuse_uncommitted(call->request, status);
     else
         routes_retry_leaderless(call, change->retry_until_ms);
 }

@@ -146,7 +146,7 @@ static void changed(const struct call *call, void *state, const struct effect *d
     else if (defined->defined.status == STATUS_INVALID)
         refuse_lower(call->request, node_cluster(call->routes->node));
     else
-        routes_refuse_leaderless(call->request);
+        routes_refuse_uncommitted(call->request, defined->defined.status);
 }
 
 void routes_change_settings(const struct call *call)

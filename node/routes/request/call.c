@@ -28,9 +28,10 @@ const struct member *routes_find_member(const struct routes *routes, const struc
 
 bool routes_hunt_paused(const struct call *call, const struct hunt *hunt)
 {
-    const struct settings *settings = cluster_settings(node_cluster(call->routes->node));
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct settings *settings = cluster_settings(cluster);
     CHECK(settings != NULL);
-    return hunt_paused(hunt, routes_present_epoch(call->routes, settings));
+    return cluster_hunt_paused(cluster, hunt, routes_present_epoch(call->routes, settings));
 }
 
 uint64_t routes_last_backup_ms(const struct routes *routes)

@@ -78,9 +78,10 @@ struct forwarded_request {
     uint64_t lost_by;  /* the node that lost an earlier attempt, or 0 */
     uint32_t declined; /* the nodes that did not serve this read of a lost range */
     struct confirmation confirmation;
-    bool reads_lost;   /* it went to a replica of a lost range, and the next may serve it */
-    bool corrects;     /* it is retried only if it was declined */
-    bool checks_token; /* the RPC carries only the token; a retry means that it was accepted */
+    bool reads_lost;     /* it went to a replica of a lost range, and the next may serve it */
+    bool corrects;       /* it is retried only if it was declined */
+    bool changes_system; /* its record may commit although the RPC is lost */
+    bool checks_token;   /* the RPC carries only the token; a retry means that it was accepted */
 };
 /* --- Choosing the node */
 
@@ -344,7 +345,7 @@ static void refuse_failed(const struct forwarded_request *forwarded, enum rpc_ou
     struct http_request *request = forwarded->request;
     if (end == RPC_REJECTED)
         reject_overload(request);
-    else if (forwarded->checks_token || is_idempotent(request))
+    else if (forwarded->checks_token || (is_idempotent(request) && !forwarded->changes_system))
         routes_refuse(request, 503, "no_leader", NULL,
                       "the request was forwarded to another node, which did not respond");
     else
@@ -461,6 +462,7 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
         .declined = count_declined(call),
         .reads_lost = is_read(request) && is_for_lost_range(call) && node == player_node(call),
         .corrects = is_correction(call),
+        .changes_system = is_system_write(call),
         .checks_token = checks_token};
     outgoing.text.head = head;
     outgoing.until_ms =

@@ -131,6 +131,8 @@ static void refuse_failed_proposal(struct http_request *request, const struct ef
         return;
     if (defined->defined.status == STATUS_NOT_FOUND)
         refuse_missing(request, defined);
+    else if (defined->defined.status == STATUS_UNKNOWN)
+        routes_refuse_uncommitted(request, STATUS_UNKNOWN);
     else
         routes_refuse_from(request, proposal_refusals, defined->defined.status);
 }
@@ -140,8 +142,7 @@ void routes_refuse_failed_rollout(const struct call *call, const struct hunt *hu
 {
     uint64_t term;
     /* A request expires with this status, and a large hunt's rollout can outlast it. */
-    if (defined->defined.status == STATUS_NOT_LEADER && hunt != NULL &&
-        hunt_undecided(hunt) != NULL &&
+    if (defined->defined.status == STATUS_UNKNOWN && hunt != NULL && hunt_undecided(hunt) != NULL &&
         cluster_leads(node_cluster(call->routes->node), GROUP_SYSTEM, &term))
         routes_refuse(
             call->request, 504, "unknown", NULL,

@@ -305,6 +305,16 @@ void routes_refuse_leaderless(struct http_request *request)
     routes_refuse(request, 503, "no_leader", NULL, ROUTES_NO_LEADER);
 }
 
+void routes_refuse_uncommitted(struct http_request *request, enum status status)
+{
+    if (status == STATUS_UNKNOWN)
+        routes_refuse(request, 504, "unknown", NULL,
+                      "the change was proposed but not confirmed, and may still take effect; check "
+                      "before you retry");
+    else
+        routes_refuse_leaderless(request);
+}
+
 void routes_refuse_ranges(struct http_request *request, const struct http_problem *problem,
                           const uint32_t *missing, uint32_t count)
 {

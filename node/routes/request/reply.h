@@ -28,6 +28,9 @@ void routes_refuse_from(struct http_request *request, const struct refusal *tabl
                         enum status cause);
 /* 503: the range or the system group has no reachable leader. */
 void routes_refuse_leaderless(struct http_request *request);
+/* The same for a record of the system group that failed with this status, or 504 if it was proposed
+ * and may still take effect. */
+void routes_refuse_uncommitted(struct http_request *request, enum status status);
 /* 503: a scatter query failed, as `reply` describes. */
 void routes_refuse_unanswered(struct http_request *request, const struct query_reply *reply);
 /* 503: this node's mapping of the hunt's id to its number may be stale (cluster/hunt_numbers.h). */

@@ -37,7 +37,8 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
     const struct merge *merge = cluster_merge(cluster);
     uint64_t epoch;
     const bool complete = merge != NULL && merge_complete(merge, &epoch);
-    event_json_write_state(text, hunt, routes_present_epoch(routes, settings));
+    const uint64_t present = routes_present_epoch(routes, settings);
+    event_json_write_state(text, hunt, present, cluster_hunt_paused(cluster, hunt, present));
     routes_write_epoch_before(text, "epoch", settings, complete ? epoch + 1 : 0);
 }
 

@@ -31,7 +31,9 @@ STATUSES_NOT_PROVOKED = {(name, status, *media)
                          for media in ((), ("application/problem+json",))}
 STATUSES_NOT_PROVOKED |= {(name, "504", *media) for name in ("pauseHunt", "resumeHunt", "putMessage",
                                                         "deleteMessage", "deleteHunt", "changeSettings",
-                                                        "putOrganiser", "deleteOrganiser", "postRun")
+                                                        "putOrganiser", "deleteOrganiser", "postRun", "postDesk",
+                                                        "putFile", "deleteFile", "drainNode", "keepNode",
+                                                        "removeNode", "noteBackup")
                           for media in ((), ("application/problem+json",))}
 # These are served even by a crowded node: tests/unit/node/http/test_http_limits.c has `overloaded`.
 STATUSES_NOT_PROVOKED |= {(name, "503", *media) for name in ("getHealth", "getReady", "getMetrics")

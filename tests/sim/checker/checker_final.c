@@ -44,27 +44,53 @@ static uint64_t earliest_end_us(const struct checker_history *history,
     return end_us;
 }
 
-/* Returns the start of a pause that certainly lasts, or CHECKER_NEVER. */
-static uint64_t paused_since_us(const struct checker_history *history,
-                                const struct checker_board *board)
+/* Returns true if the hunt may have ended after the pause began and before any range had it. A
+ * resume may have moved a published end to that time. */
+static bool may_be_late(const struct checker_history *history, const struct checker_change *pause,
+                        const struct checker_board *board)
 {
-    const uint32_t pause = last_acknowledged(history, CHECKER_PAUSE, epoch_end_us(history, board));
-    for (uint32_t i = pause; i < history->change_count; i++) {
+    const uint32_t first = last_acknowledged(history, CHECKER_PUBLISH, pause->since_us);
+    uint64_t ended_us = CHECKER_NEVER;
+    for (uint32_t i = first == NO_CHANGE ? 0 : first; i < history->change_count; i++) {
+        const struct checker_change *change = &history->changes[i];
+        if (change->write.sent_us > board->read_us)
+            break;
+        if (change->kind == CHECKER_RESUME && ended_us != CHECKER_NEVER)
+            return true;
+        if (change->kind != CHECKER_PUBLISH ||
+            checker_acknowledged_by(&pause->write, checker_end_us(change)))
+            continue;
+        ended_us = checker_end_us(change);
+        if (pause->since_us < ended_us)
+            return true;
+    }
+    return false;
+}
+
+/* Returns true if a pause that began before `end_us` certainly lasts. */
+static bool is_held(const struct checker_history *history, const struct checker_board *board,
+                    uint64_t end_us)
+{
+    for (uint32_t i = history->change_count; i-- > 0;) {
         const struct checker_change *change = &history->changes[i];
         if (change->kind == CHECKER_RESUME && change->write.sent_us <= board->read_us)
-            return CHECKER_NEVER;
+            return false;
+        if (change->kind == CHECKER_PAUSE &&
+            checker_acknowledged_by(&change->write, epoch_end_us(history, board)) &&
+            change->since_us < end_us && !may_be_late(history, change, board))
+            return true;
     }
-    return pause != NO_CHANGE ? history->changes[pause].since_us : CHECKER_NEVER;
+    return false;
 }
 
 static void check_ended(const struct checker_history *history, const struct checker_board *board,
                         struct checker_verdict *verdict)
 {
     const uint64_t end_us = earliest_end_us(history, board);
-    const char *fault = !board->complete                           ? "it is partial"
-                        : end_us > epoch_end_us(history, board)    ? "the hunt is open"
-                        : paused_since_us(history, board) < end_us ? "a pause holds the hunt"
-                                                                   : "";
+    const char *fault = !board->complete                        ? "it is partial"
+                        : end_us > epoch_end_us(history, board) ? "the hunt is open"
+                        : is_held(history, board, end_us)       ? "a pause holds the hunt"
+                                                                : "";
     if (fault[0] != '\0')
         checker_reject(verdict, CHECKER_P3,
                        "n%u calls the board of epoch %" PRIu64 " final, although %s", board->node,
@@ -80,19 +106,16 @@ static void note_write(const struct checker_write *write, uint64_t end_us, uint6
 }
 
 /* Returns when the first write was sent that may change the board. A publication settles the fate
- * of the changes before it. A pause admits no claim, but one that began before the end and took
- * effect later lets players join and rename themselves again, so it counts `with_pauses`. */
+ * of the changes before it, and a pause changes no board. */
 static uint64_t stands_until_us(const struct checker_history *history,
-                                const struct checker_board *board, bool with_pauses)
+                                const struct checker_board *board)
 {
     const uint64_t end_us = epoch_end_us(history, board);
     const uint32_t settled = last_acknowledged(history, CHECKER_PUBLISH, end_us);
     uint64_t first_us = CHECKER_NEVER;
     for (uint32_t i = settled == NO_CHANGE ? 0 : settled; i < history->change_count; i++) {
-        const struct checker_write *write = &history->changes[i].write;
-        if (history->changes[i].kind != CHECKER_PAUSE ||
-            (with_pauses && write->sent_us < end_us + write->clock_error_us))
-            note_write(write, end_us, &first_us);
+        if (history->changes[i].kind != CHECKER_PAUSE)
+            note_write(&history->changes[i].write, end_us, &first_us);
     }
     for (uint32_t i = 0; i < history->write_count; i++)
         note_write(&history->writes[i], end_us, &first_us);
@@ -102,17 +125,16 @@ static uint64_t stands_until_us(const struct checker_history *history,
 static void check_stands(const struct checker_history *history, const struct checker_board *board,
                          struct checker_verdict *verdict)
 {
-    const uint64_t closed_until_us = stands_until_us(history, board, false);
+    const uint64_t until_us = stands_until_us(history, board);
     for (uint32_t i = 0; i < history->receipt_count; i++) {
         const struct checker_receipt *receipt = &history->receipts[i];
-        if (checker_accepted(receipt) && receipt->read_us < closed_until_us &&
+        if (checker_accepted(receipt) && receipt->read_us < until_us &&
             checker_epoch(history, receipt->hlc) > board->epoch)
             checker_reject(verdict, CHECKER_P3,
                            "n%u calls the board of epoch %" PRIu64
                            " final, but a claim was accepted in epoch %" PRIu64,
                            board->node, board->epoch, checker_epoch(history, receipt->hlc));
     }
-    const uint64_t until_us = stands_until_us(history, board, true);
     bool compared = false;
     for (uint32_t i = 0; i < history->board_count; i++) {
         const struct checker_board *later = &history->boards[i];
@@ -125,6 +147,11 @@ static void check_stands(const struct checker_history *history, const struct che
                            "%" PRIu64 " at n%u differs (%" PRIu64 " players, then %" PRIu64 ")",
                            board->node, board->epoch, later->epoch, later->node, board->players,
                            later->players);
+        if (!later->final)
+            checker_reject(verdict, CHECKER_P3,
+                           "n%u calls the board of epoch %" PRIu64 " final, but n%u withdraws that "
+                           "for epoch %" PRIu64,
+                           board->node, board->epoch, later->node, later->epoch);
     }
     verdict->counts[CHECKER_BOARDS_COMPARED] += compared;
 }

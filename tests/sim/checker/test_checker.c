@@ -268,17 +268,30 @@ TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
     assert_accepted();
 }
 
-TEST(an_unanswered_pause_from_before_the_end_explains_another_board_but_no_claim)
+TEST(a_pause_that_is_acknowledged_after_the_end_may_hold_nothing)
 {
     publish(0, 100, 0, 5000);
-    struct checker_change *pause = change(CHECKER_PAUSE, 8000, NO_REPLY);
+    struct checker_change *pause = change(CHECKER_PAUSE, 4000, 5100);
     board(6, true, 1);
-    board(9, false, 2);
-    assert_verdict("P3", "that of epoch 9 at n0 differs");
-    pause->write.sent_us = us(4900);
     assert_accepted();
-    claim(8100, CHECKER_FOUND);
-    assert_verdict("P3", "a claim was accepted in epoch 8");
+    publish(7000, 7100, 0, 9000);
+    board(10, true, 2);
+    assert_accepted();
+    pause->since_us = us(5050); /* it cannot lapse, so it holds the added time */
+    assert_verdict("P3", "a pause holds");
+}
+
+TEST(an_unanswered_pause_explains_neither_another_board_nor_a_withdrawn_flag)
+{
+    publish(0, 100, 0, 5000);
+    change(CHECKER_PAUSE, 4900, NO_REPLY);
+    board(6, true, 1);
+    struct checker_board *later = board(9, true, 2);
+    assert_verdict("P3", "that of epoch 9 at n0 differs");
+    later->digest = 1;
+    assert_accepted();
+    later->final = false;
+    assert_verdict("P3", "withdraws that for epoch 9");
 }
 
 TEST(a_hunt_that_has_ended_must_become_final)

@@ -79,8 +79,8 @@ void model_version(struct model *model, const struct model_version *version,
 
 /* Applies a logged pause; pauses are numbered. Returns false if it has no effect, because a later
  * pause was already logged or a version that resumes the hunt is active in the range's open
- * epoch. */
-bool model_pause(struct model *model, const struct model_version *pause);
+ * epoch. Sets `late` if the hunt has ended since the pause began, and moves its start. */
+bool model_pause(struct model *model, struct model_version *pause, uint64_t stamp);
 
 /* Extends a hunt by a pause, according to the phase in which that began (LEVEL_EXTEND_PHASE). */
 void model_extend(struct definition *definition, int64_t paused_at_ms, int64_t resumed_ms);
@@ -175,7 +175,7 @@ void model_name(struct model *model, const struct model_player_command *command,
                 size_t bytes);
 
 /* Returns true if players can no longer join or name themselves, because the hunt has ended. */
-bool model_roster_closed(const struct model *model, const struct model_player_command *at);
+bool model_roster_closed(const struct model *model, const struct model_player_command *command);
 
 /* Sets the name at the player's own request, unless they are banned, the name is locked or the
  * roster is closed. */

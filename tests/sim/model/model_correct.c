@@ -135,7 +135,8 @@ static bool has_ended(const struct model *model, const struct record *record,
 {
     return hunt->has_closes_at &&
            (int64_t)(hlc >> 12) >= model_us_of_ms(hunt->closes_at_ms + hunt->late_ms) &&
-           !model_paused(model, record->range, record->hunt, model_epoch_of(hlc, model->epoch_ms));
+           !model_paused(model, record->range, record->hunt, model_epoch_of(hlc, model->epoch_ms),
+                         hlc >> 12);
 }
 
 static bool is_given_up(const struct judged *held)

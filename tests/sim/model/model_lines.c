@@ -76,7 +76,8 @@ static enum outcome line_window(struct trial *trial)
 static enum outcome line_pause(struct trial *trial)
 {
     const struct model_place *place = trial->place;
-    trial->paused = model_paused(trial->model, place->range, trial->action->hunt, trial->epoch);
+    trial->paused = model_paused(trial->model, place->range, trial->action->hunt, trial->epoch,
+                                 hlc_us(place->hlc));
     if (trial->paused)
         return OUTCOME_NOT_OPEN;
     return trial->action->request == REQUEST_PHOTO ? model_judge_upload(trial) : OUTCOME_NONE;

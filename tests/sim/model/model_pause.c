@@ -1,5 +1,6 @@
 /* Paused hunts in the model. Pauses are numbered. Once active, a version ends all pauses up to the
- * one that it resumes from. */
+ * one that it resumes from. From rules 14 on, no pause counts where the hunt is over, and one that
+ * is logged there begins only then. */
 #include "cluster/base/check.h"
 #include "tests/sim/model/model_state.h"
 #include "tests/sim/model/model_versions.h"
@@ -28,43 +29,32 @@ static uint32_t begun(const struct model *model, uint32_t range, uint16_t hunt)
     return number;
 }
 
-bool model_pause(struct model *model, const struct model_version *pause)
+static bool is_paused(const struct model *model, const struct model_version *at)
 {
-    if (pause->version <= begun(model, pause->range, pause->hunt) ||
-        pause->version <= ended(model, pause))
-        return false;
-    model->pauses = model_list_grow(model->pauses, model->pause_count, sizeof *model->pauses);
-    model->pauses[model->pause_count++] = *pause;
-    return true;
+    return begun(model, at->range, at->hunt) > ended(model, at);
 }
 
-bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch)
-{
-    const struct model_version at = {.range = range, .hunt = hunt, .active_from_epoch = epoch};
-    return begun(model, range, hunt) > ended(model, &at);
-}
-
-static int64_t paused_at_ms(const struct model *model, const struct model_player_command *at)
+static int64_t paused_at_ms(const struct model *model, const struct model_version *at)
 {
     int64_t since_ms = INT64_MAX;
     for (uint32_t i = 0; i < model->pause_count; i++) {
         if (model->pauses[i].range == at->range && model->pauses[i].hunt == at->hunt)
             since_ms = (int64_t)(model->pauses[i].since_us / 1000);
     }
-    return model_paused(model, at->range, at->hunt, at->epoch) ? since_ms : INT64_MAX;
+    return is_paused(model, at) ? since_ms : INT64_MAX;
 }
 
-bool model_roster_closed(const struct model *model, const struct model_player_command *at)
+/* Returns true if the hunt has ended under the version of the epoch `at`, and all later ones. */
+static bool is_over(const struct model *model, const struct model_version *at, uint64_t now_us)
 {
-    if (model->logs[at->range].rules < 13 ||
-        model_version_active(model, at->range, at->hunt, at->epoch) == NULL)
+    const uint64_t epoch = at->active_from_epoch;
+    if (model_version_active(model, at->range, at->hunt, epoch) == NULL)
         return false;
-    const int64_t now_ms = (int64_t)(at->hlc >> 12) / 1000, since_ms = paused_at_ms(model, at);
+    const int64_t now_ms = (int64_t)(now_us / 1000), since_ms = paused_at_ms(model, at);
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct model_version *what = &model->versions[i].what;
         const struct definition *hunt = &model->versions[i].definition;
-        const uint64_t from =
-            what->active_from_epoch > at->epoch ? what->active_from_epoch : at->epoch;
+        const uint64_t from = what->active_from_epoch > epoch ? what->active_from_epoch : epoch;
         if (what->range != at->range || what->hunt != at->hunt ||
             model_version_number(model, at->range, at->hunt, from) != what->version)
             continue;
@@ -73,6 +63,39 @@ bool model_roster_closed(const struct model *model, const struct model_player_co
             return false;
     }
     return true;
+}
+
+bool model_pause(struct model *model, struct model_version *pause, uint64_t stamp)
+{
+    if (pause->version <= begun(model, pause->range, pause->hunt) ||
+        pause->version <= ended(model, pause))
+        return false;
+    const uint64_t times_us[] = {stamp >> 12, model_last_hlc(model, pause->range) >> 12,
+                                 pause->active_from_epoch * model->epoch_ms * 1000};
+    uint64_t logged_us = pause->since_us;
+    for (size_t i = 0; i < sizeof times_us / sizeof times_us[0]; i++)
+        logged_us = times_us[i] > logged_us ? times_us[i] : logged_us;
+    if (model->logs[pause->range].rules >= 14 && is_over(model, pause, logged_us)) {
+        pause->late = !is_over(model, pause, pause->since_us);
+        pause->since_us = logged_us;
+    }
+    model->pauses = model_list_grow(model->pauses, model->pause_count, sizeof *model->pauses);
+    model->pauses[model->pause_count++] = *pause;
+    return true;
+}
+
+bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch,
+                  uint64_t now_us)
+{
+    const struct model_version at = {.range = range, .hunt = hunt, .active_from_epoch = epoch};
+    return is_paused(model, &at) && (model->logs[range].rules < 14 || !is_over(model, &at, now_us));
+}
+
+bool model_roster_closed(const struct model *model, const struct model_player_command *command)
+{
+    const struct model_version at = {
+        .range = command->range, .hunt = command->hunt, .active_from_epoch = command->epoch};
+    return model->logs[at.range].rules >= 13 && is_over(model, &at, command->hlc >> 12);
 }
 
 static void shift_times(struct definition *definition, int64_t paused_at_ms, int64_t by_ms)

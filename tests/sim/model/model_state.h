@@ -187,7 +187,8 @@ const struct version *model_version_waiting(const struct model *model, uint32_t 
 uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t treasure);
 
 /* Returns true if the range's log has the hunt paused in an epoch (model_pause.c). */
-bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
+bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch,
+                  uint64_t now_us);
 
 /* Returns the name of a treasure from any version of its hunt. */
 const char *model_treasure_name(const struct model *model, uint16_t hunt, uint16_t number);

@@ -27,7 +27,7 @@ static bool is_running(const struct model *model, const struct model_reading *re
     const struct version *waiting =
         model_version_waiting(model, reading->range, reading->hunt, reading->epoch);
     const struct definition *newest = waiting != NULL ? &waiting->definition : hunt;
-    return !model_paused(model, reading->range, reading->hunt, reading->epoch) &&
+    return !model_paused(model, reading->range, reading->hunt, reading->epoch, reading->t_us) &&
            (has_opened(reading, hunt) || has_closed(reading, hunt, hunt->late_ms)) &&
            (!has_closed(reading, hunt, 0) || has_opened(reading, newest)) &&
            !has_closed(reading, newest, 0);

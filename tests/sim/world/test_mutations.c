@@ -2,6 +2,7 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "cluster/values/levels.h"
 #include "tests/lib/test.h"
 #include "tests/sim/world/world.h"
 
@@ -160,4 +161,29 @@ TEST(a_leak_through_a_freeze_is_noticed)
 {
     assert_true(count_noticed(1, WORLD_ALTER_FROZEN) > 0);
     assert_true(count_noticed(1, WORLD_THAW) > 0);
+}
+
+/* Splits produce the late pauses. The first seed that has one must fail, and for this reason. */
+static void assert_noticed_in_splits(enum world_mutation mutation, const char *reason)
+{
+    struct world_report report = {0};
+    for (uint64_t seed = 1; !report.mutated; seed++) {
+        assert_in_range(seed, 1, 20);
+        world_run(&(struct world_options){.seed = seed,
+                                          .nodes = 3,
+                                          .seconds = 2,
+                                          .level = RULES_NEWEST,
+                                          .outage = OUTAGE_SPLITS,
+                                          .mutation = mutation},
+                  &report);
+    }
+    if (strstr(report.failure, reason) == NULL)
+        fail_msg("mutation %d was not detected: '%s'", (int)mutation, report.failure);
+}
+
+TEST(a_mistake_with_a_late_pause_is_noticed)
+{
+    assert_noticed_in_splits(WORLD_BACKDATE_PAUSE, "expected ended");
+    assert_noticed_in_splits(WORLD_IGNORE_PAUSE, "not_open");
+    assert_noticed_in_splits(WORLD_BELIEVE_PAUSE, "withdraws");
 }

@@ -299,6 +299,20 @@ TEST(splits_put_every_promise_to_the_test)
     }
 }
 
+TEST(splits_make_pauses_late_for_some_ranges_and_for_all)
+{
+    bool for_some = false, for_all = false;
+    for (uint64_t seed = 1; !for_some || !for_all; seed++) {
+        if (seed > 20)
+            fail_msg("late for some ranges: %d; for all: %d", for_some, for_all);
+        const struct world_report report = run_splits(seed, RULES_NEWEST);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        for_some |= report.late_pauses > 0 && report.lapses == 0;
+        for_all |= report.lapses > 0;
+    }
+}
+
 TEST(a_seed_is_reproducible)
 {
     for (uint64_t seed = 1; seed <= 3; seed++) {

@@ -46,6 +46,9 @@ enum world_mutation {
     WORLD_REPEAT_NAME,       /* a name takes effect twice */
     WORLD_REFUSE_JUDGED,     /* a claim that was judged is refused */
     WORLD_OMIT_PHOTO,        /* a listing lacks the photos of its later pages */
+    WORLD_BACKDATE_PAUSE,    /* a pause holds a hunt that had ended when the range logged it */
+    WORLD_IGNORE_PAUSE,      /* such a pause does not hold the hunt even if its end is moved */
+    WORLD_BELIEVE_PAUSE,     /* nodes withhold `final` for a pause that no range had in time */
 };
 
 /* The lasting outage of a world (world_lasting.c). */
@@ -140,6 +143,8 @@ struct world_report {
     uint64_t once_done, once_refused;   /* answers to requests that were sent once */
     uint64_t once_in_doubt;             /* those without one that took effect */
     uint64_t pauses;                    /* of hunts, in all ranges */
+    uint64_t late_pauses;               /* of those, begun before the end and logged after it */
+    uint64_t lapses;                    /* pauses that came too late for every range */
     uint64_t seqs_wrapped;              /* players whose seqs wrapped around */
     uint64_t corrected;                 /* successful corrections */
     uint64_t returned;                  /* voided awards */

@@ -163,6 +163,7 @@ void check_step(struct world *world, struct node *node)
     check_epochs(world, node);
     levels_check(world, node);
     versions_look(world, node);
+    mutation_alter_pauses(world, node);
     runs_look(world, node);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         if (cluster_range_state(node->core, range) == NULL)

@@ -248,6 +248,12 @@ static void correct(struct world *world)
         accept_answers(world, contest->players[rng_below(&contest->rng, CONTEST_PLAYERS)]);
 }
 
+static bool keeps_final_despite_pauses(struct world *world)
+{
+    const struct node *leader = world_system_leader(world);
+    return leader != NULL && cluster_level(leader->core) >= LEVEL_LATE_PAUSES;
+}
+
 void contest_move(struct world *world, enum contest_move move)
 {
     struct world_contest *contest = &world->contest;
@@ -272,8 +278,11 @@ void contest_move(struct world *world, enum contest_move move)
         publish(world);
         break;
     case MOVE_PAUSE:
+        if (keeps_final_despite_pauses(world))
+            command(world, HUNT_PAUSE);
+        break;
     case MOVE_RESUME:
-        command(world, move == MOVE_PAUSE ? HUNT_PAUSE : HUNT_RESUME);
+        command(world, HUNT_RESUME);
         break;
     case MOVE_REPEAT:
         if (contest->unconfirmed != 0)

@@ -1028,5 +1028,7 @@ bool world_mutate(struct world *world, enum world_mutation mutation);
 bool mutation_drops_entry(struct world *world, uint32_t range, uint64_t index);
 /* Mutates the results that the clients recorded. */
 void mutation_alter_results(struct world *world);
+/* Mutates what a node has stored of late pauses. Call after each of its steps. */
+void mutation_alter_pauses(struct world *world, const struct node *node);
 
 #endif

@@ -1,4 +1,6 @@
 /* Mutations that test the checkers: a check that has never failed proves nothing. */
+#include "cluster/hunt/phase.h"
+#include "cluster/ranges/range_state_internal.h"
 #include "tests/sim/world/world_internal.h"
 
 bool world_mutate(struct world *world, enum world_mutation mutation)
@@ -58,5 +60,48 @@ void mutation_alter_results(struct world *world)
         *other = *find;
         other->result.hlc++;
         other->result.score += result->points;
+    }
+}
+
+static void alter_late_pause(struct world *world, struct range_state *state,
+                             const struct hunt *hunt)
+{
+    const uint64_t bit = UINT64_C(1) << hunt->number;
+    uint64_t *since_us = &state->pauses.newest[hunt->number].since_us;
+    struct range_version newest;
+    if (range_state_pause(state, hunt->number) != hunt->pause.number ||
+        (state->pauses.paused & bit) == 0 || *since_us == hunt->pause.since_us ||
+        !range_state_newest_version(state, hunt->number, &newest))
+        return;
+    const int64_t end_ms = hunt_end_ms(newest.definition);
+    if ((int64_t)(*since_us / 1000) < end_ms) {
+        if (hunt->pause.until_epoch == RECORD_NO_EPOCH && world_mutate(world, WORLD_IGNORE_PAUSE))
+            state->pauses.paused &= ~bit;
+    } else if ((int64_t)(hunt->pause.since_us / 1000) < end_ms &&
+               world_mutate(world, WORLD_BACKDATE_PAUSE)) {
+        *since_us = hunt->pause.since_us;
+    }
+}
+
+void mutation_alter_pauses(struct world *world, const struct node *node)
+{
+    const struct system_state *system = cluster_system(node->core);
+    for (uint32_t i = 0; world->options.mutation != WORLD_TRUE && i < system_state_hunts(system);
+         i++) {
+        struct hunt *hunt = (struct hunt *)(uintptr_t)system_state_hunt(system, i);
+        const struct hunt_version *newest = hunt_newest_active(hunt);
+        if (!hunt->pause.may_lapse || newest == NULL)
+            continue;
+        for (uint32_t range = 0; range < world->settings.ranges; range++) {
+            struct range_state *state = cluster_range_state(node->core, range);
+            if (state != NULL)
+                alter_late_pause(world, state, hunt);
+        }
+        const bool lapsed =
+            hunt->pause.until_epoch != RECORD_NO_EPOCH && newest->resumed < hunt->pause.number;
+        if (lapsed && world_mutate(world, WORLD_BELIEVE_PAUSE)) {
+            hunt->pause.may_lapse = false;
+            hunt->pause.until_epoch = RECORD_NO_EPOCH;
+        }
     }
 }

@@ -40,6 +40,7 @@ struct observed_hunt {
     LIST(struct checker_board) boards;
     LIST(struct hunt_event) undecided; /* `pending` events */
     uint64_t shown[WORLD_NODES_MAX];   /* the last board that was recorded, as a digest */
+    bool old_pause; /* it was paused below LEVEL_LATE_PAUSES, where P3 does not hold for it */
 };
 
 struct world_observer {
@@ -139,6 +140,8 @@ static void take_command(struct world *world, const struct node *node,
     const struct hunt *hunt = system_state_hunt(cluster_system(node->core), command->hunt);
     if (hunt == NULL)
         return;
+    if (command->kind == HUNT_PAUSE && cluster_level(node->core) < LEVEL_LATE_PAUSES)
+        world->observer->hunts[hunt->number].old_pause = true;
     if (command->kind == HUNT_AWAIT_RANGES)
         add_publication(world, node, command->token, world->contest.published);
     else if (command->kind == HUNT_PAUSE)
@@ -181,8 +184,9 @@ static void take_request(struct world *world, const struct node *node,
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-/* Returns the write that a response answers, or NULL. Without a leader its outcome is unknown,
- * unless it was rejected in its own step: `first_new` is the first write of this one. */
+/* Returns the write that a response answers, or NULL. A change says if its outcome is
+ * unknown. That of another write is unknown without a leader, unless it was rejected in its own
+ * step: `first_new` is the first write of this one. */
 static struct observed_write *answer_write(struct world *world, const struct node *node,
                                            const struct effect *effect, uint32_t first_new)
 {
@@ -196,7 +200,9 @@ static struct observed_write *answer_write(struct world *world, const struct nod
         if (write->token != token || write->node != node->number || write->is_change != is_change)
             continue;
         observer->open.items[i] = observer->open.items[--observer->open.count];
-        write->refused = status != STATUS_OK && (status != STATUS_NOT_LEADER || at >= first_new);
+        const bool unknown =
+            is_change ? status == STATUS_UNKNOWN : status == STATUS_NOT_LEADER && at < first_new;
+        write->refused = status != STATUS_OK && !unknown;
         if (status != STATUS_OK)
             return NULL;
         write->change.write.acknowledged_us = now_us(world);
@@ -415,7 +421,8 @@ static void report(struct world *world, const struct hunt *hunt,
     for (int i = 0; i < CHECKER_COUNTS; i++)
         world->report->checked[i] += verdict.counts[i];
     for (int i = 0; i < CHECKER_PROMISES; i++) {
-        if (verdict.violations[i][0] == '\0')
+        if (verdict.violations[i][0] == '\0' ||
+            (i == CHECKER_P3 && world->observer->hunts[hunt->number].old_pause))
             continue;
         world->report->broken[i] = true;
         world_trace(world, "%s: %s", hunt->name.text, verdict.violations[i]);

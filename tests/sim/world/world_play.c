@@ -188,6 +188,8 @@ static struct definition *definition_for(const struct play *play,
     definition->ends = own->ends;
     definition->resumes =
         before != NULL && before->resumes > own->resumes ? before->resumes : own->resumes;
+    if (known->lapsed > definition->resumes)
+        definition->resumes = known->lapsed;
     definition->paused_at_ms = own->paused_at_ms;
     if (!known->amends)
         model_resume(definition, known->from, epoch_ms);
@@ -356,14 +358,15 @@ static void play_pause(struct play *play, const struct reading *reading,
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    const struct model_version pause = {.range = reading->range,
-                                        .since_us = take_u64(&reader),
-                                        .hunt = record->hunt,
-                                        .version = record->version,
-                                        .active_from_epoch = reading->open_epoch};
-    if (!model_pause(play->model, &pause))
+    struct model_version pause = {.range = reading->range,
+                                  .since_us = take_u64(&reader),
+                                  .hunt = record->hunt,
+                                  .version = record->version,
+                                  .active_from_epoch = reading->open_epoch};
+    if (!model_pause(play->model, &pause, record->stamp))
         return;
     play->world->report->pauses++;
+    play->world->report->late_pauses += pause.late;
     (void)model_entry(play->model, reading->range, record->stamp, 0);
 }
 

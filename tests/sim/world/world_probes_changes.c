@@ -65,7 +65,7 @@ static uint32_t deaf_ranges(const struct outage *outage)
 static enum service classify(struct outage *outage, const struct call_answer *answer)
 {
     outage->behind |= deaf_ranges(outage);
-    if (answer->status == STATUS_NOT_LEADER)
+    if (answer->status == STATUS_NOT_LEADER || answer->status == STATUS_UNKNOWN)
         return SERVICE_NO_LEADER;
     if (answer->status == STATUS_NOT_FOUND)
         return SERVICE_REFUSED;

@@ -14,6 +14,7 @@ enum split {
     SPLIT_SIDES,  /* two nodes with a range's quorum are cut off from all others */
     SPLIT_LEADER, /* a range's leader hears all but the system state */
     SPLIT_READER, /* likewise a node that leads nothing, if there is one */
+    SPLIT_SYSTEM, /* the system group loses its quorum, and later commits what its leader logged */
 };
 
 #define MOVES 2
@@ -32,6 +33,8 @@ static const struct story {
     {SPLIT_READER, MOVE_END_NOW, {MOVE_CORRECT, MOVE_EXTEND}, MOVE_END_NOW},
     {SPLIT_READER, MOVE_END_SOON, {MOVE_PAUSE}, MOVE_CORRECT},
     {SPLIT_READER, MOVE_END_SOON, {MOVE_EXTEND}, MOVE_END_SOON},
+    {SPLIT_SYSTEM, MOVE_END_SOON, {MOVE_PAUSE}, MOVE_NONE},
+    {SPLIT_LEADER, MOVE_END_SOON, {MOVE_PAUSE}, MOVE_EXTEND},
 };
 
 #define STORY_COUNT (sizeof stories / sizeof stories[0])
@@ -105,6 +108,25 @@ static void move(struct world *world, enum contest_move move)
         world_fail(world, "liveness: a change of the contest was not answered");
 }
 
+/* The leader logs the request, but cannot replicate it. */
+static void move_without_quorum(struct world *world, enum contest_move move)
+{
+    world->lasting.under_way = true;
+    world_trace(world, "split: the system group");
+    for (uint32_t i = 0; i < world->options.nodes; i++)
+        world->nodes[i].system_cut_until_us = UINT64_MAX;
+    contest_move(world, move);
+}
+
+/* The other nodes return one by one, so that only the longest log can win the election. */
+static void elect_again(struct world *world, const struct node *leader)
+{
+    for (uint32_t i = 0; i < world->options.nodes && !has_leader(world); i++) {
+        world->nodes[(leader->number + i) % world->options.nodes].system_cut_until_us = 0;
+        (void)world_await(world, has_leader, i > 0 ? 2 * contest_lead_us(world, 0) : 0);
+    }
+}
+
 static void tell(struct world *world, const struct story *story)
 {
     struct world_contest *contest = &world->contest;
@@ -115,10 +137,17 @@ static void tell(struct world *world, const struct story *story)
     world_wait(world, contest_lead_us(world, story->before == MOVE_END_NOW ? 3 : 1));
     if (world->report->failed)
         return;
-    strike(world, story->split);
-    for (uint32_t i = 0; i < MOVES; i++)
-        move(world, story->during[i]);
+    const struct node *deposed = story->split == SPLIT_SYSTEM ? world_system_leader(world) : NULL;
+    if (deposed != NULL) {
+        move_without_quorum(world, story->during[0]);
+    } else {
+        strike(world, story->split);
+        for (uint32_t i = 0; i < MOVES; i++)
+            move(world, story->during[i]);
+    }
     world_wait(world, contest_lead_us(world, story->before == MOVE_END_SOON ? 7 : 4));
+    if (deposed != NULL)
+        elect_again(world, deposed);
     lasting_heal(world);
     world_wait(world, contest_lead_us(world, 2));
     move(world, story->after);
@@ -138,6 +167,6 @@ void splits_run(struct world *world)
     contest->scripted = true;
     const uint64_t first = rng_below(&world->lasting.rng, STORY_COUNT);
     for (uint64_t i = 0; i < STORIES && !world->report->failed; i++)
-        tell(world, &stories[(first + 3 * i) % STORY_COUNT]);
+        tell(world, &stories[(first + 5 * i) % STORY_COUNT]);
     contest->scripted = false;
 }

@@ -16,6 +16,7 @@ struct in_force {
 struct world_versions {
     struct known_hunt_version *list;
     uint32_t count, capacity;
+    uint32_t lapsed[WORLD_HUNTS_MAX]; /* the newest pause for which LAPSE was proposed */
     struct node_knowledge {
         uint64_t digest, epoch; /* from which `now` was computed */
         struct in_force now;
@@ -116,6 +117,9 @@ static void note_version(struct world *world, uint32_t level, const struct hunt 
                    hunt->name.text);
     if (known->from == RECORD_NO_EPOCH && known->amends && known->definition->paused_at_ms != 0)
         check_extended(world, known, version);
+    if (known->from == RECORD_NO_EPOCH && version->resumed != 0 &&
+        version->resumed == world->versions->lapsed[hunt->number])
+        known->lapsed = version->resumed;
     known->from = version->active_from_epoch;
     known->dates_treasures |= level >= LEVEL_VERSIONS && version->definition != NULL;
     if (hunt_version_confirmed(version))
@@ -202,11 +206,33 @@ static struct acceptance *acceptance_at(struct range_acceptances *range, uint64_
     return &range->list[index];
 }
 
+/* The ranges drop a pause that has lapsed with the next version. */
+static void note_lapses(struct world *world, const struct effect *effect)
+{
+    for (uint32_t i = 0; i < effect->append.count; i++) {
+        const struct log_entry *entry = &effect->append.entries[i];
+        struct record record;
+        if (entry->type != ENTRY_COMMAND ||
+            record_decode(&record, entry->data, entry->bytes) != STATUS_OK ||
+            record.kind != RECORD_LAPSE)
+            continue;
+        struct reader reader;
+        reader_init(&reader, record.body, record.body_bytes);
+        const uint32_t number = take_u32(&reader);
+        if (number > world->versions->lapsed[record.hunt]) {
+            world->versions->lapsed[record.hunt] = number;
+            world->report->lapses++;
+        }
+    }
+}
+
 /* The actions were accepted between the last idle moment and now. The clock may have gone back. */
 void versions_appended(struct world *world, const struct node *node, const struct effect *effect)
 {
     const struct node_knowledge *knowledge = &world->versions->nodes[node->number];
     uint64_t term;
+    if (effect->group == GROUP_SYSTEM)
+        note_lapses(world, effect);
     if (effect->group == GROUP_SYSTEM || !cluster_leads(node->core, effect->group, &term))
         return;
     refresh(world, node);

@@ -13,6 +13,8 @@ struct known_hunt_version {
     uint32_t version;
     struct definition *definition; /* as defined: a pause has yet to shift its times */
     bool amends;
+    uint32_t
+        lapsed; /* a pause that had lapsed before it, and that it ends in the ranges; 0: none */
     /* The system group still had it at LEVEL_VERSIONS, so its treasures count as active from `from`
      * even in a range that skips it. */
     bool dates_treasures;

@@ -685,7 +685,7 @@ TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
     define(2, 20);
     rig_run(&rig, 3000);
     assert_int_equal(rig.defined_count, 2);
-    assert_int_equal(rig.defined.status, STATUS_NOT_LEADER);
+    assert_int_equal(rig.defined.status, STATUS_UNKNOWN);
     assert_false(cluster_busy(rig.nodes[old].core));
     rig_fini(&rig);
 }

@@ -859,6 +859,7 @@ static void assert_hunt_is_restored(struct system_state *system)
     (void)write_and_read(system, &again);
     const struct hunt *a = system_state_hunt(system, 0), *b = system_state_hunt(again, 0);
     assert_int_equal(a->pause.number, b->pause.number);
+    assert_int_equal(a->pause.may_lapse, b->pause.may_lapse);
     assert_int_equal(a->pause.since_us, b->pause.since_us);
     assert_int_equal(a->pause.until_epoch, b->pause.until_epoch);
     assert_string_equal(a->message, b->message);
@@ -890,6 +891,42 @@ TEST(a_hunts_pause_and_rollouts_are_in_the_snapshot_at_each_step)
     const struct hunt *hunt = system_state_hunt(system, 0);
     assert_int_equal(hunt->versions[1].resumed, 1);
     assert_true(hunt->first_epochs[1] != 0 && hunt->deleted_in != 0);
+    system_state_free(system);
+}
+
+static enum status lapse(struct system_state *system, uint8_t pause, uint32_t version)
+{
+    const uint8_t number[sizeof(uint32_t)] = {pause};
+    const struct record record = {.kind = RECORD_LAPSE,
+                                  .rules = RULES_NEWEST,
+                                  .version = version,
+                                  .body = number,
+                                  .body_bytes = sizeof number};
+    return apply(system, &record).status;
+}
+
+TEST(a_lapse_ends_only_the_pause_that_it_names_and_only_under_the_newest_version)
+{
+    struct system_state *system = founded();
+    assert_int_equal(apply_level(system, RULES_NEWEST, &(struct left_out){0}), STATUS_OK);
+    assert_int_equal(define(system, hunt_of("harbour", "a b")).status, STATUS_OK);
+    command(system, RECORD_ACTIVATE, "");
+    const struct hunt *hunt = system_state_hunt(system, 0);
+    assert_int_equal(lapse(system, 0, 1), STATUS_INVALID);
+    command(system, RECORD_PAUSE, "");
+    assert_int_equal(lapse(system, 1, 1), STATUS_OK);
+    assert_false(hunt_paused(hunt, hunt->pause.since_us / 1000 / settings.epoch_ms));
+    assert_int_equal(hunt->newest, 1);
+    assert_hunt_is_restored(system);
+
+    command(system, RECORD_PAUSE, "");
+    assert_int_equal(lapse(system, 1, 1), STATUS_INVALID);
+    assert_int_equal(define(system, hunt_of("harbour", "a b c")).status, STATUS_OK);
+    assert_int_equal(lapse(system, 2, 1), STATUS_INVALID);
+    command(system, RECORD_ACTIVATE, "");
+    assert_int_equal(lapse(system, 2, 1), STATUS_INVALID);
+    assert_int_equal(hunt->pause.until_epoch, RECORD_NO_EPOCH);
+    assert_int_equal(hunt->versions[1].resumed, 1);
     system_state_free(system);
 }
 

@@ -77,6 +77,7 @@ static const struct record samples[] = {
     {.kind = RECORD_HASH_START, .rules = 12, .hunt = 6, .player = {{1, 2, 3}}},
     {.kind = RECORD_RERUN, .rules = 12, .hunt = 6, .epoch = 8, .body = body, .body_bytes = 1},
     {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
+    {.kind = RECORD_LAPSE, .rules = 14, .hunt = 6, .version = 7, .body = body, .body_bytes = 4},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])

@@ -264,7 +264,8 @@ void node_member_command(struct node *node, const struct member_command *command
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     event.member_state.token = asked->token;
-    stage_step(node, &event);
+    if (!node->deaf)
+        stage_step(node, &event);
 }
 
 void node_change_settings(struct node *node, const struct settings_change *change,
@@ -274,7 +275,8 @@ void node_change_settings(struct node *node, const struct settings_change *chang
     asked->on_defined = fn;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS, .settings_command = {.token = asked->token, .change = *change}};
-    stage_step(node, &event);
+    if (!node->deaf)
+        stage_step(node, &event);
 }
 
 void node_hunt_command(struct node *node, const struct hunt_command *command, node_defined_fn *fn,
@@ -316,8 +318,10 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
 {
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    stage_step(node, &(struct cluster_event){.kind = EVENT_BACKED_UP,
-                                             .backed_up = {.token = asked->token, .epoch = epoch}});
+    if (!node->deaf)
+        stage_step(node,
+                   &(struct cluster_event){.kind = EVENT_BACKED_UP,
+                                           .backed_up = {.token = asked->token, .epoch = epoch}});
 }
 
 /* There is no disk to back up. */

@@ -52,7 +52,7 @@ TEST_FIXTURE(open_with_full_queue, close_stage);
 static void fail_proposal(struct stage *stage, uint64_t token)
 {
     const struct effect failure = {.kind = EFFECT_DEFINED,
-                                   .defined = {.token = token, .status = STATUS_NOT_LEADER}};
+                                   .defined = {.token = token, .status = STATUS_UNKNOWN}};
     stage_carry_out(&stage->node, &failure);
 }
 
@@ -64,7 +64,7 @@ TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue)
     fail_proposal(stage, stage->node.last_token);
     for (unsigned i = 0; i < UPLOADS; i++) {
         finish_upload(stage, fds[i]);
-        assert_status(i == 0 ? 503 : 200);
+        assert_status(i == 0 ? 504 : 200);
     }
     json_t *list = get_json(stage, "/v1/hunts/harbour/files");
     assert_int_equal(json_array_size(json_object_get(list, "files")), UPLOADS - 1);
@@ -135,6 +135,6 @@ TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
     fail_proposal(stage, token);
     for (unsigned i = 0; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
         finish_upload(stage, fds[i]);
-        assert_status(i == 0 ? 503 : 200);
+        assert_status(i == 0 ? 504 : 200);
     }
 }

@@ -528,6 +528,14 @@ TEST(a_lost_write_has_an_unknown_outcome)
     assert_int_equal(frame_count, 1);
 }
 
+TEST(a_lost_write_to_the_system_group_has_an_unknown_outcome_even_if_idempotent)
+{
+    struct stage *stage = *state;
+    end(stage, begin(stage, &(struct asking){.method = "POST", .path = SYSTEM_PATH, .body = ""}));
+    assert_problem(504, "unknown", "");
+    assert_int_equal(frame_count, 1);
+}
+
 /* A second ban could undo an unban that was acknowledged in between. */
 TEST(a_lost_correction_is_not_resent)
 {

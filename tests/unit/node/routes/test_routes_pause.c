@@ -185,6 +185,52 @@ TEST(a_command_that_a_deletion_overtakes_gets_404)
     }
 }
 
+/* The core does not get the request, whose proposal fails with this status instead. */
+static void fail_proposal(struct stage *stage, const struct asking *asking, enum status status)
+{
+    const uint64_t token = stage->node.last_token + 1;
+    const int fd = stage_connect(stage);
+    stage->node.deaf = true;
+    stage_send(fd, asking);
+    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+        stage_turn(stage);
+    stage->node.deaf = false;
+    if (stage->node.last_token != token)
+        fail_msg("%s %s proposed nothing", asking->method, asking->path);
+    stage_carry_out(&stage->node, &(struct effect){.kind = EFFECT_DEFINED,
+                                                   .defined = {.token = token, .status = status}});
+    stage_receive(stage, fd, &reply);
+    (void)close(fd);
+}
+
+TEST(a_change_that_may_still_commit_gets_504_and_one_that_was_not_proposed_503)
+{
+    struct stage *stage = *state;
+    static const char json[] = "application/json";
+    static const struct asking askings[] = {
+        {.method = "PUT", .path = PAUSE, .type = json, .body = "{}"},
+        {.method = "DELETE", .path = PAUSE},
+        {.method = "PUT", .path = PATH "/message", .type = json, .body = "{\"text\":\"Rain\"}"},
+        {.method = "DELETE", .path = PATH "/message"},
+        {.method = "DELETE", .path = PATH},
+        {.method = "DELETE", .path = PATH "/organiser"},
+        {.method = "POST", .path = PATH "/runs", .headers = "If-Match: *\r\n", .body = ""},
+        {.method = "PATCH",
+         .path = "/v1/cluster/settings",
+         .type = json,
+         .body = "{\"players_max\":2000}"},
+        {.method = "POST", .path = "/v1/backup?epoch=1", .body = ""},
+        {.method = "DELETE", .path = "/v1/cluster/nodes/n1/drain"},
+    };
+    put_json(stage, PAUSE, "{}");
+    for (size_t i = 0; i < sizeof askings / sizeof askings[0]; i++) {
+        fail_proposal(stage, &askings[i], STATUS_UNKNOWN);
+        assert_problem(504, "unknown", "");
+        fail_proposal(stage, &askings[i], STATUS_NOT_LEADER);
+        assert_problem(503, "no_leader", "");
+    }
+}
+
 /* A 404 would tell an administrator who revokes a link that the hunt is gone with it. */
 TEST(a_command_that_a_new_run_overtakes_can_be_retried)
 {

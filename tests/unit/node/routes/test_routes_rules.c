@@ -306,6 +306,8 @@ TEST(upload_failures_map_to_problems)
     assert_problem(422, "invalid_hunt", "");
     put_and_become(stage, STATUS_TOO_LARGE);
     assert_problem(422, "too_large", "");
+    put_and_become(stage, STATUS_UNKNOWN);
+    assert_problem(504, "unknown", "");
     put_and_become(stage, STATUS_NOT_LEADER);
     assert_problem(503, "no_leader", "");
     assert_non_null(strstr(reply.head, "\r\nRetry-After: 1"));
@@ -372,6 +374,7 @@ TEST(an_upload_that_expires_during_its_rollout_has_an_unknown_outcome)
     static struct effect unused;
     stage->node.frozen = true; /* without ticks the rollout stays in progress */
     define_quay(stage, &unused);
-    put_and_become(stage, STATUS_NOT_LEADER);
+    put_and_become(stage, STATUS_UNKNOWN);
     assert_problem(504, "unknown", "");
+    assert_true(body_has("still being rolled out"));
 }

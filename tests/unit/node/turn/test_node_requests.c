@@ -212,6 +212,16 @@ TEST(queries_and_definitions_are_answered_or_time_out)
     assert_string_equal(fixture->story, "answer ok defined conflict answer not leader ");
 }
 
+TEST(a_proposal_that_expires_has_an_unknown_outcome)
+{
+    struct fixture *fixture = *state;
+    requests_call_defined(fixture->requests, requests_add(fixture->requests, 0), on_defined,
+                          fixture);
+    assert_int_equal(give_up_all(fixture), 1);
+    requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
+    assert_string_equal(fixture->story, "defined unknown outcome ");
+}
+
 TEST(strange_tokens_are_ignored)
 {
     struct fixture *fixture = *state;

@@ -382,3 +382,249 @@ TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
     assert_int_equal(STATUS_OK, execute(joining(1, "Team", true)).status);
     assert_int_equal(2, engine_named(play_leading(&play, 0)));
 }
+
+/* --- Late pauses ------------------------------------------------------------------------------ */
+
+static void start_pausing(void)
+{
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+              &(struct cluster_event){.kind = EVENT_HUNT,
+                                      .hunt_command = {.token = ++play.token, .kind = HUNT_PAUSE}});
+}
+
+/* A new player claims in the range. OUTCOME_NOT_OPEN stands for a pause. */
+static void assert_claim(uint32_t range, enum outcome outcome)
+{
+    uint32_t player = 1;
+    while (play.seqs[range][player] != 0)
+        player++;
+    const struct result result = claim_in(PLAY_HUNT, range, player, PLAY_OWN);
+    assert_int_equal(outcome, result.outcome);
+    assert_int_equal(outcome == OUTCOME_NOT_OPEN ? WHY_PAUSED : WHY_NONE, result.why);
+}
+
+static void assert_all_claims(enum outcome outcome)
+{
+    for (uint32_t range = 0; range < RANGES; range++)
+        assert_claim(range, outcome);
+}
+
+static bool shows_pause(uint32_t node)
+{
+    return cluster_hunt_paused(core(node), system_state_hunt(system_of(node), PLAY_HUNT),
+                               rig_epoch(rig));
+}
+
+static void assert_final_until(int64_t ms)
+{
+    for (; now_ms() < ms; rig_run(rig, 1)) {
+        for (uint32_t node = 0; node < 3; node++) {
+            assert_true(is_final(node));
+            assert_false(shows_pause(node));
+        }
+    }
+}
+
+/* The system group loses its quorum with a pause in its leader's log, and the board becomes final.
+ * Then a follower returns, which can only elect that leader again. */
+static void commit_a_pause_after_the_end(uint32_t level)
+{
+    const int64_t end_ms = begin_closing(level);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    assert_int_equal(STATUS_OK, execute(joining(0, "Foxes", false)).status);
+    rig->silent_group = GROUP_SYSTEM;
+    start_pausing();
+    assert_int_equal(STATUS_UNKNOWN, await_reply(rig->defined_count)->status);
+    run_until_ms(end_ms);
+    await_final();
+    rig->silent_group = RIG_NO_GROUP;
+    rig->nodes[(leader + 1) % 3].deaf_to = GROUP_SYSTEM;
+}
+
+static enum status rename_first_player(void)
+{
+    struct player_command naming = play_naming(&play.players[0][0], "Renamed");
+    naming.generation = 1;
+    return execute(naming).status;
+}
+
+static void assert_lapsed(void)
+{
+    const struct hunt *hunt = system_hunt(PLAY_HUNT);
+    assert_int_equal(1, hunt->pause.number);
+    assert_false(hunt_paused(hunt, rig_epoch(rig)));
+    assert_int_equal(2, hunt->newest);
+    assert_int_equal(
+        1, play_count_records(&play, rig_leader(rig, GROUP_SYSTEM), GROUP_SYSTEM, 1, RECORD_LAPSE));
+}
+
+TEST(a_pause_that_commits_after_the_end_lapses_and_the_board_stays_final)
+{
+    commit_a_pause_after_the_end(0);
+    assert_final_until(now_ms() + 4 * EPOCH_MS);
+    assert_lapsed();
+    assert_int_equal(STATUS_ENDED, rename_first_player());
+    assert_int_equal(STATUS_ENDED, execute(joining(1, "Stranger", false)).status);
+    assert_all_claims(OUTCOME_ENDED);
+    assert_int_equal(STATUS_INVALID, command(HUNT_RESUME, true)->status);
+    assert_final_until(now_ms() + 3 * EPOCH_MS);
+}
+
+TEST(at_level_13_a_pause_that_commits_after_the_end_reopens_the_hunt)
+{
+    commit_a_pause_after_the_end(LEVEL_LATE_PAUSES - 1);
+    RIG_AWAIT(rig, !is_final(0) && !is_final(1) && !is_final(2), 4 * EPOCH_MS);
+    assert_not_final_until(now_ms() + 2 * EPOCH_MS);
+    assert_int_equal(STATUS_OK, rename_first_player());
+    assert_all_claims(OUTCOME_NOT_OPEN);
+}
+
+/* The pause commits at once, but the ranges log it a few milliseconds too late. */
+static void pause_at_the_last_moment(void)
+{
+    run_until_ms(begin_closing(0) - 1);
+    const struct rig_defined *paused = command(HUNT_PAUSE, false);
+    assert_int_equal(STATUS_OK, paused->status);
+    assert_int_equal(0, paused->missing_count);
+}
+
+TEST(an_acknowledged_pause_lapses_too_and_does_not_hold_a_later_extension)
+{
+    pause_at_the_last_moment();
+    await_final();
+    assert_final_until(now_ms() + EPOCH_MS);
+    assert_lapsed();
+    play_define(&play, closing_hunt(now_ms() + 60000));
+    run_until_in_force(PLAY_HUNT);
+    assert_all_claims(OUTCOME_FOUND);
+}
+
+TEST(a_resume_before_the_lapse_extends_the_hunt)
+{
+    pause_at_the_last_moment();
+    const int64_t since_ms = (int64_t)(system_hunt(PLAY_HUNT)->pause.since_us / 1000);
+    const int64_t end_ms = hunt_newest_active(system_hunt(PLAY_HUNT))->definition->closes_at_ms;
+    const int64_t resumed_ms = (int64_t)command(HUNT_RESUME, true)->active_from_epoch * EPOCH_MS;
+    assert_int_equal(resumed_ms + end_ms - since_ms,
+                     hunt_newest_active(system_hunt(PLAY_HUNT))->definition->closes_at_ms);
+}
+
+TEST(a_pause_that_every_range_has_in_time_holds_the_hunt_beyond_its_end)
+{
+    const int64_t end_ms = begin_closing(0);
+    assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
+    assert_not_final_until(end_ms + 3 * EPOCH_MS);
+    assert_true(shows_pause(0));
+    assert_all_claims(OUTCOME_NOT_OPEN);
+    assert_int_equal(STATUS_OK, command(HUNT_RESUME, true)->status);
+    run_until_in_force(PLAY_HUNT);
+    assert_all_claims(OUTCOME_FOUND);
+}
+
+/* Returns after the end, with `late_range` still unaware of the pause. */
+static void pause_only_some_ranges_in_time(void)
+{
+    const int64_t end_ms = begin_closing(0);
+    assert_int_equal(OUTCOME_FOUND, claim_in(PLAY_HUNT, 0, 0, PLAY_OWN).outcome);
+    cut_a_leader_off_from_the_system();
+    assert_int_not_equal(0, command(HUNT_PAUSE, false)->missing_count);
+    assert_not_final_until(end_ms + EPOCH_MS);
+}
+
+static void assert_held_only_where_paused_in_time(void)
+{
+    assert_int_equal(1, range_state_pause(leading(late_range), PLAY_HUNT));
+    assert_claim(late_range, OUTCOME_ENDED);
+    assert_claim(prompt_range, OUTCOME_NOT_OPEN);
+}
+
+TEST(a_pause_that_only_some_ranges_have_in_time_holds_until_a_resume_reopens_all)
+{
+    pause_only_some_ranges_in_time();
+    let_the_leader_hear();
+    assert_not_final_until(now_ms() + 3 * EPOCH_MS);
+    assert_true(shows_pause(late_node));
+    assert_held_only_where_paused_in_time();
+    assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
+    assert_int_equal(STATUS_OK, command(HUNT_RESUME, true)->status);
+    run_until_in_force(PLAY_HUNT);
+    assert_all_claims(OUTCOME_FOUND);
+}
+
+TEST(a_later_end_pauses_the_range_that_had_the_pause_too_late)
+{
+    pause_only_some_ranges_in_time();
+    let_the_leader_hear();
+    play_define(&play, closing_hunt(now_ms() + 60000));
+    run_until_in_force(PLAY_HUNT);
+    assert_all_claims(OUTCOME_NOT_OPEN);
+}
+
+static void recover_from_first_node(void)
+{
+    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
+    rig->fate = NULL;
+    play_power_off(&play);
+    rig_run(rig, EPOCH_MS);
+    recover_alone(0, 1, 77);
+}
+
+TEST(a_recovery_keeps_each_ranges_own_start_of_a_pause)
+{
+    pause_only_some_ranges_in_time();
+    let_the_leader_hear();
+    recover_from_first_node();
+    assert_held_only_where_paused_in_time();
+}
+
+TEST(a_recovery_does_not_reopen_a_range_that_has_ended_without_the_pause)
+{
+    pause_only_some_ranges_in_time();
+    recover_from_first_node();
+    assert_held_only_where_paused_in_time();
+}
+
+/* A range whose leader has yet to hear of the rise would take such a pause by the old rules. */
+TEST(a_pause_from_level_13_does_not_lapse)
+{
+    const int64_t end_ms = begin_closing(LEVEL_LATE_PAUSES - 1);
+    assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
+    upgrade();
+    RIG_AWAIT(rig, cluster_level(core(0)) >= LEVEL_LATE_PAUSES, 10000);
+    assert_false(system_hunt(PLAY_HUNT)->pause.may_lapse);
+    assert_not_final_until(end_ms + 8 * EPOCH_MS);
+}
+
+static struct engine_corrected correct(struct correction correction)
+{
+    rig_event(
+        rig, rig_leader(rig, 0),
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++play.token, .correction = &correction}});
+    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, rig->answer.status);
+    return rig->answer.corrected;
+}
+
+TEST(a_pause_after_the_end_does_not_keep_a_prize_from_being_passed_on)
+{
+    const int64_t end_ms = begin_closing(0);
+    claim_prize(0, 2, 2);
+    const uint64_t as_of = play_answer(&play, &play.sent[1])->hlc;
+    run_until_ms(end_ms);
+    await_final();
+    assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
+    (void)correct(
+        (struct correction){.kind = CORRECTION_VOID, .player = play.players[0][0], .seq = 1});
+    rig_run(rig, 3 * EPOCH_MS);
+    const struct correction grant = {
+        .kind = CORRECTION_GRANT,
+        .player = play.players[0][1],
+        .key = hunt_newest_active(system_hunt(PLAY_HUNT))->definition->treasures[PLAY_RARE].id,
+        .as_of = as_of};
+    assert_int_equal(STATUS_OK, correct(grant).status);
+    rig_run(rig, 3 * EPOCH_MS);
+    struct board_entry place;
+    assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &grant.player, &place));
+    assert_int_equal(PLAY_RARE_POINTS, place.score);
+}
