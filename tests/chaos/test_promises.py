@@ -229,6 +229,13 @@ class FinalBoards(Case):
         self.accepts(order("pause", 198), *resumed, board(207))
         self.accepts(order("pause", 201), board(202))
 
+    def test_a_pause_that_commits_after_the_end_neither_changes_a_board_nor_withdraws_the_flag(self) -> None:
+        late = [order("pause", 203, tries=2, asked_s=198), board(201)]
+        self.accepts(*late, board(204), level=14)
+        self.rejects("differs in players", *late, board(204, players=6), level=14)
+        self.rejects("is not in epoch 204", *late, board(204, final=False), level=14)
+        self.accepts(*late, board(204, final=False), level=13)
+
     def test_a_partial_board_is_not_final(self) -> None:
         self.rejects("lacks a range", board(202, state="partial"))
 

@@ -196,6 +196,15 @@ class Pauses(Case):
             held = claim("anna", number, 120, FIRST, outcome="not_open", why="paused")
             self.assertEqual(len(replayed(resumed([held], [FIRST, version(2, 100)]))[1]), findings)
 
+    def test_a_pause_after_the_end_holds_nothing_from_level_14(self) -> None:
+        first, second = closing(1, 1, "01:30"), closing(2, 100, "01:30")
+        history = [claim("anna", 0, 80, first), {**claim("anna", 0, 97, first, **ENDED), "seq": 2}]
+        for since_s, level, is_valid in ((95, 14, True), (95, 13, False), (85, 14, False)):
+            made = resumed(history, [first, second], since_s)
+            made.run["level"] = level
+            findings = replayed(made)[1]
+            self.assertEqual("a claim was judged while the hunt was paused" not in findings, is_valid, findings)
+
     def test_an_extension_goes_by_the_phase_in_which_the_pause_began(self) -> None:
         hunt = replace(Hunt.read(FIRST, 1000), closes_us=100, late_us=50)
         for level, since_us, by_us, expected in ((12, 99, 7, (107, 50)), (12, 100, 7, (100, 57)),

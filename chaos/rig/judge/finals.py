@@ -9,7 +9,7 @@ from collections.abc import Container
 from judge.erasures import OFF_US
 from judge.evidence import Json
 from judge.findings import Findings
-from judge.timeline import CORRECTIONS, NEVER, Receipt, Stamp, Timeline
+from judge.timeline import CORRECTIONS, LATE_PAUSES_LEVEL, NEVER, Receipt, Stamp, Timeline, level_since
 
 
 def epoch_of(page: Json) -> int:
@@ -29,6 +29,9 @@ class Finals:
         self.boards = [page for kind in ("latest", "board") for page in timeline.evidence.shown(kind)
                        if timeline.end_of(epoch_of(page)) > timeline.holds_us]
         self.writes = timeline.corrections() + [(one.sent_us, one.acknowledged_us) for one in timeline.versions]
+        lapses_us = level_since(timeline.evidence.run, LATE_PAUSES_LEVEL)[1]
+        # An earlier level withdraws the flag for a pause that commits after the end.
+        self.keeps_flag = all(one.sent_us >= lapses_us for one in timeline.requests if one.what == "pause")
         self.compared = 0  # final boards that had to equal that of a later epoch
 
     def check(self) -> None:
@@ -97,4 +100,9 @@ class Finals:
         for other in later:
             if changed := differences(page["body"], other["body"]):
                 self._add(page, f"differs in {', '.join(changed)} in epoch {epoch_of(other)}, without a write", other)
+                return
+            # A board that is read by its epoch never has the flag.
+            if self.keeps_flag and other["page"] == "latest" and other["at_us"] < changed_us and not (
+                    other["body"].get("final") or "frozen_epoch" in other["body"]):
+                self._add(page, f"is not in epoch {epoch_of(other)} at {other['node']}, without a write", other)
                 return

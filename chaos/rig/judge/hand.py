@@ -11,6 +11,7 @@ from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json
 from judge.findings import Findings
 from judge.operations import Operation, event, showing
+from judge.timeline import LATE_PAUSES_LEVEL, level_since
 from judge.versions import Versions
 
 # A try that had no answer may lie somewhere on its way, and be carried out behind another one that had.
@@ -190,6 +191,13 @@ class Hand:
                 t_us < pause.until_us or self.versions.may_lack(number, pause.version, t_us)) for pause in self.pauses):
             self.findings.add("exact", "an action was rejected as paused while the hunt was running", answer=line)
 
+    def _may_have_ended_first(self, pause: Pause, result: Json) -> bool:
+        """From level 14, a pause holds nothing in a range that takes it after the hunt has ended."""
+        t_us = int(result["hlc"]) >> 12
+        taken_us = t_us if result["range"] in pause.missing else min(t_us, pause.told_us + OFF_US)
+        return (result["outcome"] == "ended" and t_us >= level_since(self.evidence.run, LATE_PAUSES_LEVEL)[0]
+                and any(hunt.has_closed(taken_us - hunt.late_us) for hunt in self.versions.judging(result)))
+
     def check_pauses(self, actions: Iterable[Action]) -> None:
         """Once a range has taken a pause it judges nothing until the end."""
         judged = [action for action in actions if action.answers and "hlc" in action.first]
@@ -204,7 +212,7 @@ class Hand:
                         first[result["range"]] = min(hlc, first.get(result["range"], hlc))
             for action in judged:
                 hlc, number = int(action.first["hlc"]), action.first["range"]
-                if hlc >> 12 >= pause.until_us:
+                if hlc >> 12 >= pause.until_us or self._may_have_ended_first(pause, action.first):
                     continue
                 known = number not in pause.missing and action.invoked_us > pause.told_us
                 if known or first.get(number, hlc) < hlc:

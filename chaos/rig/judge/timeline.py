@@ -10,6 +10,7 @@ from judge.evidence import Evidence, Json, gather
 from judge.rules import ACCEPTED, Hunt
 
 RESULTS_LEVEL = 13  # the first that promises P1 to P4
+LATE_PAUSES_LEVEL = 14  # from which a pause holds nothing in a range where the hunt has ended
 RISE_US = 5000000  # for the ranges to follow the system group to a new level
 NEVER = math.inf
 
