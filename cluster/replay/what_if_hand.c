@@ -93,9 +93,13 @@ static bool substitute(struct what_if *what_if, struct what_if_lane *lane,
 /* Applies a correction that only takes the grant's stamps. It leaves the player's ban as it is, or
  * is backdated to a stamp that no attempt has. */
 static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
-                       const struct correction *grant, bool banned)
+                       const struct correction *grant)
 {
-    const struct correction neutral = {.kind = banned ? CORRECTION_BAN : CORRECTION_UNBAN,
+    /* The ban may differ from the real history's, in which the player may not even exist. */
+    struct player_page *page = arena_take(&what_if->arena, sizeof *page);
+    const struct moment moment = {.rules = range_state_rules(lane->changed)};
+    engine_player(range_state_engine(lane->changed), grant->hunt, &grant->player, &moment, page);
+    const struct correction neutral = {.kind = page->banned ? CORRECTION_BAN : CORRECTION_UNBAN,
                                        .hunt = grant->hunt,
                                        .player = grant->player};
     struct correction refused = *grant;
@@ -115,7 +119,7 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
     const bool read = correction_read(&grant, &lane->record);
     CHECK(read); /* or it would have been ignored */
     if (!added_find(played.corrected))
-        return omit_grant(what_if, lane, &grant, played.corrected->since != 0);
+        return omit_grant(what_if, lane, &grant);
     if (grant.as_of != 0)
         grant.as_of = engine_translate_as_of(range_state_engine(lane->played),
                                              range_state_engine(lane->changed), &grant);
