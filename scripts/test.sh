@@ -148,7 +148,7 @@ build_gate() {
     start_background_build tsan full
     start_background_build asan-quick full
     start_background_tests release -L '^(lint|sim)$' -LE '^soak$' -E '^lint_tidy$'
-    start_background_tests dev -R '^lint_tidy$'
+    GLIBC_TUNABLES=$COMPILER_TUNABLES start_background_tests dev -R '^lint_tidy$'
 }
 
 # The whole gate on one machine. It runs the tests of all parts, in an order that keeps every core busy.

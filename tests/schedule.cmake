@@ -8,7 +8,7 @@ set(slots_per_core 100)
 set(slots_min 16)
 
 # A test with real nodes uses the CPU in bursts, and has timeouts. Linters, simulations and builds use what it leaves.
-set(burst_percent 115)
+set(burst_percent 110)
 
 # How much more CPU a test needs under a sanitizer than durations.txt says.
 set(sanitizer_percent 400)
