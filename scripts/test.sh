@@ -253,13 +253,13 @@ dev_test() {
     durations) record_durations ;;
     list)
         install_missing "${BUILD_PACKAGES[@]}" >&2
-        configure "${2-dev}"
-        test_names "${2-dev}"
+        configure "${2-release}"
+        test_names "${2-release}"
         ;;
     *)
         if [[ $1 == *:* ]]; then export CAIRN_ONLY=${1#*:}; fi
         begin install_test_tools
-        step "$1" test_some "${1%%:*}" "${2-dev}"
+        step "$1" test_some "${1%%:*}" "${2-release}"
         ;;
     esac
 }

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from harness.client import Endpoint
 
 SOURCE = Path(__file__).resolve().parents[2]
-BIN = os.path.abspath(os.environ.get("CAIRN_BIN", SOURCE / "build/dev/bin"))
+BIN = os.path.abspath(os.environ.get("CAIRN_BIN", SOURCE / "build/release/bin"))
 
 
 class Result(NamedTuple):

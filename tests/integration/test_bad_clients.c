@@ -355,7 +355,7 @@ TEST(an_attack_is_refused_altogether)
     start(test, "limits.request_ms=8000");
     (void)snprintf(command, sizeof command,
                    "'%s/cairn-attack' --target http://127.0.0.1:%u --seconds 11 --rate 0 --json",
-                   folder != NULL ? folder : "build/dev/bin", (unsigned)test->process.port);
+                   folder != NULL ? folder : "build/release/bin", (unsigned)test->process.port);
     FILE *attack = popen(command, "r");
     assert_non_null(attack);
     while (fgets(line, sizeof line, attack) == NULL && !feof(attack))

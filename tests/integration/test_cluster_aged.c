@@ -81,7 +81,8 @@ TEST(a_backup_is_restored_and_grows_to_five_nodes)
     struct fleet *fleet = start_under_load(state);
     char cairnctl[4 * PROCESS_PATH_BYTES], node[32], file[OPTION_BYTES];
     const char *bin = getenv("CAIRN_BIN");
-    (void)snprintf(cairnctl, sizeof cairnctl, "%s/cairnctl", bin != NULL ? bin : "build/dev/bin");
+    (void)snprintf(cairnctl, sizeof cairnctl, "%s/cairnctl",
+                   bin != NULL ? bin : "build/release/bin");
     (void)snprintf(node, sizeof node, "http://127.0.0.1:%u", (unsigned)fleet->list[4].port);
     (void)snprintf(file, sizeof file, "%s/backup.cairn", fleet->list[0].folder);
     fleet_play(fleet, PLAY_MS);

@@ -126,9 +126,10 @@ static void check_that_it_says_so(struct test *test, bool full)
     const struct answer answer = ask(test, "GET", "/readyz", "");
     assert_int_equal(answer.status, 200);
     assert_int_equal(strstr(answer.body, words) != NULL, full);
-    (void)snprintf(
-        command, sizeof command, "\"%s/cairnctl\" --node http://127.0.0.1:%u status | grep -q '%s'",
-        programs != NULL ? programs : "build/dev/bin", (unsigned)test->single.process.port, words);
+    (void)snprintf(command, sizeof command,
+                   "\"%s/cairnctl\" --node http://127.0.0.1:%u status | grep -q '%s'",
+                   programs != NULL ? programs : "build/release/bin",
+                   (unsigned)test->single.process.port, words);
     assert_int_equal(process_run((const char *const[]){"sh", "-c", command, NULL}), full ? 0 : 1);
 }
 

@@ -75,7 +75,8 @@ static void start_load(struct test *test, const char *format)
     int ends[2];
     posix_spawn_file_actions_t actions;
     const char *bin = getenv("CAIRN_BIN");
-    (void)snprintf(program, sizeof program, "%s/cairn-load", bin != NULL ? bin : "build/dev/bin");
+    (void)snprintf(program, sizeof program, "%s/cairn-load",
+                   bin != NULL ? bin : "build/release/bin");
     (void)snprintf(url, sizeof url, "http://127.0.0.1:%u", test->process.port);
     (void)snprintf(record, sizeof record, "%s", process_path(&test->process, "record"));
     const char *const words[] = {program,    "--target", url,  "--hunt",    "field",    "--players",

@@ -147,7 +147,7 @@ static int run_tool(const struct test *test, const char *name, const char *schem
     const char *list[16] = {program, url, ca};
     size_t count = scheme[4] == 's' ? 3 : 2;
     const char *folder = getenv("CAIRN_BIN");
-    (void)snprintf(program, sizeof program, "%s/%s", folder != NULL ? folder : "build/dev/bin",
+    (void)snprintf(program, sizeof program, "%s/%s", folder != NULL ? folder : "build/release/bin",
                    name);
     (void)snprintf(url, sizeof url, "%s=%s://127.0.0.1:%u",
                    strcmp(name, "cairnctl") == 0 ? "--node" : "--target", scheme,

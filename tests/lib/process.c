@@ -189,7 +189,7 @@ void process_launch(struct process *process, const char *const *arguments)
         (void)snprintf(program, sizeof program, "%s", process->program);
     else
         (void)snprintf(program, sizeof program, "%s/cairnd",
-                       folder != NULL ? folder : "build/dev/bin");
+                       folder != NULL ? folder : "build/release/bin");
     (void)snprintf(config, sizeof config, "--config=%s", process_path(process, "n.yaml"));
     count = add_all(list, count, process->before);
     count = add_all(list, count, (const char *const[]){program, config, NULL});

@@ -16,7 +16,7 @@ from reference_api import check_or_update, code, link, one_line, prose, table
 
 PAGE = "docs/cairnctl.md"
 SOURCE = "node/ctl/command_table.c"
-UPDATE = "CAIRN_BIN=build/dev/bin tests/style/reference_cairnctl.py . --update"
+UPDATE = "CAIRN_BIN=build/release/bin tests/style/reference_cairnctl.py . --update"
 
 
 def help_paragraphs(*command: str) -> list[str]:

@@ -11,7 +11,7 @@ const DOMAIN = "cairn.test";
 const PATIENCE_MS = 60000;
 const TOKEN = "the-token-of-a-test";
 
-export const programOf = (name) => join(process.env.CAIRN_BIN ?? "build/dev/bin", name);
+export const programOf = (name) => join(process.env.CAIRN_BIN ?? "build/release/bin", name);
 
 /** A certificate for all names of the test, which signs itself. */
 export function makeCertificate(folder) {
