@@ -64,8 +64,9 @@ run_ctest() { # preset arguments...
 start_background() { # job program [argument...]
     # shellcheck disable=SC2016 # for the other shell
     setsid nice -n 19 sh -c '
+        # Without privileges, Linux accepts one such change in 0.1 s.
+        for _ in 1 2 3; do echo 19 2>/dev/null >/proc/self/autogroup && break || sleep 0.15; done
         [ -z "$0" ] || tail -f -s 0.2 --pid="$0" /dev/null
-        echo 19 2>/dev/null >/proc/self/autogroup
         exec "$@"' "$LAST_BACKGROUND_PID" "${@:2}" >"build/$1.log" 2>&1 </dev/null &
     BACKGROUND_PIDS[$1]=$!
     LAST_BACKGROUND_PID=$!
@@ -80,6 +81,8 @@ start_background_build() { # preset target
 # Prints a job's output until it ends, and returns its exit code.
 await_background() { # job
     local pid=${BACKGROUND_PIDS[$1]} code=0
+    # No test runs beside it now, and it must not starve behind the machine's other sessions.
+    echo 0 2>/dev/null >"/proc/$pid/autogroup" || true
     tail -n +1 -f -s 0.2 --pid="$pid" "build/$1.log"
     wait "$pid" || code=$?
     unset 'BACKGROUND_PIDS[$1]'

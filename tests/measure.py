@@ -47,7 +47,10 @@ def reap_orphans() -> None:
 def main(arguments: list[str]) -> int:
     session = arguments[0] == "--session"
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, ctypes.c_ulong(1))
-    code = run(arguments[session:], session)
+    try:
+        code = run(arguments[session:], session)
+    except FileNotFoundError as error:
+        sys.exit(f"{error.filename} is missing; ./dev test NAME builds and installs what a test needs")
     reap_orphans()
     used = os.times()
     print(f"\nCPU time: {used.children_user + used.children_system:.2f} s", flush=True)
