@@ -28,7 +28,6 @@ void routes_reading_init(struct reading *reading, const struct call *call,
 {
     reading->routes = call->routes;
     reading->request = call->request;
-    reading->by_organiser = routes_is_organiser(call);
     reading->confirmation = routes_confirmation(call);
     reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
 }
@@ -44,7 +43,7 @@ void routes_reading_take(struct reading *reading)
     /* The dispatcher has already parsed this path. */
     const enum status status = http_path_segments(&path, http_request_path(reading->request));
     CHECK(status == STATUS_OK);
-    if (reading->by_organiser && routes_organiser_lapsed(&call))
+    if (routes_organiser_lapsed(&call))
         routes_challenge_organiser(reading->request);
     else
         reading->take(&call, reading);

@@ -17,14 +17,14 @@
 struct reading {
     /* Parses the body, on the worker thread. */
     void (*read)(struct reading *reading);
-    /* Replies or waits for the core (waiting.h), on the event loop. */
+    /* Replies or waits for the core (waiting.h), on the event loop. An organiser token is verified
+     * again first. */
     void (*take)(const struct call *call, struct reading *reading);
     /* Frees everything, on the worker thread, because that can take as long as parsing. */
     void (*free)(struct reading *reading);
     /* Private. */
     const struct routes *routes;
     struct http_request *request;
-    bool by_organiser; /* the token is verified again before `take` */
     struct confirmation confirmation;
     struct body_job job;
     /* For hunt_queue.h. */
