@@ -59,7 +59,7 @@ static enum status list_markers(struct marker_list *list, struct photo_store *st
 static bool is_stale(const struct marker_scan *scan, struct marker marker)
 {
     if (marker.node == scan->own.node)
-        return !scan->marked && marker.boot != scan->own.boot;
+        return !scan->marked; /* this boot's marker is written afterwards */
     return marker.node == scan->obsolete.node;
 }
 

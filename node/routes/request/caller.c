@@ -2,8 +2,6 @@
 
 #include <string.h>
 
-#include <sodium.h>
-
 #include "cluster/base/bytes.h"
 #include "cluster/system/hunt_organiser.h"
 #include "node/base/token_set.h"
@@ -149,8 +147,7 @@ bool routes_is_organiser(const struct call *call)
         return false;
     organiser_token_hash(hash, http_request_bearer(call->request));
     const struct hunt *hunt = system_state_find_hunt(routes_system_state(call->routes), id);
-    return hunt != NULL && sodium_memcmp(hunt->organiser.token_hash, hash, sizeof hash) == 0 &&
-           hunt_organiser_matches(hunt, hash);
+    return hunt_organiser_matches(hunt, hash);
 }
 
 enum author_role routes_author_role(const struct call *call)
