@@ -17,6 +17,7 @@ from harness.cases import fixture, main, needs
 from integration.access import ADMIN, BACKEND, Hunt, Team, ask, enter, now_text
 
 JOIN_CODE = "CDFG-HJKM-3467"
+STALE = b"view of the hunt may be out of date"
 
 # `old` is from before the organiser token was replaced, and `last_run` from before the hunt was run again. The path's
 # player is the caller, if that is a player, except for `rival`.
@@ -290,6 +291,16 @@ def test_without_a_quorum_no_code_is_called_wrong(event: Event) -> None:
     answer = request(node, "POST", "/v1/enter", {"code": event.left.code})
     assert answer.status == 503, answer.body
     assert enter(node, JOIN_CODE) == {"hunts": ["park"]}
+
+
+@needs(test_without_a_quorum_no_code_is_called_wrong)
+def test_a_node_that_has_been_cut_off_for_long_holds_no_write(event: Event) -> None:
+    """By the time that it could deliver the write, the hunt's number may be another hunt's."""
+    hunt, page = event.zoo.path, f"{event.zoo.path}/players/{event.lions.player}"
+    claim = {"player": event.lions.player, "seq": 9, "code": "CUP", "time_ms": 0}
+    for write in (Request("POST", hunt + "/claims", {"claims": [claim]}), Request("PUT", page + "/token", b""),
+                  Request("POST", hunt + "/join", {"key": 22 * "k"}), Request("PUT", page + "/name", {"name": "Cats"})):
+        wait_until(f"a refusal of {write}", lambda: STALE in request(event.nodes[0], *write, ADMIN).body)
 
 
 @fixture

@@ -97,6 +97,7 @@ def test_an_isolated_leader_gives_no_final_answer():
         requests = ((401, link, "PUT", PARK + "/message", {"text": "Lunch"}),
                     (401, joined["token"], "POST", PARK + "/claims", claims),
                     (404, ADMIN, "POST", "/v1/hunts/zoo/claims", claims),
+                    (200, ADMIN, "POST", PARK + "/desk"),
                     (200, ADMIN, "DELETE", PARK + "/pause"))
         for node in nodes:
             for request in requests:

@@ -101,8 +101,9 @@ def test_the_first_1000_players_have_codes_and_any_winner_is_found(node: Node) -
     hunt.admin("PUT", f"/players/{crowd[0]}/ban")
     assert enter(node, late.code)["hunt"] == "park"
 
-    for place, team in enumerate((last, late), PLAYERS_MAX):
+    for team in (last, late):
         hunt.win([team.player])
+    for place, team in enumerate((last, late), PLAYERS_MAX):
         page = ask(node, hunt.desk(), "GET", f"{hunt.path}/awards?limit=1&voucher={hunt.voucher(team.player)}").value
         winners = [(one["player"], one["place"]) for award in page["awards"] for one in award["winners"]]
         assert winners == [(team.player, place)] and "next_cursor" not in page, page

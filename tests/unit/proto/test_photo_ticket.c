@@ -62,3 +62,11 @@ TEST(every_character_counts)
         assert_int_equal(accepts(changed, scope, claim), i == PHOTO_TICKET_BYTES - 1);
     }
 }
+
+TEST(a_ticket_without_its_whole_mac_is_not_read)
+{
+    char cut[PHOTO_TICKET_BYTES] = "";
+    struct action read = claim;
+    memcpy(cut, ticket, PHOTO_TICKET_BYTES - 5);
+    assert_false(photo_ticket_read(&read, cut));
+}

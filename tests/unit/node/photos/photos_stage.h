@@ -7,7 +7,7 @@
 
 #include "node/photos/job_pool.h"
 #include "tests/lib/folder.h"
-#include "tests/unit/node/routes/routes_clock.h"
+#include "tests/unit/node/routes/routes_callers.h"
 
 struct job_pool {
     struct loop_event *timer;
@@ -81,6 +81,38 @@ static void start_photos(char *source)
     stage.node.config.photos.copy_from = source;
     stage.node.config.photos.hunt_bytes = stage.node.config.photos.total_bytes = UINT32_C(1) << 30;
     assert_true(photos_start(stage.photos, &settings));
+}
+
+/* The headers of a picture of one pixel, which serves as its own thumbnail. */
+#define JPEG   "\xff\xd8\xff\xc0\0\x0b\x08\0\1\0\1\1\1\x11\0\xff\xda\0\2\xff\xd9"
+#define UPLOAD JPEG JPEG "\0\x15"
+
+/* Sends the head of an upload for the treasure "owl", and returns the connection. */
+static int begin_upload(const struct caller *team)
+{
+    return begin_request("POST", PATH "/photos?treasure=owl",
+                         TEXT("%sContent-Type: application/octet-stream\r\nContent-Length: %zu\r\n",
+                              team->headers, sizeof UPLOAD - 1),
+                         NULL);
+}
+
+static void finish_upload(int fd)
+{
+    assert_int_equal(send(fd, UPLOAD, sizeof UPLOAD - 1, MSG_NOSIGNAL), sizeof UPLOAD - 1);
+    finish_request(fd);
+}
+
+/* Returns a claim with the last response's ticket, in a static buffer. */
+static const char *take_photo_claim(const struct caller *team)
+{
+    static char text[512];
+    json_t *root = parsed();
+    (void)format_into(text,
+                      "{\"claims\":[{\"player\":\"%s\",\"seq\":1,\"time_ms\":0,"
+                      "\"treasure\":\"owl\",\"photo\":\"%s\"}]}",
+                      team->player, text_of(root, "photo"));
+    json_decref(root);
+    return text;
 }
 
 #endif

@@ -138,7 +138,7 @@ static void begin_slow_pass(void)
 
 static void end_slow_pass(void)
 {
-    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    stage_release_query(&stage.node);
     run_s(1);
     assert_int_equal(stage.node.metrics.photo_passes, 1);
 }
@@ -160,7 +160,7 @@ TEST(a_pass_that_was_suspended_does_not_rely_on_its_old_listing)
     touch(OTHER_BOOT);
     set_store_hangs(true);
     stage_pass(&stage.node, 2 * MINUTE_S * UINT64_C(1000000));
-    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    stage_release_query(&stage.node);
     run_s(1);
     set_store_hangs(false);
     run_s(1);
@@ -177,6 +177,72 @@ TEST(a_pass_whose_rows_cannot_be_read_deletes_nothing_and_is_repeated)
     assert_int_equal(stage.node.metrics.photo_passes, 0);
     run_s(MINUTE_S);
     assert_false(exists(orphan));
+}
+
+TEST(a_periodic_pass_that_fails_is_repeated_after_a_minute)
+{
+    start(stage_no_text);
+    run_s(6 * MINUTE_S);
+    const uint64_t passes = stage.node.metrics.photo_passes, asked = stage.node.last_token;
+    stage.node.deaf = true;
+    for (unsigned i = 0; i < 16 * MINUTE_S && stage.node.last_token == asked; i++)
+        run_s(1);
+    stage.node.deaf = false;
+    stage_fail_query(&stage.node);
+    run_s(MINUTE_S + 2);
+    assert_int_equal(stage.node.metrics.photo_passes, passes + 1);
+}
+
+/* A photo may have been removed while this node did not collect. */
+TEST(passes_are_frequent_for_a_while_after_a_node_resumes_collecting)
+{
+    touch(STRANGER);
+    start(stage_no_text);
+    run_s(5 * MINUTE_S);
+    assert_int_equal(unlink(path_of(STRANGER)), 0);
+    run_s(4 * MINUTE_S);
+    assert_in_range(stage.node.metrics.photo_passes, 3, 4);
+}
+
+static struct caller take_photo(unsigned number)
+{
+    const struct caller team = add_team(number);
+    finish_upload(begin_upload(&team));
+    ask("POST", PATH "/claims", team.headers, take_photo_claim(&team));
+    assert_true(body_has("found"));
+    return team;
+}
+
+/* Returns once the next periodic pass is more than five minutes away. */
+static void begin_quiet_hunt(void)
+{
+    start(stage_no_text);
+    play_harbour(&stage, "hunt: harbour\nplane: flat\njoin: { code: HAFEN }\n"
+                         "treasures: [{ id: owl, photo: true, points: 1 }]\n");
+    run_s(6 * MINUTE_S);
+}
+
+TEST(a_rejected_photo_goes_within_minutes_although_another_has_taken_its_place)
+{
+    begin_quiet_hunt();
+    const struct caller team = take_photo(1);
+    const uint64_t deleted = stage.node.metrics.photos_deleted;
+    run_s(LISTING_S); /* the collector sees the hunt's usage */
+    ask("PUT", TEXT(PATH "/players/%s/actions/1/void", team.player), NULL, "");
+    assert_status(200);
+    (void)take_photo(2);
+    run_s(5 * MINUTE_S);
+    assert_int_equal(stage.node.metrics.photos_deleted, deleted + 1);
+}
+
+TEST(a_photo_that_is_taken_just_before_its_hunt_is_deleted_goes_within_five_minutes)
+{
+    begin_quiet_hunt();
+    const uint64_t deleted = stage.node.metrics.photos_deleted;
+    (void)take_photo(1);
+    call(&stage, "DELETE", PATH);
+    run_s(5 * MINUTE_S);
+    assert_int_equal(stage.node.metrics.photos_deleted, deleted + 1);
 }
 
 /* --- Copying ---------------------------------------------------------------------------------- */
@@ -280,4 +346,22 @@ TEST(a_start_that_cannot_reach_the_store_deletes_its_earlier_markers_later)
     assert_int_equal(down.listed_us, 0);
     assert_deletion_resumes_after_a_minute();
     assert_false(exists(OTHER_BOOT));
+}
+
+/* Its id may be in use elsewhere, by the node whose marker it would delete. */
+TEST(an_excluded_node_leaves_the_markers_alone)
+{
+    static const struct level_command none;
+    touch(OTHER_BOOT);
+    add_silent_member(PEER);
+    receive_message(PEER, &(struct message){.kind = MESSAGE_LEVEL,
+                                            .level = {.node = PEER,
+                                                      .boot = PEER_BOOT,
+                                                      .known = RULES_NEWEST,
+                                                      .marked = RULES_NEWEST,
+                                                      .left_out = true,
+                                                      .command = &none}});
+    start(stage_no_text);
+    assert_int_equal(status_after_s(LISTING_S).state, PHOTOS_STARTING);
+    assert_true(exists(OTHER_BOOT));
 }

@@ -48,7 +48,12 @@ static inline void run_ms(unsigned ms)
         stage_turn(&stage);
 }
 
-/* Fails the query that was last withheld from the core. */
+/* These two give the core the query that was last withheld from it, or fail that query. */
+static inline void stage_release_query(struct node *node)
+{
+    stage_step(node, &(struct cluster_event){.kind = EVENT_QUERY, .query = node->kept});
+}
+
 static inline void stage_fail_query(struct node *node)
 {
     struct asked *asked = stage_find(node, node->kept.token);

@@ -7,7 +7,6 @@
 #include "node/routes/request/token_budget.h"
 #include "proto/organiser_token.h"
 #include "tests/unit/node/photos/photos_stage.h"
-#include "tests/unit/node/routes/routes_callers.h"
 
 #define HUNT(join)                                                                                 \
     "hunt: harbour\nplane: flat\njoin: { code: HAFEN, max: 9" join " }\ntreasures:\n"              \
@@ -30,6 +29,7 @@ static int setup(void **state)
 {
     (void)state;
     folder_make(store_folder, "access");
+    stage_readers = 8;
     open_clocked_stage();
     play_harbour(&stage, HARBOUR);
     team = add_team(1);
@@ -72,6 +72,21 @@ static void win(const char *code)
     pass_epochs(&stage, 4);
 }
 
+/* The core gets the request's query only in finish_slow_read(). */
+static int begin_slow_read(const char *path, const char *headers)
+{
+    stage.node.deaf = true;
+    const int fd = begin_request("GET", path, headers, NULL);
+    stage.node.deaf = false;
+    return fd;
+}
+
+static void finish_slow_read(int fd)
+{
+    stage_release_query(&stage.node);
+    finish_request(fd);
+}
+
 /* --- A node that may be behind ---------------------------------------------------------------- */
 
 TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
@@ -112,6 +127,18 @@ TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_takes_no_players)
     wake_after_s(4);
     ask("POST", PATH "/join", NULL, NEW_KEY);
     assert_problem(503, "unavailable", "");
+}
+
+/* The client has retried elsewhere, and may have undone the change since. */
+TEST(a_change_that_its_client_gave_up_on_is_not_executed)
+{
+    const int fd = stage_connect(&stage);
+    stage_send(fd, &(struct asking){.method = "DELETE", .path = PATH});
+    assert_int_equal(shutdown(fd, SHUT_WR), 0);
+    (void)poll(NULL, 0, HTTP_OVERDUE_MS + 50); /* the kernel measures the request's age */
+    finish_request(fd);
+    assert_problem(503, "overloaded", "");
+    get(&stage, PATH);
 }
 
 TEST(a_node_that_may_have_missed_a_new_run_serves_no_hunt)
@@ -158,14 +185,10 @@ TEST(released_solutions_wait_for_a_final_and_revealed_result_on_a_current_node)
 TEST(a_slow_read_shows_no_solutions_of_a_hunt_that_was_deleted_meanwhile)
 {
     release_solutions(CLOSED);
-    stage.node.deaf = true;
-    const int fd =
-        begin_request("GET", TEXT(PATH "/players/%s/solutions", team.player), NULL, NULL);
-    stage.node.deaf = false;
+    const int fd = begin_slow_read(TEXT(PATH "/players/%s/solutions", team.player), NULL);
     call(&stage, "DELETE", PATH);
     assert_status(200);
-    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
-    finish_request(fd);
+    finish_slow_read(fd);
     assert_problem(403, "not_released", "");
 }
 
@@ -235,6 +258,14 @@ TEST(forwarded_claims_need_the_mark_of_a_trusted_caller)
     assert_status(401);
 }
 
+TEST(a_forwarded_list_needs_no_token)
+{
+    stage.routes->admin = stage_token("sesame");
+    begin_forwarded("GET", PATH "/players", "Cairn-Sees-All: 1\r\n", "");
+    finish_forwarded();
+    assert_status(200);
+}
+
 /* --- Admin and back-end tokens ---------------------------------------------------------------- */
 
 TEST(a_back_end_on_loopback_is_not_the_administrator)
@@ -268,6 +299,7 @@ TEST(only_the_admin_or_organiser_token_takes_a_code_past_a_closed_entrance)
     assert_problem(403, "join_closed", "hunt");
     ask("POST", PATH "/join", organiser.headers, body);
     assert_status(200);
+    (void)add_team(3); /* without a code, loopback is the administrator */
 }
 
 TEST(an_admin_token_may_begin_like_an_organisers_or_a_desks)
@@ -295,10 +327,10 @@ TEST(a_hunt_without_join_takes_a_back_ends_claims_and_no_made_up_player_token)
     assert_status(200);
 }
 
-static void use_up_wrong_tokens(void)
+static void use_up_wrong_tokens(const char *path)
 {
     for (unsigned i = 0; i < 2 * TOKEN_WRONG_SLOT_BURST && reply.status != 429; i++)
-        ask("POST", PATH "/claims", BEARER("a-wrong-token-that-is-long"), "{}");
+        ask("POST", path, BEARER("a-wrong-token-that-is-long"), "{}");
     assert_problem(429, "too_many_wrong_tokens", "");
 }
 
@@ -316,11 +348,26 @@ static bool is_throttled(const char *path, const char *headers)
 TEST(a_wrong_token_is_throttled_only_where_the_response_can_confirm_a_guess)
 {
     stage.routes->backend = stage_token("poppy");
-    use_up_wrong_tokens();
+    use_up_wrong_tokens(PATH "/claims");
     assert_true(is_throttled("/v1/hunts", PUBLICLY BEARER("short")));
     assert_false(is_throttled("/v1/hunts", PUBLICLY BEARER("a-wrong-token-that-is-long")));
     assert_true(is_throttled(PATH, PUBLICLY BEARER("a-wrong-token-that-is-long")));
     assert_false(is_throttled(PATH, BEARER("a-wrong-token-that-is-long"))); /* loopback suffices */
+}
+
+TEST(wrong_tokens_are_throttled_on_a_node_that_has_only_an_admin_token)
+{
+    stage.routes->admin = stage_token("sesame");
+    use_up_wrong_tokens("/v1/cluster/level/hold");
+}
+
+TEST(a_back_ends_joins_do_not_make_the_node_busy_for_its_address)
+{
+    struct join_attempt attempt = {.privileged = true, .now_us = clock_monotonic_us()};
+    for (unsigned i = 0; i < JOIN_ACCEPTED_NODE_PER_S; i++)
+        join_budget_note_right(stage.routes->join_budget, &attempt);
+    attempt.privileged = false;
+    assert_int_equal(join_budget_admit(stage.routes->join_budget, &attempt), JOIN_ADMITTED);
 }
 
 TEST(a_back_ends_wrong_codes_are_not_charged_to_its_address)
@@ -349,6 +396,68 @@ TEST(a_token_that_is_revoked_while_its_body_is_parsed_gets_no_result)
     reply.status = 0;
     finish_forwarded();
     assert_status(401);
+}
+
+TEST(a_token_that_is_replaced_during_a_read_gets_no_events_or_wrong_answers)
+{
+    struct caller organiser = issue_organiser_token();
+    json_t *page = get_json(&stage, PATH "/events?cursor=latest");
+    const char *poll = TEXT(PATH "/events?wait_ms=60000&cursor=%s", text_of(page, "next_cursor"));
+    json_decref(page);
+    int fd = begin_request("GET", poll, organiser.headers, NULL);
+    organiser = issue_organiser_token();
+    finish_request(fd); /* which waits for less than a minute */
+    assert_problem(401, "unauthorized", "");
+
+    fd = begin_slow_read(PATH "/wrong-answers", organiser.headers);
+    (void)issue_organiser_token();
+    finish_slow_read(fd);
+    assert_problem(401, "unauthorized", "");
+}
+
+/* This node may not have heard of it yet, so only the system group's leader rejects it. */
+TEST(an_unknown_organiser_token_is_not_taken_for_a_missing_one)
+{
+    const struct caller revoked = issue_organiser_token();
+    (void)issue_organiser_token();
+    ask("GET", PATH "/awards?voucher=00000000", revoked.headers, NULL);
+    assert_true(body_has("the organiser token is not valid here"));
+    ask("GET", TEXT(PATH "/players/%s/actions/1", team.player), revoked.headers, NULL);
+    assert_true(body_has("the organiser token is not valid here"));
+}
+
+TEST(an_organisers_allowance_of_writes_outlasts_a_new_run)
+{
+    char tag[64];
+    const struct caller organiser = issue_organiser_token();
+    const char *erase = PATH "/players/" PLAYER;
+    static char padded[8000];
+    (void)snprintf(padded, sizeof padded, "%7000s", "{}");
+    for (unsigned i = 0; i < 200 && reply.status != 429; i++)
+        ask("DELETE", erase, organiser.headers, padded);
+    assert_status(429);
+    get(&stage, PATH);
+    take_tag(tag);
+    ask("POST", PATH "/runs", TEXT("If-Match: %s\r\n", tag), "");
+    assert_status(200);
+    for (unsigned i = 0; i < 3 && reply.status != 429; i++)
+        ask("DELETE", erase, organiser.headers, padded);
+    assert_status(429);
+    pass_epochs(&stage, 2);
+    ask("DELETE", erase, NULL, padded); /* the administrator has no allowance */
+    assert_status(200);
+}
+
+TEST(an_organiser_token_ends_as_soon_as_the_deletion_of_its_hunt_is_logged)
+{
+    const struct caller organiser = issue_organiser_token();
+    stage.node.frozen = true;
+    const int deletion = begin_request("DELETE", PATH, NULL, NULL);
+    ask("GET", PATH, organiser.headers, NULL);
+    assert_problem(401, "unauthorized", "");
+    stage.node.frozen = false;
+    finish_request(deletion);
+    assert_status(200);
 }
 
 TEST(a_hunt_that_is_named_like_an_epoch_does_not_open_that_epoch_to_its_organiser)
@@ -387,6 +496,18 @@ TEST(the_public_page_of_a_winner_has_no_voucher)
     assert_false(body_has("\"vouchers\""));
 }
 
+TEST(the_awards_of_a_hunt_that_is_to_open_again_have_no_cursor)
+{
+    win("CUP");
+    team = add_team(2);
+    win("CUP");
+    ask("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
+    assert_true(body_has("next_cursor"));
+    play_harbour(&stage, "opens_at: 2027-01-01T00:00:00Z\n" HARBOUR);
+    ask("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
+    assert_true(body_has("\"awards\":[]") && !body_has("next_cursor"));
+}
+
 TEST(the_awards_name_a_prize_only_once_it_is_won_or_if_an_open_hunt_advertises_it)
 {
     get(&stage, PATH "/awards");
@@ -412,6 +533,31 @@ TEST(a_desk_token_expires)
     ask("GET", page, desk.headers, NULL);
     assert_status(401);
     assert_true(body_has("\"why\":\"expired\""));
+}
+
+TEST(a_desk_token_of_a_deleted_hunt_does_not_open_its_unpublished_successor)
+{
+    const struct caller desk = issue_desk_token();
+    call(&stage, "DELETE", PATH);
+    stage.node.frozen = true;
+    const int upload = begin_request("PUT", PATH, NULL,
+                                     "{\"hunt\":\"harbour\",\"plane\":\"flat\",\"treasures\":"
+                                     "[{\"id\":\"gate\",\"code\":\"GATE\",\"points\":1}]}");
+    ask("GET", TEXT(PATH "/players/%s", team.player), desk.headers, NULL);
+    assert_problem(401, "unauthorized", "");
+    ask("POST", PATH "/desk", NULL, "");
+    assert_problem(503, "not_ready", "");
+    stage.node.frozen = false;
+    finish_request(upload);
+    assert_status(200);
+}
+
+TEST(only_a_handovers_key_is_open_to_a_desk)
+{
+    const struct caller desk = issue_desk_token();
+    ask("PUT", TEXT(PATH "/players/%s/adjustments/second-cup", team.player), desk.headers,
+        "{\"points\":0}");
+    assert_problem(403, "admin_only", "key");
 }
 
 #define HANDOVER PATH "/players/%s/adjustments/handed-cup"
@@ -477,44 +623,25 @@ TEST_WITH(below_level_13_there_are_no_codes_searches_or_kept_teams, setup_at_lev
 
 #define WITH_PHOTO HARBOUR "  - { id: owl, photo: true, points: 1 }\n"
 
-/* The headers of a picture of one pixel, which serves as its own thumbnail. */
-#define JPEG   "\xff\xd8\xff\xc0\0\x0b\x08\0\1\0\1\1\1\x11\0\xff\xda\0\2\xff\xd9"
-#define UPLOAD JPEG JPEG "\0\x15"
-
-/* Sends an upload's head, and returns the connection. */
-static int begin_upload(void)
-{
-    return begin_request("POST", PATH "/photos?treasure=owl",
-                         TEXT("%sContent-Type: application/octet-stream\r\nContent-Length: %zu\r\n",
-                              team.headers, sizeof UPLOAD - 1),
-                         NULL);
-}
-
-static void finish_upload(int fd)
-{
-    assert_int_equal(send(fd, UPLOAD, sizeof UPLOAD - 1, MSG_NOSIGNAL), sizeof UPLOAD - 1);
-    finish_request(fd);
-}
-
 static void allow_photos(void)
 {
     start_photos(stage_no_text);
     play_harbour(&stage, WITH_PHOTO);
-    finish_upload(begin_upload());
+    finish_upload(begin_upload(&team));
     assert_status(200);
 }
 
 TEST(an_upload_whose_task_or_hunt_goes_before_its_body_arrives_gets_no_ticket)
 {
     allow_photos();
-    int fd = begin_upload();
+    int fd = begin_upload(&team);
     put_hunt(&stage, PATH, CLOSED WITH_PHOTO);
     assert_status(200);
     finish_upload(fd);
     assert_problem(409, "hunt_ended", "");
 
     play_harbour(&stage, WITH_PHOTO);
-    fd = begin_upload();
+    fd = begin_upload(&team);
     call(&stage, "DELETE", PATH);
     put_hunt(&stage, PATH, WITH_PHOTO);
     assert_status(200);
@@ -522,12 +649,35 @@ TEST(an_upload_whose_task_or_hunt_goes_before_its_body_arrives_gets_no_ticket)
     assert_problem(503, "unavailable", "");
 }
 
+TEST(a_ticket_does_not_outlive_its_hunt)
+{
+    allow_photos();
+    const char *claim = take_photo_claim(&team);
+    ask("POST", PATH "/claims", team.headers, claim);
+    assert_true(body_has("found"));
+    call(&stage, "DELETE", PATH);
+    play_harbour(&stage, WITH_PHOTO);
+    team = add_team(1);
+    ask("POST", PATH "/claims", team.headers, claim);
+    assert_problem(422, "invalid_ticket", "claims[0].photo");
+}
+
+/* A phone discards its photo after a 409. */
+TEST(a_node_that_may_be_behind_does_not_say_that_there_is_no_photo_task)
+{
+    finish_request(begin_upload(&team));
+    assert_problem(409, "no_photo_task", "treasure");
+    wake_after_s(4);
+    finish_request(begin_upload(&team));
+    assert_problem(503, "unavailable", "");
+}
+
 TEST(uploads_that_began_together_cannot_exceed_the_players_burst)
 {
     allow_photos();
     for (unsigned i = 2; i < PHOTO_PLAYER_BURST; i++)
-        finish_upload(begin_upload());
-    const int last = begin_upload(), excess = begin_upload();
+        finish_upload(begin_upload(&team));
+    const int last = begin_upload(&team), excess = begin_upload(&team);
     finish_upload(last);
     assert_status(200);
     finish_upload(excess);

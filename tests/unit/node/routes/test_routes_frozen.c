@@ -478,6 +478,38 @@ TEST_WITH(an_award_voided_before_the_freeze_stays_voided, open_early, close_stag
     assert_tells("\"voided\":true");
 }
 
+static int open_early_at_level_6(void **state)
+{
+    stage_level = stage_level_known = LEVEL_FROZEN_FIXED - 1;
+    (void)open_early(state);
+    stage_level = stage_level_known = 0;
+    return 0;
+}
+
+TEST_WITH(below_level_7_a_void_after_the_freeze_is_hidden, open_early_at_level_6, close_stage)
+{
+    struct stage *stage = *state;
+    claim_at(stage, PLAYER, 1, 200, 0);
+    pass_epochs(stage, 10);
+    change(stage, "PUT", PATH "/players/" PLAYER "/actions/1/void");
+    pass_epochs(stage, 3);
+    get_publicly(stage, PATH "/awards");
+    assert_tells(PLAYER);
+    assert_hides("voided");
+}
+
+/* The ordinary board of that epoch is still kept, and does not follow bans. */
+TEST(a_ban_soon_after_the_freeze_also_leaves_the_pinned_board)
+{
+    struct stage *stage = *state;
+    change(stage, "PUT", PATH "/players/" PLAYER "/ban");
+    pass_epochs(stage, 2);
+    get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
+    assert_hides(PLAYER);
+    get(stage, PATH "/leaderboard?epoch=1790000009");
+    assert_tells(PLAYER);
+}
+
 /* --- What responses say ----------------------------------------------------------------------- */
 
 TEST(every_caller_is_told_of_the_freeze)

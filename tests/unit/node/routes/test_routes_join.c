@@ -1,5 +1,6 @@
 /* tests/unit/node/routes/test_routes_join.c -- A player who joins plays with their token, and
  * cannot be impersonated. */
+#include "node/routes/request/caller.h"
 #include "tests/lib/test.h"
 #include "tests/unit/node/routes/routes_stage.h"
 #include "tests/unit/node/routes/routes_talk.h"
@@ -462,6 +463,18 @@ static int open_joined_at_level_11(void **state)
 }
 
 TEST_AGAIN(a_rejected_token_is_told_why, open_joined_at_level_11, close_stage);
+
+/* A node of that release could not verify a bound token. */
+TEST_WITH(below_level_12_a_token_is_not_bound_to_an_instance, open_joined_at_level_11, close_stage)
+{
+    struct stage *stage = *state;
+    struct player_token token;
+    const struct phone anna = enter(stage, KEY);
+    assert_int_equal(player_token_read(&token, anna.token), STATUS_OK);
+    assert_true(player_token_verify(routes_player_keys(&(struct call){.routes = stage->routes}),
+                                    &(struct name){"harbour"}, &token));
+    assert_int_equal(token.instance, 0);
+}
 
 /* Creates the hunt again under the same number, and lets the key join it. */
 static struct phone enter_next_creation(struct stage *stage)

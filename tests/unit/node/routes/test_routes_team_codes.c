@@ -1,10 +1,11 @@
 /* Entering with a team's code while the list of players is slow, incomplete or stale. */
+#include "node/routes/request/caller.h"
 #include "node/routes/request/join_budget.h"
 #include "node/routes/request/team_codes.h"
 #include "tests/unit/node/routes/routes_callers.h"
 
-#define HARBOUR                                                                                    \
-    "hunt: harbour\nplane: flat\njoin: { code: HAFEN }\n"                                          \
+#define HUNT(code)                                                                                 \
+    "hunt: harbour\nplane: flat\njoin: { code: " code " }\n"                                       \
     "treasures: [{ id: gate, code: GATE, points: 1 }]\n"
 
 static struct caller team;
@@ -20,7 +21,7 @@ static int setup(void **state)
 {
     (void)state;
     open_clocked_stage();
-    play_harbour(&stage, HARBOUR);
+    play_harbour(&stage, HUNT("HAFEN"));
     team = add_team(1);
     return 0;
 }
@@ -70,7 +71,7 @@ static int begin_slow_list(const char *code)
     struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
     page.asked = *asked;
     asked->on_answer = keep_page;
-    stage_step(&stage.node, &(struct cluster_event){.kind = EVENT_QUERY, .query = stage.node.kept});
+    stage_release_query(&stage.node);
     run_ms(50);
     assert_int_equal(asked->token, 0);
     return fd;
@@ -86,6 +87,7 @@ TEST(a_list_that_began_before_a_card_was_replaced_judges_no_later_request)
     const int earlier = begin_slow_list(team.code);
     const struct caller next = replace_card();
     const int replaced = begin_entering(team.code), current = begin_entering(next.code);
+    assert_int_equal(stage.node.kept.token, page.asked.token); /* they wait, and ask nothing */
     deliver_page();
     finish_request(earlier);
     assert_status(200);
@@ -120,6 +122,37 @@ TEST(a_page_after_the_deadline_is_the_requests_last)
     deliver_page();
     finish_request(fd);
     assert_problem(503, "no_leader", "");
+}
+
+TEST(a_code_that_fits_no_hunt_costs_no_list)
+{
+    const uint64_t asked = stage.node.last_token;
+    enter("0000-0000-0000");
+    assert_problem(403, "wrong_code", "code");
+    assert_int_equal(stage.node.last_token, asked);
+}
+
+TEST(a_made_up_join_code_that_begins_like_a_generated_one_names_no_hunt)
+{
+    play_harbour(&stage, HUNT("CDFGHJKM3467A"));
+    enter("CDFGHJKM3467A");
+    assert_problem(403, "wrong_code", "code");
+}
+
+/* Earlier releases issue cards for such ids. */
+TEST(the_code_of_an_erased_players_anonymous_id_is_wrong)
+{
+    struct player_id anonymous;
+    char code[TEAM_CODE_BYTES];
+    ask("DELETE", TEXT(PATH "/players/%s", team.player), NULL, NULL);
+    json_t *root = get_json(&stage, PATH "/events?types=erased");
+    const char *id = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
+    assert_int_equal(player_id_parse(&anonymous, id, strlen(id)), STATUS_OK);
+    json_decref(root);
+    team_code_write(code, team_code(routes_player_keys(&(struct call){.routes = stage.routes}),
+                                    &(struct name){"harbour"}, &anonymous, 1));
+    enter(code);
+    assert_problem(403, "wrong_code", "code");
 }
 
 /* Its 503 tells a wrong code from a right one as well as a 403 would. */
