@@ -271,7 +271,7 @@ def test_a_node_that_is_behind_admits_nobody_by_forwarding(event: Event) -> None
                      (desk, keep, [403]), (None, Request("GET", "/awards?voucher=" + event.voucher), [401]),
                      (event.desk, Request("GET", page + "/corrections"), [401]),
                      (desk, Request("PUT", page + "/adjustments/bonus", {"points": 0}), [403]),
-                     (desk, Request("GET", page + "/corrections"), [200])]
+                     (desk, Request("GET", page + "/corrections"), [200]), (None, Request("GET", "/info"), [200])]
             connections = [stack.enter_context(node.connect()) for _ in cases]
             for connection, (token, (method, target, body), _) in zip(connections, cases):
                 data = json.dumps(body).encode() if body else b""

@@ -235,11 +235,13 @@ TEST(a_rejected_photo_goes_within_minutes_although_another_has_taken_its_place)
     assert_int_equal(stage.node.metrics.photos_deleted, deleted + 1);
 }
 
-TEST(a_photo_that_is_taken_just_before_its_hunt_is_deleted_goes_within_five_minutes)
+TEST(the_unclaimed_upload_of_a_deleted_hunt_goes_within_five_minutes)
 {
     begin_quiet_hunt();
     const uint64_t deleted = stage.node.metrics.photos_deleted;
-    (void)take_photo(1);
+    const struct caller team = add_team(1);
+    finish_upload(begin_upload(&team));
+    assert_status(200);
     call(&stage, "DELETE", PATH);
     run_s(5 * MINUTE_S);
     assert_int_equal(stage.node.metrics.photos_deleted, deleted + 1);

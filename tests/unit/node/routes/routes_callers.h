@@ -61,17 +61,23 @@ static inline struct caller add_team(unsigned number)
     return take_caller();
 }
 
-/* Sends a request, and returns its connection for finish_request(). */
+/* Returns the connection for finish_request(), once the server holds the request or has replied. */
 static inline int begin_request(const char *method, const char *path, const char *headers,
                                 const char *body)
 {
+    const size_t busy = http_server_busy(stage.server);
     const int fd = stage_connect(&stage);
     stage_send(fd, &(struct asking){.method = method,
                                     .path = path,
                                     .headers = headers,
                                     .type = body != NULL ? "application/json" : NULL,
                                     .body = body});
-    run_ms(30);
+    for (unsigned i = 0; http_server_busy(stage.server) <= busy &&
+                         poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1) == 0;
+         i++) {
+        assert_true(i < PATIENCE);
+        stage_turn(&stage);
+    }
     return fd;
 }
 
