@@ -187,3 +187,39 @@ TEST(a_mistake_with_a_late_pause_is_noticed)
     assert_noticed_in_splits(WORLD_IGNORE_PAUSE, "not_open");
     assert_noticed_in_splits(WORLD_BELIEVE_PAUSE, "withdraws");
 }
+
+TEST(a_range_that_stops_settling_is_noticed)
+{
+    assert_noticed(1, WORLD_STOP_SETTLING);
+}
+
+/* Only some worlds need a snapshot urgently. */
+TEST(late_snapshots_are_noticed)
+{
+    struct world_report report = {0};
+    for (uint64_t seed = 1; !report.failed; seed++) {
+        assert_in_range(seed, 1, 40);
+        world_run(
+            &(struct world_options){
+                .seed = seed, .nodes = 3, .seconds = 30, .mutation = WORLD_DELAY_SNAPSHOTS},
+            &report);
+    }
+    if (strstr(report.failure, "delays: ") == NULL && strstr(report.failure, "liveness: ") == NULL)
+        fail_msg("failed for another reason: %s", report.failure);
+}
+
+/* Only some outages take a leader away. */
+TEST(slow_elections_miss_the_deadline_of_a_probe)
+{
+    struct world_report report = {0};
+    for (uint64_t seed = 1; strstr(report.failure, "availability: ") == NULL; seed++) {
+        if (seed > 20)
+            fail_msg("no probe has failed; the last seed: '%s'", report.failure);
+        world_run(&(struct world_options){.seed = seed,
+                                          .nodes = 5,
+                                          .seconds = 4,
+                                          .outage = OUTAGE_R,
+                                          .mutation = WORLD_DELAY_ELECTIONS},
+                  &report);
+    }
+}

@@ -19,7 +19,8 @@
 
 #define WORLD_NODES_MAX 24
 
-/* Mutations that test the checkers. Each is injected once, and must make the run fail. */
+/* Mutations that test the checkers. Each must make the run fail, except that a delay need only be
+ * noticed in enough seeds. */
 enum world_mutation {
     WORLD_TRUE,
     WORLD_DROP_ACKNOWLEDGED, /* the log lacks an entry with an acknowledged find */
@@ -49,6 +50,9 @@ enum world_mutation {
     WORLD_BACKDATE_PAUSE,    /* a pause holds a hunt that had ended when the range logged it */
     WORLD_IGNORE_PAUSE,      /* such a pause does not hold the hunt even if its end is moved */
     WORLD_BELIEVE_PAUSE,     /* nodes withhold `final` for a pause that no range had in time */
+    WORLD_STOP_SETTLING,     /* a range stops settling */
+    WORLD_DELAY_SNAPSHOTS,   /* each snapshot transfer starts twelve seconds late */
+    WORLD_DELAY_ELECTIONS,   /* elections take ten times as long */
 };
 
 /* The lasting outage of a world (world_lasting.c). */

@@ -540,6 +540,18 @@ struct world_system_reads {
     uint64_t next_lag_us; /* UINT64_MAX: never */
 };
 
+/* The state of the mutations that delay. */
+struct world_lies {
+    struct late_snapshot {
+        uint64_t start_us; /* 0: none has been offered */
+        uint32_t adopted;  /* by its receiver before */
+    } snapshots[WORLD_NODES_MAX];
+    struct late_election {
+        uint64_t term, round_us; /* of a candidate's last pre-vote */
+        uint32_t rounds;         /* in that term */
+    } elections[WORLD_NODES_MAX][WORLD_RANGES_MAX + 1];
+};
+
 struct world {
     struct world_options options;
     struct world_climate climate;
@@ -568,6 +580,7 @@ struct world {
     struct world_stops stops;
     struct world_backups backups;
     struct world_quotas quotas;
+    struct world_lies lies;
     struct call_answer call;
     uint64_t players_made;
     struct world_report *report;
@@ -1030,5 +1043,10 @@ bool mutation_drops_entry(struct world *world, uint32_t range, uint64_t index);
 void mutation_alter_results(struct world *world);
 /* Mutates what a node has stored of late pauses. Call after each of its steps. */
 void mutation_alter_pauses(struct world *world, const struct node *node);
+/* Call before each step of a node. */
+void mutation_alter_core(struct world *world, struct node *node);
+/* Returns true if the message of an EFFECT_SEND is to be dropped. */
+bool mutation_drops_message(struct world *world, const struct node *from,
+                            const struct effect *effect);
 
 #endif

@@ -1,7 +1,15 @@
 /* Mutations that test the checkers: a check that has never failed proves nothing. */
 #include "cluster/hunt/phase.h"
 #include "cluster/ranges/range_state_internal.h"
+#include "cluster/step/state.h"
 #include "tests/sim/world/world_internal.h"
+
+#define SETTLES_UNTIL_US  2000000
+#define SNAPSHOT_DELAY_US 12000000
+
+/* A failover takes up to two election timeouts: one for the leader's silence, and one split vote.
+ */
+#define ELECTION_ROUNDS (10 * 2)
 
 bool world_mutate(struct world *world, enum world_mutation mutation)
 {
@@ -104,4 +112,52 @@ void mutation_alter_pauses(struct world *world, const struct node *node)
             hunt->pause.until_epoch = RECORD_NO_EPOCH;
         }
     }
+}
+
+/* --- Liveness --------------------------------------------------------------------------------- */
+
+/* The leader of range 0 waits for a settlement that is never applied. */
+void mutation_alter_core(struct world *world, struct node *node)
+{
+    if (world->now_us > SETTLES_UNTIL_US && world->options.mutation == WORLD_STOP_SETTLING &&
+        cluster_serves(node->core, 0) && world_mutate(world, WORLD_STOP_SETTLING))
+        node->core->range_replicas[0]->logged.settle_run.index = UINT64_MAX;
+}
+
+static bool delays_snapshot(struct world *world, uint64_t to)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        const struct node *node = &world->nodes[i];
+        struct late_snapshot *late = &world->lies.snapshots[i];
+        if (node->id != to)
+            continue;
+        if (late->start_us == 0 || late->adopted != node->disk.adopted)
+            *late = (struct late_snapshot){world->now_us + SNAPSHOT_DELAY_US, node->disk.adopted};
+        return world->now_us < late->start_us;
+    }
+    return false;
+}
+
+static bool delays_election(struct world *world, const struct node *from,
+                            const struct group_message *vote)
+{
+    const uint32_t place = vote->group == GROUP_SYSTEM ? WORLD_RANGES_MAX : vote->group;
+    struct late_election *late = &world->lies.elections[from->number][place];
+    if (late->term != vote->term)
+        *late = (struct late_election){.term = vote->term};
+    late->rounds += late->round_us != world->now_us;
+    late->round_us = world->now_us;
+    return late->rounds < ELECTION_ROUNDS;
+}
+
+bool mutation_drops_message(struct world *world, const struct node *from,
+                            const struct effect *effect)
+{
+    const struct message *message = effect->send.message;
+    if (message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0)
+        return world_mutate(world, WORLD_DELAY_SNAPSHOTS) &&
+               delays_snapshot(world, effect->send.node);
+    return message->kind == MESSAGE_GROUP && message->group.type == GROUP_VOTE &&
+           message->group.vote.pre_vote && world_mutate(world, WORLD_DELAY_ELECTIONS) &&
+           delays_election(world, from, &message->group);
 }

@@ -32,6 +32,7 @@ struct now node_now(const struct world *world, const struct node *node)
 static void must_step(struct world *world, struct node *node, const struct cluster_event *event)
 {
     const struct now now = node_now(world, node);
+    mutation_alter_core(world, node);
     const enum status status = cluster_step(node->core, &now, event, &world->effects);
     if (status != STATUS_OK)
         world_fail(world, "node %u: step %d: %s", node->number, (int)event->kind,
@@ -95,7 +96,8 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
 {
     switch (effect->kind) {
     case EFFECT_SEND:
-        net_send(world, node, effect);
+        if (!mutation_drops_message(world, node, effect))
+            net_send(world, node, effect);
         break;
     case EFFECT_APPEND:
         versions_appended(world, node, effect);
