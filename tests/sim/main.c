@@ -7,11 +7,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/bounds.h"
 #include "cluster/base/hash.h"
 #include "cluster/values/record.h"
 #include "node/base/option.h"
+#include "tests/sim/world/slow_share.h"
 #include "tests/sim/world/world.h"
 
 #define WORKERS_MAX 64
@@ -21,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes, questions, noisy, promises;
+    bool json, trace, plain, routes, questions, noisy, promises, strict;
     uint32_t level;
     enum world_outage outage;
     enum world_photo_choice photos;
@@ -33,6 +35,16 @@ struct worker {
     pid_t pid; /* 0: none is running */
     uint64_t seed;
     struct world_report report;
+};
+
+struct seed_list {
+    uint64_t *seeds; /* ascending */
+    uint32_t count, capacity;
+};
+
+struct batch {
+    struct world_report total; /* of the seeds that passed; `digest` is the XOR of theirs */
+    struct seed_list failed, slow;
 };
 
 static const struct argp_option choices[] = {
@@ -65,6 +77,7 @@ static const struct argp_option choices[] = {
      "honest "
      "one (default: drawn from the seed)",
      0},
+    {"strict", 'S', NULL, 0, "Fail at a missed deadline, instead of counting the seed as slow", 0},
     {"trace", 'T', NULL, 0, "Print a trace of the run", 0},
     {"json", 'j', NULL, 0, "Print the report as one JSON object", 0},
     {0},
@@ -131,6 +144,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'e':
         options->promises = true;
+        return 0;
+    case 'S':
+        options->strict = true;
         return 0;
     case 'j':
         options->json = true;
@@ -238,6 +254,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .questions = options->questions,
         .noisy = options->noisy,
         .promises = options->promises,
+        .strict = options->strict,
         .level = options->level,
         .outage = options->outage,
         .photos = options->photos,
@@ -247,6 +264,8 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         (void)fprintf(stderr, "seed=%llu: %s\n", (unsigned long long)seed, ret_report->failure);
         return 1;
     }
+    if (ret_report->slow)
+        (void)fprintf(stderr, "seed=%llu: slow: %s\n", (unsigned long long)seed, ret_report->delay);
     const uint64_t mixed[2] = {seed, ret_report->digest};
     ret_report->digest = hash_bytes(mixed, sizeof mixed);
     return 0;
@@ -278,8 +297,18 @@ static void start_worker(const struct options *options, struct worker *worker, u
     worker->seed = seed;
 }
 
-/* Waits until a worker ends. Returns it, or NULL if its seed has failed. */
-static struct worker *await_worker(struct worker *workers)
+static void add_seed(struct seed_list *list, uint64_t seed)
+{
+    list->seeds = array_reserve(list->seeds, sizeof *list->seeds, list->count, &list->capacity, 16);
+    CHECK(list->seeds != NULL);
+    uint32_t at = list->count++;
+    for (; at > 0 && list->seeds[at - 1] > seed; at--)
+        list->seeds[at] = list->seeds[at - 1];
+    list->seeds[at] = seed;
+}
+
+/* Waits until a worker ends, and adds its result to the batch. Returns the worker. */
+static struct worker *await_worker(struct worker *workers, struct batch *batch)
 {
     int status;
     const pid_t pid = wait(&status);
@@ -291,15 +320,36 @@ static struct worker *await_worker(struct worker *workers)
     if (WIFSIGNALED(status))
         (void)fprintf(stderr, "seed=%llu: killed by signal %d\n", (unsigned long long)worker->seed,
                       WTERMSIG(status));
-    return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? worker : NULL;
+    if (!WIFEXITED(status) || WEXITSTATUS(status) != 0) {
+        add_seed(&batch->failed, worker->seed);
+        return worker;
+    }
+    add_report(&batch->total, &worker->report);
+    if (worker->report.slow)
+        add_seed(&batch->slow, worker->seed);
+    return worker;
 }
 
-static void stop_workers(const struct worker *workers, uint32_t count)
+static bool has_passed(const struct options *options, const struct batch *batch)
 {
-    for (uint32_t i = 0; i < count; i++) {
-        if (workers[i].pid != 0 && kill(workers[i].pid, SIGTERM) == 0)
-            (void)waitpid(workers[i].pid, NULL, 0);
-    }
+    return batch->failed.count == 0 && !slow_share_exceeded(batch->slow.count, options->seeds);
+}
+
+static void print_seeds(const struct seed_list *list)
+{
+    for (uint32_t i = 0; i < list->count; i++)
+        (void)printf("%s%llu", i > 0 ? ", " : "", (unsigned long long)list->seeds[i]);
+}
+
+static void print_verdict(const struct options *options, const struct batch *batch)
+{
+    (void)printf("slow: %u%s", batch->slow.count, batch->slow.count > 0 ? ", seeds " : "");
+    print_seeds(&batch->slow);
+    (void)printf("\nfailed: %u%s", batch->failed.count, batch->failed.count > 0 ? ", seeds " : "");
+    print_seeds(&batch->failed);
+    if (slow_share_exceeded(batch->slow.count, options->seeds))
+        (void)printf("\ntoo many seeds are slow: the recorded share is %g %%", 100 * SLOW_SHARE);
+    (void)printf("\n%s\n", has_passed(options, batch) ? "all checks passed" : "FAILED");
 }
 
 static void print_outcomes(const struct world_report *total)
@@ -388,7 +438,7 @@ static void print_tenants(const struct world_report *total)
 static void print_text(const struct options *options, const struct world_report *total)
 {
     (void)printf(
-        "%llu seed%s from %llu, %u node%s, %u simulated seconds: all checks passed\n  actions "
+        "%llu seed%s from %llu, %u node%s, %u simulated seconds\n  actions "
         "%llu, acknowledged %llu (replays %llu), unavailable %llu\n  crashes %llu, disks lost "
         "%llu, joins %llu, leaderships %llu, epochs %llu, entries %llu\n  snapshots taken %llu, "
         "restored %llu, installed from peers %llu\n  digest %016llx\n",
@@ -404,15 +454,17 @@ static void print_text(const struct options *options, const struct world_report 
         (unsigned long long)total->digest);
 }
 
-static void print_json(const struct options *options, const struct world_report *total, bool passed)
+static void print_json(const struct options *options, const struct batch *batch)
 {
+    const struct world_report *total = &batch->total;
+    const bool passed = has_passed(options, batch);
     (void)printf(
         "{\"seed\": %llu, \"seeds\": %llu, \"nodes\": %u, \"seconds\": %u, "
         "\"passed\": %s, \"actions\": %llu, \"acknowledged\": %llu, \"replays\": %llu, "
         "\"unavailable\": %llu, \"crashes\": %llu, \"joins\": %llu, \"leaderships\": %llu, "
         "\"epochs\": %llu, \"entries\": %llu, \"snapshots\": %llu, \"restored\": %llu, "
         "\"adopted\": %llu, \"leaderless_ms\": %llu, \"waited_ms\": %llu, "
-        "\"digest\": \"%016llx\"}\n",
+        "\"digest\": \"%016llx\", \"failed\": [",
         (unsigned long long)options->seed, (unsigned long long)options->seeds, options->nodes,
         options->seconds, passed ? "true" : "false", (unsigned long long)total->actions,
         (unsigned long long)total->acknowledged, (unsigned long long)total->replays,
@@ -422,32 +474,29 @@ static void print_json(const struct options *options, const struct world_report 
         (unsigned long long)total->snapshots, (unsigned long long)total->restored,
         (unsigned long long)total->adopted, (unsigned long long)(total->leaderless_us / 1000),
         (unsigned long long)(total->waited_us / 1000), (unsigned long long)total->digest);
+    print_seeds(&batch->failed);
+    (void)printf("], \"slow\": [");
+    print_seeds(&batch->slow);
+    (void)printf("]}\n");
 }
 
-/* Stops at the first failure. The total's `digest` is the XOR of all seeds' digests. */
-static bool run(const struct options *options, struct world_report *ret_total)
+static void run(const struct options *options, struct batch *batch)
 {
     const uint32_t count = worker_count(options);
     const bool shows_progress = !options->json && isatty(STDERR_FILENO) && options->seeds > 1;
     struct worker *workers = shared_memory(count * sizeof *workers);
     for (uint32_t i = 0; i < count; i++)
         start_worker(options, &workers[i], options->seed + i);
-    uint64_t done = 0;
-    for (; done < options->seeds; done++) {
+    for (uint64_t done = 0; done < options->seeds; done++) {
         if (shows_progress)
             (void)fprintf(stderr, "\r%llu of %llu seeds", (unsigned long long)done,
                           (unsigned long long)options->seeds);
-        struct worker *worker = await_worker(workers);
-        if (worker == NULL)
-            break;
-        add_report(ret_total, &worker->report);
+        struct worker *worker = await_worker(workers, batch);
         if (done + count < options->seeds)
             start_worker(options, worker, options->seed + done + count);
     }
-    stop_workers(workers, count);
     if (shows_progress)
         (void)fprintf(stderr, "\r\033[K");
-    return done == options->seeds;
 }
 
 int main(int argc, char **argv)
@@ -464,23 +513,31 @@ int main(int argc, char **argv)
         .options = choices,
         .parser = parse,
         .children = option_children,
-        .doc = "Runs whole clusters in simulated time, one per seed, with crashes, lost writes and "
-               "lost messages, and checks the results against an independent model of the hunt. On "
-               "a violation, prints seed=... and exits with 1. The same seed always gives the same "
-               "digest.",
+        .doc =
+            "Runs whole clusters in simulated time, one per seed, with crashes, lost writes and "
+            "lost messages, and checks the results against an independent model of the hunt. "
+            "Prints seed=... for each seed that fails or is slow, and lists them at the end. "
+            "Exits with 1 if any has failed, or if too many are slow. The same seed always gives "
+            "the same digest.",
     };
     option_parse(&argp, argc, argv, &options);
 
-    struct world_report total = {0};
-    const bool passed = run(&options, &total);
-    if (options.json)
-        print_json(&options, &total, passed);
-    else if (passed) {
-        print_text(&options, &total);
-        print_outcomes(&total);
-        print_lasting(&total);
-        print_promises(&total);
-        print_tenants(&total);
+    struct batch batch = {0};
+    run(&options, &batch);
+    if (options.json) {
+        print_json(&options, &batch);
+    } else {
+        if (batch.failed.count < options.seeds) {
+            print_text(&options, &batch.total);
+            print_outcomes(&batch.total);
+            print_lasting(&batch.total);
+            print_promises(&batch.total);
+            print_tenants(&batch.total);
+        }
+        print_verdict(&options, &batch);
     }
+    const bool passed = has_passed(&options, &batch);
+    free(batch.failed.seeds);
+    free(batch.slow.seeds);
     return passed ? 0 : 1;
 }

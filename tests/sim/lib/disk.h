@@ -39,7 +39,6 @@ struct disk {
     struct disk_turn *open;         /* being built */
     size_t turn_bytes_max;          /* entry bytes in the largest turn so far */
     uint32_t adopted;               /* snapshots installed from other replicas */
-    uint32_t refused;               /* snapshots not stored, because the disk was full */
     uint64_t writes;                /* durable turns */
     uint64_t unchecked;             /* `writes` at a start that peers have not verified */
     struct cluster_directory marks; /* from REMEMBER; `write` is unused */

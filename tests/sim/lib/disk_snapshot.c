@@ -222,7 +222,6 @@ bool disk_snapshot_due(struct disk *disk, uint64_t now_us, struct cluster_event 
                      .bytes = file_bytes(due),
                      .status = due->full ? STATUS_FULL : STATUS_OK},
     };
-    disk->refused += due->full;
     if (due->full)
         remove_where(disk, is_same, due->group, due->index);
     else if (due->committed)

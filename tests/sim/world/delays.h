@@ -31,8 +31,11 @@ void delays_stopped(struct world *world, const struct node *node);
 /* Returns since when the node has been running with a working disk, or UINT64_MAX if it is not. */
 uint64_t delays_well_since(const struct world *world, const struct node *node);
 
-/* Call whenever time has advanced. Fails the world if a bound is exceeded, and writes the longest
- * waits into its report. */
+/* Call whenever time has advanced. Begins overtime if a bound is exceeded, and writes the longest
+ * waits into the world's report. */
 void delays_look(struct world *world);
+
+/* Returns true while a wait exceeds its bound. */
+bool delays_overdue(const struct world *world);
 
 #endif

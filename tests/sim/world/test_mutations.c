@@ -4,6 +4,7 @@
 
 #include "cluster/values/levels.h"
 #include "tests/lib/test.h"
+#include "tests/sim/world/slow_share.h"
 #include "tests/sim/world/world.h"
 
 #define SEEDS 6
@@ -188,24 +189,31 @@ TEST(a_mistake_with_a_late_pause_is_noticed)
     assert_noticed_in_splits(WORLD_BELIEVE_PAUSE, "withdraws");
 }
 
-TEST(a_range_that_stops_settling_is_noticed)
+TEST(a_range_that_stops_settling_is_stuck)
 {
-    assert_noticed(1, WORLD_STOP_SETTLING);
+    const struct world_report report = run(1, 1, WORLD_STOP_SETTLING);
+    if (strstr(report.failure, "stuck: ") == NULL)
+        fail_msg("the world is not stuck: '%s'", report.failure);
 }
 
 /* Only some worlds need a snapshot urgently. */
-TEST(late_snapshots_are_noticed)
+TEST(late_snapshots_make_too_many_seeds_slow)
 {
-    struct world_report report = {0};
-    for (uint64_t seed = 1; !report.failed; seed++) {
-        assert_in_range(seed, 1, 40);
-        world_run(
-            &(struct world_options){
-                .seed = seed, .nodes = 3, .seconds = 30, .mutation = WORLD_DELAY_SNAPSHOTS},
-            &report);
+    struct world_options options = {.nodes = 3, .seconds = 30, .mutation = WORLD_DELAY_SNAPSHOTS};
+    struct world_report report;
+    uint64_t slow = 0;
+    while (!slow_share_exceeded(slow, options.seed)) {
+        if (++options.seed > 200)
+            fail_msg("only %llu seeds are slow", (unsigned long long)slow);
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)options.seed, report.failure);
+        slow += report.slow;
     }
-    if (strstr(report.failure, "delays: ") == NULL && strstr(report.failure, "liveness: ") == NULL)
-        fail_msg("failed for another reason: %s", report.failure);
+    options.strict = true;
+    world_run(&options, &report);
+    if (strstr(report.failure, "missed deadline: ") == NULL)
+        fail_msg("a strict run of a slow seed did not fail: '%s'", report.failure);
 }
 
 /* Only some outages take a leader away. */

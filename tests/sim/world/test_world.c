@@ -1,5 +1,6 @@
 /* tests/sim/world/test_world.c -- Tests of the simulator itself: it is deterministic, and its
  * worlds reach the rare cases. */
+#include <math.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -7,6 +8,7 @@
 #include "cluster/system/system_state.h"
 #include "cluster/values/record.h"
 #include "tests/lib/test.h"
+#include "tests/sim/world/slow_share.h"
 #include "tests/sim/world/world.h"
 
 #define SEEDS 6
@@ -311,6 +313,33 @@ TEST(splits_make_pauses_late_for_some_ranges_and_for_all)
         for_some |= report.late_pauses > 0 && report.lapses == 0;
         for_all |= report.lapses > 0;
     }
+}
+
+/* The exact binomial probability, for a build with the recorded share. */
+static double chance_of_false_alarm(uint32_t seeds)
+{
+    double of_count = pow(1 - SLOW_SHARE, seeds), alarms = 0;
+    for (uint32_t slow = 0; slow <= seeds; slow++) {
+        alarms += slow_share_exceeded(slow, seeds) ? of_count : 0;
+        of_count *= (seeds - slow) / (slow + 1.0) * SLOW_SHARE / (1 - SLOW_SHARE);
+    }
+    return alarms;
+}
+
+TEST(no_size_of_batch_often_has_too_many_slow_seeds_by_chance)
+{
+    for (uint32_t seeds = 1; seeds <= 10000; seeds += 1 + seeds / 50) {
+        if (chance_of_false_alarm(seeds) >= 0.001)
+            fail_msg("%u seeds fail with probability %f", seeds, chance_of_false_alarm(seeds));
+    }
+}
+
+TEST(a_large_batch_fails_above_twice_the_recorded_share)
+{
+    const uint64_t twice = (uint64_t)(2 * SLOW_SHARE * 10000);
+    assert_false(slow_share_exceeded(twice, 10000));
+    assert_true(slow_share_exceeded(twice + 1, 10000));
+    assert_true(slow_share_exceeded(3, 3));
 }
 
 TEST(a_seed_is_reproducible)

@@ -19,10 +19,6 @@
  * complete on every node. */
 #define QUIET_US_MAX UINT64_C(60000000)
 
-/* Whether the cluster has healed takes longer to find out than a step, so it is not asked at each.
- */
-#define POLL_US 5000
-
 void world_fail(struct world *world, const char *format, ...)
 {
     if (world->report->failed)
@@ -292,10 +288,9 @@ void world_wait(struct world *world, uint64_t us)
 }
 
 /* A deleted hunt is freed only once no retained board has it. */
-uint64_t world_healing_us(const struct world *world)
+static uint64_t healing_us(const struct world *world)
 {
-    return QUIET_US_MAX * regions_snapshot_slowdown(world) +
-           UINT64_C(1000) * (BOARDS_KEPT + 4) * world->settings.epoch_ms;
+    return QUIET_US_MAX + UINT64_C(1000) * (BOARDS_KEPT + 4) * world->settings.epoch_ms;
 }
 
 static bool boards_complete(struct world *world, uint64_t epoch)
@@ -384,113 +379,72 @@ static const char *why_unhealed(struct world *world, uint64_t epoch)
     return versions_why_unfinished(world);
 }
 
-static void fail_if_not_ready(struct world *world)
-{
-    for (uint32_t i = 0; i < world->options.nodes; i++) {
-        const char *reason = "it is down";
-        const struct cluster *core = world->nodes[i].core;
-        if (core == NULL || !cluster_ready(core, &reason))
-            world_fail(world, "liveness: n%u is not ready: %s", i + 1, reason);
-    }
-}
-
-static void fail_unhealed(struct world *world, uint64_t epoch, const char *otherwise)
-{
-    fail_if_not_ready(world);
-    const char *why = world->report->failed ? NULL : why_unhealed(world, epoch);
-    world_fail(world, "liveness: %s", why != NULL ? why : otherwise);
-}
-
 static uint64_t recent_epoch(const struct world *world)
 {
     return world_epoch(world) - 2 -
            regions_extend_us(world, 500000, 8) / 1000 / world->settings.epoch_ms;
 }
 
-static bool is_stable(struct world *world)
+static const char *why_unstable(struct world *world)
 {
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         const struct played_hunt *hunt = &world->hunts[i];
         if (hunt->scripted && (!hunt->known || hunt->wanted != NULL))
-            return false;
+            return "a hunt is not published";
     }
-    return why_unhealed(world, recent_epoch(world)) == NULL && clocks_trusted(world);
+    const char *why = why_unhealed(world, recent_epoch(world));
+    return why != NULL || clocks_trusted(world) ? why : "a node or its clock is suspected";
 }
 
 void world_await_stable(struct world *world)
 {
-    const uint64_t until_us = world->now_us + world_healing_us(world);
-    while (!world->report->failed && !is_stable(world)) {
-        if (world->now_us > until_us)
-            fail_unhealed(world, recent_epoch(world),
-                          "a node is suspected, or a hunt is not published");
-        world_wait(world, POLL_US);
-    }
+    overtime_await(world, why_unstable, healing_us(world));
 }
 
 static void end_faults(struct world *world)
 {
-    world->quiet = world->draining = true;
-    world->quiet_us = world->now_us;
+    world->draining = true;
     faults_end(world);
     levels_end(world);
     directories_end(world);
 }
 
-static bool is_drained(struct world *world)
+static const char *why_not_risen(struct world *world)
 {
-    return clients_quiet(world) && organiser_quiet(world) && !contest_is_running(world);
+    return levels_risen(world) ? NULL : "the level has not risen";
 }
 
-static bool has_risen(struct world *world)
+static const char *why_undrained(struct world *world)
 {
-    return levels_risen(world);
-}
-
-/* A lowered cap admits only a few of the waiting reactions in each epoch. */
-static uint64_t reactions_us(const struct world *world)
-{
-    const uint32_t cap = world->caps.core.epoch_reactions;
-    uint64_t waiting = 0;
-    for (const struct request *request = world->requests; request != NULL;
-         request = request->next) {
-        for (uint32_t i = 0; i < request->count; i++)
-            waiting += !request->done[i] && request->actions[i].kind == ACTION_REACTION;
-    }
-    return cap == 0 ? 0 : waiting / cap * world->settings.epoch_ms * 1000;
+    if (!clients_quiet(world))
+        return world->requests != NULL ? "a player's request is unanswered"
+                                       : "a hunt upload is unanswered";
+    if (!organiser_quiet(world))
+        return "a player command is unanswered";
+    return contest_is_running(world) ? "the contest has not ended" : NULL;
 }
 
 /* The rise to the newest level brings uploads of its own. */
 static void drain(struct world *world)
 {
-    const uint64_t limit_us = QUIET_US_MAX * regions_snapshot_slowdown(world);
-    if (!world_await(world, has_risen, limit_us)) {
-        fail_if_not_ready(world);
-        world_fail(world, "liveness: the level has not risen");
-    }
-    const uint64_t draining_us = QUIET_US_MAX + reactions_us(world);
-    if (world_await(world, is_drained, draining_us))
-        return;
-    const char *what = world->requests != NULL ? "a player's request" : "a hunt upload";
-    fail_if_not_ready(world);
-    world_fail(world, "liveness: %s is still unanswered %llu ms after the last fault",
-               clients_quiet(world) ? "a player command" : what,
-               (unsigned long long)(draining_us / 1000));
+    overtime_await(world, why_not_risen, QUIET_US_MAX);
+    overtime_await(world, why_undrained, QUIET_US_MAX);
 }
 
-/* Runs until the epoch is complete on every node, and nothing is left to do. */
-static void converge(struct world *world, uint64_t epoch)
+/* Returns NULL once the last epoch is complete on every node, and nothing is left to do. */
+static const char *why_unconverged(struct world *world)
 {
-    const uint64_t until_us = world->now_us + world_healing_us(world);
-    while (!world->report->failed &&
-           !(why_unhealed(world, epoch) == NULL && play_can_read_all(world) &&
-             follower_caught_up(world, epoch) && photos_listed(world, epoch))) {
-        /* With few looks per query, rereading a long history can outlast the healing. */
-        if (world->now_us > until_us && (why_unhealed(world, epoch) != NULL ||
-                                         !(follower_advancing(world) || photos_advancing(world))))
-            fail_unhealed(world, epoch, "not all events or photos were delivered");
-        world_wait(world, POLL_US);
-    }
+    const uint64_t epoch = world->final.last_epoch;
+    const char *why = why_unhealed(world, epoch);
+    if (why != NULL)
+        return why;
+    if (!play_can_read_all(world))
+        return "an applied entry is on no disk";
+    if (!follower_caught_up(world, epoch))
+        return "not all events are delivered";
+    if (!photos_listed(world, epoch))
+        return "not all photos are listed";
+    return delays_overdue(world) ? "an action is unanswered" : NULL;
 }
 
 static void finish(struct world *world)
@@ -537,6 +491,7 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     const uint64_t faults_us =
         UINT64_C(1000000) * options->seconds / (lasts || world->noisy.happens ? 4 : 1);
     world_wait(world, faults_us + world->outages.length_us);
+    overtime_finish(world);
     if (!ret_report->failed)
         end_faults(world);
     drain(world);
@@ -547,10 +502,10 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     if (world->noisy.happens && !ret_report->failed)
         noisy_run(world);
     quotas_fill(world);
-    const uint64_t epoch = final_last_epoch(world);
-    converge(world, epoch);
+    world->final.last_epoch = final_last_epoch(world);
+    overtime_await(world, why_unconverged, healing_us(world));
     if (!ret_report->failed)
-        observer_check(world, epoch);
+        observer_check(world, world->final.last_epoch);
     if (!ret_report->failed)
         check_end(world);
     finish(world);

@@ -6,7 +6,10 @@
  * jump. Then the faults stop, and every request must be answered within a bound (liveness). Some
  * worlds then have one lasting outage, and heal again; others have a noisy neighbour. Finally, the
  * checker judges the requests and responses by P1 to P4, and the clients' results, the nodes' state
- * and their logs are compared with the reference model. */
+ * and their logs are compared with the reference model.
+ *
+ * A missed bound makes the world slow, and fails it only if the work is stuck (world_overtime.c).
+ * Availability probes, graceful stops and the requests of scripted phases fail at their bounds. */
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_H
 
@@ -88,6 +91,7 @@ struct world_options {
     bool what_if;     /* also replay the logs with a changed definition */
     bool noisy;       /* a noisy neighbour, which some seeds of OUTAGE_ANY have anyway */
     bool promises;    /* check P1 to P4 at a level that does not keep them */
+    bool strict;      /* fail at a missed deadline, without overtime */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
     enum world_photo_choice photos;
@@ -98,6 +102,8 @@ struct world_report {
     bool failed;
     bool mutated;      /* the mutation was injected */
     char failure[400]; /* which check failed, and how */
+    bool slow;         /* a deadline was missed */
+    char delay[280];   /* the last such wait */
     bool broken[CHECKER_PROMISES];
     uint64_t checked[CHECKER_COUNTS];
     uint64_t digest;  /* equal for equal options */

@@ -22,7 +22,6 @@
 #define TOKENS (UINT64_C(1) << 41)
 
 #define PATIENCE_US UINT64_C(500000)
-#define STALLED_US  UINT64_C(10000000)
 #define EPOCHS_BACK 4
 
 void follower_draw(struct world *world)
@@ -201,8 +200,6 @@ static void go_on(struct world *world, const struct events_answer *answer)
             world_fail(world, "a reader's position in range %u went backwards", range);
         seen->through = through > seen->through ? through : seen->through;
     }
-    if (events->last && answer->complete > reader->complete && reader->complete < events->until)
-        events->advanced_us = world->now_us;
     reader->positions = *answer->cursor;
     reader->complete = answer->complete;
     reader->done =
@@ -277,11 +274,6 @@ bool follower_caught_up(struct world *world, uint64_t epoch)
     }
     events->next_us = UINT64_MAX;
     return true;
-}
-
-bool follower_advancing(const struct world *world)
-{
-    return world->events.last && world->now_us < world->events.advanced_us + STALLED_US;
 }
 
 static int by_player(const void *left, const void *right)

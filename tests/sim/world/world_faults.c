@@ -3,6 +3,8 @@
  * nothing of the system state while their ranges carry on, and nodes that join meanwhile.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
+#include <string.h>
+
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "tests/sim/world/world_internal.h"
@@ -87,8 +89,8 @@ bool faults_cut(const struct world *world, uint32_t from, uint32_t to)
         return true;
     if (from != to && ((world->lasting.isolated >> from | world->lasting.isolated >> to) & 1) != 0)
         return true;
-    return world->quiet ? broken_links_cut(world, from, to)
-                        : world->rough.cut_until_us[from][to] > world->now_us;
+    return world->rough.cut_until_us[from][to] > world->now_us ||
+           (world->quiet && broken_links_cut(world, from, to));
 }
 
 static bool is_about_system(const struct message *message)
@@ -213,9 +215,32 @@ uint64_t faults_next_us(const struct world *world)
     return next;
 }
 
+static void go_quiet(struct world *world)
+{
+    if (!world->quiet)
+        world->quiet_us = world->now_us;
+    world->quiet = true;
+}
+
+/* A cut from the system state loses only some of a link's messages, so it expires. */
+void faults_hold(struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes && !world->quiet; i++) {
+        if (world->nodes[i].core == NULL)
+            world->nodes[i].restart_us = UINT64_MAX;
+        for (uint32_t to = 0; to < world->options.nodes; to++) {
+            if (world->rough.cut_until_us[i][to] > world->now_us)
+                world->rough.cut_until_us[i][to] = UINT64_MAX;
+        }
+    }
+    go_quiet(world);
+}
+
 /* Nodes that have not joined yet do so now. */
 void faults_end(struct world *world)
 {
+    go_quiet(world);
+    memset(world->rough.cut_until_us, 0, sizeof world->rough.cut_until_us);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         struct node *node = &world->nodes[i];
         node->system_cut_until_us = 0;

@@ -45,6 +45,7 @@
  *   world_snapshot.c         the invariants of snapshots
  *   world_what_if.c          checks of what-if replay
  *   delays.c                 latency bounds
+ *   world_overtime.c         missed deadlines: stuck or slow
  *   world_lies.c             mutations that test the checkers */
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_INTERNAL_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_INTERNAL_H
@@ -339,11 +340,10 @@ struct world_events {
         bool done; /* has reached `until` */
     } readers[WORLD_HUNTS_MAX];
     struct seen_events seen[WORLD_HUNTS_MAX * WORLD_RANGES_MAX];
-    bool last;            /* the final reread from the beginning ... */
-    uint64_t until;       /* ... up to this stamp, */
-    uint64_t epoch;       /* the end of this epoch; 0: the feed is unsupported */
-    uint64_t reread_hlc;  /* no clock was earlier when the reread began */
-    uint64_t advanced_us; /* when the final read last came closer to its end */
+    bool last;           /* the final reread from the beginning ... */
+    uint64_t until;      /* ... up to this stamp, */
+    uint64_t epoch;      /* the end of this epoch; 0: the feed is unsupported */
+    uint64_t reread_hlc; /* no clock was earlier when the reread began */
     bool mutated;
 };
 
@@ -356,8 +356,6 @@ struct world_photos {
     uint32_t count, capacity;
     bool open;
     struct list_place beyond; /* of the open one's next page */
-    uint64_t wanted;          /* the bound that the last listing must reach */
-    uint64_t advanced_us;     /* when a listing with such a bound last got further */
 };
 
 /* The state of the organiser's operations on whole hunts. */
@@ -491,6 +489,7 @@ struct call_answer {
 struct world_final {
     struct rng rng;
     bool ends_hunts;
+    uint64_t last_epoch; /* of the run, once it is chosen */
 };
 
 #define CONTEST_PRIZES  40
@@ -591,7 +590,7 @@ struct world {
     struct world_regions regions;
     struct rng rng;
     uint64_t now_us;   /* true time, since the start */
-    bool quiet;        /* faults are over */
+    bool quiet;        /* the random faults are over, but for those of faults_hold() */
     uint64_t quiet_us; /* when they ended */
     bool draining;     /* clients only finish their requests */
     struct settings settings;
@@ -657,11 +656,21 @@ struct node *world_range_leader(struct world *world, uint32_t range);
 bool world_await(struct world *world, bool (*condition)(struct world *), uint64_t limit_us);
 void world_wait(struct world *world, uint64_t us);
 
-/* The time that the cluster has to heal. */
-uint64_t world_healing_us(const struct world *world);
 /* Advances the world until every node is ready, with its replicas in place and recent boards, and
- * the scripted hunts are published. Fails the world with the reason if that takes too long. */
+ * the scripted hunts are published. */
 void world_await_stable(struct world *world);
+
+/* world_overtime.c */
+/* Call for as long as work has waited beyond its bound. The text says what is undone. */
+PRINTF_LIKE(4, 5)
+void overtime_missed(struct world *world, uint64_t waited_us, uint64_t bound_us, const char *format,
+                     ...);
+/* Advances the world until `why_undone` returns NULL, in overtime after `bound_us`. */
+void overtime_await(struct world *world, const char *(*why_undone)(struct world *),
+                    uint64_t bound_us);
+/* Advances the world until no wait of delays.h is overdue. Call before a repair that could end one.
+ */
+void overtime_finish(struct world *world);
 
 /* world_node.c */
 void node_boot(struct world *world, struct node *node);
@@ -791,13 +800,13 @@ void regions_wake(struct world *world);
 uint64_t regions_one_way_us(const struct world *world, uint32_t from, uint32_t to);
 /* Extends a time for the longest setting that the world may have. */
 uint64_t regions_extend_us(const struct world *world, uint64_t base_us, uint32_t round_trips);
-/* Returns the factor by which a lowered send window slows snapshot transfers between regions. */
-uint32_t regions_snapshot_slowdown(const struct world *world);
 
 /* world_faults.c */
 void faults_draw(struct world *world);
 void faults_wake(struct world *world);
 uint64_t faults_next_us(const struct world *world);
+/* Ends the random faults, but keeps dead nodes and cut links until faults_end(). */
+void faults_hold(struct world *world);
 void faults_end(struct world *world);
 /* Returns the offset of the node's clock from true time. */
 int64_t faults_clock_us(const struct world *world, const struct node *node);
@@ -936,8 +945,6 @@ bool follower_answered(struct world *world, const struct effect *effect);
 /* Returns true once the feed has been reread up to the end of this epoch, or if the nodes are too
  * old to serve it. */
 bool follower_caught_up(struct world *world, uint64_t epoch);
-/* Returns true if the final read has recently come closer to its end. */
-bool follower_advancing(const struct world *world);
 struct play;
 void follower_check(struct world *world, const struct play *play);
 
@@ -956,8 +963,6 @@ bool photos_answered(struct world *world, const struct effect *effect);
 /* Returns true once a listing has reached this epoch, or if the world has no photos. Abandons an
  * open listing that cannot. */
 bool photos_listed(struct world *world, uint64_t epoch);
-/* Returns true if such a listing has recently got further. */
-bool photos_advancing(const struct world *world);
 void photos_check(struct world *world, const struct model *model);
 
 /* world_hunts.c */

@@ -230,6 +230,7 @@ static void strike(struct outage *outage)
 
 void lasting_heal(struct world *world)
 {
+    overtime_finish(world);
     world_trace(world, "the lasting outage ends");
     world->lasting.under_way = false;
     world->lasting.isolated = world->lasting.side = 0;

@@ -167,8 +167,6 @@ bool photos_answered(struct world *world, const struct effect *effect)
     listing->pages++;
     if (reply->list.applied < listing->bound)
         listing->bound = reply->list.applied;
-    if (listing->bound >= photos->wanted && list_place_before(&photos->beyond, &reply->list.next))
-        photos->advanced_us = world->now_us;
     photos->beyond = reply->list.next;
     if (!reply->list.more)
         end_listing(world, listing);
@@ -178,22 +176,15 @@ bool photos_answered(struct world *world, const struct effect *effect)
 bool photos_listed(struct world *world, uint64_t epoch)
 {
     struct world_photos *photos = &world->photos;
-    photos->wanted = epoch_start(epoch, world->settings.epoch_ms);
-    if (photos->open && photos->listings[photos->count].bound < photos->wanted) {
+    const uint64_t wanted = epoch_start(epoch, world->settings.epoch_ms);
+    if (photos->open && photos->listings[photos->count].bound < wanted) {
         free(photos->listings[photos->count].rows);
         photos->open = false;
         photos->asked++;
         photos->next_us = world->now_us + PAGE_US;
     }
     return !photos->happen ||
-           (photos->count > 0 && photos->listings[photos->count - 1].bound >= photos->wanted);
-}
-
-bool photos_advancing(const struct world *world)
-{
-    const struct world_photos *photos = &world->photos;
-    return photos->wanted != 0 && photos->open &&
-           world->now_us < photos->advanced_us + 2 * PATIENCE_US;
+           (photos->count > 0 && photos->listings[photos->count - 1].bound >= wanted);
 }
 
 /* --- Checks ----------------------------------------------------------------------------------- */

@@ -161,34 +161,33 @@ void quotas_wake(struct world *world)
 /* --- At the end ------------------------------------------------------------------------------- */
 
 /* Every node has the version that the system group's leader has, and so has every range. */
-static bool is_known_everywhere(struct world *world)
+static const char *why_not_known(struct world *world)
 {
     const struct node *leader = world_system_leader(world);
     const struct hunt *newest = leader != NULL ? hunt_at(world, leader) : NULL;
-    for (uint32_t i = 0; i < world->options.nodes && newest != NULL; i++) {
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *node = &world->nodes[i];
         const struct hunt *hunt = node->core != NULL ? hunt_at(world, node) : NULL;
-        if (hunt == NULL || hunt->newest != newest->newest || hunt_undecided(hunt) != NULL)
-            return false;
+        if (newest == NULL || hunt == NULL || hunt->newest != newest->newest ||
+            hunt_undecided(hunt) != NULL)
+            return "a version of a hunt has not reached every node";
     }
-    return newest != NULL;
+    return NULL;
 }
 
-static bool is_led(struct world *world)
+static const char *why_unled(struct world *world)
 {
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
-        const struct node *leader = world_range_leader(world, range);
-        if (leader == NULL || !cluster_serves(leader->core, range))
-            return false;
+        if (world_range_leader(world, range) == NULL)
+            return "a range has no leader";
     }
-    return true;
+    return NULL;
 }
 
 static uint32_t count_entered(struct world *world)
 {
     uint32_t entered = 0;
-    if (!world_await(world, is_led, FILL_US))
-        world_fail(world, "liveness: a range has no leader");
+    overtime_await(world, why_unled, FILL_US);
     for (uint32_t range = 0; range < world->settings.ranges && !world->report->failed; range++) {
         struct cluster *core = world_range_leader(world, range)->core;
         const struct engine *engine = range_state_engine(cluster_range_state(core, range));
@@ -201,9 +200,12 @@ static uint32_t count_entered(struct world *world)
 static void fill_range(struct world *world, uint32_t range)
 {
     const uint16_t hunt = world->quotas.hunt->number;
-    uint64_t until_us = world->now_us + FILL_US;
+    uint64_t since_us = world->now_us;
     struct player_id player = call_new_player(world, range);
-    while (!world->report->failed && world->now_us < until_us) {
+    while (!world->report->failed) {
+        if (world->now_us - since_us > FILL_US)
+            overtime_missed(world, world->now_us - since_us, FILL_US,
+                            "joins in range %u neither succeed nor find the hunt full", range);
         struct node *leader = world_range_leader(world, range);
         const struct call_answer *answer =
             leader != NULL ? call_join(world, leader, hunt, &player) : NULL;
@@ -211,14 +213,13 @@ static void fill_range(struct world *world, uint32_t range)
             world_wait(world, EVERY_US);
         } else if (answer->reply.done.status == STATUS_OK) {
             player = call_new_player(world, range);
-            until_us = world->now_us + FILL_US;
+            since_us = world->now_us;
         } else if (answer->reply.done.status != STATUS_TOO_LARGE) {
             world_fail(world, "a join failed: %s", status_name(answer->reply.done.status));
         } else if (cluster_serves(leader->core, range)) {
             return;
         }
     }
-    world_fail(world, "liveness: joins in range %u neither succeed nor find the hunt full", range);
 }
 
 void quotas_fill(struct world *world)
@@ -226,10 +227,9 @@ void quotas_fill(struct world *world)
     struct world_quotas *quotas = &world->quotas;
     if (quotas->hunt == NULL)
         return;
-    if (!world_await(world, is_known_everywhere, FILL_US * regions_snapshot_slowdown(world))) {
-        world_fail(world, "liveness: a version of a hunt has not reached every node");
+    overtime_await(world, why_not_known, FILL_US);
+    if (world->report->failed)
         return;
-    }
     const struct node *leader = world_system_leader(world);
     const uint32_t max = hunt_entrance(hunt_at(world, leader))->max;
     const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_PLACES;

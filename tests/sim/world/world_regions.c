@@ -2,7 +2,6 @@
  * half of these the nodes are in three regions, and are configured with the longest round trip.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
-#include "cluster/step/snapshots/snapshot_send.h"
 #include "tests/sim/world/world_internal.h"
 
 #define CHANGE_EVERY_US_MAX 8000000
@@ -48,12 +47,6 @@ uint64_t regions_extend_us(const struct world *world, uint64_t base_us, uint32_t
 {
     const struct timeouts longest = timeouts_for(world->regions.varies ? ROUND_TRIP_MS_MAX : 0);
     return base_us + UINT64_C(1000) * timeouts_extend(&longest, 0, round_trips);
-}
-
-uint32_t regions_snapshot_slowdown(const struct world *world)
-{
-    const uint32_t window = caps_or(world->caps.core.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
-    return world->regions.longest_ms != 0 ? SNAPSHOT_SEND_WINDOW / window : 1;
 }
 
 /* With 0, the nodes' configured value applies. `players_max` rises too, so that ranges log it. */
