@@ -72,7 +72,7 @@ cairn_unit_tests(node/relay delivery relay LINKS cairn_events)
 cairn_unit_tests(chaos load_leaders load_players load_wire LINKS cairn_load)
 cairn_unit_tests(chaos baseline LINKS cairn_baseline)
 cairn_unit_tests(chaos bench LINKS cairn_bench)
-cairn_unit_tests(model model LINKS cairn_sim)
+cairn_unit_tests(model model model_extend LINKS cairn_sim)
 
 # The same tests over TLS.
 cairn_test(unit_feeds_secure unit 40 COMMAND unit_feeds secure NEEDS unit_feeds)
