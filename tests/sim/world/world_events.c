@@ -13,7 +13,6 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "cluster/ranges/range_state.h"
 #include "tests/sim/model/model.h"
 #include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_play.h"
@@ -233,24 +232,6 @@ bool follower_answered(struct world *world, const struct effect *effect)
 
 /* --- Final checks ----------------------------------------------------------------------------- */
 
-/* Wins that predate decision stamps are published after the record that raised their range's rules.
- * The final read therefore extends to the end of an epoch after those records. */
-static bool choose_end(struct world *world, uint64_t epoch)
-{
-    struct world_events *events = &world->events;
-    for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
-        for (uint32_t range = 0; range < world->settings.ranges; range++) {
-            const struct range_state *state = cluster_range_state(world->nodes[i].core, range);
-            if (state != NULL && range_state_rules(state) < 3)
-                return false;
-        }
-    }
-    const uint64_t soon = hlc_from_us(WORLD_START_US + world->now_us + HLC_MAX_OFFSET_US);
-    events->epoch = world->levels.upgrades ? epoch_of(soon, world->settings.epoch_ms) : epoch;
-    events->until = epoch_start(events->epoch + 1, world->settings.epoch_ms);
-    return true;
-}
-
 bool follower_caught_up(struct world *world, uint64_t epoch)
 {
     struct world_events *events = &world->events;
@@ -259,8 +240,8 @@ bool follower_caught_up(struct world *world, uint64_t epoch)
             return world->nodes[i].core != NULL && world->options.level != 0;
     }
     if (!events->last) {
-        if (!choose_end(world, epoch))
-            return false;
+        events->epoch = epoch;
+        events->until = epoch_start(epoch + 1, world->settings.epoch_ms);
         events->last = true;
         events->reread_hlc = hlc_from_us(WORLD_START_US + world->now_us - HLC_MAX_OFFSET_US);
         events->waits = false;

@@ -1,8 +1,11 @@
 /* Rolling upgrades. A cluster is founded at an earlier level, by nodes of the previous release that
  * hold it there. They are upgraded one by one as they crash and restart, and some are downgraded
  * while that is still possible. An upgraded leader raises the level as far as all support it. When
- * the faults end, the rest are upgraded and the level must rise to the newest. From level 3 on,
- * replicas move meanwhile. Hunts are published just as it rises to level 12 and beyond.
+ * the faults end, the rest are upgraded and the level must rise to the newest. Replicas move
+ * meanwhile, and hunts are published just as it rises.
+ *
+ * Levels below LEVEL_PEERS_MIN are not drawn. They are frozen, so fixed cases cover them: the seeds
+ * with --level, scripted tests and the stored directories.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "cluster/ranges/range_state.h"
@@ -19,10 +22,7 @@ void levels_draw(struct world *world)
     rng_init(&levels->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1313);
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
-    const uint32_t later = (uint32_t)rng_between(&levels->rng, LEVEL_MOVES, RULES_NEWEST - 1);
-    const uint32_t choices[] = {RULES_FIRST, later, RULES_NEWEST - 1, RULES_NEWEST - 1};
-    const uint32_t drawn = choices[rng_below(&levels->rng, 4)];
-    const uint32_t earlier = world->options.questions ? LEVEL_QUESTIONS - 1 : drawn;
+    const uint32_t earlier = (uint32_t)rng_between(&levels->rng, LEVEL_PEERS_MIN, PREVIOUS);
     levels->founding = levels->upgrades ? earlier : world->options.level;
     /* A cluster that stays at an earlier level has nodes of both releases. */
     const bool is_old = levels->founding != 0 && levels->founding < RULES_NEWEST;
@@ -99,13 +99,13 @@ static void publish_while_rising(struct world *world, const struct node *node)
     const uint32_t level = cluster_level(node->core);
     if (level > levels->risen) {
         levels->risen = level;
-        if (level > levels->founding && level >= LEVEL_VERSIONS)
+        if (level > levels->founding)
             keep_one_behind(world, node);
         if (level == RULES_NEWEST) {
             world->report->rose_in_rollout = levels->undecided;
             contest_level_risen(world);
         }
-    } else if (level == levels->risen && level + 1 >= LEVEL_VERSIONS && level < RULES_NEWEST &&
+    } else if (level == levels->risen && level < RULES_NEWEST &&
                cluster_leads(node->core, GROUP_SYSTEM, &term)) {
         struct cluster_level_view view;
         cluster_level_view(node->core, &view);

@@ -192,7 +192,7 @@ static void empty_disk(struct world *world, struct node *node)
 
 static bool can_lose(struct world *world, const struct node *node)
 {
-    return node->core != NULL && cluster_level(node->core) >= LEVEL_MOVES && all_whole(world);
+    return node->core != NULL && all_whole(world);
 }
 
 /* The node keeps its name and address. */
