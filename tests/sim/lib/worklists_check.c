@@ -1,5 +1,6 @@
 #include "tests/sim/lib/worklists_check.h"
 
+#include "cluster/raft/group_internal.h"
 #include "cluster/step/state.h"
 
 static bool has_stale_request(const struct range_replica *local)
@@ -19,9 +20,7 @@ static const char *check_range(const struct cluster *cluster, const struct range
     const struct worklists *lists = &cluster->worklists;
     const struct group *group = local->replica.group;
     const uint32_t range = local->replica.number;
-    struct group_view view;
-    group_view(group, &view);
-    if (!view.broken && group_started(group) && view.durable_index < view.last_index &&
+    if (!group->broken && group->durable_index < group->terms.last_index && group_started(group) &&
         !range_set_has(&lists->unsynced, range))
         return "a range would not learn that its write is durable";
     if ((actions_batched(&local->actions) > 0) != range_set_has(&lists->batched, range))

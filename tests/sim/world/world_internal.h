@@ -685,7 +685,8 @@ void node_look(struct world *world, struct node *node, const struct cluster_even
 uint64_t node_next_us(const struct world *world, const struct node *node);
 void node_wake(struct world *world, struct node *node);
 struct now node_now(const struct world *world, const struct node *node);
-/* Queries a core synchronously. Returns NULL if it does not reply within the step. */
+/* Queries a core synchronously. Returns NULL if it does not reply within the step. Of an error,
+ * only the status is valid. */
 const struct query_reply *node_ask(struct world *world, struct node *node, struct query query);
 
 /* world_net.c */

@@ -91,6 +91,15 @@ static void deliver_defined(struct world *world, struct node *node, const struct
     call_defined(world, effect);
 }
 
+/* A player's page makes a reply large, and most of the final queries find no receipt. */
+static void keep_answer(struct world *world, const struct query_reply *reply)
+{
+    if (reply->status == STATUS_OK)
+        world->answer_copy = *reply;
+    world->answer_copy.status = reply->status;
+    world->answer = &world->answer_copy;
+}
+
 static void carry_out_one(struct world *world, struct node *node, const struct effect *effect,
                           struct reads *reads)
 {
@@ -148,8 +157,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
             break;
         if (follower_answered(world, effect) || corrections_answered(world, effect))
             break;
-        world->answer_copy = *effect->queried.reply;
-        world->answer = &world->answer_copy;
+        keep_answer(world, effect->queried.reply);
         break;
     case EFFECT_PUBLISH:
         global_board_release(effect->publish.board);
