@@ -194,12 +194,11 @@ TEST(photos_and_their_listings_match_the_model_under_faults)
     }
 }
 
-/* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. The
- * rarest, a rise during a publication, needs about a hundred seeds, so they begin near one. */
+/* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
 TEST(worlds_age_their_clusters)
 {
     struct world_report sum = {0};
-    for (uint64_t seed = 105;
+    for (uint64_t seed = 1;
          sum.recreated == 0 || sum.retired == 0 || sum.full_restarts == 0 || sum.outages == 0 ||
          sum.small_caps == 0 || sum.stops == 0 || sum.backups == 0 || sum.organisers == 0 ||
          sum.outdated_results == 0 || sum.rose_in_rollout == 0 || sum.outdated_events == 0 ||

@@ -91,7 +91,7 @@ static void keep_one_behind(struct world *world, const struct node *risen)
         node->system_cut_until_us = world->now_us + rng_between(&world->levels.rng, 1, 15000000);
 }
 
-/* The level rises one round trip after its leader has asked for the marks. */
+/* The leader proposes the level at its first tick after every node has marked its directory. */
 static void publish_while_rising(struct world *world, const struct node *node)
 {
     struct world_levels *levels = &world->levels;
@@ -110,7 +110,7 @@ static void publish_while_rising(struct world *world, const struct node *node)
         struct cluster_level_view view;
         cluster_level_view(node->core, &view);
         levels->undecided = has_undecided(cluster_system(node->core));
-        if (view.waits == LEVEL_WAITS_FOR_MARKS && levels->leaving < level) {
+        if (view.waits == LEVEL_WAITS_FOR_MARKS && view.count == 0 && levels->leaving < level) {
             levels->leaving = level;
             clients_redefine_all(world, world->climate.delay_us_max);
         }
