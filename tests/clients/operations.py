@@ -353,9 +353,10 @@ def test_a_quiet_feed_reports_progress_only_on_request(driver, proxy):
     start = client.call("progress", hunt="quiet", cursor="latest", epoch=0)
     expect(start, {"events": [], "state": {"play": "open"}})
     epoch = int(client.call("claim", hunt="quiet", claim=Player().hit())["epoch"])
+    found = client.call("progress", hunt="quiet", cursor=start["next_cursor"], epoch=epoch)
     administer(proxy.node, "PUT", "/v1/hunts/quiet/pause", {})
     wait_until("the pause", lambda: proxy.node.get("/v1/hunts/quiet/info")[1]["play"] == "paused")
-    last = client.call("progress", hunt="quiet", cursor=start["next_cursor"], epoch=epoch + 3)
+    last = client.call("progress", hunt="quiet", cursor=found["next_cursor"], epoch=epoch + 3)
     expect(last, {"events": [], "state": {"play": "paused"}})
     proxy.script = [lambda _: json_response(last), lambda _: json_response({**last, "events": [{"id": "a"}]})]
     expect(client.call("events", hunt="quiet", count=0), {"events": [{"id": "a"}]})
