@@ -160,10 +160,14 @@ enum what_if_end what_if_run(struct what_if *what_if, uint32_t *ret_range)
             return what_if->end;
         }
     }
-    /* A range that is still waiting settles an epoch that another range never closed. */
-    for (uint32_t i = 0; i < what_if->settings.ranges; i++) {
+    /* A range that is still waiting settles an epoch that another range has not closed. If that log
+     * has ended, a backup copied it a little earlier, and the replay ends with it. */
+    bool cut_short = false;
+    for (uint32_t i = 0; i < what_if->settings.ranges; i++)
+        cut_short |= what_if->lanes[i].ended;
+    for (uint32_t i = 0; i < what_if->settings.ranges && !cut_short; i++) {
         *ret_range = i;
-        if (!what_if->lanes[i].ended && !what_if->lanes[i].done)
+        if (!what_if->lanes[i].done)
             return WHAT_IF_CORRUPT;
     }
     return what_if->found ? WHAT_IF_DONE : WHAT_IF_NOT_FOUND;

@@ -6,9 +6,13 @@ import time
 import uuid
 from typing import Any
 
-from harness import Node, run, send, wait_until
+from clients.proxy import Exchange, Proxy, Response
+from harness import Cluster, Node, run, send, wait_until
 from harness.cases import main
+from integration.backups import back_up
+from integration.prizes import Prize
 from integration.what_if import backup_of, judge, write
+from stored import make
 
 HUNT = """hunt: fair
 plane: flat
@@ -109,6 +113,25 @@ def test_a_hunt_is_judged_by_other_files(node: Node, archive: str) -> None:
 
     of_two_deleted_ones_the_last_is_judged(node, smaller, told, archive)
     a_hunt_with_the_number_of_a_deleted_one_is_judged_alone(node, smaller, archive)
+
+
+def test_a_backup_whose_logs_end_in_different_epochs_is_judged(folder: str) -> None:
+    """Claims are settled between the moments at which the nodes list their logs."""
+    text, frog = HUNT.replace("supply: 1", "supply: 1000"), Prize("fair", "frog", 1000)
+
+    def after_a_settlement(exchange: Exchange) -> Response:
+        if exchange.target.startswith("/v1/backup?node="):
+            frog.claim([node])
+            assert {frog.outcome(node, one) for one in frog.accepted} == {"won"}
+        return proxy.forward(exchange)
+
+    with Cluster(3) as cluster, Proxy(node := cluster.wait_replicated()[0]) as proxy:
+        wait_until("a leader on each node", lambda: all(one["leads"] for one in node.get("/v1/cluster")[1]["members"]))
+        make.put(node, "fair", text)
+        proxy.handler = after_a_settlement
+        back_up(proxy, folder + "/backup.cairn")
+        told = judge(folder + "/backup.cairn", write(node, "same.yaml", text))
+    assert 0 < told["claims"] < len(frog.accepted) and told["changed"] == 0, told
 
 
 if __name__ == "__main__":
