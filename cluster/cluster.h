@@ -86,15 +86,16 @@ struct restored_group {
 };
 
 enum event_kind {
-    EVENT_TICK = 1,  /* due at cluster_next_tick_us() */
-    EVENT_CONTINUE,  /* the effect list was full */
-    EVENT_FLUSH,     /* propose the batched actions; implies EVENT_FORWARD */
-    EVENT_FORWARD,   /* send forwarded actions to their leaders */
-    EVENT_ACTIONS,   /* actions from clients */
-    EVENT_MESSAGE,   /* from a peer */
-    EVENT_LINK,      /* a peer link changed state */
-    EVENT_PERSISTED, /* all writes up to a ticket are durable */
-    EVENT_LOG_READ,  /* the result of READ_LOG */
+    EVENT_TICK = 1,      /* due at cluster_next_tick_us() */
+    EVENT_CONTINUE,      /* the effect list was full */
+    EVENT_FLUSH,         /* propose the batched actions; implies EVENT_FORWARD */
+    EVENT_FORWARD,       /* send forwarded actions to their leaders */
+    EVENT_ACTIONS,       /* actions from clients */
+    EVENT_MESSAGE,       /* from a peer */
+    EVENT_LINK,          /* a peer link changed state */
+    EVENT_BULK_PROGRESS, /* from `link.node`: a probe, or a part of a longer bulk message */
+    EVENT_PERSISTED,     /* all writes up to a ticket are durable */
+    EVENT_LOG_READ,      /* the result of READ_LOG */
     EVENT_QUERY,
     EVENT_CORRECT,        /* ban a player, adjust a score or void a claim */
     EVENT_DEFINE,         /* a new version of a hunt */
@@ -557,7 +558,7 @@ struct cluster_detour {
 /* Returns the way for a frame of this kind, which may be the driver's own, to the node. */
 struct cluster_detour cluster_detour(const struct cluster *cluster, uint64_t node, uint8_t kind);
 
-/* Finds the pairs of running members that reach each other only through a third. Bit j of row i is
+/* Finds the pairs of running members whose direct link is broken. Bit j of row i is
  * set, like bit i of row j, for the members at those positions of cluster_members(). */
 void cluster_broken_links(const struct cluster *cluster, uint64_t ret_rows[NODES_MAX]);
 

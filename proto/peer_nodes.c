@@ -151,10 +151,11 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     return true;
 }
 
-/* u8 hears, u8 avoids, u8 stalled, u8 count, each: u64 node, u64 boot, u16 cost, u8 broken */
+/* u8 hears (2: and silent), u8 avoids, u8 stalled, u8 count, each: u64 node, u64 boot, u16 cost,
+ * u8 broken */
 static void write_reach(const struct reach_message *reach, struct writer *writer)
 {
-    put_u8(writer, reach->hears);
+    put_u8(writer, reach->hears && reach->silent ? 2 : reach->hears);
     put_u8(writer, reach->avoids);
     put_u8(writer, reach->stalled);
     put_u8(writer, (uint8_t)reach->count);
@@ -170,7 +171,7 @@ static bool read_reach(struct reach_message *reach, struct arena *arena, struct 
 {
     const uint8_t hears = take_u8(reader), avoids = take_u8(reader);
     const uint8_t stalled = take_u8(reader), count = take_u8(reader);
-    if (hears > 1 || avoids > 1 || stalled > 1 || count > NODES_MAX)
+    if (hears > 2 || avoids > 1 || stalled > 1 || count > NODES_MAX)
         return false;
     struct reach_entry *list = arena_take(arena, NODES_MAX * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
@@ -182,7 +183,8 @@ static bool read_reach(struct reach_message *reach, struct arena *arena, struct 
             return false;
         list[i].broken = broken == 1;
     }
-    *reach = (struct reach_message){.hears = hears == 1,
+    *reach = (struct reach_message){.hears = hears != 0,
+                                    .silent = hears == 2,
                                     .avoids = avoids == 1,
                                     .stalled = stalled == 1,
                                     .list = list,

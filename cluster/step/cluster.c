@@ -228,6 +228,9 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         return STATUS_OK;
     case EVENT_MESSAGE:
         return receive_message(cluster, event);
+    case EVENT_BULK_PROGRESS:
+        detours_bulk_progress(cluster, event->link.node);
+        return STATUS_OK;
     case EVENT_PERSISTED:
     case EVENT_LOG_READ:
     case EVENT_SNAPSHOT_WRITTEN:

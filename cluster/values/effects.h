@@ -37,6 +37,7 @@ enum effect_kind {
     EFFECT_DROP,            /* delete all of the group's data, including its snapshots */
     EFFECT_DIAL,            /* connect to a node until HANG_UP; at most LINKS_MAX at a time */
     EFFECT_HANG_UP,         /* close the link to a node and forget its address */
+    EFFECT_PROBE,           /* probe the bulk connection to a node (step/nodes/bulk_probes.h) */
     EFFECT_NOTE,            /* write a log message */
     EFFECT_FOUND,           /* bootstrap a cluster, as none exists: step EVENT_FOUND */
     EFFECT_REFUSE,          /* the node must not continue: report why and exit */
@@ -150,6 +151,10 @@ struct effect {
         struct {
             uint64_t node;
         } hang_up;
+        struct {
+            uint64_t node, boot; /* another boot may not understand probes */
+            bool redial;         /* replace the connection first */
+        } probe;
         struct {
             enum note_level level;
             const char *text;

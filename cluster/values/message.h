@@ -289,6 +289,7 @@ struct reach_entry {
 /* The state of the sender's direct links (step/nodes/detours.h). */
 struct reach_message {
     bool hears;   /* the sender has lately had the receiver's */
+    bool silent;  /* with `hears`: but nothing on their bulk connection (LEVEL_LINK_PROBES) */
     bool avoids;  /* it has lately seen their link fail */
     bool stalled; /* its core has lately not run for a while */
     const struct reach_entry *list;
@@ -371,6 +372,13 @@ static inline bool message_is_first_contact(enum message_kind kind)
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED || kind == MESSAGE_SNAPSHOT ||
            kind == MESSAGE_SYSTEM_PULL || kind == MESSAGE_SYSTEM_CHANGES || kind == MESSAGE_LEVEL ||
            kind == MESSAGE_WATERMARK;
+}
+
+/* Kinds that travel on the bulk connection, so that their size does not delay consensus. */
+static inline bool message_is_bulk(enum message_kind kind)
+{
+    return kind == MESSAGE_SNAPSHOT || kind == MESSAGE_SYSTEM_CHANGES || kind == MESSAGE_SUMMARY ||
+           kind == MESSAGE_SUMMARY_PART;
 }
 
 struct message {

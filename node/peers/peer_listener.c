@@ -54,6 +54,8 @@ struct inbound {
     int fd;
     bool trusted;          /* has sent a valid message */
     bool behind;           /* runs at the priority of client requests */
+    uint64_t followed;     /* the node whose progress is reported, or 0 */
+    bool progressed;       /* since the last report */
     uint32_t reads;        /* so far */
     size_t received_bytes; /* since `counted_ms` */
     uint64_t counted_ms;
@@ -89,6 +91,12 @@ void raw_message_source(const struct raw_message *raw_message, char text[RAW_MES
     (void)inet_ntop(from.ss_family, address, text, RAW_MESSAGE_SOURCE_BYTES);
 }
 
+void peer_listener_follow(const struct raw_message *raw_message, uint64_t node)
+{
+    raw_message->inbound->followed = node;
+    raw_message->inbound->progressed = true;
+}
+
 static void end(struct inbound *inbound)
 {
     loop_event_free(inbound->readable);
@@ -121,7 +129,7 @@ enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
 static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &inbound->listener->settings;
-    struct raw_message raw_message = {.fd = inbound->fd};
+    struct raw_message raw_message = {.fd = inbound->fd, .inbound = inbound};
     struct sp_bytes message;
     for (uint32_t i = 0; read->bytes > 0 || inbound->stream.given; i++) {
         if (read->bytes > 0 && (i == ROUND_MESSAGES || !settings->ready(settings->context)))
@@ -231,6 +239,8 @@ static void on_readable(void *context)
     const enum peer_listener_taken taken = take(inbound, &read);
     if (taken == TAKEN_ENDED)
         return;
+    inbound->progressed |=
+        inbound->followed != 0 && (taken == TAKEN_SOME || inbound->stream.used > 0);
     inbound->reads++;
     count_received(inbound, (size_t)bytes);
     choose_priority(inbound);
@@ -366,8 +376,13 @@ static bool is_stalled(const struct inbound *inbound, uint64_t at_ms)
 
 void peer_listener_watch(struct peer_listener *listener, uint64_t at_ms)
 {
+    const struct peer_listener_settings *settings = &listener->settings;
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
         struct inbound *inbound = &listener->inbounds[i];
+        if (inbound->progressed && settings->ready(settings->context)) {
+            inbound->progressed = false;
+            settings->progressed(settings->context, inbound->followed);
+        }
         if (inbound->readable != NULL && is_stalled(inbound, at_ms))
             drop(inbound);
     }

@@ -36,17 +36,23 @@
 #define PEER_LISTENER_NOTICE_BYTES 12 /* four letters and a u64 */
 
 struct event_base;
+struct inbound;
 struct peer_listener;
 
 struct raw_message {
     const uint8_t *data;
     size_t bytes;
     int fd; /* of its connection */
+    struct inbound *inbound;
 };
 
 /* Writes the source address, such as "10.0.0.7", or "unknown" if the connection is gone. */
 #define RAW_MESSAGE_SOURCE_BYTES 46
 void raw_message_source(const struct raw_message *raw_message, char text[RAW_MESSAGE_SOURCE_BYTES]);
+
+/* Reports this message to `progressed`, and from now on every read of its connection that leaves
+ * more to come. Other reads may be single small packets, which also pass a wrong MTU. */
+void peer_listener_follow(const struct raw_message *raw_message, uint64_t node);
 
 struct peer_listener_settings {
     const char *listen;           /* "tcp://127.0.0.1:7901"; port 0 picks a free one */
@@ -56,6 +62,8 @@ struct peer_listener_settings {
     bool (*ready)(void *context); /* false: backpressure, try again later */
     /* Receives a message, valid during the call. Returns true if authentic and not a replay. */
     bool (*take)(void *context, const struct raw_message *raw_message);
+    /* Called by peer_listener_watch(), and only while `ready`. */
+    void (*progressed)(void *context, uint64_t node);
     /* Called when this node closes a connection, losing any partial message. May be NULL. */
     void (*dropped)(void *context, const char *from);
     void *context;
@@ -71,7 +79,7 @@ void peer_listener_close(struct peer_listener *listener);
 /* Returns the bound port. */
 uint16_t peer_listener_port(const struct peer_listener *listener);
 
-/* Closes stalled connections. Call it periodically. */
+/* Closes stalled connections, and reports progress. Call it periodically. */
 void peer_listener_watch(struct peer_listener *listener, uint64_t now_ms);
 
 /* The identity that the other end announced; 0 where it has not. */

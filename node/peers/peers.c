@@ -6,6 +6,8 @@
 #include <sys/eventfd.h>
 #include <unistd.h>
 
+#include <sodium.h>
+
 #include "cluster/base/check.h"
 #include "node/base/address.h"
 #include "node/base/clock.h"
@@ -87,9 +89,10 @@ static bool is_fresh(struct peers *peers, const struct envelope *envelope, uint6
         *sender = (struct sender){.node = envelope->node, .boot = envelope->boot};
     uint64_t *newest =
         (envelope->number & NUMBER_BULK) != 0 ? &sender->bulk_number : &sender->number;
-    if (envelope->number <= *newest)
+    const uint64_t number = envelope->number & ~NUMBER_PROBE;
+    if (number <= *newest)
         return false;
-    *newest = envelope->number;
+    *newest = number;
     sender->at_ms = now_ms;
     return true;
 }
@@ -231,8 +234,17 @@ static bool take(void *context, const struct raw_message *raw_message)
     }
     peers->measures.received++;
     peers->measures.received_bytes += raw_message->bytes;
-    deliver(peers, &envelope, body_bytes, now_ms);
+    const bool is_probe = (envelope.number & NUMBER_PROBE) != 0;
+    if (is_probe)
+        peer_listener_follow(raw_message, envelope.node);
+    deliver(peers, &envelope, is_probe ? 0 : body_bytes, now_ms);
     return true;
+}
+
+static void on_progress(void *context, uint64_t node)
+{
+    const struct peers *peers = context;
+    peers->settings.progressed(peers->settings.context, node);
 }
 
 static void on_connection_dropped(void *context, const char *from)
@@ -456,6 +468,18 @@ bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size
     return true;
 }
 
+void peers_probe(struct peers *peers, uint64_t peer, uint64_t boot, bool redial)
+{
+    struct link *link = peers_find(peers, peer);
+    if (link == NULL)
+        return;
+    if (redial)
+        peers_replace_bulk(peers, link);
+    link->probed_boot = boot;
+    link->probe_due = true;
+    loop_timer_now(peers->soon);
+}
+
 bool peers_send_to(struct peers *peers, const char *address, bool former, const void *frame,
                    size_t bytes)
 {
@@ -488,9 +512,11 @@ static enum status begin(struct peers *peers)
         .boot = peers->settings.boot,
         .ready = is_ready,
         .take = take,
+        .progressed = on_progress,
         .dropped = on_connection_dropped,
         .context = peers,
     };
+    randombytes_buf(peers->padding, sizeof peers->padding);
     peers->buffer = malloc(ENVELOPE_SCRATCH_BYTES);
     peers->wake = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     if (peers->buffer == NULL || peers->wake < 0)

@@ -19,6 +19,10 @@
  * acknowledgement the connection is replaced. One that ends is redialled at once, and a refusal
  * means that no process is listening (PEER_REFUSED).
  *
+ * Bulk is not acknowledged, and nng 1.5 cannot time a connection out. The caller watches it
+ * instead, with peers_probe() at one end and `progressed` at the other. A probe is a message of
+ * random bytes, which compression cannot shrink below a full packet.
+ *
  * A host name is resolved on another thread. Its addresses are tried in turn, and it is resolved
  * again if none answers. A different node at an address counts as no answer.
  *
@@ -56,6 +60,10 @@
 
 /* Bulk per message, unless a single frame is larger: one snapshot chunk and its header. */
 #define PEERS_BULK_BYTES ((UINT32_C(256) << 10) + 1024)
+
+/* A probe fills an Ethernet packet, and a connection's first one fills a jumbo frame. */
+#define PEERS_PROBE_BYTES       1500
+#define PEERS_FIRST_PROBE_BYTES 10000
 
 /* A link is suspect after this long without an acknowledgement. */
 #define PEERS_SILENT_MS 1000
@@ -97,6 +105,9 @@ struct peers_settings {
     bool (*ready)(void *context); /* false: backpressure, try again later; NULL: always ready */
     void (*received)(void *context, const struct peer_delivery *message);
     void (*news)(void *context, uint64_t peer, enum peer_news news);
+    /* A probe has arrived or, after the first on its connection, a part of a longer message. Called
+     * at most 20 times a second for each connection, and only while `ready`. */
+    void (*progressed)(void *context, uint64_t peer);
     /* Called, while peers_overhear is on, for a member's valid message, even if it was meant for
      * another node or boot at our address. The start-up checks use it (cluster/step/nodes/start.h).
      */
@@ -156,6 +167,11 @@ bool peers_send(struct peers *peers, uint64_t peer, const void *frame, size_t by
 
 /* Queues a bulk frame in a second queue of equal capacity. Bulk is ordered and needs no flush. */
 bool peers_send_bulk(struct peers *peers, uint64_t peer, const void *frame, size_t bytes);
+
+/* Sends a probe on the bulk connection, which `redial` replaces first. That boot of the peer must
+ * understand probes. From now on, each bulk connection to it begins with one, and is not replaced
+ * for being slow. */
+void peers_probe(struct peers *peers, uint64_t peer, uint64_t boot, bool redial);
 
 /* Sends queued frames with `stamp` on idle links. The others follow when they become idle. */
 void peers_flush(struct peers *peers, uint64_t stamp);

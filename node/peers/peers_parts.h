@@ -20,6 +20,9 @@
 /* Set in the sequence number of a message on the separate bulk connection. */
 #define NUMBER_BULK (UINT64_C(1) << 63)
 
+/* Also set in that of a probe, whose body is only padding. It is not part of the sequence. */
+#define NUMBER_PROBE (UINT64_C(1) << 62)
+
 /* Round trips until a connection is up: TCP's handshake and the greeting. */
 #define CONNECT_TRIPS 2
 
@@ -93,8 +96,11 @@ struct link {
     char dialled[ENDPOINT_BYTES]; /* endpoint of `conn` */
     struct bulk_conn *apart;      /* the bulk connection, or NULL */
     uint64_t bulk_conn_ms;        /* its last send or dial */
-    bool up;                      /* connected */
-    bool works;                   /* and messages are acknowledged */
+    uint64_t probed_boot;         /* of the peer, if that understands probes */
+    bool probe_due;
+    bool probed; /* `apart` has had its first probe */
+    bool up;     /* connected */
+    bool works;  /* and messages are acknowledged */
     struct frame_queue queue, bulk;
     uint64_t sent;         /* highest number that needs an acknowledgement */
     uint64_t confirmed;    /* highest number acknowledged */
@@ -117,6 +123,7 @@ struct peers {
     uint64_t number;         /* of the newest message sent */
     uint64_t stamp;          /* of the newest flush */
     uint8_t *buffer;         /* ENVELOPE_SCRATCH_BYTES, for decoding bodies */
+    uint8_t padding[PEERS_FIRST_PROBE_BYTES];
     struct link links[PEERS_MAX];
     uint32_t links_end; /* past the last link in use */
     struct sender senders[PEERS_MAX];
@@ -136,6 +143,10 @@ void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t c
 
 /* peers_send.c */
 void peers_send_link(struct peers *peers, struct link *link);
+/* Returns true if the link is up, and to a boot that understands probes. */
+bool peers_takes_probes(const struct link *link);
+/* Gives up the bulk connection, if there is one, and logs and counts that. */
+void peers_replace_bulk(struct peers *peers, struct link *link);
 /* Sends one message although the link is not up: a different node answered at its address. */
 void peers_send_once(struct peers *peers, struct link *link);
 

@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "node/peers/peers_parts.h"
 
-/* A bulk connection that stalls for this long is replaced, even if the main one works. */
+/* A bulk connection that is not probed is replaced once a send has stalled for this long. */
 #define BULK_STALL_MS 2000
 
 /* Minimum interval between its dials. */
@@ -88,22 +88,54 @@ static bool has_bulk_conn(struct peers *peers, const struct link *link)
     return boot != 0 && !link->is_address && sender != NULL && sender->boot == boot;
 }
 
-/* Returns false if out of memory. */
-static bool send_on_bulk_conn(struct peers *peers, struct link *link)
+bool peers_takes_probes(const struct link *link)
 {
-    const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
+    return link->up && link->probed_boot != 0 && link->probed_boot == peer_conn_boot(link->conn);
+}
+
+/* Returns false if out of memory. */
+static bool send_on_bulk_conn(struct peers *peers, struct link *link, uint64_t flags,
+                              const void *body, size_t bytes)
+{
     struct bulk_message message;
     if (bulk_message_new(&message, envelope_bytes_max(bytes)) != STATUS_OK)
         return false;
     struct envelope envelope = address_to(peers, link);
     CHECK(envelope.to_boot != 0);
-    envelope.number |= NUMBER_BULK;
-    const size_t size =
-        envelope_close(&envelope, &peers->settings.ring, link->bulk.data, bytes, message.data);
+    envelope.number |= flags;
+    const size_t size = envelope_close(&envelope, &peers->settings.ring, body, bytes, message.data);
     bulk_send(link->apart, &message, size);
     count_sent(peers, size);
+    return true;
+}
+
+static bool send_probe(struct peers *peers, struct link *link)
+{
+    if (!send_on_bulk_conn(peers, link, NUMBER_BULK | NUMBER_PROBE, peers->padding,
+                           link->probed ? PEERS_PROBE_BYTES : PEERS_FIRST_PROBE_BYTES))
+        return false;
+    link->probed = true;
+    link->probe_due = false;
+    return true;
+}
+
+static bool send_queued_bulk(struct peers *peers, struct link *link)
+{
+    const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
+    if (!send_on_bulk_conn(peers, link, NUMBER_BULK, link->bulk.data, bytes))
+        return false;
     peers_queue_take(&link->bulk, bytes);
     return true;
+}
+
+void peers_replace_bulk(struct peers *peers, struct link *link)
+{
+    if (link->apart == NULL)
+        return;
+    bulk_hang_up(link->apart);
+    link->apart = NULL;
+    peers->measures.replaced++;
+    peers_log_drop(link, DROP_BULK_STALLED, 1);
 }
 
 /* Returns true if the bulk connection can accept a message. */
@@ -113,24 +145,29 @@ static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t n
     if (link->apart != NULL) {
         const enum bulk_state state = bulk_state(link->apart);
         const uint32_t stall_ms = timeouts_extend(&peers->timeouts, BULK_STALL_MS, BULK_TRIPS);
-        if (state == BULK_IDLE || (state == BULK_BUSY && passed_ms < stall_ms))
+        if (state == BULK_IDLE ||
+            (state == BULK_BUSY && (peers_takes_probes(link) || passed_ms < stall_ms)))
             return state == BULK_IDLE;
-        bulk_hang_up(link->apart);
-        link->apart = NULL;
-        peers->measures.replaced++;
-        peers_log_drop(link, DROP_BULK_STALLED, 1);
+        peers_replace_bulk(peers, link);
     }
     if (passed_ms < BULK_REDIAL_MS)
         return false;
     link->bulk_conn_ms = now_ms;
+    link->probed = false;
     link->apart = bulk_dial(peers->bulk, link->dialled);
     return link->apart != NULL && bulk_state(link->apart) == BULK_IDLE;
 }
 
+static bool has_bulk_to_send(const struct link *link)
+{
+    return link->bulk.count > 0 || (link->probe_due && peers_takes_probes(link));
+}
+
 static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)
 {
-    while (link->bulk.count > 0 && is_bulk_conn_idle(peers, link, now_ms)) {
-        if (!send_on_bulk_conn(peers, link))
+    while (has_bulk_to_send(link) && is_bulk_conn_idle(peers, link, now_ms)) {
+        const bool probes = peers_takes_probes(link) && (link->probe_due || !link->probed);
+        if (!(probes ? send_probe : send_queued_bulk)(peers, link))
             return;
         link->bulk_conn_ms = now_ms;
     }
@@ -204,6 +241,6 @@ void peers_send_link(struct peers *peers, struct link *link)
         if (!send_next(peers, link, behind, now_ms))
             break;
     }
-    if (link->bulk.count > 0 && !behind)
+    if (has_bulk_to_send(link) && has_bulk_conn(peers, link))
         send_bulk(peers, link, now_ms);
 }

@@ -28,14 +28,20 @@
  * one retransmission. */
 #define ACK_TRIPS 12
 
-void peers_hang_up(struct link *link)
+static void hang_up_main(struct link *link)
 {
     peer_conn_close(link->conn);
-    bulk_hang_up(link->apart);
     link->conn = NULL;
-    link->apart = NULL;
     link->up = false;
     link->since_ms = 0;
+}
+
+void peers_hang_up(struct link *link)
+{
+    hang_up_main(link);
+    bulk_hang_up(link->apart);
+    link->apart = NULL;
+    link->probe_due = true; /* the last one may be lost with the connection */
 }
 
 static void report(struct peers *peers, const struct link *link, enum peer_news news)
@@ -149,13 +155,17 @@ static void lose(struct peers *peers, struct link *link, uint64_t now_ms)
 }
 
 /* The peer may have moved, be partitioned or paused, or another node may have its address.
- * Reconnecting does not help then, so the timeout grows each time. */
+ * Reconnecting does not help then, so the timeout grows each time. A probed bulk connection stays
+ * unless the dial fails too, because on a lossy link it would take requests in flight with it. */
 static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     peers->measures.replaced++;
     if (peer_conn_node(link->conn) == 0) /* possibly a different, unidentified node */
         (void)where_missed(&link->where, ETIMEDOUT);
-    peers_hang_up(link);
+    if (peers_takes_probes(link))
+        hang_up_main(link);
+    else
+        peers_hang_up(link);
     extend_ack_timeout(link);
     dial(peers, link, now_ms);
     report_lost(peers, link);

@@ -5607,7 +5607,7 @@ components:
         survives: { $ref: "#/components/schemas/Count", description: How many more nodes can fail before some range may lose its quorum. It is 0 while a link is broken. }
         down: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The members that have failed or were stopped, except for drained ones." }
         suspected: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The voters that do not respond, but do not count as failed yet." }
-        broken_link_count: { type: integer, minimum: 1, description: The number of pairs of members that reach each other only through a third. Absent if there is none. }
+        broken_link_count: { type: integer, minimum: 1, description: The number of pairs of running members whose direct link is broken. Absent if there is none. }
         broken_links:
           description: The first 16 of those pairs.
           type: array

@@ -272,11 +272,10 @@ static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *sy
 void alarms_add_links(char text[ALARM_BYTES], const struct broken_links *links)
 {
     if (links->count == 1)
-        alarm_add(text, "the link between %s and %s is broken, so their traffic takes a detour",
-                  links->list[0].a, links->list[0].b);
+        alarm_add(text, "the link between %s and %s is broken", links->list[0].a, links->list[0].b);
     if (links->count <= 1)
         return;
-    alarm_add(text, "%" PRIu32 " links are broken, so their traffic takes detours", links->count);
+    alarm_add(text, "%" PRIu32 " links are broken", links->count);
     for (uint32_t i = 0; i < links->listed && i < LINKS_NAMED; i++)
         alarm_add(text, "%s between %s and %s", i == 0 ? ":" : ",", links->list[i].a,
                   links->list[i].b);

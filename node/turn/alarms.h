@@ -31,7 +31,7 @@ enum alarm_kind {
     ALARM_MEMORY,         /* this node's share of players_max does not fit its memory */
     ALARM_DISK_SLOW,      /* the disk is too slow for the load */
     ALARM_ZONE_QUORUM,    /* one of several zones holds a quorum of some group */
-    ALARM_BROKEN_LINK,    /* members reach each other only through a third */
+    ALARM_BROKEN_LINK,    /* the direct link between two running members fails */
     ALARM_SHORT_TOKEN,    /* other machines can try to guess a token */
     /* Set by node/photos/collector.c. */
     ALARM_PHOTO_STORE_DOWN,

@@ -20,13 +20,6 @@ _Static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits")
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-/* Large messages have low priority, so that they do not delay consensus. */
-static bool is_bulk(const struct message *message)
-{
-    return message->kind == MESSAGE_SNAPSHOT || message->kind == MESSAGE_SYSTEM_CHANGES ||
-           message->kind == MESSAGE_SUMMARY || message->kind == MESSAGE_SUMMARY_PART;
-}
-
 /* Returns a log field with the node's name, or its id if the name is unknown. */
 static struct log_field node_field(const struct node *node, uint64_t id)
 {
@@ -90,9 +83,10 @@ void node_peers_send(struct node *node, const struct effect *effect)
     writer_init(&writer, frame, capacity);
     peer_message_write(message, &writer);
     const char *address = effect->send.address;
-    const bool sent = address != NULL ? peers_send_to(node->peers, address, effect->send.former,
-                                                      frame, writer.used)
-                                      : route(node, effect->send.node, is_bulk(message), &writer);
+    const bool sent =
+        address != NULL
+            ? peers_send_to(node->peers, address, effect->send.former, frame, writer.used)
+            : route(node, effect->send.node, message_is_bulk(message->kind), &writer);
     if (!sent)
         node->metrics.messages_dropped++;
     arena_reset(&node->outgoing, PEER_ARENA_KEPT);
@@ -310,6 +304,13 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
     turn_schedule(node);
 }
 
+static void on_progress(void *context, uint64_t peer)
+{
+    struct node *node = context;
+    turn_step(node, &(struct cluster_event){.kind = EVENT_BULK_PROGRESS, .link.node = peer});
+    turn_schedule(node);
+}
+
 static void on_stuck(void *context)
 {
     (void)context;
@@ -368,6 +369,7 @@ enum status node_peers_open(struct node *node, int *ret_exit_code)
         .ready = can_take,
         .received = on_message,
         .news = on_news,
+        .progressed = on_progress,
         .overheard = node_outsiders_overheard,
         .heard_former = node_outsiders_former,
         .rejected = node_outsiders_rejected,

@@ -161,6 +161,9 @@ static void execute(struct node *node, const struct effect *effect)
     case EFFECT_HANG_UP:
         node_peers_hang_up(node, effect->hang_up.node);
         return;
+    case EFFECT_PROBE:
+        peers_probe(node->peers, effect->probe.node, effect->probe.boot, effect->probe.redial);
+        return;
     case EFFECT_NOTE:
         note(effect);
         return;

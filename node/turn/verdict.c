@@ -267,7 +267,7 @@ static void advise_network(struct verdict_next *next, const struct survey *surve
 {
     next->step = STEP_NETWORK;
     next->nodes = select_nodes(survey, has_broken_link);
-    alarm_add(next->text, "Check the network between ");
+    alarm_add(next->text, "Check the firewall and the MTU between ");
     add_names(next->text, &next->nodes);
     alarm_add(next->text, " before you stop any node");
 }

@@ -80,6 +80,8 @@ TEST(a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots)
     }
     trio_run_until_answered(trio, LOAD_CLIENTS);
     trio_compare(trio);
+    for (uint32_t i = 0; i < CLUSTER_NODES; i++)
+        process_assert_named_no_link(&trio->nodes.list[i]);
     print_message("%s went on from %u snapshots of others\n", process->name,
                   process_count_said(process, adopts));
 }

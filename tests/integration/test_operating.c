@@ -101,9 +101,6 @@ static void remove_during_failover(struct fleet *fleet, uint32_t through)
     struct answer answer;
     fleet_found(fleet, 4, "ranges: 16");
     fleet_await(fleet, "the replicas are balanced", fleet_is_balanced);
-    /* Until two nodes have exchanged REACH, which they send every second, their traffic may take a
-     * detour through n4 and be lost with it. No route or metric shows that state. */
-    (void)poll(NULL, 0, 2000);
     await_answer(&fleet->list[3], "GET", "/v1/cluster", 200, "\"leader\":\"n4\"");
     process_kill(&fleet->list[3]);
     link_init(&link);

@@ -18,6 +18,7 @@
 #include "node/peers/peers.h"
 #include "node/peers/peers_parts.h"
 #include "node/peers/peer_listener.h"
+#include "node/peers/sp.h"
 #include "tests/lib/test.h"
 
 #define US       UINT64_C(1001)
@@ -47,6 +48,7 @@ struct side {
     uint32_t asked;
     uint32_t taken, taken_to_us;
     uint32_t ups, works; /* link notifications */
+    uint32_t progressed; /* reports */
     uint32_t third_ups, third_downs;
     bool late;
 };
@@ -95,6 +97,13 @@ static void on_news(void *context, uint64_t peer, enum peer_news news)
         link_third(side);
     side->ups += news == PEER_UP;
     side->works += news == PEER_WORKS;
+}
+
+static void on_progress(void *context, uint64_t peer)
+{
+    struct side *side = context;
+    assert_int_equal(THEM, peer);
+    side->progressed++;
 }
 
 static void never_stuck(void *context)
@@ -166,6 +175,7 @@ static int set_up(void **state)
         .ready = is_ready,
         .received = on_message,
         .news = on_news,
+        .progressed = on_progress,
         .stuck = never_stuck,
         .context = &side,
     };
@@ -393,7 +403,7 @@ TEST(a_port_that_is_taken_is_said_to_be)
 /* One message received by the other node, as the first byte of each frame. */
 struct came {
     uint64_t number;
-    size_t bytes;
+    size_t bytes, wire_bytes;
     uint8_t first;
 };
 
@@ -424,6 +434,7 @@ static struct came take_next(struct side *side)
         struct letter *letter = await_letter(side);
         assert_int_equal(ENVELOPE_OK, envelope_open(&envelope, &reader, letter->data, letter->bytes,
                                                     body, &came.bytes));
+        came.wire_bytes = letter->bytes;
         free(letter);
     }
     came.number = envelope.number;
@@ -534,11 +545,9 @@ TEST(a_confirmation_lets_the_next_bulk_go)
     assert_true(take_next(side).number > first);
 }
 
-/* Nothing is acknowledged, and neither kind of traffic waits for the other. */
-TEST(bulk_uses_its_own_connection_if_supported)
+/* Links to a node that offers a bulk connection, as boot 2. */
+static void link_with_bulk(struct side *side)
 {
-    struct side *side = *state;
-    static const uint8_t heartbeat = 0xbe;
     peer_listener_close(side->other);
     open_other(side, 2);
     link_other(side);
@@ -550,6 +559,14 @@ TEST(bulk_uses_its_own_connection_if_supported)
                                      .to_boot = OUR_BOOT});
     while (side->ups == 0 || side->taken == 0)
         run_a_little(side);
+}
+
+/* Nothing is acknowledged, and neither kind of traffic waits for the other. */
+TEST(bulk_uses_its_own_connection_if_supported)
+{
+    struct side *side = *state;
+    static const uint8_t heartbeat = 0xbe;
+    link_with_bulk(side);
     send_much_bulk(side);
     size_t bytes = 0;
     uint32_t beats = 0;
@@ -567,6 +584,121 @@ TEST(bulk_uses_its_own_connection_if_supported)
         bytes += came.bytes;
     }
     assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
+}
+
+/* --- Probes ----------------------------------------------------------------------------------- */
+
+#define ETHERNET_BYTES 1500
+#define JUMBO_BYTES    9216
+
+static void assert_probe_comes(struct side *side, size_t wire_bytes_min, size_t wire_bytes_max)
+{
+    const struct came came = take_next(side);
+    assert_int_equal(NUMBER_BULK | NUMBER_PROBE, came.number & (NUMBER_BULK | NUMBER_PROBE));
+    assert_in_range(came.wire_bytes, wire_bytes_min, wire_bytes_max);
+}
+
+static void assert_bulk_comes(struct side *side)
+{
+    assert_int_equal(NUMBER_BULK, take_next(side).number & (NUMBER_BULK | NUMBER_PROBE));
+}
+
+TEST(a_probe_fills_a_packet_and_the_first_of_each_connection_fills_a_jumbo_frame)
+{
+    struct side *side = *state;
+    link_with_bulk(side);
+    for (uint32_t redials = 0; redials < 2; redials++) {
+        struct peers_measures measures;
+        peers_probe(side->peers, THEM, 2, redials > 0);
+        assert_probe_comes(side, JUMBO_BYTES, SIZE_MAX);
+        peers_probe(side->peers, THEM, 2, false);
+        assert_probe_comes(side, ETHERNET_BYTES, 2 * ETHERNET_BYTES);
+        peers_measure(side->peers, &measures);
+        assert_int_equal(redials, measures.replaced);
+    }
+}
+
+TEST(a_connection_that_the_transport_redials_itself_begins_with_a_probe)
+{
+    struct side *side = *state;
+    link_with_bulk(side);
+    peers_probe(side->peers, THEM, 2, false);
+    assert_probe_comes(side, JUMBO_BYTES, SIZE_MAX);
+    peers_replace_bulk(side->peers, &side->peers->links[0]);
+    assert_true(peers_send_bulk(side->peers, THEM, "x", 1));
+    assert_probe_comes(side, JUMBO_BYTES, SIZE_MAX);
+    assert_bulk_comes(side);
+}
+
+TEST(a_probed_connection_outlasts_the_replacement_of_the_main_one)
+{
+    struct side *side = *state;
+    link_with_bulk(side);
+    peers_probe(side->peers, THEM, 2, false);
+    assert_probe_comes(side, JUMBO_BYTES, SIZE_MAX);
+    assert_true(peers_send(side->peers, THEM, "x", 1)); /* it is never acknowledged */
+    peers_flush(side->peers, 1);
+    (void)take_next(side);
+    for (const uint64_t begin_ms = peers_now_ms(); side->ups < 2; run_a_little(side))
+        assert_in_range(peers_now_ms() - begin_ms, 0, WAIT_US / 1000);
+    peers_probe(side->peers, THEM, 2, false);
+    assert_probe_comes(side, ETHERNET_BYTES, 2 * ETHERNET_BYTES);
+}
+
+/* That one may be an earlier release. */
+TEST(a_probe_is_not_sent_to_another_boot)
+{
+    struct side *side = *state;
+    link_with_bulk(side);
+    peers_probe(side->peers, THEM, 1, false);
+    assert_true(peers_send_bulk(side->peers, THEM, "x", 1));
+    assert_bulk_comes(side);
+}
+
+/* Writes bytes, and returns the number of reports of progress that follow. */
+static uint32_t trickle(struct side *side, int fd, const void *data, size_t bytes)
+{
+    const uint32_t before = side->progressed;
+    assert_int_equal(bytes, write(fd, data, bytes));
+    for (uint32_t rounds = 0; rounds < 5; rounds++)
+        run_a_little(side);
+    peer_listener_watch(side->peers->listener, peers_now_ms());
+    return side->progressed - before;
+}
+
+static uint32_t write_message(struct side *side, int fd, uint64_t number)
+{
+    const struct envelope envelope = {.cluster = CLUSTER,
+                                      .node = THEM,
+                                      .boot = 2,
+                                      .number = number,
+                                      .to_node = US,
+                                      .to_boot = OUR_BOOT};
+    uint8_t message[SP_LENGTH_BYTES + ENVELOPE_BYTES + 64];
+    const size_t bytes = envelope_close(&envelope, &(struct envelope_keys){0}, "hello", 5,
+                                        message + SP_LENGTH_BYTES);
+    sp_write_length(message, bytes);
+    return trickle(side, fd, message, SP_LENGTH_BYTES + bytes);
+}
+
+TEST(probes_are_progress_and_so_are_parts_of_messages_after_the_first_probe)
+{
+    struct side *side = *state;
+    uint8_t head[SP_LENGTH_BYTES];
+    const int fd = knock(side), on = 1;
+    assert_int_equal(0, setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on));
+    sp_write_greeting(head, SP_PUSH);
+    assert_int_equal(0, trickle(side, fd, head, 1));
+    assert_int_equal(0, trickle(side, fd, head + 1, sizeof head - 1));
+    assert_int_equal(0, write_message(side, fd, NUMBER_BULK | 1));
+    assert_int_equal(1, write_message(side, fd, NUMBER_BULK | NUMBER_PROBE | 2));
+    assert_int_equal(0, write_message(side, fd, NUMBER_BULK | 3));
+    assert_int_equal(2, side->taken);
+    sp_write_length(head, PEERS_BULK_BYTES);
+    assert_int_equal(1, trickle(side, fd, head, sizeof head));
+    assert_int_equal(1, trickle(side, fd, "x", 1));
+    assert_int_equal(0, trickle(side, fd, "", 0));
+    (void)close(fd);
 }
 
 /* --- Another node at the address -------------------------------------------------------------- */

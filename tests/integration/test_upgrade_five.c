@@ -160,6 +160,8 @@ TEST_IF(hunts_change_during_and_after_an_upgrade_from_the_latest_release, is_sho
     restart_under_load(fleet, holder, fleet->program);
     finish_upgrade(fleet);
     run_features(fleet, "resume");
+    for (uint32_t number = 0; number < fleet->count; number++)
+        process_assert_named_no_link(&fleet->list[number]);
 }
 
 /* --- With the new features -------------------------------------------------------------------- */

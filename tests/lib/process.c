@@ -125,6 +125,12 @@ uint32_t process_count_said(const struct process *process, const char *part)
     return count;
 }
 
+void process_assert_named_no_link(const struct process *process)
+{
+    if (process_count_said(process, "the link to node") > 0)
+        fail_msg("%s named a healthy link: %s", process->name, process_said(process));
+}
+
 void process_await_said(const struct process *process, const char *part)
 {
     const uint64_t start = process_now_ms();

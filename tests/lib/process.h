@@ -59,6 +59,9 @@ const char *process_said(const struct process *process);
 /* Counts the occurrences of `part` in that output. */
 uint32_t process_count_said(const struct process *process, const char *part);
 
+/* Fails if that output calls a link to another node broken. */
+void process_assert_named_no_link(const struct process *process);
+
 /* Waits until `part` appears in it, or fails. */
 void process_await_said(const struct process *process, const char *part);
 

@@ -1,4 +1,5 @@
 cairn_sources(cairn_cluster
+    bulk_probes.c
     clocks.c
     detours.c
     health.c

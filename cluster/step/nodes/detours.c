@@ -11,6 +11,10 @@
 /* A link is reported as broken once it has been down for this long. */
 #define BROKEN_MS 3000
 
+/* The least that a fault adds to that time. A lossy link is unlinked only for moments, but each of
+ * them has delayed its traffic by about this much. */
+#define FAULT_MS 1000
+
 /* A longer gap between ticks is this node's own stall. */
 #define TICK_GAP_MS 250
 
@@ -31,9 +35,19 @@ static bool is_heard(const struct cluster *cluster, const struct reach *reach)
     return is_recent(cluster, reach->heard_ms);
 }
 
-static bool is_linked(const struct cluster *cluster, const struct reach *reach)
+static bool hear_each_other(const struct cluster *cluster, const struct reach *reach)
 {
     return reach->hears_us && is_heard(cluster, reach);
+}
+
+static bool is_linked(const struct cluster *cluster, const struct reach *reach)
+{
+    return hear_each_other(cluster, reach) && !reach->bulk.silent && !reach->bulk.reported_silent;
+}
+
+static bool has_stalled(const struct cluster *cluster, const struct reach *reach)
+{
+    return is_recent(cluster, reach->stalled_ms) || is_recent(cluster, cluster->detours.stalled_ms);
 }
 
 static uint16_t cost_ms(const struct cluster *cluster, const struct node_link *link)
@@ -91,25 +105,35 @@ static const char *name_of(const struct cluster *cluster, uint64_t node)
 static void note_broken(struct cluster *cluster, struct node_link *link)
 {
     struct reach *reach = &link->reach;
-    const bool broken = reach->detour.via != 0 && reach->down_ms >= BROKEN_MS;
-    if (broken && !reach->broken)
+    /* Without a detour, only the peer's own REACH tells a broken link from a dead node. */
+    const bool failed = bulk_probes_failed(cluster, &reach->bulk, has_stalled(cluster, reach)) &&
+                        cluster_now_ms(cluster) - reach->heard_ms < BROKEN_MS;
+    if (failed && reach->down_ms < BROKEN_MS)
+        reach->down_ms = reach->gap_ms = BROKEN_MS;
+    const bool broken = failed || (reach->detour.via != 0 && reach->down_ms >= BROKEN_MS);
+    if (broken == reach->broken)
+        return;
+    const char *name = name_of(cluster, link->node);
+    if (broken && reach->detour.via != 0)
         cluster_note(cluster, NOTE_WARNING,
                      "the link to node %s is broken, and its traffic goes through node %s: check "
-                     "the network between this node and %s",
-                     name_of(cluster, link->node), name_of(cluster, reach->detour.via),
-                     name_of(cluster, link->node));
-    else if (!broken && reach->broken && reach->linked_ms != 0)
-        cluster_note(cluster, NOTE_INFO, "the link to node %s works again",
-                     name_of(cluster, link->node));
+                     "the firewall and the MTU between this node and %s",
+                     name, name_of(cluster, reach->detour.via), name);
+    else if (broken)
+        cluster_note(cluster, NOTE_WARNING,
+                     "the link to node %s is broken, and no other node reaches both: check the "
+                     "firewall and the MTU between this node and %s",
+                     name, name);
+    else if (reach->linked_ms != 0)
+        cluster_note(cluster, NOTE_INFO, "the link to node %s works again", name);
     reach->broken = broken;
+    cluster->detours.send_ms = 0; /* every node's verdict names the pair, so all are told at once */
 }
 
 /* A restart or a stall of either end explains a short gap, but does not repair a broken link. */
 static bool is_link_at_fault(const struct cluster *cluster, const struct reach *reach)
 {
-    return reach->was_linked &&
-           (reach->gap_ms >= BROKEN_MS || (!is_recent(cluster, reach->stalled_ms) &&
-                                           !is_recent(cluster, cluster->detours.stalled_ms)));
+    return reach->was_linked && (reach->gap_ms >= BROKEN_MS || !has_stalled(cluster, reach));
 }
 
 /* A link that works is avoided only for a detour that the timeouts allow for. */
@@ -119,7 +143,10 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (reach->linked_ms == 0) {
         reach->linked_ms = now_ms;
-        reach->down_ms -= is_link_at_fault(cluster, reach) ? 0 : reach->gap_ms;
+        if (!is_link_at_fault(cluster, reach))
+            reach->down_ms -= reach->gap_ms;
+        else if (reach->gap_ms != 0 && reach->gap_ms < FAULT_MS)
+            reach->down_ms += FAULT_MS - reach->gap_ms;
         reach->gap_ms = 0;
     }
     /* After a restart, only the other end remembers that the link flaps. */
@@ -145,7 +172,11 @@ static void update_unlinked(struct cluster *cluster, struct node_link *link, uin
         return;
     reach->down_ms += elapsed_ms;
     reach->gap_ms += elapsed_ms;
-    if (before.boot != reach->detour.boot && cluster_has_capacity(cluster))
+    /* A new link may only be slower than the others to come up, and a detour would make its traffic
+     * depend on a third node. */
+    if (!reach->was_linked && reach->gap_ms < timeouts_extend(&cluster->timeouts, HEARD_MS, 1))
+        reach->detour = (struct cluster_detour){0};
+    else if (before.boot != reach->detour.boot && cluster_has_capacity(cluster))
         starts_link(cluster,
                     &(struct cluster_event){.kind = EVENT_LINK,
                                             .link = {.node = link->node, .what = MEMBERS_LINK_UP}});
@@ -170,21 +201,31 @@ static struct reach_message describe(struct cluster *cluster)
         .stalled = is_recent(cluster, cluster->detours.stalled_ms), .list = list, .count = count};
 }
 
-/* A peer learns at once that it is heard again, or no longer. */
+/* A peer learns at once that it is heard again, or no longer, and gets its first REACH as soon as
+ * its level is known. */
 static void send_reach(struct cluster *cluster, bool to_all)
 {
     struct message message = {.kind = MESSAGE_REACH};
     for (uint32_t i = 0; i < cluster->links.count; i++) {
         struct node_link *link = &cluster->links.list[i];
-        const bool heard = is_heard(cluster, &link->reach);
-        if ((heard == link->reach.told_heard &&
-             (!to_all || (!heard && membership_gone(cluster, link->node)))) ||
-            level_shared(cluster, link->node) < LEVEL_DETOURS)
+        struct reach *reach = &link->reach;
+        const bool heard = is_heard(cluster, reach), silent = reach->bulk.silent;
+        if (heard)
+            bulk_probes_send(cluster, link);
+        const bool news =
+            !reach->told || heard != reach->told_heard || silent != reach->told_silent;
+        if (!news && (!to_all || (!heard && membership_gone(cluster, link->node))))
+            continue;
+        const uint32_t level = level_shared(cluster, link->node);
+        if (level < LEVEL_DETOURS)
             continue;
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
-        message.reach.hears = link->reach.told_heard = heard;
-        message.reach.avoids = link->reach.broken || link->reach.down_ms > link->reach.gap_ms;
+        reach->told = true;
+        reach->told_silent = silent;
+        message.reach.hears = reach->told_heard = heard;
+        message.reach.silent = silent && level >= LEVEL_LINK_PROBES;
+        message.reach.avoids = reach->broken || reach->down_ms > reach->gap_ms;
         cluster_send(cluster, link->node, &message);
     }
 }
@@ -201,28 +242,36 @@ static void send_detoured_reach(struct cluster *cluster)
     }
 }
 
+static void update(struct cluster *cluster, struct node_link *link, uint64_t elapsed_ms)
+{
+    struct reach *reach = &link->reach;
+    /* A wrong MTU also interrupts the main connection, which must not delay the verdict. */
+    if (hear_each_other(cluster, reach) || reach->detour.via != 0)
+        bulk_probes_wait(cluster, &reach->bulk, elapsed_ms, has_stalled(cluster, reach));
+    if (is_linked(cluster, reach))
+        update_linked(cluster, link);
+    else
+        update_unlinked(cluster, link, elapsed_ms);
+    note_broken(cluster, link);
+}
+
 void detours_tick(struct cluster *cluster)
 {
     struct detours *detours = &cluster->detours;
     const uint64_t now_ms = cluster_now_ms(cluster), gap_ms = now_ms - detours->ticked_ms;
-    const bool to_all = now_ms >= detours->send_ms;
-    if (!to_all && !cluster->dispatch.full_tick)
+    if (now_ms < detours->send_ms && !cluster->dispatch.full_tick)
         return;
     detours->ticked_ms = now_ms;
     if (gap_ms > TICK_GAP_MS)
         detours->stalled_ms = now_ms;
     detours->any = false;
     for (uint32_t i = 0; i < cluster->links.count; i++) {
-        struct node_link *link = &cluster->links.list[i];
-        if (is_linked(cluster, &link->reach))
-            update_linked(cluster, link);
-        else
-            update_unlinked(cluster, link, gap_ms < TICK_GAP_MS ? gap_ms : TICK_GAP_MS);
-        detours->any |= link->reach.detour.via != 0;
-        note_broken(cluster, link);
+        update(cluster, &cluster->links.list[i], gap_ms < TICK_GAP_MS ? gap_ms : TICK_GAP_MS);
+        detours->any |= cluster->links.list[i].reach.detour.via != 0;
     }
-    if (!effects_have_space(cluster->effects, 2 * LINKS_MAX + GROUP_EFFECTS_MAX))
+    if (!effects_have_space(cluster->effects, 3 * LINKS_MAX + GROUP_EFFECTS_MAX))
         return;
+    const bool to_all = now_ms >= detours->send_ms;
     send_reach(cluster, to_all);
     if (to_all) {
         detours->send_ms = cluster_next_second_ms(cluster);
@@ -242,12 +291,29 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     memcpy(reach->list, message->list, message->count * sizeof *message->list);
     if (event->received.message->kind == MESSAGE_DETOURED_REACH)
         return;
-    if (message->stalled || reach->boot != event->received.boot)
+    const bool restarted = reach->boot != event->received.boot;
+    if (message->stalled || restarted)
         reach->stalled_ms = cluster_now_ms(cluster);
+    if (restarted) {
+        reach->told = false;
+        reach->bulk = (struct bulk_probes){0};
+    }
     reach->boot = event->received.boot;
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;
     reach->avoids_link = message->avoids;
+    /* The peer may have been downgraded, so the level must be that of this very boot. */
+    reach->bulk.supported =
+        level_heard(cluster, event->received.node, reach->boot)->boot == reach->boot &&
+        level_shared(cluster, event->received.node) >= LEVEL_LINK_PROBES;
+    reach->bulk.reported_silent = message->silent;
+}
+
+void detours_bulk_progress(struct cluster *cluster, uint64_t node)
+{
+    const uint32_t at = links_position(cluster, node);
+    if (at < cluster->links.count)
+        bulk_probes_progress(&cluster->links.list[at].reach.bulk);
 }
 
 /* --- Reading ---------------------------------------------------------------------------------- */

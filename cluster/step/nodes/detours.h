@@ -4,11 +4,12 @@
  *
  * Every second, a node sends REACH to each peer, always directly. It says whether the sender has
  * heard the receiver's lately, and lists the nodes to which the sender is linked. Two nodes are
- * linked while each hears the other, so a one-way fault unlinks both ends. A node that is not
- * linked to a peer picks the middle node with the shortest round trips; a hash spreads ties. It
- * keeps the detour for a while after the link has returned, because links flap, unless a stall
- * or restart of either end explains the gap. While the link is broken, a copy of each REACH takes
- * the detour, so that the peer still learns of the sender's other broken links.
+ * linked while each hears the other and neither bulk connection is silent (bulk_probes.h), so a
+ * one-way fault unlinks both ends. A node that is not linked to a peer picks the middle node with
+ * the shortest round trips; a hash spreads ties. It keeps the detour for a while after the link has
+ * returned, because links flap, unless a stall or restart of either end explains the gap. While the
+ * link is broken, a copy of each REACH takes the detour, so that the peer still learns of the
+ * sender's other broken links.
  *
  * The driver asks cluster_detour() for every frame, and relays the frames of others without
  * stepping its core. Nothing is replicated, so any three nodes that support LEVEL_DETOURS can form
@@ -20,23 +21,26 @@
 #include <stdint.h>
 
 #include "cluster/cluster.h"
+#include "cluster/step/nodes/bulk_probes.h"
 
 /* How long a link must work before its detour is given up. */
 #define DETOURS_HOLD_MS 10000
 
 /* The state of the direct link to one peer; part of struct node_link. */
 struct reach {
-    uint64_t boot, heard_ms; /* of its last REACH; 0: none */
-    bool hears_us;           /* by that message */
-    bool avoids_link;        /* likewise */
-    bool told_heard;         /* what our last one said of it */
-    bool was_linked;         /* ever */
-    bool broken;             /* reported to operators */
-    uint64_t linked_ms;      /* since when; 0: it is not linked */
-    uint64_t down_ms;        /* time for which only a middle node reached it, of late */
-    uint64_t gap_ms;         /* the part of that since it was last linked */
-    uint64_t stalled_ms;     /* when it last showed that it had stalled or restarted */
+    uint64_t boot, heard_ms;      /* of its last REACH; 0: none */
+    bool hears_us;                /* by that message */
+    bool avoids_link;             /* likewise */
+    bool told;                    /* we have sent one to that boot */
+    bool told_heard, told_silent; /* what the last of those said */
+    bool was_linked;              /* ever */
+    bool broken;                  /* reported to operators */
+    uint64_t linked_ms;           /* since when; 0: it is not linked */
+    uint64_t down_ms;             /* time for which only a middle node reached it, of late */
+    uint64_t gap_ms;              /* the part of that since it was last linked */
+    uint64_t stalled_ms;          /* when it last showed that it had stalled or restarted */
     struct cluster_detour detour;
+    struct bulk_probes bulk;
     uint64_t listed_ms; /* when the list last came, directly or through a detour */
     uint32_t count;
     struct reach_entry list[NODES_MAX];
@@ -50,5 +54,6 @@ struct detours {
 
 void detours_tick(struct cluster *cluster);
 void detours_received(struct cluster *cluster, const struct cluster_event *event);
+void detours_bulk_progress(struct cluster *cluster, uint64_t node);
 
 #endif

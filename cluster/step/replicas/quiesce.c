@@ -41,11 +41,12 @@ static bool is_sign_of_life(const struct message *message)
 /* Returns true for a tick or heartbeat whose only effects are sends. */
 static bool is_quiet(const struct cluster *cluster, const struct cluster_event *event)
 {
-    if (event->kind != EVENT_TICK &&
+    if (event->kind != EVENT_TICK && event->kind != EVENT_BULK_PROGRESS &&
         !(event->kind == EVENT_MESSAGE && is_sign_of_life(event->received.message)))
         return false;
     for (uint32_t i = 0; i < cluster->effects->count; i++) {
-        if (cluster->effects->list[i].kind != EFFECT_SEND)
+        const enum effect_kind kind = cluster->effects->list[i].kind;
+        if (kind != EFFECT_SEND && kind != EFFECT_PROBE)
             return false;
     }
     return !cluster->effects->more;

@@ -115,8 +115,8 @@ static void write_broken_links(const struct metrics_page *page)
     char pair[2 * (NAME_LENGTH_MAX + 1)];
     survey_broken_links(&links, node_cluster(page->node));
     metrics_text_family(page->text, "cairn_broken_link", METRICS_GAUGE,
-                        "1 for each of up to 16 pairs of members, such as n1/n2, that reach each "
-                        "other only through a third.");
+                        "1 for each of up to 16 pairs of members, such as n1/n2, whose direct "
+                        "link is broken.");
     for (uint32_t i = 0; i < links.listed; i++) {
         (void)snprintf(pair, sizeof pair, "%s/%s", links.list[i].a, links.list[i].b);
         labelled(page, "pair", pair, 1);

@@ -315,7 +315,7 @@ const STEPS = [
   [{ step: "add", count: 1 }, "Add 1 node, so that every range has all its copies."],
   [
     { step: "network", nodes: ["n1", "n2"] },
-    "Check the network between n1 and n2 before you stop any node. Play goes on over a detour.",
+    "Check the firewall and the MTU between n1 and n2 before you stop any node. Play goes on if a third node reaches both.",
   ],
   [{ step: "of a later release", text: "Do this" }, "Do this"],
 ];

@@ -32,6 +32,7 @@ void mail_init(struct mail *mail, const struct message *message)
     struct writer writer;
     writer_init(&writer, mail->bytes, capacity);
     peer_message_write(message, &writer);
+    mail->size = writer.used;
 
     struct reader body;
     struct peer_frame frame;

@@ -9,6 +9,7 @@
 struct mail {
     struct message message; /* decoded */
     uint8_t *bytes;
+    size_t size; /* of the encoding */
     struct arena arena;
 };
 

@@ -173,15 +173,35 @@ static void count_chunk(struct rig *rig, const struct message *message)
     CHECK(rig->turn_chunks <= 1);
 }
 
+static bool is_cut(const struct rig_node *from, uint32_t to, enum message_kind kind)
+{
+    return from->mute_to[to] || (message_is_bulk(kind) && from->bulk_to[to].blocked);
+}
+
 static bool is_muted(const struct rig *rig, uint32_t from, uint32_t to, enum message_kind kind)
 {
     const struct rig_node *sender = &rig->nodes[from];
     const uint64_t via =
         rig->relays ? cluster_detour(sender->core, rig->members[to].id, (uint8_t)kind).via : 0;
     if (via == 0)
-        return sender->mute_to[to];
+        return is_cut(sender, to, kind);
     const uint32_t middle = find_node(rig, via);
-    return middle == RIG_NO_NODE || sender->mute_to[middle] || rig->nodes[middle].mute_to[to];
+    return middle == RIG_NO_NODE || is_cut(sender, middle, kind) ||
+           is_cut(&rig->nodes[middle], to, kind);
+}
+
+static void probe(struct rig *rig, uint32_t from, const struct effect *effect)
+{
+    const uint32_t to = find_node(rig, effect->probe.node);
+    if (to == RIG_NO_NODE || rig->nodes[to].boot != effect->probe.boot)
+        return;
+    struct rig_node *sender = &rig->nodes[from];
+    struct rig_bulk *bulk = &sender->bulk_to[to];
+    bulk->probes++;
+    bulk->redials += effect->probe.redial;
+    bulk->blocked &= bulk->stays_blocked || !effect->probe.redial;
+    bulk->progressed |= !bulk->blocked && !sender->mute && !sender->mute_to[to] &&
+                        !rig->nodes[to].deaf && reaches(rig, from, to);
 }
 
 static void post(struct rig *rig, uint32_t from, const struct effect *effect)
@@ -343,6 +363,9 @@ static void carry_out(struct rig *rig, uint32_t node, const struct effect *effec
         break;
     case EFFECT_HANG_UP:
         hang_up(rig, node, effect->hang_up.node);
+        break;
+    case EFFECT_PROBE:
+        probe(rig, node, effect);
         break;
     case EFFECT_READ_LOG:
         break;
@@ -762,6 +785,14 @@ static void wake(struct rig *rig, uint32_t node)
     struct cluster_event report;
     while (!it->stuck && disk_snapshot_due(&it->disk, rig->now_us, &report))
         rig_event(rig, node, &report);
+    for (uint32_t from = 0; from < rig->count; from++) {
+        if (!rig->nodes[from].bulk_to[node].progressed)
+            continue;
+        rig->nodes[from].bulk_to[node].progressed = false;
+        rig_event(rig, node,
+                  &(struct cluster_event){.kind = EVENT_BULK_PROGRESS,
+                                          .link.node = rig->members[from].id});
+    }
     if (cluster_next_tick_us(it->core) <= MONOTONIC_US + rig->now_us) {
         const struct cluster_event event = {.kind = EVENT_TICK};
         it->ticks++;

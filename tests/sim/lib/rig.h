@@ -28,12 +28,19 @@ struct rig_node {
     struct cluster *core;
     struct disk disk;
     uint64_t boot;
-    bool full;                         /* its disk has no space for snapshots */
-    bool off;                          /* powered off until rig_restart */
-    bool stuck;                        /* its disk completes no writes */
-    bool mute, deaf;                   /* drops outgoing; drops incoming messages */
-    bool stalled;                      /* its core does not run, and misses its messages */
-    bool mute_to[RIG_NODES_MAX];       /* drops its messages to that node */
+    bool full;                   /* its disk has no space for snapshots */
+    bool off;                    /* powered off until rig_restart */
+    bool stuck;                  /* its disk completes no writes */
+    bool mute, deaf;             /* drops outgoing; drops incoming messages */
+    bool stalled;                /* its core does not run, and misses its messages */
+    bool mute_to[RIG_NODES_MAX]; /* drops its messages to that node */
+    /* Its bulk connections. One that is blocked loses probes and bulk, until it is redialled. */
+    struct rig_bulk {
+        bool blocked;
+        bool stays_blocked; /* redials do not help */
+        bool progressed;    /* a probe waits to be read */
+        uint32_t probes, redials;
+    } bulk_to[RIG_NODES_MAX];
     uint32_t deaf_to;                  /* drops this group's messages; or RIG_NO_GROUP */
     int64_t offset_us;                 /* of its clock */
     bool unsynchronised;               /* its kernel has no error bound for the clock */

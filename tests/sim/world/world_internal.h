@@ -153,6 +153,17 @@ struct node {
     uint64_t compared[WORLD_RANGES_MAX]; /* world_snapshot.c: the last index */
 };
 
+enum lane_kind { LANE_MAIN, LANE_BULK, LANES };
+
+/* One connection from a machine to another (world_lanes.c). */
+struct lane {
+    uint64_t arrives_us; /* its last message */
+    uint64_t blocked_us; /* since when; 0: it is not blocked */
+    bool probed;         /* this connection has carried a probe */
+    bool narrow;         /* messages wait in `queue` for lanes_trickle() */
+    struct envelope *queue;
+};
+
 struct envelope {
     struct envelope *next; /* by time */
     uint64_t at_us;
@@ -165,6 +176,10 @@ struct envelope {
     uint64_t onward;              /* on its first leg, that receiver's id */
     uint64_t origin, origin_boot; /* on its second leg */
     uint64_t stamp;
+    enum lane_kind lane;
+    size_t bytes;  /* still to be carried */
+    bool probe;    /* it has no `mail` */
+    bool followed; /* its parts count as progress */
     struct mail mail;
 };
 
@@ -398,6 +413,8 @@ struct link_fault {
     uint64_t since_us;       /* 0: none */
     uint64_t down_us, up_us; /* it flaps with these phases; both 0: it stays down */
     bool refuses;            /* connections are reset, as if no process were listening */
+    uint32_t bytes_max;      /* not 0: it is not cut, but a larger message blocks its lane */
+    bool heals;              /* it is not cut, but one lane is blocked until it is redialled */
 };
 
 struct world_lasting {
@@ -598,7 +615,7 @@ struct world {
     struct node nodes[WORLD_NODES_MAX];
     struct effects effects;
     struct envelope *mail;
-    uint64_t arrives_us[WORLD_NODES_MAX][WORLD_NODES_MAX]; /* the last message: from, to */
+    struct lane lanes[WORLD_NODES_MAX][WORLD_NODES_MAX][LANES]; /* from, to */
     uint64_t sent_window;
     uint32_t sent; /* messages in that window */
 
@@ -693,9 +710,26 @@ const struct query_reply *node_ask(struct world *world, struct node *node, struc
 void net_send(struct world *world, const struct node *from, const struct effect *effect);
 /* Returns true if a frame of the routes would arrive now, directly or by the sender's detour. */
 bool net_reaches(const struct world *world, const struct node *from, const struct node *to);
+void net_probe(struct world *world, const struct node *from, const struct effect *effect);
+/* Schedules an envelope for its `at_us`, and takes ownership of it. */
+void net_put(struct world *world, struct envelope *envelope);
+/* Tells the receiver that some of the envelope's bytes have arrived. */
+void net_report_progress(struct world *world, const struct envelope *envelope);
 uint64_t net_next_us(const struct world *world);
 void net_deliver(struct world *world);
 void net_clear(struct world *world);
+
+/* world_lanes.c */
+struct lane *lanes_find(struct world *world, const struct envelope *envelope);
+/* Returns false if the envelope is lost in its lane. Sets the size of a probe. */
+bool lanes_admit(struct world *world, struct envelope *envelope);
+/* Returns true if bulk messages of any size arrive. */
+bool lanes_carry_bulk(const struct world *world, uint32_t from, uint32_t to);
+void lanes_redial(struct lane *lane);
+/* The machine's process has started or ended, and with it all its connections. */
+void lanes_reset(struct world *world, uint32_t machine);
+/* Carries this many bytes of a narrow lane's queue. */
+void lanes_trickle(struct world *world, struct lane *lane, size_t bytes);
 
 /* world_links.c */
 /* Returns the machine at an address, or WORLD_NO_NODE. */
@@ -733,6 +767,8 @@ void lasting_heal(struct world *world);
 
 /* world_broken_links.c */
 /* Breaks one link or several, so that any two nodes still reach each other through a third. */
+/* Waits until earlier faults have left no detour. */
+void broken_links_prepare(struct world *world);
 void broken_links_begin(struct world *world);
 void broken_links_end(struct world *world);
 bool broken_links_cut(const struct world *world, uint32_t from, uint32_t to);
@@ -740,6 +776,8 @@ bool broken_links_cut(const struct world *world, uint32_t from, uint32_t to);
 uint32_t broken_links_ends(const struct world *world);
 /* Fails the world unless every node soon reports exactly the faulty links. Advances the world. */
 void broken_links_check(struct world *world);
+/* Checks that no node names a link that works or, with `noticed`, omits one that fails steadily. */
+void broken_links_watch(struct world *world, bool noticed);
 
 /* world_noisy.c */
 void noisy_draw(struct world *world);

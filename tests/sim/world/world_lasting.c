@@ -384,6 +384,8 @@ static void hold(struct outage *outage)
     for (uint32_t i = 0; i < table.count || world_epoch(world) <= until_epoch; i++) {
         if (world->report->failed)
             return;
+        if (kind_of(outage) == OUTAGE_L)
+            broken_links_watch(world, i <= restart_at);
         if (i == restart_at)
             restart_survivors(outage);
         probe_row(outage, &table.rows[i % table.count], &coverage[i % table.count]);
@@ -406,6 +408,8 @@ static uint64_t draw_step_us(struct rng *rng)
 void lasting_run(struct world *world)
 {
     struct outage outage = {.world = world};
+    if (world->lasting.kind == OUTAGE_L)
+        broken_links_prepare(world);
     prepare(&outage);
     if (world->report->failed)
         return;

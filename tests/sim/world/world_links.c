@@ -155,6 +155,7 @@ void links_follow(struct node *node)
 
 void links_reset(struct world *world, struct node *node)
 {
+    lanes_reset(world, node->number);
     node->links.count = 0;
     node->links.seeks = false;
     node->links.due_us = UINT64_MAX;

@@ -17,11 +17,12 @@
 
 static void envelope_free(struct envelope *envelope)
 {
-    mail_fini(&envelope->mail);
+    if (!envelope->probe)
+        mail_fini(&envelope->mail);
     free(envelope);
 }
 
-static void put_in_order(struct world *world, struct envelope *envelope)
+void net_put(struct world *world, struct envelope *envelope)
 {
     struct envelope **link = &world->mail;
     while (*link != NULL && (*link)->at_us <= envelope->at_us)
@@ -39,26 +40,43 @@ static bool is_write_or_reply(const struct message *message)
            message->kind == MESSAGE_PLAYER_COMMAND_RESULT;
 }
 
+/* Without a message, posts a probe. */
 static void post(struct world *world, const struct envelope *addressed,
                  const struct message *message)
 {
     struct envelope *envelope = malloc(sizeof *envelope);
     CHECK(envelope != NULL);
+    *envelope = *addressed;
+    envelope->probe = message == NULL;
+    if (message != NULL) {
+        mail_init(&envelope->mail, message);
+        envelope->bytes = envelope->mail.size;
+    }
+    if (!lanes_admit(world, envelope)) {
+        envelope_free(envelope);
+        return;
+    }
     uint64_t delay = rng_between(&world->rng, 50, world->climate.delay_us_max);
     if (!world->quiet && rng_chance(&world->rng, 1, 200))
         delay *= 50;
-    *envelope = *addressed;
     envelope->at_us =
         world->now_us + delay + regions_one_way_us(world, envelope->sender, envelope->to);
-    uint64_t *last_us = &world->arrives_us[envelope->sender][envelope->to];
-    if (world->quiet && envelope->at_us < *last_us)
-        envelope->at_us = *last_us;
-    *last_us = envelope->at_us;
-    envelope->at_us += system_reads_delay_us(world, envelope->sender, envelope->to, message);
-    if (is_write_or_reply(message))
+    struct lane *lane = lanes_find(world, envelope);
+    if (world->quiet && envelope->at_us < lane->arrives_us)
+        envelope->at_us = lane->arrives_us;
+    lane->arrives_us = envelope->at_us;
+    if (message != NULL)
+        envelope->at_us += system_reads_delay_us(world, envelope->sender, envelope->to, message);
+    if (message != NULL && is_write_or_reply(message))
         envelope->at_us += once_delay_us(world, envelope->sender, envelope->to);
-    mail_init(&envelope->mail, message);
-    put_in_order(world, envelope);
+    if (!lane->narrow) {
+        net_put(world, envelope);
+        return;
+    }
+    struct envelope **end = &lane->queue;
+    while (*end != NULL)
+        end = &(*end)->next;
+    *end = envelope;
 }
 
 static void count_sent(struct world *world)
@@ -95,6 +113,7 @@ static bool address_to(const struct world *world, const struct node *from,
         envelope->to = links_machine(world, effect->send.address);
         return true;
     }
+    envelope->lane = message_is_bulk(effect->send.message->kind) ? LANE_BULK : LANE_MAIN;
     const struct cluster_detour detour =
         cluster_detour(from->core, effect->send.node, (uint8_t)effect->send.message->kind);
     if (!address_over_link(from, detour.via != 0 ? detour.via : effect->send.node, envelope))
@@ -118,6 +137,7 @@ static void relay(struct world *world, const struct node *middle, const struct e
         .origin = arrived->from,
         .origin_boot = arrived->boot,
         .final_boot = arrived->final_boot,
+        .lane = arrived->lane,
     };
     if (!address_over_link(middle, arrived->onward, &envelope) || envelope.to == WORLD_NO_NODE ||
         faults_cut(world, middle->number, envelope.to) ||
@@ -132,9 +152,10 @@ bool net_reaches(const struct world *world, const struct node *from, const struc
     const uint64_t via = cluster_detour(from->core, to->id, PEER_FRAME_NODE).via;
     const struct link *link = via != 0 ? links_find(from, via) : NULL;
     if (link == NULL)
-        return !faults_cut(world, from->number, to->number);
+        return lanes_carry_bulk(world, from->number, to->number);
     return link->to != WORLD_NO_NODE && world->nodes[link->to].core != NULL &&
-           !faults_cut(world, from->number, link->to) && !faults_cut(world, link->to, to->number);
+           lanes_carry_bulk(world, from->number, link->to) &&
+           lanes_carry_bulk(world, link->to, to->number);
 }
 
 void net_send(struct world *world, const struct node *from, const struct effect *effect)
@@ -165,6 +186,25 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         post(world, &envelope, effect->send.message);
 }
 
+void net_probe(struct world *world, const struct node *from, const struct effect *effect)
+{
+    struct envelope envelope = {.from = from->id, .sender = from->number, .lane = LANE_BULK};
+    if (!address_over_link(from, effect->probe.node, &envelope) ||
+        envelope.to_boot != effect->probe.boot)
+        return;
+    if (effect->probe.redial)
+        lanes_redial(lanes_find(world, &envelope));
+    if (!faults_cut(world, from->number, envelope.to) &&
+        (world->quiet || !rng_chance(&world->rng, world->climate.loss_percent, 100)))
+        post(world, &envelope, NULL);
+}
+
+void net_report_progress(struct world *world, const struct envelope *envelope)
+{
+    node_event(world, &world->nodes[envelope->to],
+               &(struct cluster_event){.kind = EVENT_BULK_PROGRESS, .link.node = envelope->from});
+}
+
 /* As in node/peers/, a message for another node or boot is rejected, and one that does not name
  * this boot counts only as a first contact. */
 static void receive(struct world *world, struct node *node, const struct envelope *envelope)
@@ -182,6 +222,10 @@ static void receive(struct world *world, struct node *node, const struct envelop
     if ((envelope->to_node != 0 && envelope->to_node != node->id) ||
         (envelope->to_boot != 0 && envelope->to_boot != node->boot) || world->report->failed)
         return;
+    if (envelope->probe) {
+        net_report_progress(world, envelope);
+        return;
+    }
     struct heard_start *heard = &node->links.heard[envelope->sender];
     if (envelope->from < STRANGER_IDS) {
         if (envelope->boot < heard->boot)
@@ -220,7 +264,7 @@ void net_deliver(struct world *world)
         const bool paused = node->core != NULL && faults_paused(world, node);
         if (paused && !node->pause_loses) {
             envelope->at_us = node->paused_until_us;
-            put_in_order(world, envelope);
+            net_put(world, envelope);
             continue;
         }
         if (node->core != NULL && !paused)

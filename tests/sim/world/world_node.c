@@ -168,6 +168,9 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
     case EFFECT_HANG_UP:
         links_hung_up(node, effect->hang_up.node);
         break;
+    case EFFECT_PROBE:
+        net_probe(world, node, effect);
+        break;
     case EFFECT_NOTE:
         world_trace(world, "n%u: %s", node->number + 1, effect->note.text);
         if (effect->note.level == NOTE_ERROR && !directories_old(world, node) && !node->joins &&

@@ -288,6 +288,7 @@ static const struct message samples[] = {
     {.kind = MESSAGE_READ_INDEX_ECHO, .read_index = {.replica = 4, .term = 5, .round = UINT64_MAX}},
     {.kind = MESSAGE_ERASED_START, .erased_start = {.hunt = HUNTS_MAX - 1, .hashed = {{1, 2, 3}}}},
     {.kind = MESSAGE_REACH},
+    {.kind = MESSAGE_REACH, .reach = {.hears = true, .silent = true}},
     {.kind = MESSAGE_DETOURED_REACH, .reach = {.list = links, .count = 2}},
     {.kind = MESSAGE_REACH,
      .reach = {.hears = true, .avoids = true, .stalled = true, .list = links, .count = NODES_MAX}},

@@ -122,7 +122,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The link {{ $labels.pair }} is broken
-          description: The two nodes reach each other only through a third. Play goes on, but one more failure may stop claims.
+          description: Both nodes run. Play goes on if a third node reaches both, but one more failure may stop claims.
           runbook: docs/troubleshoot.md#a-link-is-broken
 
       - alert: CairnSlowPings

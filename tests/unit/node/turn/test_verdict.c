@@ -358,9 +358,8 @@ TEST(a_broken_link_is_named_and_recorded)
     (void)toggle_link(3, 1);
     raise_alarm(ALARM_VOTER_LAGS);
     pass(3);
-    assert_verdict(
-        "Degraded: the link between n1 and n3 is broken, so their traffic takes a detour",
-        "Check the network between n1 and n3 before you stop any node");
+    assert_verdict("Degraded: the link between n1 and n3 is broken",
+                   "Check the firewall and the MTU between n1 and n3 before you stop any node");
     assert_int_equal(verdict.survives, 0);
     (void)toggle_link(3, 1);
     alarms.text[ALARM_VOTER_LAGS][0] = '\0';
@@ -379,9 +378,10 @@ TEST(many_broken_links_make_one_sentence_and_one_event)
     }
     pass(2);
     assert_int_equal(links.listed, BROKEN_LINKS_LISTED);
-    assert_verdict("Degraded: 1953 links are broken, so their traffic takes detours: between n2 "
+    assert_verdict("Degraded: 1953 links are broken: between n2 "
                    "and n3, between n2 and n4, between n2 and n5, and 1950 more",
-                   "Check the network between n2, n3, n4, n5 and 59 more before you stop any node");
+                   "Check the firewall and the MTU between n2, n3, n4, n5 and 59 more before you "
+                   "stop any node");
     assert_events("0 link_broken n2 n3 1953");
 }
 

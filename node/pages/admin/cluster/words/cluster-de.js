@@ -55,7 +55,7 @@ export default {
     ),
   add: (nodes) => `${count(nodes)} Knoten hinzufügen, damit jeder Bereich alle Kopien hat.`,
   network: (names) =>
-    `Vor dem Stoppen eines Knotens das Netzwerk zwischen ${names} prüfen. Das Spiel läuft über einen Umweg weiter.`,
+    `Vor dem Stoppen eines Knotens Firewall und MTU zwischen ${names} prüfen. Das Spiel läuft weiter, wenn ein dritter Knoten beide erreicht.`,
   copy: "Kopieren",
   copied: "Kopiert.",
   notCopied: "Kopieren fehlgeschlagen. Bitte den Befehl markieren.",

@@ -46,7 +46,7 @@ export default {
   add: (/** @type {number} */ nodes) =>
     `Add ${counted(nodes, "node", "nodes")}, so that every range has all its copies.`,
   network: (/** @type {string} */ names) =>
-    `Check the network between ${names} before you stop any node. Play goes on over a detour.`,
+    `Check the firewall and the MTU between ${names} before you stop any node. Play goes on if a third node reaches both.`,
   copy: "Copy",
   copied: "Copied.",
   notCopied: "Copying failed. Select the command instead.",
