@@ -227,6 +227,13 @@ class BrokenLinks(unittest.TestCase):
                       view("n5", broken_links=[["n3", "n4"], ["n3", "n5"]])):
             self.assertIn("the verdict of n5", "".join(check(outage("L"), views=[*right, wrong])[0]))
 
+    def test_no_verdict_may_name_a_link_whose_connection_was_replaced(self) -> None:
+        fault = outage("L")
+        fault["lost"]["links"] = []
+        right = [view(node, state="healthy", survives=1, broken_links=[]) for node in SERVING]
+        self.assertEqual(check(fault, views=right), ([], []))
+        self.assertIn("the verdict of n5", "".join(check(fault, views=[*right, view("n5")])[0]))
+
     def test_each_broken_link_keeps_a_third_node(self) -> None:
         for seed in range(100):
             names = list("abcdefg"[:3 + seed % 5])

@@ -1,4 +1,5 @@
-"""Three real nodes work around a broken link between the system group's leader and another node, and report it.
+"""Three real nodes work around a broken link between the system group's leader and another node, and report it. They
+replace a dead connection without reporting the link.
 
 They run in the rig's network namespaces, so the test needs root, and is skipped without."""
 
@@ -73,6 +74,27 @@ def await_links(trio: Trio, links: list[list[str]] | None) -> None:
         wait_until(f"{node.name} to report the broken links {links}", lambda: names_them(node))
 
 
+def await_pages(trio: Trio) -> None:
+    """Until every node gets every player's page from its range's leader, which takes the bulk connections."""
+    def works(node: Node, player: str) -> bool:
+        answer = node.request("GET", trio.hunts.path("play", f"/players/{player}?consistent=true"))
+        return answer is not None and answer.status == 200
+
+    wait_until("every page through every node",
+               lambda: all(works(node, player) for node in trio.nodes for player in trio.players))
+
+
+def upload_picture(trio: Trio, size: int) -> None:
+    """The far end forwards it to the system group's leader by RPC."""
+    picture = b"\x89PNG\r\n\x1a\n" + secrets.token_bytes(size)
+    succeed(trio.link.b, "PUT", trio.hunts.path("limited", f"/files/{hashlib.sha256(picture).hexdigest()}"), picture)
+
+
+def assert_no_link_was_named(trio: Trio) -> None:
+    named = {node.name: node.said("the link to node") for node in trio.nodes}
+    assert not any(named.values()), named
+
+
 def link_series(node: Node) -> list[str]:
     return [line for line in node.metrics(30) if "broken_link" in line and line.endswith(" 1")]
 
@@ -81,6 +103,19 @@ def await_event(node: Node, kind: str, pair: list[str]) -> None:
     wait_until(f"{kind} in the history of {node.name}", lambda: any(
         (one["type"], [one.get("node"), one.get("peer")]) == (kind, pair)
         for one in succeed(node, "GET", "/v1/cluster?history=true")["history"]["events"]))
+
+
+def test_a_dead_bulk_connection_is_replaced_and_not_named(trio: Trio) -> None:
+    await_pages(trio)
+    link = Link(trio.link.b, trio.link.a, Mode.DEAD_CONNECTION)
+    replaced = len(link.a.said("the bulk connection ended or stalled"))
+    link.cut()
+    await_pages(trio)
+    wait_until("a new connection", lambda: len(link.a.said("the bulk connection ended or stalled")) > replaced)
+    upload_picture(trio, 1000)
+    link.repair()
+    assert link.dropped > 0, link
+    assert_no_link_was_named(trio)
 
 
 def test_claims_work_through_every_node(trio: Trio) -> None:
@@ -114,10 +149,7 @@ def test_joins_fill_a_hunt_exactly(trio: Trio) -> None:
 
 @needs(test_every_node_names_the_pair)
 def test_changes_reach_the_leader_and_every_range(trio: Trio) -> None:
-    """The far end forwards them by RPC, on the bulk connection."""
-    picture = b"\x89PNG\r\n\x1a\n" + secrets.token_bytes(500000)
-    path = trio.hunts.path("limited", f"/files/{hashlib.sha256(picture).hexdigest()}")
-    succeed(trio.link.b, "PUT", path, picture)
+    upload_picture(trio, 500000)
     ended = trio.hunts.definition("limited", closes_at=moment(now_us() // 1000))
     published = succeed(trio.link.b, "PUT", trio.hunts.path("limited"), ended)
     assert published["missing_ranges"] == [], published
@@ -143,6 +175,17 @@ def test_the_warning_ends_after_the_repair(trio: Trio) -> None:
         assert not link_series(node), link_series(node)
     await_event(trio.link.a, "detour_ended", trio.pair)
     await_claims(trio)
+
+
+@needs(test_the_warning_ends_after_the_repair)
+def test_a_link_with_the_wrong_mtu_is_bypassed_and_named(trio: Trio) -> None:
+    Link(trio.link.a, trio.link.b, Mode.WRONG_MTU).cut()
+    await_links(trio, [trio.pair])
+    await_pages(trio)
+    upload_picture(trio, 100000)
+    for node in trio.nodes:
+        health = succeed(node, "GET", "/v1/cluster")["health"]
+        assert health["broken_links"] == [trio.pair] and "the firewall and the MTU" in health["next"]["text"], health
 
 
 @fixture

@@ -1,6 +1,6 @@
 """All kinds of faults that scenarios may name."""
 
-from faults.broken_links import BrokenLink, BrokenLinks, FlappingLink, OneWayLink
+from faults.broken_links import BrokenLink, BrokenLinks, DeadConnection, FlappingLink, OneWayLink, WrongMtu
 from faults.clocks import Clock, ClockJump, Drift
 from faults.directories import Clone, FlippedBit, LostDirectory, OldDirectory
 from faults.disks import (DeadDisk, DiskFull, Frozen, PowerCut, ReadOnly, SlowDisk, SyncError,
@@ -32,8 +32,10 @@ KINDS: dict[str, type[Fault]] = {
     # broken links
     "broken-link": BrokenLink,
     "broken-links": BrokenLinks,
+    "dead-connection": DeadConnection,
     "flapping-link": FlappingLink,
     "one-way-link": OneWayLink,
+    "wrong-mtu": WrongMtu,
     # clocks
     "clock": Clock,
     "clock-jump": ClockJump,

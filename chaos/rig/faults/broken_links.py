@@ -2,6 +2,8 @@
 table. Packets are dropped where they arrive, so their sender gets no error."""
 
 import random
+import re
+import subprocess
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass
@@ -13,22 +15,43 @@ from faults.firewall import Rules
 from faults.quorums import Json, LastingOutage, placement_of
 from scenario import Step
 from stage.cluster import Cluster
+from stage.network import run
 from stage.node import Node
+from stage.tools import SS
 
 # A link flaps faster than nodes give up its detour, so that the flapping counts as one fault.
 FIRST_DOWN_S = 6.0
 DOWN_S, UP_S = (1.0, 5.0), (0.2, 4.0)
+PATH_MTU = 1400
+GSO_SEGMENTS = 65535  # the kernel's default
 
 
 class Mode(Enum):
     TWO_WAY = "two-way"
     ONE_WAY = "one-way"
     FLAPPING = "flapping"
+    WRONG_MTU = "wrong MTU"
+    DEAD_CONNECTION = "dead connection"
+
+
+def bulk_port(source: Node, target: Node) -> int:
+    """The source's port of its bulk connection, which has sent fewer packets than the one with the heartbeats."""
+    listed = subprocess.run([*source.place.prefix, "ss", "-HOnti", "state", "established", "dst",
+                             target.place.peer.removeprefix("tcp://")], capture_output=True, text=True, check=False)
+    found = re.findall(rf"{re.escape(source.place.host)}:(\d+) .* data_segs_out:(\d+)", listed.stdout)
+    if len(found) != 2:
+        raise Cannot(f"{source.name} has {len(found)} connections to {target.name}, instead of two")
+    return int(min(found, key=lambda one: int(one[1]))[0])
+
+
+def limit_offload(node: Node, segments: int) -> None:
+    """With segmentation offload, a filter sees packets of up to 64 KiB, which no wire carries."""
+    run(*node.place.prefix, "ip", "link", "set", "out", "gso_max_segs", str(segments))
 
 
 @dataclass
 class Link:
-    """If it is one-way, `b` gets no packet from `a`."""
+    """If it is one-way, `b` gets no packet from `a`. A dead connection is one that `a` has dialled."""
 
     a: Node
     b: Node
@@ -39,15 +62,24 @@ class Link:
         self.rules: list[Rules] = []
 
     def cut(self) -> None:
+        port = bulk_port(self.a, self.b) if self.mode is Mode.DEAD_CONNECTION else None
         for source, target in ((self.a, self.b), (self.b, self.a))[:1 if self.mode is Mode.ONE_WAY else 2]:
+            match = f"ip saddr {source.place.host}"
+            if port is not None:
+                match += f" tcp {'sport' if source is self.a else 'dport'} {port}"
+            if self.mode is Mode.WRONG_MTU:
+                match += f" meta length > {PATH_MTU}"
+                limit_offload(target, 1)
             self.rules.append(Rules(target, f"link_{source.name}"))
-            self.rules[-1].add("in", f"ip saddr {source.place.host}")
+            self.rules[-1].add("in", match)
 
     def repair(self) -> None:
         while self.rules:
             rules = self.rules.pop()
             self.dropped += rules.hits()
             rules.remove()
+            if self.mode is Mode.WRONG_MTU:
+                limit_offload(rules.node, GSO_SEGMENTS)
 
     def flap(self, chance: random.Random, over: threading.Event) -> None:
         down_s = FIRST_DOWN_S
@@ -93,10 +125,11 @@ class BrokenLink(LastingOutage):
         leader = view["system"].get("leader") or view["system"]["voters"][0]
         pairs = choose_pairs(sorted(nodes), leader, len(self.modes), self.chance)
         self.links = [Link(nodes[a], nodes[b], mode) for (a, b), mode in zip(pairs, self.modes)]
-        return {"fault": "L", "down": [], "serving": sorted(nodes), "ranges": [], "links": pairs, **placement_of(view)}
+        named = [pair for pair, mode in zip(pairs, self.modes) if mode is not Mode.DEAD_CONNECTION]
+        return {"fault": "L", "down": [], "serving": sorted(nodes), "ranges": [], "links": named, **placement_of(view)}
 
     def inject(self) -> None:
-        self.nodes = [node for node in self.nodes if any(node.name in pair for pair in self.lost["links"])]
+        self.nodes = [node for node in self.nodes if any(node in (link.a, link.b) for link in self.links)]
         for link in self.links:
             link.cut()
         pool = ThreadPoolExecutor(len(self.links))
@@ -124,6 +157,19 @@ class OneWayLink(BrokenLink):
 
 class FlappingLink(BrokenLink):
     modes = (Mode.FLAPPING,)
+
+
+class WrongMtu(BrokenLink):
+    """Connections can be made, and carry small messages until the first large one."""
+
+    modes = (Mode.WRONG_MTU,)
+
+
+class DeadConnection(BrokenLink):
+    """A firewall has forgotten one connection. The nodes replace it, and name no link."""
+
+    needs = (*Rules.needs, SS)
+    modes = (Mode.DEAD_CONNECTION,)
 
 
 class BrokenLinks(BrokenLink):

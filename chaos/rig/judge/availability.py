@@ -270,8 +270,8 @@ class Outage:
     def check_verdicts(self, timed: Findings) -> None:
         links = sorted(map(sorted, self.lost["links"]))
         wrong = {page["node"]: page for page in reversed(self.views()) for health in [page["body"]["health"]]
-                 if (health["state"], health["survives"], sorted(map(sorted, health.get("broken_links", ()))))
-                 != ("degraded", 0, links)}
+                 if sorted(map(sorted, health.get("broken_links", ()))) != links
+                 or (links and (health["state"], health["survives"]) != ("degraded", 0))}
         for node, page in wrong.items():
             timed.add("contained", f"{self.name}, the verdict of {node} was not a warning about exactly the broken "
                       f"links: {page['body']['health']['text']}", [page])
