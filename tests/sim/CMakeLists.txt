@@ -82,7 +82,7 @@ cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following fro
     results rollout settle_faults settle_stories summary_deltas)
 cairn_sim_tests(cluster/step/hunts capacity LINKS cairn_node)
 cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership readiness rejoin
-    system_changes time_jump traffic detours)
+    restarts system_changes time_jump traffic detours)
 cairn_sim_tests(cluster/step/replicas catch_up rebalance replace slow_disks unled worklists)
 cairn_sim_tests(cluster/step/replicas zones LINKS cairn_node)
 cairn_sim_tests(cluster/step/snapshots backup purge snapshot_send snapshots)

@@ -249,6 +249,7 @@ TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
     const struct start_peer two[] = {HEARD(1, 0), HEARD(2, WRITE)};
     const struct start_peer twice[] = {HEARD(1, 0), HEARD(1, 0)};
     const struct start_peer elsewhere[] = {HEARD(7, 0), FORGOT(1)};
+    const struct start_peer copied[] = {HEARS_US(1, 0), SILENT};
     assert_true(takes_part("v", nobody, 2));
     assert_true(takes_part("vl", nobody, 2));
     assert_false(takes_part("vv", nobody, 2));
@@ -256,10 +257,22 @@ TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
     assert_false(takes_part("vvv", nobody, 2));
     assert_true(takes_part("vvv", one, 2));
     assert_false(takes_part("vvv", elsewhere, 2));
+    assert_false(takes_part("vvv", copied, 2));
     assert_false(takes_part("vvvvv", one, 2));
     assert_false(takes_part("vvvvv", twice, 2));
     assert_true(takes_part("vvvvv", two, 2));
     /* A learner's acknowledgements count for its leader. */
     assert_false(takes_part("lv", nobody, 2));
     assert_true(takes_part("lv", one, 2));
+}
+
+TEST(a_replica_is_not_replaceable_while_another_process_has_its_id)
+{
+    const struct replica replicas[] = {
+        {1, US, REPLICA_VOTER}, {2, 1, REPLICA_VOTER}, {3, 2, REPLICA_VOTER}};
+    const struct start_peer peers[] = {HEARD(1, 0), HEARD(2, 0), HEARS_US(3, 0)};
+    struct start_view view = {.node = US, .write = WRITE, .peers = peers, .count = 2};
+    assert_true(start_is_replaceable(&view, replicas, 3));
+    view.count = 3;
+    assert_false(start_is_replaceable(&view, replicas, 3));
 }

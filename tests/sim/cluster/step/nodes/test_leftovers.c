@@ -218,7 +218,7 @@ static void collect_probes(void)
     }
 }
 
-static void respond_empty(uint32_t number)
+static void respond(uint32_t number, bool member)
 {
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
@@ -227,12 +227,31 @@ static void respond_empty(uint32_t number)
                       .boot = rig->nodes[0].boot,
                       .place = probe_handles[number],
                       .from = 2000 + number,
+                      .member = member,
                       .address = ""},
     };
     rig_event(rig, 0,
               &(struct cluster_event){
                   .kind = EVENT_MESSAGE,
                   .received = {.node = 2000 + number, .boot = 1, .message = &message}});
+}
+
+static void respond_empty(uint32_t number)
+{
+    respond(number, false);
+}
+
+TEST(a_member_is_forgotten_only_if_it_was_probed_and_is_empty)
+{
+    start_alone();
+    overhear(0, false);
+    probe_handles[0] = 0; /* as in a contact's response */
+    respond_empty(0);
+    assert_no_founding();
+    overhear(0, true);
+    collect_probes();
+    respond(0, true);
+    assert_no_founding();
 }
 
 TEST(a_response_from_before_the_last_message_is_no_evidence)

@@ -294,6 +294,7 @@ static enum rig_fate lose_new_entries(const struct message *message)
 TEST(hearing_a_leader_does_not_make_a_replica_readable)
 {
     const uint32_t node = holders[0];
+    const char *reason;
     rig_off(rig, node);
     rig_run(rig, NOTICED_MS);
     remove_names_and_tokens();
@@ -303,15 +304,21 @@ TEST(hearing_a_leader_does_not_make_a_replica_readable)
     assert_int_equal(cluster_range_live_leader(core(node), RANGE),
                      rig->members[rig_leader(rig, RANGE)].id);
     assert_in_range(read_events(node), PLAYERS, 10);
-    lose_range(1);
-    assert_int_equal(read_page(node, ERASED, 0), STATUS_NOT_LEADER);
+    assert_false(cluster_ready(core(node), &reason));
+    assert_false(cluster_stays_ready(core(node), &reason));
+    assert_false(cluster_takes_traffic(core(node), &reason));
+    lose_range(2);
+    assert_int_equal(ask(node, QUERY_PLAYER, ERASED, 0), STATUS_NOT_LEADER);
+    assert_int_equal(read_page(node, ERASED, 0), STATUS_OK);
+    assert_string_equal(rig->answer.name.text, "");
 }
 
 TEST(a_replica_that_has_caught_up_serves_and_never_shows_an_old_board)
 {
     const uint32_t node = holders[0];
+    rig_run(rig, 2 * EPOCH_MS);
     remove_names_and_tokens();
-    rig_off(rig, node);
+    rig->caps.apply_work = 1; /* so that the replay takes many turns */
     rig_restart(rig, node);
     for (uint32_t ms = 0; ms < NOTICED_MS; ms++) {
         assert_no_old_board(node);

@@ -233,6 +233,37 @@ TEST(stored_data_is_retained_while_a_backup_reads)
     play_fini(&play);
 }
 
+TEST(an_epoch_is_not_offered_once_a_snapshot_has_overtaken_it)
+{
+    struct cluster_backup backup;
+    play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
+    const uint64_t epoch = rig_epoch(rig);
+    play_run_to_epoch(&play, epoch + 1);
+    rig_restart_taking(rig, 0, 1000);
+    rig_settle(rig);
+    assert_true(cluster_backup(core(0), 0, epoch, &backup));
+    assert_int_not_equal(snapshot_after_claims(0), 0);
+    rig_restart(rig, 0);
+    rig_settle(rig);
+    assert_true(cluster_backup(core(0), 0, 0, &backup));
+    assert_false(cluster_backup(core(0), 0, epoch, &backup));
+    play_fini(&play);
+}
+
+TEST(entries_are_not_offered_until_they_are_on_the_local_disk)
+{
+    struct cluster_backup backup;
+    play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
+    const uint32_t follower = (rig_leader(rig, 0) + 1) % NODES;
+    rig->nodes[follower].stuck = true;
+    assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
+    rig_run(rig, 200);
+    assert_false(cluster_backup(core(follower), 0, 0, &backup));
+    rig->nodes[follower].stuck = false;
+    RIG_AWAIT(rig, cluster_backup(core(follower), 0, 0, &backup), 200);
+    play_fini(&play);
+}
+
 /* Notes a backup at the system group's leader, and returns the status. */
 static enum status note(uint64_t epoch)
 {

@@ -1,0 +1,662 @@
+/* tests/sim/cluster/step/nodes/test_restarts.c -- What a node does with late, misdirected and
+ * missing messages around a restart: watermarks, probes, addresses, readiness and request ids. */
+#include "cluster/hunt_numbers.h"
+#include "cluster/query_message.h"
+#include "cluster/step/nodes/start.h"
+#include "cluster/step/nodes/time_jump.h"
+#include "tests/lib/test.h"
+#include "tests/sim/lib/roster.h"
+#include "tests/sim/lib/scenario.h"
+
+#define RANGE    0      /* the only one, so that some node leads nothing */
+#define EPOCH_MS 600000 /* so that an idle cluster writes nothing */
+
+#define WATERMARK_MS 1200 /* time for all nodes to exchange watermarks */
+#define HIGH_WRITE   UINT64_C(1000000)
+#define RECOVERED    UINT64_C(77) /* a cluster's id */
+#define YEAR_US      (INT64_C(365) * 86400 * 1000000)
+
+/* What the nodes have sent. */
+static struct {
+    struct watermark_message response; /* the latest */
+    uint32_t probes[RIG_NODES_MAX];    /* by their handle */
+    uint32_t raft_messages, system_pulls;
+    uint64_t request_ids[3]; /* of the latest claim, player command and query */
+} seen;
+
+static bool responses_lost;
+
+static enum rig_fate watch(const struct message *message)
+{
+    seen.system_pulls += message->kind == MESSAGE_SYSTEM_PULL;
+    seen.raft_messages += message->kind == MESSAGE_GROUP;
+    if (message->kind == MESSAGE_FORWARD || message->kind == MESSAGE_FORWARD_TOKENS)
+        seen.request_ids[0] = message->forward.list[0].number;
+    if (message->kind == MESSAGE_PLAYER_COMMAND)
+        seen.request_ids[1] = message->command->number;
+    if (message->kind == MESSAGE_QUERY)
+        seen.request_ids[2] = message->query->number;
+    if (message->kind != MESSAGE_WATERMARK || message->watermark.kind == WATERMARK_REPORT)
+        return RIG_ARRIVES;
+    if (message->watermark.kind == WATERMARK_RESPONSE) {
+        seen.response = message->watermark;
+        return responses_lost ? RIG_LOST : RIG_ARRIVES;
+    }
+    if (message->watermark.place < RIG_NODES_MAX)
+        seen.probes[message->watermark.place]++;
+    return RIG_ARRIVES;
+}
+
+static void begin_at(uint32_t level, uint32_t nodes, uint32_t epoch_ms)
+{
+    memset(&play, 0, sizeof play);
+    responses_lost = false;
+    rig_init_at(rig, level, nodes, 1, epoch_ms);
+    rig->fate = watch;
+    rig_settle(rig);
+    play_find_players(&play);
+    rig_run(rig, WATERMARK_MS);
+}
+
+static void begin(uint32_t nodes)
+{
+    begin_at(0, nodes, EPOCH_MS);
+}
+
+/* Returns the one of four nodes that has no replica of the system group. */
+static uint32_t begin_with_four(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 4, 4, EPOCH_MS);
+    rig->settings.replicas = 3;
+    found_three_and_join(0);
+    roster_await_stable(&play);
+    uint32_t node = 0;
+    while (roster_holds(&play, node, GROUP_SYSTEM))
+        node++;
+    return node;
+}
+
+TEST_FIXTURE(NULL, scenario_end);
+
+static uint64_t id_of(uint32_t node)
+{
+    return rig->members[node].id;
+}
+
+static uint32_t find_follower(void)
+{
+    uint32_t node = 0;
+    while (node == rig_leader(rig, RANGE) || node == rig_leader(rig, GROUP_SYSTEM))
+        node++;
+    return node;
+}
+
+static void receive(uint32_t node, uint64_t sender, uint64_t boot, int64_t offset_us,
+                    const struct message *message)
+{
+    const uint64_t stamp = hlc_from_us(RIG_START_US + rig->now_us + (uint64_t)offset_us);
+    rig_event(rig, node,
+              &(struct cluster_event){
+                  .kind = EVENT_MESSAGE,
+                  .received = {.node = sender, .boot = boot, .stamp = stamp, .message = message}});
+}
+
+/* The sender's clock is the receiver's. */
+static void deliver(uint32_t node, uint64_t sender, uint64_t boot, struct watermark_message body)
+{
+    receive(node, sender, boot, rig->nodes[node].offset_us,
+            &(struct message){.kind = MESSAGE_WATERMARK, .watermark = body});
+}
+
+static void report(uint32_t node, uint32_t from, uint64_t boot, uint64_t write)
+{
+    deliver(node, id_of(from), boot,
+            (struct watermark_message){.kind = WATERMARK_REPORT,
+                                       .node = id_of(from),
+                                       .boot = boot,
+                                       .write = write,
+                                       .address = ""});
+}
+
+/* Probes `node` as a process with the id of `as`, and the address of `at`. */
+static struct watermark_message probe(uint32_t node, uint32_t as, uint64_t boot, uint32_t at)
+{
+    seen.response = (struct watermark_message){0};
+    deliver(node, UINT64_MAX, boot,
+            (struct watermark_message){.kind = WATERMARK_REQUEST,
+                                       .node = id_of(as),
+                                       .boot = boot,
+                                       .place = UINT32_MAX,
+                                       .address = rig->members[at].peer});
+    assert_int_equal(seen.response.from, id_of(node));
+    return seen.response;
+}
+
+/* A voter's response to a probe of node 0, whose handles count the other members from 0. */
+static struct watermark_message response_of(uint32_t from)
+{
+    return (struct watermark_message){.kind = WATERMARK_RESPONSE,
+                                      .node = id_of(0),
+                                      .boot = rig->nodes[0].boot,
+                                      .place = from - 1,
+                                      .from = id_of(from),
+                                      .member = true,
+                                      .votes = true,
+                                      .address = ""};
+}
+
+static void respond(struct watermark_message response)
+{
+    deliver(0, response.from, 1, response);
+}
+
+/* --- The peers' watermarks -------------------------------------------------------------------- */
+
+TEST(a_delayed_report_does_not_lower_a_watermark)
+{
+    begin(3);
+    report(0, 1, 1, HIGH_WRITE);
+    report(0, 1, 1, HIGH_WRITE - 1);
+    assert_int_equal(probe(0, 1, 2, 1).write, HIGH_WRITE);
+}
+
+TEST(a_leader_has_the_watermark_of_every_acknowledgement)
+{
+    begin_at(0, 3, 1000);
+    play_begin(&play, play_hunt(1));
+    const uint32_t follower = find_follower();
+    for (uint32_t number = 0; number < 3; number++) {
+        const uint64_t before = rig->nodes[follower].disk.writes;
+        assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
+        assert_in_range(probe(rig_leader(rig, RANGE), follower, 2, follower).write, before + 1,
+                        UINT64_MAX);
+    }
+}
+
+static uint64_t stored_watermark(uint32_t node, uint32_t of)
+{
+    const struct cluster_directory *stored = &rig->nodes[node].disk.marks;
+    for (uint32_t i = 0; i < stored->heard_count; i++) {
+        if (stored->heard[i].node == id_of(of))
+            return stored->heard[i].write;
+    }
+    return 0;
+}
+
+TEST(an_idle_node_stores_watermarks_in_the_end_and_when_it_stops)
+{
+    begin(3);
+    const uint32_t node = find_follower(), peer = (node + 1) % 3;
+    rig_run(rig, 5000);
+    for (uint64_t write = HIGH_WRITE; stored_watermark(node, peer) < HIGH_WRITE; write++) {
+        assert_in_range(write, HIGH_WRITE, HIGH_WRITE + 1200);
+        report(node, peer, 1, write);
+        rig_run(rig, 10);
+    }
+    report(node, peer, 1, 2 * HIGH_WRITE);
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_STOP});
+    rig_run(rig, 20);
+    assert_int_equal(stored_watermark(node, peer), 2 * HIGH_WRITE);
+}
+
+TEST(only_another_boot_at_another_address_is_a_second_process)
+{
+    begin(3);
+    const struct watermark_message response = probe(0, 1, 2, 2);
+    assert_true(response.hears);
+    assert_true(response.votes);
+    assert_false(probe(0, 1, 1, 2).hears);
+    assert_false(probe(0, 1, 2, 1).hears);
+}
+
+TEST(a_delayed_message_of_an_earlier_boot_is_no_sign_of_a_second_process)
+{
+    begin(3);
+    rig_restart(rig, 1);
+    rig_run(rig, WATERMARK_MS);
+    rig_off(rig, 1);
+    rig_run(rig, 2 * START_SILENT_MS);
+    report(0, 1, 1, 1);
+    assert_false(probe(0, 1, 3, 2).hears);
+}
+
+TEST(a_node_is_no_second_process_at_an_address_that_only_gossip_knows)
+{
+    begin(3);
+    rig->silent_group = GROUP_SYSTEM;
+    rig_off(rig, 1);
+    rig_move(rig, 1);
+    rig_restart(rig, 1);
+    rig_run(rig, 8000);
+    assert_true(probe(0, 1, 3, 2).hears);
+    assert_false(probe(0, 1, 3, 1).hears);
+}
+
+/* --- Probing ---------------------------------------------------------------------------------- */
+
+TEST(a_group_of_five_does_not_start_on_one_response)
+{
+    begin(5);
+    play_power_off(&play);
+    seen.raft_messages = 0;
+    rig_restart(rig, 0);
+    rig_restart(rig, 1);
+    rig_run(rig, 3000);
+    assert_true(cluster_may_use_id(core(0)));
+    assert_int_equal(seen.raft_messages, 0);
+    rig_restart(rig, 2);
+    rig_settle(rig);
+}
+
+TEST(probing_continues_until_the_member_itself_can_vouch)
+{
+    begin(5);
+    responses_lost = true;
+    rig_restart(rig, 0);
+    struct watermark_message rolled_back = response_of(1), misdirected = response_of(2);
+    rolled_back.forgot = true;
+    misdirected.from = id_of(3);
+    respond(rolled_back);
+    respond(misdirected);
+    respond(response_of(3));
+    memset(seen.probes, 0, sizeof seen.probes);
+    rig_run(rig, 1000);
+    assert_int_not_equal(seen.probes[0], 0);
+    assert_int_not_equal(seen.probes[1], 0);
+    assert_int_equal(seen.probes[2], 0);
+}
+
+TEST(watermarks_are_exchanged_before_the_member_list_is_known)
+{
+    begin(5);
+    play_power_off(&play);
+    rig->nodes[0].disk.marks.heard_count = 0;
+    rig_restart(rig, 0);
+    rig_restart(rig, 1);
+    rig_run(rig, 2 * WATERMARK_MS);
+    assert_int_equal(system_state_members(system_of(0)), 0);
+    assert_int_not_equal(probe(0, 1, 3, 1).write, 0);
+}
+
+static void report_first_write(void)
+{
+    rig_event(rig, 0,
+              &(struct cluster_event){.kind = EVENT_PERSISTED, .ticket = 1, .write = HIGH_WRITE});
+}
+
+TEST(writes_do_not_raise_the_watermark_until_the_check_is_durable)
+{
+    begin(3);
+    responses_lost = true;
+    rig_restart(rig, 0);
+    rig->nodes[0].stuck = true;
+    rig_run(rig, 100);
+    report_first_write();
+    respond(response_of(1));
+    assert_true(cluster_may_use_id(core(0)));
+    report_first_write();
+    struct watermark_message late = response_of(2);
+    late.write = HIGH_WRITE;
+    respond(late);
+    assert_true(cluster_stays_out(core(0)));
+}
+
+TEST(a_second_process_that_is_reported_late_does_not_make_a_node_unready)
+{
+    const char *reason;
+    begin(3);
+    responses_lost = true;
+    rig_restart(rig, 0);
+    respond(response_of(1));
+    RIG_AWAIT(rig, cluster_ready(core(0), &reason), 5000);
+    struct watermark_message late = response_of(2);
+    late.hears = true;
+    respond(late);
+    assert_true(cluster_ready(core(0), &reason));
+}
+
+TEST(a_node_pulls_no_state_until_its_directory_is_confirmed)
+{
+    const uint32_t node = begin_with_four();
+    const struct cluster_event pull = {.kind = EVENT_PULL_SYSTEM,
+                                       .pull_from = id_of((node + 1) % 4)};
+    rig->fate = watch;
+    responses_lost = true;
+    seen.system_pulls = 0;
+    rig_event(rig, node, &pull);
+    assert_int_equal(seen.system_pulls, 1);
+    rig_restart(rig, node);
+    rig_run(rig, 100);
+    assert_false(cluster_may_use_id(core(node)));
+    rig_event(rig, node, &pull);
+    assert_int_equal(rig->effects.count, 0);
+}
+
+static void set_contacts_again(uint32_t node)
+{
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_JOIN, .join.founds = true});
+}
+
+TEST(a_restarted_founder_is_no_candidate_for_founding)
+{
+    begin(3);
+    rig_restart(rig, 0);
+    rig_run(rig, WATERMARK_MS);
+    set_contacts_again(0);
+    assert_false(probe(0, 1, 2, 1).founds);
+}
+
+/* --- Staying out ------------------------------------------------------------------------------ */
+
+/* Restarts node 0 from a directory that is older than its peers' watermark. */
+static void roll_back(void)
+{
+    report(1, 0, 1, HIGH_WRITE);
+    rig_restart(rig, 0);
+    rig_run(rig, 1000);
+    assert_true(cluster_stays_out(core(0)));
+}
+
+TEST(a_rolled_back_node_gives_its_peers_time_before_it_rejoins)
+{
+    begin(3);
+    roll_back();
+    assert_false(cluster_rejoins(core(0)));
+    RIG_AWAIT(rig, cluster_rejoins(core(0)), 4000);
+}
+
+TEST(a_rolled_back_node_at_another_address_does_not_rejoin)
+{
+    begin(3);
+    rig_off(rig, 0);
+    rig_move(rig, 0);
+    roll_back();
+    rig_run(rig, 5000);
+    assert_false(cluster_rejoins(core(0)));
+}
+
+TEST(a_rolled_back_node_does_not_rejoin_where_replicas_cannot_move)
+{
+    begin_at(LEVEL_MOVES - 1, 3, EPOCH_MS);
+    roll_back();
+    rig_run(rig, 5000);
+    assert_false(cluster_rejoins(core(0)));
+}
+
+static struct watermark_message replacement(uint32_t node)
+{
+    struct watermark_message notice = response_of(1);
+    notice.node = id_of(node);
+    notice.boot = rig->nodes[node].boot;
+    notice.replaced = true;
+    notice.cluster = RECOVERED;
+    return notice;
+}
+
+TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
+{
+    begin_at(0, 3, 1000);
+    play_begin(&play, play_hunt(1));
+    const uint32_t node = rig_leader(rig, RANGE);
+    uint64_t term;
+    rig->nodes[node].mute = true;
+    rig_ask(rig, node,
+            &(struct query){.kind = QUERY_PLAYER, .token = ++play.token, .consistent = true});
+    assert_int_not_equal(rig->answer_token, play.token);
+    deliver(node, UINT64_MAX, 1, replacement(node));
+    assert_false(cluster_leads(core(node), RANGE, &term));
+    assert_int_equal(rig->answer_token, play.token);
+    assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
+    set_contacts_again(node);
+    assert_false(cluster_may_use_id(core(node)));
+    rig_run(rig, 20);
+    rig->nodes[node].mute = false;
+    rig_restart(rig, node);
+    rig_run(rig, 1000);
+    assert_true(cluster_stays_out(core(node)));
+}
+
+TEST(a_notice_of_replacement_is_for_one_boot_of_one_node_which_never_rejoins)
+{
+    begin(3);
+    rig_restart(rig, 0);
+    rig_run(rig, WATERMARK_MS);
+    struct watermark_message earlier = replacement(0), another = replacement(0);
+    earlier.boot--;
+    another.node = id_of(2);
+    respond(earlier);
+    respond(another);
+    assert_false(cluster_stays_out(core(0)));
+    respond(replacement(0));
+    assert_true(cluster_stays_out(core(0)));
+    rig_run(rig, 5000);
+    assert_false(cluster_rejoins(core(0)));
+}
+
+/* --- Evidence for a clock that is a year ahead ------------------------------------------------ */
+
+static void restart_a_year_later(bool synchronised)
+{
+    play_power_off(&play);
+    rig->nodes[0].offset_us = YEAR_US;
+    rig->nodes[0].unsynchronised = !synchronised;
+    rig_restart(rig, 0);
+}
+
+static void respond_with_true_time(struct watermark_message response)
+{
+    receive(0, response.from, 1, 0,
+            &(struct message){.kind = MESSAGE_WATERMARK, .watermark = response});
+}
+
+/* A member that does not vote confirms the directory, so that only the clock is in doubt. */
+static bool accepts_clock_on(struct watermark_message response)
+{
+    struct watermark_message confirmation = response_of(2);
+    confirmation.votes = false;
+    respond(response);
+    respond_with_true_time(confirmation);
+    return cluster_may_use_id(core(0));
+}
+
+TEST(only_a_voters_response_to_this_boot_vouches_for_a_clock)
+{
+    enum { OTHER_NODE, OTHER_BOOT, EMPTY, OURSELVES, LEARNER, VALID };
+    begin(5);
+    for (int kind = OTHER_NODE; kind <= VALID; kind++) {
+        restart_a_year_later(false);
+        struct watermark_message response = response_of(1);
+        response.node = id_of(kind == OTHER_NODE ? 3 : 0);
+        response.boot -= kind == OTHER_BOOT ? 1 : 0;
+        response.member = kind != EMPTY;
+        response.from = id_of(kind == OURSELVES ? 0 : 1);
+        response.votes = kind != LEARNER;
+        if (accepts_clock_on(response) != (kind == VALID))
+            fail_msg("wrong verdict on response %d", kind);
+    }
+}
+
+TEST(a_voter_that_has_fallen_silent_no_longer_overrules_the_time_server)
+{
+    begin(5);
+    restart_a_year_later(true);
+    respond_with_true_time(response_of(1));
+    rig_run(rig, TIME_JUMP_FRESH_MS - 100);
+    assert_false(cluster_may_use_id(core(0)));
+    RIG_AWAIT(rig, cluster_may_use_id(core(0)), 200);
+}
+
+TEST(a_log_without_stamps_shows_no_jump)
+{
+    begin(1); /* it has restored none */
+    assert_false(cluster_clock_jumped(core(0), RIG_START_US + YEAR_US));
+}
+
+/* --- Addresses -------------------------------------------------------------------------------- */
+
+TEST(a_delayed_introduction_does_not_replace_a_later_address)
+{
+    uint8_t bytes[1024];
+    struct writer writer;
+    begin(3);
+    writer_init(&writer, bytes, sizeof bytes);
+    member_encode(&rig->members[1], &writer);
+    rig_off(rig, 1);
+    rig_move(rig, 1);
+    rig_restart(rig, 1);
+    rig_run(rig, 5000);
+    play_power_off(&play);
+    rig_restart(rig, 0);
+    rig_run(rig, 100);
+    receive(0, id_of(1), 1, 0,
+            &(struct message){.kind = MESSAGE_JOIN,
+                              .join = {.member = bytes, .bytes = (uint32_t)writer.used}});
+    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
+}
+
+TEST(a_member_whose_removal_is_in_the_log_is_not_dialled)
+{
+    const uint32_t removed = begin_with_four(), node = (removed + 1) % 4;
+    roster_remove(&play, removed);
+    roster_await_stable(&play);
+    play_power_off(&play);
+    rig_restart(rig, node);
+    rig_run(rig, 100);
+    assert_string_equal(rig->nodes[node].dialled[removed], "");
+    assert_string_not_equal(rig->nodes[node].dialled[(node + 1) % 4], "");
+}
+
+/* --- Being current ---------------------------------------------------------------------------- */
+
+TEST(a_copy_that_does_not_list_this_boot_is_not_current)
+{
+    const uint32_t node = begin_with_four();
+    rig->silent_group = GROUP_SYSTEM;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, cluster_settings(core(node)) != NULL, 10000);
+    assert_false(cluster_system_caught_up(core(node)));
+    assert_false(cluster_system_current(core(node)));
+    rig->silent_group = RIG_NO_GROUP;
+    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 10000);
+}
+
+static enum rig_fate lose_system_entries(const struct message *message)
+{
+    return message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
+                   message->group.type == GROUP_APPEND && message->group.append.count > 0
+               ? RIG_LOST
+               : RIG_ARRIVES;
+}
+
+TEST(a_system_replica_that_only_hears_its_leader_has_not_caught_up)
+{
+    begin_at(0, 3, 1000);
+    const uint32_t node = find_follower();
+    rig_off(rig, node);
+    play_define(&play, play_hunt(1));
+    rig->fate = lose_system_entries;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, cluster_range_live_leader(core(node), GROUP_SYSTEM) != 0, 1000);
+    for (uint32_t ms = 0; ms < 1000; ms++) {
+        assert_false(cluster_system_caught_up(core(node)));
+        rig_run(rig, 1);
+    }
+    rig->fate = NULL;
+    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 5000);
+}
+
+TEST(a_restarted_leader_is_not_ready_while_it_replays_its_log)
+{
+    const char *reason;
+    begin_at(0, 1, 1000);
+    play_begin(&play, play_hunt(1));
+    for (uint32_t number = 0; number < 10; number++)
+        assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
+    rig->caps.apply_work = 1;
+    rig_restart(rig, 0);
+    RIG_AWAIT(rig, cluster_ready(core(0), &reason), 5000);
+    assert_int_equal(engine_players(play_engine(&play, 0, RANGE)), 10);
+}
+
+/* --- Snapshots -------------------------------------------------------------------------------- */
+
+static void begin_with_snapshots(void)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_taking(rig, 3, 1, 1000, 256);
+    rig_settle(rig);
+}
+
+static void claim_until_compacted(void)
+{
+    play_begin(&play, play_hunt(1));
+    for (uint32_t number = 0; number < 40; number++)
+        assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
+}
+
+static enum rig_fate lose_system_state(const struct message *message)
+{
+    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == GROUP_SYSTEM
+               ? RIG_LOST
+               : lose_system_entries(message);
+}
+
+TEST(a_range_takes_no_snapshot_before_the_settings_are_known)
+{
+    begin_with_snapshots();
+    const uint32_t node = find_follower();
+    rig_off(rig, node);
+    claim_until_compacted();
+    rig->fate = lose_system_state;
+    rig->nodes[node].deaf_to = GROUP_SYSTEM;
+    rig_restart(rig, node);
+    rig_run(rig, 3000);
+    assert_null(cluster_settings(core(node)));
+    assert_int_equal(rig->nodes[node].disk.adopted, 0);
+    rig->fate = NULL;
+    rig->nodes[node].deaf_to = RIG_NO_GROUP;
+    RIG_AWAIT(rig, cluster_range_readable(core(node), RANGE), 20000);
+    assert_int_equal(engine_players(play_engine(&play, node, RANGE)), 40);
+}
+
+TEST(stamps_do_not_fall_below_a_restored_snapshot)
+{
+    begin_with_snapshots();
+    claim_until_compacted();
+    const uint32_t node = find_follower();
+    rig->nodes[node].offset_us = -60000000;
+    rig->nodes[node].deaf_to = RANGE;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, cluster_range_state(core(node), RANGE) != NULL, 5000);
+    const uint64_t restored = range_state_last_hlc(cluster_range_state(core(node), RANGE));
+    assert_int_not_equal(restored, 0);
+    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_TICK});
+    assert_in_range(rig->effects.stamp, restored, UINT64_MAX);
+}
+
+/* --- Request ids ------------------------------------------------------------------------------ */
+
+/* Otherwise the response to a request from before a restart would be taken for a new one's. */
+TEST(request_ids_differ_between_boots)
+{
+    uint64_t earlier[3] = {0};
+    begin_at(0, 3, 1000);
+    play_begin(&play, play_hunt(1));
+    const uint32_t node = find_follower();
+    for (uint32_t boot = 0; boot < 2; boot++) {
+        rig_restart(rig, node);
+        rig_run(rig, WATERMARK_MS);
+        memset(seen.request_ids, 0, sizeof seen.request_ids);
+        rig_send(rig, node, ++play.token, &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action,
+                 1);
+        const struct player_command naming = play_naming(&play.players[RANGE][boot], "Anna");
+        play_ask_player_command(&play, node, &naming);
+        rig_ask(rig, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});
+        rig_run(rig, 100);
+        for (uint32_t i = 0; i < 3; i++) {
+            assert_int_not_equal(seen.request_ids[i], earlier[i]);
+            earlier[i] = seen.request_ids[i];
+        }
+    }
+}
