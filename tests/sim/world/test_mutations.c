@@ -196,6 +196,23 @@ TEST(a_range_that_stops_settling_is_stuck)
         fail_msg("the world is not stuck: '%s'", report.failure);
 }
 
+/* The node's return would end the wait, so overtime must keep it down. */
+TEST(a_range_that_waits_for_a_dead_node_is_stuck)
+{
+    struct world_report report = {0};
+    for (uint64_t seed = 1; !report.slow; seed++) {
+        assert_in_range(seed, 1, 40);
+        world_run(&(struct world_options){.seed = seed,
+                                          .nodes = 3,
+                                          .seconds = 30,
+                                          .plain = true,
+                                          .mutation = WORLD_AWAIT_THE_DEAD},
+                  &report);
+    }
+    if (strstr(report.failure, "stuck: range") == NULL)
+        fail_msg("the world is not stuck: '%s' after '%s'", report.failure, report.delay);
+}
+
 /* Only some worlds need a snapshot urgently. */
 TEST(late_snapshots_make_too_many_seeds_slow)
 {

@@ -56,6 +56,7 @@ enum world_mutation {
     WORLD_STOP_SETTLING,     /* a range stops settling */
     WORLD_DELAY_SNAPSHOTS,   /* each snapshot transfer starts twelve seconds late */
     WORLD_DELAY_ELECTIONS,   /* elections take ten times as long */
+    WORLD_AWAIT_THE_DEAD,    /* no election is held while any node is down */
 };
 
 /* The lasting outage of a world (world_lasting.c). */

@@ -150,6 +150,15 @@ static bool delays_election(struct world *world, const struct node *from,
     return late->rounds < ELECTION_ROUNDS;
 }
 
+static bool is_any_down(const struct world *world)
+{
+    for (uint32_t i = 0; i < world->options.nodes; i++) {
+        if (world->nodes[i].core == NULL)
+            return true;
+    }
+    return false;
+}
+
 bool mutation_drops_message(struct world *world, const struct node *from,
                             const struct effect *effect)
 {
@@ -157,7 +166,10 @@ bool mutation_drops_message(struct world *world, const struct node *from,
     if (message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0)
         return world_mutate(world, WORLD_DELAY_SNAPSHOTS) &&
                delays_snapshot(world, effect->send.node);
-    return message->kind == MESSAGE_GROUP && message->group.type == GROUP_VOTE &&
-           message->group.vote.pre_vote && world_mutate(world, WORLD_DELAY_ELECTIONS) &&
-           delays_election(world, from, &message->group);
+    if (message->kind != MESSAGE_GROUP || message->group.type != GROUP_VOTE ||
+        !message->group.vote.pre_vote)
+        return false;
+    if (world_mutate(world, WORLD_DELAY_ELECTIONS))
+        return delays_election(world, from, &message->group);
+    return is_any_down(world) && world_mutate(world, WORLD_AWAIT_THE_DEAD);
 }
