@@ -54,7 +54,7 @@ void archive_add(struct world *world, const struct node *node, uint32_t range)
     const struct disk_group *group = disk_find(&node->disk, range);
     const uint64_t applied = cluster_applied(node->core, range);
     uint32_t *count = &world->archive_count[range];
-    if (disk_truncates(&node->disk, range))
+    if (*count >= applied || disk_truncates(&node->disk, range))
         return; /* the applied entries may have replaced the stored ones */
     while (group != NULL && *count < applied && *count < group->count &&
            group->entries[*count].data != NULL) {
