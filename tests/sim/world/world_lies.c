@@ -6,6 +6,7 @@
 
 #define SETTLES_UNTIL_US  2000000
 #define SNAPSHOT_DELAY_US 12000000
+#define DOWNTIME_US       10000000
 
 /* A failover takes up to two election timeouts: one for the leader's silence, and one split vote.
  */
@@ -150,11 +151,18 @@ static bool delays_election(struct world *world, const struct node *from,
     return late->rounds < ELECTION_ROUNDS;
 }
 
-static bool is_any_down(const struct world *world)
+/* Few worlds leave a quorum alone for long, so the first such wait is made to outlast its bound. */
+static bool awaits_the_dead(struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (world->nodes[i].core == NULL)
-            return true;
+        const bool first = !world->report->mutated;
+        if (world->nodes[i].core != NULL || !world_mutate(world, WORLD_AWAIT_THE_DEAD))
+            continue;
+        if (first) {
+            world->nodes[i].restart_us = world->now_us + DOWNTIME_US;
+            world->next_crash_us = UINT64_MAX;
+        }
+        return true;
     }
     return false;
 }
@@ -171,5 +179,5 @@ bool mutation_drops_message(struct world *world, const struct node *from,
         return false;
     if (world_mutate(world, WORLD_DELAY_ELECTIONS))
         return delays_election(world, from, &message->group);
-    return is_any_down(world) && world_mutate(world, WORLD_AWAIT_THE_DEAD);
+    return awaits_the_dead(world);
 }
