@@ -396,6 +396,28 @@ TEST(a_grant_that_changed_nothing_takes_no_seq)
     assert_int_equal(counts.finds[HOW_GRANTED].changed, 0);
 }
 
+/* The real hunt had ended, so the player did not exist, and neither correction found them. */
+TEST(a_grant_that_changed_nothing_lifts_no_ban)
+{
+    struct played_log played = {.rules = LEVEL_CLOSED_ROSTER};
+    struct definition *text = make_rally(30);
+    text->has_closes_at = true;
+    text->closes_at_ms = (int64_t)(START_US / 1000);
+    write_version(&played, 1, text, 0);
+    write_claim(&played, 1, 1, 25, 1100);
+    write_correction(&played, (struct correction){.kind = CORRECTION_BAN}, 1200);
+    write_correction(&played, (struct correction){.kind = CORRECTION_GRANT, .key = {"cup"}}, 1300);
+    text->closes_at_ms += 60000;
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
+    const struct engine *changed = range_state_engine(what_if_state(what_if, 0, true));
+    struct board_entry place;
+    assert_int_equal(engine_players(changed), 1);
+    assert_false(engine_place(changed, HUNT, &(struct player_id){{1}}, &place));
+    what_if_free(what_if);
+    definition_free(text);
+    memory_log_fini(&played.log);
+}
+
 static struct definition *make_contest(uint32_t radius)
 {
     struct definition *definition = make_rally(radius);

@@ -555,8 +555,11 @@ TEST(a_later_end_pauses_the_range_that_had_the_pause_too_late)
 {
     pause_only_some_ranges_in_time();
     let_the_leader_hear();
-    play_define(&play, closing_hunt(now_ms() + 60000));
+    const int64_t end_ms = now_ms() + 4 * EPOCH_MS;
+    play_define(&play, closing_hunt(end_ms));
     run_until_in_force(PLAY_HUNT);
+    assert_all_claims(OUTCOME_NOT_OPEN);
+    run_until_ms(end_ms);
     assert_all_claims(OUTCOME_NOT_OPEN);
 }
 
