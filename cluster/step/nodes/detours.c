@@ -82,7 +82,7 @@ static struct cluster_detour choose(const struct cluster *cluster, uint64_t node
         const struct node_link *middle = &cluster->links.list[i];
         const struct reach_entry *onward =
             is_linked(cluster, &middle->reach) ? find_linked(&middle->reach, node) : NULL;
-        if (onward == NULL || middle->node == node)
+        if (onward == NULL)
             continue;
         const uint64_t ms = (uint64_t)cost_ms(cluster, middle) + onward->cost_ms;
         const uint64_t hash =
@@ -133,7 +133,7 @@ static void note_broken(struct cluster *cluster, struct node_link *link)
 /* A restart or a stall of either end explains a short gap, but does not repair a broken link. */
 static bool is_link_at_fault(const struct cluster *cluster, const struct reach *reach)
 {
-    return reach->was_linked && (reach->gap_ms >= BROKEN_MS || !has_stalled(cluster, reach));
+    return reach->gap_ms >= BROKEN_MS || !has_stalled(cluster, reach);
 }
 
 /* A link that works is avoided only for a detour that the timeouts allow for. */
@@ -216,15 +216,13 @@ static void send_reach(struct cluster *cluster, bool to_all)
             !reach->told || heard != reach->told_heard || silent != reach->told_silent;
         if (!news && (!to_all || (!heard && membership_gone(cluster, link->node))))
             continue;
-        const uint32_t level = level_shared(cluster, link->node);
-        if (level < LEVEL_DETOURS)
+        if (level_shared(cluster, link->node) < LEVEL_DETOURS)
             continue;
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
         reach->told = true;
-        reach->told_silent = silent;
         message.reach.hears = reach->told_heard = heard;
-        message.reach.silent = silent && level >= LEVEL_LINK_PROBES;
+        message.reach.silent = reach->told_silent = silent;
         message.reach.avoids = reach->broken || reach->down_ms > reach->gap_ms;
         cluster_send(cluster, link->node, &message);
     }
