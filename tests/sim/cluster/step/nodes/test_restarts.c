@@ -2,8 +2,10 @@
  * missing messages around a restart: watermarks, probes, addresses, readiness and request ids. */
 #include "cluster/hunt_numbers.h"
 #include "cluster/query_message.h"
+#include "cluster/step/nodes/links.h"
 #include "cluster/step/nodes/start.h"
 #include "cluster/step/nodes/time_jump.h"
+#include "cluster/step/replicas/replicas.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -21,6 +23,7 @@ static struct {
     struct watermark_message response; /* the latest */
     uint32_t probes[RIG_NODES_MAX];    /* by their handle */
     uint32_t raft_messages, system_pulls;
+    uint32_t levels, joins;
     uint64_t request_ids[3]; /* of the latest claim, player command and query */
 } seen;
 
@@ -30,6 +33,8 @@ static enum rig_fate watch(const struct message *message)
 {
     seen.system_pulls += message->kind == MESSAGE_SYSTEM_PULL;
     seen.raft_messages += message->kind == MESSAGE_GROUP;
+    seen.levels += message->kind == MESSAGE_LEVEL;
+    seen.joins += message->kind == MESSAGE_JOIN;
     if (message->kind == MESSAGE_FORWARD || message->kind == MESSAGE_FORWARD_TOKENS)
         seen.request_ids[0] = message->forward.list[0].number;
     if (message->kind == MESSAGE_PLAYER_COMMAND)
@@ -75,6 +80,57 @@ static uint32_t begin_with_four(void)
     while (roster_holds(&play, node, GROUP_SYSTEM))
         node++;
     return node;
+}
+
+static uint64_t system_snapshot_index(uint32_t node)
+{
+    const struct disk_group *group = disk_find(&rig->nodes[node].disk, GROUP_SYSTEM);
+    return group != NULL ? group->snapshot_index : 0;
+}
+
+static void await_system_snapshot(uint32_t node)
+{
+    RIG_AWAIT(rig, system_snapshot_index(node) == cluster_system_index(core(node)), 5000);
+}
+
+/* Founds a cluster that wants as many voters as `nodes` allows. The founders have snapshots of the
+ * system group, so they know the settings as soon as they restart. */
+static void begin_with_founders(uint32_t founders, uint32_t nodes)
+{
+    memset(&play, 0, sizeof play);
+    responses_lost = false;
+    rig_init_empty(rig, nodes, 1, EPOCH_MS);
+    rig->settings.replicas = nodes % 2 == 1 ? nodes : nodes - 1;
+    rig->settings.replace_after_ms = EPOCH_MS;
+    rig->snapshot_bytes = UINT32_MAX;
+    rig->snapshot_us = 500000;
+    rig->fate = watch;
+    rig_found(rig, founders);
+    rig_settle(rig);
+    rig_run(rig, WATERMARK_MS);
+    for (uint32_t node = 0; node < founders; node++)
+        await_system_snapshot(node);
+}
+
+/* Grows from three voters to five after the last snapshot. Then two of the three restart alone. */
+static void restart_two_with_outdated_snapshots(void)
+{
+    begin_with_founders(3, 5);
+    rig->snapshot_bytes = 0;
+    for (uint32_t node = 0; node < 3; node++)
+        rig_restart(rig, node);
+    rig_settle(rig);
+    roster_add(&play, 3, 0);
+    roster_add(&play, 4, 0);
+    RIG_AWAIT(rig, cluster_voters(core(0), RANGE) + cluster_voters(core(0), GROUP_SYSTEM) == 10,
+              10000);
+    rig_run(rig, 100);
+    play_power_off(&play);
+    seen.raft_messages = 0;
+    rig_restart(rig, 0);
+    rig_restart(rig, 1);
+    RIG_AWAIT(rig, cluster_may_use_id(core(0)), 1000);
+    assert_int_equal(system_state_members(system_of(0)), 3);
 }
 
 TEST_FIXTURE(NULL, scenario_end);
@@ -233,6 +289,19 @@ TEST(a_node_is_no_second_process_at_an_address_that_only_gossip_knows)
     assert_false(probe(0, 1, 3, 1).hears);
 }
 
+TEST(a_stored_watermark_is_no_sign_of_a_second_process_on_a_host_that_has_just_booted)
+{
+    begin(3);
+    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_STOP});
+    rig_run(rig, 20);
+    play_power_off(&play);
+    rig->now_us = -UINT64_C(900000); /* the monotonic clocks read 100 ms */
+    rig_restart(rig, 0);
+    const struct watermark_message response = probe(0, 1, 2, 1);
+    assert_int_not_equal(response.write, 0);
+    assert_false(response.hears);
+}
+
 /* --- Probing ---------------------------------------------------------------------------------- */
 
 TEST(a_group_of_five_does_not_start_on_one_response)
@@ -247,6 +316,97 @@ TEST(a_group_of_five_does_not_start_on_one_response)
     assert_int_equal(seen.raft_messages, 0);
     rig_restart(rig, 2);
     rig_settle(rig);
+}
+
+TEST(the_voters_of_an_outdated_placement_do_not_start_a_group)
+{
+    restart_two_with_outdated_snapshots();
+    rig_run(rig, 3000);
+    assert_int_equal(seen.raft_messages, 0);
+    rig_restart(rig, 2);
+    rig_settle(rig);
+}
+
+TEST(placed_replicas_that_do_not_vote_yet_do_not_start_a_group)
+{
+    begin_with_founders(3, 5);
+    for (uint32_t node = 3; node < 5; node++) {
+        rig->nodes[node].deaf_to = RANGE;
+        rig_join(rig, node, 0);
+    }
+    RIG_AWAIT(rig, cluster_voters(core(0), GROUP_SYSTEM) == 5, 10000);
+    RIG_AWAIT(rig, system_state_placement(system_of(0))->groups[RANGE].count == 5, 10000);
+    rig_run(rig, WATERMARK_MS);
+    rig->nodes[3].deaf_to = rig->nodes[4].deaf_to = RIG_NO_GROUP;
+    rig_off(rig, 1);
+    rig_off(rig, 2);
+    rig_restart(rig, 0);
+    assert_int_equal(cluster_voters(core(0), RANGE), 3);
+    RIG_AWAIT(rig, cluster_system_caught_up(core(0)), 10000);
+    rig_run(rig, 100);
+    assert_false(group_started(replicas_group(core(0), RANGE)));
+    rig_restart(rig, 1);
+    RIG_AWAIT(rig, group_started(replicas_group(core(0), RANGE)), 2000);
+}
+
+TEST(a_stored_range_that_the_cluster_does_not_have_is_reported_as_corruption)
+{
+    begin_with_founders(5, 5); /* so that one response does not start the group */
+    play_power_off(&play);
+    disk_find(&rig->nodes[0].disk, RANGE)->group = RANGE + 2;
+    rig_restart(rig, 0);
+    const struct message response = {.kind = MESSAGE_WATERMARK, .watermark = response_of(1)};
+    const struct cluster_event event = {
+        .kind = EVENT_MESSAGE, .received = {.node = id_of(1), .boot = 1, .message = &response}};
+    const struct now now = {.monotonic_us = 1000000 + rig->now_us,
+                            .physical_us = RIG_START_US + rig->now_us};
+    assert_int_equal(cluster_step(core(0), &now, &event, &rig->effects), STATUS_CORRUPT);
+}
+
+TEST(a_node_introduces_itself_on_the_links_that_opened_before_it_started)
+{
+    begin_with_founders(3, 3);
+    responses_lost = true;
+    rig_restart(rig, 0);
+    rig_run(rig, 200);
+    seen.levels = seen.joins = 0;
+    respond(response_of(1));
+    assert_in_range(seen.joins, 2, UINT32_MAX);
+    assert_in_range(seen.levels, 2, UINT32_MAX);
+}
+
+/* Restarts node 1, whose snapshot places a replica on it that has never received anything. */
+static void restart_with_an_empty_learner(void)
+{
+    begin_with_founders(1, 3);
+    rig->nodes[1].deaf_to = RANGE;
+    rig_join(rig, 1, 0);
+    rig_run(rig, 3000);
+    assert_non_null(cluster_range_state(core(1), RANGE));
+    await_system_snapshot(1);
+    assert_null(disk_find(&rig->nodes[1].disk, RANGE));
+    rig_restart(rig, 1);
+}
+
+TEST(a_replica_that_had_stored_nothing_is_created_again)
+{
+    restart_with_an_empty_learner();
+    rig->nodes[1].deaf_to = RIG_NO_GROUP;
+    RIG_AWAIT(rig, cluster_range_readable(core(1), RANGE), 5000);
+}
+
+TEST(a_learner_that_lags_is_overlooked_only_once_its_node_has_been_ready)
+{
+    const char *reason;
+    restart_with_an_empty_learner();
+    rig_run(rig, 2000);
+    assert_false(cluster_stays_ready(core(1), &reason));
+    rig->nodes[1].deaf_to = RIG_NO_GROUP;
+    roster_await_ready(&play, 1);
+    rig_run(rig, 100);
+    rig->nodes[1].deaf_to = RANGE;
+    RIG_AWAIT(rig, !cluster_ready(core(1), &reason), 5000);
+    assert_true(cluster_stays_ready(core(1), &reason));
 }
 
 TEST(probing_continues_until_the_member_itself_can_vouch)
@@ -374,6 +534,33 @@ TEST(a_rolled_back_node_at_another_address_does_not_rejoin)
     roll_back();
     rig_run(rig, 5000);
     assert_false(cluster_rejoins(core(0)));
+}
+
+/* The member list has the address of this boot by the time that the last peer responds. */
+static bool rejoins_after_a_late_response(bool moved)
+{
+    const uint32_t node = begin_with_four();
+    uint32_t late = 0;
+    while (late == node || late == rig_leader(rig, GROUP_SYSTEM))
+        late++;
+    rig_off(rig, node);
+    if (moved)
+        rig_move(rig, node);
+    report(late, node, 1, HIGH_WRITE);
+    rig->nodes[late].mute_to[node] = true;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 5000);
+    rig->nodes[late].mute_to[node] = false;
+    RIG_AWAIT(rig, cluster_stays_out(core(node)), 5000);
+    rig_run(rig, 4000);
+    return cluster_rejoins(core(node));
+}
+
+TEST(a_rollback_that_is_reported_late_is_judged_by_the_address_from_before_the_start)
+{
+    assert_true(rejoins_after_a_late_response(false));
+    rig_fini(rig);
+    assert_false(rejoins_after_a_late_response(true));
 }
 
 TEST(a_rolled_back_node_does_not_rejoin_where_replicas_cannot_move)
@@ -527,6 +714,100 @@ TEST(a_member_whose_removal_is_in_the_log_is_not_dialled)
     assert_string_not_equal(rig->nodes[node].dialled[(node + 1) % 4], "");
 }
 
+static void forge_system_record(uint32_t node, enum record_kind kind, const uint8_t *body,
+                                size_t bytes)
+{
+    const struct record record = {.kind = kind,
+                                  .rules = RULES_NEWEST,
+                                  .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+                                  .body = body,
+                                  .body_bytes = (uint32_t)bytes};
+    play_forge_record(&play, node, GROUP_SYSTEM, &record);
+}
+
+TEST(a_voter_whose_removal_may_be_uncommitted_is_dialled)
+{
+    uint8_t body[64];
+    struct writer writer;
+    begin(3);
+    play_power_off(&play);
+    writer_init(&writer, body, sizeof body);
+    member_state_encode(id_of(1), MEMBER_STATE_REMOVED, &writer);
+    forge_system_record(0, RECORD_MEMBER_STATE, body, writer.used);
+    rig_restart(rig, 0);
+    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
+}
+
+TEST(a_node_whose_join_was_rejected_before_the_snapshot_is_not_dialled)
+{
+    uint8_t body[1024];
+    struct writer writer;
+    begin_with_founders(1, 2);
+    rig_off(rig, 0);
+    rig->members[1].name = rig->members[0].name;
+    writer_init(&writer, body, sizeof body);
+    member_encode(&rig->members[1], &writer);
+    forge_system_record(0, RECORD_JOIN, body, writer.used);
+    rig_restart(rig, 0);
+    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
+    rig_settle(rig);
+    await_system_snapshot(0);
+    rig_off(rig, 0);
+    disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->compacted = 0; /* as if kept for a follower */
+    rig_restart(rig, 0);
+    assert_string_equal(rig->nodes[0].dialled[1], "");
+}
+
+TEST(members_that_only_the_log_names_stay_dialled_until_there_is_a_leader)
+{
+    restart_two_with_outdated_snapshots();
+    rig_run(rig, LINKS_LINGER_MS + 2000);
+    assert_string_equal(rig->nodes[0].dialled[3], rig->members[3].peer);
+    rig_restart(rig, 3);
+    rig_settle(rig);
+}
+
+static enum rig_fate lose_gossip(const struct message *message)
+{
+    return message->kind == MESSAGE_GOSSIP ? RIG_LOST : RIG_ARRIVES;
+}
+
+TEST(the_member_list_overrules_gossip_about_an_earlier_boot)
+{
+    begin(3);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t moved = (leader + 1) % 3, node = (leader + 2) % 3;
+    rig->fate = lose_gossip;
+    rig->nodes[moved].mute_to[node] = true;
+    rig_off(rig, moved);
+    rig_move(rig, moved);
+    rig_restart(rig, moved);
+    RIG_AWAIT(rig, system_state_find_member(system_of(node), id_of(moved))->boot == 2, 5000);
+    rig_run(rig, 100);
+    assert_string_equal(rig->nodes[node].dialled[moved], rig->members[moved].peer);
+}
+
+/* The addresses from the start of a node do not include those who joined since. */
+TEST(a_follower_dials_a_later_member_at_the_new_address_that_it_announces)
+{
+    uint8_t bytes[1024];
+    struct writer writer;
+    begin_with_founders(3, 4);
+    roster_add(&play, 3, 0);
+    rig_run(rig, WATERMARK_MS);
+    const uint32_t node = find_follower();
+    rig_off(rig, 3);
+    rig_move(rig, 3);
+    struct member moved = rig->members[3];
+    moved.boot = 2;
+    writer_init(&writer, bytes, sizeof bytes);
+    member_encode(&moved, &writer);
+    receive(node, moved.id, moved.boot, 0,
+            &(struct message){.kind = MESSAGE_JOIN,
+                              .join = {.member = bytes, .bytes = (uint32_t)writer.used}});
+    assert_string_equal(rig->nodes[node].dialled[3], moved.peer);
+}
+
 /* --- Being current ---------------------------------------------------------------------------- */
 
 TEST(a_copy_that_does_not_list_this_boot_is_not_current)
@@ -564,6 +845,37 @@ TEST(a_system_replica_that_only_hears_its_leader_has_not_caught_up)
     }
     rig->fate = NULL;
     RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 5000);
+}
+
+static uint32_t unapplied_steps;
+
+/* A message is sent between two steps, where a real node may serve a request too. */
+static enum rig_fate check_unapplied_entries(const struct message *message)
+{
+    (void)message;
+    for (uint32_t node = 0; node < rig->count; node++) {
+        struct group_view view;
+        group_view(replicas_group(core(node), GROUP_SYSTEM), &view);
+        if (view.applied_index == view.commit_index)
+            continue;
+        unapplied_steps++;
+        assert_false(cluster_system_caught_up(core(node)));
+    }
+    return RIG_ARRIVES;
+}
+
+TEST(a_system_replica_with_committed_entries_to_apply_has_not_caught_up)
+{
+    begin_at(0, 3, 1000);
+    const uint32_t node = find_follower();
+    rig->caps.step_effects = 1;
+    rig_restart(rig, node);
+    rig_settle(rig);
+    rig->fate = check_unapplied_entries;
+    play_define(&play, play_hunt(1));
+    rig_run(rig, 500);
+    assert_int_not_equal(unapplied_steps, 0);
+    assert_true(cluster_system_caught_up(core(node)));
 }
 
 TEST(a_restarted_leader_is_not_ready_while_it_replays_its_log)
@@ -618,6 +930,35 @@ TEST(a_range_takes_no_snapshot_before_the_settings_are_known)
     rig->nodes[node].deaf_to = RIG_NO_GROUP;
     RIG_AWAIT(rig, cluster_range_readable(core(node), RANGE), 20000);
     assert_int_equal(engine_players(play_engine(&play, node, RANGE)), 40);
+}
+
+static enum rig_fate lose_last_chunks(const struct message *message)
+{
+    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == RANGE &&
+                   message->snapshot.last
+               ? RIG_LOST
+               : RIG_ARRIVES;
+}
+
+static bool receives_snapshot(uint32_t node)
+{
+    struct cluster_snapshot snapshot;
+    return cluster_snapshot(core(node), RANGE, &snapshot) && snapshot.under_way;
+}
+
+TEST(a_node_that_stays_out_aborts_its_unfinished_snapshot)
+{
+    begin_with_snapshots();
+    const uint32_t node = find_follower();
+    rig_off(rig, node);
+    claim_until_compacted();
+    rig->fate = lose_last_chunks;
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, receives_snapshot(node), 5000);
+    rig_run(rig, 100);
+    assert_true(receives_snapshot(node));
+    deliver(node, UINT64_MAX, 1, replacement(node));
+    assert_false(receives_snapshot(node));
 }
 
 TEST(stamps_do_not_fall_below_a_restored_snapshot)

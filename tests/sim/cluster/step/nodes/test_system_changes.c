@@ -1,8 +1,11 @@
 /* tests/sim/cluster/step/nodes/test_system_changes.c -- Nodes without a replica of the system
  * group: they receive its log entries, and a full copy only when those do not suffice. */
 #include "cluster/step/nodes/system_changes.h"
+#include "cluster/step/snapshots/snapshot_send.h"
+#include "cluster/step/snapshots/snapshots.h"
 #include "proto/peer_message.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/mail.h"
 #include "tests/sim/lib/scenario.h"
 #include "tests/sim/lib/wide_hunt.h"
 
@@ -329,4 +332,153 @@ TEST(a_replica_that_waits_to_start_ignores_a_copy_older_than_its_snapshot)
     network = CLEAN;
     RIG_AWAIT(rig, cluster_system_index(core(3)) == cluster_system_index(core(0)), PATIENCE_MS);
     assert_int_equal(system_state_digest(system_of(3)), system_state_digest(system_of(0)));
+}
+
+/* --- Copies that must not be sent or installed ------------------------------------------------ */
+
+#define CHUNKS_MAX 8
+
+/* The response to the latest pull_copy(). */
+static struct {
+    struct mail chunks[CHUNKS_MAX];
+    uint32_t count;
+} copy;
+
+static void forget_copy(void)
+{
+    while (copy.count > 0)
+        mail_fini(&copy.chunks[--copy.count]);
+}
+
+static enum rig_fate intercept_copy(const struct message *message)
+{
+    if (message->kind != MESSAGE_SNAPSHOT)
+        return RIG_ARRIVES;
+    assert_in_range(copy.count, 0, CHUNKS_MAX - 1);
+    mail_init(&copy.chunks[copy.count++], message);
+    return RIG_LOST;
+}
+
+static void receive(uint32_t node, uint32_t from, const struct message *message)
+{
+    rig_event(rig, node,
+              &(struct cluster_event){.kind = EVENT_MESSAGE,
+                                      .received = {.node = rig->members[from].id,
+                                                   .boot = rig->nodes[from].boot,
+                                                   .message = message}});
+}
+
+/* Asks the leader for a new transfer. Returns the index of the state that it sends, or 0. */
+static uint64_t pull_copy(void)
+{
+    forget_copy();
+    rig->fate = intercept_copy;
+    receive(leader(), 4, &(struct message){.kind = MESSAGE_SYSTEM_PULL});
+    rig->fate = fate;
+    return copy.count > 0 ? copy.chunks[0].message.snapshot.index : 0;
+}
+
+static void deliver_copy(uint32_t node)
+{
+    assert_int_not_equal(copy.count, 0);
+    assert_true(copy.chunks[copy.count - 1].message.snapshot.last);
+    for (uint32_t i = 0; i < copy.count; i++)
+        receive(node, leader(), &copy.chunks[i].message);
+    forget_copy();
+}
+
+TEST(a_copy_from_another_cluster_is_ignored)
+{
+    rig->settings.cluster_id = 2;
+    found(0);
+    for (uint32_t i = 0; i < 10; i++) {
+        change_a_setting();
+        rig_run(rig, 10);
+    }
+    const uint64_t index = pull_copy();
+    rig_fini(rig);
+    (void)prepare(NULL);
+    found(0);
+    assert_in_range(cluster_system_index(core(4)), 1, index - 1);
+    deliver_copy(4);
+    assert_int_equal(cluster_settings(core(4))->cluster_id, 1);
+}
+
+TEST(a_replica_ignores_copies_until_it_has_lost_its_leader)
+{
+    found(0);
+    const uint32_t node = (leader() + 1) % 3;
+    const uint64_t known = cluster_system_index(core(node));
+    rig->nodes[node].deaf_to = GROUP_SYSTEM;
+    change_a_setting();
+    rig_run(rig, 20);
+    const uint64_t index = pull_copy();
+    assert_in_range(index, known + 1, UINT64_MAX);
+    deliver_copy(node);
+    assert_int_equal(cluster_system_index(core(node)), known);
+    RIG_AWAIT(rig, cluster_system_index(core(node)) >= index, PATIENCE_MS);
+}
+
+TEST(a_copy_does_not_replace_a_state_that_a_snapshot_is_reading)
+{
+    found(0);
+    for (uint32_t number = 0; number < 4; number++) /* more than SNAPSHOT_CHUNKS_AHEAD */
+        play_define(&play, wide_hunt(number, 0));
+    const uint32_t node = (leader() + 1) % 3;
+    rig_restart_taking(rig, node, 1 << 20);
+    RIG_AWAIT(rig, snapshots_is_reading(core(node), GROUP_SYSTEM), PATIENCE_MS);
+    rig->nodes[node].stuck = true;
+    rig->nodes[node].deaf_to = GROUP_SYSTEM;
+    const uint64_t known = cluster_system_index(core(node));
+    change_a_setting();
+    count_afresh();
+    RIG_AWAIT(rig, seen.copies > 0, PATIENCE_MS);
+    rig_run(rig, 500);
+    assert_true(snapshots_is_reading(core(node), GROUP_SYSTEM));
+    assert_int_equal(cluster_system_index(core(node)), known);
+    rig->nodes[node].stuck = false;
+    RIG_AWAIT(rig, cluster_system_index(core(node)) > known, PATIENCE_MS);
+}
+
+/* A process that was suspended may handle a message before it has noticed that it was deposed. */
+TEST(a_copy_does_not_replace_a_state_that_is_being_sent_to_a_follower)
+{
+    rig->snapshot_bytes = 500;
+    rig->caps.snapshot_send_window = 1;
+    found(0);
+    const uint32_t node = leader(), follower = (node + 1) % 3;
+    rig_off(rig, follower);
+    for (uint32_t i = 0; i < 100; i++) {
+        change_a_setting();
+        rig_run(rig, 50);
+    }
+    rig_restart(rig, follower);
+    RIG_AWAIT(rig, snapshot_send_is_reading(core(node), GROUP_SYSTEM), PATIENCE_MS);
+    rig->nodes[node].stalled = true;
+    const uint64_t known = cluster_system_index(core(node));
+    rig_run(rig, 5000);
+    assert_in_range(pull_copy(), known + 1, UINT64_MAX);
+    deliver_copy(node);
+    assert_int_equal(cluster_system_index(core(node)), known);
+    rig->nodes[node].stalled = false;
+    await_agreement();
+}
+
+/* A node that joins or has restarted relies on finding itself in its first copy. */
+TEST(a_transfer_in_progress_is_shared_only_until_the_member_list_changes)
+{
+    rig->caps.system_copy_chunks = 1;
+    found(0);
+    change_a_setting();
+    rig_run(rig, 20);
+    const uint64_t pinned = pull_copy();
+    assert_int_equal(pinned, cluster_system_index(core(leader())));
+    change_a_setting();
+    rig_run(rig, 20);
+    assert_int_equal(pull_copy(), pinned);
+    rig_restart(rig, 3);
+    RIG_AWAIT(rig, system_state_find_member(system_of(leader()), rig->members[3].id)->boot == 2,
+              800);
+    assert_int_equal(pull_copy(), 0);
+    await_agreement();
 }

@@ -2,6 +2,7 @@
  * the nodes that can serve stay in service, and those that a rolling update or an eviction must
  * wait for do not. */
 #include "cluster/step/replicas/planning.h"
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/hunt_numbers.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/rig.h"
@@ -188,6 +189,13 @@ TEST(a_stopping_node_takes_no_traffic_during_an_outage)
 {
     lose_quorum(0);
     rig_event(&rig, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
+    assert_false(takes_traffic(voters.survivor));
+}
+
+TEST(a_failed_replica_is_not_overlooked_during_an_outage)
+{
+    lose_quorum(0);
+    group_retire(replicas_group(rig.nodes[voters.survivor].core, 0));
     assert_false(takes_traffic(voters.survivor));
 }
 

@@ -3,6 +3,7 @@
 #include "cluster/epochs/summary_codec.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -328,4 +329,46 @@ TEST(a_replica_that_has_caught_up_serves_and_never_shows_an_old_board)
     lose_range(1);
     assert_int_equal(read_page(stranger, REVOKED, OLD_TOKEN + 1), STATUS_OK);
     assert_int_equal(rig->answer.player.page.score, PLAY_OWN_POINTS);
+}
+
+static enum rig_fate lose_entries_and_summaries(const struct message *message)
+{
+    const struct group_message *group = &message->group;
+    const bool entries = message->kind == MESSAGE_GROUP && group->group == RANGE &&
+                         group->type == GROUP_APPEND && group->append.count > 0;
+    return entries ? RIG_LOST : rig_lose_summaries(message);
+}
+
+static bool is_storing_snapshot(uint32_t node)
+{
+    for (const struct disk_snapshot *it = rig->nodes[node].disk.snapshots; it != NULL;
+         it = it->next) {
+        if (it->group == RANGE && it->committed && !it->stored)
+            return true;
+    }
+    return false;
+}
+
+TEST(a_snapshot_that_is_outdated_when_it_is_installed_shows_no_old_board)
+{
+    const uint32_t node = holders[0];
+    rig_off(rig, node);
+    rig_run(rig, NOTICED_MS);
+    command(play_erasure(player(DECOY), player(PLAYERS + DECOY)));
+    const struct disk *leader = &rig->nodes[rig_leader(rig, RANGE)].disk;
+    RIG_POLL(rig, disk_find(leader, RANGE)->compacted > play_log_end(&play, node, RANGE), 60000,
+             10);
+    rig->fate = rig_lose_summaries; /* so that only the snapshot can supply boards */
+    rig_restart(rig, node);
+    RIG_AWAIT(rig, is_storing_snapshot(node), NOTICED_MS);
+    rig->nodes[node].stalled = true;
+    remove_names_and_tokens();
+    rig->fate = lose_entries_and_summaries;
+    rig->nodes[node].stalled = false;
+    RIG_AWAIT(rig, rig->nodes[node].disk.adopted > 0, SOON_MS);
+    assert_true(holds_old_name(node));
+    assert_false(cluster_range_readable(core(node), RANGE));
+    assert_no_old_board(node);
+    rig->fate = NULL;
+    RIG_AWAIT(rig, has_complete_board(node, rig_epoch(rig) - 2), NOTICED_MS);
 }
