@@ -151,8 +151,10 @@ def test_the_hunts_have_secrets(cluster):
     hunt, player = "/v1/hunts/park", cluster.players["park"]
     for target in ("/v1/hunts", "/v1/epochs/latest", hunt + "/awards", hunt + "/leaderboard", hunt + "/proof",
                    hunt + "/leaderboard/around/" + player, hunt + "/players/" + player):
-        secret, public = (ask(cluster.first, token, "GET", target).body for token in (ADMIN, None))
-        assert len(secret) > len(public), (target, secret, public)
+        public = ask(cluster.first, None, "GET", target).body
+        # The newest board can be partial for a moment.
+        wait_until(f"{target} to show more than {public!r}",
+                   lambda: len(ask(cluster.first, ADMIN, "GET", target).body) > len(public))
 
 
 def test_a_token_opens_nothing_of_another_hunt_or_the_cluster(cluster):
