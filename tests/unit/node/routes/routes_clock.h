@@ -72,25 +72,31 @@ static inline void receive_message(uint64_t from, const struct message *message)
     stage_step(&stage.node, &event);
 }
 
-/* Admits a member that is never heard from again, and so holds no voter. */
-static inline void add_silent_member(uint64_t id)
+/* The core ignores a node until it knows the level that the node supports. */
+static inline void receive_level(uint64_t id)
 {
     static const struct level_command none;
-    const struct member member = {.id = id,
-                                  .boot = PEER_BOOT,
-                                  .name = {"n2"},
-                                  .http = "127.0.0.1:7802",
-                                  .peer = "tcp://127.0.0.1:7902"};
-    uint8_t body[MEMBER_BYTES_MAX];
-    struct writer writer;
-    writer_init(&writer, body, sizeof body);
-    member_encode(&member, &writer);
     receive_message(id, &(struct message){.kind = MESSAGE_LEVEL,
                                           .level = {.node = id,
                                                     .boot = PEER_BOOT,
                                                     .known = RULES_NEWEST,
                                                     .marked = RULES_NEWEST,
                                                     .command = &none}});
+}
+
+/* Admits a member that is never heard from again, and so holds no voter. */
+static inline void add_silent_member(uint64_t id)
+{
+    const unsigned number = system_state_members(cluster_system(stage.node.cluster)) + 1;
+    struct member member = {.id = id, .boot = PEER_BOOT};
+    (void)snprintf(member.name.text, sizeof member.name.text, "n%u", number);
+    (void)snprintf(member.http, sizeof member.http, "127.0.0.1:%u", 7800 + number);
+    (void)snprintf(member.peer, sizeof member.peer, "tcp://127.0.0.1:%u", 7900 + number);
+    uint8_t body[MEMBER_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    member_encode(&member, &writer);
+    receive_level(id);
     receive_message(id,
                     &(struct message){.kind = MESSAGE_JOIN,
                                       .join = {.member = body, .bytes = (uint32_t)writer.used}});

@@ -75,6 +75,8 @@ struct node {
     void *takes_context;
     /* Receives outgoing frames. NULL means no peer connection. */
     bool (*sends)(uint64_t to, const struct peer_frame *frame);
+    /* Receives the core's outgoing messages, and must not step it. NULL drops them. */
+    void (*on_message)(uint64_t to, const struct message *message);
 };
 
 struct stage {
@@ -152,6 +154,10 @@ static void stage_carry_out(struct node *node, const struct effect *effect)
         stage_find(node, effect->defined.token)->token = 0;
         CHECK(asked.on_defined != NULL);
         asked.on_defined(asked.context, effect);
+        return;
+    case EFFECT_SEND:
+        if (node->on_message != NULL)
+            node->on_message(effect->send.node, effect->send.message);
         return;
     case EFFECT_PUBLISH:
         global_board_release(effect->publish.board);
@@ -514,17 +520,23 @@ static uint32_t stage_readers;        /* limits.readers */
 static uint32_t stage_ranges = STAGE_RANGES;
 static uint32_t stage_body_bytes = UINT32_C(1) << 20; /* limits.body_bytes */
 
-static void stage_found(struct node *node)
+static struct cluster_config stage_config(uint64_t id)
 {
-    struct cluster_config config = {.node = STAGE_NODE,
+    struct cluster_config config = {.node = id,
                                     .seed = 1,
                                     .secret = {7},
                                     .tail_bytes_max = TAIL_BYTES_MAX,
                                     .level_known = stage_level_known};
     config.self = (struct member){
-        .id = STAGE_NODE, .boot = 1, .http = "127.0.0.1:7801", .peer = "tcp://127.0.0.1:7901"};
+        .id = id, .boot = 1, .http = "127.0.0.1:7801", .peer = "tcp://127.0.0.1:7901"};
     assert_int_equal(name_set(&config.self.name, stage_name, strlen(stage_name)), STATUS_OK);
     (void)snprintf(config.self.public, sizeof config.self.public, "%s", stage_public);
+    return config;
+}
+
+static void stage_found(struct node *node, uint64_t id)
+{
+    const struct cluster_config config = stage_config(id);
     node->cluster = cluster_new(&config);
     node->effects = malloc(sizeof *node->effects);
     assert_non_null(node->cluster);
@@ -579,7 +591,7 @@ static inline void stage_open_to(struct stage *stage, char *token_file, struct c
     stage->node.config.limits.waiting_actions = 50000;
     stage->node.config.limits.readers = stage_readers;
     stage->node.now = (struct now){.monotonic_us = 1000000, .physical_us = STAGE_START_US};
-    stage_found(&stage->node);
+    stage_found(&stage->node, STAGE_NODE);
     stage->base = loop_new();
     assert_non_null(stage->base);
     stage->node.base = stage->base;

@@ -1,9 +1,11 @@
 /* Access rules in their rarer states: a node that may be behind, a forwarded request, and a token
  * or a hunt that is replaced while a request waits. integration_access has the common ones. */
+#include "cluster/base/hash.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/desk.h"
 #include "node/routes/request/join_budget.h"
 #include "node/routes/request/photo_limits.h"
+#include "node/routes/request/shares.h"
 #include "node/routes/request/token_budget.h"
 #include "proto/organiser_token.h"
 #include "tests/unit/node/photos/photos_stage.h"
@@ -15,6 +17,9 @@
 #define HARBOUR HUNT("")
 #define WITHOUT_JOIN                                                                               \
     "hunt: harbour\nplane: flat\ntreasures: [{ id: gate, code: GATE, points: 1 }]\n"
+#define HARBOUR_JSON                                                                               \
+    "{\"hunt\":\"harbour\",\"plane\":\"flat\",\"treasures\":"                                      \
+    "[{\"id\":\"gate\",\"code\":\"GATE\",\"points\":1}]}"
 
 /* The stage begins at 14:13:20, and a case three seconds later. */
 #define FROZEN "frozen_at: 2026-09-21T14:13:24Z\n"
@@ -148,6 +153,111 @@ TEST(a_node_that_may_have_missed_a_new_run_serves_no_hunt)
     assert_problem(503, "no_leader", "");
 }
 
+/* --- A node that is catching up --------------------------------------------------------------- */
+
+#define PEER 2
+
+/* Makes this node a follower of PEER, whose log is far ahead, for one election timeout. */
+static void fall_behind(uint32_t group)
+{
+    const struct placement *placement = system_state_placement(cluster_system(stage.node.cluster));
+    const struct placed *placed = &placement->groups[group == GROUP_SYSTEM ? STAGE_RANGES : group];
+    const struct group_message heartbeat = {
+        .group = group,
+        .type = GROUP_APPEND,
+        .from = placement->next_number,
+        .to = placed->list[0].number,
+        .from_node = PEER,
+        .term = 1000,
+        .append = {.previous_index = 100000, .previous_term = 1000, .commit = 100000}};
+    receive_message(PEER, &(struct message){.kind = MESSAGE_GROUP, .group = heartbeat});
+}
+
+/* A follower does not forward to a leader that it considers dead. */
+static void add_dead_member(void)
+{
+    add_silent_member(PEER);
+    pass_epochs(&stage, 20);
+}
+
+/* Leaves the core without ticks, since it would elect itself. */
+static void lag_behind_system_leader(void)
+{
+    for (unsigned i = 0; cluster_system_caught_up(stage.node.cluster); i++) {
+        assert_true(i < PATIENCE);
+        fall_behind(GROUP_SYSTEM);
+        stage_pass(&stage.node, STEP_US);
+    }
+    stage.node.frozen = true;
+}
+
+static void lose_system_leader(void)
+{
+    add_dead_member();
+    lag_behind_system_leader();
+}
+
+TEST(a_node_without_a_leader_does_not_say_that_a_hunt_is_unknown)
+{
+    assert_get_refused(&stage, "/v1/hunts/park/info", 404, "unknown_hunt", "hunt");
+    lose_system_leader();
+    assert_get_refused(&stage, "/v1/hunts/park/info", 503, "no_leader", "");
+}
+
+/* The hunt may have been created again. */
+TEST(large_claims_for_an_unknown_hunt_need_the_leader_unless_their_token_is_forged)
+{
+    static char body[2 * ROUTE_BODY_BYTES];
+    (void)snprintf(body, sizeof body, "%*s", (int)sizeof body - 1, claim_of("CUP"));
+    call(&stage, "DELETE", PATH);
+    stage.routes->backend = stage_token("poppy");
+    lose_system_leader();
+    ask("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), body);
+    assert_problem(404, "unknown_hunt", "hunt");
+    ask("POST", PATH "/claims", team.headers, body);
+    assert_problem(503, "no_leader", "");
+}
+
+/* The finds may be public by now, and a browser does not reconnect after a 401. */
+TEST(a_node_that_is_catching_up_does_not_reject_a_stream_for_good)
+{
+    static const char headers[] = PUBLICLY "Accept: text/event-stream\r\n";
+    stage.routes->admin = stage_token("sesame");
+    add_silent_member(PEER);
+    ask("GET", PATH "/events", headers, NULL);
+    assert_problem(401, "unauthorized", "");
+    lag_behind_system_leader();
+    ask("GET", PATH "/events", headers, NULL);
+    assert_status(200);
+    assert_true(body_has(": not_ready: ") && body_has("retry: "));
+}
+
+static uint32_t range_of(const struct caller *caller)
+{
+    struct player_id player;
+    assert_int_equal(player_id_parse(&player, caller->player, strlen(caller->player)), STATUS_OK);
+    return hash_range(hash_player(&player), STAGE_RANGES);
+}
+
+/* The hunt's number may belong to another hunt when the range returns. */
+TEST(without_a_lease_a_claim_does_not_wait_for_a_range_that_is_cut_off)
+{
+    struct caller other = team;
+    for (unsigned number = 2; range_of(&other) == range_of(&team); number++)
+        other = add_team(number);
+    add_dead_member();
+    for (unsigned i = 0; i < BOARDS_KEPT * STAGE_EPOCH_MS * 1000 / STEP_US; i++) {
+        fall_behind(GROUP_SYSTEM);
+        fall_behind(range_of(&team));
+        stage_pass(&stage.node, STEP_US);
+    }
+    ask("POST", PATH "/claims", NULL, claim_of("CUP"));
+    assert_problem(503, "unavailable", "");
+    team = other;
+    ask("POST", PATH "/claims", NULL, claim_of("CUP"));
+    assert_true(body_has("pending"));
+}
+
 /* --- Solutions -------------------------------------------------------------------------------- */
 
 static void release_solutions(const char *keys)
@@ -264,6 +374,26 @@ TEST(a_forwarded_list_needs_no_token)
     begin_forwarded("GET", PATH "/players", "Cairn-Sees-All: 1\r\n", "");
     finish_forwarded();
     assert_status(200);
+}
+
+/* The forwarding nodes have charged each client's share, and here all have the same address. */
+TEST(forwarded_requests_of_the_public_take_no_share)
+{
+    struct query queries[SHARE_RECENT_QUERIES_MAX + 1];
+    stage.node.deaf = true;
+    for (size_t i = 0; i <= SHARE_RECENT_QUERIES_MAX; i++) {
+        const uint64_t last = stage.node.last_token;
+        begin_forwarded("GET", PATH "/awards", "", "");
+        queries[i] = stage.node.kept;
+        assert_int_equal(queries[i].token, last + 1);
+    }
+    for (size_t i = 0; i <= SHARE_RECENT_QUERIES_MAX; i++) {
+        reply.status = 0;
+        stage.node.kept = queries[i];
+        stage_release_query(&stage.node);
+        finish_forwarded();
+        assert_status(200);
+    }
 }
 
 /* --- Admin and back-end tokens ---------------------------------------------------------------- */
@@ -384,6 +514,97 @@ TEST(a_back_ends_wrong_codes_are_not_charged_to_its_address)
 }
 
 /* --- Organisers ------------------------------------------------------------------------------- */
+
+TEST(a_public_route_ignores_a_wrong_organiser_token_also_on_a_large_body)
+{
+    const char *headers = TEXT(BEARER(ORGANISER_TOKEN_PREFIX "x") "Content-Length: %u\r\n",
+                               (unsigned)ROUTE_BODY_BYTES + 1);
+    ask("POST", "/v1/enter", headers, NULL);
+    assert_problem(413, "body_too_large", "");
+    ask("PUT", PATH, headers, NULL);
+    assert_problem(401, "unauthorized", "");
+}
+
+/* A PNG signature, and its SHA-256. */
+#define PICTURE      "\x89PNG\r\n\x1a\n"
+#define PICTURE_PATH PATH "/files/4c4b6a3be1314ab86138bef4314dde022e600960d8689a2c8f8631802d20dab6"
+
+/* Pauses wait for a range that does not respond. They are forwarded requests, so they leave the
+ * client's share of this node free. */
+static struct caller fill_organisers_share(void)
+{
+    const struct caller organiser = issue_organiser_token();
+    add_silent_member(PEER);
+    fall_behind(0);
+    stage.node.frozen = true;
+    for (unsigned i = 0; i < ORGANISER_REQUESTS_MAX; i++) {
+        begin_forwarded("PUT", PATH "/pause", organiser.headers, "");
+        assert_int_equal(reply.status, 0);
+    }
+    return organiser;
+}
+
+static void assert_share_is_full(void)
+{
+    assert_problem(503, "overloaded", "");
+    assert_true(body_has("too many changes by organisers"));
+    stage.node.frozen = false;
+    pass_epochs(&stage, 5);
+}
+
+TEST(an_organisers_file_needs_room_in_their_share_of_the_system_group)
+{
+    const struct caller organiser = fill_organisers_share();
+    ask("PUT", PICTURE_PATH, organiser.headers, PICTURE);
+    assert_share_is_full();
+    ask("PUT", PICTURE_PATH, organiser.headers, PICTURE);
+    assert_status(200);
+}
+
+static void put_hunt_as(const struct caller *caller, const char *path, const char *text)
+{
+    stage_call(&stage,
+               &(struct asking){.method = "PUT",
+                                .path = path,
+                                .headers = caller->headers,
+                                .type = "application/yaml",
+                                .body = text},
+               &reply);
+}
+
+TEST(an_organisers_version_needs_room_in_their_share_of_the_system_group)
+{
+    const struct caller organiser = fill_organisers_share();
+    put_hunt_as(&organiser, PATH, HUNT(", closed: true"));
+    assert_share_is_full();
+    put_hunt_as(&organiser, PATH, HUNT(", closed: true"));
+    assert_status(200);
+}
+
+/* The organiser's version may be applied just after the administrator's is decided. */
+TEST(an_organiser_cannot_list_a_hunt_that_an_undecided_version_unlists)
+{
+    const struct caller organiser = issue_organiser_token();
+    put_hunt_as(&organiser, PATH "?dry_run=true", HARBOUR);
+    assert_status(200);
+    assert_false(body_has("stays_unlisted"));
+    stage.node.frozen = true;
+    const int unlisting = stage_connect(&stage);
+    stage_send(unlisting, &(struct asking){.method = "PUT",
+                                           .path = PATH,
+                                           .type = "application/yaml",
+                                           .body = "listed: false\n" HUNT(
+                                               "") "  - { id: gate, code: GATE, points: 1 }\n"});
+    run_ms(100);
+    assert_non_null(
+        hunt_undecided(system_state_find_hunt(cluster_system(stage.node.cluster), "harbour")));
+    put_hunt_as(&organiser, PATH "?dry_run=true", HARBOUR);
+    assert_status(200);
+    assert_true(body_has("stays_unlisted"));
+    stage.node.frozen = false;
+    finish_request(unlisting);
+    assert_status(200);
+}
 
 TEST(a_token_that_is_revoked_while_its_body_is_parsed_gets_no_result)
 {
@@ -540,9 +761,7 @@ TEST(a_desk_token_of_a_deleted_hunt_does_not_open_its_unpublished_successor)
     const struct caller desk = issue_desk_token();
     call(&stage, "DELETE", PATH);
     stage.node.frozen = true;
-    const int upload = begin_request("PUT", PATH, NULL,
-                                     "{\"hunt\":\"harbour\",\"plane\":\"flat\",\"treasures\":"
-                                     "[{\"id\":\"gate\",\"code\":\"GATE\",\"points\":1}]}");
+    const int upload = begin_request("PUT", PATH, NULL, HARBOUR_JSON);
     ask("GET", TEXT(PATH "/players/%s", team.player), desk.headers, NULL);
     assert_problem(401, "unauthorized", "");
     ask("POST", PATH "/desk", NULL, "");
@@ -617,6 +836,34 @@ TEST_WITH(below_level_13_there_are_no_codes_searches_or_kept_teams, setup_at_lev
     assert_problem(501, "not_supported", "voucher");
     ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
     assert_problem(501, "not_supported", "token");
+}
+
+static int setup_before_versions(void **state)
+{
+    (void)state;
+    folder_make(store_folder, "access");
+    stage_level = stage_level_known = LEVEL_VERSIONS - 1;
+    open_clocked_stage();
+    stage_level = stage_level_known = 0;
+    return 0;
+}
+
+TEST_WITH(a_hunt_whose_only_upload_was_cancelled_is_unknown, setup_before_versions, teardown)
+{
+    add_silent_member(PEER);
+    fall_behind(0);
+    const int upload = begin_request("PUT", PATH, NULL, HARBOUR_JSON);
+    const struct hunt *hunt = system_state_find_hunt(cluster_system(stage.node.cluster), "harbour");
+    assert_non_null(hunt);
+    for (unsigned i = 0; !hunt_cancelled(hunt); i++) {
+        assert_true(i < PATIENCE);
+        fall_behind(0);
+        stage_turn(&stage);
+    }
+    finish_request(upload);
+    call(&stage, "PUT", PATH "/pause");
+    assert_problem(404, "unknown_hunt", "hunt");
+    assert_get_refused(&stage, PATH "/leaderboard", 404, "unknown_hunt", "hunt");
 }
 
 /* --- Photos ----------------------------------------------------------------------------------- */
