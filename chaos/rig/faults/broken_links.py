@@ -108,7 +108,7 @@ def choose_pairs(names: list[str], first: str, most: int, chance: random.Random)
 class BrokenLink(LastingOutage):
     """One end is the system group's leader, which every publication and quota request has to reach."""
 
-    needs = Rules.needs
+    needs = (*Rules.needs, SS)
     modes: tuple[Mode, ...] = (Mode.TWO_WAY,)
 
     def __init__(self, cluster: Cluster, step: Step) -> None:
@@ -168,7 +168,6 @@ class WrongMtu(BrokenLink):
 class DeadConnection(BrokenLink):
     """A firewall has forgotten one connection. The nodes replace it, and name no link."""
 
-    needs = (*Rules.needs, SS)
     modes = (Mode.DEAD_CONNECTION,)
 
 
