@@ -324,7 +324,7 @@ static void wait_published(struct test *test)
 TEST(no_bad_request_reaches_a_log)
 {
     struct test *test = *state;
-    process_launch(&test->process, (const char *const[]){"--set", "cluster.epoch_ms=600000", NULL});
+    process_launch(&test->process, (const char *const[]){"--set", process_endless_epoch(), NULL});
     process_wait_ready(&test->process);
     put_hunts(test);
     wait_published(test);

@@ -21,6 +21,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cluster/base/bounds.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/folder.h"
 
@@ -41,6 +42,17 @@ uint64_t process_now_ms(void)
     struct timespec time;
     (void)clock_gettime(CLOCK_MONOTONIC, &time);
     return (uint64_t)time.tv_sec * 1000 + (uint64_t)time.tv_nsec / 1000000;
+}
+
+const char *process_endless_epoch(void)
+{
+    static char setting[64];
+    const uint64_t now_ms = UINT64_C(1000) * (uint64_t)time(NULL);
+    unsigned epoch_ms = EPOCH_MS_MAX;
+    while (epoch_ms - now_ms % epoch_ms < EPOCH_MS_MAX / 2)
+        epoch_ms--;
+    (void)snprintf(setting, sizeof setting, "cluster.epoch_ms=%u", epoch_ms);
+    return setting;
 }
 
 /* --- The folder ------------------------------------------------------------------------------- */

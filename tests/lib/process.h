@@ -68,6 +68,10 @@ void process_await_said(const struct process *process, const char *part);
 /* The http.threads of this release's nodes: $CAIRN_HTTP_THREADS or 0, whatever the machine. */
 unsigned process_http_threads(void);
 
+/* Returns a value for --set under which no epoch ends in the next five minutes; valid until the
+ * next call. Epochs are aligned to the clock, so even the longest can be about to end. */
+const char *process_endless_epoch(void);
+
 /* Starts the process with extra NULL-terminated arguments; does not wait. */
 void process_launch(struct process *process, const char *const *arguments);
 
