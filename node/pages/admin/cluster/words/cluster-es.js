@@ -48,7 +48,8 @@ export default {
       `${names} no tienen réplicas. Vuelve a iniciarlos, o elimínalos uno a uno:`,
     ),
   add: (nodes) => `Añade ${counted(nodes, "nodo", "nodos")} para que cada rango tenga todas sus copias.`,
-  network: (names) => `Revisa el cortafuegos y la MTU entre ${names} antes de detener un nodo. El juego sigue si un tercer nodo llega a ambos.`,
+  network: (names) =>
+    `Revisa el cortafuegos y la MTU entre ${names} antes de detener un nodo. El juego sigue si un tercer nodo llega a ambos.`,
   copy: "Copiar",
   copied: "Copiado.",
   notCopied: "No se ha podido copiar. Selecciona el comando.",

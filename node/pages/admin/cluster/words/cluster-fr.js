@@ -44,7 +44,8 @@ export default {
       `${names} n’ont aucune réplique. Redémarrez-les, ou retirez-les un par un\u00a0:`,
     ),
   add: (nodes) => `Ajoutez ${counted(nodes, "nœud", "nœuds")} pour que chaque plage ait toutes ses copies.`,
-  network: (names) => `Vérifiez le pare-feu et la MTU entre ${names} avant d’arrêter un nœud. Le jeu continue si un troisième nœud joint les deux.`,
+  network: (names) =>
+    `Vérifiez le pare-feu et la MTU entre ${names} avant d’arrêter un nœud. Le jeu continue si un troisième nœud joint les deux.`,
   copy: "Copier",
   copied: "Copié.",
   notCopied: "La copie a échoué. Sélectionnez la commande.",
