@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* The recorded share of slow seeds; docs/figures.md has the measurement. */
-#define SLOW_SHARE 0.01
+#define SLOW_SHARE 0.001
 
 /* Returns true if more than twice the recorded share of the seeds were slow, and a build with the
  * recorded share would have so many in fewer than one batch in a thousand. */

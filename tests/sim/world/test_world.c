@@ -333,9 +333,9 @@ TEST(no_size_of_batch_often_has_too_many_slow_seeds_by_chance)
 
 TEST(a_large_batch_fails_above_twice_the_recorded_share)
 {
-    const uint64_t twice = (uint64_t)(2 * SLOW_SHARE * 10000);
-    assert_false(slow_share_exceeded(twice, 10000));
-    assert_true(slow_share_exceeded(twice + 1, 10000));
+    const uint64_t twice = (uint64_t)(2 * SLOW_SHARE * 100000);
+    assert_false(slow_share_exceeded(twice, 100000));
+    assert_true(slow_share_exceeded(twice + 1, 100000));
     assert_true(slow_share_exceeded(3, 3));
 }
 
