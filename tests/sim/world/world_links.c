@@ -8,7 +8,7 @@
 #include "cluster/base/check.h"
 #include "tests/sim/world/world_internal.h"
 
-/* Machines named in cluster.join. */
+/* Machines named in cluster.join, until one has been replaced. */
 #define CONFIGURED_MAX 3
 
 uint32_t links_machine(const struct world *world, const char *address)
@@ -118,13 +118,21 @@ static void add_contact(struct world *world, struct node *node, struct contact_l
     list->addresses[list->count++] = link->address;
 }
 
+/* A machine can join only through a member. Once machines have been replaced, the first ones may
+ * all be new, so the operator names every machine. */
+static uint32_t count_configured(const struct world *world, const struct node *node)
+{
+    const bool names_all = world->report->retired > 0 && !node->links.in_cluster;
+    return names_all ? world->options.nodes : CONFIGURED_MAX;
+}
+
 void links_join(struct world *world, struct node *node)
 {
     struct contact_list list = {0};
     if (node->links.seeks || !cluster_needs_contacts(node->core))
         return;
     node->links.seeks = true;
-    for (uint32_t i = 0; i < world->options.nodes && i < CONFIGURED_MAX; i++) {
+    for (uint32_t i = 0; i < world->options.nodes && i < count_configured(world, node); i++) {
         if (i != node->number)
             add_contact(world, node, &list, world->members[i].peer);
     }
