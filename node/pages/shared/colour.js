@@ -25,6 +25,33 @@ const mix = (from, to, share) => from.map((part, at) => Math.round(part + (to[at
 /** @type {(colour: Colour) => Colour} */
 const inkOn = (colour) => (contrast(colour, WHITE) >= 4.5 ? WHITE : BLACK);
 
+/**
+ * The hills of a cover, from the back. They turn towards yellow, and grow lighter, or darker below a light sky.
+ *
+ * @param {Colour} colour
+ */
+function hillsOf(colour) {
+  const [r, g, b] = colour.map((part) => part / 2.55);
+  const [most, least] = [Math.max(r, g, b), Math.min(r, g, b)];
+  const hue = (Math.atan2(Math.sqrt(3) * (g - b), 2 * r - g - b) * 180) / Math.PI;
+  const light = (most + least) / 2;
+  const saturation = Math.min(52, ((most - least) * 100) / (100 - Math.abs(2 * light - 100) || 1));
+  const towards = hue > 60 || hue < -120 ? -1 : 1;
+  const steps = light > 55 ? [-10, -20, -32] : [10, 20, Math.max(34, 61 - light)];
+  return [6, 20, 42].map((turn, at) => {
+    const [h, s, l] = [hue + towards * turn, saturation, light + steps[at]].map(Math.round);
+    return [`--hill-${at + 1}`, `hsl(${h} ${s}% ${l}%)`];
+  });
+}
+
+/**
+ * A number that varies a drawing, and is the same on every device: the upper 24 bits of FNV-1a.
+ *
+ * @param {string} text
+ */
+export const hashOf = (text) =>
+  [...text].reduce((sum, one) => Math.imul(sum ^ one.charCodeAt(0), 16777619), 2166136261) >>> 8;
+
 /** @type {(text: unknown) => Colour | undefined} */
 const parse = (text) =>
   typeof text === "string" && /^#[0-9a-f]{6}$/i.test(text)
@@ -46,8 +73,8 @@ export function plateFor(pixels, text) {
 }
 
 /**
- * Values for the properties of style.css: `brand` is the colour itself, and `accent` the nearest shade of it that is
- * readable as text on every background.
+ * Values for the properties of style.css: `brand` is the colour itself, `accent` the nearest shade of it that is
+ * readable as text on every background, and `deep` one on which `on-brand` stands out even more.
  *
  * @param {unknown} text #rrggbb
  * @param {keyof typeof SCHEMES} scheme
@@ -61,8 +88,10 @@ export function paletteOf(text, scheme) {
   let accent = brand;
   for (let step = 1; [paper, card, wash].some((behind) => contrast(accent, behind) < least); step++)
     accent = mix(brand, towards, step / 50);
-  const palette = { brand, "on-brand": inkOn(brand), accent, "on-accent": inkOn(accent), wash };
-  return Object.fromEntries(Object.entries(palette).map(([name, colour]) => [`--${name}`, `rgb(${colour})`]));
+  const deep = mix(brand, inkOn(brand) === WHITE ? BLACK : WHITE, 0.42);
+  const palette = { brand, "on-brand": inkOn(brand), deep, accent, "on-accent": inkOn(accent), wash };
+  const shades = Object.entries(palette).map(([name, colour]) => [`--${name}`, `rgb(${colour})`]);
+  return Object.fromEntries([...shades, ...hillsOf(brand)]);
 }
 
 /** @type {unknown} */

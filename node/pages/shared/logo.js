@@ -29,5 +29,5 @@ export function Emblem({ hunt, look, children }) {
   };
   if (url === undefined) return children;
   const background = plateFor(pixels, look.colour);
-  return html`<img class="emblem" src=${url} alt="" style=${{ background }} onLoad=${onLoad} />`;
+  return html`<img class="hunt-logo" src=${url} alt="" style=${{ background }} onLoad=${onLoad} />`;
 }

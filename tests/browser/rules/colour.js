@@ -27,6 +27,7 @@ const PAIRS = [
   ["quiet", "wash"],
   ["on-accent", "accent"],
   ["on-brand", "brand"],
+  ["on-brand", "deep"],
 ];
 
 for (const [at, scheme] of ["light", "dark"].entries()) {
