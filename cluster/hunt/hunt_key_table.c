@@ -103,6 +103,8 @@ const struct hunt_key hunt_keys[] = {
     {"look.welcome", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.farewell", KEY_TEXT, .max = GREETING_BYTES_MAX},
     {"look.teams", KEY_FLAG, .help = "Pages say \"team\" instead of \"player\"."},
+    {"look.emblems", KEY_WORD, .words = {"animals", "initials"},
+     .help = "The picture beside each name: an animal, or the name's initials."},
     {"look.privacy", KEY_TEXT, .display = true, .max = WEB_LINK_BYTES_MAX, .schema = "WebLink",
      .level = LEVEL_PHOTOS, .help = "The organiser's privacy notice."},
     {"map", KEY_GROUP, .display = true, .schema = "Map", .level = LEVEL_DISPLAY,

@@ -119,6 +119,16 @@ void hunt_display_unpack(struct hunt_display *ret_display, const struct definiti
     json_decref(json);
 }
 
+/* The first word is the default, which is not stored. */
+static bool is_other_word(const struct hunt_key *key, const char *text)
+{
+    for (unsigned i = 1; text != NULL && i < hunt_key_word_count(key); i++) {
+        if (strcmp(text, key->words[i]) == 0)
+            return true;
+    }
+    return false;
+}
+
 bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *key,
                        const json_t *display)
 {
@@ -131,6 +141,9 @@ bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *
         const bool set = key->type == KEY_FLAG ? json_is_true(value) : length > 0 && length <= max;
         return !set || json_object_set(object, name, value) == 0;
     }
+    if (key->type == KEY_WORD)
+        return !is_other_word(key, json_string_value(value)) ||
+               json_object_set(object, name, value) == 0;
     if (strcmp(name, "bounds") == 0)
         return !take_bounds(at, plane, value) ||
                json_object_set_new(object, name,

@@ -204,6 +204,7 @@ static bool read_key(const struct section *section, const struct hunt_key *key, 
 {
     const char *name = hunt_key_name(key);
     bool flag = false;
+    unsigned word = 0;
     struct section group;
     if (strcmp(name, "bounds") == 0)
         return read_bounds(section, object);
@@ -214,6 +215,9 @@ static bool read_key(const struct section *section, const struct hunt_key *key, 
     if (key->type == KEY_FLAG)
         return section_get_flag(section, name, &flag) != GOT_VALUE || !flag ||
                json_object_set_new(object, name, json_true()) == 0;
+    if (key->type == KEY_WORD)
+        return section_get_word(section, key, &word) != GOT_VALUE || word == 0 ||
+               json_object_set_new(object, name, json_string(key->words[word])) == 0;
     if (key->type != KEY_GROUP)
         return read_text(section, key, object);
     if (!section_enter_group(section, name, &group))

@@ -18,7 +18,7 @@ JUDGED = frozenset("""
 
 # These affect no result.
 DISPLAYED = frozenset("""
-    title language look look.colour look.logo look.welcome look.farewell look.teams look.privacy
+    title language look look.colour look.logo look.welcome look.farewell look.teams look.emblems look.privacy
     map map.picture map.bounds map.tiles solutions retired retired.id retired.title""".split()) | frozenset(
     f"treasures.{key}" for key in """
     title question picture alt scan area area.at area.radius hint link tips.text after shown""".split())

@@ -301,6 +301,13 @@ TEST(colours_and_hashes_are_checked)
     assert_bad(CARD "  picture: " SHA "0", "7 treasures[0].picture: must be a file's SHA-256");
 }
 
+TEST(emblems_are_animals_or_initials_and_the_default_is_not_stored)
+{
+    assert_bad(GEO "look: {emblems: flags}", "5 look.emblems: must be animals or initials");
+    assert_display(GEO "look: {emblems: animals}", "");
+    assert_display(GEO "look: {emblems: initials}", "{\"look\":{\"emblems\":\"initials\"}}");
+}
+
 TEST(a_map_needs_its_corners_in_order)
 {
     assert_bad(GEO "map: {bounds: [{lat: 2, lon: 1}, {lat: 1, lon: 2}]}",

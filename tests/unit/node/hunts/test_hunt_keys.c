@@ -235,7 +235,7 @@ TEST(every_key_without_a_field_survives_too)
         "reactions: [a],"
         " solutions: 0123456789abcdef,"
         " language: fr, look: {colour: '#c8102e', logo: %s, welcome: a, farewell: b, teams: true,"
-        "  privacy: 'https://example.org'},"
+        "  emblems: initials, privacy: 'https://example.org'},"
         " map: {picture: %s, bounds: [{lat: 0, lon: 0}, {lat: 1, lon: 1}], tiles: true},"
         " route: {order: rotate, stations: [c, d], starts: {4be0643f-1d98-573b-97cd-ca98a65347dd: "
         "c}},"
