@@ -113,8 +113,11 @@ struct player_answer {
     struct player_page page;
     const struct open_treasure *open;   /* parallel to page.open */
     const struct open_treasure *locked; /* parallel to page.locked */
-    const uint64_t *handed;  /* parallel to page.won: the stamp of a voucher's handover, or 0. NULL:
-                                all are 0 */
+    const uint64_t *handed; /* parallel to page.won: the stamp of a voucher's handover, or 0. NULL:
+                               all are 0 */
+    const struct engine_earned *earned; /* this and the next are empty as of a freeze */
+    const struct engine_audit *notices; /* engine_notices() */
+    uint32_t earned_count, notice_count;
     uint32_t received_count; /* distinct emoji received */
     struct engine_received received[RECEIVED_KINDS_MAX];
     const struct definition *definition; /* the active version's; NULL: none */

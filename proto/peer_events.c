@@ -15,7 +15,9 @@
 #define TYPE_BANNED 128
 /* The next two bits are `how`, which is 0 below LEVEL_QUESTIONS. */
 #define HOW_SHIFT 5
-_Static_assert(HUNT_EVENT_TYPES <= 1 << HOW_SHIFT && HOW_COUNT == 4, "they share a byte");
+/* The bit below them says that the reason is shown, which none is below LEVEL_SHOW_REASON. */
+#define TYPE_SHOWN 16
+_Static_assert(HUNT_EVENT_TYPES <= TYPE_SHOWN && HOW_COUNT == 4, "they share a byte");
 
 _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
@@ -82,8 +84,9 @@ static bool names_claim(enum hunt_event_type type)
 
 static void write_event(const struct hunt_event *event, struct writer *writer)
 {
-    put_u8(writer,
-           (uint8_t)(event->type | event->how << HOW_SHIFT | (event->banned ? TYPE_BANNED : 0)));
+    const bool shown = event->type >= HUNT_EVENT_VOIDED && event->texts->reason.shown;
+    put_u8(writer, (uint8_t)(event->type | (shown ? TYPE_SHOWN : 0) | event->how << HOW_SHIFT |
+                             (event->banned ? TYPE_BANNED : 0)));
     put_u32(writer, event->range);
     put_u64(writer, event->hlc);
     put_u64(writer, event->log_index);
@@ -110,10 +113,12 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
     }
 }
 
-static bool read_texts(struct hunt_event *event, struct arena *arena, struct reader *reader)
+static bool read_texts(struct hunt_event *event, bool shown, struct arena *arena,
+                       struct reader *reader)
 {
     struct hunt_event_texts *texts = arena_take(arena, sizeof *texts);
     memset(texts, 0, sizeof *texts);
+    texts->reason.shown = shown;
     event->texts = texts;
     (void)take_string(reader, texts->key.text, NAME_LENGTH_MAX);
     return reason_decode(&texts->reason, reader);
@@ -122,7 +127,8 @@ static bool read_texts(struct hunt_event *event, struct arena *arena, struct rea
 static bool read_event(struct hunt_event *event, struct arena *arena, struct reader *reader)
 {
     const uint8_t first = take_u8(reader);
-    const uint8_t type = first % (1 << HOW_SHIFT);
+    const uint8_t type = first % TYPE_SHOWN;
+    const bool shown = (first & TYPE_SHOWN) != 0;
     *event = (struct hunt_event){.type = (enum hunt_event_type)type,
                                  .how = (enum how)(first >> HOW_SHIFT & 3),
                                  .banned = (first & TYPE_BANNED) != 0};
@@ -132,7 +138,8 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
     event->epoch = take_u64(reader);
     peer_player_read(&event->player, reader);
     if (!peer_name_read(&event->name, reader) || type == 0 || type >= HUNT_EVENT_TYPES ||
-        (event->how != HOW_CLAIMED && type != HUNT_EVENT_FOUND))
+        (event->how != HOW_CLAIMED && type != HUNT_EVENT_FOUND) ||
+        (shown && type != HUNT_EVENT_VOIDED && type != HUNT_EVENT_ADJUSTED))
         return false;
     event->points = take_i32(reader);
     if (is_of_claim(event->type)) {
@@ -148,7 +155,7 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
     if (names_claim(event->type))
         event->claim_hlc = take_u64(reader);
     return event->treasure < TREASURE_NUMBERS_MAX &&
-           (type < HUNT_EVENT_VOIDED || read_texts(event, arena, reader));
+           (type < HUNT_EVENT_VOIDED || read_texts(event, shown, arena, reader));
 }
 
 static bool is_earlier(const struct hunt_event *a, const struct hunt_event *b)

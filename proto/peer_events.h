@@ -4,9 +4,9 @@
  *  Query: u32 types, u8 newest, u64 exclusive upper stamp, then for each queried range, in
  *  ascending order: u64 stamp up to which its events have been delivered
  *
- *  Reply: u8 more, the same stamp for each range that it covers, u32 events, each: u8 type (plus 32
- *  times `how`), u32 range, u64 hlc, u64 log index, u64 epoch, 16 bytes player, u8 length and text
- *  of the name, i32 points, then
+ *  Reply: u8 more, the same stamp for each range that it covers, u32 events, each: u8 type (plus 16
+ *  if the reason is shown, plus 32 times `how`), u32 range, u64 hlc, u64 log index, u64 epoch, 16
+ *  bytes player, u8 length and text of the name, i32 points, then
  *    FOUND, PENDING: u32 seq, u16 treasure, u32 version
  *    WON:            u32 seq, u16 treasure, u32 place, u32 uncertainty, u64 stamp of the claim
  *    LOST:           u32 seq, u16 treasure

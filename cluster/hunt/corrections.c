@@ -225,6 +225,7 @@ uint32_t corrections_add(struct corrections *corrections, const struct corrected
     struct corrected added = *corrected;
     added.text = corrections->text_bytes;
     added.role = request->reason.role;
+    added.shown = request->reason.shown;
     corrections_append(corrections, &added);
     struct writer writer;
     writer_init(&writer, corrections_extend_texts(corrections, bytes), bytes);
@@ -296,6 +297,7 @@ static bool take_texts(const struct corrections *corrections, const struct corre
                 corrections->text_bytes - corrected->text);
     (void)take_string(&reader, ret_key->text, NAME_LENGTH_MAX);
     ret_reason->role = corrected->role;
+    ret_reason->shown = corrected->shown;
     return reason_decode(ret_reason, &reader);
 }
 

@@ -26,8 +26,10 @@
 /* A snapshot stores the role in two bits of the kind's byte. */
 #define CORRECTED_ROLE_SHIFT 4
 #define CORRECTED_ROLE_BITS  (3 << CORRECTED_ROLE_SHIFT)
-/* Another bit says that `as_of` follows. */
+/* Two more bits say that `as_of` follows, and that the reason is shown. */
 #define CORRECTED_AS_OF_BIT 64
+#define CORRECTED_SHOWN_BIT 8
+_Static_assert(CORRECTION_KINDS <= CORRECTED_SHOWN_BIT, "they share a byte");
 
 /* The limits of the representation, reserves included. */
 #define CORRECTIONS_STORED_MAX (UINT32_C(1) << 30)
@@ -43,7 +45,8 @@ struct corrected {
     uint32_t text;   /* offset of its texts */
     uint8_t kind;    /* enum correction_kind, or CORRECTED_ERASURE */
     uint8_t role;    /* enum author_role */
-    uint8_t zero[2];
+    bool shown;      /* as in struct reason */
+    uint8_t zero;
 };
 
 struct corrections {
@@ -85,7 +88,7 @@ bool corrections_nearly_full(const struct corrections *corrections, uint32_t rul
 uint32_t corrections_used(const struct corrections *corrections, uint32_t rules);
 uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
-/* Stores a correction with the texts and role of `request`, which must fit. Returns its reference.
+/* Stores a correction with the key and reason of `request`, which must fit. Returns its reference.
  */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request, uint16_t hunt);

@@ -460,6 +460,7 @@ struct player_page {
     uint64_t score_hlc; /* of the last claim that scored; 0: none */
     uint32_t last_seq;  /* the player's next seq must be higher */
     uint32_t reactions; /* emoji received and delivered */
+    bool corrected;     /* they have had a correction */
     uint16_t found_count, pending_count, won_count, lost_count, open_count, locked_count;
     uint16_t found[TREASURE_NUMBERS_MAX], pending[TREASURE_NUMBERS_MAX];
     uint16_t won[TREASURE_NUMBERS_MAX], lost[TREASURE_NUMBERS_MAX];
@@ -480,6 +481,17 @@ struct player_page {
  * newcomer. */
 void engine_player(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                    const struct moment *moment, struct player_page *ret_page);
+
+/* The points of a find or a win. */
+struct engine_earned {
+    uint16_t treasure;
+    uint32_t points;
+};
+
+/* Lists up to `capacity` of the player's finds and wins that have points and are not voided,
+ * highest seq first. Returns their number. */
+uint32_t engine_earned(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                       struct engine_earned *list, uint32_t capacity);
 
 /* What a treasure offers one player. */
 struct engine_offer {

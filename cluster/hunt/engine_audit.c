@@ -1,5 +1,6 @@
 #include "cluster/hunt/engine_audit.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -21,27 +22,60 @@ static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
                : 0;
 }
 
-/* Insertion-sorts the newest references, as most arrive ascending. Returns their number. */
-static uint32_t newest(const struct engine *engine, uint32_t slot, uint32_t list[ENGINE_AUDIT_MAX],
-                       uint32_t *ret_all)
+typedef bool corrections_filter(const struct corrections *corrections, uint32_t reference);
+
+static bool is_audited(const struct corrections *corrections, uint32_t reference)
 {
-    struct corrections_walk walk = corrections_of(&engine->corrections, slot);
-    uint32_t count = 0;
-    *ret_all = 0;
-    for (const struct corrected *corrected; (corrected = corrections_next(&walk)) != NULL;) {
-        if (corrected->kind == CORRECTED_ERASURE)
+    return corrections_at(corrections, reference)->kind != CORRECTED_ERASURE;
+}
+
+/* A grant with `as_of` takes two stamps, so only its own void can have the stamp before its own. */
+static bool is_part_of_grant(const struct corrections *corrections, uint32_t reference)
+{
+    if (reference == corrections->count)
+        return false;
+    const struct corrected *next = corrections_at(corrections, reference + 1);
+    return next->as_of != 0 && next->hlc == corrections_at(corrections, reference)->hlc + 1;
+}
+
+static bool is_notice(const struct corrections *corrections, uint32_t reference)
+{
+    const struct corrected *corrected = corrections_at(corrections, reference);
+    if (corrected->kind == CORRECTION_ADJUST)
+        return corrected->undone == 0 && corrected->points != 0;
+    if (corrected->kind == CORRECTION_VOID)
+        return !is_part_of_grant(corrections, reference);
+    return corrected->kind == CORRECTION_GRANT;
+}
+
+/* The newest `capacity` references that pass a filter, ascending. */
+struct newest_corrections {
+    corrections_filter *filter;
+    uint32_t capacity;
+    uint32_t count, all;
+    uint32_t list[ENGINE_AUDIT_MAX];
+};
+
+/* An insertion sort, as most references arrive ascending. */
+static void find_newest(const struct engine *engine, const struct player *player,
+                        struct newest_corrections *newest)
+{
+    struct corrections_walk walk =
+        corrections_of(&engine->corrections, players_slot(&engine->players, player));
+    uint32_t *list = newest->list;
+    while (corrections_next(&walk) != NULL) {
+        if (!newest->filter(&engine->corrections, walk.reference))
             continue;
-        ++*ret_all;
-        if (count == ENGINE_AUDIT_MAX && walk.reference < list[0])
+        newest->all++;
+        if (newest->count == newest->capacity && walk.reference < list[0])
             continue;
-        if (count == ENGINE_AUDIT_MAX)
-            memmove(list, list + 1, --count * sizeof list[0]);
-        uint32_t at = count++;
+        if (newest->count == newest->capacity)
+            memmove(list, list + 1, --newest->count * sizeof list[0]);
+        uint32_t at = newest->count++;
         for (; at > 0 && list[at - 1] > walk.reference; at--)
             list[at] = list[at - 1];
         list[at] = walk.reference;
     }
-    return count;
 }
 
 static void fill(const struct engine *engine, uint32_t reference, struct engine_audit *ret_done)
@@ -77,23 +111,60 @@ uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct p
                       struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
-    uint32_t references[ENGINE_AUDIT_MAX];
-    *ret_all = 0;
-    if (known == NULL || !known->corrected)
+    struct newest_corrections newest = {.filter = is_audited, .capacity = ENGINE_AUDIT_MAX};
+    if (known != NULL && known->corrected)
+        find_newest(engine, known, &newest);
+    for (uint32_t i = 0; i < newest.count; i++)
+        fill(engine, newest.list[i], &list[i]);
+    *ret_all = newest.all;
+    return newest.count;
+}
+
+/* The organiser's page gives a bonus for a photo as the adjustment `photo-SEQ`. */
+static void link_to_photo(const struct engine *engine, const struct player *player,
+                          struct engine_audit *adjustment)
+{
+    static const char prefix[] = "photo-";
+    const char *digits = adjustment->key.text + strlen(prefix);
+    if (strncmp(adjustment->key.text, prefix, strlen(prefix)) != 0 ||
+        digits[strspn(digits, "0123456789")] != '\0')
+        return;
+    const unsigned long long seq = strtoull(digits, NULL, 10);
+    const struct receipt *receipt =
+        seq <= SEQ_MAX ? receipts_find(&engine->receipts, player->receipts, (uint32_t)seq) : NULL;
+    if (receipt == NULL)
+        return;
+    adjustment->seq = receipt->seq;
+    adjustment->treasure = receipt->treasure;
+}
+
+uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        struct engine_audit list[ENGINE_NOTICES_MAX])
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    if (known == NULL || !known->corrected || known->erased)
         return 0;
-    const uint32_t count =
-        newest(engine, players_slot(&engine->players, known), references, ret_all);
-    for (uint32_t i = 0; i < count; i++)
-        fill(engine, references[i], &list[i]);
-    return count;
+    struct newest_corrections newest = {.filter = is_notice, .capacity = ENGINE_NOTICES_MAX};
+    find_newest(engine, known, &newest);
+    for (uint32_t i = 0; i < newest.count; i++) {
+        struct engine_audit *notice = &list[i];
+        fill(engine, newest.list[newest.count - 1 - i], notice);
+        if (notice->kind == CORRECTION_ADJUST)
+            link_to_photo(engine, known, notice);
+        const struct reason given = notice->reason;
+        const enum status status = reason_set(&notice->reason, given.shown ? given.text : "", "");
+        CHECK(status == STATUS_OK);
+        notice->key = (struct name){""};
+    }
+    return newest.count;
 }
 
 uint32_t engine_audit_count(const struct engine *engine, uint16_t hunt,
                             const struct player_id *player)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
-    uint32_t references[ENGINE_AUDIT_MAX], all = 0;
+    struct newest_corrections newest = {.filter = is_audited, .capacity = 1};
     if (known != NULL)
-        (void)newest(engine, players_slot(&engine->players, known), references, &all);
-    return all;
+        find_newest(engine, known, &newest);
+    return newest.all;
 }

@@ -128,6 +128,7 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         ret_page->score_hlc = known->score_hlc;
         ret_page->last_seq = window_last(&known->window, moment->rules);
         ret_page->reactions = known->reactions;
+        ret_page->corrected = known->corrected;
         list_claims(engine, known, ret_page);
     }
     const struct hunt_state *played = engine_hunt(engine, hunt);
@@ -150,6 +151,21 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         list_steps(&itinerary, ret_page);
     if (known != NULL && known->attempted)
         list_held_tips(engine, &itinerary, ret_page);
+}
+
+uint32_t engine_earned(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                       struct engine_earned *list, uint32_t capacity)
+{
+    const struct player *known = players_find(&engine->players, hunt, player);
+    const struct receipt *receipt =
+        receipts_at(&engine->receipts, known != NULL ? known->receipts : 0);
+    uint32_t count = 0;
+    for (; receipt != NULL && count < capacity;
+         receipt = receipts_at(&engine->receipts, receipt->next)) {
+        if (receipt_counts(receipt) && receipt->points > 0)
+            list[count++] = (struct engine_earned){receipt->treasure, receipt->points};
+    }
+    return count;
 }
 
 struct attempts_made engine_attempts_made(const struct engine *engine, const struct player *player,

@@ -342,11 +342,16 @@ static bool take_correction(struct engine *engine, struct reader *reader)
     const uint8_t kind = take_u8(reader);
     const bool backdated = (kind & CORRECTED_AS_OF_BIT) != 0;
     corrected.as_of = backdated ? take_u64(reader) : 0;
-    corrected.kind = kind & (uint8_t)~(CORRECTED_ROLE_BITS | CORRECTED_AS_OF_BIT);
+    corrected.kind =
+        kind & (uint8_t)~(CORRECTED_ROLE_BITS | CORRECTED_AS_OF_BIT | CORRECTED_SHOWN_BIT);
+    corrected.shown = (kind & CORRECTED_SHOWN_BIT) != 0;
     corrected.role = (kind & CORRECTED_ROLE_BITS) >> CORRECTED_ROLE_SHIFT;
     corrections_append(&engine->corrections, &corrected);
     if (corrected.role >= AUTHOR_ROLES ||
         (corrected.role != AUTHOR_UNKNOWN && engine->rules < LEVEL_ROLES))
+        return false;
+    if (corrected.shown &&
+        (engine->rules < LEVEL_SHOW_REASON || !correction_reaches_player(corrected.kind)))
         return false;
     if (backdated && (engine->rules < LEVEL_AS_OF || corrected.kind != CORRECTION_GRANT ||
                       corrected.as_of == 0 || corrected.as_of >= corrected.hlc))

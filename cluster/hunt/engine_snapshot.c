@@ -329,6 +329,7 @@ static void put_correction(struct writer *writer, const void *element)
     put_u32(writer, corrected->undone);
     put_u32(writer, corrected->text);
     put_u8(writer, (uint8_t)(corrected->kind | corrected->role << CORRECTED_ROLE_SHIFT |
+                             (corrected->shown ? CORRECTED_SHOWN_BIT : 0) |
                              (corrected->as_of != 0 ? CORRECTED_AS_OF_BIT : 0)));
     if (corrected->as_of != 0)
         put_u64(writer, corrected->as_of);

@@ -37,7 +37,7 @@
  *   decision    u64 hlc, u64 log index, u32 of, u8 kind
  *   correction  u64 hlc, u32 player, u32 of, i32 points, u32 undone, u32 text, u8 kind (from
  *               LEVEL_ROLES, plus 16 times the author's role; from LEVEL_AS_OF, plus 64 if u64
- *               as_of follows)
+ *               as_of follows; from LEVEL_SHOW_REASON, plus 8 if the reason is shown)
  *   text        one byte of the corrections' texts
  *
  * From level 12, and without a length in the head, so that a range without any has no trace of

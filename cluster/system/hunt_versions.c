@@ -109,6 +109,12 @@ static bool has_ended(const struct hunt *hunt, const struct definition *definiti
            hunt_phase(definition, paused_at_ms, (int64_t)(epoch * epoch_ms)) == PHASE_ENDED;
 }
 
+bool hunt_has_ended(const struct hunt *hunt, uint32_t epoch_ms, uint64_t epoch)
+{
+    const struct hunt_version *version = hunt_active_in(hunt, epoch);
+    return version != NULL && has_ended(hunt, version->definition, epoch_ms, epoch);
+}
+
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next)
 {
     const struct hunt_version *newest = hunt_newest_active(hunt);

@@ -21,6 +21,9 @@ bool hunt_versions_opened(const struct hunt *hunt, uint64_t epoch, int64_t now_m
  * `listed: false`. False once a deleted hunt's versions are discarded. */
 bool hunt_versions_listed(const struct hunt *hunt, uint64_t epoch);
 
+/* Returns true if the hunt has ended by the start of `epoch`, under the version active in it. */
+bool hunt_has_ended(const struct hunt *hunt, uint32_t epoch_ms, uint64_t epoch);
+
 /* Returns true if results that count the claims of all epochs before `settled_next` are the hunt's
  * final ones: it had ended by then (hunt/phase.h), under every version that a range may still have
  * used. It is for boards from below LEVEL_ENDED_LISTS, and only as current as this state. */

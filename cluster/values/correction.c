@@ -6,6 +6,17 @@
 #include "cluster/base/check.h"
 #include "cluster/values/record.h"
 
+const char *correction_type_name(enum correction_kind kind)
+{
+    static const char *const names[CORRECTION_KINDS] = {
+        [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
+        [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
+        [CORRECTION_VOID] = "voided",     [CORRECTION_GRANT] = "granted",
+    };
+    CHECK(kind > 0 && kind < CORRECTION_KINDS);
+    return names[kind];
+}
+
 const char *author_role_name(enum author_role role)
 {
     static const char *const names[AUTHOR_ROLES] = {
@@ -14,17 +25,20 @@ const char *author_role_name(enum author_role role)
     return names[role];
 }
 
-/* A flag shares its byte with the author's role. */
+#define SHOWN_BIT 8
+
+/* A flag shares its byte with the author's role and SHOWN_BIT. */
 static void put_flag(struct writer *writer, bool flag, const struct reason *reason)
 {
-    put_u8(writer, (uint8_t)(reason->role << 1 | flag));
+    put_u8(writer, (uint8_t)((reason->shown ? SHOWN_BIT : 0) | reason->role << 1 | flag));
 }
 
 static bool take_flag(struct reader *reader, bool *ret_flag, struct reason *reason)
 {
     const uint8_t byte = take_u8(reader);
     *ret_flag = (byte & 1) != 0;
-    reason->role = byte >> 1;
+    reason->shown = (byte & SHOWN_BIT) != 0;
+    reason->role = (uint8_t)((byte & ~SHOWN_BIT) >> 1);
     return reason->role < AUTHOR_ROLES;
 }
 
@@ -41,6 +55,8 @@ enum status reason_set(struct reason *reason, const char *text, const char *by)
 
 uint32_t correction_level(const struct correction *correction)
 {
+    if (correction->reason.shown)
+        return LEVEL_SHOW_REASON;
     if (correction->kind != CORRECTION_GRANT)
         return LEVEL_CORRECTIONS;
     return correction->as_of != 0 ? LEVEL_AS_OF : LEVEL_GRANTS;
@@ -144,6 +160,9 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
         !reason_decode(&correction.reason, &reader) ||
         (correction.reason.role != AUTHOR_UNKNOWN && record->rules < LEVEL_ROLES))
         return false;
+    if (correction.reason.shown &&
+        (record->rules < LEVEL_SHOW_REASON || !correction_reaches_player(correction.kind)))
+        return false;
     correction.limited = correction.kind == CORRECTION_UNBAN &&
                          record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
     if (correction.limited)
@@ -178,7 +197,7 @@ bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t byt
     struct ban_joined ban = {.from = take_u64(&reader)};
     ban.before = take_u64(&reader);
     if (!take_flag(&reader, &ban.dry_run, &ban.reason) || !reason_decode(&ban.reason, &reader) ||
-        !reader_done(&reader))
+        ban.reason.shown || !reader_done(&reader))
         return false;
     *ret_ban = ban;
     return true;

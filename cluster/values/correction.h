@@ -4,7 +4,8 @@
  *
  * The body of the record (little-endian):
  *
- *   u8 undo flag (GRANT: skip), 0 or 1; from LEVEL_ROLES, plus twice the author's role
+ *   u8 undo flag (GRANT: skip), 0 or 1; from LEVEL_ROLES, plus twice the author's role;
+ *      from LEVEL_SHOW_REASON, plus 8 if the reason is shown (ADJUST, VOID and GRANT only)
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
  *   GRANT: u8 length, the treasure's id
@@ -36,6 +37,10 @@ enum correction_kind {
     CORRECTION_KINDS,
 };
 
+/* Returns the kind's `type` in the API: that of its event, except that a grant's event is `found`.
+ */
+const char *correction_type_name(enum correction_kind kind);
+
 /* Whose token authorised a change. The values are stored and are never reused. */
 enum author_role {
     AUTHOR_UNKNOWN = 0, /* recorded below LEVEL_ROLES */
@@ -51,6 +56,7 @@ const char *author_role_name(enum author_role role);
  * UTF-8; "" if not given. */
 struct reason {
     uint8_t role; /* enum author_role */
+    bool shown;   /* the player sees `text`; from LEVEL_SHOW_REASON */
     uint8_t text_bytes, by_bytes;
     char text[REASON_BYTES_MAX + 1];
     char by[REASON_BY_BYTES_MAX + 1];
@@ -59,7 +65,7 @@ struct reason {
 /* Reads both texts with take_string. Returns false if the reader has failed. */
 bool reason_decode(struct reason *reason, struct reader *reader);
 
-/* Copies both texts, and clears the role. Returns STATUS_INVALID if one is too long. */
+/* Copies both texts, and clears the rest. Returns STATUS_INVALID if one is too long. */
 MUST_USE enum status reason_set(struct reason *reason, const char *text, const char *by);
 
 struct correction {
@@ -75,6 +81,12 @@ struct correction {
     bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
     uint32_t places; /* with `limited`: the range's join quota */
 };
+
+/* Returns true if players are told of corrections of this kind, so their reasons can be shown. */
+static inline bool correction_reaches_player(unsigned kind)
+{
+    return kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || kind == CORRECTION_GRANT;
+}
 
 /* Returns the level that the correction requires. */
 uint32_t correction_level(const struct correction *correction);

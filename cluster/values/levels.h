@@ -114,5 +114,6 @@
 /* Level 14. */
 #define LEVEL_LATE_PAUSES 14 /* a pause that a range logs after the end holds nothing there */
 #define LEVEL_LINK_PROBES 14 /* of peers only: bulk connections are probed */
+#define LEVEL_SHOW_REASON 14 /* a correction's reason can be shown to its player */
 
 #endif

@@ -53,6 +53,7 @@ const struct argp_option ctl_options[] = {
          "how the right choice is given: text, letter, number1, number0, marks or any"),
     LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
+    LONG(SHOW_REASON, "show-reason", NULL, "Show the reason to the player too (needs level 14)"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
     SHORT(YES, 'y', "yes", NULL, "Do not ask for confirmation"),
     LONG(WAIT, "wait", NULL,
@@ -256,16 +257,17 @@ const struct ctl_command_info ctl_commands[] = {
                 "as +02:00. Shows the number of players before asking for confirmation."},
     {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
     {"grant", "HUNT PLAYER TREASURE", ctl_grant, 3, 3, "Count a treasure as found",
-     TAKES(SKIP) | LOGGED,
+     TAKES(SKIP) | LOGGED | TAKES(SHOW_REASON),
      .details =
          "The player gets its points and moves on, wherever they are on the route. Repeating "
          "it changes nothing, and `void` undoes it. For a limited treasure, see `pass-on`."},
-    {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points", LOGGED,
+    {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points",
+     LOGGED | TAKES(SHOW_REASON),
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
     {"withdraw", "HUNT PLAYER KEY", ctl_withdraw, 3, 3, "Withdraw an adjustment",
      .options = LOGGED},
     {"void", "HUNT PLAYER SEQ", ctl_void, 3, 3, "Void a find or a win permanently",
-     .options = LOGGED | TAKES(YES)},
+     .options = LOGGED | TAKES(SHOW_REASON) | TAKES(YES)},
     {"pass-on", "HUNT PLAYER TREASURE", ctl_pass_on, 3, 3,
      "Void an award, and give it to the runner-up", LOGGED | TAKES(YES),
      .details = "PLAYER is the winner. The runner-up has the earliest lost claim, is neither "

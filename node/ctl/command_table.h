@@ -41,6 +41,7 @@ enum ctl_option {
     CTL_KEY,
     CTL_SKIP,
     CTL_REASON,
+    CTL_SHOW_REASON,
     CTL_BY,
     CTL_YES,
     CTL_WAIT,

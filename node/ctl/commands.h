@@ -47,6 +47,7 @@ struct ctl_arguments {
     bool yes;                /* skip the confirmation */
     bool extend;             /* resume */
     bool skip;               /* grant */
+    bool show_reason;        /* adjust, void, grant */
     const char *reason, *by; /* for the log; optional */
 };
 

@@ -85,12 +85,14 @@ static bool confirm(struct ctl *ctl, const struct ctl_arguments *arguments, cons
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* Returns a request body with --reason and --by, or NULL if out of memory. */
+/* Returns a request body with --reason, --show-reason and --by, or NULL if out of memory. */
 static json_t *new_body(const struct ctl_arguments *arguments)
 {
     json_t *body = json_object();
     if (arguments->reason != NULL)
         (void)json_object_set_new(body, "reason", json_string(arguments->reason));
+    if (arguments->show_reason)
+        (void)json_object_set_new(body, "show_reason", json_true());
     if (arguments->by != NULL)
         (void)json_object_set_new(body, "by", json_string(arguments->by));
     return body;

@@ -66,6 +66,8 @@ static void check_options(const struct options *options, struct argp_state *stat
         argp_error(state, "--columns %s", plan_check_columns(arguments->plan.columns));
     if (command->run == ctl_import_hunt && plan_check_key(arguments->key) != NULL)
         argp_error(state, "--key %s", plan_check_key(arguments->key));
+    if (arguments->show_reason && arguments->reason == NULL)
+        argp_error(state, "--show-reason requires --reason TEXT");
     check_text(arguments->reason, "--reason", state);
     check_text(arguments->by, "--by", state);
 }
@@ -118,6 +120,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_EXTEND] = &arguments->extend,
         [CTL_FOLLOW] = &arguments->follow,
         [CTL_SKIP] = &arguments->skip,
+        [CTL_SHOW_REASON] = &arguments->show_reason,
         [CTL_YES] = &arguments->yes,
         [CTL_WAIT] = &arguments->wait,
         [CTL_FORCE] = &arguments->force,

@@ -85,6 +85,8 @@ static void write_whole(struct json_text *text, const struct event_labels *label
     if (event->texts == NULL)
         return;
     write_text(text, "reason", event->texts->reason.text);
+    if (event->texts->reason.shown)
+        json_text_add_bool(text, "show_reason", true);
     write_text(text, "by", event->texts->reason.by);
 }
 

@@ -9,6 +9,7 @@
 #include <utf8proc.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/hash.h"
 #include "node/hunts/joiners.h"
 
 #define RIGHT_TO_LEFT_OVERRIDE 0x202e
@@ -151,4 +152,21 @@ enum status player_name_read(struct player_name *ret_name, const char *text,
     const enum status status = set_if_valid(ret_name, normalised, ret_fault);
     free(normalised);
     return status;
+}
+
+uint64_t player_name_hash(const struct player_name *name)
+{
+    /* No character expands to more than six code points for each of its bytes, as U+FDFA does. */
+    utf8proc_int32_t points[6 * PLAYER_NAME_BYTES_MAX];
+    const utf8proc_ssize_t capacity = sizeof points / sizeof points[0];
+    const utf8proc_ssize_t count =
+        utf8proc_decompose((const utf8proc_uint8_t *)name->text, 0, points, capacity,
+                           UTF8PROC_NULLTERM | UTF8PROC_DECOMPOSE | UTF8PROC_COMPAT |
+                               UTF8PROC_CASEFOLD | UTF8PROC_IGNORE);
+    size_t kept = 0;
+    for (utf8proc_ssize_t i = 0; i < count && i < capacity; i++) {
+        if (points[i] != ' ')
+            points[kept++] = points[i];
+    }
+    return kept > 0 ? hash_bytes(points, kept * sizeof points[0]) : 0;
 }

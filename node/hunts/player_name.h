@@ -28,4 +28,9 @@ struct name_fault {
 MUST_USE enum status player_name_read(struct player_name *ret_name, const char *text,
                                       struct name_fault *ret_fault);
 
+/* Returns a hash that is equal for names that differ only in case, spaces, invisible characters or
+ * compatibility forms such as full-width letters. It is 0 for no name. It depends on the machine's
+ * Unicode version, so it must not be stored or sent. */
+uint64_t player_name_hash(const struct player_name *name);
+
 #endif

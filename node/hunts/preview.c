@@ -20,6 +20,7 @@ struct preview {
     struct moment moment; /* of the last action or settlement */
     struct query_reply reply;
     struct open_treasure open[TREASURES_MAX], locked[TREASURES_MAX];
+    struct engine_earned earned[TREASURES_MAX];
 };
 
 /* --- Time */
@@ -242,6 +243,9 @@ const struct query_reply *preview_player(struct preview *preview)
     answer->settled = engine_settled_through(preview->engine, &answer->settled_through);
     describe(preview, answer->page.open, answer->page.open_count, preview->open);
     describe(preview, answer->page.locked, answer->page.locked_count, preview->locked);
+    answer->earned_count =
+        engine_earned(preview->engine, HUNT, player, preview->earned, TREASURES_MAX);
+    answer->earned = preview->earned;
     answer->open = preview->open;
     answer->locked = preview->locked;
     return &preview->reply;

@@ -572,6 +572,67 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/name-check:
+    post:
+      operationId: checkName
+      tags: [players]
+      summary: Check, before joining, whether another player has a name
+      description: |
+        Names need not be unique, so this is only advice for a join form: on any response but 200, join anyway. It
+        stores and reserves nothing. The code is checked and throttled as for joining, and whoever has it can test names.
+
+        Case, spaces, invisible characters and full-width forms are ignored; accents and punctuation are not. Banned and
+        erased players are left out. In a hunt of more than 1000 players, and below level 13, nothing is searched and
+        `taken` is false. Concurrent checks share one search, and may wait 200 ms for it.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      x-access: anyone with the join code
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/NameCheckRequest" }
+            example: { name: Anna, code: HAFEN }
+      responses:
+        "200":
+          description: The result.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/NameCheck" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "403":
+          description: The join code is wrong (`wrong_code`), the hunt has no `join` (`no_join`), or it has ended or takes no new players (`join_closed`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The name is not allowed (`invalid_name`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/NameProblem" } }
+        "429":
+          description: Too many attempts (`too_many_joins`). The limits are those of joining, and a check counts as a join.
+          headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/enter:
     post:
       operationId: enter
@@ -944,7 +1005,7 @@ paths:
       requestBody:
         required: false
         content:
-          application/json: { schema: { $ref: "#/components/schemas/Reason" } }
+          application/json: { schema: { $ref: "#/components/schemas/Void" } }
       responses:
         "200":
           description: The updated receipt.
@@ -4060,6 +4121,19 @@ components:
         token: { $ref: "#/components/schemas/PlayerToken" }
         last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
     PlayerToken: { type: string, pattern: "^p1\\.[A-Za-z0-9_-]{48}$", description: The bearer token of a player who has joined a hunt. }
+    NameCheckRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: { type: string, description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
+        code: { type: [string, "null"], description: As in `JoinRequest`. }
+    NameCheck:
+      type: object
+      additionalProperties: false
+      required: [taken]
+      properties:
+        taken: { type: boolean, description: A player of the hunt has this name. }
     EnterRequest:
       type: object
       additionalProperties: false
@@ -4116,10 +4190,12 @@ components:
         lost: [last_seq]
         titles: [last_seq]
         places: [last_seq]
+        points: [last_seq]
         how: [last_seq]
         after: [last_seq]
         tips: [last_seq]
         vouchers: [last_seq]
+        decisions: [last_seq]
         open: [last_seq]
         remaining: [last_seq]
         reactions: [last_seq]
@@ -4146,6 +4222,12 @@ components:
           minProperties: 1
           propertyNames: { $ref: "#/components/schemas/Id" }
           additionalProperties: { $ref: "#/components/schemas/DisplayPoint" }
+        points:
+          type: object
+          description: The points that the player got for the treasures in `found` and `won`, by ID. Those worth 0 are left out, and so are adjustments. During a freeze, callers without a token do not get it.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { type: integer, minimum: 1 }
         how:
           type: object
           description: The treasures in `found` that were skipped, failed or granted, by ID. Absent if there are none.
@@ -4179,6 +4261,12 @@ components:
           description: One for each treasure in `won` that has `voucher`. Only the player's own token and trusted callers get it.
           minItems: 1
           items: { $ref: "#/components/schemas/Voucher" }
+        decisions:
+          type: array
+          description: The organiser's latest decisions about the player, newest first. Only the player's own token and trusted callers get it. Absent if there are none, and for an erased player.
+          minItems: 1
+          maxItems: 16
+          items: { $ref: "#/components/schemas/Decision" }
         remaining:
           $ref: "#/components/schemas/Count"
           description: |
@@ -4208,6 +4296,27 @@ components:
         treasure: { $ref: "#/components/schemas/Id" }
         code: { $ref: "#/components/schemas/VoucherCode" }
         collected_ms: { type: integer, minimum: 1, description: "When the prize was handed over: the time of the player's adjustment with the key `handed-` and the treasure's ID, unless it is withdrawn." }
+    Decision:
+      description: |
+        A correction as its player sees it. Bans, withdrawals, withdrawn adjustments and those of 0 points are left out,
+        as is the void within a grant that replaces a find. Responses with decisions are `private` to caches.
+      type: object
+      additionalProperties: false
+      required: [type, points, time_ms]
+      properties:
+        type: { enum: [adjusted, voided, granted] }
+        points: { type: integer, description: "The change in the player's points: negative for a deduction or a void. A granted prize earns them only if it is won.", minimum: -1000000, maximum: 1000000 }
+        time_ms: { $ref: "#/components/schemas/Count" }
+        seq: { $ref: "#/components/schemas/Quoted", description: "Of the claim that was voided or granted, or that an adjustment with the key `photo-SEQ` is for." }
+        treasure: { $ref: "#/components/schemas/Id", description: Of that claim. }
+        reason: { type: string, description: Only if the correction was sent with `show_reason`., minLength: 1, maxLength: 200 }
+    Void:
+      type: object
+      additionalProperties: false
+      properties:
+        reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
+        by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Grant:
       type: object
       additionalProperties: false
@@ -4215,6 +4324,7 @@ components:
         skip: { type: [boolean, "null"], default: false, description: "Count the treasure as skipped, for no points." }
         as_of: { type: [string, "null"], pattern: "^[0-9]+$", description: "The `hlc` of the player's lost claim in `finders`, or of their entry in `wrong-answers`." }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Reason:
       description: The reason for a correction, and its author.
@@ -4248,6 +4358,7 @@ components:
       properties:
         points: { type: integer, minimum: -1000000, maximum: 1000000 }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
     Ban:
       type: object
@@ -4294,6 +4405,7 @@ components:
         treasure: { $ref: "#/components/schemas/Id" }
         title: { $ref: "#/components/schemas/TreasureTitle" }
         reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
+        show_reason: { const: true, description: The reason was sent with `show_reason`. }
         by: { type: string, description: "Who made the correction, in their own words.", minLength: 1, maxLength: 40 }
         role: { enum: [administrator, organiser], description: Whose token made it. Absent if it was made below level 12. }
         range: { $ref: "#/components/schemas/Count" }
@@ -4366,6 +4478,7 @@ components:
         welcome: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
         farewell: { description: "At most 2000 bytes.", type: string, maxLength: 2000 }
         teams: { description: "Pages say \"team\" instead of \"player\".", type: boolean, default: false }
+        emblems: { description: "The picture beside each name: an animal, or the name's initials.", enum: [animals, initials], default: animals }
         privacy: { description: "The organiser's privacy notice. Requires level 13.", $ref: "#/components/schemas/WebLink" }
     Map:
       description: "The players' map. `picture` requires `bounds`, and `tiles` a `geo` hunt."
@@ -4766,6 +4879,7 @@ components:
         claim_hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the winning claim. }
         uncertainty_us: { $ref: "#/components/schemas/Count" }
         reason: { type: string, minLength: 1, maxLength: 200 }
+        show_reason: { const: true, description: The reason was sent with `show_reason`. }
         by: { type: string, minLength: 1, maxLength: 40 }
       allOf:
         - if: { required: [how] }
@@ -4790,6 +4904,8 @@ components:
           else: { properties: { was_hash: false } }
         - if: { properties: { type: { enum: [found, pending, won, lost, erased] } } }
           then: { properties: { reason: false, by: false } }
+        - if: { required: [show_reason] }
+          then: { properties: { type: { enum: [voided, adjusted] } } }
 
     # Hunts.
     HuntMembers:

@@ -45,6 +45,8 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/join",
      .post = {routes_join_hunt, .access = ACCESS_JOIN_CODE, .sheds = true,
               .share = SHARE_COMMANDS}},
+    {"/v1/hunts/{hunt}/name-check",
+     .post = {routes_check_name, .access = ACCESS_JOIN_CODE, .sheds = true}},
     {"/v1/enter",
      .post = {routes_enter, .access = ACCESS_PUBLIC, .sheds = true, .needs_cluster = true}},
     {"/v1/hunts/{hunt}/players/{player}/token",

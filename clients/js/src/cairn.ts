@@ -100,6 +100,10 @@ export interface Player {
   after?: Record<string, string>;
   tips?: Record<string, { cost: number; text: string }[]>;
   vouchers?: { treasure: string; code: string; collected_ms?: number }[];
+  /** What the treasures in `found` and `won` have earned, by id, unless that is 0. */
+  points?: Record<string, number>;
+  /** The organiser's latest decisions, newest first. */
+  decisions?: Decision[];
   reactions?: Record<string, number>;
   /** The highest `seq` so far. A concurrent call may take the next one, so let claimNext() choose. */
   last_seq: string;
@@ -152,6 +156,15 @@ export interface Joined {
   last_seq: string;
 }
 
+export interface Decision {
+  type: "adjusted" | "voided" | "granted";
+  points: number; // negative if they are taken away
+  time_ms: number;
+  seq?: string; // this and `treasure`: of the claim that it is about
+  treasure?: string;
+  reason?: string; // only if the organiser chose to show it
+}
+
 export type Play = "open" | "paused";
 
 /** The hunt's public description. */
@@ -191,7 +204,15 @@ export interface Info {
   photo_days?: number;
   display?: {
     language?: string;
-    look?: { colour?: string; logo?: string; welcome?: string; farewell?: string; teams?: boolean; privacy?: string };
+    look?: {
+      colour?: string;
+      logo?: string;
+      welcome?: string;
+      farewell?: string;
+      teams?: boolean;
+      emblems?: "animals" | "initials";
+      privacy?: string;
+    };
     map?: { picture?: string; bounds?: Point[]; tiles?: boolean };
     solutions?: string;
   };
@@ -272,6 +293,7 @@ export interface HuntEvent {
   uncertainty_us?: number;
   key?: string;
   reason?: string;
+  show_reason?: true;
   by?: string;
 }
 

@@ -151,7 +151,8 @@ Named = TypedDict("Named", {"player": str, "name": str})
 
 Point = TypedDict("Point", {"x": int, "y": int, "lat": float, "lon": float}, total=False)
 Look = TypedDict("Look", {
-    "colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool, "privacy": str}, total=False)
+    "colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool, "emblems": str, "privacy": str},
+    total=False)
 Map = TypedDict("Map", {"picture": str, "bounds": List[Point], "tiles": bool}, total=False)
 HuntDisplay = TypedDict("HuntDisplay", {"language": str, "look": Look, "map": Map, "solutions": str}, total=False)
 Rate = TypedDict("Rate", {"claims": int, "per_ms": int})
@@ -197,19 +198,23 @@ OpenTreasure = TypedDict("OpenTreasure", {
     "choices": List[str], "tries_left": int, "wrong_cost": int, "tips": List[Tip], "skip": bool, "x": int, "y": int,
     "lat": float, "lon": float, "radius": int, "input": str, "step": int, "photo": PhotoTask}, total=False)
 Voucher = TypedDict("Voucher", {"treasure": Required[str], "code": Required[str], "collected_ms": int}, total=False)
+Decision = TypedDict("Decision", {
+    "type": Required[str], "points": Required[int], "time_ms": Required[int], "seq": str, "treasure": str,
+    "reason": str}, total=False)
 Player = TypedDict("Player", {
     "player": Required[str], "score": Required[str], "epoch": Required[str], "name": str, "banned": bool, "rank": int,
     "rank_epoch": str, "found": List[str], "pending": List[str], "won": List[str], "lost": List[str],
     "titles": Dict[str, str], "places": Dict[str, Point], "how": Dict[str, str], "after": Dict[str, str],
     "vouchers": List[Voucher], "remaining": int, "open": List[OpenTreasure], "last_seq": str,
     "reactions": Dict[str, int], "settled_through_epoch": str, "behind_since_ms": int, "info": HuntInfo,
-    "neighbours": Around, "tips": Dict[str, List[Tip]]}, total=False)
+    "neighbours": Around, "tips": Dict[str, List[Tip]], "points": Dict[str, int], "decisions": List[Decision]},
+    total=False)
 
 Event = TypedDict("Event", {
     "id": Required[str], "type": Required[str], "range": Required[int], "hlc": Required[str], "time_ms": Required[int],
     "log_index": str, "epoch": str, "player": str, "name": str, "seq": str, "treasure": str, "title": str, "how": str,
     "key": str, "was_hash": str, "points": int, "definition_version": int, "place": int, "claim_hlc": str,
-    "uncertainty_us": int, "reason": str, "by": str}, total=False)
+    "uncertainty_us": int, "reason": str, "show_reason": bool, "by": str}, total=False)
 HuntState = TypedDict("HuntState", {
     "play": Required[str], "epoch": Required[str], "paused_since_ms": int, "version": int, "message": str}, total=False)
 Events = TypedDict("Events", {

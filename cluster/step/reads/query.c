@@ -161,6 +161,24 @@ static const uint64_t *find_handovers(struct cluster *cluster, const struct engi
     return list;
 }
 
+/* Says where the player's points come from, in the turn's arena. */
+static void explain_score(struct cluster *cluster, const struct engine *engine,
+                          const struct query *query, struct player_answer *player)
+{
+    const uint32_t held = (uint32_t)player->page.found_count + player->page.won_count;
+    if (held > 0) {
+        struct engine_earned *earned = arena_take(&cluster->arena, held * sizeof *earned);
+        player->earned_count = engine_earned(engine, query->hunt, &query->player, earned, held);
+        player->earned = earned;
+    }
+    if (player->page.corrected) {
+        struct engine_audit *notices =
+            arena_take(&cluster->arena, ENGINE_NOTICES_MAX * sizeof *notices);
+        player->notice_count = engine_notices(engine, query->hunt, &query->player, notices);
+        player->notices = notices;
+    }
+}
+
 static void answer_player(struct cluster *cluster, const struct range_replica *local,
                           const struct query *query)
 {
@@ -198,6 +216,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     player->locked = describe_open(cluster, local, &query->player, &places);
     if (page->won_count > 0)
         player->handed = find_handovers(cluster, engine, query, page);
+    explain_score(cluster, engine, query, player);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);

@@ -18,6 +18,15 @@ static size_t count_points(const char *text)
     return count;
 }
 
+static bool take_flag(const struct request_reading *reading, const json_t *root, const char *name,
+                      bool *ret_flag)
+{
+    const json_t *value = json_member_optional(root, name);
+    *ret_flag = json_is_true(value);
+    return value == NULL || json_is_boolean(value) ||
+           request_refuse_type(reading, name, "true or false");
+}
+
 static bool take_reason(const struct request_reading *reading, const json_t *root,
                         struct reason *ret_reason)
 {
@@ -29,7 +38,7 @@ static bool take_reason(const struct request_reading *reading, const json_t *roo
         return request_refuse_range(reading, "reason", "at most 200 bytes of UTF-8");
     if (count_points(by) > REASON_BY_POINTS_MAX || reason_set(ret_reason, text, by) != STATUS_OK)
         return request_refuse_range(reading, "by", "at most 40 characters");
-    return true;
+    return take_flag(reading, root, "show_reason", &ret_reason->shown);
 }
 
 struct integer_member {
@@ -62,14 +71,6 @@ static bool take_points(const struct request_reading *reading, const json_t *roo
     const bool taken = take_integer(reading, root, &member, &points);
     *ret_points = (int32_t)points;
     return taken;
-}
-
-static bool take_skip(const struct request_reading *reading, const json_t *root, bool *ret_skip)
-{
-    const json_t *value = json_member_optional(root, "skip");
-    *ret_skip = json_is_true(value);
-    return value == NULL || json_is_boolean(value) ||
-           request_refuse_type(reading, "skip", "true or false");
 }
 
 /* A stamp is quoted, because it is too large for a JSON number. */
@@ -105,20 +106,24 @@ static bool read_root(const struct request_reading *reading, json_t *root,
                       struct correction *correction, struct joined_period *ret_period)
 {
     static const char *const plain[] = {"reason", "by"};
-    static const char *const adjustment[] = {"points", "reason", "by"};
+    static const char *const adjustment[] = {"points", "reason", "by", "show_reason"};
+    static const char *const voiding[] = {"reason", "by", "show_reason"};
     static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
-    static const char *const grant[] = {"skip", "as_of", "reason", "by"};
+    static const char *const grant[] = {"skip", "as_of", "reason", "by", "show_reason"};
     struct reason *reason = &correction->reason;
     if (ret_period != NULL)
         return json_object_check(reading, root, period, 4) && take_reason(reading, root, reason) &&
                take_period(reading, root, ret_period);
     if (correction->kind == CORRECTION_ADJUST)
-        return json_object_check(reading, root, adjustment, 3) &&
+        return json_object_check(reading, root, adjustment, 4) &&
                take_reason(reading, root, reason) &&
                take_points(reading, root, &correction->points);
     if (correction->kind == CORRECTION_GRANT)
-        return json_object_check(reading, root, grant, 4) && take_reason(reading, root, reason) &&
-               take_skip(reading, root, &correction->skip) && take_as_of(reading, root, correction);
+        return json_object_check(reading, root, grant, 5) && take_reason(reading, root, reason) &&
+               take_flag(reading, root, "skip", &correction->skip) &&
+               take_as_of(reading, root, correction);
+    if (correction->kind == CORRECTION_VOID)
+        return json_object_check(reading, root, voiding, 3) && take_reason(reading, root, reason);
     return json_object_check(reading, root, plain, 2) && take_reason(reading, root, reason);
 }
 

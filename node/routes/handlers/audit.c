@@ -1,6 +1,5 @@
 /* The audit trail of a player's corrections, with author and reason, for the organiser. A desk sees
  * only the handovers. */
-#include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/handlers/handlers.h"
@@ -10,13 +9,6 @@ struct audit_read {
     uint16_t hunt;
     struct player_id player;
     uint64_t retry_until_ms;
-};
-
-/* The same names as the event types, except that a grant's event is `found`. */
-static const char *const types[CORRECTION_KINDS] = {
-    [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
-    [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
-    [CORRECTION_VOID] = "voided",     [CORRECTION_GRANT] = "granted",
 };
 
 /* Writes the correction's position in the log, and the time from which it applies. */
@@ -33,8 +25,7 @@ static void write_place(struct json_text *text, const struct engine_audit *done,
 static void write_one(struct json_text *text, const struct engine_audit *done,
                       const struct hunt *hunt)
 {
-    CHECK(types[done->kind] != NULL);
-    json_text_add_string(text, "type", types[done->kind]);
+    json_text_add_string(text, "type", correction_type_name(done->kind));
     if (done->kind == CORRECTION_VOID || done->kind == CORRECTION_GRANT) {
         json_text_add_quoted(text, "seq", done->seq);
         /* The range can be ahead of this node's view of the system group. */
@@ -52,6 +43,7 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
         json_text_add_signed(text, "points", done->points);
     routes_write_flag(text, "withdrawn", done->undone);
     routes_write_text(text, "reason", done->reason.text);
+    routes_write_flag(text, "show_reason", done->reason.shown);
     routes_write_text(text, "by", done->reason.by);
     routes_write_text(text, "role", author_role_name(done->reason.role));
 }

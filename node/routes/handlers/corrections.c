@@ -210,6 +210,16 @@ static bool admit_desk(const struct call *call, const struct hunt *hunt,
     return false;
 }
 
+/* It is checked before forwarding, because a leader of an earlier release would answer 400. */
+static bool admit_show_reason(const struct call *call, const struct correction *correction)
+{
+    if (!correction->reason.shown ||
+        cluster_level(node_cluster(call->routes->node)) >= LEVEL_SHOW_REASON)
+        return true;
+    routes_refuse_level(call, "show_reason", "showing a reason to the player", LEVEL_SHOW_REASON);
+    return false;
+}
+
 static void submit(const struct call *call, void *state)
 {
     const struct pending_correction *pending = state;
@@ -248,7 +258,8 @@ static void command(const struct call *call, struct correction *correction)
         return;
     const struct hunt *hunt = routes_path_hunt(call);
     if (hunt == NULL || !admit_desk(call, hunt, correction) || !routes_admit_level(call) ||
-        routes_forward_to_owner(call) || !routes_admit_growth(call))
+        !admit_show_reason(call, correction) || routes_forward_to_owner(call) ||
+        !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
     struct pending_correction pending = {

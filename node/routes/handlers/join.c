@@ -1,5 +1,5 @@
 /* Joining, by players or by an administrator or organiser for them, who can also carry a player
- * over from an earlier run; and reissuing a player's token. */
+ * over from an earlier run; checking a name before joining; and reissuing a player's token. */
 #include <stdio.h>
 #include <string.h>
 
@@ -7,6 +7,7 @@
 
 #include "cluster/base/bytes.h"
 #include "cluster/hunt_numbers.h"
+#include "cluster/system/hunt_versions.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/player_tokens.h"
@@ -23,7 +24,10 @@ struct join_request {
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
     struct player_name name;
+    struct join_attempt attempt;
 };
+
+typedef bool join_parse_fn(const struct call *call, struct join_request *ret_request);
 
 /* Only an administrator or organiser may omit the code. An empty one is not omitted but wrong,
  * because a back end with such a token may pass on what a player has typed. */
@@ -51,15 +55,24 @@ static const struct body_schema join_schema = {
                 {"token", .check = body_check_text}},
 };
 
+static bool take_code(const struct call *call, const json_t *body, struct join_request *ret_request)
+{
+    const char *code = routes_member_text(body, "code");
+    ret_request->has_code = json_object_get(body, "code") != NULL;
+    if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
+        STATUS_OK)
+        ret_request->code = (struct code){""};
+    return ret_request->has_code || may_omit_code(call);
+}
+
 static bool take_key(const struct call *call, const json_t *body, struct join_request *ret_request)
 {
-    const char *key = routes_member_text(body, "key"), *code = routes_member_text(body, "code");
-    ret_request->has_code = json_object_get(body, "code") != NULL;
+    const char *key = routes_member_text(body, "key");
     if (json_object_get(body, "key") == NULL) {
         routes_refuse(call->request, 400, "missing_field", "key", "the field is required");
         return false;
     }
-    if (!ret_request->has_code && !may_omit_code(call))
+    if (!take_code(call, body, ret_request))
         return false;
     if (!player_key_is_valid(key)) {
         routes_refuse(call->request, 422, "invalid_key", "key",
@@ -67,9 +80,6 @@ static bool take_key(const struct call *call, const json_t *body, struct join_re
         return false;
     }
     memcpy(ret_request->key, key, strlen(key) + 1);
-    if (typed_code_read(&ret_request->code, code, strlen(code), &ret_request->code_fault) !=
-        STATUS_OK)
-        ret_request->code = (struct code){""};
     return true;
 }
 
@@ -267,14 +277,12 @@ static void refuse_code(const struct call *call, const struct join_request *requ
 
 /* A node with a stale view charges a wrong code too, because its 503 also tells it from the right
  * one. */
-static bool check_code(const struct call *call, const struct join_attempt *attempt,
-                       const struct hunt *hunt, const struct join_request *request)
+static bool check_code(const struct call *call, const struct hunt *hunt,
+                       const struct join_request *request)
 {
-    if (is_code_of(hunt_entrance(hunt), &request->code)) {
-        join_budget_note_right(call->routes->join_budget, attempt);
+    if (is_code_of(hunt_entrance(hunt), &request->code))
         return true;
-    }
-    join_budget_note_wrong(call->routes->join_budget, attempt);
+    join_budget_note_wrong(call->routes->join_budget, &request->attempt);
     if (cluster_system_current(node_cluster(call->routes->node)) &&
         !is_code_of(hunt_undecided_entrance(hunt), &request->code))
         refuse_code(call, request);
@@ -283,20 +291,27 @@ static bool check_code(const struct call *call, const struct join_attempt *attem
     return false;
 }
 
+/* Counts an admitted request towards the rate of joins. */
+static void charge(const struct call *call, const struct join_request *request)
+{
+    if (request->has_code)
+        join_budget_note_right(call->routes->join_budget, &request->attempt);
+}
+
 /* Parses the request and implements ACCESS_JOIN_CODE. Returns false after replying with an error.
  */
-static bool open_entrance(const struct call *call, const struct hunt *hunt,
+static bool open_entrance(const struct call *call, const struct hunt *hunt, join_parse_fn *parse,
                           struct join_request *ret_request)
 {
     const struct entrance *entrance = find_entrance(call, hunt);
     if (entrance == NULL)
         return false;
-    const struct join_attempt attempt = routes_join_attempt(
-        call, hunt->name.text, strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH);
-    if (!take_request(call, ret_request))
+    ret_request->attempt = routes_join_attempt(call, hunt->name.text,
+                                               strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH);
+    if (!parse(call, ret_request))
         return false;
     if (ret_request->has_code &&
-        !(routes_admit_join(call, &attempt) && check_code(call, &attempt, hunt, ret_request)))
+        !(routes_admit_join(call, &ret_request->attempt) && check_code(call, hunt, ret_request)))
         return false;
     const struct player_keys *keys = routes_player_keys(call);
     if (keys == NULL)
@@ -334,7 +349,10 @@ void routes_join_hunt(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !open_entrance(call, hunt, &wanted) || !routes_admit_growth(call))
+    if (hunt == NULL || !open_entrance(call, hunt, take_request, &wanted))
+        return;
+    charge(call, &wanted);
+    if (!routes_admit_growth(call))
         return;
     const bool by_admin = is_by_admin(call, &wanted);
     const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
@@ -349,6 +367,61 @@ void routes_join_hunt(const struct call *call)
                                       by_admin && !supported, wanted.earlier.generation};
     routes_command_player(call, &command, grant.generation != 0 ? entered_again : entered, &grant,
                           sizeof grant);
+}
+
+/* --- Checking a name */
+
+static bool take_name_check(const struct call *call, struct join_request *ret_request)
+{
+    static const struct body_schema schema = {
+        "one of: name, code", .members = {{"name", body_check_text, .required = true},
+                                          {"code", .check = body_check_text}}};
+    json_t *body = routes_take_object(call, &schema);
+    const bool taken = body != NULL && take_code(call, body, ret_request) &&
+                       routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
+    json_decref(body);
+    return taken;
+}
+
+/* For a join, the player's range decides this. */
+static bool admit_newcomer(const struct call *call, const struct hunt *hunt)
+{
+    const uint32_t epoch_ms = cluster_settings(node_cluster(call->routes->node))->epoch_ms;
+    const uint64_t epoch = node_now(call->routes->node).physical_us / 1000 / epoch_ms;
+    if (hunt_entrance(hunt)->closed)
+        routes_refuse_from(call->request, entry_refusals, STATUS_FORBIDDEN);
+    else if (hunt_has_ended(hunt, epoch_ms, epoch))
+        routes_refuse_from(call->request, entry_refusals, STATUS_ENDED);
+    else
+        return true;
+    return false;
+}
+
+/* A large hunt is not searched, so its joins neither wait for a list nor cause one. A request that
+ * waits is dispatched again, so it is charged only at the end. */
+void routes_check_name(const struct call *call)
+{
+    struct join_request wanted = {.key = ""};
+    const struct hunt *hunt = routes_path_hunt(call);
+    if (hunt == NULL || !open_entrance(call, hunt, take_name_check, &wanted) ||
+        !(is_by_admin(call, &wanted) || admit_newcomer(call, hunt)))
+        return;
+    const bool searches = team_codes_offered(call, hunt);
+    if (searches && !team_codes_await(call, hunt))
+        return;
+    charge(call, &wanted);
+    const enum status status =
+        searches ? team_codes_find_name(call, hunt, &wanted.name) : STATUS_NOT_FOUND;
+    if (status == STATUS_NOT_LEADER) {
+        routes_refuse(call->request, 503, "unavailable", NULL,
+                      "this node cannot check the name at the moment; it is safe to retry");
+        return;
+    }
+    struct json_text text = {0};
+    json_text_object(&text);
+    json_text_add_bool(&text, "taken", status == STATUS_OK);
+    json_text_object_end(&text);
+    routes_reply(call->request, &text);
 }
 
 /* --- Replacing a token */

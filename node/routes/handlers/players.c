@@ -83,8 +83,10 @@ static void reply_page(const struct call *call, const struct page_read *read,
     const struct player_keys *keys = read->trusted ? routes_player_keys(call) : NULL;
     const bool has_vouchers =
         keys != NULL && player_page_write_vouchers(&text, keys, &read->player, &reply->player);
+    const bool has_decisions =
+        read->trusted && player_page_write_decisions(&text, hunt, &reply->player);
     finish_page(call, hunt, &read->player, &text,
-                has_vouchers ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED);
+                has_vouchers || has_decisions ? ROUTES_CACHE_PRIVATE : ROUTES_CACHE_CHECKED);
 }
 
 /* It is current even during a freeze, so it has only what a handover depends on. */

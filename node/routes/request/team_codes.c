@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "node/hunts/player_name.h"
 #include "node/routes/cache/usage.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/forward.h"
@@ -12,9 +13,9 @@
 _Static_assert(TEAM_CODES_PLAYERS_MAX <= QUERY_LIMIT_MAX, "one query can ask for all");
 
 struct coded_team {
-    uint64_t code;
+    uint64_t code, name_hash;
     struct player_id player;
-    uint16_t generation;
+    uint16_t generation; /* 0: no token, and so no code */
 };
 
 /* Whichever waiting request is dispatched next asks for the next page. */
@@ -24,7 +25,7 @@ struct coded_teams {
     struct list_place next;
     bool incomplete;
     uint32_t rows;  /* that were read */
-    uint32_t count; /* of those, the players with a token */
+    uint32_t count; /* of those, the players who are not erased */
     struct coded_team *list;
 };
 
@@ -53,10 +54,10 @@ static void add_page(const struct call *call, const struct hunt *hunt,
     CHECK(page->count <= TEAM_CODES_PLAYERS_MAX - teams->rows);
     for (uint32_t i = 0; i < page->count; i++) {
         const struct list_line *line = &page->lines[i];
-        if (line->generation != 0 && !line->erased)
+        if (!line->erased)
             teams->list[teams->count++] =
                 (struct coded_team){team_code(keys, &hunt->name, &line->player, line->generation),
-                                    line->player, line->generation};
+                                    player_name_hash(&line->name), line->player, line->generation};
     }
     teams->rows += page->count;
     teams->next = page->next;
@@ -116,11 +117,23 @@ enum status team_codes_find(const struct call *call, const struct hunt *hunt, ui
 {
     const struct coded_teams *teams = &call->routes->team_codes->hunts[hunt->number];
     for (uint32_t i = 0; i < teams->count; i++) {
-        if (teams->list[i].code == code) {
+        if (teams->list[i].generation != 0 && teams->list[i].code == code) {
             ret_token->player = teams->list[i].player;
             ret_token->generation = teams->list[i].generation;
             return STATUS_OK;
         }
+    }
+    return teams->incomplete ? STATUS_NOT_LEADER : STATUS_NOT_FOUND;
+}
+
+enum status team_codes_find_name(const struct call *call, const struct hunt *hunt,
+                                 const struct player_name *name)
+{
+    const struct coded_teams *teams = &call->routes->team_codes->hunts[hunt->number];
+    const uint64_t hash = player_name_hash(name);
+    for (uint32_t i = 0; hash != 0 && i < teams->count; i++) {
+        if (teams->list[i].name_hash == hash)
+            return STATUS_OK;
     }
     return teams->incomplete ? STATUS_NOT_LEADER : STATUS_NOT_FOUND;
 }

@@ -1,9 +1,10 @@
-/* node/routes/request/team_codes.h -- The search for the team that has a code (proto/team_code.h).
+/* node/routes/request/team_codes.h -- The search for the team that has a code (proto/team_code.h),
+ * or a name.
  *
- * Codes are not stored, so the node lists a hunt's players and computes theirs. A request uses only
- * a list that was begun after it arrived, so a code works as soon as it is issued, and no longer
- * once it is replaced. Requests that wait share the next list, so that guesses do not each cost a
- * scatter query. Event loop only. */
+ * Codes are not stored and names are not indexed, so the node lists a hunt's players and computes
+ * theirs. A request uses only a list that was begun after it arrived, so a code works as soon as it
+ * is issued, and no longer once it is replaced. Requests that wait share the next list, so that
+ * guesses do not each cost a scatter query. Event loop only. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_TEAM_CODES_H
 #define CAIRN_NODE_ROUTES_REQUEST_TEAM_CODES_H
 
@@ -28,5 +29,9 @@ bool team_codes_await(const struct call *call, const struct hunt *hunt);
  * code. STATUS_NOT_LEADER: the same, but the list is incomplete or stale. */
 MUST_USE enum status team_codes_find(const struct call *call, const struct hunt *hunt,
                                      uint64_t code, struct player_token *ret_token);
+
+/* Searches that list for a name, as player_name_hash() compares it. Returns the same statuses. */
+MUST_USE enum status team_codes_find_name(const struct call *call, const struct hunt *hunt,
+                                          const struct player_name *name);
 
 #endif

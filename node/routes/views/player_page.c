@@ -197,6 +197,16 @@ static void add_tips(struct claimed_map *map, const struct player_answer *answer
     }
 }
 
+static void add_points(struct claimed_map *map, const struct player_answer *answer)
+{
+    for (uint32_t i = 0; i < answer->earned_count; i++) {
+        if (answer->earned[i].treasure >= map->names->count)
+            continue;
+        map_key(map, &map->names->names[answer->earned[i].treasure]);
+        json_text_number(map->text, answer->earned[i].points);
+    }
+}
+
 static void write_claimed(struct json_text *text, const struct hunt *hunt,
                           const struct player_answer *answer)
 {
@@ -218,6 +228,9 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
     map.key = "places";
     add_places(&map, page->found, page->found_count);
     add_places(&map, page->won, page->won_count);
+    map_end(&map);
+    map.key = "points";
+    add_points(&map, answer);
     map_end(&map);
     map.key = "how";
     for (uint16_t i = 0; i < page->found_count; i++)
@@ -309,6 +322,30 @@ void player_page_write_solutions(struct json_text *text, const struct player_ans
         json_text_object_end(text);
     }
     json_text_array_end(text);
+}
+
+bool player_page_write_decisions(struct json_text *text, const struct hunt *hunt,
+                                 const struct player_answer *answer)
+{
+    if (answer->notice_count == 0)
+        return false;
+    json_text_add_array(text, "decisions");
+    for (uint32_t i = 0; i < answer->notice_count; i++) {
+        const struct engine_audit *notice = &answer->notices[i];
+        json_text_object(text);
+        json_text_add_string(text, "type", correction_type_name(notice->kind));
+        json_text_add_signed(text, "points", notice->points);
+        json_text_add_number(text, "time_ms", hlc_us(notice->hlc) / 1000);
+        if (notice->seq != 0)
+            json_text_add_quoted(text, "seq", notice->seq);
+        /* The range can be ahead of this node's view of the system group. */
+        if (notice->seq != 0 && notice->treasure < hunt->names.count)
+            json_text_add_string(text, "treasure", hunt->names.names[notice->treasure].text);
+        routes_write_text(text, "reason", notice->reason.text);
+        json_text_object_end(text);
+    }
+    json_text_array_end(text);
+    return true;
 }
 
 bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,

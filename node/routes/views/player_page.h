@@ -12,8 +12,10 @@
 void player_page_write(struct json_text *text, const struct hunt *hunt,
                        const struct player_id *player, const struct query_reply *reply,
                        bool hide_open);
-/* Only for the player and trusted callers. Returns false if there is none, and nothing is written.
- */
+/* These are only for the player and trusted callers. They return false if there is none, and write
+ * nothing. */
+bool player_page_write_decisions(struct json_text *text, const struct hunt *hunt,
+                                 const struct player_answer *answer);
 bool player_page_write_vouchers(struct json_text *text, const struct player_keys *keys,
                                 const struct player_id *player, const struct player_answer *answer);
 /* Writes the first answer of each of the player's questions. The answer must have a definition. */

@@ -125,6 +125,9 @@ namespace Cairn.Client
         /// <summary>The reason for a correction.</summary>
         public string? Reason => Json["reason"].AsString();
 
+        /// <summary>Whether the player is shown that reason.</summary>
+        public bool ShowReason => Json["show_reason"].AsBoolean() ?? false;
+
         /// <summary>The author of a correction.</summary>
         public string? By => Json["by"].AsString();
     }

@@ -51,6 +51,9 @@ namespace Cairn.Client
 
         /// <summary>Whether to say "team" instead of "player".</summary>
         public bool Teams => Json["teams"].AsBoolean() ?? false;
+
+        /// <summary>The picture beside each name: <c>animals</c> or <c>initials</c>.</summary>
+        public string Emblems => Json["emblems"].AsString() ?? "animals";
     }
 
     /// <summary>The players' map.</summary>

@@ -16,10 +16,12 @@ namespace Cairn.Client
             Lost = ReadList("lost", ReadString);
             Titles = ReadMap("titles", ReadString);
             Places = ReadMap("places", item => new MapPoint(item));
+            Points = ReadMap("points", ReadInt64);
             How = ReadMap("how", ReadString);
             After = ReadMap("after", ReadString);
             Tips = ReadMap<IReadOnlyList<Tip>>("tips", list => list.Items.Select(item => new Tip(item)).ToArray());
             Vouchers = ReadList("vouchers", item => new Voucher(item));
+            Decisions = ReadList("decisions", item => new Decision(item));
             Open = ReadList("open", item => new OpenTreasure(item));
             Reactions = ReadMap("reactions", ReadInt64);
             Info = ReadObject("info", item => new HuntInfo(item));
@@ -62,6 +64,9 @@ namespace Cairn.Client
         /// <summary>The positions of the shown treasures that the player holds, by id.</summary>
         public IReadOnlyDictionary<string, MapPoint> Places { get; }
 
+        /// <summary>What the treasures that the player holds have earned, by id, unless that is 0.</summary>
+        public IReadOnlyDictionary<string, long> Points { get; }
+
         /// <summary>The treasures that were <c>skipped</c>, <c>failed</c> or <c>granted</c>, by id.</summary>
         public IReadOnlyDictionary<string, string> How { get; }
 
@@ -73,6 +78,9 @@ namespace Cairn.Client
 
         /// <summary>The vouchers for the player's prizes.</summary>
         public IReadOnlyList<Voucher> Vouchers { get; }
+
+        /// <summary>The organiser's latest decisions about the player, newest first.</summary>
+        public IReadOnlyList<Decision> Decisions { get; }
 
         /// <summary>The number of treasures that the player can still find, now or later.</summary>
         public int? Remaining => Json["remaining"].AsInt32();
@@ -100,6 +108,32 @@ namespace Cairn.Client
 
         /// <summary>The leaderboard around the player, on request.</summary>
         public Around? Neighbours { get; }
+    }
+
+    /// <summary>A correction, as its player sees it.</summary>
+    public sealed class Decision : ApiObject
+    {
+        internal Decision(JsonValue json) : base(json)
+        {
+        }
+
+        /// <summary><c>adjusted</c>, <c>voided</c> or <c>granted</c>. Later versions may add others.</summary>
+        public string Type => Json["type"].AsString() ?? "";
+
+        /// <summary>The change in the player's points, which is negative if they are taken away.</summary>
+        public long Points => Json["points"].AsInt64() ?? 0;
+
+        /// <summary>When it was made.</summary>
+        public long TimeMs => Json["time_ms"].AsInt64() ?? 0;
+
+        /// <summary>The sequence number of the claim that it is about.</summary>
+        public long? Seq => Json["seq"].AsInt64();
+
+        /// <summary>The id of that claim's treasure.</summary>
+        public string? Treasure => Json["treasure"].AsString();
+
+        /// <summary>The reason, if the organiser chose to show it.</summary>
+        public string? Reason => Json["reason"].AsString();
     }
 
     /// <summary>The proof of a prize, to show when collecting it.</summary>

@@ -616,6 +616,7 @@ TEST(a_page_tells_what_a_player_has_and_what_is_open)
     get(stage, "/v1/hunts/harbour/players/" PLAYER "?consistent=true");
     assert_non_null(strstr(
         reply.body, "\"found\":[\"anchor\"],\"pending\":[],\"won\":[],\"lost\":[],"
+                    "\"points\":{\"anchor\":100},"
                     "\"open\":[{\"id\":\"gate\",\"hint\":\"Ships\",\"points\":10,\"x\":0,\"y\":0,"
                     "\"radius\":50}],\"remaining\":1,\"last_seq\":\"4293918719\",\"reactions\":{},"
                     "\"epoch\":\""));

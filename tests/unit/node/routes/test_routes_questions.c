@@ -221,7 +221,8 @@ TEST(a_retired_treasure_keeps_its_title_for_its_finders_only)
     assert_status(200);
     play_harbour(stage, HEAD JOIN "retired: [{ id: sum, title: Addition }]\ntreasures:\n" PET);
     read_as(stage, anna.page, anna.headers);
-    assert_body_has("\"titles\":{\"sum\":\"Addition\"},\"how\":{\"sum\":\"granted\"}");
+    assert_body_has(
+        "\"titles\":{\"sum\":\"Addition\"},\"points\":{\"sum\":10},\"how\":{\"sum\":\"granted\"}");
     correct(stage, "GET", &anna, "corrections", NULL);
     assert_body_has("\"title\":\"Addition\"");
     get(stage, PATH "/treasures/sum/finders");
