@@ -26,8 +26,8 @@ generator (cairn-load) and an engine benchmark (cairn-bench).")
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # systemd-sysusers creates the user. The standalone package spares containers the rest of systemd.
 set(CPACK_DEBIAN_PACKAGE_DEPENDS "systemd-standalone-sysusers | systemd-sysusers")
-# Only cairn-setup needs certbot and iproute2, and only a photo store with HTTPS needs ca-certificates.
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ca-certificates, certbot, iproute2, chrony | time-daemon")
+# Only cairn-setup needs certbot, iproute2 and openssl, and only a photo store with HTTPS needs ca-certificates.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ca-certificates, certbot, iproute2, openssl, chrony | time-daemon")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "bash-completion, cairn-chaos")
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(control "${PROJECT_SOURCE_DIR}/packaging/debian")

@@ -8,6 +8,7 @@ Only the build is not repeated on the server. The kernel's clock is shared, so t
 import http.client
 import json
 import re
+import shlex
 import shutil
 import socket
 import subprocess
@@ -27,6 +28,9 @@ from server import PATIENCE_S, Server
 
 FOLDER, PACKAGES = (Path(word).resolve() for word in ARGUMENTS)
 HOST = "hunt.example.org"
+TILES = "https://tiles.example.org/{z}/{x}/{y}.png?key=1&style=2"
+OSM = ("https://tile.openstreetmap.org/{z}/{x}/{y}.png",
+       "© OpenStreetMap contributors https://www.openstreetmap.org/copyright")
 ROUTER = "192.0.2.1"
 RALLY = """{ hunt: rally, plane: geo, join: { code: TENT },
   treasures: [{ id: fountain, at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10, shown: true }] }"""
@@ -154,6 +158,11 @@ def wait_for_photo_store(server: Server, store: str) -> None:
     wait_until("the marker", lambda: "/nodes/" in server.type(f"find {store} || true"), PATIENCE_S, pause_s=0.5)
 
 
+def street_map(server: Server) -> tuple[str | None, str | None]:
+    keys = yaml.safe_load((server.root / CONFIGURATION).read_text(encoding="utf-8"))["http"]
+    return keys.get("map_tiles"), keys.get("map_attribution")
+
+
 @dataclass
 class Response:
     status: int
@@ -209,7 +218,12 @@ def join(site: Site, name: str, host: str, address: str, interrupted: bool = Fal
             output = server.type(first_attempt, code=1)
         assert "were kept" in output and "undone" not in output, output
         server.type("systemctl is-active cairnd; test -d /var/lib/cairn/log")
+    else:
+        fetch_secrets = commands.splitlines()[0]
+        server.type(fetch_secrets)
+        refuses(server, f"cairn-setup --join 10.0.0.1 --map-tiles none {host}", "the same street map")
     server.type(commands)
+    assert street_map(server) == OSM, street_map(server)
     server.type("for unit in cairnd cairn-backup.timer chrony-wait; do systemctl is-enabled $unit; done\n"
                 "ls /var/backups/cairn/*.cairn")
     return server
@@ -235,7 +249,8 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     for words in ("", "a.example b.example", "localhost", "10.0.0.9", "a.example:443", "a.example/admin", "'a.b|c'",
                   "schüler.example", "-- -a.example", "a" * 64 + ".example", "--join n1 a.example",
                   "--photos photos a.example", "--photos '/a|b' a.example", "--photos https://s3.example a.example",
-                  "--photos /srv --region eu a.example"):
+                  "--photos /srv --region eu a.example", "--map-tiles osm a.example",
+                  f"--map-tiles '{TILES}' a.example", "--map-attribution Us a.example"):
         refuses(server, "cairn-setup " + words, "--help", code=2)
     refuses(server, "runuser -u nobody " + SET_UP, "needs root")
     refuses(server, "flock /run/cairn-setup.lock " + SET_UP, "another cairn-setup")
@@ -254,6 +269,7 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     for store, message in (("/srv", "chown cairn /srv"), ("/var/tmp", "sandbox hides"),
                            ("https://s3.example.org/bucket", "photos.key is missing")):
         refuses(server, f"cairn-setup --photos {store} {HOST}", message)
+    refuses(server, f"cairn-setup --map-tiles https://a.example/ --map-attribution Us {HOST}", "must contain {z}")
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", "admin.token is missing")
     server.type(blocks("deploy.md", "By hand")[0])
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", f"no node answers at {ADDRESS}:7901")
@@ -268,17 +284,21 @@ def test_a_node_that_was_configured_by_hand_is_kept_until_it_is_moved_aside(site
     server.type("systemctl enable --now cairnd")
     refuses(server, SET_UP, "cairnd.yaml has been edited")
     server.type("cp /usr/share/cairn/cairnd.yaml /etc/cairn/")
-    advice = refuses(server, "cairn-setup old.example.org", "contains a node's data")
+    advice = refuses(server, "cairn-setup --map-tiles none old.example.org", "contains a node's data")
     server.type("\n".join(re.findall(r"(?m)^    (.*)", advice)))
     assert visit(site, "old.example.org", "/readyz").status == 200
     server.type("test -d /var/lib/cairn.old/log && test -s /etc/cairn.old/cluster.key")
+    assert street_map(server) == (None, None), street_map(server)
 
     site.internet.point("new.example.org", server.address)
     server.type("install -d -o cairn -m 700 /srv/photos")
-    advice = refuses(server, "cairn-setup --photos /srv/photos new.example.org", "already set up as old.example.org")
+    credit = "Tom's \\ maps | A & B"
+    options = shlex.join(["--photos", "/srv/photos", "--map-tiles", TILES, "--map-attribution", credit])
+    advice = refuses(server, f"cairn-setup {options} new.example.org", "already set up as old.example.org")
     server.type("\n".join(re.findall(r"(?m)^    (.*)", advice)))
     assert visit(site, "new.example.org", "/readyz").status == 200
     wait_for_photo_store(server, "/srv/photos")
+    assert street_map(server) == (TILES, credit), street_map(server)
 
 
 def test_the_keys_for_a_proxy_reject_claims_without_a_token(site: Site, stack: ExitStack) -> None:
@@ -310,6 +330,7 @@ def test_one_server_behind_nat(site: Site) -> None:
 
     output = server.type(SET_UP)
     assert f"Sign in at https://{HOST}/admin" in output, output
+    assert street_map(server) == OSM and "roughly where they are" in output, (street_map(server), output)
     assert server.type("ls /etc/letsencrypt/archive/cairn/cert*").count("\n") == 1
     wait_healthy(server, 1)
     wait_for_photo_store(server, "/var/lib/cairn/photos")
@@ -330,6 +351,7 @@ def test_a_second_run_changes_nothing(site: Site) -> None:
         refuses(server, command, "already set up.", f"https://{HOST}/admin", code=0)
     refuses(server, f"cairn-setup --join 10.0.0.2 {HOST}", "a cluster of its own")
     refuses(server, f"cairn-setup --photos /srv {HOST}", "another photo store")
+    refuses(server, f"cairn-setup --map-tiles none {HOST}", "another street map")
 
 
 @needs(test_one_server_behind_nat)

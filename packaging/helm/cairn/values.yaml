@@ -17,6 +17,9 @@ config:
   http:
     # `auto` would count the machine's CPUs, since the pod has no CPU limit. Raise it with the CPU request.
     threads: 0
+    # A street map, whose provider sees roughly where players are: see "Map tiles" in docs/deploy.md.
+    # map_tiles: https://tile.openstreetmap.org/{z}/{x}/{y}.png
+    # map_attribution: © OpenStreetMap contributors https://www.openstreetmap.org/copyright
 
 # See docs/sizing.md. A CPU limit would stall the event loop, and can cause elections.
 resources:
