@@ -3,6 +3,7 @@
 hunt: harbour
 title: Harbour Night
 plane: flat
+look: { colour: "#1f3468" }
 ties: first
 claim_ttl_ms: 60000
 clock_tolerance_ms: 5000

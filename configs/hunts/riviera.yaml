@@ -3,6 +3,8 @@
 hunt: riviera
 title: Riviera Walk
 plane: geo
+look: { colour: "#0b5fa5" }
+map: { tiles: true }
 closes_at: 2036-01-01T00:00:00Z
 ties: shared
 claim_ttl_ms: 60000

@@ -16,6 +16,7 @@ look:
 photo_days: 7
 # With `open`, the code is public, and anyone who reaches the server can join.
 join: { code: SAFA-R7QX-M2PL, max: 200, open: true }
+map: { tiles: true }
 public: [finds]
 reactions: ["🦁", "📸", "👏"]
 

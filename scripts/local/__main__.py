@@ -2,6 +2,7 @@
 
 import argparse
 import fcntl
+import os
 import re
 import signal
 import sys
@@ -19,9 +20,21 @@ def current_lan() -> str | None:
     return LAN_FILE.read_text(encoding="ascii") if LAN_FILE.exists() else None
 
 
+def choose_streets(wanted: bool | None) -> None:
+    """Without an option, an existing cluster stays as it is."""
+    if wanted is None and not nodes.existing():
+        wanted = "CAIRN_HTTP_MAP_TILES" not in os.environ
+    if wanted:
+        nodes.STREETS.touch()
+        print("Street maps come from OpenStreetMap, which sees each browser's IP address and",
+              "map area. To turn them off: ./dev up --no-streets", sep="\n")
+    elif wanted is not None:
+        nodes.STREETS.unlink(missing_ok=True)
+
+
 def start_all(count: int, lan: str | None) -> None:
     if outdated := [node for node in nodes.running() if node.is_outdated(lan)]:
-        print(f"Stopping {names(outdated)} (new address or program).")
+        print(f"Stopping {names(outdated)} (new settings or program).")
         stop(outdated, signal.SIGTERM)
     if lan:
         LAN_FILE.write_text(lan, encoding="ascii")
@@ -60,6 +73,7 @@ def up(arguments: argparse.Namespace) -> None:
     lan, was_stopped, first = arguments.lan, not nodes.running(), NODES[0]
     if lan and (others := [f"{address} ({name})" for address, name in network.addresses().items() if address != lan]):
         print(f"Links will use {lan}. To use another: ./dev up --lan ADDRESS", *others, sep="\n  ")
+    choose_streets(arguments.streets)
     start_all(arguments.nodes, lan)
     island = samples.publish_island(first)
     has_safari = samples.publish_safari(first)
@@ -161,6 +175,7 @@ def parse_arguments() -> argparse.Namespace:
         if function is up:
             command.add_argument("--nodes", type=int, choices=range(3, len(NODES) + 1), default=3, metavar="N")
             command.add_argument("--lan", nargs="?", const="", metavar="ADDRESS")
+            command.add_argument("--streets", action=argparse.BooleanOptionalAction)
             command.add_argument("--no-check", action="store_true")
             command.add_argument("--dry-run", action="store_true", help=argparse.SUPPRESS)
         elif function in (kill, start):

@@ -19,6 +19,9 @@ RESPONSE_S = 15
 RECONNECT_S = 3  # for a restarted node to find the cluster, without which it has no view
 JOIN = "--set=cluster.join="
 PHOTOS = RUN / "photos"  # the store that all nodes share
+STREETS = RUN / "streets"  # exists while the cluster has OpenStreetMap's tiles
+OSM = {"http.map_tiles": "https://tile.openstreetmap.org/{z}/{x}/{y}.png",
+       "http.map_attribution": "© OpenStreetMap contributors https://www.openstreetmap.org/copyright"}
 
 
 class Node(Daemon, Endpoint):
@@ -38,6 +41,8 @@ class Node(Daemon, Endpoint):
     def wanted_command(self, lan: str | None) -> list[str]:
         """The command line, except for the peers to join through."""
         settings = {"cluster.rejoin": "true", "photos.store": str(PHOTOS)}
+        if STREETS.exists():
+            settings |= OSM
         if self.number > CONFIGURED:
             settings |= {"node.name": self.name, "node.data": str(self.data), "peer.listen": self.peer}
         if self.number > CONFIGURED or lan:

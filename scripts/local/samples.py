@@ -57,10 +57,13 @@ def publish_safari(node: Endpoint) -> bool:
 
 def publish_load_hunt(node: Endpoint) -> str:
     """Publishes Harbour Night for the simulated load, and returns its id: `harbour`, unless someone has changed it."""
-    sample = call(node, "PUT", "harbour?dry_run=true&understood=true", (FOLDER / "harbour.yaml").read_bytes(),
-                  headers=YAML).value["understood"]
-    labelled = sample | {"title": sample["title"] + LOAD_LABEL, "listed": False}
+    # The load needs no `look`, which an old cluster's level may lack. A published one stays.
+    text = re.sub(rb"(?m)^look: .*\n", b"", (FOLDER / "harbour.yaml").read_bytes())
+    sample = call(node, "PUT", "harbour?dry_run=true&understood=true", text, headers=YAML).value["understood"]
     present = read_hunt(node, "harbour") or sample
+    if "look" in present:
+        sample["look"] = present["look"]
+    labelled = sample | {"title": sample["title"] + LOAD_LABEL, "listed": False}
     is_paused = present.get("play") == "paused"
     definition = {key: value for key, value in present.items() if key not in ("version", "active_from_epoch", "play")}
     hunt = "harbour" if definition in (sample, labelled) and not is_paused else "harbour-load"

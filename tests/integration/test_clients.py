@@ -6,6 +6,7 @@ conformance suite.
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -65,7 +66,8 @@ def output_of(command):
 @fixture
 def level_4(stack):
     node = stack.enter_context(Node(level=4))
-    publish([node], {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes(), "club": CLUB})
+    harbour = re.sub(rb"(?m)^look: .*\n", b"", (SOURCE / "configs/hunts/harbour.yaml").read_bytes())
+    publish([node], {"harbour": harbour, "club": CLUB})
     return node
 
 

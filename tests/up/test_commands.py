@@ -23,6 +23,7 @@ from local.simulation import LOAD, RIVALS
 LONG = "--long" in ARGUMENTS
 N1, N2, N3, N4 = NODES[:4]
 LAN, OTHER_LAN = "192.168.100.100", "10.0.0.7"
+OSM = "https://tile.openstreetmap.org/{z}/{x}/{y}.png"
 ENVIRONMENT = {**os.environ, "CAIRN_BIN": BIN, "CAIRN_CLUSTER_EPOCH_MS": "300"}
 
 
@@ -57,6 +58,11 @@ def summary_of(output):
 
 def public_urls():
     return [member.get("public") for member in sorted(nodes.view()["members"], key=lambda member: member["name"])]
+
+
+def tile_servers():
+    """No browser runs here, so no tile is fetched."""
+    return {insist(node, "GET", "/v1/hunts/any/tiles").value.get("tiles", {}).get("url") for node in nodes.running()}
 
 
 def player_counts():
@@ -138,6 +144,8 @@ def test_up_prints_the_address_checks_failover_and_ends_with_half_a_screen(dev):
     assert summary_of(output).startswith("Play        http://127.0.0.1:7801/\n") and len(output.splitlines()) <= 20
     assert public_urls() == [node.url for node in NODES[:3]]
     assert "Photo hunt  http://127.0.0.1:7801/play/safari\n" in output, output
+    assert "./dev up --no-streets" in output, output
+    assert tile_servers() == {OSM}, tile_servers()
     check_photo(N2, N3)
     board = N1.get("/v1/hunts/island/leaderboard")[1]["entries"]
     assert len(board) == 8 and all(entry["name"].endswith(" (bot)") for entry in board), board
@@ -178,6 +186,7 @@ def test_kill_names_a_surviving_node_and_add_works_without_n1(dev):
     wait_until("the rebalance", lambda: is_replicated(N1, 4))
     assert public_urls() == [node.url for node in NODES[:4]]
     check_photo(N4, N1)
+    assert tile_servers() == {OSM}, tile_servers()
 
 
 @needs(STARTED)
@@ -198,7 +207,7 @@ def test_lan_serves_players_but_neither_peers_nor_administrators_until_the_next_
     for name, address in (("docker0", "172.17.0.1"), ("wlan0", LAN)):
         ip(f"address add {address}/24 dev {name}")
         ip(f"link set {name} up")
-    output = dev("up --lan")
+    output = dev("up --lan --no-streets")
     assert "172.17.0.1 (docker0)" in output
     assert f"Play        http://{LAN}:7801/\n" in summary_of(output) and "can reach ports 7801-780" in output, output
     wait_until("the new addresses", lambda: public_urls() == [node.public_url(LAN) for node in nodes.existing()])
@@ -218,6 +227,7 @@ def test_lan_serves_players_but_neither_peers_nor_administrators_until_the_next_
         wait_until("the changed address", lambda: public_urls()[0] == N1.public_url(OTHER_LAN))
 
     assert "can reach" not in dev("up")
+    assert tile_servers() == {None}, tile_servers()
     assert all(status_at(OTHER_LAN, node.port, "GET", "/") is None for node in NODES)
     wait_until("the loopback addresses", lambda: public_urls() == [node.url for node in nodes.existing()])
 

@@ -72,7 +72,7 @@ class Publishing(unittest.TestCase):
             self.assertIn("takes no new players", samples.describe_island(island)[1])
 
     def test_a_level_that_is_too_low_for_the_island_is_explained(self):
-        with Node(level=11) as node:
+        with Node(level=9) as node:
             self.assertIn("cairnctl level raise", samples.describe_island(samples.publish_island(node))[1])
             self.assertEqual(samples.publish_load_hunt(node), "harbour")
 

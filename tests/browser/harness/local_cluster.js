@@ -24,7 +24,7 @@ export class LocalCluster {
     const cluster = Object.assign(new LocalCluster(), { certificate });
     for (const name of readdirSync(CHECKOUT).filter((one) => one !== "run"))
       symlinkSync(join(CHECKOUT, name), join(cluster.folder, name));
-    await cluster.dev("up", "--no-check");
+    await cluster.dev("up", "--no-streets", "--no-check");
     return cluster;
   }
 

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import random
+import re
 import subprocess
 import time
 from pathlib import Path
@@ -124,6 +125,7 @@ def start_cluster(stack: contextlib.ExitStack, count: int, level: int) -> list[A
         len(one["voters"]) == count and "leader" in one
         for one in json.loads(send(nodes[0], "GET", "/v1/cluster").body)["ranges"]))
     hunt = (SOURCE / "configs/hunts/harbour.yaml").read_bytes().replace(b"hunt: harbour", b"hunt: " + HUNT.encode())
+    hunt = re.sub(rb"(?m)^look: .*\n", b"", hunt)  # needs level 10
     answer = send(nodes[0], "PUT", "/v1/hunts/" + HUNT, [("Content-Type", "application/yaml")], hunt)
     epoch = int(json.loads(answer.body)["active_from_epoch"])
     wait_until("the hunt", lambda: int(json.loads(send(nodes[0], "GET", "/v1/cluster").body)["epoch"]) >= epoch)
