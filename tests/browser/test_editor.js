@@ -260,7 +260,7 @@ export const tests = {
 
   async "a draft that does not fit into the storage says so"(stage) {
     const page = await visitAdmin(stage, "/new/yaml", { locale: "de-DE" });
-    const file = page.getByLabel("Datei der Suche");
+    const file = page.getByLabel("Datei der Schatzsuche");
     await page.getByRole("heading", { name: "Änderungen" }).waitFor();
     await page.evaluate(() => {
       for (let size = 1 << 23; size > 0; size >>= 1) {

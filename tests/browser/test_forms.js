@@ -170,7 +170,7 @@ export const tests = {
     await field(page, "Bei gleichen Punkten").selectOption("shared");
     await open(page, "Spieler und Teams");
     await field(page, "Höchstzahl der Spieler").fill("1 200");
-    await field(page, "Suche auf der Startseite zeigen").uncheck();
+    await field(page, "Schatzsuche auf der Startseite zeigen").uncheck();
     await open(page, "Aussehen");
     await field(page, "Begrüßung").fill("Los, #1: <b>ja</b>\nnein");
     await field(page, "Farbe").fill("#c8102e");

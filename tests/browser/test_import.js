@@ -421,7 +421,7 @@ Fuente,52.51631,13.37771,K7QX`;
 
   async "the importer's messages are translated, also for a pasted position"(stage) {
     const page = await visitAdmin(stage, "/new", { locale: "de-DE" });
-    await page.getByLabel("Name der Suche").waitFor();
+    await page.getByLabel("Name der Schatzsuche").waitFor();
     const files = Object.entries(FAULTY).map(([key, content]) => [key, Buffer.from(content).toString("base64")]);
     const untranslated = await page.evaluate(async (encoded) => {
       const { send } = await import("/pages/admin-api.js");

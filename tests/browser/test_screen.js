@@ -199,7 +199,7 @@ export const tests = {
     await admin.getByRole("heading", { name: "Nora" }).waitFor();
     await admin.goto(`${home.url}/admin#/edit/large/yaml`);
     await admin.getByText("Keine Änderungen.").waitFor();
-    assert.match(await admin.getByLabel("Datei der Suche").inputValue(), /points: 12000, supply: 25000/);
+    assert.match(await admin.getByLabel("Datei der Schatzsuche").inputValue(), /points: 12000, supply: 25000/);
   },
 
   async "a screen shows finds, points and winners, and outlives its node"(stage) {

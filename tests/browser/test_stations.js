@@ -6,7 +6,8 @@ import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, wit
 import { waitUntil } from "./harness/nodes.js";
 import { ANIMATIONS, drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
 import { servePlain } from "./harness/proxies.js";
-import { inviteOrganiser, press, scoreIs, visitOrganiser } from "./harness/steps.js";
+import { goTo, inviteOrganiser, press, scoreIs, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { publishNew } from "./harness/template_steps.js";
 
 const DESK = { viewport: { width: 1400, height: 900 } };
 const CELLAR = { id: "cellar", title: "Cellar", code: "K7QXM2PLRA44", points: 5 };
@@ -159,7 +160,8 @@ export const tests = {
     await page.getByLabel("Finish").selectOption({ label: "2. Cellar" });
     await section(page, "Stations");
     await openCard(page, "Pond");
-    await page.getByText("Prize, order and alternatives").click();
+    await page.getByText("Prize and order").click();
+    await page.getByText("Make this one of several").click();
     await link(page, "Alternatives", "4. Zoo");
     await look(stage, page, "stations-alternatives");
     await press(page, "Remove this station");
@@ -169,9 +171,10 @@ export const tests = {
     await press(page, "Add a station");
     await check(page, "Scan a QR code");
     await page.getByLabel("Players must also be at the place").uncheck();
-    await page.getByText("Prize, order and alternatives").click();
+    await page.getByText("Prize and order").click();
     await check(page, "This station has a prize");
     await field(page, "Number of prizes").fill("3");
+    assert.doesNotMatch(await page.locator(".station-form").textContent(), /Alternatives/);
     await link(page, "Opens only after", "3. <b>Gate</b>");
     await section(page, "Route and map");
     await told(page, "Pond or Zoo");
@@ -179,6 +182,51 @@ export const tests = {
     const { route, treasures } = await publish(stage, page, "cards");
     assert.deepEqual(route, { order: "rotate", ahead: 2, stations: [treasures[3].one_of, gate.id], last: "cellar" });
     assert.deepEqual([treasures[4].supply, treasures[4].requires, treasures[4].at], [3, [gate.id], undefined]);
+  },
+
+  async "a new hunt gets the street map with its first place, unless it is turned off; a published one never"(stage) {
+    await withTiles(stage, async (template, asked) => {
+      const environment = { CAIRN_HTTP_MAP_TILES: template, CAIRN_HTTP_MAP_ATTRIBUTION: "© Tiles" };
+      await withCluster(stage, { environment }, async (cluster) => {
+        const tiled = Object.assign(Object.create(stage), { cluster });
+        const page = await visitAdmin(tiled, "/new", DESK);
+        const streets = page.getByLabel("Show players a street map");
+        const startRallyWithPlace = async () => {
+          await goTo(page, "/new");
+          await page.getByRole("button", { name: "School rally" }).click();
+          await openCard(page, "Time");
+          assert.equal(await streets.count(), 0);
+          await page.getByText("Hint, card and place").click();
+          await check(page, "Players must also be at the place");
+          await press(page, "I am standing here");
+          await told(page, "accurate to 5 m");
+        };
+        await startRallyWithPlace();
+        await told(page, "Schools should add this to their privacy notice");
+        await waitUntil("a tile for the editor's map", () => asked.length > 0);
+        await look(stage, page, "stations-streets");
+        assert.deepEqual((await publishNew(tiled, page)).map, { tiles: true });
+
+        await startRallyWithPlace();
+        await streets.uncheck();
+        await page.getByLabel("Players must also be at the place").uncheck();
+        await check(page, "Players must also be at the place");
+        const { hunt, map } = await publishNew(tiled, page);
+        assert.equal(map, undefined);
+        await goTo(page, `/edit/${hunt}`);
+        await openCard(page, "Time");
+        assert.equal(await page.getByText("Unpublished draft").count(), 0);
+        await page.getByLabel("Players must also be at the place").uncheck();
+        await check(page, "Players must also be at the place");
+        assert.equal(await streets.isChecked(), false);
+
+        await goTo(page, "/new");
+        const buffer = Buffer.from("name,lat,lon\nPond,52.5001,13.4001\n");
+        await page.locator(".start-file input").setInputFiles({ name: "park.csv", mimeType: "text/csv", buffer });
+        await press(page, "Add 1 station");
+        assert.ok(await streets.isChecked(), "an import with places has the street map");
+      });
+    });
   },
 
   async "pictures are upright, small and without metadata, survive a reload, and go at sign-out"(stage) {
@@ -327,7 +375,7 @@ export const tests = {
 
     await press(page, "Add a station");
     await check(page, "Scan a QR code");
-    await page.getByText("Prize, order and alternatives").click();
+    await page.getByText("Prize and order").click();
     await check(page, "This station has a prize");
     await check(page, "Winners get a voucher");
     await section(page, "Times and rules");
@@ -502,7 +550,7 @@ export const longTests = {
     await openCard(page, "Station 1");
     assert.equal(await page.getByLabel("Alternatives").locator("option").innerText(), "No station to add");
     await openCard(page, "Station 34");
-    await page.getByText("Prize, order and alternatives").click();
+    await page.getByText("Prize and order").click();
     assert.equal(await page.getByLabel("Opens only after").locator("option").innerText(), "No station to add");
     await press(page, "Take “Station 17” off this list");
     await link(page, "Opens only after", "33. Cellar");

@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 
 import { Cluster, waitUntil } from "./harness/nodes.js";
 import { goTo, press, said, visitAdmin } from "./harness/steps.js";
+import { publishNew, publishTemplate, TEMPLATE_NAMES } from "./harness/template_steps.js";
+import { distance } from "../../node/pages/shared/position.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
 const LEVEL_12_KEYS = /"(match|choices|tips|skip|after|voucher|keep_answers|lobby|open|retired)":|"closed":true/;
@@ -11,13 +13,6 @@ const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
 const choose = (page, name) => page.getByRole("button", { name }).click();
 const card = (page, index) => page.locator(".station-name").nth(index);
-
-/** Publishes a new hunt. Resolves to it as the cluster has it. */
-async function publishNew(stage, page) {
-  await press(page, "Publish");
-  await page.waitForURL(/\/invite$/);
-  return stage.cluster.nodes[0].ask("GET", `/v1/hunts/${page.url().split("/").at(-2)}`);
-}
 
 /** Checks each template in each language with a dry run. Resolves to the English hunts, by template. */
 async function checkTemplates(stage, page) {
@@ -50,7 +45,7 @@ async function checkTemplates(stage, page) {
 }
 
 export const tests = {
-  async "each template gives a private hunt with three stations and no warnings, in each language"(stage) {
+  async "each template gives a private hunt without warnings in each language, and is published as it is"(stage) {
     const page = await visitAdmin(stage, "/new");
     const hunts = await checkTemplates(stage, page);
     await page.getByRole("button", { name: /City walk.*This server has no street map/ }).waitFor();
@@ -66,6 +61,23 @@ export const tests = {
     );
     assert.ok(home.treasures.every(({ match }) => match === "auto"));
     assert.ok(prizes.join.open && prizes.treasures.every(({ voucher, after }) => voucher && after));
+
+    const covers = await page
+      .locator(".hunt-cover")
+      .evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
+    const published = [];
+    for (const name of TEMPLATE_NAMES) published.push(await publishTemplate(stage, page, name));
+    const colours = published.map(({ look }) => `rgb(${[...Buffer.from(look.colour.slice(1), "hex")].join(", ")})`);
+    assert.deepEqual([colours, new Set(colours).size], [covers, 6]);
+    assert.deepEqual(
+      published.flatMap((one) => (one.public?.includes("finds") ? one.title : [])),
+      ["School rally", "Photo safari", "Prize rush"],
+    );
+    const [{ map, treasures }] = published;
+    assert.equal(map, undefined, "this server has no tiles");
+    const places = [{ lat: 52.5, lon: 13.4 }, ...treasures.map(({ at }) => at)];
+    const gaps = places.flatMap((from, i) => places.slice(i + 1).map((to) => Math.round(distance(from, to))));
+    assert.deepEqual(gaps, [80, 80, 80, 139, 139, 139]);
   },
 
   async "a rally shows its stations on a phone's first screen, and waits for Start now"(stage) {
@@ -113,20 +125,37 @@ export const tests = {
     await page.getByText("No place yet").nth(2).waitFor();
     await stage.accessible(page);
     await stage.picture(page, "templates-walk");
+    await page.context().clearPermissions();
+    await press(page, "Place them around me");
+    await said(page, "This page may not use your location.");
+    await page.context().grantPermissions(["geolocation"]);
     await card(page, 0).click();
     await press(page, "I am standing here");
     await press(page, "Done");
-    for (const [i, name] of ["The old tree", "The viewpoint"].entries()) {
+    for (const [i, name] of ["Step counter", "Listening post"].entries()) {
       await page.getByText(`Click the map to place “${name}”.`).waitFor();
       await page.locator(".map-canvas").click({ position: { x: 120 + 300 * i, y: 120 } });
     }
     await page.getByText("Click the map to add a station there.").waitFor();
     await stage.picture(page, "templates-placed");
+    await press(page, "Add a station");
+    await page.getByText("Click the map to place “Station 4”.").waitFor();
+    await field(page, "Scan a QR code").check();
+    await page
+      .locator(".phone")
+      .getByText(/Find the code[^]*Type a code/)
+      .waitFor();
+    assert.equal(await page.getByText("Click the map").count(), 0);
+    await press(page, "Remove this station");
+    await page.getByText("Click the map to add a station there.").waitFor();
 
     await section(page, "Players and teams");
     const closed = field(page, "Joining is closed");
     await field(page, "Number of teams").fill("2");
     assert.ok(await closed.isChecked(), "prepared teams close joining");
+    const finds = field(page, "Show finds on the big screen");
+    assert.ok(await finds.isChecked(), "a new team hunt shows its finds");
+    await finds.uncheck();
     await field(page, "Number of teams").fill("");
     await section(page, "Advanced");
     await field(page, "Id of the hunt").fill("Walk");
@@ -136,7 +165,8 @@ export const tests = {
     await field(page, "Clock for the limit on guesses").waitFor();
     await stage.accessible(page);
     await stage.picture(page, "templates-advanced");
-    const { hunt, join, treasures } = await publishNew(stage, page);
+    const { hunt, join, treasures, public: shown = [] } = await publishNew(stage, page);
+    assert.deepEqual(shown, []);
     assert.deepEqual([hunt, Boolean(join.closed), new Set(treasures.map(({ at }) => at.lon)).size], ["walk", false, 3]);
   },
 
@@ -154,7 +184,7 @@ export const tests = {
     await page.getByText("Enter an address that begins with https://.").waitFor();
     await field(page, "Link").fill("");
     await field(page, "Link").pressSequentially(" köln.example/Dom");
-    await page.getByText("Prize, order and alternatives").click();
+    await page.getByText("Prize and order").click();
     assert.ok(await field(page, "This station has a prize").isDisabled());
     assert.equal(await page.getByText("only the YAML").count(), 0);
     await page.getByText("Enter an address that").waitFor({ state: "detached" });

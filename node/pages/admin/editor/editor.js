@@ -10,6 +10,8 @@ import { e } from "./words.js";
 import { YamlTab } from "./yaml.js";
 import { exampleHunt } from "./example.js";
 import { Trouble } from "../parts.js";
+import { useTileSource } from "./stations/map.js";
+import { withStreets } from "./stations/places.js";
 import { PlanForm } from "./stations/plan-form.js";
 import { Preview } from "./preview.js";
 import { UNPUBLISHED } from "../publish.js";
@@ -97,7 +99,10 @@ const Unparsed = ({ huntFile: { id, type }, checking }) =>
 function Forms({ huntFile: { id: own, draft, stored, placeholder, change, update }, hunt, section, faults, reveal }) {
   const [unpublished] = useState(() => `hunt-${randomId()}`);
   const id = own || unpublished;
-  const form = { hunt, change, faults };
+  const addsStreets = useTileSource(id)?.tiles && (!stored.hunt || placeholder);
+  /** @type {typeof change} */
+  const changeWithStreets = (edit) => change((tree) => withStreets(tree, edit(tree)));
+  const form = { hunt, change: addsStreets ? changeWithStreets : change, faults };
   const setTeams = (/** @type {string} */ teams) => update((now) => ({ ...now, teams }));
   const next = SECTIONS[SECTIONS.indexOf(section) + 1];
   const forms = {

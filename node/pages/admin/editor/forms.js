@@ -13,6 +13,7 @@ import {
   TextField,
   TimeField,
 } from "./fields.js";
+import { HuntCover } from "./hunt-cover.js";
 import { PositionNeedsHttps } from "../links.js";
 import { PictureField } from "./picture-field.js";
 import { merged, stationsOf } from "./stations/edits.js";
@@ -165,6 +166,7 @@ export const LookForm = ({ id, form }) =>
       ${supports.photos && html`<${LinkField} ...${form} path=${["look", "privacy"]} label=${e.labels.privacy} help=${e.help.privacy} />`}
     <//>
     <${Group} title=${e.colourAndLogo}>
+      <${HuntCover} hunt=${String(form.hunt.hunt)} colour=${form.hunt.look?.colour} />
       <${Colour} form=${form} />
       <${PictureField} ...${form} id=${id} path=${["look", "logo"]} label=${e.labels.logo} kind="logo" />
     <//>

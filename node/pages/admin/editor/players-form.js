@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { organiserOf, readQuota } from "../api.js";
 import { e } from "./words.js";
+import { Toggle } from "./choice.js";
 import { CheckField, Field, faultsAt, Group, Messages, NumberField, TextField } from "./fields.js";
 import { supports } from "./support.js";
 import { TeamColumn } from "../team-column.js";
@@ -48,10 +49,15 @@ function withTeamCount(names, wanted) {
 function Teams({ form, teams, setTeams, published }) {
   const names = splitTeamNames(teams);
   const [typed, setTyped] = useState(/** @type {string | undefined} */ (undefined));
+  /** @type {Write} A new team hunt shows its finds on the big screen. */
+  const writeTeams = (tree, on) =>
+    setAt(on && !published ? { ...tree, public: ["finds"] } : tree, ["look", "teams"], on);
+  const setPublic = (/** @type {boolean} */ on) =>
+    form.change((tree) => setAt(tree, ["public"], on ? ["finds"] : undefined));
   const set = (/** @type {string} */ text) => {
     // The cards carry the names, so teams should not change them.
     if (names.length === 0 && text.trim() && !form.hunt.look?.teams && form.hunt.join)
-      form.change((tree) => setAt(setAt(tree, ["look", "teams"], true), ["join", "rename"], false));
+      form.change((tree) => setAt(writeTeams(tree, true), ["join", "rename"], false));
     // Prepared teams have cards. A phone that has lost its card must not become one more team.
     const hasTeams = text.trim() !== "";
     if (supports.openJoin && !published && form.hunt.join && !form.hunt.join.open && hasTeams !== names.length > 0)
@@ -91,8 +97,14 @@ function Teams({ form, teams, setTeams, published }) {
       control=${list}
     />
     <${TeamColumn} text=${teams} setText=${set} />
-    <${CheckField} ...${form} path=${["look", "teams"]} label=${e.labels.teams} />
+    <${CheckField} ...${form} path=${["look", "teams"]} label=${e.labels.teams} write=${writeTeams} />
     ${form.hunt.join && html`<${CheckField} ...${form} path=${["join", "rename"]} on=${null} off=${false} label=${e.labels.rename} />`}
+    <${Toggle}
+      label=${e.labels.finds}
+      help=${e.help.finds}
+      checked=${Boolean(form.hunt.public?.includes("finds"))}
+      set=${setPublic}
+    />
   <//>`;
 }
 

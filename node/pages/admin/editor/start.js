@@ -4,8 +4,10 @@ import { Help } from "../help.js";
 import { ChooseFile, ImportDialog } from "./import/import.js";
 import { addStations } from "./stations/edits.js";
 import { useTileSource } from "./stations/map.js";
+import { withStreets } from "./stations/places.js";
 import { supports } from "./support.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
+import { HuntCover } from "./hunt-cover.js";
 import { wordsOf } from "../../shared/words.js";
 
 /** @type {typeof import("./words/import-en.js").default} */
@@ -30,7 +32,7 @@ const DRAWINGS = {
 
 /** @param {{ name: keyof typeof DRAWINGS }} props */
 const Drawing = ({ name }) =>
-  html`<svg class="start-drawing ${name}" viewBox="0 0 48 48" aria-hidden="true"><path d=${DRAWINGS[name]} /></svg>`;
+  html`<svg class="start-drawing" viewBox="0 0 48 48" aria-hidden="true"><path d=${DRAWINGS[name]} /></svg>`;
 
 /**
  * Takes a file that is dropped anywhere on the page, which the browser would otherwise open in its place. Returns
@@ -54,11 +56,11 @@ function useDrop(take) {
   return dragging;
 }
 
-/** @param {{ name: keyof typeof templateWords.templates, note?: string, choose: () => void }} props */
-const TemplateCard = ({ name, note, choose }) =>
+/** @param {{ template: (typeof TEMPLATES)[number], note?: string, choose: () => void }} props */
+const TemplateCard = ({ template: { name, colour }, note, choose }) =>
   html`<li>
     <button type="button" onClick=${choose}>
-      <${Drawing} name=${name} />
+      <${HuntCover} hunt=${name} colour=${colour}><${Drawing} name=${name} /><//>
       <strong>${templateWords.templates[name].name}</strong>
       <span
         >${templateWords.templates[name].help} ${note && html`<em>${note}</em>`}
@@ -77,8 +79,11 @@ export function Start({ id, base, done }) {
   const dragging = useDrop(setFile);
   const title = typed.trim();
   const source = useTileSource(id);
+  if (!source) return null;
+  const begin = (/** @type {Tree} */ tree, /** @type {string} */ kind, /** @type {Tree[] | undefined} */ examples) =>
+    done(source.tiles ? withStreets({}, tree) : tree, kind, examples);
   const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
-    kind === "place" && source && !source.tiles ? templateWords.noStreetMap : undefined;
+    kind === "place" && !source.tiles ? templateWords.noStreetMap : undefined;
   const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
   const importable = base?.plane !== "flat";
 
@@ -86,14 +91,13 @@ export function Start({ id, base, done }) {
     const stem = (file?.name ?? "").replace(/\.\w+$/, "");
     const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
     const [asks, placed] = [stations.some((one) => one.answers), stations.some((one) => one.at)];
-    const settings = { ...(!asks && OFFLINE_FINDS), ...(placed && { map: { tiles: true } }) };
     const kind = placed ? "place" : asks ? "question" : "code";
-    done(addStations(newHunt(name || w.untitled, settings, base), stations), kind);
+    begin(addStations(newHunt(name || w.untitled, asks ? {} : OFFLINE_FINDS, base), stations), kind, undefined);
   };
 
   const choose = (/** @type {(typeof TEMPLATES)[number]} */ template) => {
     const tree = fromTemplate(template, title, base);
-    done(tree, template.kind, tree.treasures);
+    begin(tree, template.kind, tree.treasures);
   };
 
   return html`<div class="start">
@@ -108,7 +112,7 @@ export function Start({ id, base, done }) {
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>
     <ul class="start-templates">
-      ${offered.map((one) => html`<${TemplateCard} key=${one.name} name=${one.name} note=${noteOn(one)} choose=${() => choose(one)} />`)}
+      ${offered.map((one) => html`<${TemplateCard} key=${one.name} template=${one} note=${noteOn(one)} choose=${() => choose(one)} />`)}
     </ul>
     ${
       importable &&

@@ -20,6 +20,9 @@ const PRIZES = [
 /** Finds made without a signal arrive at once when it returns. Not for typed answers, which could then be guessed. */
 export const OFFLINE_FINDS = { timing: "player", claim_ttl_ms: 4 * 3_600_000 };
 
+/** The big screen shows finds only if they are public. */
+const forTeams = () => ({ look: { teams: true }, public: ["finds"] });
+
 /**
  * Without support for choices, their question takes a typed answer.
  *
@@ -37,25 +40,29 @@ function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
  * `kind` is the kind of station that the editor adds to an empty list. `station` completes the texts of an example.
  * Without support for `needs`, the template is not offered.
  *
- * @type {{ name: keyof typeof templateWords.templates, kind: string, order?: import("./stations/edits.js").Order,
- *          needs?: keyof typeof supports, settings: () => Tree, station: (texts: Tree, index: number) => Tree }[]}
+ * @type {{ name: keyof typeof templateWords.templates, colour: string, kind: string,
+ *          order?: import("./stations/edits.js").Order, needs?: keyof typeof supports, settings: () => Tree,
+ *          station: (texts: Tree, index: number) => Tree }[]}
  */
 export const TEMPLATES = [
   {
     name: "walk",
+    colour: "#0f6b78",
     kind: "place",
-    settings: () => ({ ...OFFLINE_FINDS, map: { tiles: true } }),
+    settings: () => ({ ...OFFLINE_FINDS }),
     station: (texts) => ({ ...texts, radius: RADIUS, shown: true }),
   },
   {
     name: "rally",
+    colour: "#14663a",
     kind: "question",
     order: "rotate",
-    settings: () => ({ join: { rename: false }, look: { teams: true }, ...(supports.openJoin && { lobby: true }) }),
-    station: (texts) => question(texts, { tipCost: 3 }),
+    settings: () => ({ ...forTeams(), join: { rename: false }, ...(supports.openJoin && { lobby: true }) }),
+    station: (texts) => question(texts, { tipCost: 3, skip: true }),
   },
   {
     name: "home",
+    colour: "#56389c",
     kind: "question",
     order: "listed",
     settings: () => ({}),
@@ -63,19 +70,22 @@ export const TEMPLATES = [
   },
   {
     name: "codes",
+    colour: "#8c1f5e",
     kind: "code",
     settings: () => ({ ...OFFLINE_FINDS }),
     station: (texts) => ({ ...texts, code: randomCode() }),
   },
   {
     name: "safari",
+    colour: "#a23b16",
     kind: "photo",
     needs: "photos",
-    settings: () => ({ ...OFFLINE_FINDS, look: { teams: true } }),
+    settings: () => ({ ...OFFLINE_FINDS, ...forTeams() }),
     station: (texts) => ({ ...texts, photo: true }),
   },
   {
     name: "prizes",
+    colour: "#23409a",
     kind: "prize",
     settings: () => ({ ...OFFLINE_FINDS, public: ["finds"], ...(supports.openJoin && { join: { open: true } }) }),
     station: (texts, index) => ({
@@ -106,19 +116,17 @@ export function huntId(/** @type {string} */ title) {
  *   the administrator may have listed it.
  * @returns {Tree}
  */
-export function newHunt(title, { join, map, ...settings }, base) {
-  const plane = base?.plane ?? "geo";
+export function newHunt(title, { join, ...settings }, base) {
   return {
     hunt: base?.hunt ?? huntId(title),
     title,
-    plane,
+    plane: base?.plane ?? "geo",
     language,
     ...((!base || base.listed === false) && { listed: false }),
     join: { code: randomCode(), max: base?.join?.max || PLAYERS_MAX, ...join },
     rate: { claims: 10, per_ms: 60_000 },
     ...(supports.questions && { keep_answers: true }),
     ...settings,
-    ...(map && plane === "geo" && { map }),
     treasures: [],
   };
 }
@@ -131,7 +139,7 @@ export function newHunt(title, { join, map, ...settings }, base) {
 export function fromTemplate(template, title, base) {
   const { name, welcome, stations } = templateWords.templates[template.name];
   const settings = template.settings();
-  const look = { ...settings.look, welcome, farewell: templateWords.farewell };
+  const look = { ...settings.look, colour: template.colour, welcome, farewell: templateWords.farewell };
   const examples = stations.map((texts, index) => ({
     id: randomId(),
     title: texts.title,

@@ -72,17 +72,21 @@ function Alternatives(card) {
   const { form, station } = card;
   const others = edits.stationsOf(form.hunt).filter((one) => one !== station);
   const chosen = others.filter((one) => edits.stopOf(one) === station.one_of).map(({ id }) => id);
-  const hasRoom = chosen.length + 1 < edits.GROUP_MAX && !("supply" in station);
+  const hasRoom = chosen.length + 1 < edits.GROUP_MAX;
   const leave = (/** @type {Tree} */ one) => edits.merged(one, { one_of: undefined });
-  return html`<${StationPicker}
-    ...${{ card, chosen }}
-    name="one_of"
-    label=${sw.alternatives}
-    help=${sw.alternativesHelp}
-    offer=${() => others.filter((one) => hasRoom && !one.one_of && !("supply" in one))}
-    add=${(/** @type {string} */ id) => form.change((tree) => edits.groupStations(tree, id, station.id, randomId()))}
-    remove=${(/** @type {string} */ id) => form.change((tree) => edits.editStation(tree, id, leave))}
-  />`;
+  const [open] = useState(chosen.length > 0);
+  return html`<details open=${open}>
+    <summary>${sw.oneOfSeveral}</summary>
+    <${StationPicker}
+      ...${{ card, chosen }}
+      name="one_of"
+      label=${sw.alternatives}
+      help=${sw.alternativesHelp}
+      offer=${() => others.filter((one) => hasRoom && !one.one_of && !("supply" in one))}
+      add=${(/** @type {string} */ id) => form.change((tree) => edits.groupStations(tree, id, station.id, randomId()))}
+      remove=${(/** @type {string} */ id) => form.change((tree) => edits.editStation(tree, id, leave))}
+    />
+  </details>`;
 }
 
 /** @param {Card} card */
@@ -95,16 +99,16 @@ export function Links(card) {
   const setOnRoute = (/** @type {boolean} */ on) =>
     form.change((tree) => edits.setStops(tree, on ? [...stops, stop] : stops.filter((one) => one !== stop)));
   return html`${
-      hunt.route &&
-      edits.possibleStops(hunt).includes(stop) &&
-      html`<${Toggle}
-        label=${sw.onRoute}
-        help=${isFull ? sw.routeFull(edits.STOPS_MAX) : sw.onRouteHelp}
-        checked=${onRoute}
-        disabled=${isFull}
-        set=${setOnRoute}
-      />`
-    }
-    ${(!onRoute || edits.requiresOf(station).length > 0) && html`<${Requires} ...${card} />`}
-    <${Alternatives} ...${card} />`;
+    hunt.route &&
+    edits.possibleStops(hunt).includes(stop) &&
+    html`<${Toggle}
+      label=${sw.onRoute}
+      help=${isFull ? sw.routeFull(edits.STOPS_MAX) : sw.onRouteHelp}
+      checked=${onRoute}
+      disabled=${isFull}
+      set=${setOnRoute}
+    />`
+  }
+  ${(!onRoute || edits.requiresOf(station).length > 0) && html`<${Requires} ...${card} />`}
+  ${(station.one_of || !("supply" in station)) && html`<${Alternatives} ...${card} />`}`;
 }

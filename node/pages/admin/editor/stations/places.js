@@ -1,6 +1,7 @@
 /** Edits of one station: how it is found, its place, and its search area. Also the alignment of a plan. */
-import { merged } from "./edits.js";
+import { merged, stationsOf } from "./edits.js";
 import { ANSWER_KEYS } from "./questions.js";
+import { setAt } from "../../tree.js";
 import { placeOf, signed } from "../../../shared/map-places.js";
 import { distance } from "../../../shared/position.js";
 
@@ -29,6 +30,25 @@ export const needsPlace = (station) => wayOf(station) === "place" || "at" in sta
 /** @param {Tree} station */
 export const lacksPlace = (station) => needsPlace(station) && !station.at;
 
+/** Whether a street map could help its players. */
+export const hasRealPlaces = (/** @type {Tree} */ hunt) =>
+  hunt.plane !== "flat" && stationsOf(hunt).some((one) => needsPlace(one) || one.area);
+
+/**
+ * An edit of a new hunt, in which the street map comes with the first place, unless there is a plan, and goes with the
+ * last. `tiles: false` records that the organiser has turned it off.
+ *
+ * @param {Tree} before
+ * @param {Tree} after
+ * @returns {Tree}
+ */
+export function withStreets(before, after) {
+  const set = (/** @type {boolean | undefined} */ tiles) => setAt(after, ["map", "tiles"], tiles);
+  if (before.map?.tiles && !after.map?.tiles) return set(false);
+  if (after.map?.tiles === false || hasRealPlaces(before) === hasRealPlaces(after)) return after;
+  return set((hasRealPlaces(after) && !after.map?.picture) || undefined);
+}
+
 /** @param {Tree} station @returns {Visibility} */
 export const visibilityOf = (station) => (station.shown ? "shown" : station.area ? "area" : "hidden");
 
@@ -36,14 +56,15 @@ export const visibilityOf = (station) => (station.shown ? "shown" : station.area
 const apart = (a, b) => ("x" in a && "x" in b ? Math.hypot(a.x - b.x, a.y - b.y) : distance(Object(a), Object(b)));
 
 /**
- * A random point at this distance.
+ * The point at this distance and bearing, which is random unless given.
  *
  * @param {Place} from
  * @param {number} length
+ * @param {number} [turn] from north, as a share of the full circle
  * @returns {Place}
  */
-function pointAround(from, length) {
-  const angle = 2 * Math.PI * Math.random();
+export function pointAround(from, length, turn = Math.random()) {
+  const angle = 2 * Math.PI * turn;
   if ("x" in from)
     return { x: from.x + Math.trunc(length * Math.sin(angle)), y: from.y + Math.trunc(length * Math.cos(angle)) };
   const [arc, start] = [length / METRES_PER_DEGREE, from.lat].map((degrees) => (degrees * Math.PI) / 180);

@@ -6,7 +6,7 @@ import { PictureField, useDraftPicture } from "../picture-field.js";
 import { PlaceField } from "./place-field.js";
 import { stationsOf } from "./edits.js";
 import { numberedName, sw } from "./words.js";
-import { planBounds } from "./places.js";
+import { hasRealPlaces, planBounds } from "./places.js";
 import { placeOf } from "../../../shared/map-places.js";
 
 /**
@@ -103,23 +103,22 @@ function Corners(props) {
   );
 }
 
+/** @param {Props} props The switch, once the hunt has a use for it. */
+export function StreetMapField({ id, ...form }) {
+  const source = useTileSource(id);
+  if (!form.hunt.map?.tiles && !(source?.tiles && hasRealPlaces(form.hunt))) return null;
+  const help = source && (source.tiles ? sw.streetMapHelp : sw.noStreetMap);
+  return html`<${CheckField} ...${form} path=${["map", "tiles"]} label=${sw.streetMap} help=${help} />`;
+}
+
 /** @param {Props} props */
 export function PlanForm({ id, hunt, change, faults }) {
   const form = { id, hunt, change, faults };
   const source = useTileSource(id);
   const { picture, bounds, tiles } = hunt.map ?? {};
   return html`<div class="fields plan-form" data-field="map">
-    ${
-      hunt.plane !== "flat" &&
-      (source?.tiles || tiles
-        ? html`<${CheckField}
-            ...${form}
-            path=${["map", "tiles"]}
-            label=${sw.streetMap}
-            help=${source && (source.tiles ? sw.streetMapHelp : sw.noStreetMap)}
-          />`
-        : source && html`<p class="quiet">${sw.noStreetMap}</p>`)
-    }
+    <${StreetMapField} ...${form} />
+    ${hunt.plane !== "flat" && source && !source.tiles && !tiles && html`<p class="quiet">${sw.noStreetMap}</p>`}
     <${PictureField}
       ...${form}
       path=${["map", "picture"]}

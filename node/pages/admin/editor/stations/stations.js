@@ -6,8 +6,10 @@ import { EditorMap, hasBearings, useTileSource } from "./map.js";
 import { StationForm } from "./card.js";
 import { startDrag } from "./drag.js";
 import * as edits from "./edits.js";
+import { Examples } from "./examples.js";
 import { PhoneCard } from "./phone-card.js";
 import { lacksPlace, needsPlace, wayOf } from "./places.js";
+import { StreetMapField } from "./plan-form.js";
 import { useActions } from "./station-actions.js";
 import { nameOf, qw, sw } from "./words.js";
 import { w } from "../../words.js";
@@ -183,21 +185,14 @@ export function Stations({ id, hunt, change, faults, kind = "place", examples: m
     if (station && station !== actions.opened) actions.show(station.id);
   }, [reveal]);
   const isFull = stations.length >= edits.STATIONS_MAX;
-  const wantsMap = stations.length > 0 ? stations.some((one) => needsPlace(one) || one.area) : kind === "place";
+  const hasPlaces = stations.length > 0 ? stations.some((one) => needsPlace(one) || one.area) : kind === "place";
+  const wantsMap = actions.opened ? needsPlace(actions.opened) : hasPlaces;
   const showMap = hasBearings(hunt, tiles) ? actions.showMap : undefined;
   const examples = untouched(stations, made);
   const hasPhone = !(wantsMap && showMap) && stations.length > 0;
   return html`<div class="stations" ref=${root}>
     <div class="stations-cards">
-      ${
-        examples.length > 0 &&
-        html`<div class="advice examples">
-          <p>${sw.examplesHelp}</p>
-          <button type="button" class="plain" onClick=${() => actions.remove(examples, sw.examplesRemoved)}>
-            ${sw.removeExamples}
-          </button>
-        </div>`
-      }
+      <${Examples} ...${form} ids=${examples} remove=${() => actions.remove(examples, sw.examplesRemoved)} />
       <${List} ...${{ id, form, actions, examples, showMap }} />
       <${Messages} faults=${faults} path=${["treasures"]} exact />
       ${isFull && html`<p class="advice">${sw.stationsFull(edits.STATIONS_MAX)}</p>`}
@@ -205,6 +200,7 @@ export function Stations({ id, hunt, change, faults, kind = "place", examples: m
         <button type="button" class="main" disabled=${isFull} onClick=${() => actions.add(undefined)}>${sw.add}</button>
         <${AddFromFile} ...${{ id, hunt, change }} />
       </div>
+      <${StreetMapField} ...${{ id, ...form }} />
     </div>
     <div class="stations-map">
       ${

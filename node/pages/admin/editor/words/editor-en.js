@@ -149,6 +149,7 @@ export default {
     teamCount: "Number of teams",
     teamNames: "Team names",
     teams: "Say “team” instead of “player”",
+    finds: "Show finds on the big screen",
     rename: "Players may change their name",
     code: "Hunt code",
     max: "Maximum number of players",
@@ -172,6 +173,8 @@ export default {
     privacy: "Link to your privacy notice",
   },
   help: {
+    finds:
+      "Anyone with the hunt's address then sees who has found which station, so keep solutions out of station names.",
     hunt: "Part of the players' link. It cannot change once the hunt is published.",
     teamNames: "One per line. You can paste a list. The teams are created when you publish.",
     code: "Anyone with this code can join. The invitation contains it, and teams with a card do not need it.",

@@ -149,6 +149,7 @@ export default {
     teamCount: "Número de equipos",
     teamNames: "Nombres de los equipos",
     teams: "Decir «equipo» en lugar de «jugador»",
+    finds: "Mostrar los hallazgos en la pantalla grande",
     rename: "Los jugadores pueden cambiar de nombre",
     code: "Código de la búsqueda",
     max: "Número máximo de jugadores",
@@ -172,6 +173,8 @@ export default {
     privacy: "Enlace a tu aviso de privacidad",
   },
   help: {
+    finds:
+      "Quien tenga la dirección de la búsqueda verá quién ha encontrado cada estación, así que no pongas soluciones en sus nombres.",
     hunt: "Forma parte del enlace de juego. No cambia una vez publicada.",
     teamNames: "Uno por línea. Puedes pegar una lista. Los equipos se crean al publicar.",
     code: "Con este código cualquiera puede unirse. La invitación lo incluye, y los equipos con tarjeta no lo necesitan.",

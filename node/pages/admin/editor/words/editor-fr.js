@@ -156,6 +156,7 @@ export default {
     teamCount: "Nombre d’équipes",
     teamNames: "Noms des équipes",
     teams: "Dire «\u00a0équipe\u00a0» au lieu de «\u00a0joueur\u00a0»",
+    finds: "Montrer les trouvailles sur le grand écran",
     rename: "Les joueurs peuvent changer de nom",
     code: "Code de la chasse",
     max: "Nombre maximal de joueurs",
@@ -179,6 +180,8 @@ export default {
     privacy: "Lien vers votre politique de confidentialité",
   },
   help: {
+    finds:
+      "Quiconque a l’adresse de la chasse voit alors qui a trouvé quelle étape. Ne mettez donc pas de solution dans le nom des étapes.",
     hunt: "Il fait partie du lien des joueurs, et ne change plus après la publication.",
     teamNames: "Un par ligne. Vous pouvez coller une liste. Les équipes sont créées à la publication.",
     code: "Ce code permet de s’inscrire. L’invitation le contient, et les équipes qui ont une carte n’en ont pas besoin.",

@@ -18,12 +18,12 @@ export default {
     out_of_range: "Gib eine ganze Zahl von {low} bis {high} ein.",
     too_long: "Kürze den Text auf {max} Zeichen. Umlaute und Emojis zählen mehrfach.",
     too_many_items: "Es sind {count}, erlaubt sind höchstens {max}.",
-    hunt_too_large: "Die Suche ist zu groß. Entferne Stationen oder kürze ihre Texte.",
-    too_many_ids: "Eine Suche kann insgesamt {max} Stationen haben, entfernte eingeschlossen.",
+    hunt_too_large: "Die Schatzsuche ist zu groß. Entferne Stationen oder kürze ihre Texte.",
+    too_many_ids: "Eine Schatzsuche kann insgesamt {max} Stationen haben, entfernte eingeschlossen.",
     invalid_character: "Hier steht ein unsichtbares Zeichen. Tippe den Text neu, statt ihn einzufügen.",
     invalid_id: "Verwende bis zu {max} Kleinbuchstaben (a bis z), Ziffern und Bindestriche.",
-    wrong_hunt: "Die ID der Suche lässt sich nicht ändern. Sie muss „{expected}“ lauten.",
-    plane_changed: "Eine veröffentlichte Suche kann nicht zwischen echten Orten und einem flachen Plan wechseln.",
+    wrong_hunt: "Die ID der Schatzsuche lässt sich nicht ändern. Sie muss „{expected}“ lauten.",
+    plane_changed: "Eine veröffentlichte Schatzsuche kann nicht zwischen echten Orten und einem flachen Plan wechseln.",
     invalid_code: "Verwende 1 bis 24 Buchstaben (A bis Z) und Ziffern.",
     duplicate_code: "Eine andere Station hat denselben Code.",
     scan_is_join_code: "Das ist der Code zum Beitreten. Gib der Karte einen anderen Code.",
@@ -34,7 +34,7 @@ export default {
     area_misses_place: "Das Suchgebiet muss den Ort der Station enthalten.",
     invalid_time: "Gib ein Datum (ab 1970) und eine Uhrzeit ein.",
     ends_too_early: "Das Ende muss nach dem Beginn liegen.",
-    "needs_key late_ms": "Lege zuerst das Ende der Suche fest oder lass das Feld leer.",
+    "needs_key late_ms": "Lege zuerst das Ende der Schatzsuche fest oder lass das Feld leer.",
     invalid_colour: "Gib eine Farbe wie #c8102e ein.",
     corners_reversed: "Die erste Ecke muss unten links liegen, die zweite oben rechts.",
     tiles_need_geo: "Eine Straßenkarte braucht echte Orte. Verwende stattdessen ein Bild deines Plans.",
@@ -49,7 +49,7 @@ export default {
     tolerance_needs_match: "Dieser Vergleich kennt keine Toleranz. Wähle den normalen oder lass das Feld leer.",
     cost_above_points: "Ein Tipp darf nicht mehr kosten, als die Station Punkte hat.",
     voucher_needs_prize: "Nur zu einem Preis kann es einen Gutschein geben.",
-    voucher_needs_join: "Gutscheine brauchen eine Suche mit Anmeldung. Gib ihr einen Code.",
+    voucher_needs_join: "Gutscheine brauchen eine Schatzsuche mit Anmeldung. Gib ihr einen Code.",
     voucher_id_too_long: "Ein Preis mit Gutschein braucht eine ID mit höchstens {max} Zeichen.",
     open_needs_max: "Gib eine Höchstzahl ein, denn alle können sich anmelden.",
     must_stay_limited:
@@ -67,7 +67,7 @@ export default {
     group_member:
       "Eine Station in einer Gruppe kann kein Preis und keine Voraussetzung sein und nicht einzeln auf der Route stehen.",
     over_quota: "Gib eine Höchstzahl bis {max} ein. Die Administration kann diese Grenze erhöhen.",
-    "needs_key .photo": "Fotos brauchen eine Suche mit Anmeldung. Gib ihr einen Code.",
+    "needs_key .photo": "Fotos brauchen eine Schatzsuche mit Anmeldung. Gib ihr einen Code.",
     link_not_https: "Gib eine Adresse ein, die mit https:// beginnt.",
     link_has_space: "Gib nur die Adresse ein, ohne Leerzeichen oder weiteren Text.",
     link_has_login: "Entferne Benutzername und Passwort vor dem @.",
@@ -75,7 +75,7 @@ export default {
     no_photo_quota:
       "Dein Link hat keinen Platz für Fotos. Bitte die Administration um einen neuen oder entferne die Fotostationen.",
     photo_needs_rerun:
-      "Diese Suche ist zu alt für Fotostationen. Starte sie neu oder kopiere sie und füge sie dann hinzu.",
+      "Diese Schatzsuche ist zu alt für Fotostationen. Starte sie neu oder kopiere sie und füge sie dann hinzu.",
     photo_store: "Der Server kann noch keine Fotos speichern. Sag der Administration: {reason}",
     no_privacy_notice: "Fotos können Menschen zeigen. Verlinke eine Erklärung, wer sie sieht und wozu.",
     prize_behind_photo:
@@ -83,7 +83,7 @@ export default {
     swapped: "Breite und Länge scheinen vertauscht zu sein.",
     far_away: "Das liegt weit von den anderen Stationen entfernt. Prüfe den Ort.",
     window_outside_hours:
-      "Niemand kann diese Station finden: Ihre Öffnungszeit liegt vor dem Beginn oder nach dem Ende der Suche.",
+      "Niemand kann diese Station finden: Ihre Öffnungszeit liegt vor dem Beginn oder nach dem Ende der Schatzsuche.",
     short_code: "Dieser Code ist so kurz, dass man ihn erraten kann. Verwende mindestens 8 Buchstaben und Ziffern.",
     short_join_code: "Dieser Code lässt sich erraten. Verwende mindestens {min} Buchstaben und Ziffern.",
     no_join_max: "Ohne Höchstzahl kann jeder mit dem Code den Server mit Spielern füllen.",
@@ -111,7 +111,7 @@ export default {
     prize_behind_skip: "Dieser Preis öffnet sich auch für alle, die davor eine Station überspringen oder nicht lösen.",
     open_prize_without_code:
       "Jeder kann sich immer wieder anmelden und jedes Mal gewinnen. Gib dem Preis einen gedruckten Code.",
-    public_without_join: "Ohne Code der Suche können das alle lesen, sobald es jemand gesehen hat.",
+    public_without_join: "Ohne Code der Schatzsuche können das alle lesen, sobald es jemand gesehen hat.",
     guessable_prize: "Antworten lassen sich erraten oder weitersagen. Gib einem wertvollen Preis lieber einen Code.",
     area_centred: "Die Station liegt mitten im Suchgebiet, also muss niemand suchen.",
     map_empty: "Keine Station liegt auf dem Plan. Prüfe seine Ecken.",
@@ -120,16 +120,16 @@ export default {
       "Diese Station ist auf der Karte der Spieler nicht erreichbar. Zeige ihren Ort oder gib ihr ein Suchgebiet oder einen Code.",
     picture_missing: "Dieses Bild ist weder veröffentlicht noch in diesem Browser. Wähle es erneut.",
     join_removed:
-      "Ohne Code der Suche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
+      "Ohne Code der Schatzsuche können alle die Seiten der Spieler lesen. Behalte einen Code und schließe stattdessen die Anmeldung.",
     join_reopened: "Nach dem Veröffentlichen können sich wieder neue Spieler anmelden.",
     join_code_known: "Dieser Code war öffentlich: Wer ihn gesehen hat, kann sich weiter anmelden. Ändere ihn.",
     code_removed: "Diese Station hat keinen Code mehr. Der gedruckte gilt nicht mehr, und niemand braucht ihn noch.",
     points_changed:
       "Wer diese Station schon gefunden hat, behält die Punkte. Spätere Funde zählen {after} statt {before}.",
     decays_in_lobby:
-      "Bei sinkenden Punkten zählt auch die Wartezeit vor dem Start. Starte die Suche jetzt oder lege einen Beginn fest.",
+      "Bei sinkenden Punkten zählt auch die Wartezeit vor dem Start. Starte die Schatzsuche jetzt oder lege einen Beginn fest.",
     hunt_reopened:
-      "Das Veröffentlichen öffnet die beendete Suche wieder. Ihre Ergebnisse sind dann nicht mehr endgültig.",
+      "Das Veröffentlichen öffnet die beendete Schatzsuche wieder. Ihre Ergebnisse sind dann nicht mehr endgültig.",
     route_changed:
       "Falls das Spiel schon läuft, ändern sich die nächsten Stationen, und Funde ohne Netz können verloren gehen.",
     group_changed: "Falls das Spiel schon läuft, bekommen manche eine andere Station dieser Gruppe.",
@@ -138,7 +138,7 @@ export default {
     damaged: "Die Datei ist beschädigt oder unvollständig. Exportiere sie noch einmal.",
     wrong_encoding: "Manche Buchstaben sind nicht lesbar. Speichere die Datei als UTF-8 (in Excel „CSV UTF-8“).",
     file_too_large: "Die Datei ist zu groß. Exportiere nur die Orte, ohne Tracks und Flächen, als CSV, GPX oder KML.",
-    too_many_places: "Die Datei hat {count} Orte, eine Suche höchstens {max}. Entferne einige.",
+    too_many_places: "Die Datei hat {count} Orte, eine Schatzsuche höchstens {max}. Entferne einige.",
     no_places: "Die Datei enthält keine Orte. Trage sie ein und exportiere sie noch einmal.",
     only_lines: "Die Datei enthält nur Tracks oder Flächen. Markiere jede Station mit einem Wegpunkt.",
     only_network_link:

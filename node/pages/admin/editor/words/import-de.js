@@ -3,7 +3,7 @@ import { count, counted } from "../../../shared/words.js";
 
 /** @type {typeof import("./import-en.js").default} */
 export default {
-  name: "Name der Suche",
+  name: "Name der Schatzsuche",
   nameHelp: "Diesen Namen sehen alle, die mitspielen. Du kannst ihn und alles andere später ändern.",
   untitled: "Schatzsuche",
   chooseTemplate: "Wähle eine Vorlage",
@@ -77,7 +77,7 @@ export default {
   assignment: (letter, heading, role) => `Spalte ${letter}${heading && ` („${heading}“)`}: ${role}`,
   add: "Hinzufügen",
   addStations: (stations) => `${counted(stations, "Station", "Stationen")} hinzufügen`,
-  noRoom: (room) => `In dieser Suche ist nur noch Platz für ${count(room)}. Entferne Stationen aus der Datei.`,
+  noRoom: (room) => `In dieser Schatzsuche ist nur noch Platz für ${count(room)}. Entferne Stationen aus der Datei.`,
   leftOut: "Ausgelassen",
   whatToDo: "Was zu tun ist",
   pleaseCheck: "Bitte prüfen",

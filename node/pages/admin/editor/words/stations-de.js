@@ -7,7 +7,7 @@ export default {
   noStations: "Noch keine Stationen.",
   add: "Station hinzufügen",
   added: (number) => `Station ${number} hinzugefügt.`,
-  stationsFull: (most) => `Eine Suche kann höchstens ${count(most)} Stationen haben.`,
+  stationsFull: (most) => `Eine Schatzsuche kann höchstens ${count(most)} Stationen haben.`,
   remove: "Diese Station entfernen",
   removed: (name) => `„${name}“ entfernt.`,
   duplicate: "Station duplizieren",
@@ -15,6 +15,9 @@ export default {
   example: "Beispiel",
   examplesHelp: "Passe die Beispiele an oder entferne sie.",
   removeExamples: "Beispiele entfernen",
+  placeAround: "Um mich herum verteilen",
+  placedAround:
+    "Die Beispiele liegen jetzt um dich herum. Prüfe, ob jedes gefahrlos erreichbar ist, und verschiebe es sonst.",
   examplesRemoved: "Beispiele entfernt.",
   drag: "Zum Sortieren ziehen",
   moveUp: (name) => `„${name}“ nach oben`,
@@ -56,7 +59,7 @@ export default {
   anotherAnswer: "Andere Schreibweise (optional)",
   answersHelp: (most) => `Bis zu ${most}. Großschreibung, Akzente, Leer- und Satzzeichen sind egal, Tippfehler nicht.`,
   alsoPlace: "Man muss dabei auch am Ort sein",
-  more: "Preis, Reihenfolge und Alternativen",
+  more: "Preis und Reihenfolge",
   prize: "An dieser Station gibt es einen Preis",
   prizeHelp: "Nur die Ersten bekommen den Preis und die Punkte.",
   prizeOffRoute: "Nur die Ersten bekommen den Preis und die Punkte. Deshalb gehört sie dann nicht zur Route.",
@@ -64,6 +67,7 @@ export default {
   supply: "Anzahl der Preise",
   requires: "Öffnet erst nach",
   requiresListed: "Das ergibt sich aus der Liste. Wenn du es änderst, bestimmt die Liste die Reihenfolge nicht mehr.",
+  oneOfSeveral: "Zu einer von mehreren machen",
   alternatives: "Alternativen",
   alternativesHelp:
     "Jede Person oder jedes Team bekommt entweder diese Station oder eine Alternative. Nachlaufen hilft dann nicht. Keine Station kann auf eine von ihnen warten.",
@@ -146,9 +150,9 @@ export default {
       "Diese Datei ist kein Bild oder beschädigt. Wähle eine JPEG-, PNG- oder WebP-Datei; mache von einem PDF ein Bildschirmfoto.",
     huge: "Diese Datei ist größer als 64 MB. Wähle ein kleineres Bild.",
   },
-  tooManyPictures: (most) => `Eine Suche kann höchstens ${most} Bilder haben. Entferne zuerst eines.`,
+  tooManyPictures: (most) => `Eine Schatzsuche kann höchstens ${most} Bilder haben. Entferne zuerst eines.`,
   picturesFull:
-    "Die Bilder einer Suche dürfen höchstens 8 MB belegen, und dieses passt nicht mehr. Entferne zuerst ein anderes.",
+    "Die Bilder einer Schatzsuche dürfen höchstens 8 MB belegen, und dieses passt nicht mehr. Entferne zuerst ein anderes.",
   serverFull:
     "Der Server hat keinen Platz für alle Bilder. Entferne einige und veröffentliche erneut oder frage die Administration.",
   serverLimit: "Ein Bild ist größer, als dieser Server erlaubt. Wähle ein kleineres oder frage die Administration.",
@@ -188,7 +192,7 @@ export default {
 
   streetMap: "Im Spiel eine Straßenkarte zeigen",
   streetMapHelp:
-    "Sie braucht eine Verbindung. Der Kartenanbieter sieht die IP-Adresse jedes Handys und den Ausschnitt.",
+    "Der Kartenanbieter sieht IP-Adresse, Browser und Kartenausschnitt jedes Handys und damit ungefähr, wo gespielt wird, aber keine Namen oder Antworten. Schulen sollten das in ihre Datenschutzhinweise aufnehmen oder die Karte ausschalten und einen Plan hochladen. Sie braucht Empfang.",
   noStreetMap: "Dieser Server hat keine Straßenkarte. Die Administration kann eine einrichten.",
   plan: "Eigener Plan",
   planHelp: "Optional: ein maßstäblicher Plan des Parks oder der Schule, Norden oben. Er funktioniert auch offline.",

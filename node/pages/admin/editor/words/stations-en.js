@@ -14,6 +14,9 @@ export default {
   example: "Example",
   examplesHelp: "Change the examples to suit you, or remove them.",
   removeExamples: "Remove the examples",
+  placeAround: "Place them around me",
+  placedAround:
+    "The examples are now around you. Check that players can reach each one safely, and move any that they cannot.",
   examplesRemoved: "Examples removed.",
   drag: "Drag to reorder",
   moveUp: (/** @type {string} */ name) => `Move “${name}” up`,
@@ -57,7 +60,7 @@ export default {
   answersHelp: (/** @type {number} */ most) =>
     `Up to ${most}. Capitals, accents, spaces and punctuation do not matter, but spelling does.`,
   alsoPlace: "Players must also be at the place",
-  more: "Prize, order and alternatives",
+  more: "Prize and order",
   prize: "This station has a prize",
   prizeHelp: "Only the first to find it get the prize and the points.",
   prizeOffRoute: "Only the first to find it get the prize and the points, so it is not part of the route.",
@@ -65,6 +68,7 @@ export default {
   supply: "Number of prizes",
   requires: "Opens only after",
   requiresListed: "This follows from the order of the list. If you change it, the list no longer sets the order.",
+  oneOfSeveral: "Make this one of several",
   alternatives: "Alternatives",
   alternativesHelp:
     "Each player or team gets either this station or one of its alternatives, so following others does not help. No station can wait for one of them.",
@@ -185,7 +189,8 @@ export default {
   noLast: "No common finish",
 
   streetMap: "Show players a street map",
-  streetMapHelp: "It needs a connection. The map's provider sees each phone's IP address and the area in view.",
+  streetMapHelp:
+    "The map's provider sees each phone's IP address, browser and map area, and so roughly where players are, but no names or answers. Schools should add this to their privacy notice, or turn it off and upload a plan instead. It needs a signal.",
   noStreetMap: "This server has no street map. Your administrator can set one up.",
   plan: "Your own plan",
   planHelp: "Optional: a plan of the park or the school, to scale and with north at the top. It also works offline.",

@@ -15,6 +15,9 @@ export default {
   example: "Ejemplo",
   examplesHelp: "Adapta los ejemplos o quítalos.",
   removeExamples: "Quitar los ejemplos",
+  placeAround: "Situarlos a mi alrededor",
+  placedAround:
+    "Los ejemplos están ahora a tu alrededor. Comprueba que se puede llegar a cada uno sin peligro y, si no, muévelo.",
   examplesRemoved: "Se han quitado los ejemplos.",
   drag: "Arrastra para reordenar",
   moveUp: (name) => `Subir «${name}»`,
@@ -57,7 +60,7 @@ export default {
   answersHelp: (most) =>
     `Hasta ${most}. No importan las mayúsculas, las tildes, los espacios ni la puntuación, pero sí las erratas.`,
   alsoPlace: "También hay que estar en el lugar",
-  more: "Premio, orden y alternativas",
+  more: "Premio y orden",
   prize: "Esta estación tiene premio",
   prizeHelp: "Solo los primeros reciben el premio y los puntos.",
   prizeOffRoute: "Solo los primeros reciben el premio y los puntos, así que queda fuera de la ruta.",
@@ -65,6 +68,7 @@ export default {
   supply: "Número de premios",
   requires: "Se abre solo después de",
   requiresListed: "Viene del orden de la lista. Si lo cambias, la lista deja de fijar el orden.",
+  oneOfSeveral: "Hacer que sea una entre varias",
   alternatives: "Alternativas",
   alternativesHelp:
     "Cada jugador o equipo recibe esta estación o una de sus alternativas, así que seguir a otros no sirve. Ninguna estación puede depender de ellas.",
@@ -186,7 +190,8 @@ export default {
   noLast: "Sin meta común",
 
   streetMap: "Mostrar un callejero a los jugadores",
-  streetMapHelp: "Necesita conexión. El proveedor del mapa ve la dirección IP de cada móvil y la zona mostrada.",
+  streetMapHelp:
+    "El proveedor del mapa ve la dirección IP, el navegador y la zona mostrada de cada móvil, y con ello más o menos dónde están los jugadores, pero no nombres ni respuestas. Los centros escolares deberían indicarlo en su aviso de privacidad, o desactivarlo y subir un plano. Necesita cobertura.",
   noStreetMap: "Este servidor no tiene callejero. Tu administrador puede configurar uno.",
   plan: "Tu propio plano",
   planHelp:

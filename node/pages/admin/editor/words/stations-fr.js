@@ -15,6 +15,9 @@ export default {
   example: "Exemple",
   examplesHelp: "Adaptez les exemples, ou supprimez-les.",
   removeExamples: "Supprimer les exemples",
+  placeAround: "Les placer autour de moi",
+  placedAround:
+    "Les exemples sont maintenant autour de vous. Vérifiez que chacun est accessible sans danger, et déplacez-le sinon.",
   examplesRemoved: "Exemples supprimés.",
   drag: "Faire glisser pour réordonner",
   moveUp: (name) => `Monter «\u00a0${name}\u00a0»`,
@@ -58,7 +61,7 @@ export default {
   answersHelp: (most) =>
     `Jusqu’à ${most}. Majuscules, accents, espaces et ponctuation sont ignorés, mais pas les fautes.`,
   alsoPlace: "Il faut aussi être sur place",
-  more: "Lot, ordre et variantes",
+  more: "Lot et ordre",
   prize: "Cette étape fait gagner un lot",
   prizeHelp: "Seuls les premiers obtiennent le lot et les points.",
   prizeOffRoute: "Seuls les premiers obtiennent le lot et les points\u00a0: l’étape sort donc du parcours.",
@@ -66,6 +69,7 @@ export default {
   supply: "Nombre de lots",
   requires: "S’ouvre seulement après",
   requiresListed: "Cela découle de l’ordre de la liste. Si vous le modifiez, la liste ne fixe plus l’ordre.",
+  oneOfSeveral: "En faire une étape parmi plusieurs",
   alternatives: "Variantes",
   alternativesHelp:
     "Chaque joueur ou équipe reçoit soit cette étape, soit une de ses variantes\u00a0: inutile de suivre les autres. Aucune étape ne peut en dépendre.",
@@ -191,7 +195,7 @@ export default {
 
   streetMap: "Montrer un fond de carte aux joueurs",
   streetMapHelp:
-    "Il faut une connexion. Le fournisseur de la carte voit l’adresse IP de chaque téléphone et la zone affichée.",
+    "Le fournisseur de la carte voit l’adresse IP, le navigateur et la zone affichée de chaque téléphone, donc à peu près où sont les joueurs, mais ni les noms ni les réponses. Les écoles devraient l’indiquer dans leur avis de confidentialité, ou désactiver la carte et ajouter un plan. Il faut du réseau.",
   noStreetMap: "Ce serveur n’a pas de fond de carte. Votre administrateur peut en configurer un.",
   plan: "Votre propre plan",
   planHelp:

@@ -9,9 +9,9 @@ export default {
       next: "Du ergänzt: Orte auf der Karte",
       welcome: "Willkommen! Folge der Karte zu den Stationen und achte auf den Verkehr.",
       stations: [
-        { title: "Der Brunnen", hint: "Folge dem Plätschern." },
-        { title: "Der alte Baum", hint: "Er stand schon vor den Häusern hier." },
-        { title: "Die Aussicht", hint: "Geh dorthin, wo du am weitesten siehst." },
+        { title: "Spurensuche", hint: "Folge dem Pfeil und sieh zu, wie die Entfernung schrumpft." },
+        { title: "Schrittzähler", hint: "Schätze, wie viele Schritte es sind. Dann zähle nach." },
+        { title: "Horchposten", hint: "Bleib am Ziel stehen und lausche. Wie viele Geräusche hörst du?" },
       ],
     },
     rally: {

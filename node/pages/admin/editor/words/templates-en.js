@@ -8,9 +8,9 @@ export default {
       next: "You add: places on the map",
       welcome: "Welcome! Follow the map to the stations, and mind the traffic.",
       stations: [
-        { title: "The fountain", hint: "Follow the sound of water." },
-        { title: "The old tree", hint: "It was here before the houses." },
-        { title: "The viewpoint", hint: "Go where you can see furthest." },
+        { title: "Pathfinder", hint: "Follow the arrow, and watch the distance shrink." },
+        { title: "Step counter", hint: "Guess how many steps it is. Then count them." },
+        { title: "Listening post", hint: "When you arrive, stop and listen. How many sounds can you hear?" },
       ],
     },
     rally: {

@@ -9,9 +9,9 @@ export default {
       next: "Tú añades: lugares en el mapa",
       welcome: "¡Hola! Sigue el mapa hasta las estaciones y ten cuidado con el tráfico.",
       stations: [
-        { title: "La fuente", hint: "Sigue el sonido del agua." },
-        { title: "El árbol viejo", hint: "Estaba aquí antes que las casas." },
-        { title: "El mirador", hint: "Ve adonde se ve más lejos." },
+        { title: "El explorador", hint: "Sigue la flecha y mira cómo baja la distancia." },
+        { title: "El cuentapasos", hint: "Adivina cuántos pasos hay. Luego cuéntalos." },
+        { title: "El puesto de escucha", hint: "Al llegar, párate y escucha. ¿Cuántos sonidos oyes?" },
       ],
     },
     rally: {

@@ -9,9 +9,12 @@ export default {
       next: "À ajouter\u00a0: des lieux sur la carte",
       welcome: "Bienvenue\u00a0! Suivez la carte jusqu’aux étapes, et attention à la circulation.",
       stations: [
-        { title: "La fontaine", hint: "Suivez le bruit de l’eau." },
-        { title: "Le vieil arbre", hint: "Il était là avant les maisons." },
-        { title: "Le point de vue", hint: "Allez là où l’on voit le plus loin." },
+        { title: "L’éclaireur", hint: "Suivez la flèche, et regardez la distance diminuer." },
+        { title: "Le compte-pas", hint: "Devinez combien de pas il faut. Puis comptez-les." },
+        {
+          title: "Le poste d’écoute",
+          hint: "Une fois sur place, arrêtez-vous et écoutez. Combien de sons entendez-vous\u00a0?",
+        },
       ],
     },
     rally: {
