@@ -195,14 +195,15 @@ export const tests = {
     await field(page, "Days to keep photos").fill("7");
     await section(page, "Look");
     await page.getByText("Photos can show people.").waitFor();
+    await field(page, "Emblems of players and teams").selectOption("Initials");
     await stage.accessible(page);
     await stage.picture(page, "templates-privacy", { fullPage: true });
     await field(page, "Link to your privacy notice").fill("example.org/privacy");
     await page.getByText("Photos can show people.").waitFor({ state: "detached" });
     const { treasures, look, photo_days } = await publishNew(stage, page);
     assert.deepEqual(
-      [treasures[0].photo, treasures[0].tries, treasures[0].link, look.privacy, photo_days],
-      [true, 2, "https://xn--kln-sna.example/Dom", "https://example.org/privacy", 7],
+      [treasures[0].photo, treasures[0].tries, treasures[0].link, look.privacy, photo_days, look.emblems],
+      [true, 2, "https://xn--kln-sna.example/Dom", "https://example.org/privacy", 7, "initials"],
     );
   },
 
@@ -244,11 +245,12 @@ export const longTests = {
       assert.equal(await page.getByRole("radio", { name: "Take a photo" }).count(), 0);
       await field(page, "Answer 1").fill("50");
       const offered = page.getByText(
-        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep/,
+        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep|Emblems/,
       );
       assert.equal(await offered.count(), 0);
       for (const [name, label] of [
         ["Times and rules", "End"],
+        ["Look", "Colour"],
         ["Players and teams", "Hunt code"],
       ]) {
         await section(page, name);

@@ -169,6 +169,7 @@ export const LookForm = ({ id, form }) =>
       <${HuntCover} hunt=${String(form.hunt.hunt)} colour=${form.hunt.look?.colour} />
       <${Colour} form=${form} />
       <${PictureField} ...${form} id=${id} path=${["look", "logo"]} label=${e.labels.logo} kind="logo" />
+      ${supports.emblems && html`<${SelectField} ...${form} path=${["look", "emblems"]} fallback="animals" label=${e.labels.emblems} options=${Object.entries(e.emblems)} />`}
     <//>
   </div>`;
 

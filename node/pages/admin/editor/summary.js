@@ -39,6 +39,7 @@ const PLACES = [
   ["look.farewell", "look", "farewell"],
   ["look.privacy", "look", "privacy"],
   ["look.colour", "look", "colour"],
+  ["look.emblems", "look", "emblems"],
   ["look.logo", "look", "logo"],
 ];
 

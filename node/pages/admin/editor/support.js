@@ -6,13 +6,16 @@ const LEVEL_QUESTIONS = 12;
 const LEVEL_OPEN_JOIN = 12;
 const LEVEL_STATION_CARDS = 13;
 const LEVEL_PHOTOS = 13;
+/** The key needs no level, but only from this one on does every node know it. */
+const LEVEL_EMBLEMS = 14;
 
 /**
  * `questions`: kinds of question, tips, skipping, `after`, `keep_answers` and `retired`. `openJoin`: `join.open`,
  * `lobby`, `voucher`, and creating teams while joining is closed. `scan`: `scan`, `alt`, and a route that keeps its
  * order on the phone although all its stations are open. `photos`: `photo`, `photo_days`, `link` and `look.privacy`.
+ * `emblems`: `look.emblems`.
  */
-export const supports = { questions: false, openJoin: false, scan: false, photos: false };
+export const supports = { questions: false, openJoin: false, scan: false, photos: false, emblems: false };
 
 /** A level never falls, so it is read only while something is missing. */
 export async function readSupport() {
@@ -22,6 +25,7 @@ export async function readSupport() {
   supports.openJoin = level >= LEVEL_OPEN_JOIN;
   supports.scan = level >= LEVEL_STATION_CARDS;
   supports.photos = level >= LEVEL_PHOTOS;
+  supports.emblems = level >= LEVEL_EMBLEMS;
 }
 
 /** The comparison of a new question's answers. */

@@ -141,6 +141,7 @@ export default {
   },
   texts: "Texte",
   phoneLanguage: "Die des jeweiligen Handys",
+  emblems: { animals: "Tiere", initials: "Initialen" },
   colourAndLogo: "Farbe und Logo",
   defaultColour: "Standardfarbe verwenden",
   labels: {
@@ -168,6 +169,7 @@ export default {
     welcome: "Begrüßung",
     farewell: "Abschiedstext",
     colour: "Farbe",
+    emblems: "Embleme der Spieler und Teams",
     logo: "Logo",
     photoDays: "Fotos aufbewahren (Tage)",
     privacy: "Link zu deiner Datenschutzerklärung",

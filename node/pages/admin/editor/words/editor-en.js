@@ -141,6 +141,7 @@ export default {
   },
   texts: "Texts",
   phoneLanguage: "That of each phone",
+  emblems: { animals: "Animals", initials: "Initials" },
   colourAndLogo: "Colour and logo",
   defaultColour: "Use the default colour",
   labels: {
@@ -168,6 +169,7 @@ export default {
     welcome: "Welcome message",
     farewell: "Farewell message",
     colour: "Colour",
+    emblems: "Emblems of players and teams",
     logo: "Logo",
     photoDays: "Days to keep photos",
     privacy: "Link to your privacy notice",

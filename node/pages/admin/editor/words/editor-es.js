@@ -141,6 +141,7 @@ export default {
   },
   texts: "Textos",
   phoneLanguage: "El de cada móvil",
+  emblems: { animals: "Animales", initials: "Iniciales" },
   colourAndLogo: "Color y logotipo",
   defaultColour: "Usar el color predeterminado",
   labels: {
@@ -168,6 +169,7 @@ export default {
     welcome: "Mensaje de bienvenida",
     farewell: "Mensaje de despedida",
     colour: "Color",
+    emblems: "Emblemas de jugadores y equipos",
     logo: "Logotipo",
     photoDays: "Días que se guardan las fotos",
     privacy: "Enlace a tu aviso de privacidad",

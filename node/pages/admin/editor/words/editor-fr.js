@@ -148,6 +148,7 @@ export default {
   },
   texts: "Textes",
   phoneLanguage: "Celle de chaque téléphone",
+  emblems: { animals: "Animaux", initials: "Initiales" },
   colourAndLogo: "Couleur et logo",
   defaultColour: "Couleur par défaut",
   labels: {
@@ -175,6 +176,7 @@ export default {
     welcome: "Message d’accueil",
     farewell: "Message de fin",
     colour: "Couleur",
+    emblems: "Emblèmes des joueurs et des équipes",
     logo: "Logo",
     photoDays: "Jours de conservation des photos",
     privacy: "Lien vers votre politique de confidentialité",
