@@ -367,11 +367,21 @@ static void sheet_time(struct sheet *sheet, const json_t *correction)
     sheet_text(sheet, text);
 }
 
+static void sheet_reason(struct sheet *sheet, const json_t *correction)
+{
+    char text[REASON_BYTES_MAX + sizeof " (shown)"];
+    (void)snprintf(text, sizeof text, "%s (shown)", print_text(correction, "reason"));
+    if (json_is_true(json_object_get(correction, "show_reason")))
+        sheet_text(sheet, text);
+    else
+        sheet_member(sheet, correction, "reason");
+}
+
 static void show_corrections(const json_t *answer)
 {
     static const char *const heads[] = {"TIME (UTC)", "WHAT",   ">POINTS", "KEY",  ">SEQ",
                                         "TREASURE",   "REASON", "BY",      "ROLE", NULL};
-    static const char *const keys[] = {"points", "key", "seq", "treasure", "reason", "by", "role"};
+    static const char *const keys[] = {"points", "key", "seq", "treasure"};
     const json_t *list = json_object_get(answer, "corrections");
     const long long earlier = print_integer(answer, "earlier");
     struct sheet sheet;
@@ -388,6 +398,9 @@ static void show_corrections(const json_t *answer)
                                : print_outcome(one, "type"));
         for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
             sheet_member(&sheet, one, keys[k]);
+        sheet_reason(&sheet, one);
+        sheet_member(&sheet, one, "by");
+        sheet_member(&sheet, one, "role");
     }
     sheet_print(&sheet);
     if (earlier > 0)

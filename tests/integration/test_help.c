@@ -96,7 +96,8 @@ TEST(every_command_has_its_own_help)
 
 static bool is_accepted(const struct ctl_command_info *command, const struct argp_option *option)
 {
-    const char *value = option->arg == NULL                     ? ""
+    const char *value = option == &ctl_options[CTL_SHOW_REASON] ? " --reason=1"
+                        : option->arg == NULL                   ? ""
                         : option == &ctl_options[CTL_COLUMNS]   ? "=A:name"
                         : option == &ctl_options[CTL_KEY]       ? "=any"
                         : option == &ctl_options[CTL_SEPARATOR] ? "=,"
