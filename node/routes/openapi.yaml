@@ -4305,7 +4305,7 @@ components:
       required: [type, points, time_ms]
       properties:
         type: { enum: [adjusted, voided, granted] }
-        points: { type: integer, description: "The change in the player's points: negative for a deduction or a void. A granted prize earns them only if it is won.", minimum: -1000000, maximum: 1000000 }
+        points: { type: integer, description: "The change in the player's points: negative for a deduction or a void. A granted prize earns them once it is won, and has 0 if it is lost.", minimum: -1000000, maximum: 1000000 }
         time_ms: { $ref: "#/components/schemas/Count" }
         seq: { $ref: "#/components/schemas/Quoted", description: "Of the claim that was voided or granted, or that an adjustment with the key `photo-SEQ` is for." }
         treasure: { $ref: "#/components/schemas/Id", description: Of that claim. }

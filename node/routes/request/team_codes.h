@@ -1,8 +1,8 @@
 /* node/routes/request/team_codes.h -- The search for the team that has a code (proto/team_code.h),
  * or a name.
  *
- * Codes are not stored and names are not indexed, so the node lists a hunt's players and computes
- * theirs. A request uses only a list that was begun after it arrived, so a code works as soon as it
+ * Codes are not stored and names are not indexed, so the node lists a hunt's players to search
+ * them. A request uses only a list that was begun after it arrived, so a code works as soon as it
  * is issued, and no longer once it is replaced. Requests that wait share the next list, so that
  * guesses do not each cost a scatter query. Event loop only. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_TEAM_CODES_H

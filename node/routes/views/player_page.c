@@ -324,6 +324,7 @@ void player_page_write_solutions(struct json_text *text, const struct player_ans
     json_text_array_end(text);
 }
 
+/* The engine calls these notices, because its own decisions include the results of settlement. */
 bool player_page_write_decisions(struct json_text *text, const struct hunt *hunt,
                                  const struct player_answer *answer)
 {
