@@ -1,5 +1,5 @@
-/* Fuzzes the JSON bodies of a ban, an adjustment, a grant and a bulk ban. Whatever is accepted must
- * survive the encoding of its log record. */
+/* Fuzzes the JSON bodies of a ban, an adjustment, a void, a grant and a bulk ban. Whatever is
+ * accepted must survive the encoding of its log record. */
 #include "cluster/hunt/definition.h"
 #include "cluster/values/record.h"
 #include "node/routes/codec/json_correction.h"
@@ -19,12 +19,12 @@ static bool accepts(struct correction *correction, struct joined_period *ret_per
 
 static void check_same(const struct reason *a, const struct reason *b)
 {
-    CHECK(strcmp(a->text, b->text) == 0 && strcmp(a->by, b->by) == 0);
+    CHECK(strcmp(a->text, b->text) == 0 && strcmp(a->by, b->by) == 0 && a->shown == b->shown);
 }
 
 static void read_correction(enum correction_kind kind, const uint8_t *data, size_t size)
 {
-    struct correction correction = {.kind = kind, .key = {"key"}}, again;
+    struct correction correction = {.kind = kind, .seq = 1, .key = {"key"}}, again;
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     if (!accepts(&correction, NULL, data, size))
@@ -55,6 +55,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     read_correction(CORRECTION_BAN, data, size);
     read_correction(CORRECTION_ADJUST, data, size);
+    read_correction(CORRECTION_VOID, data, size);
     read_correction(CORRECTION_GRANT, data, size);
     read_period(data, size);
     return 0;

@@ -309,7 +309,9 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
         .key.text = {'k', (char)('0' + how % 4)},
         .reason = {.text_bytes = 2, .text = "no"},
     };
-    correction.seq = 1U + fuzz_u8(input) % 16;
+    const uint8_t seq = fuzz_u8(input);
+    correction.seq = 1U + seq % 16U;
+    correction.reason.shown = seq >= 224;
     correction.points = 10 * ((int32_t)fuzz_u8(input) - 128);
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;

@@ -96,6 +96,8 @@ cairn_python_test(integration_stored_data_long integration 240 integration/test_
 foreach(name IN ITEMS access team_codes)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS cairnd)
 endforeach()
+cairn_python_test(integration_decisions integration 240 integration/test_decisions.py
+    NEEDS cairnd cairnctl cairn-replay)
 cairn_python_test(integration_photo_store integration 240 integration/test_photo_store.py
     $<TARGET_FILE:unit_photo_store> NEEDS cairnd cairnctl unit_photo_store)
 cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NEEDS ${all_programs})
@@ -317,6 +319,9 @@ else()
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_python_test(integration_upgrade_decisions integration 240 integration/test_decisions.py
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_upgrade_decisions PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_image integration 120 package/test_image.py "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
     set_tests_properties(integration_image PROPERTIES FIXTURES_REQUIRED latest_release)
 

@@ -134,6 +134,7 @@ STEPS = [
     steps_photos.photos_need_a_store,
     steps_photos.photos_need_level_13,
     steps_access.a_team_enters_wins_and_collects,
+    steps_access.a_name_is_checked_before_joining,
     steps_access.bad_requests_get_no_desk_token,
     steps_access.level_12_has_only_the_codes_of_hunts,
     steps_access.wrong_codes_are_limited,

@@ -106,7 +106,8 @@ class Hunts:
                  "name": "n4", "group": "system", "photo": "1" * 13 + "-" + SHA}
         claims = {"claims": [self.claim(name, 3, "WRONG")]}
         bodies = {"/hunt": {"hunt": name, **claims}, "claims": claims, "name": {"name": "Foxes"},
-                  "join": {"key": 22 * "k"}, "{key}": {"points": 2}, "{hunt}": self.files[name], "{file}": PNG,
+                  "join": {"key": 22 * "k"}, "name-check": {"name": "Foxes"},
+                  "{key}": {"points": 2}, "{hunt}": self.files[name], "{file}": PNG,
                   "bans": {"joined_from_ms": 1, "joined_to_ms": 2}, "message": {"text": "Lunch"},
                   "organiser": {"players_max": 1000}, "settings": {"players_max": 2000},
                   "preview": {"draft": json.dumps(self.files[name]), "player": STRANGER},

@@ -260,6 +260,8 @@ static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
         put_bytes(&chunk.writer, reason.by, reason.by_bytes);
         if (reason.role != AUTHOR_UNKNOWN)
             put_u8(&chunk.writer, reason.role);
+        if (reason.shown)
+            put_u8(&chunk.writer, UINT8_MAX);
         if (corrected->as_of != 0)
             put_u64(&chunk.writer, corrected->as_of);
         digest = chunk_digest(digest, &chunk);

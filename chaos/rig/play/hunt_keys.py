@@ -40,7 +40,8 @@ UNJUDGED = {
 UNKNOWN = "This version of the rig does not know the key, so the copy is played without it."
 
 WORDS = {"plane": ("flat", "geo"), "ties": ("first", "shared"), "timing": ("server", "player"),
-         "route.order": ("rotate", "shuffle"), "treasures.match": ("text", "auto", "typos", "exact")}
+         "look.emblems": ("animals", "initials"), "route.order": ("rotate", "shuffle"),
+         "treasures.match": ("text", "auto", "typos", "exact")}
 
 KNOWN = JUDGED | DISPLAYED | UNJUDGED.keys()
 GROUPS = {key.rpartition(".")[0] for key in KNOWN}

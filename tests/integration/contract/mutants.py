@@ -23,6 +23,7 @@ OPTIONAL = {
     "remaining", "titles", "places", "display", "by_answer", "late_ms",    # from level 10
     "title_hidden",
     "step", "codeless", "preloaded", "alt", "scan", "seen_ms",            # from release 0.5.0
+    "decisions", "show_reason", "emblems",                                 # from release 0.6.0
     "photos_mib",                                                          # from level 13
     "role",                                                                # from level 12
     "question", "picture", "area", "language", "look", "map", "bounds", "tiles",
@@ -40,7 +41,7 @@ OPTIONAL_IN = {"putAdjustment": {"score"}, "withdrawAdjustment": {"score"}, "ren
                "grantFind": {"how"}, "getWrongAnswers": {"cut"}, "getCluster": {"state_since_ms"}}
 
 # Whose members have names of the players' or the organiser's choice.
-FREE = {"reactions", "titles", "places", "starts"}
+FREE = {"reactions", "titles", "places", "points", "starts"}
 
 
 def objects(value, path=()):
@@ -96,6 +97,10 @@ def mutants(value, operation=None):
                 continue  # few players have one
             if key == "seq" and "status" in at(value, path):
                 continue  # only the conflict of a grant has one
+            if key == "points" and isinstance(at(value, path)[key], dict):
+                continue  # a player's page has them only after a find
+            if key == "seq" and "decisions" in path:
+                continue  # most adjustments have none
             if path[-1:] == ("args",) and len(path) > 1:
                 continue  # they depend on the fault's code
             if key not in optional or (key in ("hunt", "version") and not path):

@@ -1,4 +1,5 @@
-"""Typed codes, desk tokens and kept teams. test_access.py has the rights, and test_team_codes.py the limits."""
+"""Typed codes, name checks, desk tokens and kept teams. test_access.py has the rights, and test_team_codes.py the
+limits."""
 
 import json
 
@@ -50,6 +51,17 @@ def a_team_enters_wins_and_collects(contract):
         expect(contract.get(f"{HUNT}/awards?voucher={query}", 400).value["field"], "voucher")
 
 
+def a_name_is_checked_before_joining(contract):
+    target = HUNT + "/name-check"
+    expect(post(contract, target, 200, code=JOIN_CODE, name="owls"), {"taken": True})
+    expect(post(contract, target, 200, code=JOIN_CODE, name="Foxes"), {"taken": False})
+    expect(post(contract, target, 400, code=JOIN_CODE)["field"], "name")
+    expect(post(contract, target, 403, code="WRONG", name="Owls")["code"], "wrong_code")
+    expect(post(contract, "/v1/hunts/none/name-check", 404, code=JOIN_CODE, name="Owls")["code"], "unknown_hunt")
+    expect(post(contract, target, 422, code=JOIN_CODE, name=41 * "x")["code"], "invalid_name")
+    contract.refused("POST", target, 415, "unsupported_type", body=b"{}")
+
+
 def bad_requests_get_no_desk_token(contract):
     target = HUNT + "/desk"
     short, long, default = (post(contract, target, 200, **hours)["expires_ms"]
@@ -71,6 +83,7 @@ def level_12_has_only_the_codes_of_hunts(contract):
         card = card_of(contract, join(contract, "desks", 200, node=node), node)
         expect(set(card), {"player", "token"})
         expect(post(contract, "/v1/enter", 200, node, code=JOIN_CODE), {"hunts": ["desks"]})
+        expect(post(contract, HUNT + "/name-check", 200, node, code=JOIN_CODE, name="Owls"), {"taken": False})
         post(contract, HUNT + "/desk", 501, node)
         post(contract, HUNT + "/join", 501, node, token=card["token"])
         contract.get(HUNT + "/awards?voucher=00000000", 501, node=node)
@@ -78,12 +91,13 @@ def level_12_has_only_the_codes_of_hunts(contract):
 
 
 def wrong_codes_are_limited(contract):
-    def guess():
-        answer = send(node, "POST", "/v1/enter", [JSON], b'{"code":"0000-0000-0000"}')
-        contract.description.check("POST", "/v1/enter", answer)
+    def guess(target, **members):
+        answer = send(node, "POST", target, [JSON], json.dumps({"code": "0000-0000-0000", **members}).encode())
+        contract.description.check("POST", target, answer)
         return answer.value["code"]
 
     with Node(ranges=1) as node:
-        contract.put(SIMPLE % ("cup", ""), node)
-        expect(guess(), "wrong_code")
-        wait_until("the limit", lambda: guess() == "too_many_joins", pause_s=0)
+        contract.put(SIMPLE % ("cup", "join: { code: HAFEN }\n"), node)
+        expect(guess("/v1/enter"), "wrong_code")
+        wait_until("the limit", lambda: guess("/v1/enter") == "too_many_joins", pause_s=0)
+        wait_until("the limit", lambda: guess("/v1/hunts/cup/name-check", name="Owls") == "too_many_joins", pause_s=0)

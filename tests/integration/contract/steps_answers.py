@@ -11,7 +11,7 @@ ZOO = """
 hunt: zoo
 plane: geo
 language: fr
-look: { colour: "#c8102e", logo: %(picture)s, welcome: Bienvenue, farewell: Merci, teams: true }
+look: { colour: "#c8102e", logo: %(picture)s, welcome: Bienvenue, farewell: Merci, teams: true, emblems: initials }
 map: { picture: %(picture)s, bounds: [{ lat: 45.77, lon: 4.84 }, { lat: 45.79, lon: 4.86 }], tiles: true }
 closes_at: 2090-01-01T00:00:00Z
 late_ms: 900000

@@ -50,9 +50,11 @@ def claims_are_voided(contract):
     prize = "/v1/hunts/prize/players/%s/actions/1" % player(1)
     wait_until("it to be won", lambda: contract.get(prize).value["outcome"] == "won")
     for target in (prize + "/void", PLAYERS + player(1) + "/actions/1/void"):
-        receipt = order(contract, "PUT", target, said={"reason": "stood behind the fence"})
+        receipt = order(contract, "PUT", target, said={"reason": "stood behind the fence", "show_reason": True})
         expect((receipt["voided"], receipt["points"]), (True, 0))
         expect(order(contract, "PUT", target), receipt)
+    decisions = contract.get(PLAYERS + player(1)).value["decisions"]
+    expect((len(decisions), decisions[0]["reason"], decisions[0]["points"]), (16, "stood behind the fence", -1))
     order(contract, "PUT", "/v1/hunts/prize/players/%s/ban" % player(1))
     winners = contract.get("/v1/hunts/prize/awards").value["awards"][0]["winners"]
     expect([(one["voided"], one["banned"]) for one in winners], [(True, True)])

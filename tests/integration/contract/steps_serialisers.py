@@ -64,6 +64,7 @@ BODIES = {
     "postClaims": (BASE + "/claims", {"claims": [claim(1, x=0, y=0)]}),
     "putName": (PLAYER + "/name", {"name": "Anna"}),
     "joinHunt": (BASE + "/join", {"key": "k" * 22}),
+    "checkName": (BASE + "/name-check", {"name": "Anna"}),
     "enter": ("/v1/enter", {"code": "CCCC-DDDD-3333"}),
     "postDesk": (BASE + "/desk", {}),
     "putAdjustment": (PLAYER + "/adjustments/bonus", {"points": 3.0}),

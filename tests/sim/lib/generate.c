@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/values/levels.h"
 #include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 
@@ -618,4 +619,10 @@ void generate_correction(const struct generate_players *players, struct rng *rng
     CHECK(reason_set(&correction.reason, rng_chance(rng, 1, 2) ? "seen there" : "", "desk") ==
           STATUS_OK);
     *ret_correction = correction;
+}
+
+void generate_show_reason(struct correction *correction, uint32_t level, uint64_t number)
+{
+    correction->reason.shown = level >= LEVEL_SHOW_REASON &&
+                               correction_reaches_player(correction->kind) && number % 2 == 0;
 }

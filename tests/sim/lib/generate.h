@@ -85,6 +85,8 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
  * void often names a claim that is not a find or is already voided. */
 void generate_correction(const struct generate_players *players, struct rng *rng,
                          struct correction *ret_correction);
+/* Shows the reason for every other `number`, where that is possible. It draws no random number. */
+void generate_show_reason(struct correction *correction, uint32_t level, uint64_t number);
 
 /* Makes the players advance their seqs to the end of the sequence space, in steps that are allowed
  * there (hunt/window.h). */

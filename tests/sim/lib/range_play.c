@@ -222,6 +222,7 @@ static void correct(struct range_play *play)
     generate_correction(play->hunts[hunt].players, &play->rng, &correction);
     if (play->rules >= LEVEL_ROLES)
         correction.reason.role = (uint8_t)rng_below(&play->rng, AUTHOR_ROLES);
+    generate_show_reason(&correction, play->rules, play->index);
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     struct range_applied applied;

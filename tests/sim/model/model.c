@@ -40,6 +40,7 @@ void model_record_fini(struct record *record)
     for (uint32_t i = 0; i < record->pattern_count; i++)
         free(record->patterns[i].clicks_us);
     free(record->called);
+    free(record->notices);
     free(record->scores);
     free(record->tried);
     free(record->judged);

@@ -23,19 +23,24 @@ static enum status adjust(struct record *record, const struct correction *correc
         return STATUS_FULL;
     record->adjustments[record->adjustment_count++] =
         (struct adjustment){.key = correction->key, .points = correction->points, .hlc = hlc};
+    model_notify(record, correction, NULL, hlc);
     return STATUS_OK;
 }
 
-static void withdraw(struct record *record, const struct correction *correction)
+static void withdraw(struct record *record, const struct correction *correction, uint64_t hlc)
 {
     const uint32_t at = find_adjustment(record, &correction->key);
-    if (at < record->adjustment_count)
-        record->adjustments[at] = record->adjustments[--record->adjustment_count];
+    if (at == record->adjustment_count)
+        return;
+    record->adjustments[at] = record->adjustments[--record->adjustment_count];
+    model_notify(record, correction, NULL, hlc);
 }
 
-static enum status void_claim(struct model *model, struct record *record, uint32_t seq,
-                              uint64_t hlc, uint16_t *ret_returned)
+static enum status void_claim(struct model *model, struct record *record,
+                              const struct correction *correction, uint64_t hlc,
+                              uint16_t *ret_returned)
 {
+    const uint32_t seq = correction->seq;
     const struct judged *found = model_judged_find(record, seq);
     if (found == NULL)
         return STATUS_NOT_FOUND;
@@ -44,6 +49,8 @@ static enum status void_claim(struct model *model, struct record *record, uint32
         return model_kept(record, seq) != NULL ? STATUS_CONFLICT : STATUS_NOT_FOUND;
     if (!judged->voided && judged->outcome == OUTCOME_WON)
         *ret_returned = judged->treasure;
+    if (!judged->voided)
+        model_notify(record, correction, judged, hlc);
     judged->voided = true;
     model_reject_photo(model, record, judged, hlc);
     return STATUS_OK;
@@ -209,6 +216,7 @@ static enum status grant(struct model *model, struct record *record,
         model_reject_photo(model, record, held, place->hlc);
     }
     model_record_add(record, &find);
+    model_notify(record, correction, &record->judged[record->judged_count - 1], find.place.hlc);
     corrected->seq = find.action.seq;
     corrected->granted = true;
     corrected->replaced = held != NULL;
@@ -255,12 +263,11 @@ struct model_corrected model_correct(struct model *model, const struct correctio
     else if (correction->kind == CORRECTION_ADJUST)
         corrected.status = adjust(record, correction, place->hlc);
     else if (correction->kind == CORRECTION_WITHDRAW)
-        withdraw(record, correction);
+        withdraw(record, correction, place->hlc);
     else if (correction->kind == CORRECTION_GRANT)
         corrected.status = grant(model, record, correction, place, &corrected);
     else
-        corrected.status =
-            void_claim(model, record, correction->seq, place->hlc, &corrected.returned);
+        corrected.status = void_claim(model, record, correction, place->hlc, &corrected.returned);
     if (corrected.status == STATUS_OK)
         model_score_append(record, model_epoch_of(place->hlc, model->epoch_ms), banned);
     count_paths(&model->paths, record, correction, &corrected);

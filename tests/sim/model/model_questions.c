@@ -333,6 +333,8 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
     const char *fault =
         !same_hows(record, page)                     ? "a find has another `how`"
         : !same_places(model, reading, record, page) ? "a step or the tips of a find differ"
+        : !model_same_earned(record, engine)         ? "the points of the finds differ"
+        : !model_same_notices(record, engine)        ? "the decisions differ"
         : !same_answers(record, engine, false)       ? "the wrong answers differ"
         : !same_answers(record, engine, true)        ? "the late answers differ"
         : !model_same_photos(model, reading->hunt, &reading->player, engine) ? "the photos differ"

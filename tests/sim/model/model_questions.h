@@ -8,8 +8,8 @@
 struct engine;
 
 /* Returns true if the engine agrees on how the player came to hold their finds, on the value, tips
- * and tries of each treasure that is open on `page`, and on the player's wrong answers and photos.
- * Otherwise `why` names a difference. */
+ * and tries of each treasure that is open on `page`, and on the player's points, decisions, wrong
+ * answers and photos. Otherwise `why` names a difference. */
 bool model_compare_attempts(const struct model *model, const struct model_reading *reading,
                             const struct engine *engine, const struct player_page *page, char *why,
                             size_t size);

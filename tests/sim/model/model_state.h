@@ -40,6 +40,13 @@ struct adjustment {
     uint64_t hlc;
 };
 
+/* An adjustment, a withdrawal, a void or a grant that has changed something. */
+struct notice {
+    struct correction correction;
+    uint64_t hlc;
+    uint32_t claim; /* that was voided or granted: its index in `judged` plus 1; 0: none */
+};
+
 /* The score from an epoch on. The last entry of an epoch counts. */
 struct score_state {
     uint64_t epoch;
@@ -84,6 +91,8 @@ struct record {
     uint32_t score_count;
     struct adjustment adjustments[ADJUSTMENTS_MAX];
     uint32_t adjustment_count;
+    struct notice *notices; /* in the order of the log */
+    uint32_t notice_count;
 
     bool bucket_used;
     struct model_wide bucket_units;
@@ -163,6 +172,13 @@ struct model {
 void *model_list_grow(void *list, uint32_t count, size_t size);
 
 void model_record_fini(struct record *record);
+
+/* model_notices.c. `claim` is the one that was voided or granted, or NULL. */
+struct engine;
+void model_notify(struct record *record, const struct correction *correction,
+                  const struct judged *claim, uint64_t hlc);
+bool model_same_notices(const struct record *record, const struct engine *engine);
+bool model_same_earned(const struct record *record, const struct engine *engine);
 
 /* Appends a judged action or a grant. An accepted one clears its treasure's tap pattern. */
 void model_record_add(struct record *record, const struct judged *judged);

@@ -58,6 +58,7 @@ void corrections_send(struct world *world, struct correction correction)
     struct node *leader = leader_of(world, &correction.player);
     if (leader == NULL)
         return;
+    generate_show_reason(&correction, cluster_level(leader->core), world->corrections.count);
     note_order(world)->correction = correction;
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
@@ -114,8 +115,9 @@ static bool is_same(const struct correction *a, const struct correction *b)
 {
     return a->kind == b->kind && a->hunt == b->hunt && player_id_equal(&a->player, &b->player) &&
            a->seq == b->seq && a->skip == b->skip && a->as_of == b->as_of &&
-           a->points == b->points && strcmp(a->key.text, b->key.text) == 0 &&
-           strcmp(a->reason.text, b->reason.text) == 0 && strcmp(a->reason.by, b->reason.by) == 0;
+           a->points == b->points && a->reason.shown == b->reason.shown &&
+           strcmp(a->key.text, b->key.text) == 0 && strcmp(a->reason.text, b->reason.text) == 0 &&
+           strcmp(a->reason.by, b->reason.by) == 0;
 }
 
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)

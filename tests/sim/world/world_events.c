@@ -101,9 +101,12 @@ void follower_wake(struct world *world)
 static uint64_t digest_of(const struct hunt_event *event)
 {
     const uint64_t numbers[] = {
-        event->type,      event->log_index,        event->epoch, event->seq,
-        event->treasure,  event->version,          event->place, event->uncertainty_us,
-        event->claim_hlc, (uint64_t)event->points, event->how};
+        event->type,      event->log_index,
+        event->epoch,     event->seq,
+        event->treasure,  event->version,
+        event->place,     event->uncertainty_us,
+        event->claim_hlc, (uint64_t)event->points,
+        event->how,       event->texts != NULL && event->texts->reason.shown};
     uint64_t digest = hash_chain(0, numbers, sizeof numbers);
     if (event->texts == NULL)
         return digest;

@@ -291,6 +291,27 @@ TEST(events_keep_their_options_marks_and_hashes)
     free(written.data);
 }
 
+TEST(only_a_void_or_an_adjustment_arrives_with_a_shown_reason)
+{
+    static const struct hunt_event_texts shown = {.reason.shown = true};
+    for (enum hunt_event_type type = HUNT_EVENT_VOIDED; type < HUNT_EVENT_TYPES; type++) {
+        const struct hunt_event sent = {.type = type, .hlc = 1, .texts = &shown};
+        struct query_reply_message reply = {.kind = ASK_EVENTS,
+                                            .ranges = {{1}},
+                                            .events = &sent,
+                                            .event_count = 1,
+                                            .reached = &positions};
+        struct writer written = write_answer(&reply);
+        struct arena arena;
+        arena_init(&arena);
+        const bool read = read_answer(&written, &reply, &arena);
+        assert_int_equal(read, type == HUNT_EVENT_VOIDED || type == HUNT_EVENT_ADJUSTED);
+        assert_true(!read || (reply.events[0].type == type && reply.events[0].texts->reason.shown));
+        arena_fini(&arena);
+        free(written.data);
+    }
+}
+
 TEST(usage_is_bounded_by_the_number_of_hunts)
 {
     const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 0, {0}}};

@@ -320,6 +320,7 @@ static void play_correction(struct game *game)
         return;
     if (game->backdating != NULL && game->rules >= LEVEL_AS_OF && rng_chance(&game->rng, 1, 5))
         draw_acceptance(game, &correction);
+    generate_show_reason(&correction, game->rules, game->log_index);
     const struct moment moment = next_moments(game, correction_stamps(&correction));
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);

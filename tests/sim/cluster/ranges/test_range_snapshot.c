@@ -176,6 +176,13 @@ TEST(a_restored_range_keeps_its_supply_tables_and_the_roles_of_its_corrections)
     assert_true(corrected > 15 * SEEDS);
 }
 
+TEST(a_restored_range_keeps_which_reasons_are_shown)
+{
+    uint64_t corrected = 0;
+    assert_true(restore_again_and_again(LEVEL_SHOW_REASON, &corrected) > SEEDS);
+    assert_true(corrected > 15 * SEEDS);
+}
+
 /* Claims settled under older rules become the same decisions on every replica, whether it applied
  * the log or started from a snapshot. */
 TEST(decisions_are_the_same_wherever_the_rules_are_raised)

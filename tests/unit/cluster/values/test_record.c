@@ -258,6 +258,29 @@ TEST(a_correction_carries_its_role_only_from_level_12)
     assert_false(correction_read(&read, &record));
 }
 
+TEST(a_reason_is_shown_only_from_level_14_and_never_for_a_ban_or_a_withdrawal)
+{
+    const struct reason reason = {.role = AUTHOR_ORGANISER, .shown = true};
+    for (enum correction_kind kind = CORRECTION_BAN; kind < CORRECTION_KINDS; kind++) {
+        struct correction sent = {.kind = kind, .seq = 1, .key = {"k"}, .reason = reason}, read;
+        const bool allowed =
+            kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || kind == CORRECTION_GRANT;
+        uint8_t data[CORRECTION_BODY_BYTES_MAX];
+        struct record record;
+        correction_write(&sent, data, &record);
+        assert_int_equal(correction_level(&sent), 14);
+        record.rules = 13;
+        assert_false(correction_read(&read, &record));
+        record.rules = 14;
+        assert_int_equal(correction_read(&read, &record), allowed);
+        assert_true(!allowed || (read.reason.shown && read.reason.role == AUTHOR_ORGANISER));
+    }
+    struct ban_joined ban = {.reason = reason};
+    uint8_t data[BAN_JOINED_BYTES_MAX];
+    const uint32_t bytes = ban_joined_write(&ban, data);
+    assert_false(ban_joined_read(&ban, data, bytes));
+}
+
 TEST(a_bulk_ban_with_a_role_needs_level_12)
 {
     struct player_command command = {.kind = RECORD_BAN_JOINED};
