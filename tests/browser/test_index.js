@@ -33,7 +33,8 @@ export const tests = {
     ]);
     const page = await visit(stage, await stage.profile(), "/");
     await page.locator(".hunts li:first-child img.plan").waitFor();
-    await page.getByRole("link", { name: "3 nodes, healthy" }).waitFor();
+    await page.getByRole("contentinfo").getByRole("link", { name: "3 nodes, healthy" }).waitFor();
+    assert.equal(await page.locator(".hunts li .landscape").count(), 4);
     const titles = await page.locator(".hunts h2").allTextContents();
     assert.deepEqual([titles[0], titles[1], titles[4]], ["The Treasure of Isla Café", "Club Night", "Long Ago"]);
     assert.deepEqual(await Promise.all(titles.map((title) => buttonsOf(page, title))), [

@@ -1,11 +1,12 @@
-/** The start page's list of hunts: those that the visitor can play come first, with their map or logo. */
+/** The start page's list of hunts: those that the visitor can play come first, with their plan or cover. */
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 import { BASE_PATH, storageName } from "../shared/base.js";
 import { findHunt } from "../shared/cluster.js";
 import { paletteOf } from "../shared/colour.js";
+import { Cover } from "../shared/cover.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { withJoinCode } from "../shared/join-link.js";
-import { Emblem, Logo } from "../shared/logo.js";
+import { Emblem } from "../shared/logo.js";
 import { titleOf } from "../shared/names.js";
 import { usePicture } from "../shared/picture.js";
 import { formatTime, wordsOf } from "../shared/words.js";
@@ -81,11 +82,11 @@ function useDisplay({ hunt, version }, card) {
 }
 
 /** @param {{ hunt: string, display: Display }} props */
-function Cover({ hunt, display: { look = {}, map } }) {
+function Picture({ hunt, display: { look = {}, map } }) {
   const url = usePicture(hunt, map?.picture);
-  const palette = paletteOf(look.colour, "light");
-  return html`<div class="cover" style=${{ background: palette["--brand"], color: palette["--on-brand"] }}>
-    ${url ? html`<img class="plan" src=${url} alt="" />` : html`<${Emblem} hunt=${hunt} look=${look}><${Logo} /><//>`}
+  const generated = html`<${Cover} hunt=${hunt} /><${Emblem} hunt=${hunt} look=${look} />`;
+  return html`<div class="cover" style=${paletteOf(look.colour, "light")}>
+    ${url ? html`<img class="plan" src=${url} alt="" />` : generated}
   </div>`;
 }
 
@@ -101,7 +102,7 @@ function Card({ hunt }) {
   const button = (/** @type {string} */ label, /** @type {string} */ href, main = false) =>
     html`<a class="button ${main ? "main" : ""}" href=${href} aria-label="${label}: ${title}">${label}</a>`;
   return html`<li class=${isFeatured ? "featured" : ""} ref=${card}>
-    <${Cover} hunt=${hunt.hunt} display=${display} />
+    <${Picture} hunt=${hunt.hunt} display=${display} />
     <div class="about">
       <h2 dir="auto">${title}</h2>
       <p class="quiet">${stateOf(hunt, access || "")}</p>

@@ -15,14 +15,12 @@ function Index() {
   const [, redraw] = useState({});
   return html`<header>
       <h1><img src="${BASE_PATH}/pages/icon.svg" alt="" width="40" height="40" />Cairn</h1>
-      <${HealthLine} />
       <p class="tagline">${w.tagline}</p>
       <p class="quiet">${w.what}</p>
     </header>
     <main aria-busy=${!hunts && !failed}>
       ${failed && html`<p class="message" role="alert">${w.silent}</p>`}
       ${(hunts || failed) && html`<${Finder} listed=${hunts ?? []} />`}
-      ${hunts?.length === 0 && html`<p class="message">${w.none}</p>`}
       <${Hunts} hunts=${hunts ?? []} />
       ${
         (hunts || failed) &&
@@ -35,7 +33,7 @@ function Index() {
     </main>
     <footer>
       <a href="${BASE_PATH}/admin">${w.admin}</a>
-      <a href="${BASE_PATH}/v1/openapi.yaml">${w.api}</a>
+      <${HealthLine} />
       <${Languages} onChange=${() => redraw({})} />
     </footer>`;
 }

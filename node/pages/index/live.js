@@ -78,11 +78,12 @@ function describe({ members: { length }, health }) {
   return `${down > 0 ? w.nodesUp(length - down, length) : w.nodes(length)}, ${w.health[health.state]}`;
 }
 
-/** A line such as "3 nodes, healthy", which leads to the Cluster page. */
+/** A line such as "3 nodes, healthy", which leads to the Cluster page. A single server has none. */
 export function HealthLine() {
   const { value, current, failed } = usePolled(readCluster, ({ ranges = [] }) =>
     Math.max(POLL_MS, POLL_MS_PER_RANGE * ranges.length),
   );
+  if (!value || value.members.length === 1) return null;
   const cluster = current ? value : undefined;
   return html`<a class="health" href="${BASE_PATH}/admin#/cluster" data-state=${cluster?.health?.state ?? "unknown"}>
     ${cluster ? describe(cluster) : failed ? w.unreachable : w.checking}

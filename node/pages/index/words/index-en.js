@@ -4,6 +4,7 @@ import { counted } from "../../shared/words.js";
 export default {
   tagline: "Turn any place into a treasure hunt.",
   what: "Riddles, maps and a live leaderboard on every phone. No app, no account.",
+  // Release 0.5.0 uses `none` and `api`, and may load these texts during an upgrade.
   none: "No hunt is listed here. A private hunt opens with its code.",
   silent: "Cannot reach the server. Try again in a moment.",
   play: "Play",
