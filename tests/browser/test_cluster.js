@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { runCairnctl } from "./harness/cairnctl.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
-import { huntOf, idOf, open } from "./harness/steps.js";
+import { huntOf, idOf, open, visitAdmin } from "./harness/steps.js";
 
 const PHONE = { width: 360, height: 740 };
 
@@ -97,11 +97,16 @@ export const tests = {
 
     await second.kill();
     const late = await openPage(stage, third);
-    for (const tab of [page, late]) await verdict(tab, /^Down: ranges 0-1 have no majority.* n[12] or n[12] is back/);
+    for (const tab of [page, late]) await verdict(tab, /^Down: some ranges have no quorum/);
+    await late.locator(".cause", { hasText: /^ranges 0-1 have no majority.* n[12] or n[12] is back/ }).waitFor();
     await step(late, /Start enough of n[12] and n[12]/);
     await event(late, "Quorum lost");
     assert.ok((await late.evaluate(redParts)) > 0);
     await stage.accessible(late);
+    await late.getByRole("button", { name: "Deutsch" }).click();
+    await verdict(late, "Ausgefallen: einige Bereiche haben kein Quorum");
+    await late.locator(".cluster-notes").getByText("ohne Quorum lassen sich Schatzsuchen nicht ändern").waitFor();
+    await stage.picture(late, "cluster-down", { fullPage: true });
     await late.close();
 
     await third.kill();
@@ -115,6 +120,23 @@ export const tests = {
 
     await Promise.all(cluster.nodes.map((node) => restart(cluster, node)));
     await verdict(page, "Healthy");
+  },
+
+  async "a single server shows its storage instead of ranges, and players are not told about it"(stage) {
+    await withNodes(stage, [], { names: ["n1"] }, async ({ nodes: [node] }) => {
+      const page = await visitAdmin(stage, "/cluster", { node });
+      const storage = page.getByRole("region", { name: "Storage" });
+      await storage.getByText(/^[\d.,]+ GB$/).waitFor();
+      await storage.getByText("0 (0\u00a0MB)").waitFor();
+      await storage.locator("dl div", { hasText: "Photo store" }).getByText("in order").waitFor();
+      assert.equal(await page.locator(".cluster-ranges").count(), 0);
+      await stage.picture(page, "cluster-single", { fullPage: true });
+
+      await Promise.all([page.waitForResponse("**/v1/cluster"), page.goto(node.url)]);
+      await page.getByLabel("Link or code").waitFor();
+      assert.doesNotMatch(await page.innerText("body"), /node|cluster|API|No hunt/);
+      await page.close();
+    });
   },
 
   async "a repair is announced, and ends with the command that removes the failed node"(stage) {
@@ -198,7 +220,7 @@ export const longTests = {
       await picture("degraded");
 
       await Promise.all(cluster.nodes.slice(8).map((node) => node.kill()));
-      await verdict(page, /^Down: ranges /);
+      await verdict(page, /^Down: some ranges /);
       await page.locator(".tiles li:first-child", { hasText: "no leader" }).waitFor();
       await page.locator("[data-figure=nodes]", { hasText: "8 / 24" }).waitFor();
       await picture("down");

@@ -15,7 +15,7 @@ import { number, w } from "./words.js";
 const USAGE_MS = 5000;
 
 /** @returns {Promise<Usage>} */
-const readUsage = async () => (await send("GET", "/v1/usage")).value;
+export const readUsage = async () => (await send("GET", "/v1/usage")).value;
 
 export const useUsage = () => usePolled(readUsage, USAGE_MS, []);
 

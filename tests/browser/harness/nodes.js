@@ -186,6 +186,7 @@ export class Cluster {
     program = programOf("cairnd"),
     level,
     replaceAfterMs,
+    names = ["n1", "n2", "n3"],
   } = {}) {
     const cluster = new Cluster();
     cluster.folder = mkdtempSync(join(tmpdir(), "cairn-test-browser-"));
@@ -194,7 +195,7 @@ export class Cluster {
     mkdirSync(join(cluster.folder, "photos"));
     cluster.token = TOKEN;
     cluster.nodes = [];
-    for (const name of ["n1", "n2", "n3"])
+    for (const name of names)
       cluster.nodes.push(new Node(cluster.folder, name, await reservePort(), cluster.certificate, prefix, ranges));
     for (const node of cluster.nodes) Object.assign(node, { program, level, replaceAfterMs });
     await cluster.startNodes();
@@ -238,11 +239,12 @@ export class Cluster {
 
   /** Every range is on all nodes, and every node says where browsers find it. */
   becomeWhole() {
-    return waitUntil("three copies of each range", async () => {
+    return waitUntil("all copies of each range", async () => {
+      const copies = Math.min(3, this.nodes.length);
       const { members, ranges } = await this.nodes[0].ask("GET", "/v1/cluster");
       return (
-        members.filter((member) => member.public && member.state === "alive").length === 3 &&
-        ranges.every((range) => range.voters.length === 3 && range.leader)
+        members.filter((member) => member.public && member.state === "alive").length === copies &&
+        ranges.every((range) => range.voters.length === copies && range.leader)
       );
     });
   }

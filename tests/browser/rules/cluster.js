@@ -1,5 +1,6 @@
 /** The Cluster page without a browser: which report it shows over a fake clock, its sentences, and its geometry. */
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 
@@ -295,13 +296,21 @@ test("the cause of a degraded state is shown once, and outside the live region",
     { cause: "clock_set", text: "the clock was set" },
   ];
   const health = healthOf({ down: ["n1"], cause: settling.cause, warnings: [settling, clock] });
-  assert.deepEqual(describeVerdict(health), { text: "n1 is down", cause: settling.text });
-  assert.deepEqual(notesOf(health), [clock.text]);
+  assert.deepEqual(describeVerdict(health), { text: "n1 is down; prizes are not being decided", cause: settling.text });
+  assert.deepEqual(notesOf(health), [{ summary: "the clock has jumped", detail: clock.text }]);
+});
+
+test("every cause of a warning has a summary, and an unknown one keeps the node's sentence", () => {
+  const source = readFileSync(new URL("../../../node/turn/alarms.c", import.meta.url), "utf8");
+  const causes = [...source.matchAll(/\[ALARM_\w+\] = "(\w+)"/g)].map(([, cause]) => cause);
+  assert.deepEqual([...Object.keys(t.causes), "few_copies"].sort(), causes.sort());
+  const health = healthOf({ state: "down", cause: "later", warnings: [{ cause: "later", text: "in English" }] });
+  assert.deepEqual(describeVerdict(health), { text: "in English", lang: "en" });
 });
 
 test("a repair replaces the advice to add nodes", () => {
   const warnings = [{ cause: "few_copies", text: FEW_COPIES }];
-  assert.deepEqual(notesOf(healthOf({ warnings })), [FEW_COPIES]);
+  assert.deepEqual(notesOf(healthOf({ warnings })), [{ summary: t.fewCopies, detail: FEW_COPIES }]);
   assert.deepEqual(notesOf(healthOf({ warnings, next: { step: "rebuild" } })), []);
 });
 

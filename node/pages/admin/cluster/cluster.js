@@ -8,6 +8,7 @@ import { Members } from "./members.js";
 import { Monitor, POLL_MS, steadyClock } from "./monitor.js";
 import { Ranges } from "./ranges.js";
 import { Age, Notes, Verdict } from "./status.js";
+import { Storage } from "./storage.js";
 import { Timeline } from "./timeline.js";
 import { BASE_URL } from "../../shared/base.js";
 import { askOne, nodesInTurn } from "../../shared/cluster.js";
@@ -55,7 +56,7 @@ function Details({ cluster, history }) {
   return html`<${Notes} health=${cluster.health} />
     <${Figures} cluster=${cluster} />
     <div class="panels">
-      <${Ranges} cluster=${cluster} />
+      ${cluster.members.length > 1 ? html`<${Ranges} cluster=${cluster} />` : html`<${Storage} health=${cluster.health} />`}
       ${history && html`<${Chart} history=${history} /><${Timeline} ...${{ cluster, history }} />`}
     </div>
     <${Members} cluster=${cluster} />

@@ -1,4 +1,4 @@
-/** The verdict, the next step and the notes, in the page's language. A node's own sentences stay in English. */
+/** The verdict, the next step and the notes, in the page's language. A node's English sentences add the details. */
 import { duration, nameList, t } from "./cluster-words.js";
 
 /**
@@ -9,6 +9,10 @@ import { duration, nameList, t } from "./cluster-words.js";
 /** @param {Health} health */
 const causeOf = ({ cause, warnings }) => warnings.find((warning) => cause !== undefined && warning.cause === cause);
 
+/** Undefined for a cause that only a later release knows. */
+const summaryOf = (/** @type {{ cause?: string }} */ { cause = "" }) =>
+  cause === "few_copies" ? t.fewCopies : t.causes[cause];
+
 const LINKS_NAMED = 3;
 
 /** @param {Health} health */
@@ -18,8 +22,8 @@ function describeLinks({ broken_links: links = [], broken_link_count: count = 0 
 }
 
 /**
- * What follows the state in the headline. Screen readers announce each change of it, so the cause of a degraded state,
- * which may count epochs, is apart from it.
+ * What follows the state in the headline. Screen readers announce each change of it, so the node's sentence about the
+ * cause, which may count epochs, is apart from it.
  *
  * @param {Health} health
  * @returns {Sentence & { cause?: string }}
@@ -27,11 +31,13 @@ function describeLinks({ broken_links: links = [], broken_link_count: count = 0 
 export function describeVerdict(health) {
   const { state, survives, down, suspected = [] } = health;
   const cause = health.cause === "few_copies" || health.cause === "broken_link" ? undefined : causeOf(health)?.text;
-  if (state === "down" && cause) return { text: cause, lang: "en" };
+  const summary = cause && summaryOf(health);
+  if (state === "down" && cause) return summary ? { text: summary, cause } : { text: cause, lang: "en" };
   const parts = [];
   if (down.length > 0) parts.push(t.areDown(nameList(down), down.length));
   if (suspected.length > 0) parts.push(t.areSuspected(nameList(suspected), suspected.length));
   if (parts.length === 0 && health.cause === "few_copies") parts.push(t.fewCopies);
+  if (summary) parts.push(summary);
   if (health.broken_links) parts.push(describeLinks(health));
   else if (survives !== undefined && !cause) parts.push(t.survives(survives, state !== "healthy"));
   return { text: parts.join(t.semicolon), cause };
@@ -76,4 +82,4 @@ export function describeStep({ state, cause, next }) {
 export const notesOf = (health) =>
   health.warnings
     .filter((warning) => (warning.cause === "few_copies" ? !health.next : warning !== causeOf(health)))
-    .map((warning) => warning.text);
+    .map((warning) => ({ summary: summaryOf(warning), detail: warning.text }));

@@ -103,7 +103,7 @@ export function Notes({ health }) {
   return (
     notes.length > 0 &&
     html`<ul class="cluster-notes" role="list" aria-label=${t.notes}>
-      ${notes.map((text) => html`<li lang="en">${text}</li>`)}
+      ${notes.map(({ summary, detail }) => html`<li>${summary && html`<b>${summary}</b>`} <span lang="en">${detail}</span></li>`)}
     </ul>`
   );
 }
