@@ -1,8 +1,9 @@
 # The organiser's guide as web pages, for embed_site.cmake. GUIDE lists its Markdown files in reading order, and CMARK
 # is cmark-gfm. The pages and their pictures are served in one folder, so that relative links work as they do in docs/.
+# checklist-LANGUAGE.md translates the checklist of event-day.md.
 
 set(guide_template [[<!doctype html>
-<html lang="en">
+<html lang="@language@">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -12,7 +13,7 @@ set(guide_template [[<!doctype html>
 <link rel="stylesheet" href="../admin-help.css">
 </head>
 <body>
-<header><nav aria-label="Organiser's guide">@pages@</nav></header>
+<header lang="en"><nav aria-label="Organiser's guide">@pages@</nav></header>
 <main>
 @body@</main>
 </body>
@@ -58,7 +59,12 @@ function(guide_page file ret_html)
     endforeach()
     # The rest of the manual is not served, so links to it become text.
     string(REGEX REPLACE "<a href=\"[^\":]*\\.md(#[^\"]*)?\">(([^<]|</?code>)*)</a>" "\\2" body "${body}")
-    add_anchors("${body}" body)
+    if(file MATCHES "/checklist-([a-z][a-z])\\.md$")
+        set(language "${CMAKE_MATCH_1}")
+    else()
+        set(language en)
+        add_anchors("${body}" body)
+    endif()
     title_of("${file}" title)
     string(CONFIGURE "${guide_template}" html @ONLY)
     set(${ret_html} "${html}" PARENT_SCOPE)

@@ -5,14 +5,14 @@ import { openHelp, visit, visitAdmin } from "./harness/steps.js";
 
 const TITLES = ["Event day", "The editor", "Importing places", "How answers are compared", "What players see"];
 
-async function assertReadable(stage, page) {
+async function assertReadable(stage, page, language = "en") {
   const state = await page.evaluate(() => ({
     language: document.documentElement.lang,
     width: document.documentElement.scrollWidth,
     brokenPictures: [...document.images].filter((image) => image.naturalWidth === 0).map((image) => image.src),
     emptyStyleSheets: [...document.querySelectorAll("[rel=stylesheet]")].filter((link) => !link.sheet?.cssRules.length),
   }));
-  assert.deepEqual(state, { language: "en", width: 360, brokenPictures: [], emptyStyleSheets: [] }, page.url());
+  assert.deepEqual(state, { language, width: 360, brokenPictures: [], emptyStyleSheets: [] }, page.url());
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
     await stage.accessible(page);
@@ -23,7 +23,9 @@ export const tests = {
   async "the guide needs no token, fits a phone, and has no dead link or picture"(stage) {
     const admin = await visit(stage, await stage.profile({ locale: "fr-FR" }), "/admin");
     await admin.locator("input[type=password]").waitFor();
-    const page = await openHelp(admin, admin, "Event day", "Aide");
+    const page = await openHelp(admin, admin, "Aide-mémoire du jour J", "Aide");
+    await assertReadable(stage, page, "fr");
+    await stage.picture(page, "help-checklist", { fullPage: true });
     const links = new Set();
     for (const title of TITLES) {
       await page.getByRole("banner").getByRole("link", { name: title }).click();

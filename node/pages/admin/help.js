@@ -2,7 +2,12 @@
 import { html } from "../vendor/preact.js";
 import { BASE_PATH } from "../shared/base.js";
 import { w } from "./words.js";
+import { language } from "../shared/words.js";
 
 /** @param {{ page: "event-day" | "editor" | "import" | "troubleshoot" }} props */
-export const Help = ({ page }) =>
-  html`<a href="${BASE_PATH}/pages/help/${page}.html" hreflang="en" target="_blank" rel="noopener">${w.help}</a>`;
+export function Help({ page }) {
+  const [name, lang] = page === "event-day" && language !== "en" ? [`checklist-${language}`, language] : [page, "en"];
+  return html`<a href="${BASE_PATH}/pages/help/${name}.html" hreflang=${lang} target="_blank" rel="noopener"
+    >${w.help}</a
+  >`;
+}

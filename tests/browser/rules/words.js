@@ -1,7 +1,7 @@
 /** Checks every table of texts of the pages against its English one. */
 import assert from "node:assert/strict";
 import { webcrypto } from "node:crypto";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
 const PAGES = new URL("../../../node/pages/", import.meta.url);
@@ -42,6 +42,23 @@ for (const name of names) {
     }
   });
 }
+
+for (const language of Object.keys(LANGUAGES).filter((one) => one !== "en")) {
+  test(`checklist-${language}.md has the steps of the English one, and names only texts of /admin`, async () => {
+    const read = (path) => readFileSync(new URL(path, PAGES), "utf8");
+    const english = read("../../docs/event-day.md").split("\n## ")[1];
+    const checklist = read(`admin/help/checklist-${language}.md`);
+    assert.deepEqual(checklist.match(/^\d+\./gm), english.match(/^\d+\./gm));
+    const tables = names.filter((name) => name.startsWith("admin/")).map((name) => entriesOf(name, language));
+    const texts = (await Promise.all(tables)).flat().map(([, text]) => text);
+    for (const [, label] of checklist.matchAll(/\*\*(.+?)\*\*/g)) assert.ok(texts.includes(label), label);
+  });
+}
+
+test('the German list of hunts is not called "Search"', async () => {
+  const { hunts, search } = Object.fromEntries(await entriesOf("admin/words/admin", "de"));
+  assert.notEqual(hunts, search);
+});
 
 test("numbers and plurals follow the language", async () => {
   const expected = {

@@ -4,7 +4,7 @@ import { count, counted } from "../../shared/words.js";
 /** @type {typeof import("./admin-en.js").default} */
 export default {
   parts: "Hauptnavigation",
-  hunts: "Suchen",
+  hunts: "Schatzsuchen",
   cluster: "Cluster",
   help: "Hilfe",
   signIn: "Anmelden",
