@@ -239,6 +239,7 @@ export const tests = {
     const takeBack = page.getByRole("checkbox", { name: /^Take back the points of 2 teams .* question reopens/ });
     assert.ok(!(await takeBack.isChecked()));
     await takeBack.check();
+    await page.getByLabel("Message to the team").fill("Our mistake");
     await look(stage, page, "replace");
     await give(moles, "Venus");
     await page.route("**/void", (route) => route.abort());
@@ -255,7 +256,9 @@ export const tests = {
     const lines = (name) => page.locator(".events li", { hasText: name }).locator("span");
     await lines("Owls").getByText("was credited with Planets").waitFor();
     assert.deepEqual(await lines("Owls").allInnerTexts(), ["was credited with Planets", "ran out of tries at Planets"]);
-    await lines("Moles").getByText("find voided: Planets (solution replaced)").waitFor();
+    await lines("Moles").getByText("find voided: Planets (Our mistake) shown to the team").waitFor();
+    for (const { node, path } of [owls, moles])
+      assert.equal((await node.ask("GET", path)).decisions[0].reason, "Our mistake");
   },
 };
 

@@ -165,7 +165,6 @@ export const tests = {
     await look(stage, second, "used");
 
     await goTo(list, "/hunt/fair/export");
-    await press(list, "Prepare files");
     const { Winners } = await downloadWorkbook(list, "fair");
     assert.deepEqual(
       Winners.slice(1).map(([, prize, place, , handed]) => [prize, place, Boolean(handed?.date)]),
@@ -197,7 +196,7 @@ export const tests = {
     const [a, b] = await Promise.all([deskAt(stage, link), deskAt(stage, link.replace(home.url, victim.url))]);
     for (const desk of [a, b]) await desk.getByText("Harbour Night").waitFor();
     assert.equal(new URL(a.url()).hash, "#/desk/tent");
-    assert.equal(await a.locator("a, main button, header button").count(), 0);
+    assert.deepEqual(await a.locator("a, main button, header button").allTextContents(), ["Sign out"]);
     await look(stage, a, "page");
     const token = link.split("&d=")[1];
     for (const [method, path] of [
@@ -261,7 +260,16 @@ export const tests = {
     await said(organiser, "Valid voucher");
     assert.equal(await organiser.locator(".told").textContent(), "");
 
+    await goTo(organiser, "/hunt/tent/progress");
+    await organiser.locator(".events li", { hasText: "Mia" }).getByText("Prize handed over (Headphones)").waitFor();
+
     await cluster.restart(victim);
+    await b.reload();
+    await press(b, "Sign out");
+    await b.getByRole("dialog").getByText("scan the organiser’s desk link again").waitFor();
+    await press(b.getByRole("dialog"), "Sign out");
+    await b.getByRole("heading", { name: "You have signed out" }).waitFor();
+    assert.doesNotMatch(await b.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /d1\./);
     await inviteOrganiser(stage, "tent");
     await warning(a, "Ask the organiser for a new one").waitFor();
     await look(stage, a, "revoked");

@@ -113,6 +113,7 @@ export const tests = {
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /Another draft/);
     await press(page, "Sign out");
     await page.getByText("Signing out discards 1 unpublished draft,").waitFor();
+    await page.getByText("To return, you need the admin token.").waitFor();
     await confirm(page, "Sign out");
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
     assert.doesNotMatch(await storageOf(page), /admin-draft/);

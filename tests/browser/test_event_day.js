@@ -5,7 +5,17 @@ import { createHash, randomUUID } from "node:crypto";
 import { cairnctl, cardLinkOf } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
 import { assertPrints } from "./harness/printing.js";
-import { goTo, huntOf, idOf, inviteOrganiser, Player, said, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import {
+  goTo,
+  huntOf,
+  idOf,
+  inviteOrganiser,
+  Player,
+  said,
+  visitAdmin,
+  visitOrganiser,
+  pressFolded,
+} from "./harness/steps.js";
 
 const range = (length) => [...Array(length).keys()];
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
@@ -159,18 +169,25 @@ export const longTests = {
     await page.getByText(`K7QXM2PLRTW${sought.id[1]}`).waitFor();
     await look(stage, page, "player");
     await page.getByLabel("to deduct").fill("25");
+    await page.getByLabel("Message to the team").fill("Fair play");
     await button(page, "Apply").tap();
     await page.getByText("35 points").waitFor();
     await page.getByRole("button", { name: /^Void find/ }).tap();
+    await page.getByRole("dialog").getByLabel("Message to the team").fill("Not your card");
     await button(page.getByRole("dialog"), "Void").tap();
     await page.getByText("0 of 3 found").waitFor();
+    const path = `/v1/hunts/stuck/players/${page.url().split("/").at(-1)}?consistent=true`;
+    const messages = async () => (await home.ask("GET", path)).decisions.map(({ reason }) => reason);
+    assert.deepEqual(await messages(), ["Not your card", "Fair play"]);
     await page.getByLabel("Shown on leaderboards").fill("Mammoths");
     // The page is redrawn after each poll, which must not undo the typing.
     for (let polls = 0; polls < 2; polls++) await page.waitForResponse(/stuck\/info/);
     await button(page, "Rename").tap();
     await page.getByRole("heading", { name: "Mammoths" }).waitFor();
     await button(page, "Ban…").tap();
-    await button(page, "Ban").tap();
+    await page.getByLabel("the team does not see it").fill("Rude");
+    const [ban] = await Promise.all([page.waitForRequest("**/ban"), button(page, "Ban").tap()]);
+    assert.deepEqual(ban.postDataJSON(), { reason: "Rude" });
     await button(page, "Unban").tap();
     await said(page, "Mammoths is unbanned.");
     await button(page, "Pause").tap();
@@ -187,7 +204,7 @@ export const longTests = {
     await button(page, "Message").tap();
     await page.getByRole("dialog").getByRole("textbox").fill("Storm: come back to the tent");
     await button(page, "Send").tap();
-    await button(page, "Erase…").tap();
+    await pressFolded(page, "Erase…");
     await button(page, "Erase").tap();
     await rowOf(page, "Owls").waitFor();
     await page.getByText("Storm: come back to the tent").waitFor();

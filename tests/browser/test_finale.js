@@ -90,6 +90,8 @@ async function playToTheEnd(stage, phone, screen, crowd, { players, prizes, late
   await crowd.find([three[2]], "gate"); // later, which breaks the tie for second place
   await crowd.find([favourite], CUP);
   await screen.locator(".board .first", { hasText: "Favourite" }).filter({ hasText: "110" }).waitFor();
+  assert.equal(await phone.locator(".reveal h3").first().textContent(), "End the hunt");
+  await phone.getByText("Freeze the leaderboard").tap();
   await button(phone, "Freeze now").tap();
   await screen.getByText("Leaderboard frozen").waitFor();
 
@@ -173,7 +175,7 @@ async function playFinale(stage, size) {
   await look(stage, helper, "winners");
 
   await goTo(phone, `/hunt/${hunt}/export`);
-  await button(phone, "Prepare files").tap();
+  await button(phone, "Download workbook").tap();
   await said(phone, "The files have the final results");
   await look(stage, phone, "export");
   const { players: csv } = await assertSameExport(stage, phone, hunt);
@@ -437,7 +439,7 @@ export const longTests = {
         });
         await route.fulfill({ json });
       });
-      await button(phone, "Prepare files").tap();
+      await button(phone, "Download workbook").tap();
       await said(phone, text);
       await phone.unrouteAll();
     }
@@ -477,7 +479,7 @@ export const longTests = {
     await tallyIs(phone, "1,101 of 2,401");
 
     await goTo(phone, "/hunt/rush/export");
-    await button(phone, "Prepare files").tap();
+    await button(phone, "Download workbook").tap();
     await said(phone, "These results are not final.");
     await phone.getByText("For audits").tap();
     await phone.getByLabel("Column separator").selectOption("Semicolon");

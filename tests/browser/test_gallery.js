@@ -6,13 +6,13 @@ import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 
-import { fits } from "./harness/finale_steps.js";
+import { downloadWorkbook, fits } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { goTo, inviteOrganiser, open, press, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import { goTo, inviteOrganiser, open, press, visitAdmin, visitOrganiser, pressFolded } from "./harness/steps.js";
 import { readZip } from "./harness/workbook.js";
 
 const STATIONS = [
-  { id: "bridge", title: "Brücke: Süd/Ost", photo: true, points: 10 },
+  { id: "bridge", title: "Brücke: Süd/Ost", hint: "Everyone on the bridge!", photo: true, points: 10 },
   { id: "tree", title: "The oldest tree", photo: true, points: 20, link: "https://example.org/oak" },
 ];
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
@@ -109,6 +109,12 @@ class Safari {
     return (await this.node.ask("GET", `${this.path}/photos?player=${team.player}`)).photos;
   }
 
+  /** The points and the message of each decision that the team sees, the newest first. */
+  async decisionsOf(team) {
+    const { decisions = [] } = await this.node.ask("GET", `${team.path}?consistent=true`);
+    return decisions.map(({ points, reason }) => [points, reason]);
+  }
+
   async scoreOf(team) {
     return (await this.node.ask("GET", `${team.path}?consistent=true`)).score;
   }
@@ -160,11 +166,8 @@ async function shown(scope, name) {
   assert.equal(await image.evaluate((one) => one.decode().then(() => one.naturalWidth)), 800);
 }
 
-async function download(page, prepare, save, name) {
-  await press(page, prepare);
-  const link = page.getByRole("link", { name: save });
-  await link.waitFor({ timeout: 240_000 });
-  const [file] = await Promise.all([page.waitForEvent("download"), link.click()]);
+async function download(page, button, name) {
+  const [file] = await Promise.all([page.waitForEvent("download", { timeout: 240_000 }), press(page, button)]);
   assert.equal(file.suggestedFilename(), name);
   return readZip(await file.path());
 }
@@ -206,7 +209,7 @@ async function checkCrowd(stage, { teams, padding, reportedBytes }) {
   await thumbnailsShown(page, 48);
   assert.equal(await page.evaluate(() => window.heldUrls.size), 48);
 
-  const first = await download(page, "Prepare ZIP file", "Download part 1 of 2", "crowd-photos-1.zip");
+  const first = await download(page, "Download ZIP file", "crowd-photos-1.zip");
   const listed = [...expected];
   page.requests.length = 0;
   await play("Later", 1);
@@ -215,7 +218,7 @@ async function checkCrowd(stage, { teams, padding, reportedBytes }) {
     page.requests.filter((url) => url.includes("limit") && !url.includes("cursor")),
     [],
   );
-  const second = await download(page, "Prepare part 2 of 2", "Download part 2 of 2", "crowd-photos-2.zip");
+  const second = await download(page, "Download part 2 of 2", "crowd-photos-2.zip");
   const bytes = reportedBytes ? reportedBytes * first.files.length : first.bytes;
   assert.ok(bytes > 190e6 && bytes <= 200e6, `${bytes} bytes`);
   assert.deepEqual([...first.files, ...second.files].sort(), listed.sort());
@@ -249,17 +252,21 @@ export const tests = {
     const date = new Date(expires_ms).toLocaleString("en-GB", { dateStyle: "medium" });
     await page.getByText(new RegExp(`^0\\.\\d of 1,024.MB used. Automatic deletion begins: ${date}`)).waitFor();
     await stage.accessible(page);
-    await stage.picture(page, "gallery", { fullPage: true });
+    assert.equal(await page.locator(".thumbnails").getByText("Not viewed").count(), 9);
 
     await thumbnail(page, "Löwen").focus();
     await page.keyboard.press("Enter");
     const viewer = page.locator(".viewer");
     await shown(viewer, "Photo by Löwen 🦁: Brücke");
+    await viewer.getByText("Everyone on the bridge!").waitFor();
     await viewer.locator(".bonus [aria-disabled=false]").waitFor();
+    await viewer.getByLabel("Message to the team").fill("What a view");
+    await stage.picture(page, "gallery-bonus");
     await viewer.getByLabel("Bonus points").fill("7");
     await page.keyboard.press("Enter");
     await viewer.getByText("Bonus: +7").waitFor();
     assert.equal(await safari.scoreOf(lions), "37");
+    assert.deepEqual(await safari.decisionsOf(lions), [[7, "What a view"]]);
     await press(viewer, "Pick");
     await stage.accessible(page);
     await stage.picture(page, "gallery-viewer");
@@ -274,13 +281,32 @@ export const tests = {
     await page.keyboard.press("Escape");
     await page.locator(".thumbnails button:focus", { hasText: "Löwen" }).waitFor();
     assert.equal(await page.getByRole("img", { name: "picked" }).count(), 3);
+    await thumbnail(page, "Löwen 🦁 Bonus: +7").waitFor();
+    await stage.picture(page, "gallery", { fullPage: true });
+
+    await page.getByRole("link", { name: "Export" }).click();
+    const { Stations } = await downloadWorkbook(page, "safari");
+    assert.equal(Stations[0].at(-1), "Photo bonus");
+    assert.deepEqual(
+      Stations.find(([name]) => name === names[0]),
+      [names[0], 37, 10, 20, 7],
+    );
+    await stage.picture(page, "gallery-export");
+    await page.getByRole("link", { name: "Reveal" }).click();
+    const judging = page.locator(".reveal li", { hasText: "Judge 8 photos" });
+    await judging.getByText(/^[1-6] photos? ha(s|ve) not been viewed/).waitFor();
+    await stage.picture(page, "gallery-reveal", { fullPage: true });
+    await judging.getByRole("link").click();
+    await thumbnailsShown(page, 9);
 
     // The picks outlast a reload, and the banned team's is left out.
     const lostId = await safari.lose(otherTwin);
     page.requests.length = 0;
     await page.reload();
     await thumbnail(page, "Photo missing Twins").waitFor();
-    await press(page, "Slideshow (2)");
+    await thumbnail(page, "Löwen 🦁 Not viewed").waitFor();
+    assert.doesNotMatch(await thumbnail(page, "onerror").innerText(), /Not viewed/);
+    await press(page, "Play picks (2)");
     const slideshow = page.getByRole("dialog", { name: "Slideshow" });
     await shown(slideshow, "Löwen");
     await shown(slideshow, names[2]);
@@ -294,16 +320,25 @@ export const tests = {
     // The slideshow has outlasted the first backoff, and a missing photo is not retried.
     assert.equal(page.requests.filter((url) => url.includes(lostId)).length, 1);
 
+    await press(page, "Play all");
+    await page.getByRole("dialog").getByText("not been viewed on this device").waitFor();
+    await press(page.getByRole("dialog"), "Play");
+    await shown(slideshow, "Löwen");
+    await page.keyboard.press("Space");
+    await page.keyboard.press("ArrowRight");
+    await shown(slideshow, names[1]);
+    await press(slideshow, "Close");
+
     await press(page, "By team");
     const twins = [twin, otherTwin].map(({ player }) => `Twins (${player.slice(0, 4)})`);
     const headings = await page.locator(".gallery h3").allInnerTexts();
     assert.deepEqual(headings.sort(), [...names.filter((name) => name !== "Twins"), ...twins].sort());
     const reconnect = await cutOff(page, /\/photos\/[^?]+$/);
-    await press(page, "Prepare ZIP file");
+    await press(page, "Download ZIP file");
     await page.getByRole("alert").getByText("No connection").waitFor();
-    assert.equal(await page.getByRole("link", { name: "Download ZIP file" }).count(), 0);
+    assert.equal(await page.getByRole("link", { name: "safari-photos.zip" }).count(), 0);
     await reconnect();
-    const { files } = await download(page, "Prepare ZIP file", "Download ZIP file", "safari-photos.zip");
+    const { files } = await download(page, "Download ZIP file", "safari-photos.zip");
     const safe = [
       "Löwen 🦁",
       "_.._evil",
@@ -358,11 +393,13 @@ export const tests = {
     await viewers[1].getByText("This photo has been given a bonus already.").waitFor();
     await viewers[1].getByText("Bonus: +5").waitFor();
     assert.equal(await safari.scoreOf(team), "35");
+    assert.deepEqual(await safari.decisionsOf(team), [[5, undefined]]);
 
     const reconnect = await cutOff(ana, "**/void");
     await press(viewers[0], "Reject…");
     const dialog = ana.getByRole("dialog", { name: "Reject this photo?" });
     await dialog.getByText("The photo is deleted for good.").waitFor();
+    await dialog.getByLabel("Message to the team").fill("No bridge");
     await stage.accessible(ana);
     await stage.picture(ana, "gallery-reject");
     await press(dialog, "Reject");
@@ -376,6 +413,7 @@ export const tests = {
     });
     await ben.waitForResponse((response) => response.request().method() === "DELETE");
     assert.equal(await safari.scoreOf(team), "20");
+    assert.deepEqual(await safari.decisionsOf(team), [[-10, "No bridge"]]);
     await viewers[1].locator(".placeholder").getByText("This photo has been rejected or deleted.").waitFor();
     await press(viewers[1], "Next photo");
     await shown(viewers[1], "The oldest tree");
@@ -393,7 +431,7 @@ export const tests = {
       [`/hunt/strict/${team.player}`, "Remove team…", "Their photos are deleted for good."],
     ]) {
       await goTo(admin, route);
-      await press(admin, button);
+      await (route.endsWith(team.player) ? pressFolded : press)(admin, button);
       await admin.getByRole("dialog").getByText(text).waitFor();
       await press(admin, "Cancel");
     }
@@ -402,6 +440,7 @@ export const tests = {
     await press(admin.getByRole("dialog"), "Void");
     await ben.getByText("There are no photos at the moment.").waitFor();
     assert.equal(await safari.scoreOf(team), "0");
+    assert.deepEqual((await safari.decisionsOf(team))[0], [-20, undefined]);
   },
 
   // The page is told that each photo has a megabyte. The long test sends that many bytes.

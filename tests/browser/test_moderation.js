@@ -94,7 +94,8 @@ export const tests = {
     const admin = await visitAdmin(stage, "/hunt/door/invite");
 
     await press(admin, "Close joining");
-    await admin.getByText("joining closed", { exact: true }).waitFor();
+    await admin.getByText("running, joining closed").waitFor();
+    assert.deepEqual(await admin.locator(".dock .badge").allTextContents(), ["running, joining closed"]);
     await screen.getByText("Joining is closed").waitFor();
     assert.equal(await invitation.count(), 0);
     await poll(phone);

@@ -319,7 +319,8 @@ export const longTests = {
     await press(page, "Undo");
     await page.getByRole("button", { name: "Restore the teams" }).waitFor();
     await press(page, "Sign out");
-    await page.getByLabel("Token").waitFor();
+    await press(page.getByRole("dialog"), "Sign out");
+    await page.getByRole("heading", { name: "You have signed out" }).waitFor();
     assert.deepEqual(await keptIn(page), []);
   },
 

@@ -190,6 +190,15 @@ export const tests = {
     const other = await visit(stage, context, "/admin#/edit/shared-laptop");
     await other.getByRole("button", { name: "Publish" }).waitFor();
     await press(page, "Sign out");
+    await page.getByRole("dialog").getByText("To return, open the organiser link").waitFor();
+    await press(page, "Cancel");
+    assert.match(await page.evaluate(() => JSON.stringify(localStorage)), /o1\./);
+    await press(page, "Sign out");
+    await press(page.getByRole("dialog"), "Sign out");
+    await page.getByRole("heading", { name: "You have signed out" }).waitFor();
+    await page.getByRole("main").getByText("To return, open the organiser link").waitFor();
+    await stage.picture(page, "admin-signed-out");
+    await press(page, "Sign in as administrator");
     await page.getByRole("heading", { name: "Sign in" }).waitFor();
     await stage.picture(page, "admin-sign-in");
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /o1\./);

@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 
 import { codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
-import { eventually, goTo, inviteOrganiser, press, said, visit, visitAdmin } from "./harness/steps.js";
+import { eventually, goTo, inviteOrganiser, press, said, visit, visitAdmin, pressFolded } from "./harness/steps.js";
 
 const NAMES = ["Anna", "Ben", "Cleo", "Dan"];
 
@@ -46,6 +46,7 @@ export const tests = {
     await crowd.ask("PUT", ben, "ban", {});
     const phone = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), `/play/cheat#t=${cleo.token}`);
     const page = await phoneAt(stage, await inviteOrganiser(stage, "cheat"), `/hunt/cheat/${anna.id}`);
+    await page.getByText("Rarely needed").tap();
     await page.getByRole("button", { name: "Void and pass on: Headphones" }).waitFor();
     await look(stage, page, "player");
     await press(page, "Ban…");
@@ -97,7 +98,7 @@ export const tests = {
     const [anna, ben] = ranked;
     await crowd.ask("PUT", ben, "ban", {});
     const page = await phoneAt(stage, await inviteOrganiser(stage, "rival"), `/hunt/rival/${anna.id}`);
-    await press(page, "Void and pass on: Headphones");
+    await pressFolded(page, "Void and pass on: Headphones");
     await page.getByText("There is no runner-up").waitFor();
     assert.ok(await dialogOf(page).getByRole("button", { name: "Void and pass on" }).isDisabled());
 

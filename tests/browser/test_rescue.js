@@ -7,7 +7,17 @@ import { join as joinPath } from "node:path";
 import { assertSameExport, codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
 import { answer, cardOf, inLobby, skip } from "./harness/play_steps.js";
-import { eventually, goTo, idOf, inviteOrganiser, Player, press, said, visitAdmin } from "./harness/steps.js";
+import {
+  eventually,
+  goTo,
+  idOf,
+  inviteOrganiser,
+  Player,
+  press,
+  said,
+  visitAdmin,
+  pressFolded,
+} from "./harness/steps.js";
 
 /** Ids such as the editor generates. */
 const [BASTILLE, ZOO] = ["kjjdc499", "g9pgxhwx"];
@@ -119,7 +129,7 @@ async function playRescue(stage, hunt) {
 
   await waitUntil("the answer on every disk", () => nodes.every((node) => isOnDisk(node, "zebra")));
   await stationOf(organiser, "Zoo").getByRole("link", { name: "Foxes" }).click();
-  await press(organiser, "Erase…");
+  await pressFolded(organiser, "Erase…");
   await confirm(organiser, "Erase");
   await organiser.locator(".standings").getByText("Erased player").waitFor();
   await organiser.getByRole("link", { name: "By station" }).click();
@@ -133,7 +143,6 @@ async function playRescue(stage, hunt) {
       return `${players.map(({ rank, score }) => `${rank}:${score}`).sort()}` === "1:10,2:10,3:10";
     });
   await goTo(organiser, `/hunt/${hunt}/export`);
-  await press(organiser, "Prepare files");
   const sheets = await downloadWorkbook(organiser, hunt);
   await look(stage, organiser, "export");
   assert.deepEqual(sheets.Stations[0], ["Team", "Total", "Bastille", "Zoo"]);
@@ -249,7 +258,6 @@ export const tests = {
     );
 
     await goTo(page, "/hunt/widened/export");
-    await press(page, "Prepare files");
     const [head, ...rows] = (await downloadWorkbook(page, "widened")).Ranking;
     const tries = Object.fromEntries(rows.map((row) => [row[0], row[head.indexOf("Wrong tries")]]));
     assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2, Moles: 1 });
@@ -288,10 +296,14 @@ export const tests = {
     await goTo(page, `/hunt/moved/${foxes.id}`);
     await page.locator(".sought").getByText("Wrong answers: 1789").waitFor();
     await press(page, "Skip for this team: Statue");
-    await page.getByRole("dialog").getByLabel("Reason").fill("roadworks");
+    await page.getByRole("dialog").getByLabel("Message to the team").fill("roadworks");
     await look(stage, page, "skip-dialog");
     await confirm(page, "Skip for this team");
-    await page.getByRole("region", { name: "Corrections" }).getByText("skipped Statue (roadworks)").waitFor();
+    await page
+      .getByRole("region", { name: "Corrections" })
+      .getByText("skipped Statue (roadworks) shown to the team")
+      .waitFor();
+    assert.equal((await pageOf(foxes)).decisions[0].reason, "roadworks");
     await page.getByText("0 points · 0 of 3 found, 1 skipped").waitFor();
     await page.getByText("Hidden or later stations (1)").click();
     await page.getByRole("button", { name: "Count as found: End" }).waitFor();
@@ -305,7 +317,9 @@ export const tests = {
 
     await goTo(page, `/hunt/moved/${typo.id}`);
     await page.getByRole("heading", { name: "Foxse" }).waitFor();
-    await press(page, "Remove team…");
+    await page.getByRole("button", { name: "Ban…" }).waitFor();
+    assert.doesNotMatch(await page.innerText("main"), new RegExp(`Erase|Remove|${typo.id}`));
+    await pressFolded(page, "Remove team…");
     await look(stage, page, "remove-dialog");
     await confirm(page, "Remove team");
     await page.getByRole("heading", { name: "Teams 1", exact: true }).waitFor();
@@ -325,6 +339,7 @@ export const tests = {
     await page.getByRole("button", { name: "Void find: Statue" }).waitFor();
     await goTo(page, "/hunt/moved/winners");
     await page.getByRole("region", { name: "Ranking" }).getByText("20 points").waitFor();
+    assert.equal(await page.locator(".standings .emblem").getAttribute("data-animal"), "fox");
     await look(stage, page, "ranking");
   },
 
@@ -450,8 +465,20 @@ export const longTests = {
       await Promise.all([page.waitForResponse(/wrong-answers\?player/), goTo(page, `/hunt/old/${team.id}`)]);
       await page.getByText("End?").waitFor();
       assert.equal(await page.getByRole("button", { name: /Count as found|Skip/ }).count(), 0);
+      await page.getByLabel("to deduct").fill("-3");
+      await page.getByLabel("the team does not see it").fill("rude");
+      // The level rises while the reason is being typed.
+      const json = { ...(await cluster.nodes[0].ask("GET", "/v1/cluster")), level: { level: 14 } };
+      await page.route("**/v1/cluster", (route) => route.fulfill({ json }));
+      await page.route("**/photos?*", (route) => route.fulfill({ json: { photos: [] } }));
+      await page.getByRole("button", { name: /^Void find/ }).click();
+      await page.getByRole("dialog").getByLabel("Message to the team").waitFor();
+      await press(page, "Cancel");
+      const [request] = await Promise.all([page.waitForRequest("**/adjustments/*"), press(page, "Apply")]);
+      assert.deepEqual(request.postDataJSON(), { points: -3, reason: "rude" });
+      await page.unrouteAll();
+      await page.reload();
       await goTo(page, "/hunt/old/export");
-      await press(page, "Prepare files");
       assert.deepEqual(Object.keys(await downloadWorkbook(page, "old")), ["Ranking", "Stations", "Finds"]);
       await press(page, "Run again…");
       await page.locator("dialog .danger:enabled").waitFor();
@@ -526,16 +553,15 @@ export const longTests = {
     };
     await awaitBoard();
     const page = await visitAdmin(stage, "/hunt/huge/export");
-    await press(page, "Prepare files");
     const sheets = await downloadWorkbook(page, "huge");
     assert.deepEqual([sheets.Finds.length, sheets.Stations.length], [100_001, 2001]);
 
     const [last] = await crowd.add([""]);
     await crowd.find([last], "s0");
     await awaitBoard();
-    await press(page, "Update files");
+    await press(page, "Download workbook");
     await said(page, "A workbook holds up to 100,000 finds");
     await page.getByRole("link", { name: "Download finds 100,001 rows" }).waitFor();
-    assert.equal(await page.getByRole("link", { name: "Download workbook" }).count(), 0);
+    assert.equal(await page.getByRole("link", { name: "huge.xlsx" }).count(), 0);
   },
 };

@@ -63,8 +63,8 @@ export const tests = {
     await page.getByRole("dialog", { name: "Reopen the hunt?" }).waitFor();
     await look(stage, page, "run-again-reopen");
     await page.getByRole("link", { name: "run it again instead" }).click();
-    await press(page, "Prepare files");
     assert.match((await assertSameExport(stage, page, "weekly")).players, /Foxes/);
+    await page.getByRole("link", { name: "Run again" }).waitFor();
     await look(stage, page, "run-again-card", true);
     await press(page, "Run again…");
     await press(page.getByRole("dialog"), "Run again");
@@ -113,7 +113,9 @@ export const tests = {
     await phone.page.close();
 
     const admin = await visitAdmin(stage, "/hunt/twice");
-    await admin.getByRole("link", { name: "Run again" }).click();
+    await admin.locator(".dock").waitFor();
+    assert.equal(await admin.getByRole("link", { name: "Run again" }).count(), 0, "offered before the end");
+    await admin.getByRole("link", { name: "Export" }).click();
     await admin.evaluate(() => {
       const { fetch } = window;
       window.fetch = async (url, options) => {

@@ -282,6 +282,7 @@ export const tests = {
       });
     assert.equal(await kept(), 2);
     await press(page, "Sign out");
+    await press(page.getByRole("dialog"), "Sign out");
     await waitUntil("no pictures in the browser", async () => (await kept()) === 0);
   },
 

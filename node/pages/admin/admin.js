@@ -21,10 +21,11 @@ import {
   openVoucherAtDesk,
   organiserOf,
   resumeOrganiser,
+  roleOf,
   signOut,
   token,
 } from "./session.js";
-import { LinkRejected, SignIn } from "./sign-in.js";
+import { LinkRejected, SignIn, SignedOut } from "./sign-in.js";
 import { w } from "./words.js";
 import { BASE_PATH } from "../shared/base.js";
 import { learnNodes, Silence } from "../shared/cluster.js";
@@ -139,8 +140,10 @@ async function enter() {
 function Admin() {
   const [refusal, refuse] = useState(/** @type {import("./api.js").Refusal | undefined | null} */ (null));
   const [, redraw] = useState({});
+  const [signedOut, setSignedOut] = useState(/** @type {import("./session.js").Role | undefined} */ (undefined));
   const doer = useDoer();
   const again = () => {
+    setSignedOut(undefined);
     // The page closes at once, so that the editor cannot store its draft under the next token.
     refuse(null);
     void enter().then(refuse);
@@ -162,27 +165,29 @@ function Admin() {
   }, [refusal]);
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
-    await discardAllDrafts();
-    discardAllKeptTeams();
+    const role = roleOf();
+    if (role !== "desk") await discardAllDrafts().then(discardAllKeptTeams);
     signOut();
     again();
+    if (role !== "administrator") setSignedOut(role);
   };
-  const askToLeave = () => (countDrafts() > 0 ? setLeaving(true) : leave());
   const signedIn = refusal === undefined;
   // The Cluster page shows public data, and is needed most when no token can be checked for lack of a quorum.
   const isPublic = readRoute()[0] === "cluster" && !organiserOf();
   useEffect(() => void (refusal && !isPublic && again()), [isPublic]);
-  const mayLeave = !deskOf() && (organiserOf() !== "" || (signedIn && token() !== ""));
-  return html`<${Header} signedIn=${signedIn || isPublic} leave=${mayLeave ? askToLeave : undefined} />
+  const mayLeave = deskOf() ? signedIn : organiserOf() !== "" || (signedIn && token() !== "");
+  const Refused = signedOut ? SignedOut : deskOf() || organiserOf() ? LinkRejected : SignIn;
+  return html`<${Header} signedIn=${signedIn || isPublic} leave=${mayLeave ? () => setLeaving(true) : undefined} />
     ${!isPublic && html`<${Outage} />`}
     <${UnconfirmedEnds} />
     ${refusal === null && !isPublic && html`<main class="loading"><p role="status">${w.loading}</p></main>`}
     ${(signedIn || isPublic) && html`<${Page} ...${{ doer, again }} />`}
-    ${refusal && !isPublic && html`<${deskOf() || organiserOf() ? LinkRejected : SignIn} ...${{ refusal, again }} />`}
+    ${refusal && !isPublic && html`<${Refused} role=${signedOut} ...${{ refusal, again }} />`}
     ${
       leaving &&
       html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>
-        <p>${w.signOutHelp(countDrafts())}</p>
+        <p>${w.toReturn[roleOf()]}</p>
+        ${!deskOf() && countDrafts() > 0 && html`<p class="caution">${w.signOutHelp(countDrafts())}</p>`}
       <//>`
     }
     <footer><${Languages} onChange=${() => redraw({})} /></footer>

@@ -6,7 +6,10 @@ import { language, wordsOf } from "../shared/words.js";
 
 export { organiserOf, privateStorage, signature, token } from "./session.js";
 
-/** @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal */
+/**
+ * @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal
+ * @typedef {string | { message: string }} Reason A string stays private. The team sees a `message`.
+ */
 
 /** A file's upload from a phone with a weak signal. */
 const UPLOAD_PATIENCE_MS = 120_000;
@@ -94,13 +97,15 @@ export const readLevel = async () => (await send("GET", "/v1/cluster")).value.le
 export const canAllowMissing = async () => (await readLevel()) >= LEVEL_ALLOW_MISSING;
 
 /**
- * A correction, signed, with its reason where there is one.
+ * A correction, signed. The body may have a `reason`, which is a Reason.
  * @param {string} method
  * @param {string} path
  * @param {Record<string, unknown>} [body]
  */
 export const correct = (method, path, body = {}) => {
-  const signed = { ...body, by: signature() || undefined, reason: body.reason || undefined };
+  const { message } = Object(body.reason);
+  const reason = message ? { reason: message, show_reason: true } : { reason: body.reason || undefined };
+  const signed = { ...body, by: signature() || undefined, ...reason };
   return send(method, path, signed).catch((/** @type {Refusal} */ refusal) => {
     if (refusal.told?.why === "organiser_limit") refusal.message = w.correctionsFull;
     throw refusal;

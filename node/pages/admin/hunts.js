@@ -20,11 +20,12 @@ const readHunts = async () => (await send("GET", "/v1/hunts")).value.hunts;
 export function State({ hunt, now = Date.now(), frozen = isFrozen(hunt, now), brief = false }) {
   const phase = phaseOf(hunt, now);
   const since = phase === "paused" && !brief && hunt.paused_since_ms ? ` ${w.since(moment(hunt.paused_since_ms))}` : "";
+  const runsClosed = hunt.join_closed && phase === "open";
   return html`<span class="badges">
-    <${Badge} kind=${phase}>${w.phases[phase]}${since}<//>
+    <${Badge} kind=${phase}>${runsClosed ? w.runsClosed : w.phases[phase]}${since}<//>
     ${isLate(hunt, now) && html`<${Badge}>${w.lateUntil(moment((hunt.closes_at_ms ?? 0) + (hunt.late_ms ?? 0)))}<//>`}
     ${frozen && html`<${Badge} kind="frozen">${w.frozen}<//>`}
-    ${hunt.join_closed && html`<${Badge}>${w.joinClosed}<//>`}
+    ${hunt.join_closed && !runsClosed && phase !== "over" && html`<${Badge}>${w.joinClosed}<//>`}
     ${hunt.listed === false && !organiserOf() && html`<${Badge}>${w.unlisted}<//>`}
   </span>`;
 }

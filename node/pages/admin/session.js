@@ -48,8 +48,14 @@ export function signIn(adminToken, name) {
   sessionStorage.setItem(NAME, name);
 }
 
+/** @typedef {"desk" | "organiser" | "administrator"} Role */
+
+/** @returns {Role} */
+export const roleOf = () => (deskOf() ? "desk" : organiserOf() ? "organiser" : "administrator");
+
 /** Signing out an organiser removes the links of all hunts from this browser. */
 export function signOut() {
+  if (deskOf()) return [sessionStorage, localStorage].forEach((storage) => storage.removeItem(linkKey()));
   if (!organiserOf()) return sessionStorage.removeItem(ADMIN_TOKEN);
   for (const storage of [sessionStorage, localStorage]) {
     for (const key of Object.keys(storage)) {

@@ -59,6 +59,14 @@ export function SignIn({ refusal, again }) {
   </main>`;
 }
 
+/** @param {{ role: import("./session.js").Role, again: () => void }} props */
+export const SignedOut = ({ role, again }) =>
+  html`<main class="signin">
+    <h1 tabindex="-1">${w.signedOut}</h1>
+    <p role="status">${w.toReturn[role]}</p>
+    ${role === "organiser" && html`<p class="buttons"><button onClick=${again}>${w.signInAsAdministrator}</button></p>`}
+  </main>`;
+
 /** @param {{ refusal: Refusal, again: () => void }} props */
 export function LinkRejected({ refusal, again }) {
   const invalid = refusal.status === 401 || refusal.status === 404;

@@ -85,16 +85,16 @@ export async function phoneAt(stage, link, route, { node, ...options } = {}) {
 
 export const fits = (page) => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth);
 
-/** Downloads the prepared workbook. Resolves to its sheets' rows, by name. */
+/** Downloads the workbook. Resolves to its sheets' rows, by name. */
 export async function downloadWorkbook(page, hunt) {
-  const link = page.getByRole("link", { name: "Download workbook" });
-  const [download] = await Promise.all([page.waitForEvent("download"), link.click()]);
+  const button = page.getByRole("button", { name: "Download workbook" });
+  const [download] = await Promise.all([page.waitForEvent("download"), button.click()]);
   assert.equal(download.suggestedFilename(), `${hunt}.xlsx`);
   if (process.env.CAIRN_SHOTS) await download.saveAs(join(process.env.CAIRN_SHOTS, `${hunt}.xlsx`));
   return readWorkbook(readFileSync(await download.path()));
 }
 
-/** Downloads the prepared files, and compares them with those of `cairnctl export`. Resolves to their texts. */
+/** Downloads the CSV files, and compares them with those of `cairnctl export`. Resolves to their texts. */
 export async function assertSameExport({ cluster }, page, hunt, separator = ",") {
   const folder = mkdtempSync(join(cluster.folder, "export-"));
   await promisify(execFile)(programOf("cairnctl"), [

@@ -145,6 +145,14 @@ export async function visitAdmin(stage, route, { node = stage.cluster.nodes[0], 
   return open(context, `${node.url}/admin#${route}`);
 }
 
+/** Presses one of the buttons that a team's page folds away. */
+export async function pressFolded(page, name) {
+  await page
+    .locator("details", { hasText: "Rarely needed" })
+    .evaluate((one) => one.open || one.firstElementChild.click());
+  await press(page, name);
+}
+
 /** Follows the Help link `within` a part of /admin. Resolves to the new tab, once it has loaded that page. */
 export async function openHelp(page, within, title, name = "Help") {
   const [guide] = await Promise.all([page.context().waitForEvent("page"), within.getByRole("link", { name }).click()]);

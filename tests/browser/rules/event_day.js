@@ -13,6 +13,13 @@ const { readPastedRoster, writeRoster } = await import(new URL("admin/team-names
 const { isStuck, rowsOf, tallyOf } = await import(new URL("admin/day/progress-rules.js", PAGES));
 const { wordsOf } = await import(new URL("shared/words.js", PAGES));
 Object.assign(wordsOf("invite"), (await import(new URL("admin/words/invite-en.js", PAGES))).default);
+const { Adjustments } = await import(new URL("admin/day/adjustments.js", PAGES));
+const { STORED_REASONS, describe } = await import(new URL("admin/day/event-text.js", PAGES));
+const { keyOf } = await import(new URL("admin/day/handovers.js", PAGES));
+const tableOf = async (name, language) =>
+  (await import(new URL(`admin/${name === "admin" ? "" : "day/"}words/${name}-${language}.js`, PAGES))).default;
+for (const name of ["admin", "finale", "photos", "rescue"]) Object.assign(wordsOf(name), await tableOf(name, "en"));
+globalThis.sessionStorage = { getItem: () => "an-organisers-hunt" };
 
 const range = (length) => [...Array(length).keys()];
 const teamsOf = (count) => range(count).map((i) => ({ player: `team${i}`, found: [], won: [] }));
@@ -173,4 +180,47 @@ test("a player who has finished, is banned or was erased is not stuck", () => {
   const hlc = stampAt(1);
   const people = [{ name: "done", found: ["a", "elm"], hlc }, { name: "out", banned: true }, {}, { name: "idle" }];
   assert.deepEqual(stuckAt(60, people), ["idle"]);
+});
+
+test("what a page has stored in its language is shown in the reader's", () => {
+  const long = "x".repeat(63);
+  const file = { treasures: [{ id: "acorn", title: "Golden acorn" }], retired: [{ id: long, title: "Cup" }] };
+  const adjusted = (key, points, reason, more) => ({ type: "adjusted", key, points, reason, ...more });
+  for (const [line, text] of [
+    [adjusted("handed-acorn", 0, "Übergeben: Golden acorn #egr10f"), "Prize handed over (Golden acorn)"],
+    [adjusted(keyOf(long), 0, "Entregado: Cup #1"), "Prize handed over (Cup)"],
+    [adjusted("handed-acorn", 0, "Remise annulée"), "Handover undone (Golden acorn)"],
+    [adjusted("photo-3", 5, "Fotobonus"), "photo bonus"],
+    [adjusted("photo-3", 5, "Sharp!", { show_reason: true }), "photo bonus (Sharp!)"],
+    [adjusted("photo-3", -5, "bonus photo retiré"), "photo bonus removed"],
+    [adjusted("hand-1", 5, "Team #1"), "points adjusted (Team #1)"],
+    [{ type: "voided", treasure: "acorn", reason: "Lösung ersetzt" }, "find voided: Golden acorn (solution replaced)"],
+    [{ type: "banned", reason: "baja" }, "banned (removed)"],
+  ])
+    assert.equal(describe(line, file), text);
+});
+
+test("every reason that a page stores by itself is recognised", async () => {
+  for (const name of ["finale", "photos", "rescue"])
+    for (const language of ["en", "de", "fr", "es"])
+      for (const [key, text] of Object.entries(await tableOf(name, language)))
+        if (key.endsWith("Reason")) assert.ok(STORED_REASONS[`${name}.${key}`]?.split("|").includes(text), text);
+});
+
+test("a bonus counts once although its event is repeated, and no longer once it is withdrawn", () => {
+  const adjustments = new Adjustments("safari");
+  const bonusAfter = ([hlc, points]) => {
+    adjustments.take({ player: "owls", key: "photo-3", hlc, points });
+    return adjustments.bonusOf({ player: "owls", seq: "3" });
+  };
+  assert.deepEqual(
+    [
+      ["9", 5],
+      ["9", 5],
+      ["10", -5],
+      ["9", 5],
+      ["11", 7],
+    ].map(bonusAfter),
+    [5, 5, 0, 0, 7],
+  );
 });

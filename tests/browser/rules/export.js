@@ -50,7 +50,7 @@ const claim = (player, treasure, minute, more) => ({
   ...more,
 });
 
-test("the sheets have names, titles and local times, and no removed team", async () => {
+test("the sheets have names, titles and local times, rows that add up, and no removed team", async () => {
   const file = {
     look: { teams: true },
     treasures: [{ id: "kjjdc499" }, { id: "oak", title: "Old oak" }, { id: "cup", title: "Cup", supply: 1 }],
@@ -83,39 +83,49 @@ test("the sheets have names, titles and local times, and no removed team", async
   };
   const list = [{ player: "p1", name: "007", treasure: "oak", answer: "=1789", cut: true, time_ms: timeAt(3) }];
   const handoverOf = () => ({ time_ms: timeAt(9), by: "Desk" });
+  const adjustments = [
+    { player: "p1", key: "photo-2", points: 5 },
+    { player: "p1", key: "photo-3", points: 3 },
+    { player: "p1", key: "hand-a", points: -3 },
+    { player: "p2", key: "handed-cup", points: 0 },
+    { player: "p3", key: "hand-b", points: 9 },
+  ];
   const time = "Time (Europe/Berlin)";
-  assert.deepEqual(await roundTrip(sheetsOf(lists, { file, handoverOf, wrong: { list, complete: false } })), {
-    Ranking: [
-      ["Team", "Rank", "Points", "Stations found", "Wrong tries", "Joined (Europe/Berlin)"],
-      ["007", 1, 35, 3, 3, dateAt(0)],
-      ["Erased player", 2, 10, 1, 1],
-      ["Idle", null, 0, 0, 0],
-    ],
-    Stations: [
-      ["Team", "Total", "Station 1", "Old oak", "Cup", "Statue", "Well"],
-      ["007", 35, 10, "skipped", 10, 10],
-      ["Erased player", 10, "failed", null, null, null, 10],
-      ["Idle", 0],
-    ],
-    Finds: [
-      ["Team", "Station", "Result", "Points", time],
-      ["007", "Statue", "found", 10, dateAt(1)],
-      ["007", "Station 1", "voided", 0, dateAt(2)],
-      ["Erased player", "Station 1", "failed", 0, dateAt(3)],
-      ["007", "Old oak", "skipped", 0, dateAt(4)],
-      ["007", "Cup", "won", 10, dateAt(5)],
-      ["007", "Station 1", "counted as found", 10, dateAt(6)],
-      ["Erased player", "Cup", "too late", 0, dateAt(7)],
-      ["Erased player", "Well", "found", 10, dateAt(8)],
-    ],
-    Winners: [
-      ["Team", "Prize", "Place", time, "Handed over (Europe/Berlin)", "Handed over by", "Note"],
-      ["007", "Cup", 1, dateAt(5), dateAt(9), "Desk"],
-    ],
-    "Wrong answers": [
-      ["Team", "Station", "Answer", time],
-      ["007", "Old oak", "=1789…", dateAt(3)],
-      ["Further wrong answers are left out."],
-    ],
-  });
+  assert.deepEqual(
+    await roundTrip(sheetsOf(lists, { file, adjustments, handoverOf, wrong: { list, complete: false } })),
+    {
+      Ranking: [
+        ["Team", "Rank", "Points", "Stations found", "Wrong tries", "Joined (Europe/Berlin)"],
+        ["007", 1, 35, 3, 3, dateAt(0)],
+        ["Erased player", 2, 10, 1, 1],
+        ["Idle", null, 0, 0, 0],
+      ],
+      Stations: [
+        ["Team", "Total", "Station 1", "Old oak", "Cup", "Statue", "Well", "Photo bonus", "Adjustments"],
+        ["007", 35, 10, "skipped", 10, 10, null, 8, -3],
+        ["Erased player", 10, "failed", null, null, null, 10],
+        ["Idle", 0],
+      ],
+      Finds: [
+        ["Team", "Station", "Result", "Points", time],
+        ["007", "Statue", "found", 10, dateAt(1)],
+        ["007", "Station 1", "voided", 0, dateAt(2)],
+        ["Erased player", "Station 1", "failed", 0, dateAt(3)],
+        ["007", "Old oak", "skipped", 0, dateAt(4)],
+        ["007", "Cup", "won", 10, dateAt(5)],
+        ["007", "Station 1", "counted as found", 10, dateAt(6)],
+        ["Erased player", "Cup", "too late", 0, dateAt(7)],
+        ["Erased player", "Well", "found", 10, dateAt(8)],
+      ],
+      Winners: [
+        ["Team", "Prize", "Place", time, "Handed over (Europe/Berlin)", "Handed over by", "Note"],
+        ["007", "Cup", 1, dateAt(5), dateAt(9), "Desk"],
+      ],
+      "Wrong answers": [
+        ["Team", "Station", "Answer", time],
+        ["007", "Old oak", "=1789…", dateAt(3)],
+        ["Further wrong answers are left out."],
+      ],
+    },
+  );
 });

@@ -6,6 +6,7 @@ import { Typed } from "./quoted.js";
 import { ANSWERS_MAX, canGrant, earliestOf, intervalOf, obstacleTo, otherAnswers, ownFinds } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { previewRight, replaceAnswers, takeBack } from "./solution.js";
+import { TeamMessage, reasonIn } from "./team-message.js";
 import { awaitList, epochBefore } from "../teams.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { stationTitle } from "../../shared/names.js";
@@ -84,13 +85,15 @@ export function Accept(props) {
     // An answer that was right before is left alone: the organiser may have voided its find.
     const accepted = [group, ...right.filter(({ key }) => !opened.right.some((one) => one.key === key))];
     const players = earliestOf(accepted.flatMap(credits.lackingIn));
-    const granted = await grantAll(hunt.hunt, players, station, (player) => credits.settle(accepted, player));
+    const reason = reasonIn(fields);
+    const settled = (/** @type {string} */ player) => credits.settle(accepted, player);
+    const granted = await grantAll(hunt.hunt, players, station, settled, reason || w.acceptedReason);
     const spared = [group, ...right].flatMap((one) => one.players);
     const solution = takesBack && { answer: group.answer, version: version.version, spared };
     const texts = [
       { replace: w.isReplaced, accept: w.isAccepted, count: "" }[remedy],
       (granted > 0 || remedy === "count") && w.areGranted(granted),
-      solution && w.areTakenBack(await takeBack(hunt.hunt, station.id, solution)),
+      solution && w.areTakenBack(await takeBack(hunt.hunt, station.id, solution, reason)),
     ];
     doer.tell(texts.filter(Boolean).join(" "), undefined, published.current);
   };
@@ -118,6 +121,7 @@ export function Accept(props) {
         </span>
       </label>`
     }
+    ${!station.supply && html`<${TeamMessage} />`}
     <div role="status">${waiting && html`<p class="advice waiting">${w.awaitingSolution}</p>`}</div>
   <//>`;
 }

@@ -1,9 +1,10 @@
 /** A hunt's latest events. They are polled, because the stream of a large hunt would flood a phone. */
 import { html, useRef } from "../../vendor/preact.js";
 import { send } from "../api.js";
+import { ShownToTeam, describe } from "./event-text.js";
 import { usePolled } from "../parts.js";
 import { mergeCredits } from "./progress-rules.js";
-import { clock, signed, w, whatHappened } from "../words.js";
+import { clock, signed, w } from "../words.js";
 
 /** @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent */
 
@@ -49,7 +50,7 @@ export function Activity({ hunt, file, events }) {
           html`<li key=${event.id}>
             <time>${clock(event.time_ms)}</time>
             <a href=${`#/hunt/${hunt}/${event.player}`}>${nameOf(event)}</a>
-            <span>${whatHappened(event, file)}</span>
+            <span>${describe(event, file)}<${ShownToTeam} line=${event} /></span>
             <b>${signed(event.points)}</b>
           </li>`,
       )}

@@ -6,12 +6,16 @@ import { Handovers } from "./handovers.js";
 import { Trouble } from "../parts.js";
 import { useHasPhotos } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
+import { SavedFile } from "./saved-file.js";
 import { clock } from "../words.js";
 import { WORKBOOK_ROWS_MAX, sheetsOf } from "./workbook.js";
 import { xlsxFile } from "./xlsx.js";
 import { count, wordsOf } from "../../shared/words.js";
 
-/** @typedef {{ tables: import("./csv.js").Table[], final: boolean, workbook?: Blob, time: number }} Results */
+/**
+ * @typedef {{ tables: import("./csv.js").Table[], final: boolean, workbook?: Blob, time: number }} Results
+ * @typedef {{ share?: number, results?: Results, saves?: boolean, trouble?: Error }} State `saves` the workbook.
+ */
 
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
@@ -30,17 +34,11 @@ async function prepareFiles({ hunt: { hunt: id }, file }, signal, progress) {
   const { tables, final, lists } = await readResults(id, signal, progress);
   if (!lists) return { tables, final, time };
   const handovers = new Handovers(id);
-  if (lists.wins.length > 0) await handovers.catchUp(signal);
+  await handovers.catchUp(signal);
   const wrong = await readWrongAnswers(id, { max: WORKBOOK_ROWS_MAX, signal });
-  const workbook = xlsxFile(sheetsOf(lists, { file, wrong, handoverOf: (win) => handovers.of(win) }));
+  const adjustments = [...handovers.sums.values()];
+  const workbook = xlsxFile(sheetsOf(lists, { file, wrong, adjustments, handoverOf: (win) => handovers.of(win) }));
   return { tables, final, time, workbook };
-}
-
-/** @param {{ id: string, workbook: Blob }} props */
-function Workbook({ id, workbook }) {
-  const url = useMemo(() => URL.createObjectURL(workbook), [workbook]);
-  useEffect(() => () => URL.revokeObjectURL(url), [url]);
-  return html`<a class="button main" href=${url} download=${`${id}.xlsx`}>${w.downloadWorkbook}</a>`;
 }
 
 /** @param {{ id: string, results: Results }} props */
@@ -74,45 +72,46 @@ function Files({ id, results }) {
 /** @param {Day} day */
 export function Export(day) {
   const id = day.hunt.hunt;
-  const [state, set] = useState(/** @type {{ share?: number, results?: Results, trouble?: Error }} */ ({}));
-  const { share, results, trouble } = state;
+  const [{ share, results, saves, trouble }, set] = useState(/** @type {State} */ ({}));
+  const [isOpen, setOpen] = useState(false);
   const hasPhotos = useHasPhotos(day.file);
   const busy = share !== undefined;
   const reading = useRef(new AbortController());
   useEffect(() => () => reading.current.abort(), []);
-  const prepare = async () => {
+  const prepare = async (/** @type {boolean} */ saves) => {
     if (busy) return;
     set({ share: 0 });
     try {
-      set({ results: await prepareFiles(day, reading.current.signal, (done) => set({ share: done })) });
+      const results = await prepareFiles(day, reading.current.signal, (done) => set({ share: done }));
+      set({ results, saves });
+      if (!results.workbook) setOpen(true);
     } catch (error) {
       set({ trouble: /** @type {Error} */ (error) });
     }
+  };
+  const toggle = (/** @type {{ target: HTMLDetailsElement }} */ { target }) => {
+    setOpen(target.open);
+    if (target.open && !results) void prepare(false);
   };
   return html`<section class="card export" aria-labelledby="export-title">
     <h2 id="export-title">${w.export}</h2>
     <p>${w.exportHelp} ${hasPhotos && html`<a href=${`#/hunt/${id}/photos`}>${photoWords.notExported}</a>`}</p>
     <p class="buttons">
-      ${results?.workbook && html`<${Workbook} id=${id} workbook=${results.workbook} />`}
-      <button key="prepare" class=${results ? "" : "main"} aria-disabled=${busy} onClick=${prepare}>
-        ${results ? w.prepareAgain : w.prepare}
-      </button>
+      <button class="main" aria-disabled=${busy} onClick=${() => prepare(true)}>${w.downloadWorkbook}</button>
     </p>
     <div role="status">
       ${busy && html`<p>${w.preparing}</p>`}
+      ${saves && results?.workbook && html`<p><${SavedFile} blob=${results.workbook} name=${`${id}.xlsx`} /></p>`}
       ${results?.final && html`<p class="advice">${w.filesFinal(clock(results.time))}</p>`}
       ${results && !results.workbook && html`<p class="advice">${w.noWorkbook(WORKBOOK_ROWS_MAX)}</p>`}
       ${results?.final === false && html`<p class="caution">${w.filesNotFinal(clock(results.time))}</p>`}
     </div>
     ${busy && html`<progress value=${share} aria-label=${w.preparing}></progress>`}
     <${Trouble} trouble=${trouble} />
-    ${
-      results &&
-      html`<details open=${!results.workbook}>
-        <summary>${w.forAudits}</summary>
-        <p>${w.forAuditsHelp}</p>
-        <${Files} id=${id} results=${results} />
-      </details>`
-    }
+    <details open=${isOpen} onToggle=${toggle}>
+      <summary>${w.forAudits}</summary>
+      <p>${w.forAuditsHelp}</p>
+      ${results && html`<${Files} id=${id} results=${results} />`}
+    </details>
   </section>`;
 }

@@ -84,7 +84,8 @@ export function grant(hunt, player, station, body) {
   return withRetries(() =>
     put().catch(async (/** @type {Refusal} */ refusal) => {
       if (refusal.code !== "conflict" || refusal.told?.seq === undefined) throw refusal;
-      await voidFind(hunt, player, refusal.told.seq, body.reason);
+      // The team gets a message once, with the grant.
+      await voidFind(hunt, player, refusal.told.seq, Object(body.reason).message ?? body.reason);
       return put();
     }),
   );
@@ -99,7 +100,7 @@ export function grant(hunt, player, station, body) {
  * @param {import("./rescue-rules.js").Group["players"]} players
  * @param {Tree} station
  * @param {(player: string) => void} settled Called for each player who needs no further request.
- * @param {string} reason
+ * @param {import("../api.js").Reason} reason
  * @returns {Promise<number>} How many have the station now.
  */
 export async function grantAll(hunt, players, station, settled, reason = w.acceptedReason) {

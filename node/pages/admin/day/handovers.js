@@ -2,6 +2,7 @@
  * The record of which prizes have been handed over. A handover is an adjustment of 0 points, with one key for each
  * prize, so it is replicated, idempotent and audited, and changes no score.
  */
+import { Adjustments } from "./adjustments.js";
 import { correct, send } from "../api.js";
 import { getWithRetries } from "../lists.js";
 
@@ -17,7 +18,7 @@ const KEY_LENGTH_MAX = 63;
 const REASON_CHARACTERS_MAX = 46;
 
 /** An id may be as long as a key, so the end of a long one is replaced with the id's 64-bit FNV-1a hash. */
-function keyOf(/** @type {string} */ treasure) {
+export function keyOf(/** @type {string} */ treasure) {
   const key = PREFIX + treasure;
   if (key.length < KEY_LENGTH_MAX) return key;
   let hash = 0xcbf29ce484222325n;
@@ -33,11 +34,10 @@ const slotOf = (/** @type {Win} */ { player, treasure }) => `${player} ${keyOf(t
 const isAfter = (/** @type {Handover} */ record, /** @type {Entry | undefined} */ entry) =>
   entry === undefined || BigInt(record.hlc) > BigInt(entry.record.hlc);
 
-export class Handovers {
+export class Handovers extends Adjustments {
   /** @param {string} id The hunt's. */
   constructor(id) {
-    this.path = `/v1/hunts/${id}`;
-    this.cursor = "";
+    super(id);
     /** @type {Map<string, Entry>} What the event feed has reported, by slot. */
     this.fed = new Map();
     /** @type {Map<string, Entry>} What was read from the player's range, which the feed may not have yet. */
@@ -61,35 +61,19 @@ export class Handovers {
     return entry?.handed ? entry.record : undefined;
   }
 
-  /**
-   * Reads the adjustments since the last call: usually one request, however many winners there are.
-   * @param {AbortSignal} signal
-   */
-  async catchUp(signal) {
-    for (let more = true; more;) {
-      signal.throwIfAborted();
-      const after = this.cursor && `&cursor=${encodeURIComponent(this.cursor)}`;
-      try {
-        const page = await getWithRetries(`${this.path}/events?types=adjusted&limit=1000${after}`);
-        for (const event of page.events) this.take(event);
-        this.cursor = page.next_cursor;
-        more = page.more === true;
-      } catch (error) {
-        if (/** @type {Refusal} */ (error).code !== "cursor_gone") throw error;
-        // The cluster was restored, and may have lost handovers.
-        this.cursor = "";
-        this.fed.clear();
-        this.confirmed.clear();
-      }
-    }
+  forget() {
+    super.forget();
+    this.fed.clear();
+    this.confirmed.clear();
   }
 
   /**
    * With 0 points, an adjustment's event looks like its withdrawal's. But a repeated request makes no event, so the two
    * alternate. Events may be delivered again.
-   * @param {Handover & { player: string, key?: string }} event
+   * @param {import("./adjustments.js").Adjusted} event
    */
   take(event) {
+    super.take(event);
     if (!isHandover(event)) return;
     const slot = `${event.player} ${event.key}`;
     const last = this.fed.get(slot);

@@ -7,6 +7,7 @@ import { usePager } from "./pager.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
 import { Typed } from "./quoted.js";
 import { rescueWords as w } from "./rescue-words.js";
+import { TeamMessage, reasonIn } from "./team-message.js";
 import { t } from "../team-rules.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
@@ -36,12 +37,12 @@ export function LateAnswersLink(day) {
 
 /** @param {Day & { answers: WrongAnswer[], settle: (answer: WrongAnswer) => void, close: () => void }} props */
 function Count({ hunt, file, doer, answers, settle, close }) {
-  const act = async () => {
+  const act = async (/** @type {FormData} */ fields) => {
     let granted = 0;
     for (const station of file.treasures) {
       const given = new Map(answers.filter((one) => one.treasure === station.id).map((one) => [one.player, one]));
       const settled = (/** @type {string} */ player) => settle(/** @type {WrongAnswer} */ (given.get(player)));
-      granted += await grantAll(hunt.hunt, [...given.values()], station, settled, w.lateReason);
+      granted += await grantAll(hunt.hunt, [...given.values()], station, settled, reasonIn(fields) || w.lateReason);
     }
     doer.tell(w.areGranted(granted));
   };
@@ -51,6 +52,7 @@ function Count({ hunt, file, doer, answers, settle, close }) {
   return html`<${Dialog} title=${w.count} label=${w.count} ...${{ close, act }}>
     <p class="whom">${answers.length === 1 ? one : w.rightAnswers(answers.length)}</p>
     <p>${w.lateCountHelp}</p>
+    <${TeamMessage} />
   <//>`;
 }
 

@@ -4,12 +4,13 @@ import { Trouble } from "../parts.js";
 import { fetchPhoto, newLanes, readPhotos } from "./photo-requests.js";
 import { MISSING_FILE, partsOf, sortPhotos, withNames } from "./photo-rules.js";
 import { photoWords as w } from "./photo-words.js";
+import { SavedFile } from "./saved-file.js";
 import { w as admin } from "../words.js";
 import { zipEntry, zipFile } from "./zip.js";
 
 /**
  * @typedef {import("./photo-rules.js").FiledPhoto} FiledPhoto
- * @typedef {{ url: string, missing: string[] }} Built
+ * @typedef {{ blob: Blob, missing: string[] }} Built
  * @typedef {{ parts?: FiledPhoto[][], at: number, share?: number, built?: Built, trouble?: Error }} State
  */
 
@@ -36,7 +37,7 @@ async function buildPart(hunt, photos, signal, progress) {
   const missing = photos.filter((_, at) => entries[at].length === 0).map((one) => one.path);
   if (missing.length > 0)
     entries.push([zipEntry(MISSING_FILE, [w.missingList, ...missing, ""].join("\r\n"), new Date())]);
-  return { url: URL.createObjectURL(zipFile(entries.flat())), missing };
+  return { blob: zipFile(entries.flat()), missing };
 }
 
 /** @param {{ missing: string[] }} props */
@@ -52,7 +53,6 @@ export function PhotoDownload({ hunt: { hunt: id }, file }) {
   const [{ parts, at, share, built, trouble }, set] = useState(/** @type {State} */ ({ at: 0 }));
   const reading = useRef(new AbortController());
   useEffect(() => () => reading.current.abort(), []);
-  useEffect(() => () => built && URL.revokeObjectURL(built.url), [built]);
   const count = parts?.length ?? 0;
   const busy = share !== undefined;
   const next = built ? (at + 1) % count : at;
@@ -75,19 +75,17 @@ export function PhotoDownload({ hunt: { hunt: id }, file }) {
     }
   };
   const name = count > 1 ? `${id}-photos-${at + 1}.zip` : `${id}-photos.zip`;
-  const label = next > 0 ? w.preparePart(next + 1, count) : built ? w.prepareAgain : w.prepare;
+  const label = next > 0 ? w.savePart(next + 1, count) : w.save;
   return html`<section class="card export" aria-labelledby="photo-download">
     <h2 id="photo-download">${w.download}</h2>
     <p>${w.downloadHelp}</p>
-    <p class="buttons">
-      ${built && html`<a class="button main" href=${built.url} download=${name}>${count > 1 ? w.savePart(at + 1, count) : w.save}</a>`}
-      <button key="prepare" aria-disabled=${busy} onClick=${prepare}>${label}</button>
-    </p>
+    <p class="buttons"><button aria-disabled=${busy} onClick=${prepare}>${label}</button></p>
     <div role="status">
       ${busy && html`<p>${w.preparing}</p>`}
       ${
         built &&
         html`<p>${w.prepared((parts?.[at].length ?? 0) - built.missing.length)}</p>
+          <p><${SavedFile} blob=${built.blob} name=${name} /></p>
           <${Missing} missing=${built.missing} />`
       }
     </div>

@@ -1,4 +1,5 @@
 /** The requests for a hunt's photos: listing and fetching them, bonuses, and rejecting one. All are idempotent. */
+import { bonusKey } from "./adjustments.js";
 import { correct, token } from "../api.js";
 import { voidFind } from "./grants.js";
 import { getWithRetries, pagesOf, withRetries } from "../lists.js";
@@ -71,8 +72,6 @@ export function newLanes() {
   return run;
 }
 
-const bonusKey = (/** @type {Photo} */ { seq }) => `photo-${seq}`;
-
 /** @type {(hunt: string, photo: Photo, method: string, body: Record<string, unknown>) => Promise<unknown>} */
 const changeBonus = (hunt, photo, method, body) =>
   withRetries(() => correct(method, `/v1/hunts/${hunt}/players/${photo.player}/adjustments/${bonusKey(photo)}`, body));
@@ -104,12 +103,15 @@ export async function readReview(hunt, photo) {
  * @param {string} hunt
  * @param {Photo} photo
  * @param {number} points
+ * @param {import("../api.js").Reason} reason
  */
-export async function giveBonus(hunt, photo, points) {
+export async function giveBonus(hunt, photo, points, reason) {
   if ((await readReview(hunt, photo)).rejected) throw new Error(w.removed);
-  await changeBonus(hunt, photo, "PUT", { points, reason: w.bonusReason }).catch((/** @type {Refusal} */ refusal) => {
-    throw refusal.code === "conflict" ? new Error(w.hasBonus) : refusal;
-  });
+  await changeBonus(hunt, photo, "PUT", { points, reason: reason || w.bonusReason }).catch(
+    (/** @type {Refusal} */ refusal) => {
+      throw refusal.code === "conflict" ? new Error(w.hasBonus) : refusal;
+    },
+  );
   if (!(await readReview(hunt, photo)).rejected) return;
   await withdrawBonus(hunt, photo);
   throw new Error(w.removed);

@@ -1,9 +1,10 @@
 /** The dialogs that show photos at full size: the viewer, with Bonus, Reject and Pick, and the slideshow. */
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
-import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
+import { Badge, Dialog, Trouble, usePolled } from "../parts.js";
 import { Picture, usePhoto } from "./photo-picture.js";
 import { giveBonus, readReview, rejectPhoto, withdrawBonus } from "./photo-requests.js";
 import { photoWords as w } from "./photo-words.js";
+import { TeamMessage, reasonIn } from "./team-message.js";
 import { moment, signed, w as admin } from "../words.js";
 
 /** @typedef {import("./photo-rules.js").NamedPhoto} NamedPhoto */
@@ -45,7 +46,8 @@ function Bonus({ hunt, photo, points, setPoints }) {
     event.preventDefault();
     if (busy || !review.value) return;
     set({ busy: true });
-    const change = bonus === undefined ? giveBonus(hunt, photo, Number(points)) : withdrawBonus(hunt, photo);
+    const reason = reasonIn(new FormData(/** @type {HTMLFormElement} */ (event.target)));
+    const change = bonus === undefined ? giveBonus(hunt, photo, Number(points), reason) : withdrawBonus(hunt, photo);
     const outcome = await change.then(
       () => ({}),
       (error) => ({ trouble: error }),
@@ -67,7 +69,7 @@ function Bonus({ hunt, photo, points, setPoints }) {
     onInput=${type}
   />`;
   return html`<form class="bonus" onSubmit=${submit}>
-      ${bonus === undefined && field}
+      ${bonus === undefined && html`<${TeamMessage} />${field}`}
       <b role="status">${bonus !== undefined && w.bonusOf(signed(bonus))}</b>
       <button aria-disabled=${busy || !review.value} onClick=${once}>
         ${bonus === undefined ? w.giveBonus : w.withdrawBonus}
@@ -79,7 +81,7 @@ function Bonus({ hunt, photo, points, setPoints }) {
 /** @param {{ hunt: string, photo: NamedPhoto, rejected: (photo: NamedPhoto) => void, close: () => void }} props */
 function Reject({ hunt, photo, rejected, close }) {
   const act = async (/** @type {FormData} */ fields) => {
-    await rejectPhoto(hunt, photo, fields.get("reason"));
+    await rejectPhoto(hunt, photo, reasonIn(fields));
     rejected(photo);
   };
   return html`<${Dialog} title=${w.rejectTitle} label=${w.reject} danger ...${{ close, act }}>
@@ -88,17 +90,17 @@ function Reject({ hunt, photo, rejected, close }) {
       ><br /><bdi>${photo.station}</bdi>
     </p>
     <p><strong>${w.deletes.photo}</strong> ${w.rejectHelp}</p>
-    <${Reason} />
+    <${TeamMessage} />
   <//>`;
 }
 
 /**
  * It never moves on by itself, or a button could act on a photo that the organiser has not seen.
  *
- * @param {{ hunt: string, photos: NamedPhoto[], first: NamedPhoto, picks: Set<string>, pick: (id: string) => void,
- *   rejected: (photo: NamedPhoto) => void, close: () => void }} props
+ * @param {{ hunt: string, file: Tree, photos: NamedPhoto[], first: NamedPhoto,
+ *   marks: import("./photo-marks.js").Marks, rejected: (photo: NamedPhoto) => void, close: () => void }} props
  */
-export function Viewer({ hunt, photos, first, picks, pick, rejected, close }) {
+export function Viewer({ hunt, file, photos, first, marks, rejected, close }) {
   const [viewed, view] = useState(first);
   const [asked, ask] = useState(false);
   const [points, setPoints] = useState(DEFAULT_BONUS);
@@ -113,11 +115,15 @@ export function Viewer({ hunt, photos, first, picks, pick, rejected, close }) {
   const step = (/** @type {number} */ by) => view(neighbour(by) ?? photo);
   const dialog = useLightbox(step);
   const loaded = usePhoto(hunt, exists ? photo.id : undefined);
+  const isShown = loaded.url !== undefined || loaded.fault === "missing";
+  useEffect(() => void (isShown && marks.isNew(photo) && marks.noteViewed(photo)), [isShown, photo.key]);
+  const { hint, question } = file.treasures.find((/** @type {Tree} */ one) => one.id === photo.treasure) ?? {};
+  const picked = marks.isPicked(photo);
   // A thumbnail can differ from its photo, so a photo must have been seen before it is shown to everyone.
-  const canPick = loaded.url !== undefined || picks.has(photo.id);
+  const canPick = loaded.url !== undefined || picked;
   const actions = html`<${Bonus} key=${photo.key} ...${{ hunt, photo, points, setPoints }} />
-    <button aria-pressed=${picks.has(photo.id)} aria-disabled=${!canPick} onClick=${() => canPick && pick(photo.id)}>
-      <span aria-hidden="true">${picks.has(photo.id) ? "★" : "☆"}</span> ${w.pick}
+    <button aria-pressed=${picked} aria-disabled=${!canPick} onClick=${() => canPick && marks.pick(photo)}>
+      <span aria-hidden="true">${picked ? "★" : "☆"}</span> ${w.pick}
     </button>
     <button class="reject" onClick=${() => ask(true)}>${w.reject}…</button>`;
   return html`<dialog class="lightbox viewer" ref=${dialog} onClose=${close} aria-labelledby="viewer-title">
@@ -127,6 +133,7 @@ export function Viewer({ hunt, photos, first, picks, pick, rejected, close }) {
             <bdi>${photo.team}</bdi> ${photo.banned && html`<${Badge} kind="over">${admin.banned}<//>`}
           </h2>
           <p class="quiet"><bdi>${photo.station}</bdi> · ${moment(photo.time_ms)}</p>
+          <p dir="auto">${[hint, question].filter(Boolean).join(" ")}</p>
         </div>
         <button class="plain" onClick=${() => dialog.current?.close()}>${admin.close}</button>
       </header>

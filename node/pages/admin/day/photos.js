@@ -3,8 +3,9 @@ import { html, useRef, useState } from "../../vendor/preact.js";
 import { useEvents } from "./activity.js";
 import { useFollowing } from "./day.js";
 import { usePager } from "./pager.js";
-import { Badge, Trouble } from "../parts.js";
+import { Badge, Dialog, Trouble } from "../parts.js";
 import { PhotoDownload } from "./photo-download.js";
+import { useMarks } from "./photo-marks.js";
 import { Picture, usePhoto } from "./photo-picture.js";
 import { readPhotos } from "./photo-requests.js";
 import { sortPhotos, withNames } from "./photo-rules.js";
@@ -12,12 +13,12 @@ import { Slideshow, Viewer } from "./photo-viewer.js";
 import { mebibytes, photoWords as w } from "./photo-words.js";
 import { nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
-import { moment, w as admin } from "../words.js";
-import { storageName } from "../../shared/base.js";
+import { moment, signed, w as admin } from "../words.js";
 
 /**
  * @typedef {import("./photo-rules.js").NamedPhoto} NamedPhoto
  * @typedef {import("./photo-rules.js").Order} Order
+ * @typedef {import("./photo-marks.js").Marks} Marks
  */
 
 const PAGE_PHOTOS = 48;
@@ -27,14 +28,12 @@ const REREAD_MS = 60_000;
 const CHANGES = ["voided", "erased", "banned", "unbanned"];
 /** The share of the quota from which the gallery warns. */
 const NEARLY_FULL = 0.9;
-/** Followed by the hunt's id. */
-const PICKS = storageName("cairn-photo-picks-");
 
 /**
  * Follows the hunt's events. After a find, it reads only the end of the list.
  * @param {string} hunt
  */
-function usePhotoList(hunt) {
+export function usePhotoList(hunt) {
   const events = useEvents(hunt) ?? [];
   const change = useRef(/** @type {string | undefined} */ (undefined));
   change.current = events.find((one) => CHANGES.includes(one.type))?.id ?? change.current;
@@ -48,22 +47,6 @@ function usePhotoList(hunt) {
   return useFollowing(read, `${change.current} ${events.find((one) => one.type === "found")?.id}`);
 }
 
-/**
- * The ids of the photos for the slideshow. They are read at each render, because another tab may change them.
- * @param {string} hunt
- */
-function usePicks(hunt) {
-  const [, redraw] = useState({});
-  const read = () => new Set(localStorage.getItem(PICKS + hunt)?.split(" "));
-  const pick = (/** @type {string} */ id) => {
-    const picks = read();
-    if (!picks.delete(id)) picks.add(id);
-    localStorage.setItem(PICKS + hunt, [...picks].join(" "));
-    redraw({});
-  };
-  return { picks: read(), pick };
-}
-
 /** @param {import("./photo-requests.js").PhotoList} props */
 function Summary({ photos, quota }) {
   const bytes = photos.reduce((sum, one) => sum + one.bytes, 0);
@@ -75,23 +58,25 @@ function Summary({ photos, quota }) {
     ${quota !== undefined && bytes >= NEARLY_FULL * quota && html`<p class="caution">${w.nearlyFull}</p>`}`;
 }
 
-/** @param {{ hunt: string, photo: NamedPhoto, order: Order, picked: boolean, open: () => void }} props */
-const Thumbnail = ({ hunt, photo, order, picked, open }) =>
+/** @param {{ hunt: string, photo: NamedPhoto, order: Order, marks: Marks, open: () => void }} props */
+const Thumbnail = ({ hunt, photo, order, marks, open }) =>
   html`<li>
     <button aria-haspopup="dialog" onClick=${open}>
       <${Picture} ...${usePhoto(hunt, photo.id, true)} alt="" />
       <bdi>${order === "team" ? photo.station : photo.team}</bdi>
       ${order === "newest" && html`<small><bdi>${photo.station}</bdi></small>`}
       ${photo.banned && html`<${Badge} kind="over">${admin.banned}<//>`}
-      ${picked && html`<span class="picked" role="img" aria-label=${w.picked}>★</span>`}
+      ${marks.isNew(photo) && html`<span class="photo-mark new">${w.notViewed}</span>`}
+      ${marks.bonusOf(photo) !== 0 && html`<span class="photo-mark">${w.bonusOf(signed(marks.bonusOf(photo)))}</span>`}
+      ${marks.isPicked(photo) && html`<span class="picked" role="img" aria-label=${w.picked}>★</span>`}
     </button>
   </li>`;
 
 /**
- * @param {{ hunt: string, photos: NamedPhoto[], order: Order, picks: Set<string>,
+ * @param {{ hunt: string, photos: NamedPhoto[], order: Order, marks: Marks,
  *   open: (photo: NamedPhoto) => void }} props
  */
-function Grid({ hunt, photos, order, picks, open }) {
+function Grid({ hunt, photos, order, marks, open }) {
   const { inView, list, pager } = usePager(photos, order, PAGE_PHOTOS);
   const groupOf = (/** @type {NamedPhoto} */ one) => ({ station: one.treasure, team: one.player, newest: "" })[order];
   const group = (/** @type {string} */ id) => {
@@ -99,7 +84,7 @@ function Grid({ hunt, photos, order, picks, open }) {
     return html`<div key=${id}>
       ${order !== "newest" && html`<h3><bdi>${members[0][order]}</bdi></h3>`}
       <ul class="thumbnails" role="list">
-        ${members.map((photo) => html`<${Thumbnail} key=${photo.key} ...${{ hunt, photo, order }} picked=${picks.has(photo.id)} open=${() => open(photo)} />`)}
+        ${members.map((photo) => html`<${Thumbnail} key=${photo.key} ...${{ hunt, photo, order, marks }} open=${() => open(photo)} />`)}
       </ul>
     </div>`;
   };
@@ -107,20 +92,44 @@ function Grid({ hunt, photos, order, picks, open }) {
     ${pager}`;
 }
 
+/**
+ * The buttons of the slideshow. It plays the photos that were there when it began, so none appears unannounced.
+ * @param {{ hunt: string, photos: NamedPhoto[], marks: Marks }} props
+ */
+function Play({ hunt, photos, marks }) {
+  const [show, setShow] = useState(/** @type {{ keys: Set<string>, unviewed: number } | undefined} */ (undefined));
+  const picked = photos.filter(marks.isPicked);
+  const start = (/** @type {NamedPhoto[]} */ slides, unviewed = 0) =>
+    setShow({ keys: new Set(slides.map(({ key }) => key)), unviewed });
+  const close = () => setShow(undefined);
+  const slides = photos.filter(({ key }) => show?.keys.has(key));
+  const act = async () => (start(slides), true);
+  return html`<p class="buttons">
+      ${photos.length > 0 && html`<button onClick=${() => start(photos, photos.filter(marks.isNew).length)}>${w.playAll}</button>`}
+      ${picked.length > 0 && html`<button class="main" onClick=${() => start(picked)}>${w.playPicks(picked.length)}</button>`}
+    </p>
+    ${show?.unviewed === 0 && html`<${Slideshow} photos=${slides} ...${{ hunt, close }} />`}
+    ${
+      Boolean(show?.unviewed) &&
+      html`<${Dialog} title=${w.playAll} label=${w.play} ...${{ close, act }}>
+        <p class="caution">${w.unviewed(show?.unviewed ?? 0)} ${w.playUnviewed}</p>
+      <//>`
+    }`;
+}
+
 /** @param {Day} day */
 export function Photos(day) {
   const { file } = day;
   const hunt = day.hunt.hunt;
   const { value: list, trouble } = usePhotoList(hunt);
-  const { picks, pick } = usePicks(hunt);
+  const marks = useMarks(hunt);
   const [order, setOrder] = useState(/** @type {Order} */ ("station"));
-  const [shown, show] = useState(/** @type {NamedPhoto | "slideshow" | undefined} */ (undefined));
+  const [shown, show] = useState(/** @type {NamedPhoto | undefined} */ (undefined));
   // The list follows only with the void's event.
   const [gone, setGone] = useState(/** @type {string[]} */ ([]));
   const rejected = (/** @type {NamedPhoto} */ { key }) => setGone((before) => [...before, key]);
   const named = withNames(list?.photos ?? [], file).filter((one) => !gone.includes(one.key));
   const photos = sortPhotos(named, file, order);
-  const slides = photos.filter((one) => picks.has(one.id) && !one.banned);
   const close = () => show(undefined);
   const choice = (/** @type {Order} */ value, /** @type {string} */ label) =>
     html`<button aria-pressed=${order === value} onClick=${() => setOrder(value)}>${label}</button>`;
@@ -128,9 +137,9 @@ export function Photos(day) {
       <p class="order">
         ${choice("station", rescueWords.by.station)}${choice("team", rescueWords.by[nounOf(file)])}${choice("newest", w.newest)}
       </p>
-      ${slides.length > 0 ? html`<button class="main" onClick=${() => show("slideshow")}>${w.slideshowOf(slides.length)}</button>` : html`<p class="quiet">${w.pickHelp}</p>`}
+      <${Play} photos=${photos.filter((one) => !one.banned)} ...${{ hunt, marks }} />
     </div>
-    <${Grid} ...${{ hunt, photos, order, picks }} open=${show} />`;
+    <${Grid} ...${{ hunt, photos, order, marks }} open=${show} />`;
   return html`<section class="card gallery" aria-labelledby="photos">
       <h2 id="photos">${list ? w.count(photos.length) : w.photos}</h2>
       <${Trouble} trouble=${trouble} />
@@ -138,6 +147,5 @@ export function Photos(day) {
       ${photos.length > 0 ? gallery : list && html`<p>${w.none}</p>`}
     </section>
     ${photos.length > 0 && html`<${PhotoDownload} ...${day} />`}
-    ${shown === "slideshow" && html`<${Slideshow} photos=${slides} ...${{ hunt, close }} />`}
-    ${typeof shown === "object" && html`<${Viewer} first=${shown} ...${{ hunt, photos, picks, pick, rejected, close }} />`}`;
+    ${shown && html`<${Viewer} first=${shown} ...${{ hunt, file, photos, marks, rejected, close }} />`}`;
 }

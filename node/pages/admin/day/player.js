@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { correct, readLevel, send } from "../api.js";
 import { Frame } from "./day.js";
+import { ShownToTeam, describe } from "./event-text.js";
 import { voidFind } from "./grants.js";
 import { LEVEL_EVENT_DAY } from "./level.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
@@ -15,8 +16,9 @@ import { RemoveTeam } from "./remove-team.js";
 import { OtherStations, StationHelp, describeFinds, nounOf, useRescue } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
 import { Card } from "./team-list.js";
+import { TeamMessage, reasonIn } from "./team-message.js";
 import { t } from "../team-rules.js";
-import { clock, signed, treasureName, w, whatHappened } from "../words.js";
+import { clock, signed, treasureName, w } from "../words.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
@@ -29,7 +31,8 @@ import { wordsOf } from "../../shared/words.js";
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number,
  *             photo?: import("./photo-requests.js").Photo }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
- *             treasure?: string, reason?: string, by?: string, role?: "administrator" | "organiser" }} Correction
+ *             treasure?: string, reason?: string, show_reason?: boolean, by?: string,
+ *             role?: "administrator" | "organiser" }} Correction
  * @typedef {{ hunt: string, player: Player, close: () => void, again: () => Promise<void>, doer: Doer }} Asked
  */
 
@@ -53,7 +56,6 @@ const Whom = (/** @type {{ player: Subject }} */ { player }) =>
   html`<p class="whom">
     <b>${nameOf(player)}</b> ${w.hasPoints(Number(player.score))}
     ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map((id) => nameFor(player, id)).join(", ")}`}
-    <br /><small>${player.player}</small>
   </p>`;
 
 /** @param {string} path Of the ban. */
@@ -142,8 +144,8 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     );
   }, [hunt, treasure, player.player]);
   const act = async (/** @type {FormData} */ fields) => {
-    if (claim?.photo) await rejectPhoto(hunt, claim.photo, fields.get("reason"));
-    else if (claim) await voidFind(hunt, player.player, claim.seq, fields.get("reason"));
+    if (claim?.photo) await rejectPhoto(hunt, claim.photo, reasonIn(fields));
+    else if (claim) await voidFind(hunt, player.player, claim.seq, reasonIn(fields));
     await again();
     doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
   };
@@ -159,7 +161,7 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), claim.points)}</p>`}
     <p><strong>${w.noWayBack}</strong> ${claim?.photo ? photoWords.rejectHelp : w.voidHelp}</p>
     ${claim?.photo && html`<p class="caution">${photoWords.deletes.photo}</p>`}
-    <${Reason} />
+    <${TeamMessage} />
   <//>`;
 }
 
@@ -190,7 +192,7 @@ function Points({ hunt, player, again, doer }) {
     const path = `/v1/hunts/${hunt}/players/${player.player}/adjustments/${key}`;
     const points = Number(fields.get("points"));
     const give = async () => {
-      await correct("PUT", path, { points, reason: fields.get("reason") });
+      await correct("PUT", path, { points, reason: reasonIn(fields) });
       setKey(newKey());
       form.reset();
       await again();
@@ -202,55 +204,45 @@ function Points({ hunt, player, again, doer }) {
     <form onSubmit=${submit}>
       <div class="row">
         <label>${w.pointsLabel}<input name="points" type="number" min="-1000000" max="1000000" required /></label>
-        <label class="wide">${w.reason}<input name="reason" maxlength="200" /></label>
+        <${TeamMessage} key=${key} />
       </div>
       <p class="buttons"><button class="main">${w.adjust}</button></p>
     </form>
   </section>`;
 }
 
+/**
+ * @param {Omit<Asked, "close">} props
+ * @param {string} name "" removes it.
+ */
+function rename({ hunt, player, again, doer }, name) {
+  const put = (/** @type {string} */ name) =>
+    send("PUT", `/v1/hunts/${hunt}/players/${player.player}/name`, { name }).then(again);
+  return doer.run(
+    () => put(name),
+    name ? w.isNamed(name) : w.isNameless,
+    () => put(player.name ?? ""),
+  );
+}
+
 /** @param {Omit<Asked, "close">} props */
-function Name({ hunt, player, again, doer }) {
-  const path = `/v1/hunts/${hunt}/players/${player.player}/name`;
-  const put = (/** @type {string} */ name) => send("PUT", path, { name }).then(again);
-  const before = player.name ?? "";
+function Name(props) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("name"));
-    void doer.run(
-      () => put(name),
-      w.isNamed(name),
-      () => put(before),
-    );
+    void rename(props, name);
   };
   return html`<section class="card" aria-labelledby="name">
     <h2 id="name">${w.name}</h2>
     <form onSubmit=${submit}>
-      <label>${w.nameLabel}<input name="name" required defaultValue=${before} /></label>
-      <p class="buttons">
-        <button class="main">${w.rename}</button>
-        ${
-          before &&
-          html`<button
-            type="button"
-            onClick=${() =>
-              doer.run(
-                () => put(""),
-                w.isNameless,
-                () => put(before),
-              )}
-          >
-            ${w.unname}
-          </button>`
-        }
-      </p>
+      <label>${w.nameLabel}<input name="name" required defaultValue=${props.player.name ?? ""} /></label>
+      <p class="buttons"><button class="main">${w.rename}</button></p>
     </form>
   </section>`;
 }
 
 /** @param {{ player: Player, rescue: Rescue, ask: (dialog: string) => void }} props */
 function Finds({ player, rescue, ask }) {
-  const canPassOn = useCanPassOn();
   const lists = /** @type {const} */ (["won", "found", "pending", "lost"]);
   return html`<section class="card" aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>
@@ -271,16 +263,6 @@ function Finds({ player, rescue, ask }) {
                   aria-label=${w.voidTitle(nameFor(player, treasure))}
                 >
                   ${w.void}
-                </button>`
-              }
-              ${
-                list === "won" &&
-                canPassOn &&
-                html`<button
-                  onClick=${() => ask(`pass ${treasure}`)}
-                  aria-label=${finale.voidAndPassOnPrize(nameFor(player, treasure))}
-                >
-                  ${finale.voidAndPassOn}
                 </button>`
               }
               ${(list === "found" || list === "won") && html`<${StationHelp} ...${rescue} id=${treasure} />`}
@@ -323,8 +305,8 @@ function Corrections({ hunt, player, again, doer }) {
             <time>${clock(one.time_ms)}</time>
             <span
               ><bdi dir="ltr"
-                >${whatHappened({ ...one, title: player.titles?.get(one.treasure ?? "") }, player.file)}${one.by ? `, ${one.by}` : ""}</bdi
-              >${one.role && html` <${Badge}>${w.roles[one.role]}<//>`}</span
+                >${describe({ ...one, title: player.titles?.get(one.treasure ?? "") }, player.file)}${one.by ? `, ${one.by}` : ""}</bdi
+              ><${ShownToTeam} line=${one} />${one.role && html` <${Badge}>${w.roles[one.role]}<//>`}</span
             >
             <b>${signed(one.points)}</b>
             ${stand.includes(one) && html`<button onClick=${() => withdraw(one)}>${w.undo}</button>`}
@@ -373,6 +355,22 @@ function Open({ player, file, rescue }) {
   </section>`;
 }
 
+/** @param {Omit<Asked, "close"> & { file: Tree, ask: (dialog: string) => void }} props */
+function RareActions({ file, ask, ...props }) {
+  const { player } = props;
+  const prizes = useCanPassOn() ? player.won : [];
+  return html`<details>
+    <summary>${w.rarelyNeeded}</summary>
+    <p class="buttons">
+      ${prizes.map((id) => html`<button onClick=${() => ask(`pass ${id}`)}>${finale.voidAndPassOnPrize(nameFor(player, id))}</button>`)}
+      ${player.name && html`<button onClick=${() => rename(props, "")}>${w.unname}</button>`}
+      <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
+      ${file.join && html`<button class="danger" onClick=${() => ask("remove")}>${rescueWords.remove[nounOf(file)]}…</button>`}
+    </p>
+    <p><small class="quiet">${player.player}</small></p>
+  </details>`;
+}
+
 /** @param {{ day: import("./day.js").Day, page: any, again: () => Promise<void> }} props */
 function Details({ day, page, again }) {
   const { file, doer } = day;
@@ -410,10 +408,8 @@ function Details({ day, page, again }) {
           <p class="buttons">
             ${file.join && html`<button onClick=${() => ask("card")}>${t.cardOrPhone}…</button>`}
             ${player.banned ? html`<button onClick=${unban}>${w.unban}</button>` : html`<button onClick=${() => ask("ban")}>${w.ban}…</button>`}
-            <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
-            ${file.join && html`<button class="danger" onClick=${() => ask("remove")}>${rescueWords.remove[noun]}…</button>`}
           </p>
-          <p><small class="quiet">${player.player}</small></p>
+          <${RareActions} ...${{ ...all, file, ask }} />
         </section>
       </div>
     </div>

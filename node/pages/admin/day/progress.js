@@ -14,6 +14,7 @@ import { matching, search, usePages, useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
 import { epochBefore } from "../teams.js";
 import { age, number, w } from "../words.js";
+import { TeamEmblem } from "../../shared/emblem.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 
@@ -69,6 +70,7 @@ function Standing({ hunt, file, row, name, held, total, playing, tracked }) {
       ><span class="unseen">${w.rank} </span>${row.rank && Number(row.score) > 0 ? number(row.rank) : "–"}</span
     >
     <p class="who">
+      <${TeamEmblem} player=${row.player} name=${row.name} look=${file.look} />
       <a href=${`#/hunt/${hunt}/${row.player}`}><bdi>${name}</bdi></a>
       ${row.banned && html`<${Badge} kind="over">${w.banned}<//>`}
       ${(held === total || row.remaining === 0) && html`<${Badge}>${t.finished}<//>`}

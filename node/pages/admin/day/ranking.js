@@ -4,6 +4,7 @@ import { send } from "../api.js";
 import { useFollowing } from "./day.js";
 import { Trouble } from "../parts.js";
 import { number, w as admin } from "../words.js";
+import { TeamEmblem } from "../../shared/emblem.js";
 import { isLate } from "../../shared/hunt-model.js";
 import { namesOf } from "../../shared/names.js";
 import { wordsOf } from "../../shared/words.js";
@@ -14,7 +15,7 @@ const w = wordsOf("finale");
 const ROWS = 100;
 
 /** @param {Day} day */
-export function Ranking({ hunt, board }) {
+export function Ranking({ hunt, file, board }) {
   /** @returns {Promise<import("../../shared/hunt-model.js").Board>} */
   const read = async () => (await send("GET", `/v1/hunts/${hunt.hunt}/leaderboard?limit=${ROWS}`)).value;
   const { value, trouble } = useFollowing(read, board?.epoch);
@@ -29,10 +30,11 @@ export function Ranking({ hunt, board }) {
     </p>
     <ol class="standings" role="list">
       ${entries.map(
-        ({ player, rank, score }, at) =>
+        ({ player, name, rank, score }, at) =>
           html`<li key=${player} class=${rank <= 3 ? "top-three" : ""}>
             <span class="rank"><span class="unseen">${admin.rank} </span>${number(rank)}</span>
             <p class="who">
+              <${TeamEmblem} ...${{ player, name }} look=${file.look} />
               <a href=${`#/hunt/${hunt.hunt}/${player}`}><bdi>${names[at]}</bdi></a>
             </p>
             <b>${admin.hasPoints(Number(score))}</b>

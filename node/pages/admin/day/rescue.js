@@ -2,10 +2,11 @@
 import { html, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { grant, readWrongAnswers } from "./grants.js";
-import { Dialog, Reason } from "../parts.js";
+import { Dialog } from "../parts.js";
 import { Typed } from "./quoted.js";
 import { canGrant, groupsOf, isGivenUp } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
+import { TeamMessage, reasonIn } from "./team-message.js";
 import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
 
@@ -51,7 +52,7 @@ export function describeFinds(held, total, how = {}, file = undefined) {
 function Grant({ day: { hunt, file, doer }, player, again, station, kind, close }) {
   const title = stationTitle(station.id, station.title, file);
   const act = async (/** @type {FormData} */ fields) => {
-    const body = { skip: kind === "skip" || undefined, reason: fields.get("reason") };
+    const body = { skip: kind === "skip" || undefined, reason: reasonIn(fields) };
     const { how, points } = await grant(hunt.hunt, player.player, station.id, body).finally(again);
     doer.tell(isGivenUp(how) ? w.isSkipped(title) : w.isCounted(title, points));
   };
@@ -62,7 +63,7 @@ function Grant({ day: { hunt, file, doer }, player, again, station, kind, close 
       ><br /><bdi>${title}</bdi>
     </p>
     <p>${kind === "skip" ? w.skipHelp : w.countHelp}</p>
-    <${Reason} />
+    <${TeamMessage} />
   <//>`;
 }
 

@@ -1,4 +1,4 @@
-/** The Reveal card: freeze the board, end the hunt, wait for the final results, reveal them and the solutions. */
+/** The Reveal card: end the hunt, judge its photos, wait for the final results, reveal them and the solutions. */
 import { html, useRef, useState } from "../../vendor/preact.js";
 import { changeHunt, send } from "../api.js";
 import { confirmEnd } from "./closing.js";
@@ -8,6 +8,10 @@ import { finalityOf } from "./finality.js";
 import { LateAnswersLink } from "./late-answers.js";
 import { LEVEL_EVENT_DAY, LEVEL_LATE_CLAIMS, useLevel } from "./level.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
+import { useMarks } from "./photo-marks.js";
+import { useHasPhotos } from "./photo-warning.js";
+import { photoWords } from "./photo-words.js";
+import { usePhotoList } from "./photos.js";
 import { hasPrizes } from "./progress-rules.js";
 import { Names } from "./quoted.js";
 import { useLiveTeams } from "./roster.js";
@@ -162,10 +166,22 @@ const Step = ({ name, title, done, text, more, children }) =>
     ${more} ${children && html`<p class="buttons">${children}</p>`}
   </li>`;
 
+/** @param {{ hunt: string }} props */
+function JudgePhotos({ hunt }) {
+  const photos = usePhotoList(hunt).value?.photos.filter((one) => !one.banned) ?? [];
+  const left = photos.filter(useMarks(hunt).isNew).length;
+  if (photos.length === 0) return null;
+  const text = left > 0 ? photoWords.unviewed(left) : photoWords.allViewed;
+  return html`<${Step} name="photos" title=${photoWords.judge(photos.length)} done=${left === 0} text=${text}>
+    <a class="button" href=${`#/hunt/${hunt}/photos`}>${photoWords.open}</a>
+  <//>`;
+}
+
 /** @param {Day} props */
 export function Reveal(props) {
   const { hunt, file, again, doer } = props;
   const level = useLevel();
+  const hasPhotos = useHasPhotos(file);
   const id = hunt.hunt;
   const card = useRef(/** @type {HTMLElement | null} */ (null));
   const [asked, ask] = useState("");
@@ -222,12 +238,10 @@ export function Reveal(props) {
   return html`<section class="card reveal" aria-labelledby="reveal-title" ref=${card}>
     <h2 id="reveal-title">${w.reveal}</h2>
     <ol role="list">
-      <${Step} name="freeze" title=${w.steps.freeze} done=${frozen} text=${texts.freeze}>
-        ${!frozen && button(w.freeze, freeze)}
-      <//>
       <${Step} name="end" title=${w.steps.end} done=${over} text=${hasBegun ? texts.end : w.notBegun}>
         ${!over && hasBegun && button(`${w.end}…`, () => ask("end"))}
       <//>
+      ${hasPhotos && html`<${JudgePhotos} hunt=${id} />`}
       <${Step}
         name="final"
         title=${w.steps.final}
@@ -248,6 +262,11 @@ export function Reveal(props) {
         <//>`
       }
     </ol>
+    <details>
+      <summary data-step="freeze">${w.freezeBoard}</summary>
+      <p role="status">${texts.freeze}</p>
+      ${!frozen && html`<p class="buttons">${button(w.freeze, freeze)}</p>`}
+    </details>
     <${Trouble} trouble=${list.trouble} />
     ${asked === "end" && html`<${End} ...${all} frozen=${frozen} />`}
     ${asked === "final" && html`<${StopWaiting} ...${all} notBack=${notBack} />`}

@@ -16,6 +16,7 @@ import { PageIdentity } from "../usage.js";
 import { Winners } from "./winners.js";
 import { w } from "../words.js";
 import { BASE_PATH } from "../../shared/base.js";
+import { phaseOf } from "../../shared/hunt-model.js";
 
 const ExportAndRunAgain = (/** @type {import("./day.js").Day} */ day) =>
   html`<${Export} ...${day} /><${RunAgain} ...${day} />`;
@@ -50,7 +51,7 @@ export function Run({ id, section = "", code = "", doer }) {
       <p class="links">
         <a href=${`#/edit/${id}`}>${w.edit}</a>
         <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
-        <a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>
+        ${hunt && phaseOf(hunt, Date.now()) === "over" && html`<a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>`}
       </p>
       <${PageIdentity} id=${id} />
     </div>`;

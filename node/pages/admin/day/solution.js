@@ -54,9 +54,10 @@ export async function previewRight({ hunt, plane }, { id, question, match, toler
  * @param {string} hunt
  * @param {string} id The station's.
  * @param {{ answer: string, version: number, spared: Group["players"] }} solution `spared` have given the answer.
+ * @param {import("../api.js").Reason} reason
  * @returns {Promise<number>} How many were voided.
  */
-export async function takeBack(hunt, id, { answer, version, spared }) {
+export async function takeBack(hunt, id, { answer, version, spared }, reason) {
   const accepting = new Set();
   for await (const file of versionsOf(hunt)) if (isListed(stationIn(file, id), answer)) accepting.add(file.version);
   let voided = 0;
@@ -64,7 +65,7 @@ export async function takeBack(hunt, id, { answer, version, spared }) {
     for (const { player, seq } of ownFinds(page.finders, spared)) {
       const { definition_version } = await getWithRetries(`/v1/hunts/${hunt}/players/${player}/actions/${seq}`);
       if (definition_version >= version || accepting.has(definition_version)) continue;
-      await withRetries(() => voidFind(hunt, player, seq, w.replacedReason));
+      await withRetries(() => voidFind(hunt, player, seq, reason || w.replacedReason));
       voided++;
     }
   }

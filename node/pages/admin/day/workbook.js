@@ -1,4 +1,5 @@
 /** A hunt's results as sheets for people: names and titles instead of ids, and local times. No I/O. */
+import { isBonus } from "./adjustments.js";
 import { hasPrizes } from "./progress-rules.js";
 import { isGivenUp } from "./rescue-rules.js";
 import { w as admin } from "../words.js";
@@ -19,6 +20,7 @@ import { wordsOf } from "../../shared/words.js";
  *
  * @typedef {object} Extras
  * @property {Tree} file
+ * @property {import("./adjustments.js").Adjusted[]} adjustments The points that count, for each player and key.
  * @property {(win: Win) => import("./handovers.js").Handover | undefined} handoverOf
  * @property {{ list: import("./rescue-rules.js").WrongAnswer[], complete: boolean }} [wrong]
  *
@@ -63,10 +65,11 @@ function rankingSheet({ players, finds }, { who, player }) {
 }
 
 /**
- * A removed station has a column if someone holds it. Adjustments make up the difference to the total.
- * @type {(lists: Lists, labels: Labels, file: Tree) => Sheet}
+ * A removed station has a column if someone holds it, and its points are net of costs. The total is the sum of the row:
+ * during play, the leaderboard's score is older than the finds.
+ * @type {(lists: Lists, labels: Labels, extras: Pick<Extras, "file" | "adjustments">) => Sheet}
  */
-function stationsSheet({ players, finds }, { who, player, station }, file) {
+function stationsSheet({ players, finds }, { who, player, station }, { file, adjustments }) {
   const held = finds.filter(counts);
   /** @type {string[]} */
   const ids = [
@@ -74,12 +77,24 @@ function stationsSheet({ players, finds }, { who, player, station }, file) {
   ];
   const columns = new Map(ids.map((id, at) => [id, 2 + at]));
   /** @type {Map<string, import("./xlsx.js").Cell[]>} */
-  const rows = new Map(players.map((one) => [one.player, [player(one.player), Number(one.score)]]));
-  for (const { player: id, treasure, how = "", points } of held) {
+  const rows = new Map(players.map((one) => [one.player, [player(one.player), 0]]));
+  const add = (/** @type {string} */ id, /** @type {number} */ column, /** @type {number} */ points) => {
     const row = rows.get(id) ?? [];
-    row[columns.get(treasure) ?? 0] = isGivenUp(how) ? w.outcomes[how] : points;
+    for (const at of [1, column]) row[at] = Number(row[at] ?? 0) + points;
+  };
+  for (const { player: id, treasure, how = "", points } of held) {
+    if (isGivenUp(how)) (rows.get(id) ?? [])[columns.get(treasure) ?? 0] = w.outcomes[how];
+    else add(id, columns.get(treasure) ?? 0, points);
   }
-  return { name: w.sheets.stations, head: [who, w.columns.total, ...ids.map(station)], rows: [...rows.values()] };
+  const head = [who, w.columns.total, ...ids.map(station)];
+  for (const heading of [w.columns.bonus, w.columns.adjustments]) {
+    const some = adjustments.filter(
+      (one) => one.points !== 0 && rows.has(one.player) && isBonus(one) === (heading === w.columns.bonus),
+    );
+    for (const one of some) add(one.player, head.length, one.points);
+    if (some.length > 0) head.push(heading);
+  }
+  return { name: w.sheets.stations, head, rows: [...rows.values()] };
 }
 
 /** @type {(lists: Lists, labels: Labels) => Sheet} */
@@ -138,7 +153,7 @@ function wrongAnswersSheet({ list, complete }, { who, player, station }) {
  * @param {Extras} extras
  * @returns {Sheet[]}
  */
-export function sheetsOf(all, { file, handoverOf, wrong }) {
+export function sheetsOf(all, { file, adjustments, handoverOf, wrong }) {
   const players = all.players.filter((one) => !one.banned).sort((a, b) => a.rank - b.rank);
   const ranked = new Set(players.map((one) => one.player));
   const lists = { ...all, players, finds: all.finds.filter((one) => ranked.has(one.player)) };
@@ -155,7 +170,7 @@ export function sheetsOf(all, { file, handoverOf, wrong }) {
   const keepsAnswers = file.keep_answers && file.treasures.some((/** @type {Tree} */ one) => one.answers);
   return [
     rankingSheet(lists, labels),
-    stationsSheet(lists, labels, file),
+    stationsSheet(lists, labels, { file, adjustments }),
     findsSheet(lists, labels),
     ...(hasPrizes(file) || all.wins.length > 0 ? [winnersSheet(lists, labels, handoverOf)] : []),
     ...(wrong && (wrong.list.length > 0 || keepsAnswers) ? [wrongAnswersSheet(wrong, labels)] : []),

@@ -11,6 +11,14 @@ export default {
   signOut: "Abmelden",
   signOutHelp: (drafts) =>
     `Abmelden verwirft ${counted(drafts, "unveröffentlichten Entwurf", "unveröffentlichte Entwürfe")}, denn Entwürfe enthalten geheime Codes.`,
+  signedOut: "Du bist abgemeldet",
+  toReturn: {
+    administrator: "Um zurückzukommen, brauchst du das Admin-Token.",
+    organiser:
+      "Um zurückzukommen, öffne den Organisationslink, den du bekommen hast. Hast du ihn nicht mehr, bitte die Administration um einen neuen.",
+    desk: "Um zurückzukommen, scanne noch einmal den Ausgabe-Link der Spielleitung.",
+  },
+  signInAsAdministrator: "Als Administration anmelden",
   signInHelp: "Mit dem Administrator-Token dieses Clusters. Der Tab vergisst es, wenn er geschlossen wird.",
   token: "Token",
   yourName: "Dein Name, fürs Protokoll (optional)",
@@ -50,7 +58,9 @@ export default {
   undone: "Änderung zurückgenommen.",
   cancel: "Abbrechen",
   close: "Schließen",
-  reason: "Grund (optional)",
+  reason: "Grund (optional; das Team sieht ihn nicht)",
+  messageToTeam: "Nachricht an das Team (optional)",
+  shownToTeam: "für das Team sichtbar",
   noWayBack: "Das lässt sich nicht zurücknehmen.",
   nothing: "nicht gesetzt",
   none: "keine",
@@ -114,6 +124,7 @@ export default {
 
   joining: "Anmeldung",
   joinClosed: "Anmeldung geschlossen",
+  runsClosed: "läuft, Anmeldung geschlossen",
   joinClosedHelp: "Es kann niemand mehr dazukommen. Wer schon dabei ist, spielt weiter.",
   playLink: "Link zum Mitspielen",
   onlyThisMachine:
@@ -202,6 +213,7 @@ export default {
   isNameless: "Name entfernt.",
   corrections: "Korrekturen",
   hand: "Weitere Aktionen",
+  rarelyNeeded: "Selten gebraucht",
   ban: "Sperren",
   banHelp:
     "Nichts zählt mehr, was dieser Spieler tut, und die nächste Rangliste ist ohne ihn. Du kannst es zurücknehmen.",

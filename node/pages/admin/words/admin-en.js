@@ -12,6 +12,14 @@ export default {
   signOut: "Sign out",
   signOutHelp: (/** @type {number} */ drafts) =>
     `Signing out discards ${counted(drafts, "unpublished draft", "unpublished drafts")}, because drafts contain secret codes.`,
+  signedOut: "You have signed out",
+  toReturn: {
+    administrator: "To return, you need the admin token.",
+    organiser:
+      "To return, open the organiser link that you were sent. If you have lost it, ask your administrator for a new one.",
+    desk: "To return, scan the organiser’s desk link again.",
+  },
+  signInAsAdministrator: "Sign in as administrator",
   signInHelp: "Enter this cluster's admin token. It is kept until you close the tab.",
   token: "Token",
   yourName: "Your name, for the audit trail (optional)",
@@ -50,7 +58,9 @@ export default {
   undone: "Change undone.",
   cancel: "Cancel",
   close: "Close",
-  reason: "Reason (optional)",
+  reason: "Reason (optional; the team does not see it)",
+  messageToTeam: "Message to the team (optional)",
+  shownToTeam: "shown to the team",
   noWayBack: "This cannot be undone.",
   nothing: "not set",
   none: "none",
@@ -114,6 +124,7 @@ export default {
 
   joining: "Joining",
   joinClosed: "joining closed",
+  runsClosed: "running, joining closed",
   joinClosedHelp: "Nobody else can join. Players who have joined keep playing.",
   playLink: "Link for players",
   onlyThisMachine:
@@ -203,6 +214,7 @@ export default {
   isNameless: "Name removed.",
   corrections: "Corrections",
   hand: "More actions",
+  rarelyNeeded: "Rarely needed",
   ban: "Ban",
   banHelp:
     "The player's actions stop counting, and the player is left off the next leaderboard. You can unban them later.",

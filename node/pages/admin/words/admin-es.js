@@ -11,6 +11,14 @@ export default {
   signOut: "Cerrar sesión",
   signOutHelp: (drafts) =>
     `Al cerrar sesión se ${plural(drafts, "descarta", "descartan")} ${counted(drafts, "borrador", "borradores")} sin publicar, porque los borradores contienen códigos secretos.`,
+  signedOut: "Has cerrado la sesión",
+  toReturn: {
+    administrator: "Para volver, necesitas el token de administración.",
+    organiser:
+      "Para volver, abre el enlace de organización que recibiste. Si lo has perdido, pide uno nuevo a la administración.",
+    desk: "Para volver, escanea de nuevo el enlace del puesto.",
+  },
+  signInAsAdministrator: "Entrar como administración",
   signInHelp: "Introduce el token de administración de este clúster. Se conserva hasta que cierres la pestaña.",
   token: "Token",
   yourName: "Tu nombre, para el registro de auditoría (opcional)",
@@ -49,7 +57,9 @@ export default {
   undone: "Cambio deshecho.",
   cancel: "Cancelar",
   close: "Cerrar",
-  reason: "Motivo (opcional)",
+  reason: "Motivo (opcional; el equipo no lo ve)",
+  messageToTeam: "Mensaje para el equipo (opcional)",
+  shownToTeam: "visible para el equipo",
   noWayBack: "Esta acción no se puede deshacer.",
   nothing: "sin definir",
   none: "ninguna",
@@ -113,6 +123,7 @@ export default {
 
   joining: "Inscripción",
   joinClosed: "inscripción cerrada",
+  runsClosed: "en curso, inscripción cerrada",
   joinClosedHelp: "Nadie más puede unirse. Quienes ya se han unido siguen jugando.",
   playLink: "Enlace para jugar",
   onlyThisMachine:
@@ -201,6 +212,7 @@ export default {
   isNameless: "Se ha quitado el nombre.",
   corrections: "Correcciones",
   hand: "Más acciones",
+  rarelyNeeded: "Poco habituales",
   ban: "Expulsar",
   banHelp:
     "Las acciones de esta persona dejan de contar y no aparecerá en la próxima clasificación. Puedes readmitirla más tarde.",

@@ -11,6 +11,14 @@ export default {
   signOut: "Se déconnecter",
   signOutHelp: (drafts) =>
     `La déconnexion supprime ${counted(drafts, "brouillon non publié", "brouillons non publiés")}, car les brouillons contiennent des codes secrets.`,
+  signedOut: "Session fermée",
+  toReturn: {
+    administrator: "Pour revenir, il vous faudra le jeton d’administration.",
+    organiser:
+      "Pour revenir, ouvrez le lien d’organisation que vous avez reçu. Si vous l’avez perdu, demandez-en un nouveau à votre administrateur.",
+    desk: "Pour revenir, scannez à nouveau le lien du stand.",
+  },
+  signInAsAdministrator: "Se connecter comme administrateur",
   signInHelp: "Saisissez le jeton d’administration de ce cluster. Il est conservé jusqu’à la fermeture de l’onglet.",
   token: "Jeton",
   yourName: "Votre nom, pour le journal d’audit (facultatif)",
@@ -49,7 +57,9 @@ export default {
   undone: "Modification annulée.",
   cancel: "Annuler",
   close: "Fermer",
-  reason: "Motif (facultatif)",
+  reason: "Motif (facultatif\u00a0; l’équipe ne le voit pas)",
+  messageToTeam: "Message à l’équipe (facultatif)",
+  shownToTeam: "visible par l’équipe",
   noWayBack: "Cette action est irréversible.",
   nothing: "non défini",
   none: "aucune",
@@ -113,6 +123,7 @@ export default {
 
   joining: "Inscriptions",
   joinClosed: "inscriptions closes",
+  runsClosed: "en cours, inscriptions closes",
   joinClosedHelp: "Plus personne ne peut s’inscrire. Les joueurs inscrits continuent à jouer.",
   playLink: "Lien pour les joueurs",
   onlyThisMachine:
@@ -201,6 +212,7 @@ export default {
   isNameless: "Nom retiré.",
   corrections: "Corrections",
   hand: "Autres actions",
+  rarelyNeeded: "Rarement utile",
   ban: "Exclure",
   banHelp:
     "Les actions de cette personne ne comptent plus, et elle disparaît du prochain classement. Vous pourrez la réintégrer plus tard.",

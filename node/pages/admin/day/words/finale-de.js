@@ -10,6 +10,7 @@ export default {
     final: "Auf das Endergebnis warten",
     reveal: "Ergebnis zeigen",
   },
+  freezeBoard: "Rangliste einfrieren",
   notFrozen:
     "Alle sehen die aktuelle Rangliste. Frierst du sie ein, geht das Spiel weiter, aber nur du siehst, wer führt.",
   notFrozenOver: "Die Rangliste ist öffentlich. Frierst du sie ein, verschwindet das Podest von der Leinwand.",
@@ -111,6 +112,7 @@ export default {
   handed: (when) => `Übergeben (${when})`,
   isHanded: (prize, name) => `${prize} an ${name} übergeben.`,
   reason: (prize) => `Übergeben: ${prize}`,
+  prizeHanded: "Preis übergeben",
   undoReason: "Übergabe zurückgenommen",
   questions: { twice: "Schon übergeben", doubt: "Diesen Preis übergeben?", undo: "Übergabe zurücknehmen?" },
   answers: { twice: "OK", doubt: "Trotzdem übergeben", undo: "Zurücknehmen" },
@@ -157,7 +159,7 @@ export default {
   preparing: "Die Ergebnisse werden gelesen …",
   filesFinal: (time) => `Die Dateien enthalten das Endergebnis, Stand ${time}.`,
   filesNotFinal: (time) =>
-    `Das Ergebnis steht noch nicht fest. Die Dateien zeigen den Stand von ${time}. Aktualisiere sie, wenn alles gezählt ist.`,
+    `Das Ergebnis steht noch nicht fest. Die Dateien zeigen den Stand von ${time}. Lade sie erneut herunter, wenn alles gezählt ist.`,
   downloadWorkbook: "Arbeitsmappe herunterladen",
   noWorkbook: (max) =>
     `Eine Arbeitsmappe fasst bis zu ${count(max)} Funde und ebenso viele Spieler, und diese Suche hat mehr. Die CSV-Dateien sind vollständig.`,
@@ -172,6 +174,8 @@ export default {
     team: "Team",
     points: "Punkte",
     total: "Gesamt",
+    bonus: "Fotobonus",
+    adjustments: "Anpassungen",
     found: "Gefundene Stationen",
     wrong: "Fehlversuche",
     joined: "Angemeldet",

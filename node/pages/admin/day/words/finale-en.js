@@ -9,6 +9,7 @@ export default {
     final: "Wait for the final results",
     reveal: "Show the winners",
   },
+  freezeBoard: "Freeze the leaderboard",
   notFrozen: "Everyone sees the live leaderboard. If you freeze it, play goes on, but only you see who is ahead.",
   notFrozenOver: "The leaderboard is public. Freezing it takes the podium off the big screen.",
   freezesAt: (/** @type {string} */ time) => `The leaderboard freezes by itself (${time}).`,
@@ -107,6 +108,7 @@ export default {
   handed: (/** @type {string} */ when) => `Handed over (${when})`,
   isHanded: (/** @type {string} */ prize, /** @type {string} */ name) => `${prize} handed over to ${name}.`,
   reason: (/** @type {string} */ prize) => `Handed over: ${prize}`,
+  prizeHanded: "Prize handed over",
   undoReason: "Handover undone",
   questions: { twice: "Already handed over", doubt: "Hand over this prize?", undo: "Undo the handover?" },
   answers: { twice: "OK", doubt: "Hand over anyway", undo: "Undo" },
@@ -146,12 +148,13 @@ export default {
 
   export: "Export",
   exportHelp: "Download the results as a workbook, which opens in Excel, Numbers, LibreOffice or Google Sheets.",
+  // Release 0.5.0 uses these two and `steps.freeze`, and may load these texts during an upgrade.
   prepare: "Prepare files",
   prepareAgain: "Update files",
   preparing: "Reading the results…",
   filesFinal: (/** @type {string} */ time) => `The files have the final results, as of ${time}.`,
   filesNotFinal: (/** @type {string} */ time) =>
-    `These results are not final. The files show them as of ${time}; update them once everything is counted.`,
+    `These results are not final. The files show them as of ${time}; download them again once everything is counted.`,
   downloadWorkbook: "Download workbook",
   noWorkbook: (/** @type {number} */ max) =>
     `A workbook holds up to ${count(max)} finds and as many players, and this hunt has more. The CSV files are complete.`,
@@ -166,6 +169,8 @@ export default {
     team: "Team",
     points: "Points",
     total: "Total",
+    bonus: "Photo bonus",
+    adjustments: "Adjustments",
     found: "Stations found",
     wrong: "Wrong tries",
     joined: "Joined",

@@ -10,6 +10,7 @@ export default {
     final: "Esperar los resultados definitivos",
     reveal: "Mostrar a los ganadores",
   },
+  freezeBoard: "Congelar la clasificación",
   notFrozen:
     "Todos ven la clasificación en directo. Si la congelas, el juego sigue, pero solo tú ves quién va ganando.",
   notFrozenOver: "La clasificación es pública. Si la congelas, el podio desaparece de la pantalla grande.",
@@ -111,6 +112,7 @@ export default {
   handed: (when) => `Entregado (${when})`,
   isHanded: (prize, name) => `Premio «${prize}» entregado a ${name}.`,
   reason: (prize) => `Entregado: ${prize}`,
+  prizeHanded: "Premio entregado",
   undoReason: "Entrega deshecha",
   questions: { twice: "Premio ya entregado", doubt: "¿Entregar este premio?", undo: "¿Deshacer la entrega?" },
   answers: { twice: "Aceptar", doubt: "Entregar de todos modos", undo: "Deshacer" },
@@ -157,7 +159,7 @@ export default {
   preparing: "Leyendo los resultados…",
   filesFinal: (time) => `Los archivos contienen los resultados definitivos (${time}).`,
   filesNotFinal: (time) =>
-    `Estos resultados (${time}) no son definitivos. Actualiza los archivos cuando todo esté contado.`,
+    `Estos resultados (${time}) no son definitivos. Vuelve a descargarlos cuando todo esté contado.`,
   downloadWorkbook: "Descargar el libro",
   noWorkbook: (max) =>
     `Un libro admite hasta ${count(max)} hallazgos y otros tantos participantes, y esta búsqueda tiene más. Los archivos CSV están completos.`,
@@ -172,6 +174,8 @@ export default {
     team: "Equipo",
     points: "Puntos",
     total: "Total",
+    bonus: "Extra por fotos",
+    adjustments: "Ajustes",
     found: "Estaciones encontradas",
     wrong: "Intentos fallidos",
     joined: "Inscripción",

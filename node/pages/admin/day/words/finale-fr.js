@@ -10,6 +10,7 @@ export default {
     final: "Attendre les résultats définitifs",
     reveal: "Montrer les gagnants",
   },
+  freezeBoard: "Geler le classement",
   notFrozen:
     "Tout le monde voit le classement en direct. Si vous le gelez, le jeu continue, mais personne d’autre ne voit qui mène.",
   notFrozenOver: "Le classement est public. Le geler retire le podium du grand écran.",
@@ -117,6 +118,7 @@ export default {
   handed: (when) => `Remis (${when})`,
   isHanded: (prize, name) => `Lot «\u00a0${prize}\u00a0» remis à ${name}.`,
   reason: (prize) => `Lot remis\u00a0: ${prize}`,
+  prizeHanded: "Lot remis",
   undoReason: "Remise annulée",
   questions: { twice: "Lot déjà remis", doubt: "Remettre ce lot\u202f?", undo: "Annuler la remise\u202f?" },
   answers: { twice: "OK", doubt: "Remettre quand même", undo: "Marquer comme non remis" },
@@ -165,7 +167,7 @@ export default {
   preparing: "Lecture des résultats…",
   filesFinal: (time) => `Les fichiers contiennent les résultats définitifs, relevés à ${time}.`,
   filesNotFinal: (time) =>
-    `Ces résultats, relevés à ${time}, ne sont pas définitifs. Actualisez les fichiers quand tout sera compté.`,
+    `Ces résultats, relevés à ${time}, ne sont pas définitifs. Téléchargez-les à nouveau quand tout sera compté.`,
   downloadWorkbook: "Télécharger le classeur",
   noWorkbook: (max) =>
     `Un classeur contient jusqu’à ${count(max)} trouvailles et autant de joueurs, et cette chasse en a davantage. Les fichiers CSV sont complets.`,
@@ -180,6 +182,8 @@ export default {
     team: "Équipe",
     points: "Points",
     total: "Total",
+    bonus: "Bonus photo",
+    adjustments: "Ajustements",
     found: "Étapes trouvées",
     wrong: "Essais manqués",
     joined: "Inscription",
