@@ -313,6 +313,7 @@ export const longTests = {
     await confirm(phone, "Reveal anyway");
     await said(phone, "Result revealed.");
     await button(phone, "Français").press("Enter");
+    await phone.getByText("Geler le classement").tap();
     await said(phone, "Tout le monde voit le classement");
     await look(stage, phone, "reveal-french");
   },
