@@ -19,7 +19,7 @@ set(names
     "admin/editor/stations/(card|edits|links|places|words)\\.js" "admin-station-\\1.js"
     "admin/.*(picture-(drafts|hash)\\.js)" "\\1"
     "play/preview/(.*)" "preview-\\1"
-    "shared/picture-format\\.js" "admin-picture-format.js"
+    "shared/(picture-format|seen|start-rules)\\.js" "admin-\\1.js"
     "shared/(event|join)-(feed|stream|link)\\.js" "screen-\\2.js"
     "shared/hunt-model\\.js" "screen-state.js"
     # All others.

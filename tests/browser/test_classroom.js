@@ -173,7 +173,7 @@ export const tests = {
     });
   },
 
-  async "the count of ready teams outlives their leader, and the projected lobby gives way to the big screen"(stage) {
+  async "the count of ready teams outlives their leader, and the big screen's lobby starts the hunt"(stage) {
     const names = ["Owls", "Foxes", "Hares", "Red Squirrels", "Wrens"];
     const teams = await teamsIn(stage, rallyOf("ready", [PLANETS], { lobby: true }), names);
     const [owls, foxes, hares, squirrels] = teams;
@@ -195,15 +195,21 @@ export const tests = {
         page.context().waitForEvent("page"),
         page.getByRole("link", { name: "Show the lobby" }).click(),
       ]);
-      await said(projector, "teams ready");
-      for (const tab of [page, projector])
-        assert.deepEqual(await tab.locator(".ready-tiles .ready").allInnerTexts(), ["Foxes", "Hares", "Owls"]);
+      await said(projector, "3 of 5 teams are here");
+      assert.equal(projector.url(), `${node.url}/screen/ready`);
+      assert.deepEqual(await page.locator(".ready-tiles .ready").allInnerTexts(), ["Foxes", "Hares", "Owls"]);
+      assert.deepEqual(await projector.locator(".tiles .here").allInnerTexts(), ["Foxes", "Hares", "Owls"]);
+      const missing = projector.getByRole("listitem").filter({ hasText: /Wrens\s*not here yet/ });
+      assert.equal(await missing.evaluate((tile) => getComputedStyle(tile).borderStyle), "dashed");
+      await projector.getByRole("heading", { name: "Scan your card" }).waitFor();
+      assert.equal(await projector.locator(".qr").count(), 0);
       await look(stage, projector, "lobby");
       await waitUntil("a fourth phone", async () => (await requestAs(page, squirrels)) === 200);
-      await said(projector, "4 of 5 teams ready");
-      await press(projector.getByRole("dialog"), "Start now");
+      await said(projector, "4 of 5 teams are here");
+      await press(projector, "Start now");
       await press(projector.getByRole("dialog", { name: "Start the hunt now?" }), "Start now");
-      await projector.getByRole("dialog").getByRole("timer").waitFor();
+      await projector.getByRole("timer").getByText("Starts in").waitFor();
+      assert.equal(await projector.getByRole("button", { name: "Start now" }).count(), 0);
       await look(stage, projector, "countdown");
 
       await goTo(page, "/hunt/ready/progress");
@@ -211,7 +217,7 @@ export const tests = {
       await page.clock.setFixedTime(Date.now() + 225_000);
       await rowOf(page, "Foxes").getByText("last seen 4 minutes ago").waitFor();
       await look(stage, page, "last-seen");
-      await projector.waitForURL(`${node.url}/screen/ready`);
+      await projector.locator(".board").getByText("Wrens").waitFor();
     });
   },
 
@@ -310,17 +316,19 @@ export const longTests = {
   async "of 61 teams, the lobby shows those that are missing, and Stop waiting names 30"(stage) {
     const names = Array.from({ length: 61 }, (_, at) => `Team ${at + 1}`);
     const teams = await teamsIn(stage, rallyOf("many", [PLANETS], { lobby: true }), names);
-    const page = await visitAdmin(stage, "/hunt/many/lobby");
+    const page = await visitAdmin(stage, "/hunt/many/invite");
     for (const team of teams.slice(0, 40)) await requestAs(page, team);
-    await said(page, "40 of 61 teams ready");
-    const tiles = await page.locator(".ready-tiles li").allInnerTexts();
-    assert.deepEqual(tiles, [...names.slice(40), ...names.slice(0, 39)]);
+    await page.getByRole("heading", { name: "40 of 61 teams ready" }).waitFor();
+    const expected = [...names.slice(40), ...names.slice(0, 39)];
+    assert.deepEqual(await page.locator(".ready-tiles li").allInnerTexts(), expected);
     await page.getByText("and 1 more").waitFor();
-    assert.ok(await page.getByRole("dialog").evaluate((lobby) => lobby.scrollHeight <= lobby.clientHeight));
+    await goTo(page, "/hunt/many/lobby");
+    await said(page, "40 of 61 teams are here");
+    assert.deepEqual(await page.locator(".tiles .name").allInnerTexts(), expected);
+    await page.getByText("and 1 more").waitFor();
     await look(stage, page, "lobby-many");
-    await confirm(page, "Close");
     await stage.cluster.play(rallyOf("many", [PLANETS], { closes_at: new Date().toISOString(), late_ms: 300_000 }));
-    await goTo(page, "/hunt/many/reveal");
+    await page.goto(`${teams[0].node.url}/admin#/hunt/many/reveal`);
     await page.getByText(/Not seen since the end: Team 1, .* Team 30 and 31 more/).waitFor();
   },
 };

@@ -284,9 +284,10 @@ export const longTests = {
     await cluster.play({ ...hunt, route: undefined, treasures: [{ id: "placeholder", code: "X", points: 0 }] });
     const { page, requests } = await organiserPhone(stage, "barred", "invite", { quota: 3 });
     await page.getByText("because the hunt has no stations").waitFor();
-    await cluster.play({ ...hunt, closes_at: "2020-01-01T00:00:00Z" });
-    await page.getByText("The hunt has ended").waitFor();
     assert.equal(await link(page, "Open the editor").getAttribute("href"), "#/edit/barred");
+    await cluster.play({ ...hunt, closes_at: "2020-01-01T00:00:00Z" });
+    await page.getByText(/The hunt has ended.*press Run again/).waitFor();
+    assert.equal(await link(page.locator(".obstacle"), "Run again").getAttribute("href"), "#/hunt/barred/export");
     await cluster.play(hunt);
     await addTeams(page, "A\nB\nC");
     await page.getByText("The hunt has 2 places, but would need 3.").waitFor();

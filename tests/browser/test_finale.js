@@ -49,15 +49,18 @@ function describeScreen() {
     frozen: texts(".notice").join().includes("frozen"),
     podium: texts(".podium li").length > 0 && [1, 2, 3].map((n) => texts(`.podium li:nth-child(${n}) .name`).join()),
     leader: texts("main:not(.result) .board .name")[0],
-    gold: texts(".board .first").length > 0,
+    rest: texts(".strip li").length > 0,
     prizes: texts(".awards .winner, .cheer, .finds .won").join(),
   };
 }
 
-/** The successive podiums. Without one, a hunt that is over shows a board only under the freeze notice. */
+/** The successive podiums. A hunt that is over shows no other ranking, until the winners are on the podium. */
 function podiumsOf(frames) {
   for (const frame of frames.filter(({ over }) => over))
-    assert.ok(!frame.gold && (frame.frozen ? !frame.podium : !frame.leader), JSON.stringify(frame));
+    assert.ok(
+      !frame.leader && !(frame.frozen && frame.podium) && (!frame.rest || frame.podium[0]),
+      JSON.stringify(frame),
+    );
   const all = frames.filter(({ podium }) => podium).map(({ podium }) => podium.join(" | "));
   return all.filter((podium, at) => podium !== all[at - 1]);
 }
@@ -191,6 +194,7 @@ async function playFinale(stage, size) {
   }
   await screen.locator(".awards li", { hasText: "Golden cup" }).getByText(PODIUM[0]).waitFor();
   await screen.getByText("On equal points").waitFor();
+  await screen.locator(".rest li").first().waitFor();
   for (const names of await screen.locator(".podium .names").all()) assert.ok(await names.evaluate(isWhole));
   await stage.accessible(screen);
   await stage.picture(screen, "podium");

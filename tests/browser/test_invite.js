@@ -60,6 +60,9 @@ export const tests = {
     const page = await visitInvite(stage, hunt);
     const names = ["Bears", "Cats", "Mistake", "Owls", "Red Team", "Salt, Pepper", "W".repeat(40)];
     const rows = names.map((name) => `"${name.replace(" ", "\u00a0 ")}",5a`).join("\n");
+    await typeTeams(page, "");
+    await press(page, "Suggest names");
+    assert.match(await page.getByLabel("Team names").inputValue(), /^Owls\nFoxes(\n\w+){10}$/);
     await typeTeams(page, rows);
     await press(page, "Add teams");
     await page.getByText("Line 1 has several columns").waitFor();
@@ -104,6 +107,8 @@ export const tests = {
     const links = teams.map(cardLinkOf);
     const codes = teams.map((team) => team.code);
     assert.deepEqual(await page.locator(".sheet code").allTextContents(), codes);
+    assert.equal(await page.locator(".sheet .emblem").count(), kept.length);
+    await page.locator(".sheet article", { hasText: "Owls" }).locator("[data-animal=owl]").waitFor();
     await assertPrints(page, "team-cards", "A4", [links]);
     await look(stage, page, "team-cards");
     const printed = await page.locator(".first bdi").allTextContents();

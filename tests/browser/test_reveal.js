@@ -20,12 +20,12 @@ function describeScreen() {
   };
 }
 
-/** Once the hunt is over, anyone else may lead or hold a prize only under the freeze notice, and never in gold. */
+/** Once the hunt is over, nobody else leads or holds a prize, and under the freeze notice nobody does. */
 function assertOnlyWinner(frames, winner, loser) {
   const story = frames.map((frame) => JSON.stringify(frame)).join("\n");
   for (const { frozen, top, gold, prizes } of frames.filter(({ over }) => over)) {
     assert.ok(gold === "" || gold === winner, story);
-    assert.ok(frozen || ((top === "" || top === winner) && !prizes.includes(loser)), story);
+    assert.ok(frozen ? top + prizes === "" : (top === "" || top === winner) && !prizes.includes(loser), story);
   }
   const revealed = frames.findIndex(({ over, gold }) => over && gold === winner);
   assert.ok(revealed >= 0, story);

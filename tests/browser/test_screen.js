@@ -1,9 +1,20 @@
 /** The big screen, and the organiser's page beside it. */
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
-import { huntOf, idOf, Player, visit, visitAdmin } from "./harness/steps.js";
+import {
+  huntOf,
+  idOf,
+  inviteOrganiser,
+  Player,
+  press,
+  said,
+  visit,
+  visitAdmin,
+  visitOrganiser,
+} from "./harness/steps.js";
 
 const HUNT = `hunt: fair
 title: Summer Night in the Park
@@ -54,7 +65,201 @@ async function signIn(stage, node) {
   return page;
 }
 
+/** Publishes a hunt for teams. Resolves to a function that adds a team as the organiser does. */
+async function teamHunt({ cluster }, hunt) {
+  const [node] = cluster.nodes;
+  await cluster.play(hunt);
+  return async (name) => {
+    const { player, token } = await node.ask("POST", `/v1/hunts/${hunt.hunt}/join`, { key: randomUUID(), name });
+    return Object.assign(new Player(node, hunt.hunt, player), { token });
+  };
+}
+
+/** Runs in the page, which records the pitch of each note in `notes`. */
+function recordNotes() {
+  window.notes = [];
+  const { start } = OscillatorNode.prototype;
+  OscillatorNode.prototype.start = function (when) {
+    window.notes.push(Math.round(this.frequency.value));
+    start.call(this, when);
+  };
+}
+
+/** The first notes of each tune. */
+const TUNES = {
+  arrival: "392,523",
+  find: "659,784,1047",
+  start: "392,392,392,784",
+  place: "262,330,392,523",
+  winner: "392,392,392,523",
+};
+const notesOf = async (page) => String(await page.evaluate(() => window.notes));
+const hears = (page, tune) => waitUntil(`the tune "${tune}"`, async () => (await notesOf(page)).includes(TUNES[tune]));
+
+/** Runs in the page. The parts of the screen that are cut off by the window, or by the element that holds them. */
+function cutOff() {
+  const isInside = (inner, outer) => {
+    const [a, b] = [inner, outer].map((one) => one.getBoundingClientRect());
+    return a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
+  };
+  for (const animation of document.getAnimations()) animation.finish();
+  const parts =
+    "h1, .notice p, main, footer, :is(.tiles, .board, .rest, .podium) > li, .tiles li > *, .lane > *, .holders > *, .join, .join > *, .start";
+  return [...document.querySelectorAll(parts)]
+    .filter((one) => one.checkVisibility() && !one.matches(".unseen, .night .notice p"))
+    .filter((one) => !isInside(one, one.parentElement) || !isInside(one, document.body))
+    .map((one) => one.outerHTML.slice(0, 120));
+}
+
+async function assertFits(page) {
+  for (const [width, height] of [
+    [1920, 1080],
+    [1366, 768],
+    [1024, 768],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    assert.deepEqual(await page.evaluate(cutOff), [], `at ${width} by ${height}`);
+  }
+}
+
 export const tests = {
+  async "an organiser's screen has one lobby with code and names, starts the hunt, and sounds if asked to"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = huntOf("class", { lobby: true, look: { teams: true }, join: { code: "TENT", max: 99 } });
+    hunt.treasures[3].title = "Cinema tickets";
+    Object.assign(hunt.treasures[4], { title: "Under the bridge", requires: ["crane"] });
+    const addTeam = await teamHunt(stage, hunt);
+    const context = await stage.screen({ reducedMotion: "reduce" });
+    await context.addInitScript(recordNotes);
+    const link = await inviteOrganiser(stage, "class");
+    const screen = await visitOrganiser(stage, link, { context, route: "/hunt/class/lobby" });
+    await screen.waitForURL(`${home.url}/screen/class#j=TENT`);
+    await screen.goto(`${home.url}/screen/class`);
+    await showsQrCodeOf(screen, `${home.url}/play/class#j=TENT`);
+    await screen.getByText("Code: TENT").waitFor();
+
+    const ownName = (name) =>
+      screen.evaluate(
+        async (body) =>
+          (
+            await fetch("/v1/hunts/class/join", {
+              method: "POST",
+              headers: { "Content-Type": "application/json" },
+              body,
+            })
+          ).json(),
+        JSON.stringify({ key: randomUUID(), code: "TENT", name }),
+      );
+    await ownName("Finance");
+    await screen.locator(".tiles .here", { hasText: "Finance" }).waitFor();
+    assert.equal(await screen.locator(".joined").textContent(), "1 team", "without a list, more may come");
+    const owls = await addTeam("Owls");
+    await said(screen, "1 of 2 teams is here");
+    assert.equal(await notesOf(screen), "");
+    await screen.getByRole("button", { name: "Sound", pressed: false }).press("Enter");
+    await screen.getByRole("button", { name: "Sound", pressed: true }).waitFor();
+    await screen.evaluate(() => (window.notes = []));
+    await screen.evaluate(({ path, token }) => fetch(path, { headers: { Authorization: `Bearer ${token}` } }), {
+      path: owls.path,
+      token: owls.token,
+    });
+    await said(screen, "Everyone is here!");
+    await hears(screen, "arrival");
+    await assertFits(screen);
+
+    await screen.route(/allow_missing/, (route) => route.fulfill({ status: 400, json: {} }), { times: 1 });
+    await press(screen, "Start now");
+    await press(screen.getByRole("dialog"), "Start now");
+    await screen.getByRole("alert").getByText("The start was not confirmed").waitFor();
+    await stage.accessible(screen);
+    await screen.route(/allow_missing/, (route) => route.fulfill({ status: 412, json: {} }), { times: 1 });
+    await press(screen.getByRole("dialog"), "Start now");
+    await hears(screen, "start");
+    await owls.find("lighthouse");
+    await hears(screen, "find");
+    await screen.locator(".board .first [data-animal=owl]").waitFor();
+    assert.match(await screen.locator(".board").innerText(), /^1\s+Owls\s+30\s+–\s+Finance\s+0$/);
+    assert.deepEqual(await screen.locator(".awards .what").allTextContents(), ["Cinema tickets", "Mystery prize"]);
+    await assertFits(screen);
+
+    const flood = async () => {
+      const { play } = await import("/pages/screen-sound.js");
+      window.notes = [];
+      for (let finds = 0; finds < 1000; finds++) play("find");
+    };
+    await screen.evaluate(flood);
+    assert.match(await notesOf(screen), new RegExp(`^(${TUNES.find},?){1,4}$`));
+
+    // The list of teams has live points, which must not get past a freeze.
+    const frozen_at = new Date(Date.now() + 1000).toISOString();
+    await stage.cluster.play({ ...hunt, lobby: false, frozen_at });
+    await screen.getByText("Leaderboard frozen").waitFor();
+    await (await addTeam("Foxes")).find("old-mill");
+    await screen.locator(".board li", { hasText: /–\s*Foxes\s*0/ }).waitFor();
+    await stage.cluster.play({ ...hunt, lobby: false, closes_at: new Date().toISOString() });
+    for (const tune of ["place", "winner"]) await hears(screen, tune);
+  },
+
+  async "sixty long names fit the lobby, the board's three pages and the podium"(stage) {
+    const title = "Große Herbstrallye der Jahrgangsstufe 6 am Städtischen Gymnasium Wuppertal-Süd";
+    const look = { teams: true, colour: "#ffe066" };
+    const hunt = huntOf("sixty", { title, language: "de", look, join: { code: "MNWT-43Y9-T9WX" } });
+    const addTeam = await teamHunt(stage, { ...hunt, lobby: true });
+    const names = Array.from({ length: 60 }, (_, at) => `Die unglaublich schnellen Wühlmäuse ${1001 + at}`);
+    const teams = await Promise.all(names.map(addTeam));
+    await teams[0].node.ask("PUT", "/v1/hunts/sixty/message", { text: "Um 12 Uhr gibt es am Haupteingang Eis." });
+    const screen = await visitAdmin(stage, "/hunt/sixty/lobby", { reducedMotion: "reduce" });
+    await screen.locator(".tiles li").nth(59).waitFor();
+    await assertFits(screen);
+
+    await stage.cluster.play(hunt);
+    const award = ({ node, path }, at) => node.ask("PUT", `${path}/adjustments/quiz`, { points: 60_000 - 1000 * at });
+    await Promise.all(teams.map(award));
+    const ranks = () => screen.locator(".board .rank").allTextContents();
+    await waitUntil("the second page's turn", async () => (await ranks())[0] === "17");
+    await press(screen, "33–48");
+    assert.deepEqual(
+      await ranks(),
+      Array.from({ length: 16 }, (_, at) => `${33 + at}`),
+    );
+    assert.equal(await screen.locator(".heading button").count(), 3);
+    await screen.getByText("60 Teams").waitFor();
+    await assertFits(screen);
+    await stage.accessible(screen);
+
+    await stage.cluster.play({ ...hunt, closes_at: new Date().toISOString() });
+    await screen.locator(".rest li", { hasText: names[3] }).waitFor();
+    await assertFits(screen);
+    assert.equal(
+      await screen.locator(".scene").evaluate((one) => getComputedStyle(one).backgroundColor),
+      "rgb(4, 16, 21)",
+    );
+    const piece = screen.locator(".confetti i").first();
+    assert.equal(await piece.evaluate((one) => getComputedStyle(one).animationName), "none");
+    await screen.emulateMedia({ reducedMotion: "no-preference" });
+    assert.equal(await piece.evaluate((one) => getComputedStyle(one).animationName), "flutter");
+  },
+
+  async "a screen that is denied the finds asks again only for a new version"(stage) {
+    const [home] = stage.cluster.nodes;
+    await stage.cluster.play(huntOf("quiet", { public: [] }));
+    await (await Player.join(home, "quiet", "Anna")).find("crane");
+    const screen = await (await stage.screen()).newPage();
+    await screen.clock.install();
+    const asked = [];
+    screen.on("request", (request) => /\/(events|players)\?/.test(request.url()) && asked.push(request.url()));
+    await screen.goto(`${home.url}/screen/quiet`);
+    await screen.locator(".board").getByText("Anna").waitFor();
+    for (let minutes = 0; minutes < 6; minutes++)
+      await Promise.all([screen.waitForResponse(/\/info$/), screen.clock.fastForward(60_000)]);
+    // One page and one stream, which is tried once more if the first board came after it.
+    assert.ok(asked.length <= 3, asked.join("\n"));
+    await stage.cluster.play(huntOf("quiet"));
+    await (await Player.join(home, "quiet", "Ben")).find("lighthouse");
+    await screen.locator(".finds").getByText("Ben").waitFor();
+  },
+
   async "an unlisted hunt has a screen, which shows the join code only if its link has it"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("private", { title: "Class 4b", listed: false, join: { code: "K7QX-M2PL-RT34" } }));
@@ -102,19 +307,23 @@ export const tests = {
     const screen = await visit(stage, await stage.screen(), "/screen/rally");
     await screen.getByText("Starting soon").waitFor();
     await screen.locator(".lobby").getByText("3 teams", { exact: true }).waitFor();
-    assert.equal(await screen.getByText("Foxes").count(), 0);
+    assert.equal(await screen.getByText(/Foxes|Start now/).count(), 0);
     await stage.picture(screen, "screen-lobby");
 
     await stage.cluster.play({ ...hunt, lobby: false, join: { ...hunt.join, closed: true } });
     await waitUntil("the start", async () => (await teams[0].claim({ treasure: "crane", skip: true })) === "found");
     await teams[1].find("lighthouse");
     await teams[2].find("old-mill");
-    await screen.locator(".finds li", { hasText: /Otters\s*found Old mill/ }).waitFor();
+    await screen.locator(".finds li", { hasText: /Otters\s*Old mill/ }).waitFor();
     assert.deepEqual((await screen.locator(".finds .name").allTextContents()).sort(), ["Otters", "Owls"]);
     await screen.getByRole("img", { name: "QR code" }).waitFor({ state: "detached" });
     assert.equal(await screen.getByText("Joining is closed").count(), 0, "team cards still work");
+    const animalIn = (list) =>
+      screen.locator(`${list} li`, { hasText: "Otters" }).locator(".emblem").getAttribute("data-animal");
+    assert.equal(await animalIn(".finds"), await animalIn(".board"));
     const bar = screen.locator(".board li", { hasText: "Otters" });
-    assert.match(await bar.evaluate((row) => getComputedStyle(row).backgroundSize), /^66\.6/);
+    assert.match(await bar.evaluate((row) => row.style.getPropertyValue("--share")), /^0\.666/);
+    assert.equal(await screen.getByText("Foxes").count(), 0, "the public gets no team without points");
 
     const opacity = () =>
       screen.getByRole("button", { name: "Full screen" }).evaluate((it) => getComputedStyle(it).opacity);

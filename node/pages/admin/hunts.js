@@ -73,7 +73,7 @@ export function Hunts({ doer }) {
             <${UsageFigures} used=${usageOf(usage.value, hunt.hunt)} />
             <p class="links">
               <a href=${`#/edit/${hunt.hunt}`}>${hasDraft(hunt.hunt) ? w.continueDraft : w.edit}</a>
-              <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="noopener">${w.screen}</a>
+              <a href=${`${BASE_PATH}/screen/${hunt.hunt}`} target="_blank" rel="opener">${w.screen}</a>
               ${hunt.join && html`<a href=${`${BASE_PATH}/play/${hunt.hunt}`} target="_blank" rel="noopener">${w.play}</a>`}
               ${hunt.join && html`<button class="plain" onClick=${() => ask(hunt)}>${organiserWords.link}…</button>`}
               <button class="plain" onClick=${() => duplicate(hunt)}>${reuseWords.duplicate}…</button>

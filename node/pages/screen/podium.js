@@ -1,23 +1,32 @@
-/** The podium of a final board. Its places appear one after another, the first place last. */
+/** The podium of a final board. It reveals third, second and first place, and only then the other teams and the prizes. */
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
-import { namesOf } from "../shared/names.js";
+import { TeamEmblem, teamStyle } from "../shared/emblem.js";
 import { podiumOf } from "../shared/hunt-model.js";
-import { count, wordsOf } from "../shared/words.js";
+import { namesOf } from "../shared/names.js";
+import { count } from "../shared/words.js";
+import { Awards } from "./news.js";
+import { LISTED_MAX, nameClass, teamOf, useHeight, useTurn, w } from "./parts.js";
+import { play } from "./sound.js";
 
-/** @type {typeof import("./words/screen-en.js").default} */
-const w = wordsOf("screen");
+/**
+ * @typedef {import("./watch.js").View} View
+ * @typedef {import("../shared/hunt-model.js").Entry & { label: string }} Entry
+ */
 
 /** The steps are empty at first: a screen reader announces only what is added to a region that it knows. */
 const OPENING_MS = 700;
 /** Time to read out a name. */
 const STEP_MS = 3000;
 const PLACES = ["first", "second", "third"];
-/** Each piece has its own place, delay, speed and drift, from 0 to 1. */
-const CONFETTI = Array.from({ length: 70 }, () =>
-  Object.fromEntries(["--x", "--delay", "--speed", "--drift"].map((name) => [name, String(Math.random())])),
-);
+/** Each piece has a team's colour, and its own place, delay, speed and drift, from 0 to 1. */
+const CONFETTI = Array.from({ length: 90 }, (_, at) => ({
+  ...teamStyle({ player: `${at}` }),
+  ...Object.fromEntries(["--x", "--delay", "--speed", "--drift"].map((name) => [name, String(Math.random())])),
+}));
 /** More names than this on one step run on in lines. */
-const LISTED_MAX = 4;
+const STEP_TEAMS_MAX = 4;
+/** One page of the strip below the podium has five teams, or three if a name is longer than this, and three prizes. */
+const STRIP_NAME = 9;
 /** Shares of the largest size of names, to be tried in turn. */
 const SCALES = [1, 0.88, 0.77, 0.68, 0.6, 0.52, 0.45];
 
@@ -25,70 +34,127 @@ const SCALES = [1, 0.88, 0.77, 0.68, 0.6, 0.52, 0.45];
 function fit(/** @type {HTMLElement} */ names) {
   names.classList.remove("tight");
   const fits = SCALES.some((scale) => {
-    names.style.setProperty("--scale", String(scale));
+    names.parentElement?.style.setProperty("--scale", String(scale));
     return names.scrollWidth <= names.clientWidth && names.scrollHeight <= names.clientHeight + 1;
   });
   names.classList.toggle("tight", !fits);
 }
 
 /**
- * The number of steps that are uncovered. Once all are, so is any that a correction adds.
+ * How many steps are uncovered, and Infinity once the rest is too. From then on, so is a step that a correction adds.
  * @param {number} steps
  */
 function useCeremony(steps) {
   const [shown, setShown] = useState(0);
   useEffect(() => {
     if (shown === Infinity) return undefined;
-    const timer = setTimeout(() => setShown(shown + 1 < steps ? shown + 1 : Infinity), shown ? STEP_MS : OPENING_MS);
+    const next = () => {
+      if (shown < steps) play(shown + 1 === steps ? "winner" : "place");
+      setShown(shown < steps ? shown + 1 : Infinity);
+    };
+    const timer = setTimeout(next, shown ? STEP_MS : OPENING_MS);
     return () => clearTimeout(timer);
   }, [shown, steps]);
   return shown;
 }
 
-/** @param {{ step: import("../shared/hunt-model.js").Step, names: string[] }} props */
-function Holders({ step, names }) {
+/** @param {{ rank: number }} props A cairn of four, three or two stones. */
+function Stones({ rank }) {
+  const top = 80 * (4 - rank);
+  const stone = (/** @type {unknown} */ _, /** @type {number} */ at) => {
+    const [width, tilt] = [470 - 74 * at, (at + rank) % 2 ? 2 : -2];
+    return html`<g
+      transform="translate(${240 + 4 * tilt} ${top - 80 * at + 50}) rotate(${tilt}) scale(${width / 400} 1) translate(-200 -50)"
+    >
+      <path class=${tilt > 0 ? "dim" : ""} d="M4 60C6 26 40 6 130 2S330 8 372 26 410 92 300 97 2 104 4 60z" />
+      <path class="shade" d="M4 60c20 28 340 30 386-4 0 22-24 38-90 41S2 104 4 60z" />
+    </g>`;
+  };
+  return html`<svg class="stones" viewBox="0 0 480 ${top + 104}" aria-hidden="true">
+    ${Array.from({ length: 5 - rank }, stone)}
+    <text x="232" y="74">${count(rank)}</text>
+  </svg>`;
+}
+
+/** @param {{ view: View, step: import("../shared/hunt-model.js").Step, teams: Entry[] }} props */
+function Holders({ view, step, teams }) {
   const list = useRef(/** @type {HTMLElement | null} */ (null));
-  // On every render, because an announcement can take some of the room.
-  useLayoutEffect(() => {
+  // On every render, because an announcement can take some of the room. The podium is measured after its children.
+  useEffect(() => {
     const refit = () => list.current && fit(list.current);
     refit();
     addEventListener("resize", refit);
     return () => removeEventListener("resize", refit);
   });
-  return html`<div class="holders">
+  useLayoutEffect(() => void (list.current && fit(list.current)), []);
+  const emblem = (/** @type {Entry} */ team) => html`<${TeamEmblem} ...${teamOf(view, team)} />`;
+  const crowd = teams.length > STEP_TEAMS_MAX;
+  return html`<div class="holders" style=${{ "--count": `${teams.length}` }}>
     <span class="unseen">${w.places[step.rank - 1]} </span>
-    <p class="names" ref=${list}>${names.map((name) => html`<bdi class="name">${name}</bdi>${" "}`)}</p>
+    ${!crowd && html`<div class="emblems">${teams.map(emblem)}</div>`}
+    <p class="names" ref=${list}>
+      ${teams.map((team) => html`<bdi class=${nameClass(team.label)} style=${teamStyle(teamOf(view, team))}>${team.label}</bdi>${" "}`)}
+    </p>
     ${step.others > 0 && html`<p class="others">${step.others === Infinity ? w.manyMore : w.more(step.others)}</p>`}
     <p class="points">${w.points(Number(step.entries[0].score))}</p>
   </div>`;
 }
 
-/** @param {{ board: import("../shared/hunt-model.js").Board }} props The board must be final. */
-export function Podium({ board }) {
+/**
+ * The items whose turn it is.
+ * @template T
+ * @param {T[]} items
+ * @param {number} size
+ */
+function usePage(items, size) {
+  const from = size * useTurn(Math.ceil(items.length / size));
+  return items.slice(from, from + size);
+}
+
+/** @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"] }} props */
+export function Podium({ view, board, awards }) {
   const steps = podiumOf(board);
   const shown = useCeremony(steps.length);
-  const names = new Map(namesOf(board.entries).map((name, at) => [board.entries[at].player, name]));
-  const tieBroken = steps.some(({ rank, entries }) =>
-    board.entries.some((one) => one.rank > rank && one.score === entries[0].score),
+  const podium = useHeight();
+  const entries = namesOf(board.entries).map((label, at) => ({ ...board.entries[at], label }));
+  const lower = entries.slice(0, LISTED_MAX).filter(({ rank }) => rank > 3);
+  const rest = usePage(shown === Infinity ? lower : [], lower.some(({ label }) => label.length > STRIP_NAME) ? 3 : 5);
+  const prizes = usePage(shown === Infinity ? awards : [], 3);
+  const tieBroken = steps.some((step) =>
+    entries.some((one) => one.rank > step.rank && one.score === step.entries[0].score),
   );
-  if (steps.length === 0) return html`<p class="wait">${w.nobodyScored}</p>`;
-  return html`<ol class="podium" role="list" aria-live="polite">
-      ${steps.map((step, at) => {
-        const own = step.entries.map(({ player }) => names.get(player) ?? "");
-        const holders = step.entries.map(({ player }) => player).join();
-        return html`<li
-          key=${step.rank}
-          class="${PLACES[step.rank - 1]} ${own.length > LISTED_MAX ? "crowd" : ""}"
-          aria-atomic="true"
-        >
-          ${steps.length - at <= shown && html`<${Holders} key=${holders} step=${step} names=${own} />`}
-          <div class="step" aria-hidden="true"><b>${count(step.rank)}</b></div>
-        </li>`;
-      })}
+  const place = (/** @type {(typeof steps)[number]} */ step, /** @type {number} */ at) => {
+    const teams = entries.filter(({ rank }) => rank === step.rank).slice(0, step.entries.length);
+    const holders = teams.map(({ player }) => player).join();
+    const kind = `${PLACES[step.rank - 1]} ${teams.length > STEP_TEAMS_MAX ? "crowd" : ""}`;
+    return html`<li key=${step.rank} class=${kind} aria-atomic="true">
+      ${steps.length - at <= shown && html`<${Holders} key=${holders} ...${{ view, step, teams }} />`}
+      <${Stones} rank=${step.rank} />
+    </li>`;
+  };
+  const other = (/** @type {Entry} */ team) =>
+    html`<li key=${team.player}>
+      ${count(team.rank)}<${TeamEmblem} ...${teamOf(view, team)} />
+      <bdi class=${nameClass(team.label)}>${team.label}</bdi>${count(Number(team.score))}
+    </li>`;
+  if (steps.length === 0) return html`<main class="result"><p class="wait">${w.nobodyScored}</p></main>`;
+  return html`<main class="result">
+    <ol class="podium" role="list" aria-live="polite" ref=${podium}>
+      ${steps.map(place)}
     </ol>
-    ${tieBroken && html`<p class="tie-rule">${w.tieRule}</p>`}
+    <div class="strip">
+      ${
+        lower.length > 0 &&
+        html`<ol class="rest" role="list" aria-label=${w.board}>
+          ${rest.map(other)}
+        </ol>`
+      }
+      ${awards.length > 0 && html`<${Awards} view=${view} awards=${prizes} />`}
+      ${tieBroken && html`<p class="tie-rule">${shown >= steps.length && w.tieRule}</p>`}
+    </div>
     ${
-      shown === Infinity &&
+      shown >= steps.length &&
       html`<div class="confetti" aria-hidden="true">${CONFETTI.map((style) => html`<i style=${style}></i>`)}</div>`
-    }`;
+    }
+  </main>`;
 }

@@ -12,12 +12,14 @@ import {
   isPartial,
   newWinners,
   nextBoard,
+  phaseOf,
   reviseCheers,
   reviseFinds,
   sortAwards,
   standingFinds,
   standingOf,
 } from "../shared/hunt-model.js";
+import { readDetails, readTeams, ROSTER_MAX, tokenFor } from "./organiser.js";
 
 /**
  * @typedef {import("../shared/hunt-model.js").Award} Award
@@ -43,6 +45,8 @@ import {
  * @property {boolean} awardsDated They were held during a freeze or in a hidden tab, and may name a voided winner.
  * @property {HuntEvent[]} finds
  * @property {import("../shared/hunt-model.js").Cheer[]} cheers Who has just won.
+ * @property {import("./organiser.js").Details} [details] Present if the organiser is signed in.
+ * @property {import("./organiser.js").Team[]} [teams] Likewise, unless there are too many.
  */
 
 /** @type {View} */
@@ -71,7 +75,7 @@ const SETTLING = 3;
 const LOOK_MS = 5000;
 /** The audience is not told of a shorter outage. */
 const OUTAGE_MS = 8000;
-/** Until a stream that was denied is requested again: a later version may make the finds public. */
+/** Until a stream that failed for another reason than the hunt's settings is requested again. */
 const DENIED_MS = 15_000;
 const CHEER_MS = 10_000;
 
@@ -119,6 +123,7 @@ class Watcher {
     /** Earlier wins are not cheered, by the cluster's clock. */
     this.begun = Infinity;
     this.lookedAt = -Infinity;
+    this.listedAt = -Infinity;
     this.reachedAt = performance.now();
     /** @type {Set<() => Promise<unknown>>} */
     this.reading = new Set();
@@ -279,6 +284,17 @@ class Watcher {
     }
   }
 
+  async readAsOrganiser() {
+    const { hunt, board, details } = this.view;
+    if (!hunt || !board) return;
+    if (tokenFor(this.id) === undefined) return details && this.set({ details: undefined, teams: undefined });
+    if (details?.activeFrom !== hunt.active_from_epoch) this.set({ details: await readDetails(hunt) });
+    const isUseful = board.players <= ROSTER_MAX && !board.next_cursor && phaseOf(hunt, this.now()) !== "over";
+    // While a range is lost, the list cannot be read, and erasures would not reach an old one.
+    const teams = isUseful && !isPartial(board) ? await readTeams(hunt) : undefined;
+    if (hunt.first_epoch === this.view.hunt?.first_epoch) this.set({ teams });
+  }
+
   readResults() {
     void this.run(this.readBoard);
     void this.run(this.readAwards);
@@ -301,6 +317,10 @@ class Watcher {
     // Whether its boards are frozen must be known first.
     if (!hunt) return;
     if (all) this.readResults();
+    if (now - this.listedAt >= (phaseOf(hunt, this.now()) === "early" ? ASK_MS : LOOK_MS) && board) {
+      this.listedAt = now;
+      void this.run(this.readAsOrganiser);
+    }
     if (this.standing() === "frozen") this.begun = this.now(); // a win that the reveal replays may be voided by now
     if (now >= due || this.newest > Number(board?.epoch) || this.standing() === "counting")
       void this.run(this.readBoard);
@@ -328,6 +348,12 @@ class Watcher {
     if (this.newest > Number(board?.epoch)) void this.run(this.readBoard);
   }
 
+  /** Identifies the hunt's version once the board shows that it has taken effect. */
+  activeVersion() {
+    const { hunt, board } = this.view;
+    return Number(board?.epoch) >= Number(hunt?.active_from_epoch) ? hunt?.active_from_epoch : undefined;
+  }
+
   /** Browsers allow few connections to a node: a page that nobody sees has none. */
   async listen() {
     const listener = { event: this.onEvent.bind(this), state: this.onState.bind(this) };
@@ -342,12 +368,14 @@ class Watcher {
       const { signal } = hidden;
       document.addEventListener("visibilitychange", () => hidden.abort(), { signal });
       this.stop.addEventListener("abort", () => hidden.abort(), { signal });
-      const denied = (await follow(this.id, { types: "found,won", limit: EVENTS, stop: signal }, listener)) !== 0;
+      const version = this.activeVersion();
+      const status = await follow(this.id, { types: "found,won", limit: EVENTS, stop: signal }, listener);
       hidden.abort();
-      if (denied) {
-        this.set({ told: false });
-        await sleep(DENIED_MS);
-      }
+      if (status === 0) continue;
+      this.set({ told: false });
+      if (status !== 401 && status !== 403) await sleep(DENIED_MS);
+      // Only another version can make the finds public.
+      else while (!this.stop.aborted && [undefined, version].includes(this.activeVersion())) await sleep(ASK_MS);
     }
   }
 }

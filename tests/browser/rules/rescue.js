@@ -7,7 +7,7 @@ const DAY = new URL("../../../node/pages/admin/day/", import.meta.url);
 const { canGrant, creditedAmong, earliestOf, groupsOf, holdersOf, intervalOf, obstacleTo, remediesFor } = await import(
   new URL("rescue-rules.js", DAY)
 );
-const { earliestStart, lobbyKeys, startKeys } = await import(new URL("start-rules.js", DAY));
+const { earliestStart, lobbyKeys, startKeys } = await import(new URL("../../shared/start-rules.js", DAY));
 const { endKeys } = await import(new URL("end-rules.js", DAY));
 const { mergeCredits, rowsOf } = await import(new URL("progress-rules.js", DAY));
 const { voucherCodeOf } = await import(new URL("voucher-code.js", DAY));

@@ -196,3 +196,16 @@ assert.deepEqual(differences({ look: { teams: true }, route: { ahead: 2 } }, { l
   for (const next of [result, { epoch: "6" }])
     assert.equal(state.standingOf(graced, state.nextBoard(result, next, graced, 1200), 1500), "counting");
 }
+
+// In every language, the suggested team names have twelve different animals.
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
+globalThis.document = { documentElement: {} };
+const { ANIMALS } = await import("../../../node/pages/shared/animals.js");
+const { emblemOf } = await import("../../../node/pages/shared/emblem.js");
+for (const language of ["en", "de", "fr", "es"]) {
+  const { animals } = (await import(`../../../node/pages/admin/words/invite-${language}.js`)).default;
+  assert.deepEqual(
+    animals.split(", ").map((name) => emblemOf({ player: "", name }).animal.id),
+    ANIMALS.map(({ id }) => id),
+  );
+}

@@ -6,6 +6,7 @@ import { OnlyThisMachine, PositionNeedsHttps } from "../links.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Lobby } from "./lobby.js";
 import { ReadyTeams } from "./ready.js";
+import { reuseWords } from "../reuse-words.js";
 import { codedOf } from "./sheets.js";
 import { Teams } from "./team-list.js";
 import { t } from "../team-rules.js";
@@ -30,12 +31,13 @@ function Stations({ hunt, file }) {
 export function Invite(day) {
   const { hunt, file, board } = day;
   const level = useLevel();
-  const toEditor = (/** @type {string} */ text) =>
+  /** @type {(text: string, href: string, label: string) => unknown} */
+  const obstacle = (text, href, label) =>
     html`<div class="trouble obstacle">
       <p>${text}</p>
-      <a class="button" href=${`#/edit/${hunt.hunt}`}>${t.openEditor}</a>
+      <a class="button" href=${href}>${label}</a>
     </div>`;
-  if (isPlaceholder(file)) return toEditor(t.placeholder);
+  if (isPlaceholder(file)) return obstacle(t.placeholder, `#/edit/${hunt.hunt}`, t.openEditor);
   const joining = html`<${Joining} key="joining" ...${day} />`;
   const teams = file.join && html`<${Teams} key="teams" ...${day} />`;
   const stations = html`<${Stations} key="stations" ...${day} />`;
@@ -47,7 +49,7 @@ export function Invite(day) {
   const hasArrivals = phase === "early" && file.join && !ready && !(forTeams && file.join.closed);
   const lobby = hasArrivals && html`<${Lobby} key="lobby" ...${day} />`;
   return html`<div class="notices">
-      ${phase === "over" && toEditor(t.over(moment(hunt.closes_at_ms ?? 0)))}
+      ${phase === "over" && obstacle(t.over(moment(hunt.closes_at_ms ?? 0)), `#/hunt/${hunt.hunt}/export`, reuseWords.runAgain)}
       <${OnlyThisMachine} />
       ${file.treasures.some((/** @type {Tree} */ one) => one.at) && html`<${PositionNeedsHttps} plane=${hunt.plane} />`}
       ${Number(board?.epoch) < epochBefore(hunt) && html`<p class="advice">${t.notActive}</p>`}

@@ -3,6 +3,7 @@ import { html, useState } from "../../vendor/preact.js";
 import { amend } from "./ending.js";
 import { SharedLink, TypedCode, joinLink, useEntersByCode } from "../links.js";
 import { Dialog } from "../parts.js";
+import { rescueWords } from "./rescue-words.js";
 import { t } from "../team-rules.js";
 import { currentTeams } from "../teams.js";
 import { randomCode } from "../tree.js";
@@ -76,11 +77,25 @@ export const StillOpen = (day) =>
     <button onClick=${() => closeJoining(day)}>${w.closeJoining}</button>
   </div>`;
 
+/** The big screen's address, with the join code if players need it. */
+export const screenOf = (/** @type {Tree} */ { hunt, join }) =>
+  withJoinCode(`${BASE_PATH}/screen/${hunt}`, join && !join.open && !join.closed ? join.code : "");
+
+/**
+ * With `opener`, the new tab inherits this one's session, and so has the names and Start now.
+ *
+ * @param {{ file: Tree }} props
+ */
+export const ShowLobby = ({ file }) =>
+  html`<p class="buttons">
+    <a class="button" href=${screenOf(file)} target="_blank" rel="opener">${rescueWords.showLobby}</a>
+  </p>`;
+
 /** @param {Day} day */
 function Link({ hunt, file }) {
   const { code, open } = file.join;
   const entersByCode = useEntersByCode(file);
-  const screen = withJoinCode(`${BASE_PATH}/screen/${hunt.hunt}`, code);
+  const isEarly = phaseOf(hunt, Date.now()) === "early";
   const early = hunt.lobby ? t.inLobby : t.early(moment(hunt.opens_at_ms ?? 0));
   return html`<${SharedLink} link=${joinLink(file)} label=${w.playLink} title=${hunt.title ?? hunt.hunt}>
       <a class="button" href=${`#/hunt/${hunt.hunt}/poster`}>${t.printPoster}</a>
@@ -95,9 +110,9 @@ function Link({ hunt, file }) {
     }
     <p class="links">
       <a href=${joinLink(file)} target="_blank" rel="noopener">${w.play}</a>
-      ${!open && html`<a href=${screen} target="_blank" rel="noopener">${w.screenWithCode}</a>`}
+      ${!open && !isEarly && html`<a href=${screenOf(file)} target="_blank" rel="opener">${w.screenWithCode}</a>`}
     </p>
-    ${phaseOf(hunt, Date.now()) === "early" && html`<p>${early}</p>`}`;
+    ${isEarly && html`<p>${early}</p>`}`;
 }
 
 /** @param {Day} day */

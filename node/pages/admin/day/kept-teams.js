@@ -6,7 +6,7 @@ import { html, useEffect } from "../../vendor/preact.js";
 import { privateStorage } from "../api.js";
 import { amend, readClockAhead } from "./ending.js";
 import { reuseWords as w } from "../reuse-words.js";
-import { lobbyKeys } from "./start-rules.js";
+import { lobbyKeys } from "../../shared/start-rules.js";
 import { namesakesOf, startOf } from "../team-rules.js";
 import { enqueue, listTeams, persist, readCards, reenterTeams, useTeamJob } from "../teams.js";
 import { storageName } from "../../shared/base.js";

@@ -1,5 +1,6 @@
 /** The card that shows who has joined while the hunt waits for its start. */
 import { html } from "../../vendor/preact.js";
+import { ShowLobby } from "./joining.js";
 import { Trouble } from "../parts.js";
 import { useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
@@ -12,7 +13,7 @@ const NAMES_MAX = 60;
 
 /** @param {Day} day */
 export function Lobby(day) {
-  const { hunt, board } = day;
+  const { hunt, file, board } = day;
   const { value: roster, trouble } = useRoster(day);
   const listed = /** @type {import("../teams.js").Team[]} */ (roster?.people);
   const people = roster?.complete ? currentTeams(hunt.hunt, listed, roster.epoch).reverse() : [];
@@ -30,5 +31,6 @@ export function Lobby(day) {
       ${namesOf(shown).map(entry)}
     </ul>
     ${joined > shown.length && html`<p><a href=${`#/hunt/${hunt.hunt}`}>${t.showAll(joined)}</a></p>`}
+    <${ShowLobby} file=${file} />
   </section>`;
 }

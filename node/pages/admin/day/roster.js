@@ -3,9 +3,9 @@ import { useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { useFollowing } from "./day.js";
 import { usePolled } from "../parts.js";
-import { withLastSeen } from "./seen.js";
 import { currentTeams } from "../teams.js";
 import { namesOf } from "../../shared/names.js";
+import { withLastSeen } from "../../shared/seen.js";
 import { language } from "../../shared/words.js";
 
 /**
@@ -16,6 +16,7 @@ import { language } from "../../shared/words.js";
  * @property {number} [rank]
  * @property {true} [banned]
  * @property {true} [erased]
+ * @property {true} [own_name] They chose it themselves.
  * @property {string[]} [found] Not in a leaderboard's entry.
  * @property {string[]} [won]
  * @property {number} [joined_ms]

@@ -50,7 +50,7 @@ export function Run({ id, section = "", code = "", doer }) {
       <h1 tabindex="-1">${hunt?.title || id}</h1>
       <p class="links">
         <a href=${`#/edit/${id}`}>${w.edit}</a>
-        <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="noopener">${w.screen}</a>
+        <a href=${`${BASE_PATH}/screen/${id}`} target="_blank" rel="opener">${w.screen}</a>
         ${hunt && phaseOf(hunt, Date.now()) === "over" && html`<a href=${`#/hunt/${id}/export`}>${reuseWords.runAgain}</a>`}
       </p>
       <${PageIdentity} id=${id} />

@@ -9,9 +9,11 @@ import { t } from "../team-rules.js";
 import { readCards } from "../teams.js";
 import { w } from "../words.js";
 import { paletteOf } from "../../shared/colour.js";
+import { TeamEmblem, teamStyle } from "../../shared/emblem.js";
 import { Logo } from "../../shared/logo.js";
 import { stationTitle } from "../../shared/names.js";
 import { usePicture } from "../../shared/picture.js";
+import { hasPublicTitle } from "../../shared/public-title.js";
 import { QrCode } from "../../shared/qr.js";
 import { readableCode } from "../../shared/join-link.js";
 import { LANGUAGES, language } from "../../shared/words.js";
@@ -132,9 +134,15 @@ const TypedLink = ({ hunt, token }) =>
  */
 function TeamCard({ file, team: { player, name = player.slice(0, 4) }, card, words, head }) {
   const first = firstTitleOf(file, player);
+  const team = { player, name, look: file.look };
   return html`<article>
-    ${head()}
-    <h3 class=${name.length > 22 ? "long" : ""} dir="auto">${name}</h3>
+    <div class="band" style=${teamStyle(team)}>
+      <${TeamEmblem} ...${team} />
+      <div>
+        ${head()}
+        <h3 class=${name.length > 14 ? "long" : ""} dir="auto">${name}</h3>
+      </div>
+    </div>
     <div class="scan">
       <${QrCode} text=${cardLink(file.hunt, card)} label=${words.qrCode} />
       <div>
@@ -185,17 +193,6 @@ export function TeamCards(day) {
 }
 
 /**
- * Whether every player sees the treasure's title from the start. Any passer-by can read a card, so it has no other.
- *
- * @param {Tree} file
- * @param {Tree} treasure
- */
-function isPublic({ route }, { id, one_of, requires = [] }) {
-  const opensLater = route?.last === id || (route?.stations.includes(id) && !(route.ahead >= route.stations.length));
-  return !opensLater && !one_of && requires.length === 0;
-}
-
-/**
  * The treasures that have a card, in the order of the cards' numbers.
  *
  * @param {Tree} file
@@ -225,7 +222,8 @@ export function CodeCards(day) {
   const { hunt, file } = day;
   const [large, setLarge] = useState(false);
   const coded = codedOf(file);
-  const titleOn = (/** @type {Tree} */ one) => (isPublic(file, one) ? one.title : undefined);
+  // Any passer-by can read a card.
+  const titleOn = (/** @type {Tree} */ one) => (hasPublicTitle(file, one) ? one.title : undefined);
   /** @type {Pages} */
   const pages = (words, head) => [
     paginate(

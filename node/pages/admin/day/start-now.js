@@ -4,9 +4,9 @@ import { send } from "../api.js";
 import { amend, readClockAhead } from "./ending.js";
 import { Badge, Dialog, usePolled } from "../parts.js";
 import { rescueWords as w } from "./rescue-words.js";
-import { earliestStart, startKeys } from "./start-rules.js";
 import { moment } from "../words.js";
 import { duration } from "../../shared/hunt-model.js";
+import { earliestStart, startKeys } from "../../shared/start-rules.js";
 
 /** @typedef {Day["hunt"]} Hunt */
 

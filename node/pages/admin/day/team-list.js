@@ -1,5 +1,5 @@
 /** The Teams card: the teams with their starting stations, adding more, and each team's card. */
-import { html, useEffect, useState } from "../../vendor/preact.js";
+import { html, useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { Places, StillOpen } from "./joining.js";
 import { SharedLink, TypedCode, cardLink } from "../links.js";
@@ -21,6 +21,7 @@ import {
 } from "../team-rules.js";
 import { addTeams, currentTeams, epochBefore, readCard, spreadTeams, useTeamJob } from "../teams.js";
 import { number } from "../words.js";
+import { TeamEmblem } from "../../shared/emblem.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
 import { language } from "../../shared/words.js";
@@ -84,6 +85,12 @@ function AddTeams({ hunt, kept, keep, close }) {
     keep(text);
     setFault("");
   };
+  const field = useRef(/** @type {HTMLElement | null} */ (null));
+  // Each of these names has an emblem of its own.
+  const suggest = () => {
+    edit(t.animals.replaceAll(", ", "\n"));
+    field.current?.focus();
+  };
   const act = async () => {
     const found = refusal || (names.length === 0 ? t.emptyName : checkTeamNames(names));
     setFault(found);
@@ -100,11 +107,13 @@ function AddTeams({ hunt, kept, keep, close }) {
       ${t.teamNames}
       <textarea
         rows="6"
+        ref=${field}
         required
         value=${kept}
         onInput=${(/** @type {any} */ event) => edit(event.target.value)}
       ></textarea>
     </label>
+    ${!kept && html`<button type="button" class="plain" onClick=${suggest}>${t.suggest}</button>`}
     <${TeamColumn} text=${kept} setText=${edit} />
     <p class="quiet">${t.addTeamsHelp}</p>
     <div role="status">
@@ -179,6 +188,7 @@ function List({ hunt, file, again, doer, teams, usable }) {
   const row = (/** @type {Team} */ team) => {
     const first = firstTitleOf(file, team.player);
     return html`<li key=${team.player}>
+      <${TeamEmblem} ...${team} look=${file.look} />
       <p>
         <a href=${`#/hunt/${hunt.hunt}/${team.player}`}><bdi>${team.name}</bdi></a>
         ${first && html`<small>${t.startsAt(first)}</small>`}

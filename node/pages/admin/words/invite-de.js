@@ -3,14 +3,14 @@ import { count, counted } from "../../shared/words.js";
 
 /** @type {typeof import("./invite-en.js").default} */
 export default {
-  noHunt: "Veröffentliche die Suche, bevor du Teams hinzufügst.",
+  noHunt: "Veröffentliche die Schatzsuche, bevor du Teams hinzufügst.",
   needsJoin:
-    "Bei dieser Suche kann sich niemand anmelden, also gibt es auch keine Teams. Schalte zuerst die Anmeldung ein.",
+    "Bei dieser Schatzsuche kann sich niemand anmelden, also gibt es auch keine Teams. Schalte zuerst die Anmeldung ein.",
   noList: "Die Liste der Teams wird nicht aktualisiert. Bitte die Administration, den Server zu prüfen.",
   noPlace: (name) =>
     `Für „${name}“ ist kein Platz mehr. Erhöhe im Editor die Höchstzahl der Spieler und füge dann die übrigen Teams hinzu.`,
   tooFewPlaces: (max, needed) =>
-    `Die Suche hat ${counted(max, "Platz", "Plätze")}, bräuchte aber ${count(needed)}. Erhöhe im Editor die Höchstzahl der Spieler oder füge weniger Teams hinzu.`,
+    `Die Schatzsuche hat ${counted(max, "Platz", "Plätze")}, bräuchte aber ${count(needed)}. Erhöhe im Editor die Höchstzahl der Spieler oder füge weniger Teams hinzu.`,
   ambiguous: (name) => `Mehrere Teams heißen „${name}“. Benenne zuerst eines davon um.`,
   tooManyNames: (max) => `Füge höchstens ${count(max)} Teams auf einmal hinzu.`,
   emptyName: "Jedes Team braucht einen Namen.",
@@ -26,18 +26,18 @@ export default {
   export: "Export",
   announce: "Nachricht",
   pause: "Pause",
-  isPaused: "Die Suche ist unterbrochen. Bis du sie fortsetzt, lässt sich nichts finden.",
-  resumeHelp: "Die Suche geht gleich für alle zugleich weiter. Eine eingefrorene Rangliste bleibt eingefroren.",
+  isPaused: "Die Schatzsuche ist unterbrochen. Bis du sie fortsetzt, lässt sich nichts finden.",
+  resumeHelp: "Die Schatzsuche geht gleich für alle zugleich weiter. Eine eingefrorene Rangliste bleibt eingefroren.",
   extend: "Die Zeiten um die Dauer der Pause verschieben",
   frozenHelp: (time) =>
     `Die öffentliche Rangliste ist seit ${time} eingefroren. Den aktuellen Stand siehst nur du, bis du ihn unter Finale zeigst.`,
   revoked:
-    "Dein Organisationslink wurde ersetzt oder widerrufen, deshalb kannst du diese Suche nicht mehr leiten. Bitte um einen neuen Link.",
+    "Dein Organisationslink wurde ersetzt oder widerrufen, deshalb kannst du diese Schatzsuche nicht mehr leiten. Bitte um einen neuen Link.",
 
   placeholder:
-    "Noch kann niemand mitspielen, denn die Suche hat keine Stationen. Lege sie im Editor an und veröffentliche sie.",
+    "Noch kann niemand mitspielen, denn die Schatzsuche hat keine Stationen. Lege sie im Editor an und veröffentliche sie.",
   over: (time) =>
-    `Die Suche ist vorbei (${time}), also kann niemand mehr spielen. Setze im Editor ein späteres Ende, damit sie weitergeht.`,
+    `Die Schatzsuche ist vorbei (${time}), also kann niemand mehr spielen. Für eine neue Gruppe drücke „Neu starten“.`,
   early: (time) => `Anmelden geht schon jetzt. Gespielt wird ab ${time}.`,
   openEditor: "Editor öffnen",
   notActive: "Deine letzten Änderungen gelten gleich.",
@@ -53,14 +53,14 @@ export default {
   arrivalsHelp: "Die Namen erscheinen einige Sekunden nach der Anmeldung, die neuesten zuerst.",
   cardsOnly: "Nur Teams mit einer Karte können mitspielen. Mit einem Link kommt niemand dazu.",
   placesTaken: (taken, max) => `Vergebene Plätze: ${count(taken)} von ${count(max)}.`,
-  full: (max) => `Die Suche ist voll (${counted(max, "Platz", "Plätze")}), also kann niemand mehr dazukommen.`,
+  full: (max) => `Die Schatzsuche ist voll (${counted(max, "Platz", "Plätze")}), also kann niemand mehr dazukommen.`,
   askForMore: "Mehr Plätze bekommst du von der Person, die dir den Organisationslink geschickt hat.",
   raise: "Höchstzahl erhöhen",
   limit: "Höchstzahl der Spieler oder Teams",
   quota: (max) => `Dein Organisationslink erlaubt bis zu ${count(max)}.`,
   isRaised: "Höchstzahl erhöht.",
   withoutCamera: (address) => `Ohne Kamera: Öffne ${address} und gib diesen Code ein:`,
-  huntCode: "Code der Suche:",
+  huntCode: "Code der Schatzsuche:",
   qrCodeOf: (link) => `QR-Code: ${link}`,
   share: "Teilen",
   copy: "Link kopieren",
@@ -70,11 +70,14 @@ export default {
   teams: "Teams",
   teamCards: "Teamkarten",
   teamsHelp: "Gib jedem Team seine Karte. Jedes Telefon, das sie scannt, spielt für dieses Team.",
-  tooManyTeams: (max) => `Die Suche hat mehr als ${count(max)} Spieler. Für eine Karte öffne den Spieler unter Stand.`,
+  tooManyTeams: (max) =>
+    `Die Schatzsuche hat mehr als ${count(max)} Spieler. Für eine Karte öffne den Spieler unter Stand.`,
   namesake: (name) => `Jemand hat sich ebenfalls „${name}“ genannt. Das ist nicht dein Team und bekommt keine Karte.`,
   showNamesake: "Diese Person umbenennen oder sperren",
   addTeams: "Teams hinzufügen",
   teamNames: "Namen der Teams, einer pro Zeile",
+  suggest: "Namen vorschlagen",
+  animals: "Eulen, Füchse, Hasen, Dachse, Wale, Schildkröten, Frösche, Bären, Bienen, Igel, Pinguine, Krabben",
   addTeamsHelp:
     "Du kannst eine Liste einfügen oder eine Tabelle mit der Spalte „Team“. Teams, die es schon gibt, behalten ihre Karten.",
   roster: {
@@ -170,5 +173,5 @@ export default {
   sought: "Sucht gerade",
   solution: "Lösung",
   unbanFull:
-    "Der Platz ist inzwischen vergeben, und die Suche ist voll. Erhöhe unter Einladen die Höchstzahl und entsperre dann noch einmal.",
+    "Der Platz ist inzwischen vergeben, und die Schatzsuche ist voll. Erhöhe unter Einladen die Höchstzahl und entsperre dann noch einmal.",
 };

@@ -35,7 +35,7 @@ export default {
 
   placeholder: "Nobody can join yet, because the hunt has no stations. Add them in the editor, and publish.",
   over: (/** @type {string} */ time) =>
-    `The hunt has ended (${time}), so nobody can play. To run it again, set a later end in the editor.`,
+    `The hunt has ended (${time}), so nobody can play. For another group, press Run again.`,
   early: (/** @type {string} */ time) => `Players can join now. Play begins later: ${time}.`,
   openEditor: "Open the editor",
   notActive: "Your latest changes take effect in a moment.",
@@ -77,6 +77,8 @@ export default {
   showNamesake: "Rename or ban this player",
   addTeams: "Add teams",
   teamNames: "Team names, one per line",
+  suggest: "Suggest names",
+  animals: "Owls, Foxes, Hares, Badgers, Whales, Turtles, Frogs, Bears, Bees, Hedgehogs, Penguins, Crabs",
   addTeamsHelp:
     "You can paste a list, or a table with a column headed Team. Teams that exist already keep their cards.",
   roster: {

@@ -35,8 +35,7 @@ export default {
 
   placeholder:
     "Todavía no puede unirse nadie, porque la búsqueda no tiene estaciones. Añádelas en el editor y publica.",
-  over: (time) =>
-    `La búsqueda ha terminado (${time}), así que nadie puede jugar. Para continuarla, pon un final posterior en el editor.`,
+  over: (time) => `La búsqueda ha terminado (${time}), así que nadie puede jugar. Para otro grupo, pulsa «Repetir».`,
   early: (time) => `Ya es posible inscribirse. Inicio del juego: ${time}.`,
   openEditor: "Abrir el editor",
   notActive: "Tus últimos cambios se aplican en un momento.",
@@ -75,6 +74,8 @@ export default {
   showNamesake: "Renombrar o expulsar a esta persona",
   addTeams: "Añadir equipos",
   teamNames: "Nombres de los equipos, uno por línea",
+  suggest: "Sugerir nombres",
+  animals: "Búhos, Zorros, Liebres, Tejones, Ballenas, Tortugas, Ranas, Osos, Abejas, Erizos, Pingüinos, Cangrejos",
   addTeamsHelp:
     "Puedes pegar una lista, o una tabla con una columna «Equipo». Los equipos que ya existen conservan su tarjeta.",
   roster: {

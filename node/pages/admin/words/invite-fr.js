@@ -37,7 +37,7 @@ export default {
   placeholder:
     "Personne ne peut encore s’inscrire, car la chasse n’a pas d’étapes. Ajoutez-les dans l’éditeur, puis publiez.",
   over: (time) =>
-    `La chasse est terminée (${time})\u00a0: plus personne ne peut jouer. Pour la relancer, choisissez une fin plus tardive dans l’éditeur.`,
+    `La chasse est terminée (${time})\u00a0: plus personne ne peut jouer. Pour un autre groupe, appuyez sur «\u00a0Relancer\u00a0».`,
   early: (time) => `Les inscriptions sont déjà possibles. Début du jeu\u00a0: ${time}.`,
   openEditor: "Ouvrir l’éditeur",
   notActive: "Vos dernières modifications prennent effet dans un instant.",
@@ -77,6 +77,9 @@ export default {
   showNamesake: "Renommer ou exclure cette personne",
   addTeams: "Ajouter des équipes",
   teamNames: "Noms des équipes, un par ligne",
+  suggest: "Proposer des noms",
+  animals:
+    "Hiboux, Renards, Lièvres, Blaireaux, Baleines, Tortues, Grenouilles, Ours, Abeilles, Hérissons, Manchots, Crabes",
   addTeamsHelp:
     "Vous pouvez coller une liste, ou un tableau avec une colonne «\u00a0Équipe\u00a0». Les équipes existantes gardent leur carte.",
   roster: {

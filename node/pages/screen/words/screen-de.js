@@ -1,5 +1,5 @@
 /** The texts of /screen in German. */
-import { count, counted } from "../../shared/words.js";
+import { count, counted, plural } from "../../shared/words.js";
 
 /** @type {typeof import("./screen-en.js").default} */
 export default {
@@ -19,9 +19,9 @@ export default {
   joined: (who) => `Schon dabei: ${who}`,
   ends: (time) => `Endet in ${time}`,
   days: (days) => counted(days, "Tag", "Tagen"),
-  over: "Die Suche ist vorbei",
+  over: "Die Schatzsuche ist vorbei",
   late: "Wir warten auf verspätete Funde",
-  lateUntil: (time) => `Ohne Netz gespielt? Öffnet die Suche auf dem Telefon und geht vor ${time} online.`,
+  lateUntil: (time) => `Ohne Netz gespielt? Öffnet die Schatzsuche auf dem Telefon und geht vor ${time} online.`,
   counting: "Die Punkte werden ausgezählt …",
   paused: "Pause",
   pausedSince: (time) => `Seit ${time}. Was ihr gefunden habt, bleibt euch.`,
@@ -41,8 +41,8 @@ export default {
   manyMore: "und viele weitere",
   tieRule: "Bei Gleichstand liegt vorn, wer die Punkte zuerst erreicht hat.",
   nobodyScored: "Niemand hat Punkte erzielt",
-  missing: (hunt) => `Die Suche „${hunt}“ gibt es hier nicht`,
-  others: "Alle Suchen anzeigen",
+  missing: (hunt) => `Die Schatzsuche „${hunt}“ gibt es hier nicht`,
+  others: "Alle Schatzsuchen anzeigen",
   join: "Spielt mit",
   joinAsTeam: "Spielt als Team mit",
   onThisComputer: "Öffne sie auf diesem Computer.",
@@ -51,4 +51,21 @@ export default {
   joinClosed: "Die Anmeldung ist geschlossen",
   code: "QR-Code der Adresse daneben",
   full: "Vollbild",
+  sound: "Ton",
+  timeLeft: (time) => `noch ${time}`,
+  whoWon: "Wer hat gewonnen?",
+  orOpen: "Scannt oder öffnet",
+  andType: "und gebt diesen Code ein",
+  scanCard: "Scannt eure Karte",
+  scanCardHelp: "Richtet die Kamera eures Telefons auf eure Teamkarte.",
+  here: (here, all, teams) =>
+    `${count(here)} von ${teams ? counted(all, "Team", "Teams") : count(all)} ${plural(here, "ist", "sind")} da`,
+  allHere: "Alle sind da!",
+  notHere: "noch nicht da",
+  start: "Jetzt starten",
+  startTitle: "Die Schatzsuche jetzt starten?",
+  startHelp: "Nach einem kurzen Countdown beginnt sie auf allen Telefonen zugleich. Ihre anderen Zeiten bleiben.",
+  startFailed:
+    "Der Start wurde nicht bestätigt. Versuche es erneut oder drücke „Jetzt starten“ auf der Organisationsseite.",
+  cancel: "Abbrechen",
 };

@@ -1,10 +1,11 @@
 /** The texts of /screen in English. */
-import { count, counted } from "../../shared/words.js";
+import { count, counted, plural } from "../../shared/words.js";
 
 export default {
   board: "Leaderboard",
   finds: "Latest finds",
   treasures: "Prizes",
+  /** For open tabs of release 0.5.0. */
   hasFound: (/** @type {string} */ title) => `found ${title}`,
   hasWon: (/** @type {string} */ title) => `★ won ${title}`,
   somebody: "Someone",
@@ -51,4 +52,21 @@ export default {
   joinClosed: "Joining is closed",
   code: "QR code for the address shown next to it",
   full: "Full screen",
+  sound: "Sound",
+  timeLeft: (/** @type {string} */ time) => `${time} left`,
+  whoWon: "Who has won?",
+  orOpen: "Scan, or open",
+  andType: "and type this code",
+  scanCard: "Scan your card",
+  scanCardHelp: "Point your phone's camera at your team's card.",
+  here: (/** @type {number} */ here, /** @type {number} */ all, /** @type {boolean} */ teams) =>
+    `${count(here)} of ${teams ? counted(all, "team", "teams") : counted(all, "player", "players")} ${plural(here, "is", "are")} here`,
+  allHere: "Everyone is here!",
+  notHere: "not here yet",
+  start: "Start now",
+  startTitle: "Start the hunt now?",
+  startHelp:
+    "After a short countdown, the hunt opens on all phones at the same moment. Its other times stay as they are.",
+  startFailed: "The start was not confirmed. Try again, or press Start now on the organiser's page.",
+  cancel: "Cancel",
 };

@@ -1,5 +1,5 @@
 /** The texts of /screen in French. */
-import { count, counted } from "../../shared/words.js";
+import { count, counted, plural } from "../../shared/words.js";
 
 /** @type {typeof import("./screen-en.js").default} */
 export default {
@@ -52,4 +52,22 @@ export default {
   joinClosed: "Les inscriptions sont closes",
   code: "Code QR de l’adresse affichée à côté",
   full: "Plein écran",
+  sound: "Son",
+  timeLeft: (time) => `Encore ${time}`,
+  whoWon: "Qui a gagné\u202f?",
+  orOpen: "Scannez, ou ouvrez",
+  andType: "et saisissez ce code",
+  scanCard: "Scannez votre carte",
+  scanCardHelp: "Visez la carte de votre équipe avec l’appareil photo du téléphone.",
+  here: (here, all, teams) =>
+    `${teams ? counted(here, "équipe", "équipes") : counted(here, "joueur", "joueurs")} sur ${count(all)} ${plural(here, "est", "sont")} là`,
+  allHere: "Tout le monde est là\u202f!",
+  notHere: "pas encore là",
+  start: "Démarrer",
+  startTitle: "Démarrer la chasse maintenant\u202f?",
+  startHelp:
+    "Après un bref compte à rebours, elle s’ouvre sur tous les téléphones à la fois. Ses autres horaires ne changent pas.",
+  startFailed:
+    "Le départ n’a pas été confirmé. Réessayez, ou appuyez sur «\u00a0Démarrer\u00a0» sur la page de l’organisateur.",
+  cancel: "Annuler",
 };

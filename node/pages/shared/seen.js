@@ -2,15 +2,17 @@
  * When each player's phones were last seen. Only the memory of a range's leader has that, and a new leader starts empty,
  * so the tab keeps the latest time that it has read.
  */
-import { storageName } from "../../shared/base.js";
+import { storageName } from "./base.js";
+
+/** @typedef {import("../admin/day/roster.js").Roster} Roster */
 
 const KEY = storageName("cairn-seen");
 
 /**
  * The roster, with the latest `seen_ms` that this tab knows of each player in this run.
  *
- * @param {Day["hunt"]} hunt
- * @param {import("./roster.js").Roster} roster
+ * @param {{ hunt: string, first_epoch?: string }} hunt
+ * @param {Roster} roster
  */
 export function withLastSeen({ hunt, first_epoch }, roster) {
   // A node that lags may still list the last run, whose teams can have the same ids.

@@ -1,0 +1,44 @@
+/** The pieces that several views of the screen use. */
+import { useLayoutEffect, useRef } from "../vendor/preact.js";
+import { wordsOf } from "../shared/words.js";
+
+/** @typedef {import("./watch.js").View} View */
+
+/** @type {typeof import("./words/screen-en.js").default} */
+export const w = wordsOf("screen");
+
+/** The most teams that the board or the podium lists. */
+export const LISTED_MAX = 48;
+const PAGE_MS = 8000;
+/** A longer name gets smaller letters and a second line. */
+const SHORT_NAME = 14;
+
+/** @param {View} view */
+export const hasTeams = (view) => view.hunt?.display?.look?.teams === true;
+
+/** @type {(view: View, who: { player: string, name?: string }) => import("../shared/emblem.js").Team} */
+export const teamOf = (view, { player, name }) => ({ player, name, look: view.hunt?.display?.look });
+
+export const nameClass = (/** @type {string} */ name) => (name.length > SHORT_NAME ? "name long" : "name");
+
+/**
+ * The page whose turn it is, from 0. The screen is redrawn every second, so this needs no timer.
+ * @param {number} pages
+ */
+export function useTurn(pages) {
+  const since = useRef(0);
+  if (pages < 2 || since.current === 0) since.current = performance.now();
+  return Math.floor((performance.now() - since.current) / PAGE_MS) % Math.max(1, pages);
+}
+
+/** A ref whose element has its own height in `--height`, so that its content shrinks when a message takes room. */
+export function useHeight() {
+  const ref = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => {
+    const measure = () => ref.current?.style.setProperty("--height", `${ref.current.clientHeight}px`);
+    measure();
+    addEventListener("resize", measure);
+    return () => removeEventListener("resize", measure);
+  });
+  return ref;
+}
