@@ -30,7 +30,7 @@ export const isLeft = (/** @type {Award} */ { supply = 0, awarded }) => supply >
  * @param {View["finds"][number]} find
  */
 function finderOf(view, { name }) {
-  const namesakes = (view.teams ?? view.board?.entries ?? []).filter((one) => name && one.name === name);
+  const namesakes = [...(view.teams ?? view.board?.entries ?? [])].filter((one) => name && one.name === name);
   return namesakes.length === 1 ? teamOf(view, namesakes[0]) : undefined;
 }
 

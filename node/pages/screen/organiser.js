@@ -49,8 +49,12 @@ export function tokenFor(hunt) {
   return tokens.find((token) => token !== null && !rejected.has(token)) ?? undefined;
 }
 
-/** @type {(hunt: string, path: string, asking?: import("../shared/cluster.js").Asking) => ReturnType<typeof ask>} */
-async function askAsOrganiser(hunt, path, asking) {
+/**
+ * @param {string} hunt
+ * @param {string} path Below the hunt's.
+ * @param {import("../shared/cluster.js").Asking} [asking]
+ */
+async function askAsOrganiser(hunt, path, asking = {}) {
   const token = tokenFor(hunt);
   try {
     return await ask(`/v1/hunts/${hunt}${path}`, { token, personal: true, ...asking });
@@ -81,7 +85,7 @@ export async function readTeams(hunt) {
   const roster = {
     epoch: Infinity,
     complete: false,
-    people: /** @type {import("../shared/seen.js").Roster["people"]} */ ([]),
+    people: /** @type {(Team & { banned?: true, erased?: true })[]} */ ([]),
   };
   for (let pages = 0, after = ""; !roster.complete && pages < PAGES_MAX; pages++) {
     const page = await askAsOrganiser(hunt.hunt, `/players?limit=${ROSTER_MAX}${after}`);

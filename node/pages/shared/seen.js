@@ -4,15 +4,14 @@
  */
 import { storageName } from "./base.js";
 
-/** @typedef {import("../admin/day/roster.js").Roster} Roster */
-
 const KEY = storageName("cairn-seen");
 
 /**
  * The roster, with the latest `seen_ms` that this tab knows of each player in this run.
  *
+ * @template {{ player: string, seen_ms?: number }} Person
  * @param {{ hunt: string, first_epoch?: string }} hunt
- * @param {Roster} roster
+ * @param {{ epoch: number, complete: boolean, people: Person[] }} roster
  */
 export function withLastSeen({ hunt, first_epoch }, roster) {
   // A node that lags may still list the last run, whose teams can have the same ids.

@@ -16,7 +16,6 @@ import { language } from "../../shared/words.js";
  * @property {number} [rank]
  * @property {true} [banned]
  * @property {true} [erased]
- * @property {true} [own_name] They chose it themselves.
  * @property {string[]} [found] Not in a leaderboard's entry.
  * @property {string[]} [won]
  * @property {number} [joined_ms]

@@ -140,7 +140,7 @@ function TeamCard({ file, team: { player, name = player.slice(0, 4) }, card, wor
       <${TeamEmblem} ...${team} />
       <div>
         ${head()}
-        <h3 class=${name.length > 14 ? "long" : ""} dir="auto">${name}</h3>
+        <h3 class=${name.length > 22 ? "long" : name.length > 11 ? "" : "short"} dir="auto">${name}</h3>
       </div>
     </div>
     <div class="scan">
