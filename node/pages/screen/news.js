@@ -4,7 +4,7 @@ import { TeamEmblem, teamStyle } from "../shared/emblem.js";
 import { Icon } from "../shared/icons.js";
 import { namesOf, stationTitle } from "../shared/names.js";
 import { count } from "../shared/words.js";
-import { hasTeams, teamOf, w } from "./parts.js";
+import { hasTeams, nameClass, teamOf, w } from "./parts.js";
 
 /**
  * @typedef {import("./watch.js").View} View
@@ -40,7 +40,7 @@ export function Finds({ view, finds }) {
     html`<li key=${find.id} class=${find.type} style=${team && teamStyle(team)}>
       ${team ? html`<${TeamEmblem} ...${team} />` : html`<${Icon} name="flag" />`}
       <p>
-        <bdi class="name">${find.name || somebody(view)}</bdi>
+        <bdi class=${nameClass(find.name ?? "")}>${find.name || somebody(view)}</bdi>
         <small>${find.type === "won" ? w.hasWon(treasureName(view, find)) : treasureName(view, find)}</small>
       </p>
       ${find.points !== undefined && html`<span class="score">+${count(find.points)}</span>`}
