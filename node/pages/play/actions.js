@@ -3,6 +3,9 @@ import { storageName } from "../shared/base.js";
 import { sleep } from "../shared/cluster.js";
 import { placeOnMap } from "./map.js";
 import { distance, locate } from "../shared/position.js";
+import { isByPlace } from "./itinerary.js";
+import { countMoves, currentStation, go, goNext, isAt } from "./navigation.js";
+import { distanceTo, savedFor } from "./treasures.js";
 import { isAccepted, isWaiting } from "./rules.js";
 import {
   accuracyAdvice,
@@ -14,6 +17,7 @@ import {
   isMiss,
   onNews,
   say,
+  sayBriefly,
   sayResult,
   titleOfTreasure,
   view,
@@ -22,12 +26,15 @@ import {
 import { count } from "../shared/words.js";
 
 /** @typedef {import("./outbox.js").Reply} Reply */
+/** @typedef {import("./types").Open} Open */
 /** @typedef {import("../shared/position.js").Fix} Fix */
 
 /** A worse position would find a treasure by luck only, unless its radius is as large. */
 const USELESS_M = 500;
 /** For the result of a code alone, before the page fetches a position in case it needs one. */
 const CODE_ALONE_MS = 1500;
+/** How long the main button waits for a result. On a slow network the player can then go on. */
+const BUSY_MS = 2000;
 const CODE_KEY = storageName(`cairn-play-${hunt}-code`);
 
 /**
@@ -85,12 +92,11 @@ onNews(({ kind }) => kind === "forgotten" && placing !== undefined && releaseCod
 /**
  * Never rejects.
  *
- * @param {(fix: Fix) => void} onFix
  * @returns {Promise<{ fix: Fix, trouble?: undefined } | { fix?: undefined, trouble: string }>}
  */
-async function usablePosition(onFix) {
+async function usablePosition() {
   try {
-    const fix = await locate(onFix);
+    const fix = await locate(() => {});
     view.located = true;
     const radii = (game.page?.open ?? []).map(({ radius = 0 }) => radius);
     return fix.accuracy <= Math.max(USELESS_M, ...radii) ? { fix } : { trouble: accuracyAdvice(fix.accuracy) };
@@ -99,15 +105,45 @@ async function usablePosition(onFix) {
   }
 }
 
-/** The same, while the player watches. */
+/** @param {string} label of the main button, until the next message */
+function showBusy(label) {
+  say(label, true, true);
+  view.busy = label;
+  draw();
+}
+
+/** The same as usablePosition(), while the player watches. */
 async function findPosition() {
   view.locating = true;
-  say(words.locating);
-  const position = await usablePosition(({ accuracy }) =>
-    say(`${words.locating} ${words.accurateTo(count(Math.ceil(accuracy)))}`),
-  );
+  showBusy(words.locating);
+  const position = await usablePosition();
   view.locating = false;
   return position;
+}
+
+/** The value of countMoves() when the last action was queued. */
+let movesAtAction = 0;
+
+/**
+ * Changes the view after the first news of an action, unless the player has gone elsewhere meanwhile.
+ *
+ * @param {Reply} reply
+ * @returns {boolean} whether the view now shows the result
+ */
+function followReply(reply) {
+  if (movesAtAction !== countMoves()) return false;
+  if ("obstacle" in reply) {
+    const [current, mayLast] = [currentStation(), ["offline", "busy", "unavailable"].includes(reply.obstacle)];
+    if (isAt("code") || (isAt("station") && mayLast && current && savedFor(current))) goNext();
+    return false;
+  }
+  const { action, unplaced, rejection, result: { outcome, how, treasure: id } = {} } = reply.entry;
+  const isShown = isAccepted(reply.entry) && id !== undefined && how !== "skipped";
+  const mayRetype = (unplaced && outcome === "nothing") || rejection?.field?.endsWith(".code");
+  if (isShown) go({ name: "station", id }, isAt("station", "code"));
+  else if (how === "skipped") goNext();
+  else if (mayRetype && !isAt("code")) go({ name: "code", text: action.code });
+  return isShown;
 }
 
 /**
@@ -116,16 +152,18 @@ async function findPosition() {
  */
 function sayReply(reply, trouble) {
   const { outbox } = game;
+  const isShown = followReply(reply);
   if ("obstacle" in reply) {
-    const kept = outbox?.isVolatile() ? words.keptInMemory : words.kept[reply.obstacle];
-    if (outbox !== undefined) say(trouble === undefined ? kept : `${kept} ${trouble}`, trouble === undefined);
+    const isSafe = !outbox?.isVolatile();
+    const kept = isSafe ? words.kept[reply.obstacle] : words.keptInMemory;
+    const isPlain = isSafe && trouble === undefined;
+    // The notice of a lost signal says the same.
+    if (outbox !== undefined) sayBriefly(trouble ? `${kept} ${trouble}` : kept, isPlain, isPlain && !game.online);
     return;
   }
   const { entry } = reply;
-  const unplaced = entry.unplaced && entry.result?.outcome === "nothing";
-  if (unplaced || entry.rejection?.field?.endsWith(".code")) view.codeForm = entry.action.code;
-  if (unplaced && trouble !== undefined) say(`${describe(entry)} ${trouble}`);
-  else sayResult(entry);
+  if (entry.unplaced && entry.result?.outcome === "nothing" && trouble) say(`${describe(entry)} ${trouble}`);
+  else sayResult(entry, isShown);
   if (!document.hidden) outbox?.acknowledge([entry]);
 }
 
@@ -135,8 +173,12 @@ function sayReply(reply, trouble) {
  */
 async function submit(draft) {
   if (hasClosed()) return void say(words.closedNow);
+  movesAtAction = countMoves();
+  showBusy(words.sending);
+  const { said } = view;
+  setTimeout(() => view.said === said && say(words.sending, true), BUSY_MS);
   const id = await game.submit(draft);
-  if (game.isIn()) say(id === undefined ? words.queueFull : words.sending);
+  if (id === undefined && game.isIn()) say(words.queueFull);
   return id;
 }
 
@@ -147,21 +189,6 @@ async function submit(draft) {
 export async function claim(draft, trouble) {
   const id = await submit(draft);
   if (id !== undefined) sayReply(await game.follow(id), trouble);
-}
-
-/** @param {import("./game.js").Open} open */
-export const isByPlace = (open) => !open.by_code && !open.by_answer && !open.photo;
-
-/**
- * How far a claim is from a treasure that is found by its place alone. NaN for any other, or if either place is unknown.
- *
- * @param {import("./rules.js").Place} place
- * @param {import("./game.js").Open} open
- */
-export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
-  if (!isByPlace(open)) return NaN;
-  if (lat === undefined) return Math.hypot(x - Number(open.x), y - Number(open.y));
-  return distance({ lat, lon }, { lat: Number(open.lat), lon: Number(open.lon) });
 }
 
 /**
@@ -178,17 +205,33 @@ function describeDistance(fix) {
   return words.stillAway(count(Math.round(gaps[0].metres)), titleOfTreasure(gaps[0].open.id));
 }
 
-export async function claimHere() {
+/** @param {Open} [open] Whether a claim is for a shown place follows from its position. */
+const stationIfHidden = (open) => (open?.radius === undefined ? open?.id : undefined);
+
+/** @param {Open} [open] the station in view. The claim finds any open place. */
+export async function claimHere(open) {
   const { fix, trouble } = await findPosition();
-  if (fix === undefined) say(trouble);
-  else await claim({ action: { lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy }, describeDistance(fix));
+  if (fix === undefined) return say(trouble);
+  const { lat, lon, accuracy } = fix;
+  await claim({ action: { lat, lon }, accuracy, station: stationIfHidden(open) }, describeDistance(fix));
 }
 
-/** @param {string} code */
-async function claimCodeWithPosition(code) {
+/** @param {Open} [open] the station in view. Without a marker on the plan, the claim is for its pin. */
+export async function searchHere(open) {
+  const { x, y } = view.marker ?? open ?? {};
+  if (x === undefined) return sayBriefly(words.tapFirst, true);
+  view.marker = undefined;
+  await claim({ action: { x, y }, station: stationIfHidden(open) });
+}
+
+/**
+ * @param {string} code
+ * @param {string} [station]
+ */
+async function claimCodeWithPosition(code, station) {
   const { fix, trouble } = await holdCodeUntil(code, findPosition());
-  if (fix === undefined) await claim({ action: { code }, unplaced: true }, trouble);
-  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy });
+  if (fix === undefined) await claim({ action: { code }, unplaced: true, station }, trouble);
+  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy, station });
 }
 
 /** @param {Reply} reply to a code without a position */
@@ -200,25 +243,27 @@ function mayNeedPosition(reply) {
  * For a code that may or may not need a position: it is sent alone at once, and with a position if that finds nothing.
  *
  * @param {string} code
+ * @param {string} [station]
  */
-async function claimCodeAloneFirst(code) {
+async function claimCodeAloneFirst(code, station) {
   const { outbox } = game;
-  const id = await submit({ action: { code }, unplaced: true });
+  const id = await submit({ action: { code }, unplaced: true, station });
   if (id === undefined || outbox === undefined) return;
   const first = game.follow(id);
   const prompt = await Promise.race([first, sleep(CODE_ALONE_MS)]);
   if (prompt !== undefined && !mayNeedPosition(prompt)) return sayReply(prompt);
-  const placed = usablePosition(() => {}).then(async ({ fix, trouble }) => {
+  const placed = usablePosition().then(async ({ fix, trouble }) => {
     if (fix !== undefined) await outbox.queue.addPlace(id, { lat: fix.lat, lon: fix.lon }, fix.accuracy);
     return trouble;
   });
   const reply = await first;
   if (!mayNeedPosition(reply)) return sayReply(reply);
   if ("entry" in reply) {
-    say(words.locating);
+    showBusy(words.locating);
     const trouble = await placed;
     return sayReply(trouble === undefined ? await game.follow(id) : reply, trouble);
   }
+  followReply(reply);
   say(words.addingPosition, true);
   const trouble = await placed;
   if (view.said.text === words.addingPosition) sayReply(reply, trouble);
@@ -231,26 +276,33 @@ function knowsEnoughForCode() {
   return info !== undefined && (page !== undefined || info.plane !== "flat" || !info.placed_codes);
 }
 
-/** @param {string} code */
-export async function claimCode(code) {
-  view.codeForm = undefined;
+/**
+ * @param {string} code
+ * @param {Open} [open] the station at which it was typed
+ */
+export async function claimCode(code, open) {
   if (!game.isIn() || !knowsEnoughForCode()) {
     holdCode(code);
     return draw();
   }
   holdCode("");
-  const coded = (game.page?.open ?? []).filter((open) => open.by_code);
-  if (game.info?.plane !== "geo") return claim({ action: { code, ...(await holdCodeUntil(code, placeOnMap(coded))) } });
-  if (game.info.placed_codes === false) return claim({ action: { code } });
+  const coded = (game.page?.open ?? []).filter((one) => one.by_code);
+  // On a route, a scanned card is most likely the current station's.
+  const station = (open ?? coded.find(({ id, step }) => step && id === currentStation()?.id))?.id;
+  if (game.info?.plane !== "geo") {
+    const place = await holdCodeUntil(code, placeOnMap(open ? [open] : coded));
+    return claim({ action: { code, ...place }, station });
+  }
+  if (game.info.placed_codes === false) return claim({ action: { code }, station });
   // The list may be out of date, so it decides only the order of the attempts.
-  const allPlaced = coded.length > 0 && !coded.some((open) => open.placeless);
-  return allPlaced ? claimCodeWithPosition(code) : claimCodeAloneFirst(code);
+  const allPlaced = coded.length > 0 && !coded.some((one) => one.placeless);
+  return (allPlaced ? claimCodeWithPosition : claimCodeAloneFirst)(code, station);
 }
 
 /**
  * The place to send with an answer or a photo. One at the wrong place is a miss, so none is sent from far away.
  *
- * @param {import("./game.js").Open} open
+ * @param {Open} open
  * @returns {Promise<{ place?: import("./rules.js").Place, accuracy?: number, trouble?: string, metres?: number }>}
  */
 export async function placeOfAnswer(open) {
@@ -272,9 +324,9 @@ export function describeKeptAnswer() {
 }
 
 /**
- * The question's own form reports a miss, since the keyboard may cover the page's message.
+ * The question's own form reports a miss, beside the answer.
  *
- * @param {import("./game.js").Open} open
+ * @param {Open} open
  * @param {string} answer
  * @returns {Promise<string>} why it was not queued, or ""
  */
@@ -287,12 +339,16 @@ export async function claimAnswer(open, answer) {
   // Each copy would use up one of the hunt's attempts.
   const { outbox } = game;
   const same = outbox?.waiting().find((one) => JSON.stringify(one.action) === JSON.stringify(action));
+  movesAtAction = countMoves();
   const id = same?.id ?? (await game.submit({ action, accuracy }));
   if (id === undefined) return words.queueFull;
   const reply = await game.follow(id);
-  view.unfolded.delete(open.id);
-  if ("obstacle" in reply) say(describeKeptAnswer());
-  else if (isMiss(reply.entry) && !isAccepted(reply.entry)) await outbox?.acknowledge([reply.entry]);
+  if ("obstacle" in reply) {
+    followReply(reply);
+    const isSafe = !outbox?.isVolatile();
+    sayBriefly(describeKeptAnswer(), isSafe, isSafe && (!game.online || movesAtAction === countMoves()));
+  } else if (isMiss(reply.entry) && !isAccepted(reply.entry) && movesAtAction === countMoves())
+    await outbox?.acknowledge([reply.entry]);
   else sayReply(reply);
   return "";
 }

@@ -1,16 +1,21 @@
 /** The views of /play about who is playing: joining, and a token that no longer works. */
 import { BASE_PATH } from "../shared/base.js";
-import { Problem, Silence } from "../shared/cluster.js";
+import { ask, Problem, Silence } from "../shared/cluster.js";
+import { Languages } from "../shared/languages.js";
 import { heldCode } from "./actions.js";
-import { Greeting } from "./greetings.js";
+import { CodeInput } from "./code.js";
+import { MainButton, Note, View } from "./dock.js";
 import { isBusy } from "./identity.js";
-import { Dropped, Notices } from "./notices.js";
-import { CodeInput, Link } from "./question.js";
-import { game, isTeam, look, phase, say, view, wording, words } from "./session.js";
-import { html, useState } from "../vendor/preact.js";
+import { Greeting } from "./lobby.js";
+import { Schedule } from "./schedule.js";
+import { game, hunt, isTeam, look, phase, say, view, wording, words } from "./session.js";
+import { Link } from "./station.js";
+import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
-// The pages of earlier releases import these from here.
-export { CodeInput, Greeting };
+/** @typedef {import("../vendor/preact.js").Children} Children */
+
+/** A warning is not worth a longer wait. */
+const NAME_CHECK_MS = 3000;
 
 /** Only iOS has this member. */
 const isHomeScreenApp = /** @type {{ standalone?: boolean }} */ (navigator).standalone === true;
@@ -32,28 +37,69 @@ export function describeFailure(error) {
 
 const knowsJoinCode = () => game.info?.join_code !== undefined || view.joinCode !== "";
 
-function JoinForm() {
+/** @param {{ action?: Children, children: Children }} props The frame of these views, which ends with the languages. */
+function Gate({ action, children }) {
+  const onChange = (/** @type {boolean} */ loaded) => say(loaded ? "" : words.noLanguage);
+  return html`<${View} kind="entrance" side=${false} action=${action}
+    >${children}<${Languages} onChange=${onChange}
+  /><//>`;
+}
+
+/**
+ * Whether another player has the name. Rejects only for a wrong code, so that it is not tried twice.
+ *
+ * @param {string} name
+ * @param {string} code
+ */
+async function isNameTaken(name, code) {
+  try {
+    const asking = { method: "POST", json: { name, code }, patienceMs: NAME_CHECK_MS };
+    return (await ask(`/v1/hunts/${hunt}/name-check`, asking)).taken === true;
+  } catch (error) {
+    if (error instanceof Problem && error.code === "wrong_code") throw error;
+    return false;
+  }
+}
+
+/** @param {{ before?: Children, children?: Children }} props shown above and below the form */
+function JoinView({ before, children }) {
   const [trouble, setTrouble] = useState(view.joinFailure);
   const [asking, setAsking] = useState(false);
+  const [taken, setTaken] = useState("");
+  const alert = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => void (trouble && alert.current?.scrollIntoView({ block: "nearest" })), [trouble]);
   const publicCode = game.info?.join_code;
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const form = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const [name, code] = [
+      String(form.get("name")).trim(),
+      publicCode ?? String(form.get("code") ?? view.joinCode).trim(),
+    ];
+    if (asking) return;
     setAsking(true);
     setTrouble("");
     try {
-      await game.join(String(form.get("name")).trim(), publicCode ?? String(form.get("code")).trim());
+      // With a key, the name may be the player's own, from a join whose response was lost.
+      const mustWarn = name !== taken && game.me.key === undefined && (await isNameTaken(name, code));
+      if (mustWarn) setTrouble(`${words.nameTaken(name)} ${wording().playingAlready}`);
+      else await game.join(name, code);
+      setTaken(mustWarn ? name : "");
     } catch (error) {
-      setTrouble(describeFailure(error));
+      const failure = describeFailure(error);
+      if (failure === words.wrongCode) view.isCodeWrong = true;
+      setTrouble(failure);
       if (publicCode !== undefined) game.refresh(); // the organiser may have replaced it
     }
     setAsking(false);
   };
+  const asksForCode = publicCode === undefined && (view.joinCode === "" || view.isCodeWrong);
+  const label = asking ? words.joining : taken ? words.joinAnyway : words.start;
   // `maxlength` counts UTF-16 units and would cut an emoji in half, so the server judges the lengths.
-  return html`<section class="join card">
-    <form onSubmit=${onSubmit}>
-      <h2>${words.join}</h2>
-      <p>${knowsJoinCode() ? wording().joinIntroWithCode : wording().joinIntro}</p>
+  return html`<${Gate} action=${html`<${MainButton} form="join" label=${label} busy=${asking} />`}>
+    <h2 tabindex="-1">${words.join}</h2>
+    ${before}
+    <form id="join" class="join" onSubmit=${onSubmit}>
       <label
         >${wording().name}<input
           name="name"
@@ -61,18 +107,17 @@ function JoinForm() {
           dir="auto"
           autocomplete="nickname"
           defaultValue=${game.me.name ?? ""}
+          onInput=${() => setTaken("")}
       /></label>
-      ${
-        publicCode === undefined &&
-        html`<label>
-          ${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} />
-        </label>`
-      }
-      <p role="alert">${trouble}</p>
-      <button class="main" disabled=${asking}>${asking ? words.joining : words.start}</button>
-      <${Link} url=${look().privacy} label=${() => words.privacy} />
+      ${asksForCode && html`<label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>`}
+      <p class="feedback" role="alert" ref=${alert}>${trouble}</p>
+      <p class="quiet small">
+        ${asksForCode ? wording().joinIntro : wording().joinIntroWithCode}
+        <${Link} url=${look().privacy} label=${() => words.privacy} />
+      </p>
     </form>
-  </section>`;
+    ${children}
+  <//>`;
 }
 
 /** On an iPhone, a page on the home screen has storage of its own, and links open in Safari instead. */
@@ -84,7 +129,7 @@ function PasteLink() {
     if (fragment === undefined) say(words.brokenLink);
     else location.hash = fragment;
   };
-  return html`<section class="card">
+  return html`<section>
     <form onSubmit=${onSubmit}>
       <p>${words.pasteIntro(isTeam() ? words.addPhone : words.transfer)}</p>
       <label>${isTeam() ? words.teamLink : words.transferLink}<input name="link" required autocomplete="off" /></label>
@@ -97,43 +142,33 @@ function PasteLink() {
 function PlayingAlready() {
   const code = heldCode();
   if (code === "") return html`<p class="quiet">${wording().playingAlready}</p>`;
-  return html`<div class="notice">
-    <p>${words.playingAlreadyCode}</p>
-    <p class="code">${code}</p>
-  </div>`;
-}
-
-/** Why the last link was not accepted. */
-const Said = () => view.said.text !== "" && html`<p class="notice alarm" role="alert">${view.said.text}</p>`;
-
-function ScanCard() {
-  return html`<section class="lobby card">
-    <h2>${words.scanCard}</h2>
-    <p>${words.scanCardHow}</p>
-    <a class="button" href="${BASE_PATH}/">${words.typeCard}</a>
-  </section>`;
+  return html`<${Note} icon="code"
+    ><p>${words.playingAlreadyCode}</p>
+    <p class="code">${code}</p><//
+  >`;
 }
 
 export function Replaced() {
   const waiting = game.outbox?.waiting().length ?? 0;
   // A team that came by its card is on the organiser's list. Joining again would add a second one.
   const mayJoin = !game.info?.join_closed && !(isTeam() && game.me.key === undefined);
-  return html`<main>
-    <p class="notice alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}</p>
-    ${view.said.text === words.oldCard && html`<${Said} />`}
-    ${waiting > 0 && html`<p class="next">${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
-    ${mayJoin && html`<p class="next"><button onClick=${() => game.forget()}>${wording().joinAnew}</button></p>`}
-  </main>`;
+  return html`<${Gate}>
+    <${Note} icon="warning" tone="alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}<//>
+    ${waiting > 0 && html`<p>${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
+    ${mayJoin && html`<button onClick=${() => game.forget()}>${wording().joinAnew}</button>`}
+  <//>`;
 }
 
 /** The player may have been erased as well, which the page cannot tell. So it is their choice. */
 export function Restored() {
-  return html`<main>
-    <p class="notice">${words.restored}</p>
-    <${JoinForm} />
-    <p class="next"><button onClick=${() => game.forget()}>${words.forgetMe}</button></p>
-  </main>`;
+  return html`<${JoinView} before=${html`<${Note} icon="message">${words.restored}<//>`}>
+    <button onClick=${() => game.forget()}>${words.forgetMe}</button>
+  <//>`;
 }
+
+/** @param {{ text: string, isAlarm?: boolean }} props A view that says one thing. */
+export const Statement = ({ text, isAlarm }) =>
+  html`<${Gate}><${Note} icon=${isAlarm ? "warning" : "clock"} tone=${isAlarm ? "alarm" : "calm"}>${text}<//><//>`;
 
 export function Entrance() {
   const { info, me } = game;
@@ -145,18 +180,20 @@ export function Entrance() {
   const scanned = heldCode() !== "";
   // Whoever has scanned a card but cannot join with it is probably a player in the wrong browser.
   const strayed = scanned && !(mayTry && knowsJoinCode());
-  const greeting = html`<${Greeting} text=${over ? look().farewell : look().welcome} />`;
+  const before = html`${me.gone && html`<${Note} icon="message" role="alert">${me.reset ? wording().reset : words.gone}<//>`}
+  ${isHomeScreenApp && html`<${PasteLink} />`} ${obstacle && !byCard && html`<${Note} icon="lock">${obstacle}<//>`}
+  ${
+    byCard &&
+    html`<h2>${words.scanCard}</h2>
+      <p>${words.scanCardHow}</p>
+      <a class="button" href="${BASE_PATH}/">${words.typeCard}</a>`
+  }
+  ${strayed && !over && html`<${PlayingAlready} />`}`;
   const already = html`<details class="already">
     <summary>${wording().playingAlreadyLink}</summary>
     <${PlayingAlready} />
   </details>`;
-  return html`<main>
-    ${me.gone && html`<p class="notice" role="status">${me.reset ? wording().reset : words.gone}</p>`}
-    <${Dropped} />
-    <${Notices} />
-    ${!scanned && greeting} <${Said} />
-    ${isHomeScreenApp && html`<${PasteLink} />`} ${obstacle && !byCard && html`<p class="notice">${obstacle}</p>`}
-    ${byCard && html`<${ScanCard} />`} ${strayed && !over && html`<${PlayingAlready} />`}
-    ${mayTry && html`<${JoinForm} />`} ${!strayed && !over && (scanned || !me.gone) && already} ${scanned && greeting}
-  </main>`;
+  const after = html`<${Schedule} /><${Greeting} text=${over ? look().farewell : look().welcome} />
+    ${!strayed && !over && (scanned || !me.gone) && already}`;
+  return mayTry ? html`<${JoinView} before=${before}>${after}<//>` : html`<${Gate}>${before}${after}<//>`;
 }

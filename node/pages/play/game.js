@@ -72,6 +72,8 @@ export class Game {
     this.proof = undefined;
     /** Treasures whose winners are not known yet, as far as this phone's claims go. */
     this.undecided = new Set();
+    /** How many finds this phone has added to `page`, and how many of them the last poll knew of. */
+    this.finds = { added: 0, polled: 0 };
     this.online = true;
     this.unknown = false; // there is no such hunt
     /** @type {import("./rules.js").Access} */
@@ -126,23 +128,35 @@ export class Game {
     return this.about("titles", id) ?? open?.title ?? this.requestsFor(id).at(-1)?.title;
   }
 
-  /**
-   * This phone's answers and requests for a treasure. A team that is kept for the next run keeps its queue.
-   *
-   * @param {string} id
-   */
-  requestsFor(id) {
+  /** This phone's actions in this run. A team that is kept for the next run keeps its queue. */
+  ownEntries() {
     const present = runOf(this.me.token);
-    return this.outbox?.entries.filter(({ action, run = present }) => action.treasure === id && run === present) ?? [];
+    return this.outbox?.entries.filter(({ run = present }) => run === present) ?? [];
+  }
+
+  /** @param {string} id of a treasure that they name */
+  requestsFor(id) {
+    return this.ownEntries().filter(({ action }) => action.treasure === id);
+  }
+
+  /** @param {string} [id] of a treasure. Whether a claim for it was accepted. */
+  holds(id = "") {
+    const { page } = this;
+    return page !== undefined && [page.found, page.pending, page.won, page.lost].some((ids) => ids.includes(id));
+  }
+
+  /** Whether a poll is about to bring the treasures that a find has opened. */
+  awaitsPage() {
+    return this.finds.polled < this.finds.added && this.online && this.failedLooks === 0;
   }
 
   /**
    * What the player's page says of a treasure that was claimed.
    *
-   * @template {"titles" | "how" | "after"} K
+   * @template {"titles" | "how" | "after" | "points"} K
    * @param {K} member
    * @param {string} id it may be "constructor"
-   * @returns {(K extends "how" ? import("./rules.js").How : string) | undefined}
+   * @returns {NonNullable<Page[K]>[string] | undefined}
    */
   about(member, id) {
     const all = /** @type {any} */ (this.page?.[member] ?? {});
@@ -293,7 +307,8 @@ export class Game {
   }
 
   clearCache() {
-    for (const what of ["page", "around", "places", "unread", "scans"]) writeLocal(this.hunt, what, undefined);
+    for (const what of ["page", "around", "places", "unread", "scans", "station", "seen"])
+      writeLocal(this.hunt, what, undefined);
   }
 
   /** Storage that cannot be opened must not keep anyone from joining. */
@@ -371,10 +386,6 @@ export class Game {
 
   /** @param {Entry[]} ended */
   take(ended) {
-    for (const answered of ended.filter((one) => isAccepted(one) || one.result?.outcome === "already")) {
-      const { treasure, answer } = answered.action;
-      if (treasure !== undefined && answer !== undefined) this.tell({ kind: "verdict", treasure, answered });
-    }
     for (const entry of ended.filter(isAccepted)) {
       const { result = { outcome: "" } } = entry;
       const { outcome, how, treasure = "", points = 0 } = result;
@@ -392,15 +403,17 @@ export class Game {
    *
    * @param {import("./rules.js").Result} result of an accepted claim
    */
-  addFind({ outcome, how, treasure = "", score }) {
+  addFind({ outcome, how, treasure = "", score, points }) {
     const { page } = this;
     const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
-    if (page === undefined || [page.found, page.pending, page.won, page.lost].flat().includes(treasure)) return;
+    if (page === undefined || this.holds(treasure)) return;
+    this.finds.added++;
     const title = this.titleOf(treasure);
     this.page = {
       ...page,
       titles: { ...page.titles, ...(title !== undefined && { [treasure]: title }) },
       how: { ...page.how, ...(how !== undefined && { [treasure]: how }) },
+      points: { ...page.points, ...(outcome === "found" && points && { [treasure]: points }) },
       remaining: page.remaining && page.remaining - 1,
       score: score ?? page.score,
       open: page.open.filter(({ id }) => id !== treasure),
@@ -498,7 +511,7 @@ export class Game {
   }
 
   async lookAtMe() {
-    const { token } = this.me;
+    const [{ token }, { added }] = [this.me, this.finds];
     let polled;
     try {
       polled = await poll(this.hunt, this.me);
@@ -512,6 +525,9 @@ export class Game {
     const { info, neighbours: around = this.around, ...page } = polled;
     await this.lookAtHunt(info);
     if (this.followOtherTabs() || token !== this.me.token) return;
+    // This page may be older than a find, whose station it would show as open again.
+    if (added !== this.finds.added) return this.refresh();
+    this.finds.polled = added;
     const instance = this.info?.instance ?? this.me.instance;
     if (instance !== (this.me.instance ?? instance)) {
       // The organiser has given the player the same id in the hunt that replaced theirs.

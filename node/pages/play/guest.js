@@ -67,6 +67,6 @@ export function ChangeName() {
   const [open, setOpen] = useState(false);
   // A name that the organiser has removed stays removed.
   if (!game.me.guest || game.me.name === undefined || game.info?.join_rename === false) return null;
-  const button = html`<button class="plain change-name" onClick=${() => setOpen(true)}>${words.changeName}</button>`;
+  const button = html`<button class="change-name" onClick=${() => setOpen(true)}>${words.changeName}</button>`;
   return html`${phase() !== "over" && button} ${open && html`<${NameDialog} close=${() => setOpen(false)} />`}`;
 }

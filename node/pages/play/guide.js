@@ -1,11 +1,14 @@
 /** Distance and direction from the player to one place or search area, with the phone's compass if it has one. */
 import { bearing, positive } from "../shared/map-places.js";
-import { lengthOf, mapWords } from "../shared/map.js";
 import { distance } from "../shared/position.js";
+import { count, wordsOf } from "../shared/words.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 
-/** @typedef {import("../shared/map-canvas.js").Mark} Mark */
 /** @typedef {import("../shared/map-places.js").Geo} Geo */
+/** @typedef {Pick<import("../shared/map-canvas.js").Mark, "kind" | "at" | "radius">} Target */
+
+/** @type {typeof import("../shared/words/map-en.js").default} */
+const mapWords = wordsOf("map");
 
 const COMPASS_EVENTS = ["deviceorientationabsolute", "deviceorientation"];
 /** Finer than a phone's compass, and spares redraws. */
@@ -43,7 +46,7 @@ function useCompass() {
 
 /**
  * @param {Geo} fix
- * @param {Mark} target
+ * @param {Target} target
  */
 export const metresTo = (fix, target) => distance(fix, /** @type {Geo} */ (target.at));
 
@@ -53,36 +56,41 @@ export const metresTo = (fix, target) => distance(fix, /** @type {Geo} */ (targe
  */
 const sector = (names, degrees) => names[Math.round((positive(degrees) * names.length) / 360) % names.length];
 
-/** @param {{ fix: Geo, target: Mark }} props */
+/** @param {number} metres */
+export const formatLength = (metres) =>
+  metres < 1000 ? `${count(Math.round(metres))} m` : `${count(Math.round(metres / 100) / 10)} km`;
+
+/** @param {{ turn?: number, hasRing?: boolean, state?: string }} props The ring marks north, for a phone without a compass. */
+function Arrow({ turn = 0, hasRing, state = "" }) {
+  const shape = state === "has-arrived" ? "M18 52l10-10 15 15 30-32 10 10-40 42z" : "M50 8l32 40H62v42H38V48H18z";
+  return html`<svg class="arrow ${state}" viewBox="0 0 100 100" aria-hidden="true">
+    ${hasRing && html`<circle cx="50" cy="50" r="44" /><text x="50" y="10">${mapWords.north}</text>`}
+    <path d=${shape} style=${{ transform: `rotate(${Math.round(turn)}deg) scale(${hasRing ? 0.68 : 1})` }} />
+  </svg>`;
+}
+
+/** @param {{ fix: Geo, target: Target }} props */
 function Direction({ fix, target }) {
   const { heading, ask } = useCompass();
   const metres = metresTo(fix, target);
   if (metres <= target.radius)
-    return html`<p class="guide-way">${target.kind === "area" ? mapWords.inArea : mapWords.atPlace}</p>`;
+    return html`<${Arrow} state="has-arrived" />
+      <p class="guide-way"><span>${target.kind === "area" ? mapWords.inArea : mapWords.atPlace}</span></p>`;
   const towards = bearing(fix, /** @type {Geo} */ (target.at));
   const turn = towards - (heading ?? 0);
   // The centre of a search area is not the treasure, so the distance is to its edge.
-  const length = lengthOf(target.kind === "area" ? Math.max(1, metres - target.radius) : metres);
-  const parts = [`${length} ${sector(mapWords.bearings, towards)}`];
-  if (heading !== undefined) parts.push(sector(mapWords.turns, turn));
-  return html`<p class="guide-way">
-      <svg viewBox="0 0 24 24" aria-hidden="true" style=${{ transform: `rotate(${Math.round(turn)}deg)` }}>
-        <path d="M12 2l8 19-8-4.5L4 21z" />
-      </svg>
-      ${parts.join(", ")}
-    </p>
+  const length = formatLength(target.kind === "area" ? Math.max(1, metres - target.radius) : metres);
+  const parts = [sector(mapWords.bearings, towards), ...(heading === undefined ? [] : [sector(mapWords.turns, turn)])];
+  return html`<${Arrow} turn=${turn} hasRing=${heading === undefined} />
+    <p class="guide-way"><b class="number">${length}</b> <span>${parts.join(", ")}</span></p>
     ${ask && html`<button class="plain" onClick=${ask}>${mapWords.useCompass}</button>`}`;
 }
 
-/** @param {{ targets: Mark[], target: Mark, choose: (id: string) => void, fix?: Geo, ask?: () => void }} props */
-export function Guide({ targets, target, choose, fix, ask }) {
-  const onChange = (/** @type {Event} */ event) => choose(/** @type {HTMLSelectElement} */ (event.target).value);
+/** @param {{ target: Target, fix?: Geo, ask?: () => void }} props `ask` asks for the phone's position */
+export function Guide({ target, fix, ask }) {
+  if (fix) return html`<div class="guide"><${Direction} fix=${fix} target=${target} /></div>`;
   return html`<div class="guide">
-    <select aria-label=${mapWords.target} value=${target.id} onChange=${onChange} dir="auto">
-      ${targets.map(({ id, label }) => html`<option key=${id} value=${id} label=${label}></option>`)}
-    </select>
-    ${fix && html`<${Direction} fix=${fix} target=${target} />`}
-    ${!fix && ask && html`<button class="plain" onClick=${ask}>${mapWords.showWay}</button>`}
-    ${!fix && !ask && isSecureContext && html`<p class="guide-way quiet">${mapWords.noPosition}</p>`}
+    <${Arrow} state="is-unknown" />
+    ${ask ? html`<button onClick=${ask}>${mapWords.showWay}</button>` : isSecureContext && html`<p class="guide-way quiet">${mapWords.noPosition}</p>`}
   </div>`;
 }

@@ -1,8 +1,9 @@
-/** The help on a treasure's card: tips on request, and skipping. */
+/** The help at a station: tips on request, and skipping. */
 import { claim } from "./actions.js";
-import { keepFocus } from "./question.js";
+import { Icon } from "../shared/icons.js";
 import { isWaiting } from "./rules.js";
 import { authored, game, isTip, words } from "./session.js";
+import { savedFor } from "./treasures.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
 /** @typedef {import("./game.js").Open} Open */
@@ -10,7 +11,7 @@ import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 /** @param {Open} open */
 export const isSkipping = (open) => game.requestsFor(open.id).some((entry) => entry.action.skip && isWaiting(entry));
 
-/** @param {{ question: string, label: string, confirm: (event: Event) => void, cancel: () => void }} props */
+/** @param {{ question: string, label: string, confirm: () => void, cancel: () => void }} props */
 function Confirmation({ question, label, confirm, cancel }) {
   const group = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
@@ -33,19 +34,26 @@ function TipButton({ open, tip, cost, onClick }) {
     .requestsFor(open.id)
     .some((entry) => entry.action.tip === tip && (isWaiting(entry) || isTip(entry)));
   const label = !game.online ? words.tipOffline : coming ? words.loading : words.showTip(cost);
-  return html`<button class="plain" disabled=${coming || !game.online} onClick=${onClick}>${label}</button>`;
+  return html`<button class="plain" disabled=${coming || !game.online} onClick=${onClick}>
+    <${Icon} name="tip" />${label}
+  </button>`;
 }
 
 /** @param {{ open: Open }} props */
 export function Tips({ open }) {
   const taken = (open.tips ?? []).filter(({ text }) => text !== undefined);
+  const latest = useRef(/** @type {HTMLElement | null} */ (null));
+  const known = useRef(taken.length);
+  useLayoutEffect(() => {
+    if (taken.length > known.current) latest.current?.scrollIntoView({ block: "nearest" });
+  }, [taken.length]);
   if (open.tips === undefined) return null;
-  return html`<div class="tips" aria-live="polite">
+  return html`<div class="tips" aria-live="polite" ref=${latest}>
     ${taken.map(({ text }, at) => html`<p key=${at}><b>${words.tip(at + 1)}</b> <span ...${authored()}>${text}</span></p>`)}
   </div>`;
 }
 
-/** @param {{ id: string }} props a closed treasure. It may have closed before its card could show a tip. */
+/** @param {{ id: string }} props a closed treasure. It may have closed before its view could show a tip. */
 export function PaidTips({ id }) {
   const { tips = {} } = game.page ?? {};
   return (Object.hasOwn(tips, id) ? tips[id] : []).map(
@@ -54,8 +62,8 @@ export function PaidTips({ id }) {
   );
 }
 
-/** @param {{ open: Open }} props */
-export function Help({ open }) {
+/** @param {{ open: Open, children?: unknown }} props `children` are further links */
+export function Help({ open, children }) {
   // A tip is asked about by its number, so that the player does not buy the next one if a team-mate was faster.
   const [asking, setAsking] = useState(/** @type {number | "skip" | undefined} */ (undefined));
   const { id: treasure, tips = [] } = open;
@@ -66,21 +74,21 @@ export function Help({ open }) {
     cancel();
     claim({ action: { treasure, tip } });
   };
-  const skip = async (/** @type {Event} */ { currentTarget }) => {
+  const skip = () => {
     cancel();
-    await claim({ action: { treasure, skip: true } });
-    keepFocus(/** @type {Element} */ (currentTarget));
+    claim({ action: { treasure, skip: true } });
   };
   if (isSkipping(open)) return html`<p class="feedback">${words.skipKept}</p>`;
-  if (tip === 0 && !open.skip) return null;
   const onTip = cost > 0 ? () => setAsking(tip) : takeTip;
   const asked =
     asking === "skip"
       ? { question: words.askSkip, label: words.doSkip, confirm: skip }
       : asking === tip && game.online && { question: words.askTip(cost), label: words.doTip, confirm: takeTip };
+  // A locked station takes no request, and a waiting photo closes it.
+  const mayAsk = open.reactions_missing === undefined && !(open.photo && savedFor(open));
   return html`<div class="help">
-      ${tip > 0 && html`<${TipButton} open=${open} tip=${tip} cost=${cost} onClick=${onTip} />`}
-      ${open.skip && html`<button class="plain" onClick=${() => setAsking("skip")}>${words.skip}</button>`}
+      ${children} ${mayAsk && tip > 0 && html`<${TipButton} open=${open} tip=${tip} cost=${cost} onClick=${onTip} />`}
+      ${mayAsk && open.skip && html`<button class="plain" onClick=${() => setAsking("skip")}>${words.skip}</button>`}
     </div>
     ${asked && html`<${Confirmation} key=${asking} ...${asked} cancel=${cancel} />`}`;
 }

@@ -1,10 +1,11 @@
 /** /play as an app: the service worker that opens it without a network, and the manifest for the home screen. */
 import { BASE_PATH } from "../shared/base.js";
 import { loadPicture } from "../shared/picture-store.js";
-import { useEffect, useState } from "../vendor/preact.js";
 import { language } from "../shared/words.js";
-import { hasMap } from "./map.js";
-import { game, hasPhotos, hunt, textOf, view } from "./session.js";
+import { hasBackground } from "./map.js";
+import { parts } from "./on-demand.js";
+import { draw, game, hasPhotos, hunt, onNews, textOf } from "./session.js";
+import { findable } from "./treasures.js";
 
 /** What the service worker was last asked to keep. */
 let asked = "";
@@ -18,43 +19,51 @@ export async function keepOffline() {
   );
   // A first visit has enough to load, so the result's screen waits for the first find.
   const finale = Boolean(game.me.ending || page?.found.length || page?.won.length);
-  const parts = { language, map: hasMap(), qr, guest: game.me.guest, finale, photos: hasPhotos() };
-  if (JSON.stringify(parts) === asked) return;
-  asked = JSON.stringify(parts);
+  const wanted = { language, map: hasBackground(), qr, finale, photos: hasPhotos() };
+  if (JSON.stringify(wanted) === asked) return;
+  asked = JSON.stringify(wanted);
   try {
     const { installing, waiting, active } = await navigator.serviceWorker.register(
       `${BASE_PATH}/pages/play-worker.js`,
       { scope: `${BASE_PATH}/play/` },
     );
-    (installing ?? waiting ?? active)?.postMessage(parts);
+    (installing ?? waiting ?? active)?.postMessage(wanted);
   } catch {
     // Without HTTPS there is none.
   }
 }
 
-/**
- * Stores the treasures' pictures, including those that no card shows yet. They load one at a time, so that claims get
- * through, and missing ones are tried again after each poll.
- *
- * @param {import("./game.js").Open[]} open
- * @returns {boolean} whether the phone has them all, and the page itself where the browser can keep it
- */
-export function useReadyOffline(open) {
-  const [stored, setStored] = useState(/** @type {string[]} */ ([]));
-  const [hasPage, setHasPage] = useState(!navigator.serviceWorker);
-  const missing = open
+/** @type {Set<string>} the pictures that the phone has */
+const stored = new Set();
+onNews(({ kind }) => kind === "forgotten" && stored.clear());
+/** @type {unknown} the player's page whose pictures are being stored */
+let storing;
+let hasPage = !navigator.serviceWorker;
+navigator.serviceWorker?.ready.then(() => {
+  hasPage = true;
+  draw();
+});
+
+const missingPictures = () =>
+  findable()
     .flatMap(({ display }) => textOf(display?.picture) ?? [])
-    .filter((file) => !stored.includes(file));
-  useEffect(() => void navigator.serviceWorker?.ready.then(() => setHasPage(true)), []);
-  useEffect(() => {
-    let isCurrent = true;
-    (async () => {
-      for (const file of missing) if (isCurrent && (await loadPicture(hunt, file))) setStored((all) => [...all, file]);
-    })();
-    return () => void (isCurrent = false);
-  }, [game.page]);
-  return hasPage && missing.length === 0 && !(hasPhotos() && !view.photos);
+    .filter((file) => !stored.has(file));
+
+/**
+ * Stores the pictures of all open stations. They load one at a time, so that claims get through, and missing ones are
+ * tried again after each poll.
+ */
+export async function storePictures() {
+  const { page } = game;
+  if (page === storing) return;
+  storing = page;
+  const missing = missingPictures();
+  for (const file of missing) if (page === storing && (await loadPicture(hunt, file))) stored.add(file);
+  if (missing.length > 0) draw();
 }
+
+/** Whether the phone has all that the open stations need, and the page itself where the browser can keep it. */
+export const isReadyOffline = () => hasPage && missingPictures().length === 0 && !(hasPhotos() && !parts.photos.module);
 
 /** Each hunt has a manifest of its own, which the page's HTML cannot name. */
 export function linkManifest() {

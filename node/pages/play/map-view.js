@@ -1,18 +1,18 @@
-/** The player's map on /play. On a geo hunt it guides them to a treasure; on a flat hunt a tap on it is a claim. */
+/**
+ * The player's map on /play, which is loaded on demand. Open pages of earlier releases load it too, so it imports only
+ * what those export, and works without props.
+ */
 import { boundsOf, placeOf } from "../shared/map-places.js";
 import { HuntMap, mapWords } from "../shared/map.js";
 import { usePicture } from "../shared/picture.js";
 import { claim } from "./actions.js";
-import { Guide, metresTo } from "./guide.js";
-import { heldPlaces, tapped } from "./map.js";
+import { heldPlaces } from "./map.js";
 import { askForPosition, usePosition } from "./place.js";
 import { isAccepted } from "./rules.js";
-import { draw, game, hunt, onNews, say, titleOfTreasure, view } from "./session.js";
-// An open page of release 0.4.0 loads this file on demand, and has neither showCard() nor savedFor().
-import * as question from "./question.js";
+import { game, hunt, say, titleOfTreasure, view } from "./session.js";
 import * as treasures from "./treasures.js";
 import { phaseOf } from "../shared/hunt-model.js";
-import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
+import { html } from "../vendor/preact.js";
 
 export { loadMap } from "../shared/map.js";
 
@@ -24,27 +24,26 @@ export { loadMap } from "../shared/map.js";
 /** The most misses that the map marks. */
 const MISSES_MAX = 12;
 
-/** @type {((place: Flat | undefined) => void) | undefined} set while a code or an answer waits for its place */
+/** In metres: how much of the streets around a single station is shown. */
+const REACH = 90;
+
+/** @type {((place: Flat) => void) | undefined} set while a page of an earlier release waits for the place of a code */
 let waiting;
 
-/** @param {Flat | undefined} place */
-function supplyPlace(place) {
-  waiting?.(place);
-  waiting = undefined;
-  draw();
-}
-
-/** @returns {Promise<Flat | undefined>} the player's next tap; undefined if they decline */
+/** @returns {Promise<Flat>} the next tap, for a page of an earlier release */
 export function askForPlace() {
-  supplyPlace(undefined);
-  return new Promise((resolve) => {
-    waiting = resolve;
-    say(mapWords.tapForCode);
-  });
+  say(mapWords.tapForCode);
+  return new Promise((resolve) => (waiting = resolve));
 }
 
-// The next player must not send this one's code.
-onNews(({ kind }) => kind === "forgotten" && (waiting = undefined));
+/** @type {NonNullable<Props["onPick"]>} On a page of an earlier release, a tap on a plan is a claim. */
+function claimAtOnce(place, mark) {
+  const action = mark?.kind === "place" ? mark.at : place;
+  if (!("x" in action)) return;
+  if (waiting) waiting(action);
+  else claim({ action });
+  waiting = undefined;
+}
 
 /**
  * An id often names the place, so it labels only a place that is shown anyway.
@@ -97,81 +96,45 @@ function missesOf() {
     .slice(-MISSES_MAX);
 }
 
-/** @typedef {{ map: import("../shared/map.js").Props, open: Open[], targets: Mark[], over: boolean }} Props */
+/**
+ * @typedef {object} Props
+ * @property {Open} [next] the station to highlight
+ * @property {boolean} [isAlone] no other open station is marked
+ * @property {boolean} [streets]
+ * @property {import("../vendor/preact.js").VNode} [me] stands for the player, or for their marker on a plan
+ * @property {import("../shared/map.js").Props["onPick"]} [onPick]
+ * @property {unknown} [children] shown on the map
+ */
 
 /** @param {Props} props */
-function GeoMap({ map, targets, over }) {
-  const [chosen, choose] = useState("");
-  const { fix, ask } = usePosition(!over);
-  const nearest =
-    fix &&
-    targets
-      .filter(({ saved }) => !saved)
-      .sort((a, b) => metresTo(fix, a) - a.radius - (metresTo(fix, b) - b.radius))[0];
-  const target = targets.find(({ id }) => id === chosen) ?? nearest ?? targets[0];
-  /** @type {import("../shared/map.js").Props["onPick"]} */
-  const onPick = (_, mark) => mark && choose(mark.id);
-  return html`<section>
-    <${HuntMap}
-      ...${map}
-      chosen=${target?.id}
-      fix=${fix}
-      onLocate=${over ? undefined : askForPosition}
-      onPick=${onPick}
-    >
-      ${target && html`<${Guide} targets=${targets} target=${target} choose=${choose} fix=${fix} ask=${ask} />`}
-    <//>
-  </section>`;
-}
-
-/** @param {Props} props */
-function FlatMap({ map, open, over }) {
-  const section = useRef(/** @type {HTMLElement | null} */ (null));
-  const isAsking = waiting !== undefined;
-  useLayoutEffect(() => {
-    if (!isAsking) return;
-    /** @type {HTMLElement | null | undefined} */ (section.current?.querySelector(".map-canvas"))?.focus();
-    section.current?.scrollIntoView();
-  }, [isAsking]);
-  // A miss counts against the hunt's rate limit. Offline or during a pause, the list does not tell what can be found.
-  const byTap = open.some((one) => !one.by_code && !one.by_answer && !one.photo);
-  const claims = !over && (byTap || open.length === 0 || !game.online);
-  /** @type {import("../shared/map.js").Props["onPick"]} */
-  const onPick = (place, mark) => {
-    const pin = mark?.kind === "place" ? mark : undefined;
-    const action = /** @type {Flat} */ (pin?.at ?? place);
-    const treasure = open.find(({ id }) => id === pin?.id);
-    if (waiting !== undefined) supplyPlace(action);
-    else if (treasure?.photo) question.showCard?.(treasure.id);
-    else if (treasure?.by_answer) say(mapWords.needsAnswer);
-    else if (treasure?.by_code) {
-      tapped.id = treasure.id;
-      view.codeForm ??= "";
-      draw();
-    } else if (claims) claim({ action });
-  };
-  return html`<section ref=${section}>
-    <${HuntMap} ...${map} onPick=${over ? undefined : onPick}>
-      ${isAsking && html`<button onClick=${() => supplyPlace(undefined)}>${mapWords.withoutPlace}</button>`}
-      ${!isAsking && byTap && html`<p class="map-help">${mapWords.tap}</p>`}
-    <//>
-  </section>`;
-}
-
-export function PlayMap() {
+export function PlayMap({ next, isAlone, streets = true, me, onPick = claimAtOnce, children }) {
   const { info, page } = game;
   const plan = usePicture(hunt, info?.display?.map?.picture);
+  const over = info === undefined || phaseOf(info, game.now()) === "over";
+  const isGeo = info?.plane === "geo";
+  const { fix } = usePosition(isGeo && !over);
   if (info === undefined) return null;
   const { plane } = info;
-  const over = phaseOf(info, game.now()) === "over";
-  const open = over ? [] : (page?.open ?? []).filter((one) => one.supply_left !== 0);
+  const open = isAlone && next ? [next] : (page?.open ?? []).filter((one) => !over && one.supply_left !== 0);
   const targets = targetsOf(plane, open);
-  const map = {
-    plane,
-    plan,
-    marks: [...targets, ...findsOf(plane), ...missesOf()],
-    bounds: boundsOf(plane, info.display?.map?.bounds),
-    tiles: plane === "geo" ? info.tiles : undefined,
-  };
-  return html`<${plane === "geo" ? GeoMap : FlatMap} map=${map} open=${open} targets=${targets} over=${over} />`;
+  // Earlier finds would zoom the streets out, away from the station.
+  const finds = isAlone && isGeo && targets.length > 0 ? [] : findsOf(plane);
+  return html`<section>
+    <${HuntMap}
+      key=${plane}
+      plane=${plane}
+      plan=${plan}
+      marks=${[...targets, ...finds, ...missesOf()]}
+      bounds=${boundsOf(plane, info.display?.map?.bounds)}
+      tiles=${isGeo && streets ? info.tiles : undefined}
+      chosen=${next?.id}
+      reach=${isGeo ? REACH : undefined}
+      fix=${isGeo ? fix : view.marker && { ...view.marker, accuracy: 0 }}
+      me=${me}
+      onLocate=${isGeo && !over ? askForPosition : undefined}
+      onPick=${over ? undefined : onPick}
+    >
+      ${children}
+    <//>
+  </section>`;
 }

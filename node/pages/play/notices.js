@@ -1,5 +1,13 @@
-/** The notices of /play: announcements, the hunt's times and state, and what became of finds that had to wait. */
+/** The notices above the dock of /play: one message to dismiss, the state of the hunt and the connection, and the last result. */
+import { phaseOf } from "../shared/hunt-model.js";
+import { Icon } from "../shared/icons.js";
+import { html, useEffect } from "../vendor/preact.js";
+import { Decision, decisionsOn, keyOf } from "./decisions.js";
+import { Note } from "./dock.js";
+import { go, isSeen, markSeen } from "./navigation.js";
+import { parts } from "./on-demand.js";
 import { lateUntilMs } from "./rules.js";
+import { NEVER_MS, timeOf } from "./schedule.js";
 import {
   authored,
   describe,
@@ -10,20 +18,13 @@ import {
   isFind,
   isMiss,
   needsPosition,
+  phase,
   say,
   titleOfTreasure,
+  view,
   words,
 } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
-import { duration, isFrozen, phaseOf } from "../shared/hunt-model.js";
-import { html, useEffect, useState } from "../vendor/preact.js";
-import { timeOf as timeOn } from "../shared/words.js";
-
-const DAY_MS = 86400000;
-/** An end that is further away stands for "never". */
-const NEVER_MS = 365 * DAY_MS;
-/** Phones that see the hunt open or end spread their requests over this time. */
-const SPREAD_MS = 3000;
 
 /** @type {string | undefined} the announcement that the player has dismissed */
 let dismissed = readLocal(hunt, "dismissed");
@@ -34,149 +35,163 @@ function dismiss(message) {
   writeLocal(hunt, "dismissed", message);
 }
 
-/** @param {number} ms */
-export const timeOf = (ms) => timeOn(ms, game.now());
-
-/** The organiser's message stays in sight, however far the page is scrolled, until the player dismisses it. */
-export function Announcement() {
-  const message = game.info?.message;
-  const pinned = message !== undefined && message !== dismissed;
-  useEffect(() => {
-    if (pinned) navigator.vibrate?.(400);
-    // The same text is news again after another one, or after none.
-    if (game.info !== undefined && message !== dismissed) dismiss(undefined);
-  }, [message]);
+/** @param {() => void} act */
+function button(act, label = words.ok) {
   const onClick = () => {
-    dismiss(message);
+    act();
     draw();
+    /** @type {HTMLElement | null} */ (document.querySelector("main h2"))?.focus();
   };
-  return (
-    pinned &&
-    html`<div class="announcement">
-      <p role="alert" ...${authored()} tabindex="0">${message}</p>
-      <button onClick=${onClick}>${words.ok}</button>
-    </div>`
-  );
+  return html`<button onClick=${onClick}>${label}</button>`;
 }
 
-export function Notices() {
-  const { info } = game;
-  if (info === undefined) return null;
-  return html`
-    ${info.message !== undefined && info.message === dismissed && html`<p class="notice" ...${authored()}>${info.message}</p>`}
-    ${phaseOf(info, game.now()) === "paused" && html`<p class="notice">${words.paused}</p>`}
-    ${game.isIn() && game.isServerFailing() && html`<p class="notice" role="alert">${words.serverProblem}</p>`}
-    ${!isSecureContext && needsPosition() && html`<p class="notice alarm">${words.noPosition.insecure}</p>`}
-  `;
-}
-
-/**
- * @param {import("./game.js").Hunt} info
- * @param {number} now
- */
-function describeTimes(info, now) {
-  const phase = phaseOf(info, now);
-  if (phase === "over") return words.endedAt(timeOf(info.closes_at_ms ?? 0));
-  const next = phase === "early" ? info.opens_at_ms : info.closes_at_ms;
-  if (next !== undefined && next <= now) return ""; // a pause holds the end back
-  if (next === undefined || (phase !== "early" && next - now > NEVER_MS)) return "";
-  const [at, within] = phase === "early" ? [words.startsAt, words.startsIn] : [words.endsAt, words.endsIn];
-  return next - now < DAY_MS ? within(duration(next - now), timeOn(next, next)) : at(timeOf(next));
-}
-
-/** The countdown. It redraws the page when the hunt opens, freezes or ends. */
-export function Schedule() {
-  const { info } = game;
-  const [, tick] = useState(0);
-  const stateNow = () => game.info && `${phaseOf(game.info, game.now())} ${isFrozen(game.info, game.now())}`;
-  useEffect(() => {
-    let before = stateNow();
-    const timer = setInterval(() => {
-      tick(Date.now());
-      if (stateNow() === before) return;
-      before = stateNow();
-      draw();
-      setTimeout(game.refresh, Math.random() * SPREAD_MS);
-    }, 1000);
-    return () => clearInterval(timer);
-  }, []);
-  const times = info === undefined ? "" : describeTimes(info, game.now());
-  return times !== "" && html`<p class="times number" role="timer">${times}</p>`;
-}
-
-/** Why the player's rank is missing or does not move. */
-export function Freeze() {
-  const { info } = game;
-  const frozen = info !== undefined && isFrozen(info, game.now());
-  return frozen && html`<p class="notice">${words.frozen(timeOf(info.frozen_at_ms ?? 0))}</p>`;
-}
-
-/** Whoever joins on this page gives a name, so a missing one was removed, and only the organiser can set another. */
-export function Sanction() {
-  if (game.page === undefined) return null;
-  if (game.page.banned) return html`<p class="notice alarm">${words.banned}</p>`;
-  return game.page.name === undefined && game.me.key !== undefined && html`<p class="notice">${words.nameLocked}</p>`;
+function announcement() {
+  const message = game.info?.message;
+  if (message === undefined || message === dismissed) return undefined;
+  return html`<div class="announcement" key=${message}>
+    <${Note} icon="message" role="alert" button=${button(() => dismiss(message))}><p ...${authored()}>${message}</p><//>
+  </div>`;
 }
 
 /** Finds that were deleted with the previous player. */
-export function Dropped() {
+function dropped() {
   const { dropped = 0 } = game.me;
-  const onClick = () => {
-    game.identity.update({ dropped: undefined });
-    draw();
-  };
+  const ok = game.isIn() && button(() => game.identity.update({ dropped: undefined }));
+  return dropped > 0 && html`<${Note} icon="warning" tone="alarm" button=${ok}>${words.dropped(dropped)}<//>`;
+}
+
+/** @param {import("./rules.js").Entry} entry */
+function lateRow(entry) {
+  const { treasure, answer, code } = entry.action;
+  return html`<li key=${entry.id}>
+    <span class="number">${timeOf(entry.made_ms)}</span>${" "}
+    ${treasure && answer && html`<span class="subject"><b>${titleOfTreasure(treasure)}</b> <q ...${authored()}>${answer}</q> </span>`}
+    ${describe(entry)} ${code !== undefined && !isFind(entry) && html` <span class="code">${code}</span>`}
+  </li>`;
+}
+
+/** The results of claims that had to wait, if any of them did not count. */
+function lateResults() {
+  const { outbox } = game;
+  const late = outbox?.late() ?? [];
+  if (!late.some(isMiss)) return undefined;
+  const ok = button(() => {
+    say("");
+    outbox?.acknowledge(late);
+  });
+  return html`<div class="late">
+    <${Note} icon="clock" tone="warm" title=${words.late} button=${ok}
+      ><ul>
+        ${late.map(lateRow)}
+      </ul><//
+    >
+  </div>`;
+}
+
+function decision() {
+  // That a find was granted is in the status already.
+  const unseen = game.page?.decisions?.find((one) => !isSeen(keyOf(one)) && (one.type !== "granted" || one.reason));
   return (
-    dropped > 0 &&
-    html`<div class="notice alarm">
-      <p>${words.dropped(dropped)}</p>
-      ${game.isIn() && html`<button onClick=${onClick}>${words.ok}</button>`}
+    unseen &&
+    html`<${Decision}
+      key=${keyOf(unseen)}
+      decision=${unseen}
+      isElsewhere
+      button=${button(() => markSeen(keyOf(unseen)))}
+    />`
+  );
+}
+
+function voucher() {
+  const id = game.page?.vouchers?.find((one) => !one.collected_ms && !isSeen(`voucher ${one.treasure}`))?.treasure;
+  const show = id && button(() => go({ name: "station", id }), words.scanOpen);
+  return (
+    id &&
+    html`<${Note} icon="star" tone="warm" title=${words.youWon(titleOfTreasure(id))} button=${show}
+      >${words.showAtDesk}<//
+    >`
+  );
+}
+
+/** The text after a find whose verdict the player has not opened: it was sent later, or made by a team-mate. */
+function story() {
+  const isVoucher = (/** @type {string} */ id) => game.page?.vouchers?.some(({ treasure }) => treasure === id);
+  const id = phase() !== "over" && game.unread.find((one) => game.about("after", one) && !isVoucher(one));
+  const ok = button(() => game.setUnread(game.unread.filter((one) => one !== id)));
+  return (
+    id &&
+    html`<div class="story">
+      <${Note} icon="check" title=${titleOfTreasure(id)} button=${ok}
+        ><p ...${authored()}>${game.about("after", id)}</p><//
+      >
     </div>`
   );
 }
 
-/** What could cost the finds that are waiting. */
-export function Waiting() {
-  const { info, outbox } = game;
-  if (outbox === undefined || outbox.waiting().length === 0) return null;
+/** Whoever joins on this page gives a name, so a missing one was removed, and only the organiser can set another. */
+function namelessness() {
+  const isRemoved = game.page && !game.page.banned && game.page.name === undefined && game.me.key !== undefined;
+  return (
+    isRemoved &&
+    !isSeen("name") &&
+    html`<${Note} icon="message" button=${button(() => markSeen("name"))}>${words.nameLocked}<//>`
+  );
+}
+
+/** The lost signal or whatever else holds finds up, and what could cost them. */
+function connection() {
+  const { info, outbox, online } = game;
+  const waiting = (online ? outbox?.saved() : outbox?.waiting())?.length ?? 0;
+  const isFailing = game.isIn() && game.isServerFailing();
+  if (online && waiting === 0 && !isFailing) return undefined;
   const lateMs = info && lateUntilMs(info);
   const untilMs = lateMs ?? info?.closes_at_ms ?? 0;
-  const urgent = (!game.online || hasClosed()) && game.now() < untilMs && untilMs - game.now() < NEVER_MS;
-  return html`
-    ${outbox.isVolatile() && html`<p class="notice alarm">${words.keptInMemory}</p>`}
-    ${urgent && html`<p class="notice">${(lateMs ? words.lateDeadline : words.deadline)(timeOf(untilMs))}</p>`}
-  `;
+  const isUrgent = waiting > 0 && (!online || hasClosed()) && game.now() < untilMs && untilMs - game.now() < NEVER_MS;
+  const mayPlayOn = game.mayPlay() && phase() !== "over" && !game.awaitsStart();
+  const title = online ? undefined : mayPlayOn ? words.noSignalPlayOn : words.noSignal;
+  const isVolatile = outbox?.isVolatile();
+  return html`<div class="connection">
+    <${Note} icon=${online ? "clock" : "offline"} tone=${isVolatile ? "alarm" : "calm"} title=${title}>
+      ${waiting > 0 && html`<p>${words.waiting(waiting)}</p>`}
+      ${isFailing && html`<p role="alert">${words.serverProblem}</p>`}
+      ${isVolatile && view.said.text !== words.keptInMemory && html`<p>${words.keptInMemory}</p>`}
+      ${isUrgent && html`<p>${(lateMs ? words.lateDeadline : words.deadline)(timeOf(untilMs))}</p>`}
+    <//>
+  </div>`;
 }
 
-/** @param {{ action: import("./rules.js").Action }} props The station and the answer, if it was one. */
-function Subject({ action: { treasure, answer } }) {
-  if (treasure === undefined || answer === undefined) return null;
-  return html`<span class="subject"><b>${titleOfTreasure(treasure)}</b> <q ...${authored()}>${answer}</q> </span>`;
+/** @param {string} id of the station in view, which shows these messages itself */
+function markRead(id) {
+  const hasVoucher = game.page?.vouchers?.some(({ treasure }) => treasure === id);
+  markSeen(...decisionsOn(id).map(keyOf), ...(hasVoucher ? [`voucher ${id}`] : []));
+  if (game.unread.includes(id)) game.setUnread(game.unread.filter((one) => one !== id));
 }
 
-/** The results of claims that had to wait, if any of them did not count. They stay until the player dismisses them. */
-export function LateResults() {
-  const { outbox } = game;
-  const late = outbox?.late() ?? [];
-  if (!late.some(isMiss)) return null;
-  const onClick = () => {
-    say("");
-    outbox?.acknowledge(late);
-  };
-  return html`<section class="late card" aria-labelledby="late">
-    <h2 id="late">${words.late}</h2>
-    <ul class="rows">
-      ${late.map(
-        (entry) =>
-          html`<li key=${entry.id}>
-            <span class="quiet number">${timeOf(entry.made_ms)}</span>
-            <span class="what">
-              <${Subject} action=${entry.action} />
-              ${describe(entry)}
-              ${entry.action.code !== undefined && !isFind(entry) && html` <span class="code">${entry.action.code}</span>`}
-            </span>
-          </li>`,
-      )}
-    </ul>
-    <button onClick=${onClick}>${words.ok}</button>
-  </section>`;
+/**
+ * It outlasts every view, since screen readers announce changes only in a region that they know.
+ *
+ * @param {{ route?: import("./types").Route }} props
+ */
+export function Notices({ route }) {
+  const { info } = game;
+  useEffect(() => {
+    if (info?.message !== undefined && info.message !== dismissed) navigator.vibrate?.(400);
+    // The same text is news again after another one, or after none.
+    if (info !== undefined && info.message !== dismissed) dismiss(undefined);
+  }, [info?.message]);
+  if (route?.name === "station") markRead(route.id);
+  const listsVouchers = ["prizes", "finish", "overview"].includes(route?.name ?? "");
+  const own = () => lateResults() || decision() || (!listsVouchers && voucher()) || story() || namelessness();
+  const Leftovers = parts.photos.module?.Leftovers;
+  const { text, good, unseen } = view.said;
+  return html`<aside class="notices" aria-label=${words.messages}>
+    ${announcement() || dropped() || (game.mayPlay() && own())}
+    ${info && phaseOf(info, game.now()) === "paused" && html`<${Note} icon="pause" tone="warm">${words.paused}<//>`}
+    ${info && !isSecureContext && needsPosition() && !isSeen("https") && html`<${Note} icon="warning" tone="alarm" button=${button(() => markSeen("https"))}>${words.noPosition.insecure}<//>`}
+    ${connection()} ${Leftovers && html`<${Leftovers} />`}
+    <div class=${unseen || text === "" ? "unseen" : `note said ${good ? "calm" : "alarm"}`}>
+      <${Icon} name=${good ? "check" : "warning"} />
+      <p role="status">${text}</p>
+    </div>
+  </aside>`;
 }

@@ -4,185 +4,38 @@
  */
 import { Problem, sleep } from "../shared/cluster.js";
 import { applyColour } from "../shared/colour.js";
-import { Languages } from "../shared/languages.js";
 import { checkLink } from "./access.js";
 import { claimCode, claimHeldCode } from "./actions.js";
-import { Celebration } from "./celebration.js";
-import { Deck } from "./deck.js";
-import { describeFailure, Entrance, Replaced, Restored } from "./entrance.js";
-import { Greetings, Lobby, Stories } from "./greetings.js";
-import { Header, huntTitle } from "./header.js";
+import { App } from "./app.js";
+import { describeFailure } from "./entrance.js";
+import { huntTitle } from "./header.js";
 import { isBusy, playerOf } from "./identity.js";
-import { keepOffline, linkManifest } from "./install.js";
-import { hasMap, MapSection } from "./map.js";
-import { hasEnded, Neighbours, Score } from "./neighbours.js";
-import { Announcement, Dropped, Freeze, LateResults, Notices, Sanction, Waiting } from "./notices.js";
-import { scan } from "./scan.js";
-import {
-  draw,
-  game,
-  hasPhotos,
-  hunt,
-  huntLanguage,
-  isMiss,
-  look,
-  phase,
-  say,
-  sayBriefly,
-  view,
-  words,
-} from "./session.js";
-import { Transfer } from "./transfer.js";
-import { findable, Finds, isComplete, Treasures } from "./treasures.js";
-import { Vouchers } from "./voucher.js";
-import { html, render, useEffect, useState } from "../vendor/preact.js";
+import { keepOffline, linkManifest, storePictures } from "./install.js";
+import { markSeen } from "./navigation.js";
+import { parts } from "./on-demand.js";
+import { followScan, scan } from "./scan.js";
+import { followSchedule } from "./schedule.js";
+import { draw, game, hasPhotos, hunt, huntLanguage, look, say, view, words } from "./session.js";
+import { followViewport } from "./viewport.js";
+import { html, render } from "../vendor/preact.js";
 import { loadWords } from "../shared/words.js";
 
 /** How long a first visit waits for the hunt's language. */
 const LANGUAGE_MS = 3000;
 
-const isPlaying = () => !game.unknown && game.mayPlay() && !game.page?.banned;
-const isInLobby = () => isPlaying() && game.awaitsStart();
-
-/** The map may fill the first screen, which would hide that there are clues below it. */
-function Shortcut() {
-  const { length } = findable();
-  const onClick = () => {
-    const heading = /** @type {HTMLElement} */ (document.querySelector(".cards")?.parentElement?.firstElementChild);
-    heading.scrollIntoView();
-    heading.focus();
-  };
-  if (!hasMap() || length === 0) return null;
-  return html`<button class="plain shortcut" onClick=${onClick}>${words.toClues(length)}</button>`;
-}
-
-/** Only guests need this module, so it is loaded on demand. Offline it may be missing. */
+/** Only guests need this module at the start, so it is loaded on demand. Offline it may be missing. */
 const loadGuest = () => import("./guest.js").catch(() => undefined);
 
-function ChangeName() {
-  const [module, setModule] = useState(/** @type {Awaited<ReturnType<typeof loadGuest>>} */ (undefined));
-  useEffect(() => void (game.me.guest && loadGuest().then(setModule)), [game.me.guest]);
-  return module && html`<${module.ChangeName} />`;
-}
-
-/** @type {typeof import("./finale.js") | "loading" | "failed" | undefined} The result's screen is loaded on demand, too. */
-let finale;
-
-/** A browser never repeats a failed import, so without a signal it is left for the next poll. */
-async function loadFinale() {
-  finale = "loading";
-  const response = await fetch(new URL("play-finale.js", import.meta.url)).catch(() => undefined);
-  if (!response?.ok) return void (finale = undefined);
-  try {
-    const module = await import("./finale.js");
-    await module.loadFinale();
-    finale = module;
-  } catch {
-    finale = "failed";
-  }
-  draw();
-}
-
-let wantsPhotos = false;
-
-/** Only a hunt with photo stations loads their code. */
-async function loadPhotos() {
-  wantsPhotos = true;
-  try {
-    const module = await import("./photo.js");
-    await module.loadPhotos();
-    view.photos = module;
-  } catch {
-    view.photos = null;
-  }
-  draw();
-}
-
-function Photos() {
-  if (view.photos) return html`<${view.photos.Leftovers} />`;
-  const reload = html`<p class="next"><button onClick=${() => location.reload()}>${words.reloadForPhotos}</button></p>`;
-  return view.photos === null && reload;
-}
-
-function Ending() {
-  useEffect(() => void (finale ?? loadFinale()), [game.page]);
-  if (typeof finale === "object") return html`<${finale.Finale} />`;
-  const reload = html`<p class="next"><button onClick=${() => location.reload()}>${words.reloadForResult}</button></p>`;
-  return html`<${Score} />${finale === "failed" && reload}`;
-}
-
-/** After a route, the list still explains a prize that has run out. */
-const isFinishEnough = () =>
-  isComplete() && view.verdicts.size === 0 && !(game.page?.open.length && game.page.found.length);
-
-function Playing() {
-  if (game.page?.banned)
-    return html`<main><${Notices} /><${Sanction} /><${LateResults} /><${Score} /><${Finds} /></main>`;
-  const notices = html`<${Notices} /><${Sanction} /><${Dropped} /><${Waiting} /><${Photos} />`;
-  const lobby = html`<main>
-    <${Vouchers} />${notices}<${Lobby}><${ChangeName} /><//><${LateResults} /><${Transfer} />
-  </main>`;
-  const isOver = phase() === "over";
-  const ending = html`<${LateResults} /><${Ending} />`;
-  const standing = html`<${Score}><${ChangeName} /><//>
-    <${Freeze} /><${LateResults} /><${Stories} /><${Greetings} /><${Shortcut} />`;
-  const playing = html`<main class="playing">
-    <div class="top"><${Vouchers} />${notices}${isOver ? ending : standing}</div>
-    <div class="map-column ${game.info?.plane}"><${MapSection} /></div>
-    <div class="clues">
-      ${!isOver && !isFinishEnough() && html`<${Treasures} />`}
-      <${Finds} />
-      ${!hasEnded() && html`<${Neighbours} />`}
-      <${Transfer} />
-    </div>
-  </main>`;
-  // The bar outlasts the lobby, since screen readers announce changes only in a region that they know.
-  return html`${isInLobby() ? lobby : playing}<${Celebration} /><${Deck} />`;
-}
-
-function Body() {
-  if (game.unknown) return html`<main><p class="notice alarm">${words.noHunt}</p></main>`;
-  if (game.access === "replaced") return html`<${Replaced} />`;
-  if (game.access === "restored") return html`<${Restored} />`;
-  if (game.isIn()) return html`<${Playing} />`;
-  if (view.joining) return html`<main><p class="next" role="status">${words.joining}</p></main>`;
-  return html`<${Entrance} />`;
-}
-
-/** @param {boolean} loaded */
-function onLanguage(loaded) {
-  say(loaded ? "" : words.noLanguage);
-}
-
-function App() {
-  return html`<${Announcement} /><${Header} timed=${!isInLobby()} /><${Body} />
-    <footer><${Languages} onChange=${onLanguage} /></footer>`;
-}
-
-/** The player's standing when the page was last drawn, and whether it listed late results or showed the lobby. */
-let drawn = { standing: "", missed: false, lobby: false };
-
-function announceStart() {
-  /** @type {HTMLElement | null} */ (root.querySelector(".clues h2"))?.focus({ preventScroll: true });
-  sayBriefly(words.started, true);
-}
+/** @param {string} fragment The history's state holds the view. */
+const setFragment = (fragment) => history.replaceState(history.state, "", location.pathname + fragment);
 
 function renderPage() {
-  // A notice or a voucher at the top explains each change of it.
-  const standing = [game.access, game.isIn(), game.page?.banned, game.page?.vouchers?.length ?? 0].join();
-  const missed = game.outbox?.late().some(isMiss) ?? false;
-  const typing = document.activeElement?.closest(".answer");
-  if ((drawn.standing !== "" && drawn.standing !== standing) || (missed && !drawn.missed && !typing)) scrollTo(0, 0);
-  const hasStarted = drawn.lobby && !isInLobby() && findable().length > 0;
-  drawn = { standing, missed, lobby: isInLobby() && game.page !== undefined };
   document.title = `${huntTitle()} · ${words.title}`;
   applyColour(look().colour);
-  root.className = isPlaying() && !isInLobby() && hasMap() ? "with-map" : "";
   render(html`<${App} />`, root);
-  const deck = root.querySelector(".deck")?.clientHeight ?? 0;
-  document.documentElement.style.setProperty("--deck", `${deck}px`);
-  if (hasStarted) announceStart();
-  claimHeldCode();
+  // An enlarged map leaves the notices and the dock free.
+  const below = [".notices", ".dock"].map((part) => root.querySelector(part)?.clientHeight ?? 0);
+  root.style.setProperty("--deck", `${below[0] + below[1]}px`);
 }
 
 /**
@@ -231,9 +84,9 @@ async function takeGuestLink() {
   if (view.joining) return;
   view.joining = true;
   // A reload tries again, with the stored key and so as the same player.
-  history.replaceState(null, "", "#guest=1");
+  setFragment("#guest=1");
   await (await loadGuest())?.joinAsGuest();
-  history.replaceState(null, "", location.pathname);
+  setFragment("");
   view.joining = false;
   draw();
 }
@@ -241,14 +94,16 @@ async function takeGuestLink() {
 /** The fragment is in no server's log, and must not stay in the address either. */
 async function takeLink() {
   const link = new URLSearchParams(location.hash.slice(1));
-  const parts = ["t", "c", "j", "q", "guest"].map((name) => link.get(name));
-  if (parts.every((part) => part === null)) return;
-  const [token, code, joinCode, scanned, guest] = parts;
+  const given = ["t", "c", "j", "q", "guest"].map((name) => link.get(name));
+  if (given.every((part) => part === null)) return;
+  const [token, code, joinCode, scanned, guest] = given;
   view.joinCode = joinCode ?? view.joinCode;
   // On a poor signal the check takes a while, and a reload must not lose the link.
   if (token !== null) await takeToken(token, link.get("e"));
-  history.replaceState(null, "", location.pathname);
+  setFragment("");
   if (token === null && guest === "1") takeGuestLink();
+  // The player came for this station.
+  if (code || scanned) markSeen("welcome");
   if (code) claimCode(code);
   if (scanned) scan(scanned);
   draw();
@@ -272,16 +127,20 @@ async function main() {
   await loadWords(followed);
   view.render = () => {
     renderPage();
+    claimHeldCode();
+    followScan();
     followHuntLanguage();
     keepOffline();
-    if (hasPhotos() && !wantsPhotos) loadPhotos();
-    view.photos?.review();
+    storePictures();
+    if (hasPhotos()) parts.photos.get()?.review();
   };
+  followViewport(root);
+  followSchedule();
   game.start();
   takeLink();
   addEventListener("hashchange", takeLink);
   draw();
 }
 
-const root = document.body.appendChild(document.createElement("div"));
+const root = document.body.appendChild(Object.assign(document.createElement("div"), { className: "play" }));
 main();

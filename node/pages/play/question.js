@@ -1,7 +1,10 @@
-/** The form in which a player answers a treasure's question, and what became of their last answer. */
+/** The view of a question: the form for the answer, and what became of the last one. */
 import { claimAnswer, describeKeptAnswer } from "./actions.js";
+import { MainButton, NextButton } from "./dock.js";
+import { isSeen, markSeen } from "./navigation.js";
 import { isAccepted, isWaiting } from "./rules.js";
 import { authored, describe, draw, game, view, words } from "./session.js";
+import { Station } from "./station.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
 /** @typedef {import("./game.js").Open} Open */
@@ -10,6 +13,8 @@ import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 const ANSWER_BYTES_MAX = 200;
 /** More tries than this are only counted in words. */
 const DOTS_MAX = 10;
+/** The ids of the texts that describe the field. */
+const DESCRIPTION = "question stakes feedback";
 
 /**
  * The queue has the last answer, so this survives a reload, and covers results that arrive late.
@@ -23,7 +28,7 @@ const lastAnswer = ({ id }) =>
     .at(-1);
 
 /** @param {Open} open */
-export function wasWrong(open) {
+function wasWrong(open) {
   const { outcome, why } = lastAnswer(open)?.result ?? {};
   return outcome === "nothing" && why === undefined;
 }
@@ -53,23 +58,23 @@ const keepKeypad = (/** @type {MouseEvent} */ event) => event.preventDefault();
  *
  * @param {Open} open
  */
-export const isCounted = (open) => open.tries_left !== undefined || open.wrong_cost !== undefined;
+const isCounted = (open) => open.tries_left !== undefined || open.wrong_cost !== undefined;
 
 /** @param {{ open: Open }} props */
 function Stakes({ open }) {
-  const { id, tries_left = 0, wrong_cost } = open;
+  const { tries_left = 0, wrong_cost } = open;
   const most = useRef(0);
   most.current = Math.max(most.current, tries_left);
   const stakes = [tries_left && words.triesLeft(tries_left), wrong_cost && words.wrongCost(wrong_cost)].filter(Boolean);
   const length = tries_left > 0 && most.current <= DOTS_MAX ? most.current : 0;
   const dots = Array.from({ length }, (_, at) => html`<i class=${at < tries_left ? "try" : "try used"}></i>`);
-  return stakes.length > 0 && html`<p id="stakes-${id}" class="stakes">${dots}${stakes.join(" · ")}</p>`;
+  return stakes.length > 0 && html`<p id="stakes" class="stakes">${dots}${stakes.join(" · ")}</p>`;
 }
 
-/** @typedef {{ open: Open, typed?: string, isWrong: boolean, describedBy: string, disabled: boolean }} FieldProps */
+/** @typedef {{ open: Open, typed?: string, isWrong: boolean, disabled: boolean }} FieldProps */
 
 /** @param {FieldProps} props */
-function TextField({ open, typed, isWrong, describedBy, disabled }) {
+function TextField({ open, typed, isWrong, disabled }) {
   // The field is uncontrolled, since setting its value would break a composition.
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
   useLayoutEffect(() => {
@@ -78,6 +83,7 @@ function TextField({ open, typed, isWrong, describedBy, disabled }) {
     // The queue is read after the first render.
     if (input.current?.value === "") input.current.value = view.drafts.get(open.id) ?? typed ?? "";
   }, [typed]);
+  const [hasSigns, setHasSigns] = useState(false);
   const isStruck = isWrong && (view.drafts.get(open.id)?.trim() ?? typed) === typed;
   const onInput = () => {
     view.drafts.set(open.id, input.current?.value ?? "");
@@ -93,12 +99,12 @@ function TextField({ open, typed, isWrong, describedBy, disabled }) {
   // Decimal keypads lack these signs. Every number gets both, so that they are no hint.
   const signButton = (/** @type {string[]} */ [sign, name]) =>
     html`<button type="button" aria-label=${name} disabled=${disabled} onClick=${() => type(sign)}>${sign}</button>`;
-  const id = `answer-${open.id}`;
+  const more = html`<button type="button" aria-label=${words.moreSigns} onClick=${() => setHasSigns(true)}>±</button>`;
   const numeric = open.input === "number";
   const label = numeric ? [words.number, words.numberThere] : [words.answer, words.answerThere];
-  return html`<label for=${id}>${label[open.placeless ? 0 : 1]}</label>
+  return html`<label for="answer-field">${label[open.placeless ? 0 : 1]}</label>
     <input
-      id=${id}
+      id="answer-field"
       name="answer"
       class=${isStruck ? "struck" : ""}
       inputmode=${numeric ? "decimal" : undefined}
@@ -108,62 +114,43 @@ function TextField({ open, typed, isWrong, describedBy, disabled }) {
       autocapitalize="none"
       spellcheck=${false}
       enterkeyhint="send"
-      aria-describedby=${describedBy}
+      aria-describedby=${DESCRIPTION}
       ref=${input}
       onInput=${onInput}
       onKeyDown=${onKeyDown}
       ...${authored()}
     />
-    ${numeric && html`<div class="signs" onMouseDown=${keepKeypad}>${Object.entries(words.signs).map(signButton)}</div>`}`;
-}
-
-/** @param {{ text: string, inputRef?: (input: HTMLInputElement | null) => void }} props */
-export function CodeInput({ text, inputRef }) {
-  return html`<input
-    name="code"
-    required
-    autocomplete="off"
-    autocapitalize="characters"
-    spellcheck=${false}
-    defaultValue=${text}
-    ref=${inputRef}
-  />`;
-}
-
-/** @param {{ url: unknown, label: (host: string) => string }} props The organiser's link; replicas do not validate it. */
-export function Link({ url, label }) {
-  try {
-    const { href, host, protocol } = new URL(String(url));
-    return protocol === "https:" && html`<a href=${href} target="_blank" rel="noopener noreferrer">${label(host)}</a>`;
-  } catch {
-    return null;
-  }
+    ${numeric && html`<div class="signs" onMouseDown=${keepKeypad}>${hasSigns ? Object.entries(words.signs).map(signButton) : more}</div>`}`;
 }
 
 /** @param {FieldProps} props */
-function Choices({ open, typed, isWrong, describedBy, disabled }) {
+function Choices({ open, typed, isWrong, disabled }) {
   const chosen = disabled ? typed : (view.drafts.get(open.id) ?? typed);
-  return html`<fieldset aria-describedby=${describedBy} disabled=${disabled}>
-    <legend>${open.placeless ? words.answer : words.answerThere}</legend>
+  return html`<fieldset aria-describedby=${DESCRIPTION} disabled=${disabled}>
+    <legend class=${open.placeless ? "unseen" : ""}>${open.placeless ? words.answer : words.answerThere}</legend>
     ${open.choices?.map(
-      (choice) =>
-        html`<label key=${choice} class="choice ${isWrong && choice === typed ? "struck" : ""}">
+      (choice, at) =>
+        html`<label
+          key=${choice}
+          class="choice ${choice === chosen ? "is-chosen" : ""} ${isWrong && choice === typed ? "struck" : ""}"
+        >
           <input
             type="radio"
             name="answer"
             required
             value=${choice}
             checked=${choice === chosen}
-            onChange=${() => view.drafts.set(open.id, choice)}
+            onChange=${() => view.drafts.set(open.id, choice) && draw()}
           />
+          <span class="letter" data-letter=${"ABCDEF"[at]} aria-hidden="true"></span>
           <span ...${authored()}>${choice}</span>
         </label>`,
     )}
   </fieldset>`;
 }
 
-/** @param {{ open: Open, describedBy?: string }} props */
-export function AnswerForm({ open, describedBy = "" }) {
+/** @param {{ open: Open }} props */
+export function Question({ open }) {
   const last = lastAnswer(open);
   // The player must know what one try has cost before they spend another.
   const blocked = last !== undefined && isWaiting(last) && isCounted(open);
@@ -172,8 +159,7 @@ export function AnswerForm({ open, describedBy = "" }) {
   const sending = useRef(false);
   const note = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
-    if (note.current?.parentElement?.contains(document.activeElement))
-      note.current.scrollIntoView({ block: "nearest" });
+    if (note.current?.textContent) note.current.scrollIntoView({ block: "nearest" });
   }, [busy]);
   const onSubmit = async (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
@@ -187,50 +173,32 @@ export function AnswerForm({ open, describedBy = "" }) {
     sending.current = true;
     setBusy(true);
     setTrouble(await claimAnswer(open, text));
+    if (isWatched) markSeen("answers");
     sending.current = false;
     setBusy(false);
-    keepFocus(form, document.getElementById(cardId(open.id)));
   };
-  const feedback = busy ? (view.locating ? words.locating : words.checking) : trouble || feedbackOn(open);
-  return html`<form class="answer" onSubmit=${onSubmit}>
-    <${Stakes} open=${open} />
-    <${open.choices ? Choices : TextField}
-      open=${open}
-      typed=${last?.action.answer}
-      isWrong=${wasWrong(open)}
-      describedBy="${describedBy} stakes-${open.id} feedback-${open.id}"
-      disabled=${blocked && !busy}
-    />
-    <button class="main" aria-disabled=${busy || blocked}>${words.check}</button>
-    <p id="feedback-${open.id}" class="feedback" aria-live="polite" ref=${note}>${feedback}</p>
-  </form>`;
-}
-
-/** @param {Element | null} card It gets the focus, and is scrolled into view. */
-function reveal(card) {
-  /** @type {HTMLElement | null} */ (card)?.focus({ preventScroll: true });
-  card?.scrollIntoView({ block: "nearest" });
-}
-
-/** @type {Map<string, string>} */
-const cardIds = new Map();
-
-/** @param {string} id of a treasure. It may name a hidden place, so its card has a number instead. */
-export function cardId(id) {
-  if (!cardIds.has(id)) cardIds.set(id, `card-${cardIds.size}`);
-  return /** @type {string} */ (cardIds.get(id));
-}
-
-/** @param {string} [id] of a treasure */
-export const showCard = (id = "") => reveal(document.getElementById(cardId(id)));
-
-/**
- * A card that goes or folds must not leave the keyboard's focus nowhere.
- *
- * @param {Element} used a part of the card
- * @param {Element | null} [next] by default the first card that is open, or else the heading
- */
-export function keepFocus(used, next) {
-  if (!used.isConnected && document.activeElement === document.body)
-    reveal(next ?? document.querySelector(".treasure:not(.is-folded)") ?? document.querySelector("h2[tabindex]"));
+  const isWatched = game.info?.keep_answers || isCounted(open);
+  const label = busy ? view.busy || words.checking : words.check;
+  const action =
+    blocked && !busy ? html`<${NextButton} />` : html`<${MainButton} form="answer" label=${label} busy=${busy} />`;
+  const kind = open.choices ? "has-choices" : open.display?.picture ? "" : "is-plain";
+  return html`<${Station}
+    open=${open}
+    icon="question"
+    verb=${open.choices ? words.verbs.choice : words.verbs.answer}
+    kind=${kind}
+    action=${action}
+  >
+    <form id="answer" class="answer ${wasWrong(open) ? "wrong" : ""}" onSubmit=${onSubmit}>
+      <${open.choices ? Choices : TextField}
+        open=${open}
+        typed=${last?.action.answer}
+        isWrong=${wasWrong(open)}
+        disabled=${blocked && !busy}
+      />
+      <${Stakes} open=${open} />
+      <p id="feedback" class="feedback" aria-live="polite" ref=${note}>${!busy && (trouble || feedbackOn(open))}</p>
+    </form>
+    ${isWatched && !isSeen("answers") && html`<p class="quiet small privacy">${words.answersSeen}</p>`}
+  <//>`;
 }

@@ -21,6 +21,7 @@
  * @property {string} [instance] of the hunt in which the player made it
  * @property {string} [run] of the token that the phone had then, which it knows even without an `instance`
  * @property {string} [title] of its treasure, which the player's page omits after the end
+ * @property {string} [station] at which the player gave a code or a place, which does not name it
  * @property {number} [accuracy] of the position, in metres
  * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied

@@ -1,8 +1,7 @@
 /** Stations whose question stays hidden until their card is scanned. Nothing is sent, so this works offline. */
-import { CodeInput, showCard } from "./question.js";
+import { countMoves, go } from "./navigation.js";
 import { game, hunt, onNews, sayBriefly, textOf, titleOfTreasure, words } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
-import { html, useState } from "../vendor/preact.js";
 
 /** @typedef {import("./game.js").Open} Open */
 
@@ -21,7 +20,7 @@ const fold = (code) =>
     .replace(/[^A-Z0-9]/g, "");
 
 /** @param {Open} open */
-export const isScanned = (open) => [...own, ...stored()].includes(fold(open.display?.scan));
+const isScanned = (open) => [...own, ...stored()].includes(fold(open.display?.scan));
 
 /** @param {Open} open */
 export const needsScan = (open) => fold(open.display?.scan) !== "" && !isScanned(open);
@@ -30,32 +29,29 @@ export const needsScan = (open) => fold(open.display?.scan) !== "" && !isScanned
 export const stationOfScan = (code) =>
   game.page?.open.find(({ display }) => display?.scan && fold(display.scan) === fold(code));
 
-/** @param {string} code of any station, which need not be open yet */
-export function scan(code) {
+/** The camera opens a card in a new tab, whose first poll may bring its station. */
+const POLL_MS = 5000;
+
+/** @type {{ code: string, until_ms: number, moves: number } | undefined} */
+let unplaced;
+
+/**
+ * @param {string} code of any station, which need not be open yet
+ * @param {boolean} [replace] as for go()
+ */
+export function scan(code, replace = false) {
   if (fold(code) === "") return;
   own.push(fold(code));
   writeLocal(hunt, "scans", [...new Set([...stored(), ...own])]);
   if (!game.isIn()) return;
-  sayBriefly(() => {
-    const station = stationOfScan(code);
-    return station ? words.scanned(titleOfTreasure(station.id)) : words.scannedEarly;
-  }, true);
-  showCard(stationOfScan(code)?.id);
+  const station = stationOfScan(code);
+  unplaced = station ? undefined : { code, until_ms: Date.now() + POLL_MS, moves: countMoves() };
+  if (station) go({ name: "station", id: station.id }, replace);
+  sayBriefly(station ? words.scanned(titleOfTreasure(station.id)) : words.scannedEarly, true, Boolean(station));
 }
 
-/** @param {{ open: Open }} props */
-export function ScanForm({ open }) {
-  const [isWrong, setWrong] = useState(false);
-  const onSubmit = (/** @type {SubmitEvent} */ event) => {
-    event.preventDefault();
-    const code = String(new FormData(/** @type {HTMLFormElement} */ (event.currentTarget)).get("code"));
-    setWrong(stationOfScan(code)?.id !== open.id);
-    if (stationOfScan(code)) scan(code);
-  };
-  return html`<form class="answer scan" onSubmit=${onSubmit}>
-    <p class="stakes">${words.scanFirst}</p>
-    <label>${words.scanCode}<${CodeInput} text="" /></label>
-    <button>${words.scanOpen}</button>
-    <p class="feedback" aria-live="polite">${isWrong && words.wrongCode}</p>
-  </form>`;
+/** Opens the station of a card that was scanned just before the phone knew of it. */
+export function followScan() {
+  const { code = "", until_ms = 0, moves } = unplaced ?? {};
+  if (Date.now() < until_ms && moves === countMoves() && !game.awaitsStart() && stationOfScan(code)) scan(code);
 }

@@ -7,13 +7,14 @@ import { phaseOf } from "../shared/hunt-model.js";
 import { count, wordsOf } from "../shared/words.js";
 
 /** @typedef {import("./rules.js").Entry} Entry */
+/** @typedef {import("../shared/map-places.js").Flat} Flat */
 
 /** A worse position may be the reason for a miss: the manual recommends this as the smallest radius. */
 const DOUBTFUL_M = 30;
 /** A worse position is probably not from GPS. */
 export const COARSE_M = 100;
 const READING_MS = 5000;
-/** How long a result stays in the bottom bar. */
+/** How long a result stays above the dock. */
 const RESULT_MS = 15000;
 
 /** @type {typeof import("./words/play-en.js").default} */
@@ -22,27 +23,29 @@ export const hunt = huntOfPage();
 export const game = new Game(hunt, draw, tell);
 
 export const view = {
-  /** The last message; screen readers read it out. It is `unseen` if a card shows the same. */
+  /** The last message; screen readers read it out. It is `unseen` if the view shows the same. */
   said: { text: "", good: false, at: 0, unseen: false },
-  /** @type {Map<string, Entry>} the answers whose verdict the player has not dismissed, by treasure */
-  verdicts: new Map(),
-  /** @type {Set<string>} the treasures whose folded card the player has opened */
-  unfolded: new Set(),
+  /** What the main button says while an action is under way. Any message ends that. */
+  busy: "",
   /** @type {Map<string, string>} what the player has typed as the answer, by treasure */
   drafts: new Map(),
+  /** @type {Flat | undefined} where the player has tapped the plan */
+  marker: undefined,
+  /** @type {((place: Flat | undefined) => void) | undefined} set while a code or an answer waits for its place */
+  placing: undefined,
   locating: false,
   /** The browser has given this page a position. */
   located: false,
-  /** @type {string | undefined} the text with which the form for a code opens, while it is open */
-  codeForm: undefined,
   /** The join code from the link. */
   joinCode: "",
+  /** A node has rejected a join code, so the form shows it. */
+  isCodeWrong: false,
   /** The page is joining as a guest. */
   joining: false,
   /** Why that has failed. */
   joinFailure: "",
-  /** @type {typeof import("./photo.js") | null | undefined} once it has loaded; null if that has failed */
-  photos: undefined,
+  /** @type {((entry: Entry) => string | undefined) | undefined} how a claim has ended, if photos have a part in that */
+  describePhoto: undefined,
   render: () => {},
 };
 
@@ -52,9 +55,10 @@ export function draw() {
 
 /**
  * @param {string | (() => string)} message a function if it names a treasure, whose title may come with the next poll
- * @param {boolean} [good]
+ * @param {boolean} [good] otherwise it has the style of an error
  */
 export function say(message, good = false, unseen = false) {
+  view.busy = "";
   view.said = {
     get text() {
       return typeof message === "string" ? message : message();
@@ -104,6 +108,9 @@ export const huntLanguage = () => textOf(game.info?.display?.language);
 
 /** The attributes of an element with the organiser's text. */
 export const authored = () => ({ dir: "auto", lang: huntLanguage() });
+
+/** The player, as their emblem needs them. */
+export const team = () => ({ player: game.me.player ?? "", name: (game.page ?? game.me).name, look: look() });
 
 export const isTeam = () => look().teams === true;
 
@@ -172,7 +179,7 @@ function describeAlready(id) {
  * @param {Entry} entry
  */
 export function describe(entry) {
-  const ofPhoto = view.photos?.describe(entry);
+  const ofPhoto = view.describePhoto?.(entry);
   if (ofPhoto) return ofPhoto;
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
   const { outcome = "", why, how, treasure = "", points = 0 } = entry.result ?? {};
@@ -218,10 +225,12 @@ export function isMiss(entry) {
   return !isFind(entry) && how !== "skipped" && !["tap", "already", "revealed"].includes(outcome);
 }
 
-/** @param {Entry} entry */
-export function sayResult(entry) {
-  const isOnCard = view.verdicts.get(entry.action.treasure ?? "")?.id === entry.id;
-  sayBriefly(() => describe(entry), isFind(entry) || entry.result?.outcome === "tap", isOnCard);
+/**
+ * @param {Entry} entry
+ * @param {boolean} [unseen] the view shows it
+ */
+export function sayResult(entry, unseen = false) {
+  sayBriefly(() => describe(entry), !isMiss(entry), unseen);
 }
 
 /**
@@ -252,8 +261,9 @@ function tellLate() {
   const { outbox } = game;
   const late = outbox?.late() ?? [];
   const ids = late.map(({ id }) => id).join();
-  if (ids !== announced && late.length === 1) sayResult(late[0]);
-  else if (ids !== announced) sayBriefly(() => summarise(late), late.some(isFind));
+  if (ids !== announced && late.length === 1) sayResult(late[0], isMiss(late[0]));
+  else if (ids !== announced)
+    sayBriefly(() => summarise(late), late.some(isFind) || !late.some(isMiss), late.some(isMiss));
   announced = ids;
   if (!late.some(isMiss) && outbox?.waiting().length === 0 && !document.hidden) outbox.acknowledge(late);
 }
@@ -282,8 +292,8 @@ function tell(news) {
   else if (news.kind === "elsewhere" && isTeam())
     mention(words.teamFound(news.treasures.map(titleOfTreasure).join(", ")));
   else if (news.kind === "forgotten") {
-    for (const kept of [view.drafts, view.verdicts, view.unfolded]) kept.clear();
+    view.drafts.clear();
     announced = view.joinFailure = "";
-    Object.assign(view, { said: { text: "", good: false, at: 0 }, locating: false, codeForm: undefined });
+    Object.assign(view, { said: { text: "", good: false, at: 0 }, busy: "", locating: false, marker: undefined });
   }
 }

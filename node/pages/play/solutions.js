@@ -3,7 +3,7 @@ import { ask } from "../shared/cluster.js";
 import { Picture } from "../shared/picture.js";
 import { authored, game, hunt, textOf, titleOfTreasure, words } from "./session.js";
 import { Mark } from "./verdict.js";
-import { html, useEffect, useState } from "../vendor/preact.js";
+import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 import { wordsOf } from "../shared/words.js";
 
 /** @typedef {Pick<import("./types").Open, "id" | "title" | "hint" | "display" | "step"> & { answer: string }} Solution */
@@ -29,7 +29,7 @@ function Row({ solution: { id, title, hint, display, answer }, at }) {
   const wasWrong = outcome === "missed" && (last?.result?.outcome === "nothing" || last?.result?.how === "failed");
   const question = textOf(display?.question) ?? hint;
   return html`<li class="card solution ${outcome}" style="--at:${at}">
-    <p class="outcome">
+    <p class="mark-line">
       <${Mark}
         kind=${outcome === "solved" ? "right" : outcome === "missed" ? "wrong" : "skipped"}
       />${w.outcomes[outcome]}
@@ -52,11 +52,13 @@ export function Solutions() {
       () => setSolutions("failed"),
     );
   };
+  const heading = useRef(/** @type {HTMLElement | null} */ (null));
   useEffect(load, []);
+  useEffect(() => heading.current?.focus(), []);
   const list = Array.isArray(solutions) ? solutions : [];
   const state = solutions === "failed" ? w.noSolutions : solutions ? list.length === 0 && w.noQuestions : words.loading;
   return html`<section class="solutions">
-    <h2>${w.solutions}</h2>
+    <h2 tabindex="-1" ref=${heading}>${w.solutions}</h2>
     <p class="quiet" aria-live="polite">${state}</p>
     ${solutions === "failed" && html`<button onClick=${load}>${w.retry}</button>`}
     <ol class="cards">

@@ -1,16 +1,8 @@
 /** The link with which a player continues on another phone, or a team adds one. It holds their token. */
 import { publicUrl } from "../shared/public-url.js";
 import { game, hunt, isTeam, words } from "./session.js";
+import { useQr } from "./voucher.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
-
-/** The QR encoder, once it has loaded. It is too large to load with the page, and may be missing offline. */
-export function useQr() {
-  const [qr, setQr] = useState(/** @type {typeof import("../shared/qr.js") | undefined} */ (undefined));
-  useEffect(() => {
-    import("../shared/qr.js").then(setQr, () => {});
-  }, []);
-  return qr;
-}
 
 /** @param {{ link: string }} props */
 function Link({ link }) {
@@ -42,9 +34,7 @@ export function Transfer() {
   const [open, setOpen] = useState(false);
   const link = `${publicUrl()}/play/${hunt}#t=${game.me.token}`;
   return html`<section class="transfer">
-    <button class="plain" aria-expanded=${open} onClick=${() => setOpen(!open)}>
-      ${isTeam() ? words.addPhone : words.transfer}
-    </button>
+    <button aria-expanded=${open} onClick=${() => setOpen(!open)}>${isTeam() ? words.addPhone : words.transfer}</button>
     ${open && html`<${Link} link=${link} />`}
   </section>`;
 }

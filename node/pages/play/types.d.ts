@@ -9,6 +9,7 @@ export interface Look {
   farewell?: string;
   teams?: boolean;
   privacy?: string;
+  emblems?: "animals" | "initials";
 }
 
 export interface Display {
@@ -75,6 +76,18 @@ export interface Voucher {
   collected_ms?: number;
 }
 
+/** A correction by the organiser. */
+export interface Decision {
+  type: "adjusted" | "voided" | "granted";
+  points: number;
+  time_ms: number;
+  treasure?: string;
+  /** Of the claim that it concerns. */
+  seq?: string | number;
+  /** The organiser's message to the team. */
+  reason?: string;
+}
+
 export interface Page {
   name?: string;
   score: string;
@@ -93,6 +106,10 @@ export interface Page {
   after?: Record<string, string>;
   /** The tips that were paid for, of found and won treasures. */
   tips?: Record<string, { cost: number; text: string }[]>;
+  /** What found and won treasures have earned. */
+  points?: Record<string, number>;
+  /** The newest first. */
+  decisions?: Decision[];
   vouchers?: Voucher[];
   /** Of found treasures, if they were shown. */
   places?: Record<string, Place>;
@@ -119,11 +136,19 @@ export interface Around {
   missing_ranges?: number[];
 }
 
+export type Tab = "stations" | "map" | "ranking" | "more";
+
+/** A view of /play. "home" stands for the one that the player should see next. */
+export type Route =
+  | { name: "home" | "lobby" | "waiting" | "search" | "prizes" | "finish" }
+  | { name: "station"; id: string }
+  | { name: "overview"; tab: Tab }
+  /** `id` is the station from which the player came, and `text` what the field holds at first. */
+  | { name: "code"; id?: string; text?: string };
+
 export type News =
   /** A claim of this phone was accepted. */
   | { kind: "found" | "pending"; treasure: string; points: number; entry: Entry }
-  /** An answer of this phone has closed its question, or found it closed. */
-  | { kind: "verdict"; treasure: string; answered: Entry }
   /** A pending prize was decided. */
   | { kind: "won"; treasure: string }
   | { kind: "lost"; treasure: string }

@@ -1,11 +1,16 @@
-/** The card of a question that this phone's answer has closed. It stays until the player presses Next. */
-import { Confetti } from "./celebration.js";
+/** The view of a station that is closed: how it ended, the organiser's text, a photo or a voucher, and the way on. */
+import { html, useRef } from "../vendor/preact.js";
+import { Confetti, takeCheer } from "./celebration.js";
+import { bonusOf, isVoided, StationDecisions } from "./decisions.js";
+import { Heading, MainButton, NextButton, View } from "./dock.js";
 import { PaidTips } from "./help.js";
-import { cardId, keepFocus, showCard } from "./question.js";
-import { isUnsolved } from "./rules.js";
-import { authored, describe, draw, game, isMiss, titleOfTreasure, view, words } from "./session.js";
-import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
-import { count } from "../shared/words.js";
+import { currentStation, goNext } from "./navigation.js";
+import { parts } from "./on-demand.js";
+import { isAccepted } from "./rules.js";
+import { authored, game, isTeam, phase, titleOfTreasure, wording, words } from "./session.js";
+import { numbered } from "./station.js";
+import { isComplete, signed, stateOf, titleOfOpen, worth } from "./treasures.js";
+import { Voucher } from "./voucher.js";
 
 const MARKS = {
   right: "M21 38l10 10 20-23",
@@ -13,6 +18,7 @@ const MARKS = {
   undecided: "M36 19v18l11 7",
   skipped: "M23 36h26",
 };
+const ICONS = { right: "check", wrong: "cross", undecided: "clock", skipped: "dash" };
 
 /** @param {{ kind: keyof typeof MARKS }} props */
 export const Mark = ({ kind }) =>
@@ -22,67 +28,77 @@ export const Mark = ({ kind }) =>
   </svg>`;
 
 /**
- * Only the player's page tells who got a prize, and how a team-mate has closed a station.
+ * This phone's claim that has closed the station, unless the organiser has taken that back.
  *
  * @param {string} id
- * @param {import("./rules.js").Entry} entry
- * @returns {{ kind: keyof typeof MARKS, headline?: string, note?: string }}
  */
-function judge(id, entry) {
-  const { outcome, how = game.about("how", id) } = entry.result ?? {};
-  const { page } = game;
-  const isHeld = [page?.found, page?.won].flat().includes(id);
-  if (outcome === "already")
-    return { kind: isUnsolved(how) ? "wrong" : isHeld ? "right" : "undecided", note: describe(entry) };
-  if (isUnsolved(how)) return { kind: "wrong", headline: words.notQuite, note: words.noTries };
-  if (outcome === "found" || isHeld) return { kind: "right", headline: words.right };
-  const note = (page?.lost.includes(id) ? words.saidLost : words.saidPending)(titleOfTreasure(id));
-  return { kind: "undecided", headline: words.right, note };
+function ownClaim(id) {
+  const last = game
+    .ownEntries()
+    .filter((entry) => isAccepted(entry) && entry.result?.treasure === id)
+    .at(-1);
+  return last && !isVoided(id, last.seq) ? last : undefined;
 }
 
 /**
- * Tells the style sheet how far the points have to fly.
+ * The player's page decides, since the organiser or a team-mate may have changed what this phone's claim did.
  *
- * @param {HTMLElement} card
+ * @param {string} id
+ * @param {import("./rules.js").Entry} [own]
+ * @returns {{ kind: keyof typeof MARKS, headline: string, note?: string }}
  */
-function aimAtScore(card) {
-  const [from, to] = [card.querySelector(".gain"), document.querySelector(".score strong")].map((one) =>
-    one?.getBoundingClientRect(),
-  );
-  if (from && to) card.style.setProperty("--way", `${to.right - from.right}px ${to.top - from.top}px`);
+function judge(id, own) {
+  const [state, how, title] = [stateOf(id), game.about("how", id), titleOfTreasure(id)];
+  const solved = own?.action.answer === undefined ? words.foundIt : words.right;
+  if (state === "pending") return { kind: "undecided", headline: solved, note: words.saidPending(title) };
+  if (state === "lost") return { kind: "skipped", headline: words.tooSlow, note: words.saidLost(title) };
+  if (state === "won") return { kind: "right", headline: words.wonIt };
+  if (state === undefined) {
+    const isSoldOut = game.page?.open.some((one) => one.id === id);
+    return { kind: "skipped", headline: isSoldOut ? words.said.sold_out : words.said.closed };
+  }
+  if (how === "skipped") return { kind: "skipped", headline: words.skipped };
+  if (how === "failed")
+    return { kind: "wrong", headline: words.notQuite, note: own ? words.noTries : wording().usedLastTry(title) };
+  return { kind: "right", headline: own || how === "granted" || !isTeam() ? solved : words.teamFoundThis };
 }
 
-/** @param {{ id: string, entry: import("./rules.js").Entry }} props */
-export function Verdict({ id, entry }) {
-  const card = useRef(/** @type {HTMLElement | null} */ (null));
-  const { kind, headline, note } = judge(id, entry);
-  const after = game.page?.vouchers?.some(({ treasure }) => treasure === id) ? undefined : game.about("after", id);
-  const points = (kind === "right" && entry.result?.points) || 0;
-  useLayoutEffect(() => {
-    // A late verdict must not interrupt the next answer, an earlier verdict, or the list of what did not count.
-    if (!document.activeElement?.closest("form, .verdict") && !game.outbox?.late().some(isMiss)) showCard(id);
-  }, []);
-  useLayoutEffect(() => {
-    if (card.current === document.activeElement && after) showCard(id);
-    if (card.current) aimAtScore(card.current);
-  }, [after, kind]);
-  const onNext = (/** @type {MouseEvent} */ { currentTarget }) => {
-    view.verdicts.delete(id);
-    game.setUnread(game.unread.filter((one) => one !== id));
-    const next = document.querySelector(`#${cardId(id)} ~ :not(.is-folded)`);
-    draw();
-    keepFocus(/** @type {Element} */ (currentTarget), document.querySelector(".verdict") ?? next);
-  };
-  return html`<li id=${cardId(id)} class="treasure card verdict ${kind}" tabindex="-1" ref=${card}>
-    <h3 ...${authored()}>${titleOfTreasure(id)}</h3>
-    <div class="burst"><${Mark} key=${kind} kind=${kind} />${points > 0 && html`<${Confetti} />`}</div>
-    ${headline && html`<p class="headline">${headline}</p>`}
-    ${entry.result?.outcome !== "already" && html`<p class="given" ...${authored()}>${entry.action.answer}</p>`}
-    ${note && html`<p>${note}</p>`}
-    ${points > 0 && html`<p class="gain number" data-gain="+${count(points)}">+${count(points)}</p>`}
-    <div class="sequel" aria-live="polite">
-      ${after && html`<p class="after" ...${authored()}>${after}</p>`}<${PaidTips} id=${id} />
+/** @param {{ id: string }} props */
+export function Verdict({ id }) {
+  const own = ownClaim(id);
+  const { kind, headline, note } = judge(id, own);
+  const isFresh = useRef(false);
+  isFresh.current ||= takeCheer(id);
+  const voucher = game.page?.vouchers?.find(({ treasure }) => treasure === id);
+  const points = kind === "right" ? (game.about("points", id) ?? own?.result?.points ?? 0) : 0;
+  const [after, current] = [game.about("after", id), currentStation()?.id === id ? currentStation() : undefined];
+  const title = stateOf(id) ? titleOfTreasure(id) : current && titleOfOpen(current);
+  const print = kind === "right" && parts.photos.module?.printOf(id, points > 0 ? signed(points) : "");
+  const card = html`<div class="figure outcome ${kind}">
+    <div class="burst">
+      <${Mark} key=${kind} kind=${kind} />${isFresh.current && kind === "right" && html`<${Confetti} />`}
     </div>
-    <button class="main" onClick=${onNext}>${words.next}</button>
-  </li>`;
+    <p class="headline">${headline}</p>
+    ${own?.action.answer && html`<p class="given" ...${authored()}>${own.action.answer}</p>`}
+    ${note && html`<p>${note}</p>`} ${points > 0 && html`<p class="gain number">${signed(points)}</p>`}
+  </div>`;
+  const isLast = isComplete() || phase() === "over";
+  const action = isLast
+    ? html`<${MainButton} label=${words.resume} icon="next" onClick=${goNext} />`
+    : html`<${NextButton} />`;
+  const total = points + bonusOf(id);
+  const verb = print ? words.photoSent : words.outcomes[kind];
+  return html`<${View} kind="verdict ${isFresh.current ? "is-fresh" : ""}" action=${action}>
+    <${Heading}
+      icon=${ICONS[kind]}
+      verb=${verb}
+      chip=${total > 0 && worth(total)}
+      title=${numbered(title, current?.step)}
+    />
+    ${voucher ? html`<${Voucher} voucher=${voucher} />` : print || card}
+    <div class="sequel" aria-live="polite">
+      ${after && !voucher && html`<p class="after" ...${authored()}>${after}</p>`}<${PaidTips} id=${id} />
+      <${StationDecisions} id=${id} isOpen=${false} />
+    </div>
+  <//>`;
 }

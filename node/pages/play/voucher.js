@@ -1,20 +1,28 @@
 /** A winner's vouchers on /play, which the desk scans or types. They are part of the stored page, so they work offline. */
 import { publicUrl } from "../shared/public-url.js";
-import { timeOf } from "./notices.js";
+import { timeOf } from "./schedule.js";
 import { authored, game, hunt, titleOfTreasure, words } from "./session.js";
-import { useQr } from "./transfer.js";
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 
-/** @typedef {import("./types").Voucher} Voucher */
+/** @typedef {import("./types").Voucher} Prize */
 
-/** @param {{ voucher: Voucher }} props */
+/** The QR encoder, once it has loaded. It is too large to load with the page, and may be missing offline. */
+export function useQr() {
+  const [qr, setQr] = useState(/** @type {typeof import("../shared/qr.js") | undefined} */ (undefined));
+  useEffect(() => {
+    import("../shared/qr.js").then(setQr, () => {});
+  }, []);
+  return qr;
+}
+
+/** @param {{ voucher: Prize }} props */
 function Face({ voucher: { treasure, code, collected_ms } }) {
   const qr = useQr();
   const [name, after] = [game.page?.name, game.about("after", treasure)];
   const link = `${publicUrl()}/admin#/hunt/${hunt}/winners/${code}`;
   const isValid = collected_ms === undefined;
   return html`<p class="kind"><span>${words.voucher}</span></p>
-    <h2 ...${authored()}>${titleOfTreasure(treasure)}</h2>
+    <h3 ...${authored()}>${titleOfTreasure(treasure)}</h3>
     ${name !== undefined && html`<p class="player"><bdi>${name}</bdi></p>`}
     ${isValid && after !== undefined && html`<p class="after" ...${authored()}>${after}</p>`}
     ${isValid && qr !== undefined && html`<${qr.QrCode} text=${link} label=${words.voucherCode} />`}
@@ -22,7 +30,7 @@ function Face({ voucher: { treasure, code, collected_ms } }) {
     <p class="voucher-state" aria-live="polite">${!isValid && words.collected(timeOf(collected_ms))}</p>`;
 }
 
-/** @param {{ voucher: Voucher, close: () => void }} props */
+/** @param {{ voucher: Prize, close: () => void }} props */
 function Enlarged({ voucher, close }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   useEffect(() => {
@@ -37,17 +45,13 @@ function Enlarged({ voucher, close }) {
   </dialog>`;
 }
 
-/** @param {{ voucher: Voucher }} props */
-function Card({ voucher }) {
+/** @param {{ voucher: Prize }} props */
+export function Voucher({ voucher }) {
   const [enlarged, setEnlarged] = useState(false);
   const isValid = voucher.collected_ms === undefined;
-  return html`<section class="voucher card ${isValid ? "" : "is-collected"}">
+  return html`<section class="figure voucher ${isValid ? "" : "is-collected"}">
     <${Face} voucher=${voucher} />
-    ${isValid && html`<button class="main" onClick=${() => setEnlarged(true)}>${words.showVoucher}</button>`}
+    ${isValid && html`<button onClick=${() => setEnlarged(true)}>${words.showVoucher}</button>`}
     ${enlarged && html`<${Enlarged} voucher=${voucher} close=${() => setEnlarged(false)} />`}
   </section>`;
-}
-
-export function Vouchers() {
-  return (game.page?.vouchers ?? []).map((voucher) => html`<${Card} key=${voucher.treasure} voucher=${voucher} />`);
 }

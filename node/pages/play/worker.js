@@ -11,95 +11,109 @@ const PREFIX = BASE_PATH === "" ? "cairn-play-" : `${BASE_PATH}#cairn-play-`;
 
 const PAGE = `${BASE_PATH}/pages/play.html`;
 const FILES = [
-  "/pages/base.js",
-  "/pages/cluster.js",
-  "/pages/colour.js",
-  "/pages/icon.svg",
-  "/pages/languages.js",
-  "/pages/logo.js",
-  "/pages/names.js",
-  "/pages/picture-store.js",
-  "/pages/picture.css",
-  "/pages/picture.js",
-  "/pages/play-access.js",
-  "/pages/play-actions.js",
-  "/pages/play-browser-check.js",
-  "/pages/play-cairn.js",
-  "/pages/play-celebration.css",
-  "/pages/play-celebration.js",
-  "/pages/play-deck.js",
-  "/pages/play-entrance.js",
-  "/pages/play-game.js",
-  "/pages/play-greetings.js",
-  "/pages/play-header.js",
-  "/pages/play-help.js",
-  "/pages/play-identity.js",
-  "/pages/play-install.js",
-  "/pages/play-map.js",
-  "/pages/play-neighbours.js",
-  "/pages/play-notices.js",
-  "/pages/play-outbox.js",
-  "/pages/play-place.js",
-  "/pages/play-poll.js",
-  "/pages/play-proof.js",
-  "/pages/play-question.js",
-  "/pages/play-queue.js",
-  "/pages/play-rules.js",
-  "/pages/play-scan.js",
-  "/pages/play-session.js",
-  "/pages/play-store.js",
-  "/pages/play-transfer.js",
-  "/pages/play-treasures.js",
-  "/pages/play-verdict.js",
-  "/pages/play-voucher.js",
-  "/pages/play.css",
-  "/pages/play.html",
-  "/pages/play.js",
-  "/pages/position.js",
-  "/pages/public-url.js",
-  "/pages/screen-state.js",
-  "/pages/style.css",
-  "/pages/vendor/preact.js",
-  "/pages/words.js",
-].map((file) => BASE_PATH + file);
+  "animals.js",
+  "base.js",
+  "cluster.js",
+  "colour.js",
+  "cover.js",
+  "emblem.js",
+  "icon.svg",
+  "icons.js",
+  "languages.js",
+  "logo.js",
+  "map-places.js",
+  "names.js",
+  "picture-store.js",
+  "picture.css",
+  "picture.js",
+  "play-access.js",
+  "play-actions.js",
+  "play-app.js",
+  "play-browser-check.js",
+  "play-cairn.js",
+  "play-celebration.css",
+  "play-celebration.js",
+  "play-code.js",
+  "play-decisions.js",
+  "play-deck.js",
+  "play-entrance.js",
+  "play-game.js",
+  "play-greetings.js",
+  "play-guest.js",
+  "play-guide.js",
+  "play-header.js",
+  "play-help.js",
+  "play-identity.js",
+  "play-install.js",
+  "play-itinerary.js",
+  "play-map.js",
+  "play-more.js",
+  "play-navigation.js",
+  "play-neighbours.js",
+  "play-notices.js",
+  "play-on-demand.js",
+  "play-outbox.js",
+  "play-overview.js",
+  "play-place.js",
+  "play-poll.js",
+  "play-proof.js",
+  "play-question.js",
+  "play-queue.js",
+  "play-rows.js",
+  "play-rules.js",
+  "play-scan.js",
+  "play-schedule.js",
+  "play-search.js",
+  "play-session.js",
+  "play-station.js",
+  "play-store.js",
+  "play-task.js",
+  "play-transfer.js",
+  "play-treasures.js",
+  "play-verdict.js",
+  "play-viewport.js",
+  "play-voucher.js",
+  "play-way.js",
+  "play.css",
+  "play.html",
+  "play.js",
+  "position.js",
+  "public-url.js",
+  "screen-state.js",
+  "style.css",
+  "vendor/preact.js",
+  "words.js",
+];
 
-/** Kept only once a page has shown a map. */
-const MAP_FILES = [
-  "/pages/map-canvas.js",
-  "/pages/map-places.js",
-  "/pages/map.css",
-  "/pages/map.js",
-  "/pages/play-guide.js",
-  "/pages/play-map-view.js",
-  "/pages/vendor/leaflet.css",
-  "/pages/vendor/leaflet.js",
-].map((file) => BASE_PATH + file);
+/** The parts that are kept only once a page has asked for them. The first file of each tells whether one has. */
+const PARTS = {
+  map: {
+    words: [],
+    files: ["map-canvas.js", "map.css", "map.js", "play-map-view.js", "vendor/leaflet.css", "vendor/leaflet.js"],
+  },
+  qr: { words: [], files: ["qr.js", "vendor/qrcode.js"] },
+  finale: { words: ["result"], files: ["play-finale.css", "play-result.js", "play-solutions.js"] },
+  photos: {
+    words: ["photo"],
+    files: [
+      "admin-picture-format.js",
+      "picture-encode.js",
+      "play-photo-lane.js",
+      "play-photo-rules.js",
+      "play-photo-task.js",
+      "play-photo.css",
+      "play-sent-photos.js",
+    ],
+  },
+};
 
-/** Kept only once a page has shown a prize, for its voucher. */
-const QR_FILES = ["/pages/qr.js", "/pages/vendor/qrcode.js"].map((file) => BASE_PATH + file);
-
-/** Kept only once the player has found something. */
-const FINALE_FILES = ["/pages/play-finale.css", "/pages/play-finale.js", "/pages/play-solutions.js"].map(
-  (file) => BASE_PATH + file,
-);
-
-/** Kept only for a hunt with photos. */
-const PHOTO_FILES = [
-  "/pages/admin-picture-format.js",
-  "/pages/picture-encode.js",
-  "/pages/play-photo-lane.js",
-  "/pages/play-photo-rules.js",
-  "/pages/play-photo.css",
-  "/pages/play-photo.js",
-].map((file) => BASE_PATH + file);
-
-/** Kept only for a guest. */
-const GUEST_FILE = `${BASE_PATH}/pages/play-guest.js`;
+/** @param {string} file */
+const pathOf = (file) => `${BASE_PATH}/pages/${file}`;
 
 /** Texts are kept only in the languages that a page has used. */
 const WORDS = `${BASE_PATH}/pages/words/`;
 
-/** @typedef {{ language?: string, map?: boolean, qr?: boolean, guest?: boolean, finale?: boolean, photos?: boolean }} Parts */
+/** @typedef {{ language?: string } & { [name in keyof typeof PARTS]?: boolean }} Parts */
 
 const worker = /** @type {any} */ (self); // a checker takes it for a window
 
@@ -139,7 +153,7 @@ async function fetchOfRelease(file, name) {
  *
  * @param {Parts} parts to keep from now on
  */
-async function renew({ language, map, qr, guest, finale, photos }) {
+async function renew({ language, ...asked }) {
   const name = tagOf(await fetch(PAGE, { cache: "no-cache" }));
   const before = await kept();
   const paths = before.length > 0 ? await pathsIn(before[0]) : [];
@@ -147,22 +161,13 @@ async function renew({ language, map, qr, guest, finale, photos }) {
   if (language !== undefined) languages.add(language);
   // The page of release 0.2.0 has its two languages in one file, and never names the one in use.
   if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
-  const withMap = map || paths.includes(MAP_FILES[0]);
-  const withFinale = finale || paths.includes(FINALE_FILES[0]);
-  const withPhotos = photos || paths.includes(PHOTO_FILES[0]);
-  const tables = ["play", withMap && "map", withFinale && "result", withPhotos && "photo"].filter(Boolean);
+  const parts = /** @type {(keyof typeof PARTS)[]} */ (Object.keys(PARTS))
+    .filter((part) => asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
+    .map((part) => PARTS[part]);
+  const tables = ["play", "map", ...parts.flatMap(({ words }) => words)];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
-  const withQr = qr || paths.includes(QR_FILES[0]);
-  const forGuest = guest || paths.includes(GUEST_FILE) ? [GUEST_FILE] : [];
-  const parts = [
-    withMap ? MAP_FILES : [],
-    withQr ? QR_FILES : [],
-    withFinale ? FINALE_FILES : [],
-    withPhotos ? PHOTO_FILES : [],
-  ].flat();
-  const missing = [...FILES, ...parts, ...forGuest, ...texts].filter(
-    (file) => before[0] !== name || !paths.includes(file),
-  );
+  const files = [...FILES, ...parts.flatMap((part) => part.files)].map(pathOf);
+  const missing = [...files, ...texts].filter((file) => before[0] !== name || !paths.includes(file));
   const answers = await Promise.all(missing.map((file) => fetchOfRelease(file, name)));
   const cache = await caches.open(name);
   await Promise.all(answers.map((answer, at) => cache.put(missing[at], answer)));

@@ -33,6 +33,10 @@ const ZOOMS = { geo: { minZoom: 0, maxZoom: 21 }, flat: { minZoom: -25, maxZoom:
 /** The highest zoom that tile servers commonly have. */
 const TILE_ZOOM_MAX = 19;
 const REACH = 10;
+/** In metres. A player who is further away is not on their way yet, and would make the map too coarse. */
+const NEAR = 1500;
+/** Room for what lies on a player's map: the arrow above, and the attribution below. */
+const PLAYERS_MARGINS = { paddingTopLeft: [MARGIN_PX, 76], paddingBottomRight: [MARGIN_PX, 44] };
 const STREET_ZOOM = 16;
 /** Below it, a pixel is more than 10 m. */
 const EXACT_ZOOM = 14;
@@ -77,6 +81,13 @@ export class MapCanvas {
     this.drawn = new Map();
     /** @type {Bounds | undefined} */
     this.planBounds = undefined;
+    /** A player's map includes where they set out from, and stays fitted when its size changes. */
+    this.isPlayers = false;
+    /** @type {LatLng | undefined} the player's first position. The map does not follow them, as tile requests would. */
+    this.start = undefined;
+    /** The view after the last fit(). */
+    this.fitted = "";
+    this.me = span("map-me");
     this.map = L.map(element, {
       ...ZOOMS[plane],
       crs: plane === "geo" ? L.CRS.EPSG3857 : L.CRS.Simple,
@@ -99,7 +110,7 @@ export class MapCanvas {
       this.thinLabels();
       onView();
     });
-    this.resizing = new ResizeObserver(() => this.map.invalidateSize());
+    this.resizing = new ResizeObserver(() => (this.isFitted() ? this.fit() : this.map.invalidateSize()));
     this.resizing.observe(element);
   }
 
@@ -202,10 +213,23 @@ export class MapCanvas {
 
   /** @param {(Place & { accuracy: number }) | undefined} fix */
   setPosition(fix) {
-    if (fix === undefined) return this.replace("position", undefined);
+    this.replace("position", undefined);
+    if (fix === undefined) return;
     const at = this.toLatLng(fix);
     const accuracy = L.circle(at, { radius: fix.accuracy, className: "map-accuracy", interactive: false });
-    this.replace("position", L.layerGroup([accuracy, marker(at, span("map-me"), 3000)]));
+    this.replace("position", L.layerGroup([accuracy, marker(at, this.me, 3000)]));
+    if (this.plane !== "geo" || !this.isPlayers || this.start !== undefined) return;
+    this.start = at;
+    if (this.isFitted()) this.fit();
+  }
+
+  describeView() {
+    return JSON.stringify([this.map.getCenter(), this.map.getZoom()]);
+  }
+
+  /** Whether this is a player's map that they have not moved. */
+  isFitted() {
+    return this.isPlayers && this.fitted === this.describeView();
   }
 
   /** Keeps labels within the frame, and hides those that would cover a more important one. */
@@ -260,15 +284,18 @@ export class MapCanvas {
     return this.map.getBounds().contains(this.toLatLng(mark.at));
   }
 
-  /** Shows the plan and all marks. It ignores the player's position, which tile requests would reveal. */
+  /** Shows the plan and all marks, or else the player's surroundings. */
   fit() {
     const all = this.marks.filter(({ kind }) => kind !== "miss").map((mark) => this.boundsOf(mark));
-    const plan = this.planBounds;
+    const { planBounds: plan, start } = this;
+    const isNear = start && (all.length === 0 || all.some((one) => this.map.distance(one.getCenter(), start) < NEAR));
+    if (isNear && !plan) all.push(start.toBounds(all.length === 0 ? 4 * this.reach : REACH));
     const planOnly = plan !== undefined && all.every((one) => plan.contains(one));
     const bounds = planOnly ? plan : [...all, ...(plan ? [plan] : [])].reduce((sum, one) => sum.extend(one), all[0]);
-    const margin = planOnly ? 0 : MARGIN_PX;
+    const margins = planOnly ? {} : this.isPlayers ? PLAYERS_MARGINS : { padding: [MARGIN_PX, MARGIN_PX] };
     this.map.invalidateSize();
-    if (bounds !== undefined) this.map.fitBounds(bounds, { padding: [margin, margin], animate: false });
+    if (bounds !== undefined) this.map.fitBounds(bounds, { ...margins, animate: false });
+    this.fitted = this.describeView();
   }
 
   /** @param {Place} place */

@@ -1,6 +1,6 @@
 /** A hunt's map as a component, for any page. Import it on demand, and await loadMap() before rendering it. */
 import { MapCanvas } from "./map-canvas.js";
-import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
+import { html, render, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 import { count, loadWords, wordsOf } from "./words.js";
 
 /** @typedef {import("./map-canvas.js").Mark} Mark */
@@ -8,6 +8,8 @@ import { count, loadWords, wordsOf } from "./words.js";
 
 /** @type {typeof import("./words/map-en.js").default} */
 export const mapWords = wordsOf("map");
+
+const OPENSTREETMAP = "https://www.openstreetmap.org/";
 
 /** @param {string} file */
 function loadStyle(file) {
@@ -31,6 +33,17 @@ function withLinks(text) {
   return text
     .split(/\b(https:\/\/[^\s<>"]*[\p{L}\p{N}/])/iu)
     .map((part, index) => (index % 2 ? html`<a href=${part} target="_blank" rel="noreferrer">${part}</a>` : part));
+}
+
+/** @param {{ text: string }} props A text that ends in its only address becomes one link, to save room on the map. */
+function Attribution({ text }) {
+  const [, credit, href] = /^([^:]+) (https:\/\/\S+)$/.exec(text) ?? [];
+  const link = (/** @type {string} */ url, /** @type {string} */ label) =>
+    html`<a href=${url} target="_blank" rel="noreferrer">${label}</a>`;
+  return html`<p class="map-attribution" dir="auto">
+    ${href ? link(href, credit) : withLinks(text)}
+    ${href?.startsWith(OPENSTREETMAP) && html` · ${link(`${OPENSTREETMAP}fixthemap`, mapWords.report)}`}
+  </p>`;
 }
 
 /** @param {number} metres */
@@ -59,12 +72,14 @@ function Tool({ name, onClick }) {
  * @property {import("./map-places.js").Plane} plane it must not change
  * @property {Mark[]} marks
  * @property {string} [chosen] the id of the mark to highlight
- * @property {number} [reach] for an editor: the map shows at least this much around its marks, and keeps the chosen
+ * @property {number} [reach] the map shows at least this much around its marks, and keeps the chosen
  *   one in view. It must not change
  * @property {[Place, Place]} [bounds] of the plan
  * @property {string} [plan] the URL of its picture
  * @property {{ url: string, attribution: string }} [tiles]
  * @property {import("./position.js").Fix} [fix] the reader's position
+ * @property {import("../vendor/preact.js").VNode} [me] for a player: it marks `fix`. The map then fills its parent, shows
+ *   `children` on top, and has its tools only while it is enlarged
  * @property {() => void} [onLocate] adds a button that centres the map on `fix`, once there is one
  * @property {(place: Place, mark: Mark | undefined) => void} [onPick] a tap, or Enter for the centre of the map
  * @property {boolean} [exact] a tap on a geo map zooms in instead, until the map shows single streets
@@ -94,6 +109,7 @@ function useCanvas(element, props) {
     const onView = () => setViews((views) => views + 1);
     canvas.current = new MapCanvas(/** @type {HTMLElement} */ (element.current), plane, { onPick: pick, onView });
     canvas.current.reach = props.reach ?? canvas.current.reach;
+    canvas.current.isPlayers = props.me !== undefined;
     return () => canvas.current?.close();
   }, []);
   useLayoutEffect(() => canvas.current?.setPlan(bounds, plan), [JSON.stringify(bounds), plan]);
@@ -104,16 +120,19 @@ function useCanvas(element, props) {
     const first = known.current.size === 0 && bounds === undefined;
     // An editor's click must not move the map just because it put an area's centre out of view.
     const isLost = (/** @type {Mark} */ mark) =>
-      !(props.reach && mark.kind === "area") && !canvas.current?.isInView(mark);
+      !(props.reach && !props.me && mark.kind === "area") && !canvas.current?.isInView(mark);
     if (added.some((mark) => first || isLost(mark))) canvas.current?.fit();
     for (const { id } of marks) known.current.add(id);
   }, [marks]);
-  const followed = props.reach ? marks.find(({ id }) => id === chosen) : undefined;
+  const followed = props.reach && !props.me ? marks.find(({ id }) => id === chosen) : undefined;
   useLayoutEffect(() => {
     if (followed && !canvas.current?.isInView(followed)) canvas.current?.centreOn(followed.at);
   }, [chosen, JSON.stringify(followed?.at)]);
   useLayoutEffect(() => canvas.current?.setTiles(tiles?.url), [tiles?.url]);
   useLayoutEffect(() => canvas.current?.setPosition(fix), [fix, marks.length > 0]);
+  useLayoutEffect(() => {
+    if (props.me && canvas.current?.me) render(props.me, canvas.current.me);
+  });
   return { canvas, pickCentre: () => pick(canvas.current?.centre()) };
 }
 
@@ -174,7 +193,15 @@ export function HuntMap(props) {
   const onKeyUp = (/** @type {KeyboardEvent} */ { key }) => key !== "Enter" && setByKeyboard(true);
   const onKeyDown = (/** @type {KeyboardEvent} */ { key, repeat }) => key === "Enter" && !repeat && pickCentre();
   const centre = canvas.current?.toPlace(canvas.current.centre());
-  return html`<div class="map ${enlarged ? "is-enlarged" : ""}" ref=${frame}>
+  const tools = html`<${Tool} name="zoomOut" onClick=${() => canvas.current?.zoomBy(-1)} />
+    <${Tool} name="zoomIn" onClick=${() => canvas.current?.zoomBy(1)} />
+    <${Tool} name="showAll" onClick=${() => canvas.current?.fit()} />
+    ${onLocate && html`<${Tool} name="showMe" onClick=${locate} />`}`;
+  const isCompact = props.me !== undefined && !enlarged;
+  return html`<div
+    class="map ${props.me ? "is-players" : ""} ${isCompact ? "is-compact" : ""} ${enlarged ? "is-enlarged" : ""}"
+    ref=${frame}
+  >
     ${children}
     <div class="map-view ${byKeyboard ? "by-keyboard" : ""}" onPointerDown=${() => setByKeyboard(false)}>
       <div
@@ -192,14 +219,11 @@ export function HuntMap(props) {
           ${mapWords.keys} <span aria-live="polite">${plane === "flat" && Object.values(centre ?? {}).join(", ")}</span>
         </p>`
       }
-      ${canvas.current && html`<${Scale} canvas=${canvas.current} />`}
+      ${canvas.current && !isCompact && html`<${Scale} canvas=${canvas.current} />`}
+      ${tiles && html`<${Attribution} text=${tiles.attribution} />`}
     </div>
-    ${tiles && html`<p class="map-attribution" dir="auto">${withLinks(tiles.attribution)}</p>`}
     <div class="map-tools">
-      <${Tool} name="zoomOut" onClick=${() => canvas.current?.zoomBy(-1)} />
-      <${Tool} name="zoomIn" onClick=${() => canvas.current?.zoomBy(1)} />
-      <${Tool} name="showAll" onClick=${() => canvas.current?.fit()} />
-      ${onLocate && html`<${Tool} name="showMe" onClick=${locate} />`}
+      ${!isCompact && tools}
       <${Tool} name=${enlarged ? "shrink" : "enlarge"} onClick=${() => setEnlarged(!enlarged)} />
     </div>
   </div>`;

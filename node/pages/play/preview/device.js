@@ -73,6 +73,8 @@ export function moved() {
   }
 }
 
+// The frame shares its history with the editor.
+replace(history, { pushState: () => {}, replaceState: () => {} });
 // A pretended position needs no HTTPS.
 replace(window, { fetch, isSecureContext: true });
 replace(window, { localStorage: undefined, sessionStorage: undefined, indexedDB: undefined, caches: undefined });

@@ -53,4 +53,8 @@ export default {
     lost: "Dieser Browser konnte dein Foto nicht aufbewahren. Bitte nimm ein neues auf.",
     other_hunt: "Dein Foto war für einen früheren Durchlauf und zählt deshalb nicht.",
   },
+
+  takeAgain: "Neues Foto",
+  goesHere: "Hier kommt dein Foto hin",
+  doesNotCount: "Zählt nicht",
 };

@@ -52,4 +52,8 @@ export default {
     lost: "This browser could not keep your photo. Please take another.",
     other_hunt: "Your photo was for an earlier run of the hunt, so it does not count.",
   }),
+
+  takeAgain: "Take a new photo",
+  goesHere: "Your photo goes here",
+  doesNotCount: "Does not count",
 };

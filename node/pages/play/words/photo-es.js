@@ -52,4 +52,8 @@ export default {
     lost: "Este navegador no ha podido conservar tu foto. Haz otra.",
     other_hunt: "Tu foto era de una partida anterior, así que no cuenta.",
   },
+
+  takeAgain: "Otra foto",
+  goesHere: "Tu foto aparecerá aquí",
+  doesNotCount: "No cuenta",
 };

@@ -53,4 +53,8 @@ export default {
     lost: "Ce navigateur n’a pas pu conserver votre photo. Prenez-en une autre.",
     other_hunt: "Votre photo concernait une partie précédente et ne compte donc pas.",
   },
+
+  takeAgain: "Nouvelle photo",
+  goesHere: "Votre photo s’affichera ici",
+  doesNotCount: "Ne compte pas",
 };

@@ -19,4 +19,8 @@ export default {
   noSolutions: "Die Lösungen konnten nicht geladen werden.",
   retry: "Noch einmal versuchen",
   outcomes: { solved: "Gelöst", missed: "Nicht gelöst", skipped: "Ausgelassen" },
+
+  stationsSolved: "gelöst",
+  rankSoFar: "Platz bisher",
+  comesAtEnd: "Das Ergebnis kommt am Ende der Schatzsuche.",
 };

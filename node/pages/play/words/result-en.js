@@ -18,4 +18,8 @@ export default {
   noSolutions: "The solutions could not be loaded.",
   retry: "Try again",
   outcomes: { solved: "Solved", missed: "Missed", skipped: "Skipped" },
+
+  stationsSolved: "solved",
+  rankSoFar: "rank so far",
+  comesAtEnd: "The result comes when the hunt ends.",
 };

@@ -19,4 +19,8 @@ export default {
   noSolutions: "No se han podido cargar las soluciones.",
   retry: "Reintentar",
   outcomes: { solved: "Resuelta", missed: "Sin resolver", skipped: "Saltada" },
+
+  stationsSolved: "resueltas",
+  rankSoFar: "puesto por ahora",
+  comesAtEnd: "El resultado llegará al final de la búsqueda.",
 };

@@ -19,4 +19,8 @@ export default {
   noSolutions: "Impossible de charger les solutions.",
   retry: "Réessayer",
   outcomes: { solved: "Résolue", missed: "Manquée", skipped: "Passée" },
+
+  stationsSolved: "résolues",
+  rankSoFar: "rang provisoire",
+  comesAtEnd: "Le résultat viendra à la fin de la chasse.",
 };

@@ -32,4 +32,7 @@ export default {
   tapForCode: "Tippe jetzt auf der Karte auf den Ort dieser Station.",
   withoutPlace: "Ohne Ort senden",
   needsAnswer: "Beantworte die Frage zu dieser Station in der Liste.",
+
+  north: "N",
+  report: "Fehler melden",
 };

@@ -22,4 +22,7 @@ export default {
   tapForCode: "Now tap the map where this station is.",
   withoutPlace: "Send without a location",
   needsAnswer: "Answer this station's question in the list.",
+
+  north: "N",
+  report: "Report an error",
 };

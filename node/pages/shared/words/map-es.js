@@ -23,4 +23,7 @@ export default {
   tapForCode: "Ahora toca el mapa donde está esta estación.",
   withoutPlace: "Enviar sin ubicación",
   needsAnswer: "Responde a la pregunta de esta estación en la lista.",
+
+  north: "N",
+  report: "Informar de un error",
 };

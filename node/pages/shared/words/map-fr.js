@@ -23,4 +23,7 @@ export default {
   tapForCode: "Touchez maintenant la carte à l’endroit de cette étape.",
   withoutPlace: "Envoyer sans lieu",
   needsAnswer: "Répondez à la question de cette étape dans la liste.",
+
+  north: "N",
+  report: "Signaler une erreur",
 };

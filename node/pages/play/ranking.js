@@ -1,0 +1,132 @@
+/** The tab Ranking of /play: the player's rank, their neighbours on the board, and reactions to and from them. */
+import { backoffMs, sleep } from "../shared/cluster.js";
+import { TeamEmblem } from "../shared/emblem.js";
+import { namesOf } from "../shared/names.js";
+import { react } from "./actions.js";
+import { Note } from "./dock.js";
+import { fetchNeighbours } from "./poll.js";
+import { timeOf } from "./schedule.js";
+import { game, look, wording, words } from "./session.js";
+import { isFrozen, phaseOf } from "../shared/hunt-model.js";
+import { html, useEffect, useState } from "../vendor/preact.js";
+import { count } from "../shared/words.js";
+
+/** @typedef {import("./game.js").Around} Around */
+
+/** How long neighbours that were fetched on request are shown. Polls do not update them. */
+const FETCHED_MS = 60000;
+
+const isBoardFrozen = () =>
+  game.around?.frozen_epoch !== undefined || (game.info !== undefined && isFrozen(game.info, game.now()));
+
+/** @param {Around | undefined} around All ranks and scores in the tab come from this one board, so that they agree. */
+function describeRank(around) {
+  const own = around?.entries.find(({ player }) => player === game.me.player);
+  if (!Number(own?.score ?? game.page?.score)) return isBoardFrozen() ? "" : words.noRankYet;
+  const rank = own?.rank ?? around?.rank ?? game.page?.rank;
+  if (rank === undefined) return isBoardFrozen() ? "" : words.unranked;
+  const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
+  return isBoardFrozen() ? words.rankAtFreeze(standing) : standing;
+}
+
+/** @param {{ player: string, name: string, emoji: string[] }} props */
+function Reactions({ player, name, emoji }) {
+  const [open, setOpen] = useState(false);
+  const button = (/** @type {string} */ one) => {
+    const onClick = () => {
+      setOpen(false);
+      react(player, name, one);
+    };
+    return html`<button class="emoji" key=${one} aria-label=${words.sendEmoji(one, name)} onClick=${onClick}>
+      ${one}
+    </button>`;
+  };
+  if (emoji.length === 1) return button(emoji[0]);
+  return html`<button
+      class="emoji"
+      aria-label=${words.reactTo(name)}
+      aria-expanded=${open}
+      onClick=${() => setOpen(!open)}
+    >
+      ${open ? "×" : html`${emoji[0]}<small>+</small>`}
+    </button>
+    ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
+}
+
+/** @param {{ around: Around | undefined }} props */
+function List({ around }) {
+  const entries = around?.entries ?? [];
+  const names = namesOf(entries);
+  const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
+  const emoji = (playing && game.info?.reactions) || [];
+  if (entries.length < 2) return null;
+  return html`${Boolean(around?.missing_ranges?.length) && html`<p class="quiet">${words.partial}</p>`}
+    <ol class="neighbours ${emoji.length > 0 ? "with-emoji" : ""}" aria-label=${words.neighbours}>
+      ${entries.map(({ player, name, rank, score }, at) => {
+        const me = player === game.me.player;
+        return html`<li key=${player} class=${me ? "me" : ""}>
+          <span class="place number">${rank !== undefined && score !== "0" ? count(rank) : "–"}</span>
+          <${TeamEmblem} player=${player} name=${name} look=${look()} />
+          <span class="what"><bdi>${names[at]}</bdi>${me && html` <small>(${wording().you})</small>`}</span>
+          <span class="number">${count(Number(score))}</span>
+          ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
+        </li>`;
+      })}
+    </ol>`;
+}
+
+/** Neighbours that the board does not list are too costly to poll, so they are fetched when the player asks for them. */
+function useFetchedNeighbours() {
+  const [around, setAround] = useState(/** @type {Around | undefined} */ (undefined));
+  const [waiting, setWaiting] = useState(false);
+  const [failures, setFailures] = useState(0);
+  useEffect(() => {
+    const timer = setTimeout(() => setAround(undefined), FETCHED_MS);
+    return () => clearTimeout(timer);
+  }, [around]);
+  const request = async () => {
+    setWaiting(true);
+    try {
+      setAround(await fetchNeighbours(game.hunt, game.me));
+      setFailures(0);
+    } catch {
+      setFailures(failures + 1);
+      await sleep(backoffMs(failures + 1));
+    }
+    setWaiting(false);
+  };
+  return {
+    around: around && around.entries.length > 1 ? around : undefined,
+    waiting,
+    hasFailed: failures > 0,
+    request,
+  };
+}
+
+export function Ranking() {
+  const fetched = useFetchedNeighbours();
+  const polled = game.around;
+  // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
+  const isUnlisted =
+    polled !== undefined && polled.players > 1 && polled.frozen_epoch === undefined && polled.entries.length < 2;
+  const around = (isUnlisted && fetched.around) || polled;
+  const received = Object.entries(game.page?.reactions ?? {});
+  return html`<p class="standing ask">${describeRank(around)}</p>
+    ${game.info && isFrozen(game.info, game.now()) && html`<${Note} icon="lock">${words.frozen(timeOf(game.info.frozen_at_ms ?? 0))}<//>`}
+    <${List} around=${around} />
+    ${
+      isUnlisted &&
+      !fetched.around &&
+      html`<div class="on-request">
+        <p class="quiet" aria-live="polite">${fetched.hasFailed && words.noNeighbours}</p>
+        <button disabled=${fetched.waiting} onClick=${fetched.request}>${words.showNeighbours}</button>
+      </div>`
+    }
+    ${
+      received.length > 0 &&
+      html`<p class="received">
+        <span class="quiet">${words.received}</span>
+        ${received.map(([emoji, times]) => html` <span class="chip" key=${emoji}>${emoji} ${count(times)}</span>`)}
+      </p>`
+    }`;
+}

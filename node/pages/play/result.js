@@ -1,0 +1,151 @@
+/** The finish of /play, which is loaded on demand: the team's haul, the wait for the result, the medal and the solutions. */
+import { TeamEmblem } from "../shared/emblem.js";
+import { isFrozen, isLate } from "../shared/hunt-model.js";
+import { count, wordsOf } from "../shared/words.js";
+import { html, useEffect, useState } from "../vendor/preact.js";
+import { Confetti, isStill, vibrate } from "./celebration.js";
+import { MainButton, RankingButton, SideButton, sizeOf, View } from "./dock.js";
+import { Greeting } from "./lobby.js";
+import { loadStyle, parts } from "./on-demand.js";
+import { VoucherRows } from "./rows.js";
+import { draw, game, isTeam, look, phase, team, words } from "./session.js";
+import { Solutions } from "./solutions.js";
+import { tally } from "./treasures.js";
+
+/** @type {typeof import("./words/result-en.js").default} */
+const w = wordsOf("result");
+
+const METALS = ["gold", "silver", "bronze"];
+
+/** Rejects if the style sheet or the texts are unavailable. */
+export async function start() {
+  await loadStyle("play-finale.css");
+  if (w.show === undefined) throw new Error("cannot load the result's texts");
+}
+
+/** @param {{ rank: number }} props from 1 to 3 */
+const Medal = ({ rank }) =>
+  html`<svg class="medal ${METALS[rank - 1]}" viewBox="0 0 160 160" aria-hidden="true">
+    <path class="ribbon" d="M38 0h34l24 52H62z" />
+    <path class="ribbon front" d="M122 0H88L64 52h34z" />
+    <circle class="rim" cx="80" cy="98" r="60" />
+    <circle class="face" cx="80" cy="98" r="49" />
+    <path class="gleam" d="M40 92a41 41 0 0 1 30-34" />
+    <text x="80" y="121">${count(rank)}</text>
+  </svg>`;
+
+const Rosette = () =>
+  html`<svg class="medal rosette" viewBox="0 0 160 160" aria-hidden="true">
+    <path class="ribbon" d="M50 100l-16 52 20-7 12 15 18-54zM110 100l16 52-20-7-12 15-18-54z" />
+    <circle class="petals" cx="80" cy="66" r="50" pathLength="16" />
+    <circle class="face" cx="80" cy="66" r="44" />
+    <path class="star" d="M80 38l8.5 18 19.5 2.5-14.3 13.5 3.6 19.5L80 82l-17.3 9.5 3.6-19.5L52 58.5 71.5 56z" />
+  </svg>`;
+
+/** Why the result is not shown yet. */
+function describeWait() {
+  const { info, me } = game;
+  if (me.ending?.frozen) return w.bigScreen;
+  return info !== undefined && isLate(info, game.now()) ? w.late : w.counting;
+}
+
+/** Whether the result may be shown. It redraws the page when that begins. */
+function useResultDue() {
+  const leftMs = (game.me.ending?.due_ms ?? Infinity) - Date.now();
+  useEffect(() => {
+    const timer = leftMs > 0 && leftMs < Infinity ? setTimeout(draw, leftMs) : undefined;
+    return () => clearTimeout(timer);
+  });
+  return leftMs <= 0;
+}
+
+/** The final rank. As on the podium, it takes a point to have one. */
+function finalRank() {
+  const { around, page } = game;
+  const rank = Number(page?.score) > 0 ? (around?.rank ?? page?.rank) : undefined;
+  const text = rank && words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
+  return { rank, text, hasMedal: rank !== undefined && rank <= METALS.length };
+}
+
+/** @param {{ fresh: boolean }} props the player has just asked for it */
+function Award({ fresh }) {
+  const { rank = 0, text, hasMedal } = finalRank();
+  const { solved, all } = tally();
+  const lines = [text, !hasMedal && all > 0 && w.solved(solved, all)].filter(Boolean);
+  const [first, second] = lines.reverse();
+  return html`<div class="figure award ${fresh ? "is-fresh" : ""}">
+    <div class="burst">
+      ${hasMedal ? html`<${Medal} rank=${rank} />` : html`<${Rosette} />`}
+      ${hasMedal && fresh && html`<${Confetti} pieces=${60} />`}
+    </div>
+    <p class="headline">${first}</p>
+    <p>${second}</p>
+  </div>`;
+}
+
+/** @param {{ hasRank: boolean }} props */
+function Figures({ hasRank }) {
+  const [score, { solved, all }] = [Number(game.page?.score ?? 0), tally()];
+  const rank = hasRank && score > 0 && (game.around?.rank ?? game.page?.rank);
+  const figure = (/** @type {string} */ value, /** @type {string} */ label, kind = "") =>
+    html`<p class=${kind}><strong class="number">${value}</strong> <small>${label}</small></p>`;
+  return html`<div class="figures">
+    ${figure(count(score), words.points(score), "score")}
+    ${all > 0 && figure(`${count(solved)}/${count(all)}`, w.stationsSolved)} ${rank && figure(count(rank), w.rankSoFar)}
+  </div>`;
+}
+
+/** @param {{ action: unknown, status: string, isQuiet?: boolean, children: unknown }} props `isQuiet`: `status` is only read out */
+function Frame({ action, status, isQuiet, children }) {
+  const { name } = team();
+  return html`<div class="crest"><${TeamEmblem} ...${team()} /></div>
+    <${View} kind="hello finish" action=${action}>
+      <h2 class=${sizeOf(`${w.wellPlayed} ${name}`)} tabindex="-1">${w.wellPlayed} <bdi>${name}</bdi></h2>
+      <ul class="rows">
+        <${VoucherRows} />
+      </ul>
+      ${children}
+      <${Greeting} text=${look().farewell} />
+      <p class=${isQuiet ? "unseen" : "wait"} aria-live="polite">${status}</p>
+    <//>`;
+}
+
+/** After the end, the rank is kept for the moment when the player asks for it. */
+function Ending() {
+  const { info, page, me } = game;
+  const [fresh, setFresh] = useState(false);
+  const [hasSolutions, showSolutions] = useState(false);
+  const isDue = useResultDue();
+  const show = () => {
+    game.identity.update({ ending: { ...me.ending, shown: true } });
+    setFresh(!isStill());
+    vibrate();
+    draw();
+  };
+  if (!isDue || !me.ending?.shown) {
+    const action = html`<${MainButton} label=${isTeam() ? w.showTeam : w.show} busy=${!isDue} onClick=${show} />`;
+    return html`<${Frame} action=${action} status=${isDue ? w.ready : describeWait()}
+      ><${Figures} hasRank=${false} />${parts.photos.module?.album()}<//
+    >`;
+  }
+  const isReleased = info?.instance !== undefined && info.display?.solutions === info.instance;
+  if (isReleased && hasSolutions) {
+    const side = html`<${SideButton} icon="cross" label=${words.close} onClick=${() => showSolutions(false)} />`;
+    return html`<${View} key="solutions" side=${side} action=${html`<${RankingButton} />`}><${Solutions} /><//>`;
+  }
+  const [score, { text }] = [Number(page?.score ?? 0), finalRank()];
+  const result = [text && words.finalRank(text), `${count(score)} ${words.points(score)}`].filter(Boolean).join(". ");
+  return html`<${Frame} action=${html`<${RankingButton} />`} status=${result} isQuiet>
+    <${Award} fresh=${fresh} /><${Figures} hasRank=${false} />
+    ${isReleased && html`<button onClick=${() => showSolutions(true)}>${w.solutions}</button>`}
+  <//>`;
+}
+
+export function Finish() {
+  const { info } = game;
+  if (phase() === "over") return html`<${Ending} />`;
+  const hasEnd = info?.closes_at_ms !== undefined || isTeam();
+  return html`<${Frame} action=${html`<${RankingButton} />`} status=${hasEnd ? w.comesAtEnd : ""}>
+    <${Figures} hasRank=${info !== undefined && !isFrozen(info, game.now())} />${parts.photos.module?.album()}
+  <//>`;
+}
