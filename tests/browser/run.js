@@ -5,8 +5,8 @@
  *
  * Each file tests/browser/test_NAME.js exports `tests`, an object of functions by their names, which get a Stage. The
  * tests of a file share a cluster, so each must undo its faults. CAIRN_SHOTS names a folder for pictures, and
- * CAIRN_ONLY selects the tests whose names contain a text. `--long` runs the files' `longTests` instead.
- * `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
+ * CAIRN_ONLY selects the tests whose names contain a text. CAIRN_PATIENCE_MS shortens each wait, to see a failure sooner.
+ * `--long` runs the files' `longTests` instead. `--earlier` runs their `upgradeTests`, on a cluster that starts with that program.
  * A file that exports `Cluster` runs on that kind of cluster.
  */
 import { spawnSync } from "node:child_process";
@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { Cluster, makeCertificate } from "./harness/nodes.js";
+import { Cluster, makeCertificate, PATIENCE_MS } from "./harness/nodes.js";
 
 const SKIPPED = 77;
 const HERE = fileURLToPath(new URL(".", import.meta.url));
@@ -85,7 +85,7 @@ class Stage {
       geolocation: { latitude: 52.5, longitude: 13.4, accuracy: 5 },
       ...options,
     });
-    context.setDefaultTimeout(60000);
+    context.setDefaultTimeout(PATIENCE_MS);
     context.strangers = [];
     context.on("request", (request) => {
       const url = new URL(request.url());

@@ -128,22 +128,19 @@ let movesAtAction = 0;
  * Changes the view after the first news of an action, unless the player has gone elsewhere meanwhile.
  *
  * @param {Reply} reply
- * @returns {boolean} whether the view now shows the result
  */
 function followReply(reply) {
-  if (movesAtAction !== countMoves()) return false;
+  if (movesAtAction !== countMoves()) return;
   if ("obstacle" in reply) {
     const [current, mayLast] = [currentStation(), ["offline", "busy", "unavailable"].includes(reply.obstacle)];
     if (isAt("code") || (isAt("station") && mayLast && current && savedFor(current))) goNext();
-    return false;
+    return;
   }
   const { action, unplaced, rejection, result: { outcome, how, treasure: id } = {} } = reply.entry;
-  const isShown = isAccepted(reply.entry) && id !== undefined && how !== "skipped";
   const mayRetype = (unplaced && outcome === "nothing") || rejection?.field?.endsWith(".code");
-  if (isShown) go({ name: "station", id }, isAt("station", "code"));
-  else if (how === "skipped") goNext();
+  if (how === "skipped") goNext();
+  else if (id !== undefined && isAccepted(reply.entry)) go({ name: "station", id }, isAt("station", "code"));
   else if (mayRetype && !isAt("code")) go({ name: "code", text: action.code });
-  return isShown;
 }
 
 /**
@@ -152,7 +149,7 @@ function followReply(reply) {
  */
 function sayReply(reply, trouble) {
   const { outbox } = game;
-  const isShown = followReply(reply);
+  followReply(reply);
   if ("obstacle" in reply) {
     const isSafe = !outbox?.isVolatile();
     const kept = isSafe ? words.kept[reply.obstacle] : words.keptInMemory;
@@ -163,7 +160,7 @@ function sayReply(reply, trouble) {
   }
   const { entry } = reply;
   if (entry.unplaced && entry.result?.outcome === "nothing" && trouble) say(`${describe(entry)} ${trouble}`);
-  else sayResult(entry, isShown);
+  else sayResult(entry);
   if (!document.hidden) outbox?.acknowledge([entry]);
 }
 

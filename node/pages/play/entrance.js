@@ -8,7 +8,7 @@ import { MainButton, Note, View } from "./dock.js";
 import { isBusy } from "./identity.js";
 import { Greeting } from "./lobby.js";
 import { Schedule } from "./schedule.js";
-import { game, hunt, isTeam, look, phase, say, view, wording, words } from "./session.js";
+import { game, hunt, isolated, isTeam, look, phase, say, view, wording, words } from "./session.js";
 import { Link } from "./station.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
@@ -82,7 +82,7 @@ function JoinView({ before, children }) {
     try {
       // With a key, the name may be the player's own, from a join whose response was lost.
       const mustWarn = name !== taken && game.me.key === undefined && (await isNameTaken(name, code));
-      if (mustWarn) setTrouble(`${words.nameTaken(name)} ${wording().playingAlready}`);
+      if (mustWarn) setTrouble(`${words.nameTaken(isolated(name))} ${wording().playingAlready}`);
       else await game.join(name, code);
       setTaken(mustWarn ? name : "");
     } catch (error) {
@@ -112,7 +112,7 @@ function JoinView({ before, children }) {
       ${asksForCode && html`<label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>`}
       <p class="feedback" role="alert" ref=${alert}>${trouble}</p>
       <p class="quiet small">
-        ${asksForCode ? wording().joinIntro : wording().joinIntroWithCode}
+        ${asksForCode ? wording().joinIntro : wording().joinIntroWithCode}${" "}
         <${Link} url=${look().privacy} label=${() => words.privacy} />
       </p>
     </form>

@@ -48,7 +48,7 @@ export function CoverHeader({ headline, children }) {
     ${huntTitle()}
   </h1>`;
   return html`<header class="cover">
-    <${Cover} hunt=${hunt} />
+    <${Cover} hunt=${hunt} isWide />
     <div class="bar"><${Logo} />${headline && title}${children}</div>
     ${headline ? html`<p class="headline">${headline}</p>` : title}
   </header>`;

@@ -27,7 +27,7 @@ function Wait() {
   return html`<${Note} icon="clock" title=${isDue ? words.starting : info?.lobby ? words.lobby : undefined}>
     <${Schedule} />
     <p>
-      ${words.keepOpen}
+      ${words.keepOpen}${" "}
       ${Number(around?.players) > 1 && (isTeam() ? words.teamsIn : words.playersIn)(Number(around?.players))}
     </p>
   <//>`;

@@ -184,12 +184,13 @@ export function Notices({ route }) {
   const own = () => lateResults() || decision() || (!listsVouchers && voucher()) || story() || namelessness();
   const Leftovers = parts.photos.module?.Leftovers;
   const { text, good, unseen } = view.said;
+  const isUnseen = text === "" || unseen === true || (route?.name === "station" && unseen === route.id);
   return html`<aside class="notices" aria-label=${words.messages}>
     ${announcement() || dropped() || (game.mayPlay() && own())}
     ${info && phaseOf(info, game.now()) === "paused" && html`<${Note} icon="pause" tone="warm">${words.paused}<//>`}
     ${info && !isSecureContext && needsPosition() && !isSeen("https") && html`<${Note} icon="warning" tone="alarm" button=${button(() => markSeen("https"))}>${words.noPosition.insecure}<//>`}
     ${connection()} ${Leftovers && html`<${Leftovers} />`}
-    <div class=${unseen || text === "" ? "unseen" : `note said ${good ? "calm" : "alarm"}`}>
+    <div class=${isUnseen ? "unseen" : `note said ${good ? "calm" : "alarm"}`}>
       <${Icon} name=${good ? "check" : "warning"} />
       <p role="status">${text}</p>
     </div>

@@ -233,7 +233,9 @@ function Rejection({ open }) {
   const tries = open.photo?.tries_left;
   const hasMessage = decisionsOn(open.id).find(({ type }) => type === "voided")?.reason;
   return html`${hasMessage && html`<${StationDecisions} id=${open.id} isOpen />`}
-    <p class="feedback">${!hasMessage && w.rejected} ${tries ? `${words.triesLeft(tries)}.` : words.noTries}</p>`;
+    <p class=${hasMessage ? "quiet small privacy" : "feedback"}>
+      ${!hasMessage && w.rejected} ${tries ? `${words.triesLeft(tries)}.` : words.noTries}
+    </p>`;
 }
 
 /** @param {{ open: Open }} props */
@@ -275,7 +277,7 @@ export function PhotoTask({ open }) {
     ? html`<button class="plain" disabled=${busy !== ""} onClick=${discard}>${w.discard}</button>`
     : tries_left > 0 && picker(w.choose, false);
   const print = (taken || sent) && html`<${Print} url=${taken?.url ?? sent} label=${!taken && w.doesNotCount} isOff />`;
-  const privacy = html`${words.photosSeen(game.info?.photo_days ?? 0)}
+  const privacy = html`${words.photosSeen(game.info?.photo_days ?? 0)}${" "}
     <${Link} url=${look().privacy} label=${() => words.privacy} />`;
   return html`<${Station}
     ...${frame}

@@ -8,7 +8,7 @@ import { MainButton, RankingButton, SideButton, sizeOf, View } from "./dock.js";
 import { Greeting } from "./lobby.js";
 import { loadStyle, parts } from "./on-demand.js";
 import { VoucherRows } from "./rows.js";
-import { draw, game, isTeam, look, phase, team, words } from "./session.js";
+import { draw, game, isolated, isTeam, look, phase, team, words } from "./session.js";
 import { Solutions } from "./solutions.js";
 import { tally } from "./treasures.js";
 
@@ -98,9 +98,10 @@ function Figures({ hasRank }) {
 /** @param {{ action: unknown, status: string, isQuiet?: boolean, children: unknown }} props `isQuiet`: `status` is only read out */
 function Frame({ action, status, isQuiet, children }) {
   const { name } = team();
+  const title = name === undefined ? w.wellPlayed : w.wellPlayedBy(isolated(name));
   return html`<div class="crest"><${TeamEmblem} ...${team()} /></div>
     <${View} kind="hello finish" action=${action}>
-      <h2 class=${sizeOf(`${w.wellPlayed} ${name}`)} tabindex="-1">${w.wellPlayed} <bdi>${name}</bdi></h2>
+      <h2 class=${sizeOf(title)} tabindex="-1">${title}</h2>
       <ul class="rows">
         <${VoucherRows} />
       </ul>

@@ -8,6 +8,7 @@ import { count, wordsOf } from "../shared/words.js";
 
 /** @typedef {import("./rules.js").Entry} Entry */
 /** @typedef {import("../shared/map-places.js").Flat} Flat */
+/** @typedef {boolean | string} Unseen Whether the view shows the same as a message, or the id of the station whose view does. */
 
 /** A worse position may be the reason for a miss: the manual recommends this as the smallest radius. */
 const DOUBTFUL_M = 30;
@@ -23,8 +24,8 @@ export const hunt = huntOfPage();
 export const game = new Game(hunt, draw, tell);
 
 export const view = {
-  /** The last message; screen readers read it out. It is `unseen` if the view shows the same. */
-  said: { text: "", good: false, at: 0, unseen: false },
+  /** The last message; screen readers read it out. */
+  said: { text: "", good: false, at: 0, unseen: /** @type {Unseen} */ (false) },
   /** What the main button says while an action is under way. Any message ends that. */
   busy: "",
   /** @type {Map<string, string>} what the player has typed as the answer, by treasure */
@@ -56,6 +57,7 @@ export function draw() {
 /**
  * @param {string | (() => string)} message a function if it names a treasure, whose title may come with the next poll
  * @param {boolean} [good] otherwise it has the style of an error
+ * @param {Unseen} [unseen]
  */
 export function say(message, good = false, unseen = false) {
   view.busy = "";
@@ -74,6 +76,8 @@ export function say(message, good = false, unseen = false) {
  * Says something that soon goes out of date. It stays while nobody sees the page.
  *
  * @param {string | (() => string)} message
+ * @param {boolean} [good]
+ * @param {Unseen} [unseen]
  */
 export function sayBriefly(message, good = false, unseen = false) {
   say(message, good, unseen);
@@ -122,7 +126,7 @@ export const wording = () => (isTeam() ? words.team : words);
  *
  * @param {string} text
  */
-const isolated = (text) =>
+export const isolated = (text) =>
   /[\u0590-\u08ff\u200f\u202a-\u202e\ufb1d-\ufefc]/.test(text) ? `\u2068${text}\u2069` : text;
 
 /**
@@ -227,10 +231,10 @@ export function isMiss(entry) {
 
 /**
  * @param {Entry} entry
- * @param {boolean} [unseen] the view shows it
+ * @param {boolean} [isListed] the notice of late results shows it
  */
-export function sayResult(entry, unseen = false) {
-  sayBriefly(() => describe(entry), !isMiss(entry), unseen);
+export function sayResult(entry, isListed = false) {
+  sayBriefly(() => describe(entry), !isMiss(entry), isListed || (isAccepted(entry) && entry.result?.treasure));
 }
 
 /**
@@ -285,8 +289,8 @@ export function onNews(listener) {
 function tell(news) {
   for (const listener of listeners) listener(news);
   if (news.kind === "late") tellLate();
-  else if (news.kind === "won") sayBriefly(words.saidWon(titleOfTreasure(news.treasure)), true);
-  else if (news.kind === "lost") sayBriefly(words.saidLost(titleOfTreasure(news.treasure)));
+  else if (news.kind === "won") sayBriefly(words.saidWon(titleOfTreasure(news.treasure)), true, news.treasure);
+  else if (news.kind === "lost") sayBriefly(words.saidLost(titleOfTreasure(news.treasure)), false, news.treasure);
   else if (news.kind === "granted") sayBriefly(words.saidGranted(news.treasures.map(titleOfTreasure).join(", ")), true);
   else if (news.kind === "reactions") mention(words.reactionReceived(news.emoji.join(" ")));
   else if (news.kind === "elsewhere" && isTeam())

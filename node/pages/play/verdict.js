@@ -87,7 +87,7 @@ export function Verdict({ id }) {
     ? html`<${MainButton} label=${words.resume} icon="next" onClick=${goNext} />`
     : html`<${NextButton} />`;
   const total = points + bonusOf(id);
-  const verb = print ? words.photoSent : words.outcomes[kind];
+  const verb = print ? words.photoSent : voucher ? words.wonIt : words.outcomes[kind];
   return html`<${View} kind="verdict ${isFresh.current ? "is-fresh" : ""}" action=${action}>
     <${Heading}
       icon=${ICONS[kind]}

@@ -3,9 +3,8 @@
  * queries cannot tell. Heights are in rem, so that large text counts as a short window.
  */
 
-/** Below these, the page drops the trail, and then all that the task can do without. */
-const SHORT_REM = 39;
-const TINY_REM = 26;
+/** The classes of play.css, each with the height below which it applies. */
+const HEIGHTS_REM = { "is-short": 41, "is-shorter": 36, "is-tiny": 26 };
 
 /** @param {HTMLElement} root */
 export function followViewport(root) {
@@ -17,9 +16,8 @@ export function followViewport(root) {
     const field = document.activeElement?.closest("main input:not([type=radio]):not([type=file]):not([readonly])");
     root.style.height = `${height}px`;
     root.style.top = `${visible?.offsetTop ?? 0}px`;
-    root.classList.toggle("is-short", rems < SHORT_REM);
-    root.classList.toggle("is-tiny", rems < TINY_REM);
-    root.classList.toggle("is-typing", rems < TINY_REM && Boolean(field));
+    for (const [name, below] of Object.entries(HEIGHTS_REM)) root.classList.toggle(name, rems < below);
+    root.classList.toggle("is-typing", rems < HEIGHTS_REM["is-tiny"] && Boolean(field));
     field?.scrollIntoView({ block: "nearest" });
   };
   for (const event of ["resize", "scroll"]) visualViewport?.addEventListener(event, fit);

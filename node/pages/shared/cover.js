@@ -33,17 +33,28 @@ export function Hills({ hunt }) {
   </svg>`;
 }
 
-/** @param {{ hunt: string }} props A path that leads over hills to a cairn, with the sun behind. */
-export function Cover({ hunt }) {
+const SLOPES = html`<path class="hill-1" d="M0 132C40 84 84 78 130 112S210 150 260 128 350 92 390 108V280H0z" />
+  <path class="hill-2" d="M0 178C70 140 130 190 200 166S270 122 304 122 360 140 390 156V280H0z" />
+  <path class="hill-3" d="M0 204C60 180 110 196 180 218S320 196 390 210V280H0z" />`;
+/** Alternately mirrored copies on either side. They overlap a little, or a seam would show. */
+const NEIGHBOURS = [-3, -2, -1, 1, 2, 3].map(
+  (at) => html`<g transform="matrix(${at % 2 ? -1 : 1} 0 0 1 ${389 * at + (at % 2 ? 390 : 0)} 0)">${SLOPES}</g>`,
+);
+
+/**
+ * A path that leads over hills to a cairn, with the sun behind.
+ *
+ * @param {{ hunt: string, isWide?: boolean }} props `isWide`: it keeps its height, and more hills fill the width
+ */
+export function Cover({ hunt, isWide }) {
   const hash = hashOf(hunt);
   const sun = { cx: 170 + (hash % 5) * 12, cy: 128 + (hash % 3) * 6 };
-  return html`<svg class="landscape" viewBox="0 0 390 280" preserveAspectRatio="xMidYMax slice" aria-hidden="true">
+  const fit = `xMidYMax ${isWide ? "meet" : "slice"}`;
+  return html`<svg class="landscape" viewBox="0 0 390 280" preserveAspectRatio=${fit} aria-hidden="true">
     <g transform=${hash % 2 ? "matrix(-1 0 0 1 390 0)" : undefined}>
       <circle class="hill-1" ...${sun} r="75" opacity=".6" />
       <circle class="sun" ...${sun} r="52" />
-      <path class="hill-1" d="M0 132C40 84 84 78 130 112S210 150 260 128 350 92 390 108V280H0z" />
-      <path class="hill-2" d="M0 178C70 140 130 190 200 166S270 122 304 122 360 140 390 156V280H0z" />
-      <path class="hill-3" d="M0 204C60 180 110 196 180 218S320 196 390 210V280H0z" />
+      ${isWide && NEIGHBOURS}${SLOPES}
       <path class="footpath" d="M16 256C40 210 110 232 124 204S250 196 262 168 280 146 300 132" />
       <g transform="translate(272 56) scale(1.66)">${STONES}</g>
     </g>

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { cardOf, next } from "./play_steps.js";
+import { show, stationOf } from "./play_steps.js";
+import { press } from "./steps.js";
 
 const FOLDER = fileURLToPath(new URL("../../../configs/hunts/island", import.meta.url));
 
@@ -45,22 +46,21 @@ const SOLUTIONS = {
 };
 
 async function touchPlan(page, gesture, [x, y]) {
-  const plan = page.locator(".map img[src^='blob:']");
-  await plan.evaluate((image) => image.closest(".map-view").scrollIntoView({ block: "center" }));
-  const box = await plan.boundingBox();
+  const box = await page.locator(".map img[src^='blob:']").boundingBox();
   const pointer = gesture === "tap" ? page.touchscreen : page.mouse;
   await pointer[gesture](box.x + (box.width * x) / 1000, box.y + (box.height * y) / 1000);
 }
 
+/** Resolves once the station's verdict is shown. */
 export async function solve(page, gesture, title) {
-  const [card, solution] = [cardOf(page, title), SOLUTIONS[title]];
+  const [station, solution] = [await show(stationOf(page, title)), SOLUTIONS[title]];
+  if (typeof solution === "string" || title === "The postcard") await station.locator("button > img").waitFor();
   if (typeof solution === "string") {
-    await card.locator("button > img").waitFor();
-    await card.getByRole("textbox").fill(solution);
-    await card.getByRole("textbox").press("Enter");
-    await next(card);
+    await station.getByRole("textbox").fill(solution);
+    await station.getByRole("textbox").press("Enter");
   } else {
     await touchPlan(page, gesture, solution);
+    await press(station, "Search here");
   }
-  await card.waitFor({ state: "detached" });
+  await station.locator("main.verdict").waitFor();
 }

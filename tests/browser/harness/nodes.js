@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const DOMAIN = "cairn.test";
-const PATIENCE_MS = 60000;
+export const PATIENCE_MS = Number(process.env.CAIRN_PATIENCE_MS ?? 60000);
 const TOKEN = "the-token-of-a-test";
 
 export const programOf = (name) => join(process.env.CAIRN_BIN ?? "build/release/bin", name);

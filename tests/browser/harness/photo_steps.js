@@ -2,20 +2,18 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { unfold } from "./play_steps.js";
-import { press } from "./steps.js";
+import { show } from "./play_steps.js";
 
-/** Gives the card a file, as the camera does. */
-export async function takePhoto(card, file) {
-  await unfold(card);
-  await card.getByLabel("Take a photo").setInputFiles(file);
+/** Gives the station a file, as the camera does. It is queued at once. */
+export async function takePhoto(station, file) {
+  await show(station);
+  await station.getByLabel(/^Take a (new )?photo$/).setInputFiles(file);
 }
 
 /** Resolves once the photo is in the phone's queue, or has left it again. */
-export async function sendPhoto(card, file) {
-  await takePhoto(card, file);
-  await press(card, "Send photo");
-  await card.getByRole("button", { name: "Send photo" }).waitFor({ state: "detached" });
+export async function sendPhoto(station, file) {
+  await takePhoto(station, file);
+  await station.locator(".photo-waiting, main.verdict").first().waitFor();
 }
 
 /** The bodies of a hunt's photos, read from the store's directory. */

@@ -65,14 +65,23 @@ export class Player {
 }
 
 /** The map loads on demand. On the page of an earlier release, it moves the buttons below it. */
-const mapSettled = (page) => page.locator(".map-to-come").waitFor({ state: "detached" });
+const mapSettled = (page) => page.locator("section.map-to-come").waitFor({ state: "detached" });
 
-/** Joins, also on the page of an earlier release. A hunt that is open to all needs no `code`. */
+/**
+ * Joins, also on the page of an earlier release. A hunt that is open to all, or a link that has the code, needs no
+ * `code`. A name that is taken is confirmed.
+ */
 export async function join(page, name, code, words = ENGLISH) {
   await page.getByLabel(words.name).fill(name);
   if (code !== undefined) await page.getByLabel(words.code).fill(code);
   await page.getByRole("button", { name: words.start }).tap();
-  await (words.open ? page.getByRole("heading", { name: words.open }) : page.locator(".standing, .lobby")).waitFor();
+  const joined = words.open
+    ? page.getByRole("heading", { name: words.open })
+    : page.locator(".standing, .lobby, .team, .finish");
+  const anyway = page.getByRole("button", { name: "Join with this name anyway" });
+  await joined.or(anyway).first().waitFor();
+  if (await anyway.isVisible()) await anyway.tap();
+  await joined.first().waitFor();
   await mapSettled(page);
 }
 
@@ -84,10 +93,34 @@ export async function phoneIn(stage, hunt, name, options) {
   return { context, page };
 }
 
+/** Opens a tab of the overview on /play, in any language: 0 is Stations, and -1 More. */
+export function openTab(page, tab = 0) {
+  const button =
+    typeof tab === "string"
+      ? page.locator(".tabs").getByRole("button", { name: tab })
+      : page.locator(".tabs button").nth(tab);
+  return waitUntil(`the tab ${tab}`, async () => {
+    const isThere = await button.isVisible();
+    // The view may change meanwhile.
+    await (isThere ? button : page.locator(".dock .side")).click({ timeout: 2000 }).catch(() => {});
+    return (await button.isVisible()) && (await button.getAttribute("aria-pressed")) === "true";
+  });
+}
+
+/** Types a code, from any view. `words` are for the page of an earlier release. */
 export async function sendCode(page, code, words = ENGLISH) {
-  await page.getByRole("button", { name: words.haveCode }).tap();
-  await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator(".deck input[name=code]")).fill(code);
-  await page.getByRole("button", { name: words.send, exact: true }).tap();
+  await page.locator(".deck, .dock").waitFor({ state: "attached" });
+  if ((await page.locator(".deck").count()) > 0) {
+    await page.getByRole("button", { name: words.haveCode }).tap();
+    await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator(".deck input[name=code]")).fill(
+      code,
+    );
+    return page.getByRole("button", { name: words.send, exact: true }).tap();
+  }
+  await openTab(page);
+  await page.locator(".dock .side").click();
+  await page.locator(".code-entry input").fill(code);
+  return page.locator(".dock .main").click();
 }
 
 export const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();

@@ -295,7 +295,7 @@ export default {
     choice: "Wähle eine Antwort",
     place: "Geh zu diesem Ort",
     hidden: "Finde diesen Ort",
-    plan: "Tippe auf den Plan",
+    plan: "Tippe auf die Stelle im Plan",
     code: "Finde den Code",
     type: "Er steht auf der Karte der Station",
     scan: "Finde die Karte der Station",
@@ -306,7 +306,7 @@ export default {
   prize: "Preis",
   locked: (count) =>
     `Diese Station öffnet sich mit ${counted(count, "weiteren Reaktion", "weiteren Reaktionen")} von anderen.`,
-  scanOrType: "Scanne ihn mit der Kamera, oder gib den Code ein.",
+  scanOrType: "Scanne den Code mit der Kamera, oder gib ihn ein.",
   thereYet: "Du glaubst, du bist dort? Tippe auf „Ich bin da“.",
   searchHere: "Hier suchen",
   tapFirst: "Tippe zuerst auf die Stelle im Plan.",

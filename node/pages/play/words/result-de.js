@@ -4,6 +4,7 @@ import { count } from "../../shared/words.js";
 /** @type {typeof import("./result-en.js").default} */
 export default {
   wellPlayed: "Gut gespielt!",
+  wellPlayedBy: (name) => `Gut gespielt, ${name}!`,
   late: "Wir warten auf Telefone ohne Empfang …",
   counting: "Der Endstand wird ausgezählt …",
   bigScreen: "Alle Augen auf die Leinwand!",

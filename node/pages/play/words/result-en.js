@@ -3,6 +3,7 @@ import { count } from "../../shared/words.js";
 
 export default {
   wellPlayed: "Well played!",
+  wellPlayedBy: (/** @type {string} */ name) => `Well played, ${name}!`,
   late: "Waiting for phones without a signal…",
   counting: "Counting the final scores…",
   bigScreen: "Eyes on the big screen!",

@@ -4,6 +4,7 @@ import { count, counted } from "../../shared/words.js";
 /** @type {typeof import("./result-en.js").default} */
 export default {
   wellPlayed: "¡Bien jugado!",
+  wellPlayedBy: (name) => `¡Bien jugado, ${name}!`,
   late: "Esperando a los teléfonos sin cobertura…",
   counting: "Calculando la puntuación final…",
   bigScreen: "¡Atención a la pantalla grande!",

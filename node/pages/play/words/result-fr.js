@@ -4,6 +4,7 @@ import { count, counted } from "../../shared/words.js";
 /** @type {typeof import("./result-en.js").default} */
 export default {
   wellPlayed: "Bien joué\u202f!",
+  wellPlayedBy: (name) => `Bien joué, ${name}\u202f!`,
   late: "En attente des téléphones sans réseau…",
   counting: "Calcul des scores définitifs…",
   bigScreen: "Tous les yeux sur le grand écran\u202f!",
