@@ -112,6 +112,8 @@ class Stage {
 
   /** Nothing that would keep somebody from using the page: WCAG 2.2, as axe reads it. */
   async accessible(page) {
+    // The pages for players and spectators may have no finding at all.
+    const isStrict = /\/(play|screen)\//.test(new URL(page.url()).pathname);
     /* The page's policy forbids a script that is not its own; the debugger's is. */
     const session = await page.context().newCDPSession(page);
     const loaded = await session.send("Runtime.evaluate", { expression: "typeof globalThis.axe?.run" });
@@ -121,7 +123,7 @@ class Stage {
     }
     const { result } = await session.send("Runtime.evaluate", {
       expression: `axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => JSON.stringify(violations
-        .filter(({ impact }) => impact === "serious" || impact === "critical")
+        .filter(({ impact }) => ${isStrict} || impact === "serious" || impact === "critical")
         .map(({ id, help, nodes }) => [id, help, ...nodes.map((node) => node.html)])))`,
       awaitPromise: true,
       returnByValue: true,
