@@ -106,8 +106,8 @@ function Frame({ action, status, isQuiet, children }) {
         <${VoucherRows} />
       </ul>
       ${children}
-      <${Greeting} text=${look().farewell} />
       <p class=${isQuiet ? "unseen" : "wait"} aria-live="polite">${status}</p>
+      <${Greeting} text=${look().farewell} />
     <//>`;
 }
 

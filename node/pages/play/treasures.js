@@ -3,7 +3,7 @@ import { distance } from "../shared/position.js";
 import { count } from "../shared/words.js";
 import { isByPlace } from "./itinerary.js";
 import { isUnsolved } from "./rules.js";
-import { game, titleOfTreasure, words } from "./session.js";
+import { game, isolated, titleOfTreasure, words } from "./session.js";
 
 /** @typedef {import("./types").Open} Open */
 
@@ -78,8 +78,10 @@ export const KIND_ICONS = { photo: "camera", answer: "question", code: "code", p
  *
  * @param {Open} open
  */
-export const titleOfOpen = (open) =>
-  open.title !== undefined || open.radius !== undefined ? titleOfTreasure(open.id) : undefined;
+export function titleOfOpen({ id, title, radius }) {
+  if (title !== undefined) return isolated(title);
+  return radius === undefined ? undefined : titleOfTreasure(id);
+}
 
 /** @param {number} points */
 export const signed = (points) => `${points < 0 ? "−" : "+"}${count(Math.abs(points))}`;
