@@ -39,12 +39,12 @@ treasures:
   # Outside the route, so it is open from the start. The map marks shown places.
   - id: landing
     title: The jetty
-    hint: Come ashore at the jetty.
+    hint: Your boat is moored at the jetty.
     at: { x: 560, y: 160 }
     radius: 70
     shown: true
     points: 10
-    after: A note is nailed to the last plank. It says, “Solve my six riddles, and the coffee is yours.”
+    after: A note is nailed to the last plank. It says, “Leave some coffee for the next crew.”
   - id: summit
     title: The volcano
     hint: Climb to the top for a look at the island.

@@ -333,7 +333,7 @@ export const longTests = {
     await stage.accessible(page);
     await stage.picture(page, "forms-players", { fullPage: true });
     await field(page, "Number of teams").fill("3");
-    assert.equal(await field(page, "Team names").inputValue(), "Foxes\nTeam 2\nTeam 3");
+    assert.equal(await field(page, "Team names").inputValue(), "Foxes\nOwls\nHares");
     await page.locator("#summary").getByRole("button", { name: "Station 1" }).click();
     await isFocused(field(page, "Answer 1"));
     await page.keyboard.type("a");
@@ -367,7 +367,7 @@ export const longTests = {
     assert.equal(await hasDraft(page), false);
     const hunt = await read(stage, "class");
     const players = await listedPlayers(home, "class");
-    assert.deepEqual(players.map(({ name }) => name).sort(), ["Foxes", "Team 2", "Team 3"]);
+    assert.deepEqual(players.map(({ name }) => name).sort(), ["Foxes", "Hares", "Owls"]);
     assert.deepEqual([hunt.title, hunt.join.closed], ["Class 4b", true]);
     assert.equal(new Set(Object.values(hunt.route.starts)).size, 3);
 

@@ -27,6 +27,7 @@ export async function joinAsGuest() {
     await (navigator.locks ? navigator.locks.request(`cairn-join-${hunt}`, join) : join());
   } catch (error) {
     view.joinFailure = describeFailure(error);
+    if (view.joinFailure === words.wrongCode) view.isCodeWrong = true;
   }
 }
 

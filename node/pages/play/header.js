@@ -23,7 +23,7 @@ function TeamChip() {
   return html`<p class="team" style=${teamStyle(team())}>
     <${TeamEmblem} ...${team()} /><bdi class="player">${name}</bdi>
     <span class="score">
-      <${Icon} name="star" /><strong class="number" key=${score}>${count(score)}</strong>
+      <${Icon} name="star" /><strong class="number" key=${score}>${count(score)}</strong>${" "}
       <span class="unseen">${words.points(score)}</span>
     </span>
   </p>`;

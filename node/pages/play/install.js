@@ -2,9 +2,10 @@
 import { BASE_PATH } from "../shared/base.js";
 import { loadPicture } from "../shared/picture-store.js";
 import { language } from "../shared/words.js";
+import { html } from "../vendor/preact.js";
 import { hasBackground } from "./map.js";
 import { parts } from "./on-demand.js";
-import { draw, game, hasPhotos, hunt, onNews, textOf } from "./session.js";
+import { draw, game, hasPhotos, hunt, onNews, textOf, words } from "./session.js";
 import { findable } from "./treasures.js";
 
 /** What the service worker was last asked to keep. */
@@ -62,8 +63,14 @@ export async function storePictures() {
   if (missing.length > 0) draw();
 }
 
-/** Whether the phone has all that the open stations need, and the page itself where the browser can keep it. */
-export const isReadyOffline = () => hasPage && missingPictures().length === 0 && !(hasPhotos() && !parts.photos.module);
+/** For a route that is loaded in advance: whether the phone has all its stations, and the page where it can be kept. */
+export function OfflineState() {
+  if (!game.info?.preloaded || findable().length === 0) return null;
+  const isReady = hasPage && missingPictures().length === 0 && !(hasPhotos() && !parts.photos.module);
+  return html`<p class="quiet small footnote ${isReady ? "is-ready" : ""}" aria-live="polite">
+    ${isReady ? words.readyOffline : words.preparing}
+  </p>`;
+}
 
 /** Each hunt has a manifest of its own, which the page's HTML cannot name. */
 export function linkManifest() {

@@ -3,7 +3,7 @@ import { Icon } from "../shared/icons.js";
 import { html } from "../vendor/preact.js";
 import { Decision } from "./decisions.js";
 import { MainButton, Note, SideButton, View } from "./dock.js";
-import { isReadyOffline } from "./install.js";
+import { OfflineState } from "./install.js";
 import { inOrder, modeOf, suggest } from "./itinerary.js";
 import { hasBackground, HuntMap } from "./map.js";
 import { currentStation, go, goHome, goNext } from "./navigation.js";
@@ -48,7 +48,7 @@ function Stations({ next, position: { fix, ask } }) {
       row=${(/** @type {string} */ id) => html`<${DoneRow} key=${id} id=${id} />`}
     />
     ${general.map((decision) => html`<${Decision} decision=${decision} />`)}
-    ${info?.preloaded && open.length > 0 && html`<p class="quiet small" aria-live="polite">${isReadyOffline() ? words.readyOffline : words.preparing}</p>`}`;
+    ${phase() !== "over" && html`<${OfflineState} />`}`;
 }
 
 /** @param {{ tab: "ranking" | "more" }} props */

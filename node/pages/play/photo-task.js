@@ -233,7 +233,7 @@ function Rejection({ open }) {
   const tries = open.photo?.tries_left;
   const hasMessage = decisionsOn(open.id).find(({ type }) => type === "voided")?.reason;
   return html`${hasMessage && html`<${StationDecisions} id=${open.id} isOpen />`}
-    <p class=${hasMessage ? "quiet small privacy" : "feedback"}>
+    <p class=${hasMessage ? "quiet small footnote" : "feedback"}>
       ${!hasMessage && w.rejected} ${tries ? `${words.triesLeft(tries)}.` : words.noTries}
     </p>`;
 }

@@ -199,6 +199,6 @@ export function Question({ open }) {
       <${Stakes} open=${open} />
       <p id="feedback" class="feedback" aria-live="polite" ref=${note}>${!busy && (trouble || feedbackOn(open))}</p>
     </form>
-    ${isWatched && !isSeen("answers") && html`<p class="quiet small privacy">${words.answersSeen}</p>`}
+    ${isWatched && !isSeen("answers") && html`<p class="quiet small footnote">${words.answersSeen}</p>`}
   <//>`;
 }

@@ -19,6 +19,21 @@ const FETCHED_MS = 60000;
 const isBoardFrozen = () =>
   game.around?.frozen_epoch !== undefined || (game.info !== undefined && isFrozen(game.info, game.now()));
 
+/**
+ * Fetched neighbours have current scores but the ranks of the last board, so a lower score could show a higher one's rank.
+ *
+ * @param {Around | undefined} around
+ */
+function withOrderedRanks(around) {
+  const entries = (around?.entries ?? []).map((entry) => ({ ...entry }));
+  entries.forEach((entry, at) => {
+    const above = entries[at - 1];
+    if (entry.rank === undefined || above?.rank === undefined) return;
+    entry.rank = Math.max(entry.rank, entry.score === above.score ? above.rank : (entries[0].rank ?? 1) + at);
+  });
+  return around && { ...around, entries };
+}
+
 /** @param {Around | undefined} around All ranks and scores in the tab come from this one board, so that they agree. */
 function describeRank(around) {
   const own = around?.entries.find(({ player }) => player === game.me.player);
@@ -109,7 +124,7 @@ export function Ranking() {
   // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
   const isUnlisted =
     polled !== undefined && polled.players > 1 && polled.frozen_epoch === undefined && polled.entries.length < 2;
-  const around = (isUnlisted && fetched.around) || polled;
+  const around = withOrderedRanks((isUnlisted && fetched.around) || polled);
   const received = Object.entries(game.page?.reactions ?? {});
   return html`<p class="standing ask">${describeRank(around)}</p>
     ${game.info && isFrozen(game.info, game.now()) && html`<${Note} icon="lock">${words.frozen(timeOf(game.info.frozen_at_ms ?? 0))}<//>`}

@@ -5,10 +5,11 @@ import { html } from "../vendor/preact.js";
 import { StationDecisions } from "./decisions.js";
 import { Heading, Note, View } from "./dock.js";
 import { Help, Tips } from "./help.js";
+import { OfflineState } from "./install.js";
 import { isByPlace } from "./itinerary.js";
 import { needsScan } from "./scan.js";
-import { authored, hunt, textOf, words } from "./session.js";
-import { savedFor, titleOfOpen, worth } from "./treasures.js";
+import { authored, game, hunt, textOf, words } from "./session.js";
+import { savedFor, tally, titleOfOpen, worth } from "./treasures.js";
 import { MapSwitch, showsMap, Way } from "./way.js";
 
 /** @typedef {import("./types").Open} Open */
@@ -70,7 +71,7 @@ export function Station({ open, icon, verb, kind = "", action, figure, links, ch
     <${Way} open=${open} hasRoom=${hasRoom} figure=${!picture && figure} />
     ${open.reactions_missing && html`<${Note} icon="lock">${words.locked(open.reactions_missing)}<//>`}
     ${!isHidden && html`<${Tips} open=${open} />`} ${!open.photo && html`<${StationDecisions} id=${open.id} isOpen />`}
-    ${children}
+    ${children} ${game.online && tally().done === 0 && html`<${OfflineState} />`}
     <${Help} open=${isHidden ? { ...open, tips: undefined } : open}>${links}<${MapSwitch} open=${open} /><//>
   <//>`;
 }

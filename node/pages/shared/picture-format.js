@@ -14,7 +14,7 @@ export async function formatOf(file) {
   const head = await headOf(file);
   if (/^ftyp(hei|hev|mif1|msf1)/.test(head.slice(4))) return "heic";
   if (head.startsWith("II*\0") || head.startsWith("MM\0*")) return "tiff";
-  return file.type === "image/svg+xml" || /^(ï»¿)?\s*<[^]*(?<=<)svg\s/.test(head) ? "svg" : "other";
+  return file.type === "image/svg+xml" || /^(ï»¿)?\s*<([^]*<)?svg\s/.test(head) ? "svg" : "other";
 }
 
 /**

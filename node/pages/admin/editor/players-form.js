@@ -34,14 +34,17 @@ export function teamFaults(hunt, teams) {
 }
 
 /**
- * Adds or removes numbered teams. Names that the organiser has typed always stay.
+ * Adds or removes suggested names: the twelve animals of the emblems, and then numbers. Other names stay.
  *
  * @param {string[]} names
  * @param {number} wanted
  */
 function withTeamCount(names, wanted) {
-  const all = names.filter((name) => name !== e.teamName(Number(/\d+$/.exec(name)?.[0])));
-  for (let number = all.length + 1; number <= wanted; number++) all.push(e.teamName(number));
+  const next = (/** @type {string[]} */ taken) =>
+    t.animals.split(", ").find((name) => !taken.includes(name)) ?? e.teamName(taken.length + 1);
+  const all = [...names];
+  while (all.length > wanted && all.at(-1) === next(all.slice(0, -1))) all.pop();
+  while (all.length < wanted) all.push(next(all));
   return all;
 }
 
