@@ -271,6 +271,8 @@ bool http_request_origin_is_own(const struct http_request *request);
 /* Return true if settings.cors lists the request's origin; _allowed also accepts "*". */
 bool http_request_origin_listed(const struct http_request *request);
 bool http_request_origin_allowed(const struct http_request *request);
+/* Leaves the CORS headers out of the response, so that it is the same for every origin. */
+void http_request_omit_cors(struct http_request *request);
 /* Returns the time of the connection's last read before the request was dispatched, or of its last
  * redispatch: CLOCK_MONOTONIC in microseconds. */
 uint64_t http_request_received_us(const struct http_request *request);

@@ -296,6 +296,7 @@ static void request_end(struct http_connection *connection)
     connection->request.received_us = 0;
     connection->request.again_us = 0;
     connection->request.awaits_body = false;
+    connection->request.omits_cors = false;
     connection->request.terms = (struct http_terms){0};
     connection->scan = (struct http_scan){0};
     connection->chunks = (struct http_chunks){0};

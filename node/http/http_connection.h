@@ -83,6 +83,7 @@ struct http_request {
     struct http_terms terms;
     struct http_prepared *prepared; /* or NULL */
     bool awaits_body;
+    bool omits_cors;
     uint64_t received_us; /* 0: not dispatched yet */
     uint64_t again_us;    /* when it was redispatched, or 0 */
     void *state;

@@ -56,9 +56,14 @@ bool http_request_origin_allowed(const struct http_request *request)
            allowed_origin(request, is_listed(&request->connection->front->settings, "*")) != NULL;
 }
 
-/* Browsers send Origin with every module of a page, although its own origin needs no permission.
- * The headers would be a twentieth of the bytes of /play. Host must agree, so that a forged
- * Sec-Fetch-Site cannot put a response without them into a shared cache. */
+void http_request_omit_cors(struct http_request *request)
+{
+    request->omits_cors = true;
+}
+
+/* Browsers send Origin with every POST of a page, although its own origin needs no permission. Host
+ * must agree, so that a forged Sec-Fetch-Site cannot put a response without the headers into a
+ * shared cache. */
 static bool is_same_origin(const struct http_request *request, const char *origin)
 {
     const char *site = http_request_header(request, "sec-fetch-site");
@@ -72,7 +77,7 @@ size_t http_cors_headers(const struct http_request *request,
 {
     const struct http_settings *settings = &request->connection->front->settings;
     size_t count = 0;
-    if (http_request_is_inside(request) ||
+    if (http_request_is_inside(request) || request->omits_cors ||
         (settings->cors_count == 0 && !is_shared_with(request, NULL)))
         return 0;
     const bool any = is_listed(settings, "*");

@@ -18,9 +18,10 @@ export async function keepOffline() {
   const qr = Boolean(
     page && (page.vouchers?.length || page.pending.length || page.open.some((one) => one.supply_left)),
   );
-  // A first visit has enough to load, so the result's screen waits for the first find.
+  // A first visit has enough to load, so the result and the tabs Ranking and More wait for the first find.
   const finale = Boolean(game.me.ending || page?.found.length || page?.won.length);
-  const wanted = { language, map: hasBackground(), qr, finale, photos: hasPhotos() };
+  const more = finale || parts.more.module !== undefined;
+  const wanted = { language, map: hasBackground(), qr, more, finale, photos: hasPhotos() };
   if (JSON.stringify(wanted) === asked) return;
   asked = JSON.stringify(wanted);
   try {

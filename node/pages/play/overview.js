@@ -55,6 +55,7 @@ function Stations({ next, position: { fix, ask } }) {
 function LoadedTab({ tab }) {
   const more = parts.more.get();
   if (more) return html`<${tab === "ranking" ? more.Ranking : more.More} />`;
+  if (parts.more.isMissing() && !game.online) return html`<p class="quiet">${words.noNode}</p>`;
   return parts.more.isMissing()
     ? html`<${Reload} label=${words.reloadForMore} />`
     : html`<p class="quiet">${words.loading}</p>`;

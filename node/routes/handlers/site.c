@@ -204,13 +204,16 @@ static void reply_file(const struct call *call)
     const struct site_file *file = &site_files[at];
     char policy[POLICY_BYTES];
     write_policy(call->routes, policy);
-    struct http_header headers[4] = {
-        {"X-Content-Type-Options", "nosniff"},
-        {"Referrer-Policy", "no-referrer"},
-    };
-    size_t count = 2;
-    if (needs_policy(file->path))
+    struct http_header headers[4] = {{"X-Content-Type-Options", "nosniff"}};
+    size_t count = 1;
+    if (needs_policy(file->path)) {
+        headers[count++] = (struct http_header){"Referrer-Policy", "no-referrer"};
         headers[count++] = (struct http_header){"Content-Security-Policy", policy};
+    } else {
+        /* A page asks for its modules with Origin, and its service worker without. With
+         * "Vary: Origin", the worker would miss the browser's cache and ask for each again. */
+        http_request_omit_cors(call->request);
+    }
     if (strcmp(file->path, WORKER) == 0)
         headers[count++] = (struct http_header){"Service-Worker-Allowed", WORKER_SCOPE};
     routes_reply_body(call->request, &(struct routes_body){

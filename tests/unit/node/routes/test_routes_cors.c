@@ -71,6 +71,15 @@ TEST(a_page_of_the_same_origin_gets_no_cors_headers)
     assert_true(allows(PLAY));
 }
 
+TEST(a_script_is_the_same_for_every_origin)
+{
+    ask(*state, "GET", "/pages/base.js", FROM(PLAY));
+    assert_status(200);
+    assert_true(allows_no_origin() && !has("\r\nVary: Origin"));
+    ask(*state, "GET", "/healthz", FROM(PLAY));
+    assert_true(allows(PLAY) && has("\r\nVary: Origin"));
+}
+
 TEST(a_listed_origin_may_read)
 {
     ask(*state, "GET", "/healthz", FROM(PLAY));
