@@ -36,7 +36,8 @@ function Wait() {
 export function Lobby() {
   const { name } = team();
   const isWaiting = game.awaitsStart();
-  if (isWaiting) markSeen("welcome");
+  // Just after the start, the lobby also stands in for a page that is still loading.
+  if (isWaiting && game.page !== undefined) markSeen("welcome");
   const start = () => {
     markSeen("welcome");
     goHome(true);

@@ -3,7 +3,7 @@
  * `photo_days` end. They are stored beside the player's queue, so whatever deletes that deletes them too.
  */
 import { encodePicture } from "../shared/picture-encode.js";
-import { isVoided } from "./decisions.js";
+import { decisionsOn, isVoided } from "./decisions.js";
 import { readBody } from "./photo-lane.js";
 import { differ, isAccepted } from "./rules.js";
 import { draw, game } from "./session.js";
@@ -87,6 +87,18 @@ async function copyPhoto(outbox, { id, action, instance, made_ms }) {
   draw();
 }
 
+/**
+ * Whether a later photo has taken the place of a rejected one. It may have been rejected too.
+ *
+ * @param {string} id of a station
+ * @param {number} [seq] of the earlier photo's claim
+ */
+function isReplaced(id, seq) {
+  const lastVoid = decisionsOn(id).find(({ type }) => type === "voided");
+  const isFoundAgain = game.holds(id) && game.about("how", id) !== "granted";
+  return isVoided(id, seq) && (isFoundAgain || Number(lastVoid?.seq) !== seq);
+}
+
 /** Copies new photos, and deletes the copies of those that did not count. It follows the game after each render. */
 export function reviewSent() {
   const { outbox } = game;
@@ -103,8 +115,8 @@ export function reviewSent() {
   for (const [id, { image, photo_id, instance, until_ms, seq }] of [...own.copies]) {
     const accepted = outbox.entries.find((entry) => entry.photo_id === photo_id && isAccepted(entry));
     const isLost = seq === undefined && !accepted && !outbox.photos().some((photo) => photo.id === photo_id);
-    const isReplaced = game.holds(id) && isVoided(id, seq) && game.about("how", id) !== "granted";
-    if (isLost || isReplaced || until_ms <= Date.now() || differ(instance, game.info?.instance)) store(id, undefined);
+    const isStale = isReplaced(id, seq) || until_ms <= Date.now() || differ(instance, game.info?.instance);
+    if (isLost || isStale) store(id, undefined);
     else if (seq === undefined && accepted) store(id, { image, photo_id, instance, until_ms, seq: accepted.seq });
   }
 }

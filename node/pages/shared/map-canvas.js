@@ -24,6 +24,8 @@ const { L } = window;
 
 /** A tap within this distance of a pin means that pin. */
 const FINGER_PX = 22;
+/** On a player's map, the head of the highlighted pin is this far above its place. */
+const PIN_HEAD_PX = 26;
 const SCALE_PX = 90;
 /** Room for labels around what the map is fitted to. */
 const MARGIN_PX = 28;
@@ -77,6 +79,8 @@ export class MapCanvas {
     this.layers = new Map();
     /** @type {Mark[]} */
     this.marks = [];
+    /** @type {string | undefined} the id of the highlighted one */
+    this.chosen = undefined;
     /** @type {Map<string, { at: LatLng, label: HTMLElement, layer: Layer }>} the marks, the most important first */
     this.drawn = new Map();
     /** @type {Bounds | undefined} */
@@ -177,6 +181,7 @@ export class MapCanvas {
    */
   setMarks(marks, chosen) {
     this.anchorAt(marks[0]?.at);
+    this.chosen = chosen;
     const rank = (/** @type {Mark} */ { id, kind }) =>
       id === chosen ? 2 : Number(kind === "place" || kind === "area");
     this.marks = [...marks].sort((a, b) => rank(b) - rank(a));
@@ -262,8 +267,11 @@ export class MapCanvas {
    */
   markAt(at) {
     const point = this.map.latLngToContainerPoint(at);
-    const pixels = (/** @type {Mark} */ mark) =>
-      this.map.latLngToContainerPoint(this.toLatLng(mark.at)).distanceTo(point);
+    const pixels = (/** @type {Mark} */ mark) => {
+      const { x, y } = this.map.latLngToContainerPoint(this.toLatLng(mark.at));
+      const head = this.isPlayers && mark.id === this.chosen ? y - PIN_HEAD_PX : y;
+      return Math.min(Math.hypot(x - point.x, y - point.y), Math.hypot(x - point.x, head - point.y));
+    };
     const pins = this.marks.filter((mark) => mark.kind === "place" && pixels(mark) <= FINGER_PX);
     const areas = this.marks.filter(
       (mark) => mark.kind === "area" && this.map.distance(at, this.toLatLng(mark.at)) <= mark.radius,

@@ -46,7 +46,10 @@ const SOLUTIONS = {
 };
 
 async function touchPlan(page, gesture, [x, y]) {
-  const box = await page.locator(".map img[src^='blob:']").boundingBox();
+  const plan = page.locator(".map img[src^='blob:']");
+  // The map is fitted in the frame after its size has changed.
+  await plan.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+  const box = await plan.boundingBox();
   const pointer = gesture === "tap" ? page.touchscreen : page.mouse;
   await pointer[gesture](box.x + (box.width * x) / 1000, box.y + (box.height * y) / 1000);
 }
@@ -54,7 +57,8 @@ async function touchPlan(page, gesture, [x, y]) {
 /** Resolves once the station's verdict is shown. */
 export async function solve(page, gesture, title) {
   const [station, solution] = [await show(stationOf(page, title)), SOLUTIONS[title]];
-  if (typeof solution === "string" || title === "The postcard") await station.locator("button > img").waitFor();
+  const hasPicture = typeof solution === "string" || ["The postcard", "A year of coffee"].includes(title);
+  if (hasPicture) await station.locator("button > img").waitFor();
   if (typeof solution === "string") {
     await station.getByRole("textbox").fill(solution);
     await station.getByRole("textbox").press("Enter");

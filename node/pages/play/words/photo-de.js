@@ -11,8 +11,6 @@ export default {
   askDelete: "Dieses Foto wurde noch nicht gesendet. Löschen?",
   yourPhoto: "Dein Foto",
   there: "Nimm es vor Ort auf.",
-  seenBy: (days) =>
-    `Die Spielleitung sieht dein Foto und kann es zeigen oder herunterladen. Der Server löscht es nach ${counted(days, "Tag", "Tagen")}.`,
   about: (what, text) => `${what}: ${text}`,
 
   preparing: "Dein Foto wird vorbereitet…",
@@ -57,4 +55,8 @@ export default {
   takeAgain: "Neues Foto",
   goesHere: "Hier kommt dein Foto hin",
   doesNotCount: "Zählt nicht",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  seenBy: (days) =>
+    `Die Spielleitung sieht dein Foto und kann es zeigen oder herunterladen. Der Server löscht es nach ${counted(days, "Tag", "Tagen")}.`,
 };

@@ -10,8 +10,6 @@ export default {
   askDelete: "This photo has not been sent yet. Delete it?",
   yourPhoto: "Your photo",
   there: "Take it at the place.",
-  seenBy: (/** @type {number} */ days) =>
-    `The organiser sees your photo, and may show or download it. The server deletes it after ${counted(days, "day", "days")}.`,
   about: (/** @type {string} */ what, /** @type {string} */ text) => `${what}: ${text}`,
 
   preparing: "Preparing your photo…",
@@ -56,4 +54,8 @@ export default {
   takeAgain: "Take a new photo",
   goesHere: "Your photo goes here",
   doesNotCount: "Does not count",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  seenBy: (/** @type {number} */ days) =>
+    `The organiser sees your photo, and may show or download it. The server deletes it after ${counted(days, "day", "days")}.`,
 };

@@ -11,8 +11,6 @@ export default {
   askDelete: "Esta foto aún no se ha enviado. ¿Borrarla?",
   yourPhoto: "Tu foto",
   there: "Hazla en el lugar.",
-  seenBy: (days) =>
-    `La organización ve tu foto y puede mostrarla o descargarla. El servidor la borra al cabo de ${counted(days, "día", "días")}.`,
   about: (what, text) => `${what}: ${text}`,
 
   preparing: "Preparando tu foto…",
@@ -56,4 +54,8 @@ export default {
   takeAgain: "Otra foto",
   goesHere: "Tu foto aparecerá aquí",
   doesNotCount: "No cuenta",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  seenBy: (days) =>
+    `La organización ve tu foto y puede mostrarla o descargarla. El servidor la borra al cabo de ${counted(days, "día", "días")}.`,
 };

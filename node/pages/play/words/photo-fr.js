@@ -11,8 +11,6 @@ export default {
   askDelete: "Cette photo n’a pas encore été envoyée. La supprimer\u202f?",
   yourPhoto: "Votre photo",
   there: "Prenez-la sur place.",
-  seenBy: (days) =>
-    `Les organisateurs voient votre photo, et peuvent la montrer ou la télécharger. Le serveur la supprime après ${counted(days, "jour", "jours")}.`,
   about: (what, text) => `${what}\u00a0: ${text}`,
 
   preparing: "Préparation de votre photo…",
@@ -57,4 +55,8 @@ export default {
   takeAgain: "Nouvelle photo",
   goesHere: "Votre photo s’affichera ici",
   doesNotCount: "Ne compte pas",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  seenBy: (days) =>
+    `Les organisateurs voient votre photo, et peuvent la montrer ou la télécharger. Le serveur la supprime après ${counted(days, "jour", "jours")}.`,
 };

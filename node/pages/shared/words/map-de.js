@@ -11,7 +11,6 @@ export default {
   enlarge: "Karte vergrößern",
   shrink: "Große Karte schließen",
   area: "Suchgebiet",
-  target: "Ziel",
   showWay: "Weg zeigen",
   noPosition: "Dein Standort wird gesucht …",
   useCompass: "Kompass verwenden",
@@ -28,11 +27,14 @@ export default {
     "nach Nordwesten",
   ],
   turns: ["geradeaus", "rechts von dir", "hinter dir", "links von dir"],
-  tap: "Tippe auf die Karte, wo du eine Station vermutest.",
   tapForCode: "Tippe jetzt auf der Karte auf den Ort dieser Station.",
-  withoutPlace: "Ohne Ort senden",
-  needsAnswer: "Beantworte die Frage zu dieser Station in der Liste.",
 
   north: "N",
   report: "Fehler melden",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  target: "Ziel",
+  tap: "Tippe auf die Karte, wo du eine Station vermutest.",
+  withoutPlace: "Ohne Ort senden",
+  needsAnswer: "Beantworte die Frage zu dieser Station in der Liste.",
 };

@@ -10,7 +10,6 @@ export default {
   enlarge: "Enlarge the map",
   shrink: "Close the large map",
   area: "Search area",
-  target: "Destination",
   showWay: "Show the way",
   noPosition: "Waiting for your position…",
   useCompass: "Use the compass",
@@ -18,11 +17,14 @@ export default {
   atPlace: "You have arrived.",
   bearings: ["north", "north-east", "east", "south-east", "south", "south-west", "west", "north-west"],
   turns: ["straight ahead", "to your right", "behind you", "to your left"],
-  tap: "Tap where you think a station is.",
   tapForCode: "Now tap the map where this station is.",
-  withoutPlace: "Send without a location",
-  needsAnswer: "Answer this station's question in the list.",
 
   north: "N",
   report: "Report an error",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  target: "Destination",
+  tap: "Tap where you think a station is.",
+  withoutPlace: "Send without a location",
+  needsAnswer: "Answer this station's question in the list.",
 };

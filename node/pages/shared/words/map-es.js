@@ -11,7 +11,6 @@ export default {
   enlarge: "Ampliar el mapa",
   shrink: "Cerrar el mapa grande",
   area: "Zona de búsqueda",
-  target: "Destino",
   showWay: "Mostrar la dirección",
   noPosition: "Buscando tu ubicación…",
   useCompass: "Usar la brújula",
@@ -19,11 +18,14 @@ export default {
   atPlace: "Has llegado.",
   bearings: ["al norte", "al noreste", "al este", "al sureste", "al sur", "al suroeste", "al oeste", "al noroeste"],
   turns: ["todo recto", "a tu derecha", "detrás de ti", "a tu izquierda"],
-  tap: "Toca el mapa donde creas que hay una estación.",
   tapForCode: "Ahora toca el mapa donde está esta estación.",
-  withoutPlace: "Enviar sin ubicación",
-  needsAnswer: "Responde a la pregunta de esta estación en la lista.",
 
   north: "N",
   report: "Informar de un error",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  target: "Destino",
+  tap: "Toca el mapa donde creas que hay una estación.",
+  withoutPlace: "Enviar sin ubicación",
+  needsAnswer: "Responde a la pregunta de esta estación en la lista.",
 };

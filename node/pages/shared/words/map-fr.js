@@ -11,7 +11,6 @@ export default {
   enlarge: "Agrandir la carte",
   shrink: "Fermer la grande carte",
   area: "Zone de recherche",
-  target: "Destination",
   showWay: "Afficher la direction",
   noPosition: "Recherche de votre position…",
   useCompass: "Utiliser la boussole",
@@ -19,11 +18,14 @@ export default {
   atPlace: "Vous y êtes.",
   bearings: ["au nord", "au nord-est", "à l’est", "au sud-est", "au sud", "au sud-ouest", "à l’ouest", "au nord-ouest"],
   turns: ["droit devant", "à votre droite", "derrière vous", "à votre gauche"],
-  tap: "Touchez la carte là où vous pensez trouver une étape.",
   tapForCode: "Touchez maintenant la carte à l’endroit de cette étape.",
-  withoutPlace: "Envoyer sans lieu",
-  needsAnswer: "Répondez à la question de cette étape dans la liste.",
 
   north: "N",
   report: "Signaler une erreur",
+
+  // Only for the cached pages of earlier releases, which may load this table.
+  target: "Destination",
+  tap: "Touchez la carte là où vous pensez trouver une étape.",
+  withoutPlace: "Envoyer sans lieu",
+  needsAnswer: "Répondez à la question de cette étape dans la liste.",
 };
