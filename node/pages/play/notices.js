@@ -164,6 +164,7 @@ function connection() {
 function markRead(id) {
   const hasVoucher = game.page?.vouchers?.some(({ treasure }) => treasure === id);
   markSeen(...decisionsOn(id).map(keyOf), ...(hasVoucher ? [`voucher ${id}`] : []));
+  if (view.said.unseen === id) view.said.unseen = true;
   if (game.unread.includes(id)) game.setUnread(game.unread.filter((one) => one !== id));
 }
 
@@ -184,7 +185,7 @@ export function Notices({ route }) {
   const own = () => lateResults() || decision() || (!listsVouchers && voucher()) || story() || namelessness();
   const Leftovers = parts.photos.module?.Leftovers;
   const { text, good, unseen } = view.said;
-  const isUnseen = text === "" || unseen === true || (route?.name === "station" && unseen === route.id);
+  const isUnseen = text === "" || unseen === true;
   return html`<aside class="notices" aria-label=${words.messages}>
     ${announcement() || dropped() || (game.mayPlay() && own())}
     ${info && phaseOf(info, game.now()) === "paused" && html`<${Note} icon="pause" tone="warm">${words.paused}<//>`}
