@@ -142,7 +142,7 @@ function namelessness() {
 function connection() {
   const { info, outbox, online } = game;
   const waiting = (online ? outbox?.saved() : outbox?.waiting())?.length ?? 0;
-  const isFailing = game.isIn() && game.isServerFailing();
+  const isFailing = game.mayPlay() && game.isServerFailing();
   if (online && waiting === 0 && !isFailing) return undefined;
   const lateMs = info && lateUntilMs(info);
   const untilMs = lateMs ?? info?.closes_at_ms ?? 0;

@@ -33,6 +33,9 @@ function renderPage() {
   document.title = `${huntTitle()} · ${words.title}`;
   applyColour(look().colour);
   render(html`<${App} />`, root);
+  // A keyboard can scroll the notices only if they take the focus.
+  const notices = /** @type {HTMLElement} */ (root.querySelector(".notices"));
+  notices.tabIndex = notices.scrollHeight > notices.clientHeight ? 0 : -1;
   // An enlarged map leaves the notices and the dock free.
   const below = [".notices", ".dock"].map((part) => root.querySelector(part)?.clientHeight ?? 0);
   root.style.setProperty("--deck", `${below[0] + below[1]}px`);

@@ -109,6 +109,8 @@ export class MapCanvas {
     });
     this.map.createPane("plan");
     L.gridLayer({ ...ZOOMS[plane], tileSize: 64, className: "map-grid" }).addTo(this.map);
+    // Leaflet's own focus() would scroll a partly hidden map during the tap, which would then pick another place.
+    element.addEventListener("mousedown", () => element.focus({ preventScroll: true }), { capture: true });
     this.map.on("click", ({ latlng }) => onPick(latlng));
     this.map.on("moveend", () => {
       this.thinLabels();
