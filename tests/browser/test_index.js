@@ -19,6 +19,25 @@ async function enter(page, text) {
   await press(page, "Open");
 }
 
+const BACKGROUNDS = { advice: "rgb(227, 239, 233)", error: "rgb(251, 233, 228)" };
+
+/** Waits for the field's message, which must have this style. */
+async function assertMessage(page, style, text) {
+  const message = page.getByRole("status").getByText(text);
+  assert.equal(await message.evaluate((one) => getComputedStyle(one).backgroundColor), BACKGROUNDS[style], text);
+}
+
+/** Joins on a form that must have got the code from the start page, and returns there as a stranger. */
+async function joinWithKnownCode(page, home, name) {
+  await page.waitForURL(`${home.url}/play/den-x4kq`);
+  await page.getByLabel("Your name").waitFor();
+  assert.equal(await page.getByLabel("Hunt code").count(), 0);
+  const [request] = await Promise.all([page.waitForRequest("**/join"), join(page, name)]);
+  assert.equal(request.postDataJSON().code, "K7CXM4PHRT34");
+  await page.goto(home.url);
+  await page.evaluate(() => localStorage.clear());
+}
+
 const buttonsOf = (page, title) => page.locator(".hunts li", { hasText: title }).getByRole("link").allTextContents();
 
 export const tests = {
@@ -52,9 +71,10 @@ export const tests = {
     await stage.picture(page, "front", { fullPage: true });
 
     await play.tap();
-    await page.locator(".treasure").first().waitFor();
     await page.getByText("Captain Inés buried").waitFor();
     await stage.picture(page, "front-guest");
+    await press(page, "Let's go");
+    await page.getByRole("heading", { name: /^1\. / }).waitFor();
     await page.goto(stage.cluster.nodes[0].url);
     await page.getByRole("link", { name: "Continue: The Treasure" }).waitFor();
   },
@@ -87,13 +107,14 @@ export const tests = {
     page.on("request", (request) => asked.push(request.url()));
     await page.getByRole("link", { name: "Play: Fete" }).waitFor();
     await enter(page, "cdfg hjkm nprt");
-    await page.getByText("Which hunt is this code for?").waitFor();
+    await assertMessage(page, "advice", "Which hunt is this code for?");
     assert.deepEqual((await page.getByRole("status").getByRole("link").allInnerTexts()).sort(), [
       "Class 5a",
       "Class 5b",
     ]);
     await enter(page, "open sesa me24");
-    await page.getByText("Code not recognised.").waitFor();
+    await assertMessage(page, "error", "Code not recognised.");
+    await stage.accessible(page);
     await enter(page, "k7cx m4ph rt36");
     const choice = page.getByRole("status").getByRole("link", { name: "Chess Club" });
     await page.locator("a[href$=RT36]").first().waitFor();
@@ -101,26 +122,33 @@ export const tests = {
     assert.doesNotMatch((await page.content()) + asked.join(), /den-x4kq|lair|k7cx-m4ph/);
     await stage.picture(page, "front-code");
     await enter(page, "¿?");
-    await page.getByText("That is neither").waitFor();
+    await assertMessage(page, "error", "That is neither");
     await enter(page, `${home.url}/play/den-x4`);
-    await page.getByText("Hunt not found.").waitFor();
+    await assertMessage(page, "error", "Hunt not found.");
+    const tooMany = { status: 429, json: { code: "rate_limited" }, headers: { "Access-Control-Allow-Origin": "*" } };
+    for (const [fail, text] of [
+      [(route) => route.fulfill(tooMany), "Too many wrong codes"],
+      [(route) => route.abort(), "Cannot reach the server."],
+    ]) {
+      await page.route("**/v1/enter", fail);
+      await enter(page, "k7cx m4ph rt36");
+      await assertMessage(page, "error", text);
+      await page.unrouteAll();
+    }
     await enter(page, "play.example.org/play/club#j=TENT");
+    await assertMessage(page, "advice", "This link leads to another address.");
     const elsewhere = page.getByRole("link", { name: "play.example.org" });
     assert.equal(await elsewhere.getAttribute("href"), "https://play.example.org/play/club#j=TENT");
 
     await enter(page, `Come along (${other.url}/play/den-x4kq#j=K7CXM4PHRT34).`);
-    await page.waitForURL(`${home.url}/play/den-x4kq`);
-    assert.equal(await page.getByLabel("Hunt code").inputValue(), "K7CXM4PHRT34");
-    await page.goto(home.url);
+    await joinWithKnownCode(page, home, "Ada");
     await enter(page, "k7cx m4ph rt34");
-    await page.waitForURL(`${home.url}/play/den-x4kq`);
-    assert.equal(await page.getByLabel("Hunt code").inputValue(), "K7CXM4PHRT34");
-    await page.goto(home.url);
+    await joinWithKnownCode(page, home, "Bea");
     await enter(page, " Den-X4KQ ");
     await page.getByRole("heading", { name: "Den" }).waitFor();
     await page.goto(home.url);
     await enter(page, "fete 24");
-    await page.locator(".standing").waitFor();
+    await page.locator(".treasure").first().waitFor();
     assert.match((await storedMe(page, "fete")).name, /^Guest/);
   },
 

@@ -21,6 +21,8 @@ const w = wordsOf("index");
 
 /** Of the codes that a node redeems. */
 const CODE_LENGTH = 12;
+/** @type {Advice["message"][]} The others report a failure. */
+const GUIDANCE = ["elsewhere", "whichHunt"];
 
 /**
  * @param {import("./invitation.js").Link} link
@@ -114,7 +116,7 @@ export function Finder({ listed }) {
       <button aria-disabled=${busy}>${w.go}</button>
     </form>
     <div role="status">
-      ${advice && html`<p class="message">${advice.message === "silent" ? w.silent : w.finder[advice.message]}</p>`}
+      ${advice && html`<p class="message ${GUIDANCE.includes(advice.message) ? "" : "alarm"}">${advice.message === "silent" ? w.silent : w.finder[advice.message]}</p>`}
       ${advice?.choices?.map(({ label, href }) => html`<a class="choice" href=${href} dir="auto">${label}</a>`)}
     </div>
   </section>`;

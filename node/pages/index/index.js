@@ -19,7 +19,7 @@ function Index() {
       <p class="quiet">${w.what}</p>
     </header>
     <main aria-busy=${!hunts && !failed}>
-      ${failed && html`<p class="message" role="alert">${w.silent}</p>`}
+      ${failed && html`<p class="message alarm" role="alert">${w.silent}</p>`}
       ${(hunts || failed) && html`<${Finder} listed=${hunts ?? []} />`}
       <${Hunts} hunts=${hunts ?? []} />
       ${
