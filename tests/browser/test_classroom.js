@@ -4,8 +4,19 @@ import { randomUUID } from "node:crypto";
 
 import { fits, phoneAt } from "./harness/finale_steps.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
-import { answer, cardOf, inLobby, saved, scan } from "./harness/play_steps.js";
-import { eventually, goTo, inviteOrganiser, open, Player, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
+import { answer, inLobby, saved, scan, stationOf } from "./harness/play_steps.js";
+import {
+  eventually,
+  goTo,
+  inviteOrganiser,
+  open,
+  openTab,
+  Player,
+  press,
+  said,
+  scoreIs,
+  visitAdmin,
+} from "./harness/steps.js";
 
 const PLANETS = {
   id: "planets",
@@ -92,13 +103,14 @@ async function prepareRally(stage) {
 /** Resolves to the team's phone, on which the stations' answers wait for a signal. */
 async function playOffline(stage, team, stations) {
   const phone = await phoneOf(stage, team);
+  await openTab(phone);
   await eventually(phone, phone.getByText("Ready to play offline"));
   await phone.context().setOffline(true);
   for (const { title, scan: code, answers } of stations) {
     await scan(phone, code);
-    await cardOf(phone, title).getByText("What is on the sign?").waitFor();
-    await answer(cardOf(phone, title), answers[0]);
-    await saved(cardOf(phone, title));
+    await stationOf(phone, title).getByText("What is on the sign?").waitFor();
+    await answer(stationOf(phone, title), answers[0]);
+    await saved(stationOf(phone, title));
   }
   return phone;
 }

@@ -5,7 +5,7 @@ import { codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/fina
 import { Cluster, waitUntil } from "./harness/nodes.js";
 import { showVoucher } from "./harness/play_steps.js";
 import { scanQrCode } from "./harness/printing.js";
-import { goTo, inviteOrganiser, open, press, recordFrames, said, setHidden, visit } from "./harness/steps.js";
+import { goTo, inviteOrganiser, join, open, press, recordFrames, said, setHidden, visit } from "./harness/steps.js";
 
 const SEARCH = "Voucher code, winner or prize";
 
@@ -113,9 +113,9 @@ async function look(stage, page, name) {
 async function passBy(stage, hunt, name) {
   const context = await stage.profile({ reducedMotion: "reduce" });
   const page = await visit(stage, context, `/play/${hunt}#c=CODEcup`);
-  await page.getByLabel("Your name").fill(name);
+  await page.getByLabel("Your name").waitFor();
   assert.equal(await page.getByLabel("Hunt code").count(), 0);
-  await press(page, "Start");
+  await join(page, name);
   await page.locator("section.voucher").getByText("Collect it at the tent").waitFor();
   return { context, page, code: await page.locator(".voucher-code").textContent() };
 }

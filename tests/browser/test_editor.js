@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
+import { claimHere } from "./harness/play_steps.js";
 import { servePlain } from "./harness/proxies.js";
 import { goTo, huntOf, join, Player, press, said, visit, visitAdmin } from "./harness/steps.js";
 
@@ -57,7 +58,7 @@ export const tests = {
     const phone = await visit(stage, await stage.profile({ geolocation }), "/play/my-hunt");
     await join(phone, "Anna", code);
     await phone.getByText("Go left, then: look up #1").waitFor();
-    await phone.getByRole("button", { name: "I am here" }).tap();
+    await claimHere(phone);
     await said(phone, "Fountain");
 
     await goTo(page, "/new/yaml");

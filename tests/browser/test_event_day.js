@@ -106,7 +106,7 @@ export const tests = {
     await assertPrints(page, "one", "A4", [[renewed]]);
     const phone = await (await stage.profile()).newPage();
     await phone.goto(renewed);
-    await phone.getByText("Zoo", { exact: true }).waitFor();
+    await phone.getByRole("heading", { name: "1. Zoo", exact: true }).waitFor();
     assert.deepEqual(
       requests.filter((path) => /^\/(v1|metrics)/.test(path) && !/^\/v1\/(hunts\/cards|cluster$)/.test(path)),
       [],

@@ -4,7 +4,7 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, cardOf, choose as pick } from "./harness/play_steps.js";
+import { answer, choose as pick, stationOf } from "./harness/play_steps.js";
 import {
   inviteOrganiser,
   join,
@@ -225,14 +225,14 @@ Pont;52;13;;`;
     const { code } = (await published(stage, "by-hand")).join;
     const phone = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/by-hand");
     await join(phone, "Ada", code);
-    await pick(cardOf(phone, "Gate"), "Gold");
+    await pick(stationOf(phone, "Gate"), "Gold");
     await said(phone, "Gate: that was wrong");
-    await answer(cardOf(phone, "Oak"), "8");
-    await cardOf(phone, "Oak").getByText("Not quite.").waitFor();
+    await answer(stationOf(phone, "Oak"), "8");
+    await stationOf(phone, "Oak").getByText("Not quite.").waitFor();
     await scoreIs(phone, "0");
-    await answer(cardOf(phone, "Oak"), "6");
+    await answer(stationOf(phone, "Oak"), "6");
     await scoreIs(phone, "10");
-    await pick(cardOf(phone, "Pond"), "Newt");
+    await pick(stationOf(phone, "Pond"), "Newt");
     await scoreIs(phone, "20");
   },
 

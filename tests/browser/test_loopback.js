@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
-import { goTo, huntOf, inviteOrganiser, join, open, press, sendCode } from "./harness/steps.js";
+import { goTo, huntOf, inviteOrganiser, join, open, openTab, press, sendCode } from "./harness/steps.js";
 
 const loopbackOf = (node) => `https://127.0.0.1:${node.port}`;
 
@@ -30,6 +30,7 @@ export const tests = {
     await sendCode(page, "K7QXM2PLRA");
     const code = await page.locator(".voucher-code").textContent();
     await showsQrCodeOf(page, `${home.url}/admin#/hunt/garden/winners/${code}`);
+    await openTab(page, "More");
     await page.getByRole("button", { name: "Continue on another phone" }).click();
     assert.ok((await page.getByLabel("Your personal link", { exact: true }).inputValue()).startsWith(`${play}#t=`));
   },

@@ -77,7 +77,7 @@ export const tests = {
     await home.ask("PUT", `${path}/ban`, {});
     await poll(page);
     await page.getByText("The organiser has banned you from this hunt.").waitFor();
-    assert.equal(await page.getByRole("button", { name: /Claim|code/ }).count(), 0);
+    assert.deepEqual(await page.getByRole("button").allTextContents(), []);
     await stage.picture(page, "play-banned");
     await stage.accessible(page);
   },

@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 
 import { Cluster, waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
-import { answer, cardOf, choose, inLobby, unfold } from "./harness/play_steps.js";
+import { answer, choose, inLobby, show, stationOf } from "./harness/play_steps.js";
 import { assertPrints } from "./harness/printing.js";
 import { showsQrCodeOf } from "./harness/qr.js";
 import { eventually, goTo, huntOf, inviteOrganiser, open, Player, press, said } from "./harness/steps.js";
@@ -84,10 +84,10 @@ async function firstClass(stage, page, cards) {
   await stage.cluster.kill(victim);
   await press(page, "Start now");
   await press(page.getByRole("dialog"), "Start now");
-  await eventually(owls, cardOf(owls, "Planets"));
+  await eventually(owls, owls.getByRole("button", { name: "Check answer" }));
   assert.ok(await ready.isVisible());
 
-  await choose(cardOf(owls, "Planets"), "Mercury");
+  await choose(stationOf(owls, "Planets"), "Mercury");
   await goTo(page, "/hunt/science/stations");
   await press(page, "Replace the solution: Mercury");
   await press(page.getByRole("dialog"), "Replace the solution");
@@ -217,14 +217,13 @@ export const tests = {
 
     await press(page, "Preview");
     const phone = page.frameLocator(".preview-phone");
-    const card = cardOf(phone, /Time$/);
-    await unfold(card);
+    const station = await show(stationOf(phone, /Time$/));
     assert.equal(await phone.getByText("How long is an hour?").count(), 0);
     await page.getByLabel("Pretend to stand at").selectOption({ label: "2. Time" });
     await press(page, "Scan its code");
-    await card.getByRole("img", { name: "A station clock" }).waitFor();
+    await station.getByRole("img", { name: "A station clock" }).waitFor();
     await stage.picture(page, "class-preview");
-    await answer(card, "1");
+    await answer(station, "1");
     await scoreIs(phone, "10");
     await press(page.locator(".preview-head"), "Close");
 

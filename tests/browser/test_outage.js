@@ -5,7 +5,7 @@ import { join } from "node:path";
 
 import { runCairnctl } from "./harness/cairnctl.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./harness/steps.js";
+import { eventually, huntOf, openTab, phoneIn, Player, said, storedMe, visit, visitAdmin } from "./harness/steps.js";
 
 const RANGES = 8;
 
@@ -161,6 +161,7 @@ export const tests = {
       await waitUntil("a screen without the erased name", async () => !/Rude/.test(await screen.textContent("body")));
       assert.match(await screen.locator(".board").innerText(), /^1\s+Mia\s+30\s+2\s+Anna\s+1\b/);
       await stage.picture(screen, "screen-partial");
+      await openTab(phone, "Ranking");
       await eventually(phone, phone.getByText("Some scores are missing for now."));
       await eventually(phone, phone.locator(".neighbours", { hasNotText: /Rude|Faraway/ }));
       await stage.picture(phone, "play-partial", { fullPage: true });

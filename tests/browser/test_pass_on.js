@@ -61,7 +61,10 @@ export const tests = {
     await press(dialogOf(page), "Void and pass on");
     await said(page, /Headphones passed on to .Cleo.\. The hunt is still paused/);
     assert.deepEqual(await holders(), ["Cleo"]);
-    await eventually(phone, phone.locator(".voucher-code"));
+    const won = phone.getByRole("button", { name: "You won: Headphones" });
+    await eventually(phone, won);
+    await won.tap();
+    await phone.locator(".voucher-code").waitFor();
     await stage.picture(phone, "pass-on-phone", { fullPage: true });
     await goTo(page, "/hunt/cheat/winners");
     await page.getByRole("button", { name: "Hand over: Headphones, Cleo" }).waitFor();

@@ -115,7 +115,7 @@ export const tests = {
     const [home, second, third] = stage.cluster.nodes;
     const { link, id } = await invite(stage);
     const page = await build(stage, link);
-    const names = Array.from({ length: TEAMS }, (_, i) => `Équipe ${i + 1}`);
+    const names = ["Hiboux", "Renards", "Lièvres", "Blaireaux", "Baleines", "Tortues"];
     const { teams } = await cairnctl(stage.cluster, "teams", "cards", id, ...names, "--url", home.url);
     const cards = teams.map(cardLinkOf);
     await assertPrints(page, "rally", "A4", [cards]);
@@ -136,20 +136,18 @@ export const tests = {
     for (const card of cards) {
       const phone = await (await stage.profile({ geolocation: { latitude: 45.779, longitude: 4.856 } })).newPage();
       await phone.goto(card);
-      const first = phone
-        .getByRole("listitem")
-        .filter({ has: phone.getByRole("textbox") })
-        .first();
-      const title = await first.getByRole("heading").innerText();
-      phones.set(title, { phone, first });
-      if (title !== "Le zoo") await phone.close();
+      await button(phone, "C’est parti").tap();
+      await phone.getByRole("textbox").waitFor();
+      const title = await phone.locator("main h2").innerText();
+      phones.set(title, phone);
+      if (title !== "1. Le zoo") await phone.close();
     }
     assert.equal(phones.size, TEAMS, `the cards open ${[...phones.keys()]}`);
 
-    const { phone, first } = phones.get("Le zoo");
-    await first.locator("img[src^='blob:']").first().waitFor();
-    await first.getByRole("textbox").fill("L’ÉLÉPHANT");
-    await button(first, "Valider").tap();
+    const phone = phones.get("1. Le zoo");
+    await phone.locator("main img[src^='blob:']").first().waitFor();
+    await phone.getByRole("textbox").fill("L’ÉLÉPHANT");
+    await button(phone, "Valider la réponse").tap();
     await scoreIs(phone, String(treasures[0].points));
   },
 };

@@ -6,7 +6,7 @@ import { join as joinPath } from "node:path";
 
 import { assertSameExport, codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
 import { Cluster, waitUntil } from "./harness/nodes.js";
-import { answer, cardOf, inLobby, skip } from "./harness/play_steps.js";
+import { answer, inLobby, rowOf, skip, stationOf } from "./harness/play_steps.js";
 import {
   eventually,
   goTo,
@@ -24,8 +24,7 @@ const [BASTILLE, ZOO] = ["kjjdc499", "g9pgxhwx"];
 const HOUR = 3_600_000;
 
 const range = (length) => [...Array(length).keys()];
-const stationOf = (page, title) =>
-  page.locator(".by-station > li", { has: page.getByRole("heading", { name: title }) });
+const reportOf = (page, title) => page.locator(".by-station > li", { has: page.getByRole("heading", { name: title }) });
 const confirm = (page, name) => press(page.getByRole("dialog"), name);
 const question = (id, title, answers, more) => ({ id, title, question: `${title}?`, answers, points: 10, ...more });
 const pageOf = (team) => team.node.ask("GET", `${team.path}?consistent=true`);
@@ -80,15 +79,15 @@ async function startFromLobby(stage, organiser, teams) {
     .getByRole("timer")
     .getByText(/starts in 0:0\d/)
     .waitFor();
-  for (const { page } of teams) await cardOf(page, "Bastille").waitFor();
+  for (const { page } of teams) await rowOf(page, "Bastille").waitFor();
   const times = await Promise.all(teams.map(({ page }) => page.evaluate(() => window.openedAt)));
   assert.ok(Math.max(...times) - Math.min(...times) <= 2000, `${times}`);
   await organiser.locator(".dock").getByText("open", { exact: true }).waitFor();
 }
 
 async function answerWrongly({ page }, title, text) {
-  await answer(cardOf(page, title), text);
-  await cardOf(page, title).getByText("Not quite.").waitFor();
+  await answer(stationOf(page, title), text);
+  await stationOf(page, title).getByText("Not quite.").waitFor();
 }
 
 /** Resolves once the erased answer is off the list. */
@@ -107,13 +106,13 @@ async function playRescue(stage, hunt) {
   await startFromLobby(stage, organiser, teams);
 
   for (const team of [waiting, skipping]) await answerWrongly(team, "Bastille", "1789");
-  await skip(cardOf(skipping.page, "Bastille"));
+  await skip(stationOf(skipping.page, "Bastille"));
   await answerWrongly(third, "Zoo", "zebra");
   await organiser.getByRole("link", { name: "By station" }).click();
-  const bastille = stationOf(organiser, "Bastille");
+  const bastille = reportOf(organiser, "Bastille");
   await bastille.getByText("0 found · 1 skipped").waitFor();
   await bastille.getByText("×2").waitFor();
-  await stationOf(organiser, "Zoo").getByText("zebra").waitFor();
+  await reportOf(organiser, "Zoo").getByText("zebra").waitFor();
   await look(stage, organiser, "by-station");
   await press(organiser, "Accept this answer: 1789");
   await look(stage, organiser, "accept-dialog");
@@ -121,14 +120,14 @@ async function playRescue(stage, hunt) {
   await said(organiser, "2 finds counted.");
   for (const { page } of [waiting, skipping]) await eventually(page, page.locator(".score strong", { hasText: "10" }));
   await awaitVersion(nodes[0], hunt);
-  await answer(cardOf(third.page, "Bastille"), "1789");
+  await answer(stationOf(third.page, "Bastille"), "1789");
   await said(third.page, "Found: Bastille. 10 points!");
   for (const team of teams) assert.equal((await pageOf(team)).score, "10");
   await bastille.getByText("3 found", { exact: true }).waitFor();
   assert.deepEqual(await bastille.getByRole("button").allTextContents(), ["Replace the solution"]);
 
   await waitUntil("the answer on every disk", () => nodes.every((node) => isOnDisk(node, "zebra")));
-  await stationOf(organiser, "Zoo").getByRole("link", { name: "Foxes" }).click();
+  await reportOf(organiser, "Zoo").getByRole("link", { name: "Foxes" }).click();
   await pressFolded(organiser, "Erase…");
   await confirm(organiser, "Erase");
   await organiser.locator(".standings").getByText("Erased player").waitFor();
@@ -188,7 +187,7 @@ async function acceptAfterDecay(stage, scores, order) {
   const page = await phoneAt(stage, await inviteOrganiser(stage, "decay"), "/hunt/decay/stations");
   const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
   await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
-  await stationOf(page, "Zoo").getByText("2 found").waitFor();
+  await reportOf(page, "Zoo").getByText("2 found").waitFor();
   await accept(page, "Accept this answer", "zebra");
   assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), scores);
   await waitUntil(`the order ${order}`, async () => {
@@ -211,7 +210,7 @@ export const tests = {
       await paid.claim({ treasure: ZOO, ...action });
     for (const text of ["lion", "okapi"]) await other.claim({ treasure: ZOO, answer: text });
     const page = await phoneAt(stage, await inviteOrganiser(stage, "refund"), "/hunt/refund/stations");
-    await stationOf(page, "Zoo").getByText("2 found").waitFor();
+    await reportOf(page, "Zoo").getByText("2 found").waitFor();
     await accept(page, "Accept this answer", "zebra");
     await said(page, "1 find counted.");
     assert.deepEqual([(await pageOf(paid)).score, (await pageOf(other)).score], ["8", "7"]);
@@ -234,7 +233,7 @@ export const tests = {
     const { seq } = await home.ask("PUT", `${moles.path}/finds/${ZOO}`, {});
     await home.ask("PUT", `${moles.path}/actions/${seq}/void`, {});
     const page = await phoneAt(stage, await inviteOrganiser(stage, "widened"), "/hunt/widened/stations");
-    const station = stationOf(page, "Steps");
+    const station = reportOf(page, "Steps");
     await station.getByText("2 out of tries").waitFor();
     await station.locator("li", { hasText: "×2" }).getByText("Foxes, Owls").waitFor();
     await press(page, "Accept this answer: 15");
@@ -334,7 +333,7 @@ export const tests = {
     const retired = [{ id: BASTILLE, title: "Statue" }];
     await home.ask("PUT", "/v1/hunts/moved", rallyOf("moved", treasures.slice(1), { retired }));
     await goTo(page, "/hunt/moved/stations");
-    await stationOf(page, "Statue removed").getByText("1 found").waitFor();
+    await reportOf(page, "Statue removed").getByText("1 found").waitFor();
     await goTo(page, `/hunt/moved/${foxes.id}`);
     await page.getByRole("button", { name: "Void find: Statue" }).waitFor();
     await goTo(page, "/hunt/moved/winners");
@@ -420,7 +419,7 @@ export const longTests = {
     const given = [["vote", choices[1]], ["cup", "silver"], ["full", essay], ...range(6).map((i) => ["full", `z${i}`])];
     for (const [treasure, text] of given) await first.claim({ treasure, answer: text });
     const page = await phoneAt(stage, await inviteOrganiser(stage, "class", 40), "/hunt/class/stations");
-    await stationOf(page, "Plant").getByText("0 found · 30 out of tries").waitFor();
+    await reportOf(page, "Plant").getByText("0 found · 30 out of tries").waitFor();
     await press(page, "Show more answers (2 left)");
     await look(stage, page, "class");
 
@@ -430,7 +429,7 @@ export const longTests = {
     await page.getByRole("dialog").getByText("Request failed").waitFor();
     await page.unrouteAll();
     await confirm(page, "Accept this answer");
-    await stationOf(page, "Plant").getByText("30 found", { exact: true }).waitFor();
+    await reportOf(page, "Plant").getByText("30 found", { exact: true }).waitFor();
     for (const team of teams) assert.equal((await pageOf(team)).score, "10");
 
     await press(page, `Replace the solution: ${choices[1]}`);
@@ -460,7 +459,7 @@ export const longTests = {
       const team = await Player.join(cluster.nodes[0], "old", "Foxes");
       await team.claim({ treasure: ZOO, answer: "okapi" });
       const page = await visitAdmin(old, "/hunt/old/stations");
-      await stationOf(page, "Zoo").getByText("1 found").waitFor();
+      await reportOf(page, "Zoo").getByText("1 found").waitFor();
       assert.equal(await page.locator("main .card").getByRole("button").or(page.getByRole("alert")).count(), 0);
       await Promise.all([page.waitForResponse(/wrong-answers\?player/), goTo(page, `/hunt/old/${team.id}`)]);
       await page.getByText("End?").waitFor();

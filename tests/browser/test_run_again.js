@@ -5,6 +5,8 @@ import { createHash, randomUUID } from "node:crypto";
 import { assertSameExport, fits, past, phoneAt } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
+import { claimPin } from "./harness/plan_steps.js";
+import { rowOf } from "./harness/play_steps.js";
 import { eventually, huntOf, inviteOrganiser, join, phoneIn, press, said, scoreIs, storedMe } from "./harness/steps.js";
 import { visit, visitAdmin } from "./harness/steps.js";
 
@@ -34,7 +36,7 @@ async function askToRunAgain(page) {
 
 async function queueFind({ context, page }) {
   await context.setOffline(true);
-  await press(page, "Claim: Lighthouse");
+  await claimPin(page, "Lighthouse");
   await page.getByText("1 find to send").waitFor();
 }
 
@@ -48,7 +50,7 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(smallHunt("weekly"));
     const phone = await phoneIn(stage, "weekly", "Foxes");
-    await press(phone.page, "Claim: Crane");
+    await claimPin(phone.page, "Crane");
     await said(phone.page, "Found: Crane.");
     await queueFind(phone);
     const screen = await visit(stage, await stage.screen(), "/screen/weekly");
@@ -87,7 +89,7 @@ export const tests = {
     await eventually(phone.page, phone.page.getByText(RESET));
     await look(stage, phone.page, "run-again-phone");
     await join(phone.page, "Owls", "TENT");
-    await press(phone.page, "Claim: Crane");
+    await claimPin(phone.page, "Crane");
     await scoreIs(phone.page, "1");
     await screen.locator(".board .name", { hasText: "Owls" }).waitFor();
     assert.doesNotMatch(await screen.locator("body").innerText(), /Foxes/);
@@ -108,7 +110,7 @@ export const tests = {
     const context = await stage.profile({ serviceWorkers: "block" });
     await context.addInitScript(dropFromJson, "instance");
     const phone = { context, page: await visit(stage, context, `/play/twice#t=${await card()}`) };
-    await phone.page.getByRole("button", { name: "Claim: Lighthouse" }).waitFor();
+    await rowOf(phone.page, "Lighthouse").waitFor();
     await queueFind(phone);
     await phone.page.close();
 
@@ -132,7 +134,7 @@ export const tests = {
 
     await context.setOffline(false);
     const page = await visit(stage, context, `/play/twice#t=${await card()}`);
-    await press(page, "Claim: Crane");
+    await claimPin(page, "Crane");
     await said(page, "Found: Crane.");
     const { player } = await storedMe(page, "twice");
     assert.deepEqual((await home.ask("GET", `/v1/hunts/twice/players/${player}?consistent=true`)).found, ["crane"]);

@@ -286,7 +286,8 @@ export const tests = {
     const phone = await visit(stage, await stage.profile(), "/play/private#j=K7QXM2PLRT34");
     await phone.getByLabel("Your name").fill("Anna");
     await phone.getByRole("button", { name: "Start" }).tap();
-    await phone.getByRole("heading", { name: "Stations to find" }).waitFor();
+    await phone.locator(".team").getByText("Anna").waitFor();
+    await phone.locator(".treasure").first().waitFor();
 
     await screen.goto(`${home.url}/screen/private#j=${encodeURIComponent("<b>Süd & Nord")}`);
     await screen.getByText("Code: <b>Süd & Nord").waitFor();

@@ -5,6 +5,7 @@ import { randomBytes } from "node:crypto";
 import { canvasOf, markOf, pictureOf, pointOf, showMap, upload, withCluster, withTiles } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { ANIMATIONS, drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
+import { show, stationOf } from "./harness/play_steps.js";
 import { servePlain } from "./harness/proxies.js";
 import { goTo, inviteOrganiser, press, scoreIs, visitAdmin, visitOrganiser } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
@@ -400,7 +401,8 @@ export const tests = {
 
     await press(page, "Preview");
     const phone = page.frameLocator("iframe");
-    await phone.locator(".treasure", { hasText: "Tower" }).getByRole("textbox").fill("8.2");
+    const station = await show(stationOf(phone, "Tower"));
+    await station.getByRole("textbox").fill("8.2");
     await page.keyboard.press("Enter");
     await scoreIs(phone, "10");
   },

@@ -5,7 +5,7 @@ import { solve } from "./harness/island.js";
 import { LAN } from "./harness/local_cluster.js";
 import { waitUntil } from "./harness/nodes.js";
 import { showsQrCodeOf } from "./harness/qr.js";
-import { eventually, open, scoreIs, visit } from "./harness/steps.js";
+import { eventually, open, openTab, press, scoreIs, visit } from "./harness/steps.js";
 
 export { LocalCluster as Cluster } from "./harness/local_cluster.js";
 
@@ -18,7 +18,8 @@ const healthLine = (page, name) => page.getByRole("link", { name }).waitFor();
 async function scoreMore(phone) {
   const score = async () => Number(await phone.locator(".score strong").textContent());
   const before = await score();
-  await solve(phone, "tap", await phone.locator(".treasure h3").first().textContent());
+  await openTab(phone);
+  await solve(phone, "tap", await phone.locator(".treasure b").first().textContent());
   return waitUntil("a higher score", async () => (await score()) > before && score());
 }
 
@@ -26,10 +27,11 @@ async function journey(stage) {
   const { cluster } = stage;
   const phone = await visit(stage, await stage.profile({ permissions: [], reducedMotion: "reduce" }), "/");
   await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
-  await phone.locator(".treasure").first().waitFor();
+  await press(phone, "Let's go");
   const guest = await phone.locator(".player").textContent();
   assert.match(guest, /^Guest \d{4}$/);
   await scoreMore(phone);
+  await openTab(phone, "Ranking");
   await eventually(phone, phone.locator(".neighbours li.me"));
   const neighbours = await phone.locator(".neighbours li:not(.me) .what").allTextContents();
   assert.ok(neighbours.length > 0 && neighbours.every((name) => name.endsWith(" (bot)")), neighbours.join());
@@ -61,6 +63,7 @@ async function journey(stage) {
   await healthLine(front, "2 of 3 nodes up, degraded");
   await phone.reload();
   await scoreIs(phone, `${score}`);
+  await openTab(phone, "More");
   await phone.getByRole("button", { name: "Change name" }).waitFor();
   await scoreMore(phone);
   // Their policy does not allow n4, which they would try in the end.
@@ -99,6 +102,7 @@ async function atHome(stage) {
   await phone.getByRole("link", { name: "http://127.0.0.1:7801/admin" }).waitFor();
   await phone.goto(site);
   await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
+  await press(phone, "Let's go");
   await phone.locator(".map img[src^='blob:']").waitFor();
 
   await cluster.dev("kill", "n1");

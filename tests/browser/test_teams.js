@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 
 import { cairnctl } from "./harness/cairnctl.js";
 import { waitUntil } from "./harness/nodes.js";
-import { poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
+import { next, stationOf } from "./harness/play_steps.js";
+import { openTab, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 /** Four phones that draw every celebration would keep a small machine busy. */
 const PLAIN = { deviceScaleFactor: 1, reducedMotion: "reduce" };
@@ -16,7 +17,7 @@ const range = (length) => [...Array(length).keys()];
 async function scan(context, link) {
   const page = await context.newPage();
   await page.goto(link);
-  await page.getByRole("heading", { name: "Stations to find" }).waitFor();
+  await page.locator(".treasure, main.task:not(.waiting)").first().waitFor();
   return page;
 }
 
@@ -143,11 +144,13 @@ export const longTests = {
     const first = await visit(stage, await stage.profile(), "/play/formed#j=TENT");
     await first.getByLabel("Team name").fill("Owls");
     await first.getByRole("button", { name: "Start" }).tap();
+    await openTab(first, "More");
     await first.getByRole("button", { name: "Add a phone" }).tap();
     await first.getByRole("img", { name: "QR code of your team's link" }).waitFor();
     await stage.picture(first, "team-add-phone");
     await stage.accessible(first);
     const link = await first.getByLabel("Your team's link", { exact: true }).inputValue();
+    await first.getByRole("button", { name: "Continue", exact: true }).tap();
     const second = await scan(await stage.profile(), link);
     const { player } = await storedMe(second, "formed");
     const { open } = await stage.cluster.nodes[0].ask("GET", `/v1/hunts/formed/players/${player}`);
@@ -158,11 +161,13 @@ export const longTests = {
     for (const page of [first, second]) await page.context().setOffline(true);
     for (const id of [one, three, two]) await sendCode(second, id);
     await waiting(second, 3);
-    await second.getByText("updated when you are back online").waitFor();
+    await second.getByText("The next one appears when you are back online.").waitFor();
     await second.context().setOffline(false);
     await said(second, "2 of 3 were finds");
     await first.context().setOffline(false);
     await said(first, new RegExp(`Your team found: (The ${one}, The ${two}|The ${two}, The ${one})`));
+    await stationOf(first, `The ${one}`).getByText("Your team found this").waitFor();
+    await next(stationOf(first, `The ${one}`));
     for (const page of [first, second]) await page.getByRole("heading", { name: `The ${three}` }).waitFor();
     await scoreIs(first, "20");
   },
