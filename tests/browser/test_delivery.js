@@ -3,11 +3,24 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
+import { claimPin } from "./harness/plan_steps.js";
 import { isCached } from "./harness/service_worker.js";
-import { huntOf, join, phoneIn, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
+import {
+  huntOf,
+  join,
+  openTab,
+  phoneIn,
+  poll,
+  said,
+  scoreIs,
+  sendCode,
+  storedMe,
+  visit,
+  waiting,
+} from "./harness/steps.js";
 
-const claim = (page, treasure) => page.getByRole("button", { name: `Claim: ${treasure}`, exact: true }).tap();
-const lateResults = (page) => page.getByRole("region", { name: "Sent later" });
+const lateResults = (page) => page.locator(".late", { hasText: "Sent later" });
+const listed = (page, title) => page.locator(".rows .treasure", { hasText: title }).waitFor();
 
 /** Ten stations in a row, 100 units apart, of 10 points each. */
 function stationsOf(id, more) {
@@ -24,14 +37,16 @@ function stationsOf(id, more) {
 async function findOfflineUnderRate(stage, id, more) {
   await stage.cluster.play(stationsOf(id, more));
   const { context, page } = await phoneIn(stage, id, "Anna");
-  await page.getByRole("button", { name: "Claim: S9" }).waitFor();
+  await listed(page, "S9");
   await context.setOffline(true);
   for (let miss = 1; miss <= 4; miss++) {
     await page.goto(`${page.url().split("#")[0]}#c=WRONG${miss}`);
     await waiting(page, miss);
   }
-  for (let at = 0; at < 10; at++) await claim(page, `S${at}`);
-  await waiting(page, 14);
+  for (let at = 0; at < 10; at++) {
+    await claimPin(page, `S${at}`);
+    await waiting(page, 5 + at);
+  }
   await context.setOffline(false);
   await said(page, "10 of 14 were finds");
   await scoreIs(page, "100");
@@ -89,11 +104,12 @@ export const tests = {
     await scanned.getByRole("button", { name: "Start" }).tap();
     await scoreIs(scanned, "50");
     const { token } = await storedMe(scanned, "tabs");
-    await first.getByRole("heading", { name: "Stations to find" }).waitFor();
+    await listed(first, "Crane");
     await join(asleep, "Someone else", "TENT");
     await scoreIs(asleep, "50");
     assert.equal((await storedMe(asleep, "tabs")).token, token);
 
+    await openTab(scanned, "More");
     await scanned.getByRole("button", { name: "Continue on another phone" }).tap();
     await scanned.getByRole("img", { name: "QR code of your personal link" }).waitFor();
     await stage.picture(scanned, "play-transfer");
@@ -104,8 +120,8 @@ export const tests = {
     await other.getByText("This link is incomplete.").waitFor();
     await other.goto(link);
     await other.getByText("Ben", { exact: true }).waitFor();
-    await claim(other, "Lighthouse");
-    await claim(scanned, "Crane");
+    await claimPin(other, "Lighthouse");
+    await claimPin(scanned, "Crane");
     await said(other, "Found: Lighthouse.");
     await scoreIs(scanned, "81");
   },
@@ -174,11 +190,11 @@ export const tests = {
     });
     const page = await visit(stage, context, "/play/lasting");
     await join(page, "Finn", "TENT");
-    await claim(page, "Crane");
+    await claimPin(page, "Crane");
     await said(page, "Found: Crane.");
     assert.equal(await page.evaluate(() => window.persists), 0);
     await context.setOffline(true);
-    await claim(page, "Lighthouse");
+    await claimPin(page, "Lighthouse");
     await said(page, "Saved.");
     assert.deepEqual(await page.evaluate(() => [window.persists, ...window.durabilities]), [1, "strict"]);
 
@@ -192,7 +208,7 @@ export const tests = {
       },
       await storedMe(page, "lasting"),
     );
-    await claim(page, "Lighthouse");
+    await page.goto(`${page.url()}#c=ANY`);
     await said(page, "Not saved: too many finds are waiting");
   },
 
@@ -221,12 +237,14 @@ export const longTests = {
   async "finds that were made at a lawful speed count although they arrive together"(stage) {
     await stage.cluster.play(stationsOf("speed", { max_speed: 100 }));
     const { context, page } = await phoneIn(stage, "speed", "Gus");
-    await page.getByRole("button", { name: "Claim: S9" }).waitFor();
+    await listed(page, "S9");
     await context.setOffline(true);
-    await claim(page, "S0");
+    await claimPin(page, "S0");
+    await waiting(page, 1);
     await page.waitForTimeout(2000); // the walk
-    await claim(page, "S1");
-    await claim(page, "S9");
+    await claimPin(page, "S1");
+    await waiting(page, 2);
+    await claimPin(page, "S9");
     await waiting(page, 3);
     await context.setOffline(false);
     await said(page, "2 of 3 were finds");
@@ -239,20 +257,22 @@ export const longTests = {
     await context.addInitScript("delete Navigator.prototype.serviceWorker"); // its requests would bypass the routes
     const page = await visit(stage, context, "/play/slow");
     await join(page, "Kim", "TENT");
-    await page.getByRole("button", { name: "Claim: Crane" }).waitFor();
+    await listed(page, "Crane");
     let release;
     const released = new Promise((resolve) => (release = resolve));
     await context.route(/\/claims$/, (route) => released.then(() => route.continue()));
     await context.route(/\/players\//, (route) => route.abort());
     await page.goto(`${page.url().split("#")[0]}#c=WRONG`);
     await page.waitForTimeout(2500); // the player's patience
-    await claim(page, "Lighthouse");
+    await claimPin(page, "Lighthouse");
     await said(page, "The connection is slow");
     release();
     await said(page, "1 of 2 was a find");
     await page.reload();
     await scoreIs(page, "30");
-    assert.equal(await page.getByRole("button", { name: "Claim: Lighthouse" }).count(), 0);
+    await openTab(page);
+    await page.locator(".is-done", { hasText: "Lighthouse" }).waitFor();
+    assert.equal(await page.locator(".treasure", { hasText: "Lighthouse" }).count(), 0);
   },
 
   async "a proxy's error page drops no find"(stage) {
@@ -263,7 +283,7 @@ export const longTests = {
     await join(page, "Hal", "TENT");
     for (const status of [200, 403, 404])
       await context.route(/\/claims$/, (route) => route.fulfill({ status, body: "<html>" }), { times: 1 });
-    await claim(page, "Crane");
+    await claimPin(page, "Crane");
     await said(page, "Found: Crane.");
   },
 
@@ -272,9 +292,10 @@ export const longTests = {
     await stage.cluster.play(huntOf("renewed"));
     const { context, page } = await phoneIn(stage, "renewed", "Ida");
     const path = `/v1/hunts/renewed/players/${(await storedMe(page, "renewed")).player}`;
-    await page.getByRole("button", { name: "Claim: Crane" }).waitFor();
+    await listed(page, "Crane");
     await context.setOffline(true);
-    await claim(page, "Crane");
+    await claimPin(page, "Crane");
+    await waiting(page, 1);
     await home.ask("PUT", `${path}/name`, { name: "" });
     const { token } = await home.ask("PUT", `${path}/token`);
     await context.setOffline(false);
@@ -296,6 +317,6 @@ export const longTests = {
     await waitUntil("the missing file", () => isCached(page, "/pages/play-store.js"));
     await context.setOffline(true);
     await page.reload();
-    await page.getByRole("heading", { name: "Stations to find" }).waitFor();
+    await listed(page, "Crane");
   },
 };

@@ -2,16 +2,17 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { huntOf, join, poll, said, storedMe, visit } from "./harness/steps.js";
+import { claimPin } from "./harness/plan_steps.js";
+import { huntOf, join, openTab, poll, said, storedMe, visit } from "./harness/steps.js";
 
 const GONE = "Your data was erased, or the hunt was reset.";
 const RESTORED = "The hunt was restored from a backup";
 
-/** Everything in local storage and IndexedDB, as text. */
+/** Everything in local storage, IndexedDB and the history's state, as text. */
 function storage(page) {
   return page.evaluate(async () => {
     const settled = (request) => new Promise((resolve) => (request.onsuccess = () => resolve(request.result)));
-    const all = [{ ...localStorage }];
+    const all = [{ ...localStorage }, history.state];
     for (const { name } of await indexedDB.databases()) {
       const database = await settled(indexedDB.open(name));
       for (const store of database.objectStoreNames) {
@@ -29,8 +30,9 @@ async function play(stage, hunt, name) {
   const context = await stage.profile();
   const page = await visit(stage, context, `/play/${hunt}`);
   await join(page, name, "TENT");
-  await page.getByRole("button", { name: "Claim: Crane" }).tap();
+  await claimPin(page, "Crane");
   await said(page, "Found: Crane. 1 point!");
+  await openTab(page, "More");
   await page.getByRole("button", { name: "Save proof of my finds" }).waitFor();
   const phone = { context, page, me: await storedMe(page, hunt), joins: 0 };
   context.on("request", (request) => (phone.joins += request.url().endsWith("/join")));
@@ -39,7 +41,7 @@ async function play(stage, hunt, name) {
 
 async function queueFind({ context, page }) {
   await context.setOffline(true);
-  await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+  await claimPin(page, "Lighthouse");
   await page.getByText("1 find to send").waitFor();
 }
 
@@ -101,7 +103,8 @@ export const longTests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("erased"));
     const phone = await play(stage, "erased", "Henrietta");
-    await phone.page.locator("li", { hasText: "Crane" }).getByText("found").waitFor();
+    await openTab(phone.page);
+    await phone.page.locator(".is-done.found", { hasText: "Crane" }).waitFor();
     const tab = await phone.context.newPage();
     await tab.addInitScript(() => {
       const { fetch } = window;
@@ -109,14 +112,14 @@ export const longTests = {
       window.fetch = (...request) => woken.then(() => fetch(...request));
     });
     await tab.goto(`${home.url}/play/erased`);
-    await tab.getByRole("button", { name: "Claim: Lighthouse" }).waitFor();
+    await tab.locator(".treasure", { hasText: "Lighthouse" }).waitFor();
     await home.ask("DELETE", `/v1/hunts/erased/players/${phone.me.player}`);
     await poll(phone.page);
     await assertForgotten(phone);
     await join(phone.page, "Ida", "TENT");
     const { token } = await storedMe(phone.page, "erased");
     await tab.evaluate(() => window.wake());
-    await tab.getByRole("button", { name: "Claim: Crane" }).waitFor(); // Henrietta had found it
+    await tab.locator(".treasure", { hasText: "Crane" }).waitFor(); // Henrietta had found it
     assert.equal((await storedMe(tab, "erased")).token, token);
   },
 
@@ -150,7 +153,12 @@ export const longTests = {
     await late.context.setOffline(false);
     await late.page.getByText(RESTORED).waitFor();
     assert.equal(late.joins, 0);
-    assert.equal(await late.page.evaluate(() => scrollY), 0, "the explanation is out of sight");
+    assert.equal(
+      await late.page.locator("main").evaluate((one) => one.scrollTop),
+      0,
+      "the explanation is out of sight",
+    );
+    assert.equal(await late.page.locator(".connection").innerText(), "1 find to send");
     await stage.picture(late.page, "play-restored");
     await stage.accessible(late.page);
     await late.page.getByRole("button", { name: "Start" }).tap();

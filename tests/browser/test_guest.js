@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, join, poll, press, storedMe, visit } from "./harness/steps.js";
+import { inLobby } from "./harness/play_steps.js";
+import { eventually, huntOf, join, openTab, poll, press, storedMe, visit } from "./harness/steps.js";
 
 const OPEN = { code: "TENT", max: 10, open: true };
 const linkOf = (hunt) => `/play/${hunt}#j=TENT&guest=1`;
@@ -18,6 +19,12 @@ function keysOf(context) {
 async function rename(page, name) {
   await page.getByLabel("Your name").fill(name);
   await press(page, "Save");
+}
+
+async function assertNameIsFixed(page) {
+  await openTab(page, "More");
+  await page.locator(".more").waitFor();
+  assert.equal(await page.getByRole("button", { name: "Change name" }).count(), 0);
 }
 
 export const tests = {
@@ -37,6 +44,8 @@ export const tests = {
     await page.getByText("Ahoy").waitFor();
     await page.waitForURL(`${home.url}/play/once`);
 
+    await press(page, "Let's go");
+    await openTab(page, "More");
     await press(page, "Change name");
     await rename(page, "   ");
     await page.getByText("no visible characters").waitFor();
@@ -50,6 +59,7 @@ export const tests = {
 
     const later = await visit(stage, context, linkOf("once"));
     await later.locator(".player").getByText("<b>Zoë</b>").waitFor();
+    await openTab(later, "More");
     await later.getByRole("button", { name: "Change name" }).waitFor();
     assert.equal(keys.size, 1);
 
@@ -64,6 +74,8 @@ export const tests = {
     await stage.cluster.play(huntOf("ends", { join: OPEN }));
     const open = async (path) => visit(stage, await stage.profile({ serviceWorkers: "block" }), path);
     const [guest, stranger] = [await open(linkOf("ends")), await open("/play/ends")];
+    await guestName(guest);
+    await openTab(guest, "More");
     await press(guest, "Change name");
     await stranger.getByLabel("Your name").waitFor();
     await stranger.route(/\/info/, () => {});
@@ -74,7 +86,7 @@ export const tests = {
     await press(guest, "Cancel");
     await guest.unrouteAll();
     await eventually(guest, guest.getByText("The hunt is over"));
-    assert.equal(await guest.getByRole("button", { name: "Change name" }).count(), 0);
+    await assertNameIsFixed(guest);
     await stranger.getByLabel("Your name").fill("Late");
     await press(stranger, "Start");
     await stranger.getByText("Joining is closed").waitFor();
@@ -104,11 +116,14 @@ export const tests = {
     await shows("fixed", "Choose a name");
     assert.equal(keys.size, 0);
     await join(page, "Nora");
-    assert.equal(await page.getByRole("button", { name: "Change name" }).count(), 0);
+    await assertNameIsFixed(page);
     await shows("full", "The hunt is full.");
     await shows("recoded", "Incorrect code.");
-    await shows("waiting", "You are in, Guest");
-    await page.getByRole("button", { name: "Change name" }).waitFor();
+    assert.equal(await page.getByLabel("Hunt code").inputValue(), "TENT");
+    await shows("waiting", "You are in!");
+    await inLobby(page, await guestName(page));
     await stage.picture(page, "guest-lobby");
+    await press(page, "Menu");
+    await page.getByRole("button", { name: "Change name" }).waitFor();
   },
 };

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { waitUntil } from "./harness/nodes.js";
 import { showResult } from "./harness/play_steps.js";
-import { phoneIn, said, scoreIs, sendCode, waiting } from "./harness/steps.js";
+import { openTab, phoneIn, press, said, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const HOUR_MS = 3600000;
 const OWN_CLOCK = { timing: "player", claim_ttl_ms: HOUR_MS };
@@ -23,15 +23,19 @@ function huntOf(id, { finds, keys }, closesMs, late_ms) {
 async function playOffline({ context, page }, { finds, misses }) {
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => {}));
   await context.setOffline(true);
-  for (let at = 0; at < misses; at++) await sendCode(page, `WRONG${at}`);
-  for (let at = 0; at < finds; at++) await sendCode(page, `S${at}`);
-  await sendCode(page, "PRIZE");
-  await waiting(page, finds + misses + 1);
+  const numbered = (prefix, length) => Array.from({ length }, (_, at) => `${prefix}${at}`);
+  for (const [at, code] of [...numbered("WRONG", misses), ...numbered("S", finds), "PRIZE"].entries()) {
+    await sendCode(page, code);
+    await waiting(page, at + 1);
+  }
 }
 
 /** The phone believes that the hunt has closed. */
 async function expectNothingNew(page, count) {
-  await page.getByRole("button", { name: "I have a code" }).waitFor({ state: "detached" });
+  await page.getByText("The hunt is over", { exact: true }).waitFor();
+  await openTab(page);
+  assert.deepEqual(await page.locator(".dock button").allTextContents(), ["Continue"]);
+  await press(page, "Continue");
   await page.goto(`${page.url()}#c=AFTERWARDS`);
   await said(page, "The hunt is over, so this was not saved.");
   await page.getByText("still count if they are sent by").waitFor();
@@ -44,7 +48,7 @@ async function reconnect({ context, page }, id, { finds, misses }) {
   await scoreIs(page, `${10 * finds}`);
   console.log(`        ${id}: all points ${Date.now() - began} ms after reconnecting`);
   await said(page, `${finds} of ${finds + misses + 1} were finds`);
-  await page.getByRole("region", { name: "Sent later" }).getByText("prizes and timed stations").waitFor();
+  await page.locator(".late", { hasText: "Sent later" }).getByText("prizes and timed stations").waitFor();
   const outcomes = await page.evaluate(async () => {
     const { game } = await import("/pages/play-session.js");
     return game.outbox.entries.map(({ result }) => result.outcome);

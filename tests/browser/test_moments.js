@@ -4,25 +4,28 @@ import { createHash, randomUUID } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 
 import { runCairnctl } from "./harness/cairnctl.js";
-import { fits } from "./harness/finale_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import {
   answer,
-  cardOf,
   choose,
   inLobby,
+  mainButton,
   next,
+  rowOf,
   saved,
   scan,
   scanByTyping,
+  show,
   showResult,
   skip,
+  stationOf,
 } from "./harness/play_steps.js";
 import { isCached } from "./harness/service_worker.js";
 import {
   eventually,
   huntOf,
   open,
+  openTab,
   phoneIn,
   poll,
   press,
@@ -66,7 +69,7 @@ async function phoneOf(stage, hunt, { token }, { node = stage.cluster.nodes[0], 
   const context = await stage.profile({ reducedMotion: "reduce", ...options });
   await context.addInitScript(() => (navigator.vibrate = () => (window.vibrated = true)));
   const page = await open(context, `${node.url}/play/${hunt}#t=${token}`);
-  await page.locator(".treasure, .lobby").first().waitFor();
+  await page.locator(".treasure, .task:not(.waiting), .lobby").first().waitFor();
   return page;
 }
 
@@ -75,7 +78,10 @@ async function look(stage, page, name) {
   await page.evaluate(() => document.getAnimations().forEach((one) => one.finish()));
   await stage.picture(page, name);
   await stage.accessible(page);
-  assert.ok(await fits(page), `${name} is wider than the phone`);
+  const tooWide = await page
+    .locator("html, main, .notices, .dock")
+    .evaluateAll((parts) => parts.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.tagName));
+  assert.deepEqual(tooWide, [], `${name} is wider than the phone`);
 }
 
 /** Records the animations that the page starts. Resolves to a function that lists their names. */
@@ -102,7 +108,7 @@ const isInSight = (locator) =>
 
 /** Answers wrong, right, and wrong at the last try, and skips a station. `check` may await animations. */
 async function playToTheEnd(page, check) {
-  const [oak, planets, gym] = [OAK, PLANETS, GYM].map(({ title }) => cardOf(page, title));
+  const [oak, planets, gym] = [OAK, PLANETS, GYM].map(({ title }) => stationOf(page, title));
   await answer(oak, "beech");
   await oak.locator("[aria-live]", { hasText: "Not quite. 2 tries left" }).waitFor();
   assert.deepEqual([await oak.locator(".struck").inputValue(), await oak.locator(".try.used").count()], ["beech", 1]);
@@ -110,21 +116,24 @@ async function playToTheEnd(page, check) {
   await answer(oak, "Oak");
   await said(page, "Found: The old tree. 10 points!");
   await oak.getByText(AFTER).waitFor();
-  for (const part of [oak.getByText(AFTER), page.locator(".score"), oak.getByRole("button", { name: "Next" })])
+  for (const part of [oak.getByText(AFTER), page.locator(".score"), oak.getByRole("button", { name: "Next station" })])
     await waitUntil(`${part} in sight`, () => isInSight(part));
-  assert.deepEqual([await page.locator(".stone").count(), await page.locator(".story, .celebration").count()], [1, 0]);
-  await check("right", "flood", "draw", "confetti", "fly", "drop");
+  assert.equal(await page.locator(".story").count(), 0, "the verdict has the text already");
+  await check("right", "flood", "draw", "confetti", "bump");
   await next(oak);
+  await waitUntil("one stone behind the team", async () => (await page.locator(".stone.is-solved").count()) === 1);
+  await check("next", "walk");
   await choose(planets, "Venus");
   await said(page, "Planets: that was wrong, and no tries are left.");
-  await planets.getByText("No tries are left.").waitFor();
+  await planets.getByText("No tries are left.", { exact: true }).waitFor();
   assert.doesNotMatch(await page.locator("main").innerText(), /Mercury/);
-  assert.equal(await page.locator("[data-before]").count(), 0, "the score does not show its previous value again");
+  const bumps = await page.locator(".score strong").evaluate((one) => one.getAnimations().length);
+  assert.deepEqual([bumps, await page.locator(".confetti").count()], [0, 0], "a wrong answer is not celebrated");
   await check("last");
   await next(planets);
   assert.equal(await page.locator(".story").count(), 0, "Next has dismissed the text after the find");
   await skip(gym);
-  await gym.waitFor({ state: "detached" });
+  await stationOf(page, POND.title).waitFor();
 }
 
 /** The status with which a node answers the phone's request for its solutions. */
@@ -146,10 +155,13 @@ export const tests = {
     const owls = await phoneOf(stage, "day", teams[0], { reducedMotion: "no-preference" });
     const foxes = await phoneOf(stage, "day", teams[1], { node: doomed });
     const [motion, stillness] = [await recordMotion(owls), await recordMotion(foxes)];
-    await playToTheEnd(owls, (name, ...moves) =>
-      plays(motion, ...moves).then(() => look(stage, owls, `verdict-${name}`)),
-    );
-    await answer(cardOf(owls, POND.title), "frog");
+    await playToTheEnd(owls, async (name, ...moves) => {
+      await plays(motion, ...moves);
+      if (name !== "next") await look(stage, owls, `verdict-${name}`);
+      // The next step must start its animations itself.
+      await owls.evaluate(() => window.motion.clear());
+    });
+    await answer(stationOf(owls, POND.title), "frog");
     await scoreIs(owls, "20");
     for (const [at, { player }] of teams.slice(2).entries())
       await home.ask("PUT", `/v1/hunts/day/players/${player}/adjustments/bonus`, { points: 15 - 3 * at });
@@ -162,7 +174,10 @@ export const tests = {
       await cluster.play(rally("day", { closes_at, frozen_at: closes_at, solutions: instance }));
       for (const page of [owls, foxes]) {
         await eventually(page, page.getByText("Eyes on the big screen!"));
-        assert.doesNotMatch(await page.locator("main").innerText(), /Rank|Leaderboard|Solutions|still count/);
+        assert.doesNotMatch(await page.locator(".play").innerText(), /Rank|Leaderboard|Solutions|still count/i);
+        await openTab(page);
+        assert.deepEqual(await page.locator(".tabs button").allTextContents(), ["Stations", "More"]);
+        await press(page, "Continue");
       }
       await scoreIs(owls, "20");
       assert.equal(await askForSolutions(owls, "day", teams[0]), 403);
@@ -174,10 +189,10 @@ export const tests = {
         poll(owls).then(async () => (await storedMe(owls, "day")).ending.due_ms),
       );
       assert.ok(dueMs >= revealedMs + 20000, `due ${dueMs - revealedMs} ms after the reveal`);
-      assert.equal(await owls.locator(".finale button").count(), 0);
+      assert.equal(await mainButton(owls).isEnabled(), false);
       await owls.evaluate((ms) => (Date.now = () => new Date().getTime() + ms), dueMs - Date.now() - 1000);
       await poll(owls);
-      await owls.getByRole("button", { name: "Show our result" }).waitFor();
+      await owls.getByText("The result is ready.").waitFor();
       await look(stage, owls, "result-ready");
       await press(owls, "Show our result");
       await owls.locator("[aria-live]", { hasText: "Final result: Rank 1 of 5. 20 points" }).waitFor();
@@ -185,7 +200,7 @@ export const tests = {
       await scoreIs(owls, "20");
       await owls.locator(".medal.gold").waitFor();
       await look(stage, owls, "result-gold");
-      await press(owls, "Leaderboard");
+      await press(owls, "See the ranking");
       await owls.getByText("Owls (your team)").waitFor();
 
       const award = await showResult(foxes);
@@ -195,7 +210,7 @@ export const tests = {
         await stage.profile({ reducedMotion: "reduce" }),
         `${home.url}/play/day#t=${teams[3].token}`,
       );
-      await hares.locator(".finale").waitFor();
+      await hares.locator(".finish").waitFor();
       assert.equal(await (await showResult(hares)).locator(".medal").getAttribute("class"), "medal bronze");
       await hares.close();
       assert.equal(await foxes.getByRole("button", { name: "Solutions" }).count(), 0);
@@ -206,7 +221,7 @@ export const tests = {
       await press(foxes, "Solutions");
       await foxes.locator(".solution").first().waitFor();
       const texts = (selector) => foxes.locator(`.solution ${selector}`).allTextContents();
-      assert.deepEqual(await texts(".outcome"), ["Solved", "Missed", "Skipped", "Missed"]);
+      assert.deepEqual(await texts(".mark-line"), ["Solved", "Missed", "Skipped", "Missed"]);
       assert.deepEqual([await texts("strong"), await texts("s")], [["oak", "Mercury", "6", "frog"], ["Venus"]]);
       await look(stage, foxes, "solutions");
       const vibrated = (page) => page.evaluate(() => window.vibrated);
@@ -221,9 +236,9 @@ export const tests = {
       await eventually(owls, owls.getByRole("heading", { name: "Scan your card" }));
       const otters = await addTeam(stage, "day", "Otters");
       await owls.goto(`${home.url}/play/day#t=${otters.token}`);
-      await cardOf(owls, OAK.title).waitFor();
+      await rowOf(owls, OAK.title).waitFor();
       await cluster.play(rally("day", { closes_at: now(), solutions: instance }));
-      await eventually(owls, owls.getByRole("button", { name: "Show our result" })); // at once, without a freeze
+      await eventually(owls, owls.getByText("The result is ready.")); // at once, without a freeze
       await press(owls, "Show our result");
       await owls.getByText("0 of 4 solved").waitFor();
       assert.equal(await owls.getByRole("button", { name: "Solutions" }).count(), 0);
@@ -250,24 +265,29 @@ export const tests = {
     await page.waitForFunction(() => localStorage.getItem("cairn-play-ahead-page"));
     await scan(page, "pondw3hj");
     await said(page, "Its station is not open now");
+    await page.reload(); // or a start within seconds of the scan would open that station
+    await inLobby(page, "Owls");
     await page.getByRole("status").evaluate((region) => (window.region = region));
     await stage.cluster.play(ahead);
-    await eventually(page, page.getByText("Ready to play offline"));
+    const [oak, gym, pond] = [OAK, GYM, POND].map(({ title }) => stationOf(page, title));
+    await eventually(page, oak);
     assert.deepEqual(await page.evaluate(() => [window.region.textContent, document.activeElement.tagName]), [
       "The hunt has started!",
       "H2",
     ]);
-    const [oak, gym, pond] = [OAK, GYM, POND].map(({ title }) => cardOf(page, title));
-    assert.match((await page.locator(".treasure h3").allTextContents()).join(), /old tree,2The gym,The pond/);
+    await openTab(page);
+    await eventually(page, page.getByText("Ready to play offline"));
+    const rows = await page.locator(".treasure :is(.badge, b)").allTextContents();
+    assert.deepEqual(rows, ["1", "The old tree", "2", "The gym", "3", "The pond"]);
     await look(stage, page, "ahead");
 
     await page.context().setOffline(true);
     await page.reload();
     await answer(oak, "oak");
-    await saved(oak);
     await said(page, "Answer saved.");
-    assert.equal(await page.locator(".deck button").count(), 0, "this hunt has no codes");
     await gym.getByText("Behind the hall").waitFor();
+    await saved(oak);
+    await show(gym);
     assert.doesNotMatch(await gym.innerHTML(), /hoops|<img|name="answer"/);
     await scanByTyping(gym, "GYM4");
     await gym.getByText("Incorrect code.").waitFor();
@@ -275,13 +295,16 @@ export const tests = {
     await scanByTyping(gym, "gym4 k7qx");
     await gym.getByRole("button", { name: "Enlarge: A court" }).waitFor();
     await answer(gym, "6");
+    await pond.waitFor();
     await answer(pond, "toad");
     await waiting(page, 3);
+    await page.getByText("Everything is saved.").waitFor();
+    assert.deepEqual(await page.locator(".dock button").allTextContents(), ["Stations"], "this hunt has no codes");
     await look(stage, page, "saved");
 
     await stage.cluster.play({ ...ahead, closes_at: now() });
     await page.context().setOffline(false);
-    await page.getByText("Well played!").waitFor();
+    await page.getByText("Well played, Owls!").waitFor();
     await waitUntil("three late results", async () => (await page.locator(".late li").count()) === 3);
     await page.reload();
     await page.locator(".late").waitFor();
@@ -304,22 +327,24 @@ export const tests = {
       stage.cluster.nodes[0].ask("POST", "/v1/hunts/mates/claims", {
         claims: [{ player: team.player, seq, time_ms: Date.now(), ...action }],
       });
-    const [planets, pond] = [PLANETS, POND].map(({ title }) => cardOf(page, title));
+    const [planets, pond] = [PLANETS, POND].map(({ title }) => stationOf(page, title));
     await page.route("**/players/**", (route) => route.abort());
     await claim(1, { treasure: "planets", answer: "Mars" });
     await choose(planets, "Mercury");
     await said(page, "Planets is already done.");
     await page.unrouteAll();
-    await eventually(page, planets.getByText("a team-mate has used the last try."));
+    await eventually(page, planets.locator("main").getByText("a team-mate has used the last try."));
     await next(planets);
 
-    await page.route("**/players/**", (route) => route.abort());
     await page.route("**/claims", (route) => route.abort());
+    await show(pond);
     await pond.getByRole("button", { name: "Show a tip" }).click();
     const [lost] = await Promise.all([page.waitForRequest("**/claims"), press(pond, "Show tip")]);
+    await page.route("**/players/**", (route) => route.abort());
     await claim(0, lost.postDataJSON().claims[0]);
     await answer(pond, "frog");
     await saved(pond);
+    await show(pond);
     await page.unrouteAll();
     await eventually(page, pond.getByText("Tip (−2 points): It is green."));
     await scoreIs(page, "8");
@@ -334,7 +359,7 @@ export const tests = {
     const [url, link] = [`${home.url}/play/kept`, `#t=${card.token}&e=${card.code}`];
     const page = await phoneOf(stage, "kept", { token: link.slice(3) });
     await scan(page, "OAK4K7QX");
-    await answer(cardOf(page, OAK.title), "beech");
+    await answer(stationOf(page, OAK.title), "beech");
     await page.getByText("Not quite.").waitFor();
     await page.goto(`${url}#t=${lost.token}`);
     await said(page, "This card or link no longer works.");
@@ -358,42 +383,48 @@ export const tests = {
     assert.equal((await storedMe(page, "kept")).token, token);
 
     const other = await visit(stage, await stage.profile(), `/play/kept#t=${card.token}`);
-    await other.getByRole("alert").getByText("This card or link no longer works.").waitFor();
+    await other.locator(".said.alarm").getByRole("status").getByText("This card or link no longer works.").waitFor();
     await other.getByRole("heading", { name: "Scan your card" }).waitFor();
     await look(stage, other, "scan-your-card");
   },
 
   async "a saved claim is marked or says how far it is, and the map moves no button"(stage) {
     const well = { id: "well", title: "Well", at: { lat: 52.5007, lon: 13.4 }, radius: 30, points: 5, shown: true };
-    await stage.cluster.play(huntOf("walk", { plane: "geo", treasures: [{ ...well, after: AFTER }] }));
+    const bounds = [
+      { lat: 52.499, lon: 13.398 },
+      { lat: 52.502, lon: 13.402 },
+    ];
+    const [map, treasures] = [{ picture: HASH, bounds }, [{ ...well, after: AFTER }]];
+    await stage.cluster.play(huntOf("walk", { plane: "geo", map, treasures }));
+    await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/walk/files/${HASH}`, PICTURE);
     const context = await stage.profile({ serviceWorkers: "block" });
     const held = new Promise((resolve) => context.route("**/leaflet.js", resolve));
     const page = await visit(stage, context, `/play/walk#t=${(await addTeam(stage, "walk", "Anna")).token}`);
-    const card = cardOf(page, "Well");
-    const top = () => page.locator(".clues").evaluate((one) => one.offsetTop);
-    await card.waitFor();
-    const before = await top();
+    const station = stationOf(page, "Well");
+    const layout = () =>
+      Promise.all([mainButton(page), page.locator("main > .figure")].map((one) => one.boundingBox()));
+    await station.waitFor();
+    const before = await layout();
     await (await held).continue();
     await page.locator(".map-pin").first().waitFor();
-    assert.equal(await top(), before);
+    assert.deepEqual(await layout(), before);
 
     await context.setOffline(true);
     await press(page, "I am here");
     await said(page, "You are still 78 m away from Well.");
     await waiting(page, 1);
-    assert.equal(await page.locator(".is-saved, .is-waiting").count(), 0);
+    assert.deepEqual([await page.locator(".is-saved, .is-waiting").count(), await station.count()], [0, 1]);
     await context.setGeolocation({ latitude: 52.5007, longitude: 13.4, accuracy: 5 });
     await page.getByText("You have arrived.").waitFor();
     await press(page, "I am here");
-    await saved(card);
+    await waiting(page, 2);
+    await saved(station);
+    await show(station);
     await page.locator(".is-waiting .map-pin").waitFor();
     await look(stage, page, "saved-place");
     await context.setOffline(false);
-    const [label, story] = [
-      await page.locator(".celebration").boundingBox(),
-      await page.locator(".story p").boundingBox(),
-    ];
-    assert.ok(story.y >= 0 && story.y + story.height < label.y, JSON.stringify({ label, story }));
+    await station.locator(".confetti").first().waitFor({ state: "attached" });
+    await waitUntil("the text after the find in sight", () => isInSight(station.getByText(AFTER)));
   },
 };
 
@@ -403,17 +434,18 @@ export const longTests = {
     await cluster.play(huntOf("quorum", { plane: "geo", treasures: [OAK] }));
     const { page } = await phoneIn(stage, "quorum", "Anna");
     const others = cluster.nodes.slice(1);
-    await cardOf(page, OAK.title).waitFor();
+    await stationOf(page, OAK.title).waitFor();
     for (const node of others) await cluster.kill(node);
     try {
-      await answer(cardOf(page, OAK.title), "oak");
+      await answer(stationOf(page, OAK.title), "oak");
       await page.getByRole("alert").getByText("The server has a problem.").waitFor();
-      await saved(cardOf(page, OAK.title));
+      await saved(stationOf(page, OAK.title));
+      await show(stationOf(page, OAK.title));
     } finally {
       await Promise.all(others.map((node) => node.start(cluster.nodes[0].peer, node.peer)));
       await cluster.becomeWhole();
     }
     await eventually(page, page.getByText("Right!"));
-    await eventually(page, page.locator("main", { hasNotText: "The server has a problem." }));
+    await eventually(page, page.locator(".play", { hasNotText: "The server has a problem." }));
   },
 };

@@ -1,6 +1,7 @@
 /** The pages beside nodes that are starting or shedding load. */
 import assert from "node:assert/strict";
 
+import { claimPin } from "./harness/plan_steps.js";
 import { huntOf, join, Player, poll, recordFrames, said, visit, visitAdmin } from "./harness/steps.js";
 
 const API = /\/v1\//;
@@ -20,7 +21,7 @@ async function olderNodeCatchesUp(context) {
 }
 
 function complaints() {
-  return /Offline|No connection|not found|rejected|Too many/.exec(document.body?.textContent ?? "")?.[0] ?? "";
+  return /No signal|No connection|not found|rejected|Too many/.exec(document.body?.textContent ?? "")?.[0] ?? "";
 }
 
 const newFind = (page, treasure) => page.locator(".finds li", { hasText: treasure }).waitFor();
@@ -66,12 +67,12 @@ export const tests = {
     await join(page, "Anna", "TENT");
 
     await failOnceEach(stage, context, "/v1/hunts/busy/claims", reset);
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
     await said(page, "Found: Crane.");
 
     await context.route(API, problem(503, "overloaded"));
     await poll(page);
-    await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+    await claimPin(page, "Lighthouse");
     await said(page, "The server is busy");
     await stage.picture(page, "play-busy");
     await context.unroute(API);

@@ -4,12 +4,13 @@ import assert from "node:assert/strict";
 import { ISLAND_CODE, publishIsland } from "./harness/island.js";
 import { pictureOf, upload } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { inLobby, showVoucher } from "./harness/play_steps.js";
+import { inLobby, next, rowOf, show, showVoucher, stationOf } from "./harness/play_steps.js";
 import { isCached } from "./harness/service_worker.js";
 import {
   eventually,
   huntOf,
   join,
+  openTab,
   phoneIn,
   Player,
   press,
@@ -18,14 +19,18 @@ import {
   sendCode,
   storedMe,
   visit,
-  waiting,
 } from "./harness/steps.js";
 
 const WELCOME =
   "Welcome to our rally! Stay together as a team, keep off the flower beds, and be back at the gate by noon.";
 
-/** Whether the element can be seen without scrolling. */
-const isOnScreen = (locator) => locator.evaluate((one) => one.getBoundingClientRect().bottom + scrollY <= innerHeight);
+/** Whether the element can be seen without scrolling, and nothing covers its lower edge. */
+const isOnScreen = (locator) =>
+  locator.evaluate((one) => {
+    const { x, width, bottom } = one.getBoundingClientRect();
+    const isScrolled = scrollY + document.querySelector("main").scrollTop > 0;
+    return !isScrolled && one.contains(document.elementFromPoint(x + width / 2, bottom - 1));
+  });
 
 /** Creates a team as the organiser does, and resolves to its id and token. */
 function createTeam(stage, hunt, name) {
@@ -48,17 +53,21 @@ export const tests = {
     await page.getByText("Playing already?").waitFor();
     assert.equal(await page.getByLabel("Hunt code").count(), 0);
     assert.ok(!(await page.getByText("K7QXM2PLRA").isVisible()));
-    assert.ok(await isOnScreen(page.getByRole("button", { name: "Start" })));
+    for (const part of [page.getByLabel("Your name"), page.getByRole("button", { name: "Start" })])
+      assert.ok(await isOnScreen(part), `${part} is out of sight`);
     await stage.picture(page, "play-open-join");
     await stage.accessible(page);
     await join(page, "Sam");
     await page.locator(".voucher").getByText("blue tent").waitFor();
-    await eventually(page, page.getByRole("heading", { name: "All prizes are gone or yours" }));
+    await next(stationOf(page, "Headphones"));
+    await eventually(page, page.locator("header").getByText("All prizes are gone or yours"));
+    await openTab(page);
     await page.getByText("1 of 2 found").waitFor();
 
     await waitUntil("the stored encoder", () => isCached(page, "/pages/qr.js"));
     await context.setOffline(true);
     await page.reload();
+    await rowOf(page, "You won: Headphones").getByRole("button").tap();
     await page.getByRole("img", { name: "QR code of your voucher" }).waitFor();
     await stage.picture(page, "play-voucher", { fullPage: true });
     await stage.accessible(page);
@@ -74,6 +83,40 @@ export const tests = {
     await stage.picture(page, "play-voucher-collected");
   },
 
+  async "the join form shows a link's code only if it is wrong, and warns once about a name that is taken"(stage) {
+    await stage.cluster.play(huntOf("twins", { look: { teams: true } }));
+    const first = await createTeam(stage, "twins", "Foxes");
+    const context = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+    const page = await visit(stage, context, "/play/twins#j=STALE");
+    const [name, code, alert] = [page.getByLabel("Team name"), page.getByLabel("Hunt code"), page.getByRole("alert")];
+    await name.fill("foxes");
+    assert.equal(await code.count(), 0);
+    await press(page, "Start");
+    await alert.getByText("Incorrect code.").waitFor();
+    assert.equal(await code.inputValue(), "STALE");
+
+    await code.fill("TENT");
+    await press(page, "Start");
+    await alert.getByText(/^“foxes” has joined already\. .* choose “Add a phone”/).waitFor();
+    assert.equal((await storedMe(page, "twins"))?.token, undefined);
+    await stage.picture(page, "play-name-taken");
+    await stage.accessible(page);
+    await press(page, "Join with this name anyway");
+    await page.locator(".team").getByText("foxes", { exact: true }).waitFor();
+    assert.notEqual((await storedMe(page, "twins")).player, first.player);
+
+    // A check that fails does not hold the next team up.
+    await page.close();
+    const other = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
+    let checks = 0;
+    await other.route("**/name-check", (route) => route.abort().then(() => checks++));
+    const third = await visit(stage, other, "/play/twins#j=TENT");
+    await third.getByLabel("Team name").fill("Foxes");
+    await press(third, "Start");
+    await third.locator(".team").getByText("Foxes", { exact: true }).waitFor();
+    assert.ok(checks > 0, "the name was not checked");
+  },
+
   async "a team waits in the lobby, counts down, and starts with its first question on the screen"(stage) {
     const ship = pictureOf("ship");
     const treasures = [
@@ -87,14 +130,14 @@ export const tests = {
     await inLobby(page, "Foxes");
     await page.getByText("Waiting for the organiser to start.").waitFor();
     await page.getByText(WELCOME).waitFor();
-    assert.equal(await page.locator(".deck button, .standing").count(), 0);
+    assert.equal(await page.locator(".dock button, .score").count(), 0);
     await stage.picture(page, "play-lobby");
     await stage.accessible(page);
 
     const opens = Date.now() + 7000;
     await stage.cluster.play({ ...rally, opens_at: new Date(opens).toISOString() });
     await eventually(page, page.getByRole("timer").getByText("Starts in 0:0"));
-    await page.locator(".treasure img").first().waitFor();
+    await page.locator(".task img").first().waitFor();
     assert.ok(Date.now() >= opens);
     assert.ok(await isOnScreen(page.getByRole("textbox")));
     await stage.picture(page, "play-first-question");
@@ -127,7 +170,7 @@ export const tests = {
     await stage.picture(installed, "play-home-screen");
     await installed.getByLabel("Your personal link").fill(` ${page.url()}#t=${(await storedMe(page, "app")).token} `);
     await press(installed, "Continue");
-    await installed.locator(".standing").getByText("Anna").waitFor();
+    await installed.locator(".team").getByText("Anna").waitFor();
     assert.ok(!(await installed.getByText("too old").isVisible()));
   },
 
@@ -142,30 +185,40 @@ export const tests = {
 };
 
 export const longTests = {
-  async "the map stays in place during a claim, marks a miss, and is beside the clues on a laptop"(stage) {
+  async "the map stays in place during a claim, marks a miss, and is beside the clue on a laptop"(stage) {
     await publishIsland(stage.cluster, "island");
     const context = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
     const page = await visit(stage, context, `/play/island#j=${ISLAND_CODE}`);
     await page.getByLabel("Team name").fill("Gulls");
     await press(page, "Start");
+    await page.locator(".team").waitFor();
+    const jetty = await show(stationOf(page, "The jetty"));
     const map = page.getByRole("application");
     await page.locator(".map img").waitFor();
     await page.locator("header img[style*=white]").waitFor();
     const before = await map.boundingBox();
     const held = new Promise((resolve) => context.route("**/claims", resolve, { times: 1 }));
     await page.touchscreen.tap(before.x + 25, before.y + 25);
-    await waiting(page, 1);
-    assert.deepEqual(await map.boundingBox(), before);
+    // It is measured in the page, since a slow response gets a notice after a while.
+    const during = page.waitForFunction(() => {
+      const { x, y, width, height } = document.querySelector("[role=application]").getBoundingClientRect();
+      return document.querySelector(".dock .main").textContent === "Sending…" && { x, y, width, height };
+    });
+    await press(page, "Search here");
+    assert.deepEqual(await (await during).jsonValue(), before);
     await stage.picture(page, "play-sending");
     await (await held).continue();
     await page.locator(".map-mark.is-miss .map-pin").waitFor();
     await stage.picture(page, "play-miss");
 
     await page.setViewportSize({ width: 1400, height: 900 });
-    const [plan, card] = await Promise.all([map.boundingBox(), page.locator(".treasure").first().boundingBox()]);
-    assert.ok(plan.x + plan.width < card.x && card.y + card.height < 900, JSON.stringify([plan, card]));
-    await press(page, "Claim: The jetty");
-    await page.locator(".map-mark.is-miss").waitFor({ state: "detached" });
+    const [plan, clue] = await Promise.all([map.boundingBox(), jetty.locator(".hint").boundingBox()]);
+    assert.ok(clue.x + clue.width < plan.x && plan.y + plan.height < 900, JSON.stringify([plan, clue]));
+    await press(page, "Search here");
+    await said(page, "Found: The jetty.");
+    await openTab(page, "Map");
+    await page.locator(".map-mark.is-found").waitFor({ state: "attached" });
+    assert.equal(await page.locator(".map-mark.is-miss").count(), 0);
   },
 
   async "there is no rank before the first point, and a result does not stay for long"(stage) {
@@ -173,14 +226,21 @@ export const longTests = {
     await stage.cluster.play(huntOf("fading", { treasures }));
     await (await Player.join(stage.cluster.nodes[0], "fading", "Ben")).find("lighthouse");
     const { page } = await phoneIn(stage, "fading", "Anna");
-    await eventually(page, page.getByRole("heading", { name: "Leaderboard" }));
-    assert.doesNotMatch(await page.locator(".standing").textContent(), /rank/i);
+    await openTab(page, "Ranking");
+    await eventually(page, page.getByRole("button", { name: "Show the leaderboard" }));
+    assert.equal(await page.locator(".standing").textContent(), "Your rank appears with your first point");
     await page.clock.install();
-    await sendCode(page, "KIWI2026");
-    await said(page, "Found: Well.");
+    for (const [code, result] of [
+      ["WRONG", "This code finds nothing"],
+      ["KIWI2026", "Found: Well."],
+    ]) {
+      await sendCode(page, code);
+      await said(page, result);
+      await page.clock.fastForward(16000);
+      await page.getByText(result).waitFor({ state: "detached" });
+    }
     await scoreIs(page, "10");
+    await openTab(page, "Ranking");
     await eventually(page, page.getByText("Rank 2 of 2"));
-    await page.clock.fastForward(16000);
-    await page.getByText("Found: Well.").waitFor({ state: "detached" });
   },
 };

@@ -5,7 +5,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join as pathOf } from "node:path";
 
 import { programOf, waitUntil } from "./harness/nodes.js";
-import { join, said, sendCode } from "./harness/steps.js";
+import { claimPin } from "./harness/plan_steps.js";
+import { claimHere, next, rowOf, show, stationOf } from "./harness/play_steps.js";
+import { join, openTab, press, said, sendCode } from "./harness/steps.js";
 
 const PARK = `
 hunt: park
@@ -34,15 +36,7 @@ function moveTo(context, latitude) {
   return context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
 }
 
-const GERMAN = {
-  name: "Dein Name",
-  code: "Code der Schatzsuche",
-  start: "Los geht’s",
-  open: "Zu finden",
-  haveCode: "Ich habe einen Code",
-  treasureCode: "Code der Station",
-  send: "Senden",
-};
+const GERMAN = { name: "Dein Name", code: "Code der Schatzsuche", start: "Los geht’s" };
 
 /** Storage that is gone is as if no receipt had ever come: all are asked for again. */
 function loseProof(page) {
@@ -106,8 +100,10 @@ export const tests = {
     await stage.picture(page, "play-join");
     await stage.accessible(page);
     await join(page, "Anna", "HAFEN");
-    await page.getByRole("button", { name: "I am here" }).tap();
+    await press(await show(stationOf(page, "Fountain")), "I am here");
     await said(page, "Found: Fountain. 10 points!");
+    await next(stationOf(page, "Fountain"));
+    await press(page, "See 2 clues");
     await page.getByText("Three arches, <i>one troll</i>").waitFor(); // text is text
     await stage.picture(page, "play");
     await stage.accessible(page);
@@ -115,7 +111,7 @@ export const tests = {
     await page.evaluate(() => navigator.serviceWorker.ready);
     await context.setOffline(true);
     await moveTo(context, 52.502);
-    await page.getByRole("button", { name: "I am here" }).tap();
+    await claimHere(page);
     await said(page, "Saved.");
     await page.reload();
     await page.getByText("1 find to send").waitFor();
@@ -127,18 +123,19 @@ export const tests = {
     });
     const other = await context.newPage();
     await other.goto(`${home.url}/play/quay`);
-    await other.getByText("Offline", { exact: true }).waitFor();
+    await other.locator(".connection", { hasText: "No signal", hasNotText: "to send" }).waitFor();
     await other.close();
     await context.setOffline(false);
     await said(page, "Found: Old bridge. 20 points!");
 
     await stage.cluster.kill(home);
     await moveTo(context, 52.504);
-    await page.getByRole("button", { name: "I am here" }).tap();
+    await claimHere(page);
     await said(page, "Won: Golden frog!");
     assert.equal(await page.locator(".score strong").textContent(), "130");
     await stage.cluster.restart(home);
 
+    await openTab(page, "More");
     await page.getByRole("button", { name: "Save proof of my finds" }).waitFor();
     await loseProof(page);
     const told = await verifySaved(stage.cluster, page);
@@ -154,17 +151,22 @@ export const tests = {
     const page = await context.newPage();
     await page.goto(`${home.url}/play/quay`);
     await join(page, "Ben", "ANKER", GERMAN);
+    await openTab(page, "Karte");
     const plan = page.getByRole("application", { name: "Karte" });
     const { width, height } = await plan.boundingBox();
     await plan.tap({ position: { x: width / 2, y: height / 2 } });
+    await plan.locator(".map-me .emblem").waitFor();
+    assert.equal(await page.getByRole("status").textContent(), "", "a tap alone is no claim");
+    await press(page, "Hier suchen");
     await said(page, "Hier ist nichts");
     await stage.picture(page, "play-plan");
     await stage.accessible(page);
     const crane = await plan.locator(".map-mark", { hasText: "Crane" }).locator(".map-pin").boundingBox();
     await page.touchscreen.tap(crane.x + crane.width / 2, crane.y + crane.height / 2);
+    await press(page, "Hier suchen");
     await said(page, "Gefunden: Crane.");
     await closeStorage(page);
-    await page.getByRole("button", { name: "Ich bin dort: Lighthouse" }).tap();
+    await press(await show(stationOf(page, "Lighthouse")), "Hier suchen");
     await said(page, "Gefunden: Lighthouse.");
 
     await page.evaluate(() => {
@@ -172,10 +174,10 @@ export const tests = {
         throw new DOMException("no storage", "UnknownError");
       };
     });
-    await sendCode(page, "K7QXM2PLRA", GERMAN);
+    await sendCode(page, "K7QXM2PLRA");
     await said(page, "Gefunden: Cellar.");
     await context.setOffline(true);
-    await sendCode(page, "WT4C93HNKX", GERMAN);
+    await sendCode(page, "WT4C93HNKX");
     await said(page, "Lass die Seite offen");
     await stage.picture(page, "play-no-storage");
     await context.setOffline(false);
@@ -189,10 +191,15 @@ export const tests = {
     await page.goto(`${home.url}/play/quay#c=K7QXM2PLRA`);
     await join(page, "Dana", "anker");
     await said(page, "Found: Cellar. 50 points!");
-    await page.getByText("A station with a code, and no hint").first().waitFor();
+    await next(stationOf(page, "Cellar"));
+    const unnamed = rowOf(page, "A station with a code, and no hint").getByRole("button");
+    await unnamed.waitFor();
+    assert.doesNotMatch(await page.content(), /tower/i, "an id gives its place away");
+    await unnamed.tap();
+    await page.locator(".task").getByText("A station with a code, and no hint").waitFor();
     assert.doesNotMatch(await page.content(), /tower/i, "an id gives its place away");
     assert.equal(new URL(page.url()).hash, "");
-    await page.getByRole("button", { name: "I have a code" }).tap();
+    await press(page, "Type a code");
     await page.getByLabel("Station code").fill("wt4c 93hn kx");
     await stage.picture(page, "play-code");
     await stage.accessible(page);
@@ -201,7 +208,7 @@ export const tests = {
 
     // A poll during the pause empties the list, so the claim is made before it, and sent during it.
     await page.context().setOffline(true);
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
     await page.getByText("1 find to send").waitFor();
     await home.ask("PUT", "/v1/hunts/quay/pause", {});
     const rejected = page.waitForResponse(
@@ -219,7 +226,7 @@ export const tests = {
     const asked = page.waitForEvent("dialog").then((dialog) => dialog.dismiss());
     await page.goto(`${home.url}/play/quay#t=${token}`);
     await asked;
-    await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+    await claimPin(page, "Lighthouse");
     await said(page, "Found: Lighthouse.");
   },
 
@@ -229,25 +236,25 @@ export const tests = {
     const old = await (await stage.profile()).newPage();
     await old.goto(`${home.url}/play/park`);
     await join(old, "Cleo", "hafen");
-    await old.getByRole("button", { name: "I am here" }).tap();
+    await press(await show(stationOf(old, "Fountain")), "I am here");
     await said(old, "Found: Fountain.");
 
     const { player } = await old.evaluate(() => JSON.parse(localStorage.getItem("cairn-play-park-me")));
     await old.context().setOffline(true); // or a poll might notice the new token first
     const { token } = await home.ask("PUT", `/v1/hunts/park/players/${player}/token`);
-    const next = await (await stage.profile()).newPage();
-    const held = new Promise((resolve) => void next.route(/consistent=true/, resolve, { times: 1 }));
-    await next.goto(`${other.url}/play/park#t=${token}`);
+    const fresh = await (await stage.profile()).newPage();
+    const held = new Promise((resolve) => void fresh.route(/consistent=true/, resolve, { times: 1 }));
+    await fresh.goto(`${other.url}/play/park#t=${token}`);
     // The link stays in the address while it is checked, so that a reload does not lose it.
     const check = await held;
-    assert.equal(await next.evaluate(() => location.hash), `#t=${token}`);
+    assert.equal(await fresh.evaluate(() => location.hash), `#t=${token}`);
     await check.continue();
-    await next.locator(".score strong").getByText("10").waitFor();
-    assert.equal(new URL(next.url()).hash, "");
-    await next.getByRole("button", { name: "I am here" }).tap();
-    await said(next, "You already have this one.");
+    await fresh.locator(".score strong").getByText("10").waitFor();
+    assert.equal(new URL(fresh.url()).hash, "");
+    await claimHere(fresh);
+    await said(fresh, "You already have this one.");
 
-    await old.getByRole("button", { name: "I am here" }).tap();
+    await claimHere(old);
     await old.getByText("1 find to send").waitFor();
     await old.context().setOffline(false);
     await old.getByText("This phone no longer has access.").waitFor();

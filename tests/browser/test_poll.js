@@ -2,7 +2,20 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, idOf, join, Player, poll, scoreIs, storedMe, visit } from "./harness/steps.js";
+import { claimPin } from "./harness/plan_steps.js";
+import {
+  eventually,
+  huntOf,
+  idOf,
+  join,
+  openTab,
+  Player,
+  poll,
+  said,
+  scoreIs,
+  storedMe,
+  visit,
+} from "./harness/steps.js";
 
 const POLL = /\/players\/[^/]+\?info=true/;
 const AROUND = /\/leaderboard\/around\//;
@@ -34,8 +47,10 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("polled"));
     const { page, asked } = await watchedPhone(stage, "polled");
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
+    await said(page, "Found: Crane.");
     await scoreIs(page, "1");
+    await openTab(page, "Ranking");
     await pollTimes(page, 2);
     asked.length = 0;
     await (await Player.join(home, "polled", "Ben")).find("lighthouse");
@@ -59,8 +74,10 @@ export const tests = {
     const { context, page, asked } = await watchedPhone(stage, "throng");
     await page.clock.install();
     const button = page.getByRole("button", { name: "Show the leaderboard" });
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
+    await said(page, "Found: Crane.");
     await scoreIs(page, "1");
+    await openTab(page, "Ranking");
     await eventually(page, page.getByText("Rank 1,001 of 1,001"));
     await button.scrollIntoViewIfNeeded();
     await pollTimes(page, 3);
@@ -89,10 +106,15 @@ export const tests = {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("older"));
     const { context, page } = await watchedPhone(stage, "older");
+    // Without a service worker, the tab's module can only come from the page's own node.
+    await openTab(page, "Ranking");
+    await page.locator(".standing").waitFor();
     await context.route(POLL, problem(400, "unknown_field"));
     await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
     await (await Player.join(home, "older", "Ben")).find("lighthouse");
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
+    await said(page, "Found: Crane.");
+    await openTab(page, "Ranking");
     await eventually(page, page.getByText("Rank 2 of 2"));
     await page.locator(".neighbours li", { hasText: "Ben" }).waitFor();
 

@@ -2,8 +2,21 @@
 import assert from "node:assert/strict";
 
 import { waitUntil } from "./harness/nodes.js";
-import { showResult } from "./harness/play_steps.js";
-import { eventually, huntOf, join, phoneIn, Player, said, scoreIs, sendCode, visit } from "./harness/steps.js";
+import { claimPin } from "./harness/plan_steps.js";
+import { rowOf, showResult } from "./harness/play_steps.js";
+import {
+  eventually,
+  huntOf,
+  join,
+  openTab,
+  phoneIn,
+  Player,
+  poll,
+  said,
+  scoreIs,
+  sendCode,
+  visit,
+} from "./harness/steps.js";
 
 const timestamp = (ms) => new Date(ms).toISOString();
 
@@ -15,67 +28,106 @@ export const tests = {
     );
     const nora = (await phoneIn(stage, "social", "Nora", { locale: "pt-PT" })).page;
     const omar = (await phoneIn(stage, "social", "عمر <b>")).page;
-    await omar.getByRole("button", { name: "Claim: Lighthouse" }).tap();
-    await nora.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(omar, "Lighthouse");
+    await claimPin(nora, "Crane");
+    await said(omar, "Found: Lighthouse.");
+    await said(nora, "Found: Crane.");
+    await openTab(nora);
+    await nora.locator(".treasure", { hasText: "1090" }).getByRole("button").tap();
     await nora.getByText("unlocks after 1 more reaction").waitFor();
+    assert.equal(await nora.getByRole("button", { name: "Search here" }).count(), 0);
+    for (const page of [nora, omar]) await openTab(page, "Ranking");
     await eventually(nora, nora.locator("li", { hasText: "عمر <b>" }).getByText("30"));
     await nora.locator("li.me").getByText("Nora (you)").waitFor();
 
     await eventually(omar, omar.getByRole("button", { name: "Send an emoji to Nora" }));
     await omar.getByRole("button", { name: "Send an emoji to Nora" }).tap();
-    await omar.getByRole("button", { name: "Continue on another phone" }).scrollIntoViewIfNeeded();
     await stage.picture(omar, "play-react");
     await stage.accessible(omar);
     await omar.getByRole("button", { name: "Send 🔥 to Nora" }).tap();
     await said(omar, "Sent 🔥 to Nora.");
     await eventually(nora, nora.locator(".received").getByText("🔥 1"));
-    await nora.getByRole("button", { name: "Claim: Hug" }).tap();
+    await stage.picture(nora, "play-received");
+    await claimPin(nora, "Hug");
     await scoreIs(nora, "1091"); // Portuguese has no separator below five digits
     await eventually(omar, omar.locator("li", { hasText: "Nora" }).getByText("1,091"));
-    await nora.evaluate(() => scrollTo(0, 0));
-    await stage.picture(nora, "play-received");
   },
 
-  async "a lower score never shows the rank of a higher one, although ranks lag"(stage) {
+  async "all ranks and scores in the ranking come from one board, also just after a find"(stage) {
     const [home] = stage.cluster.nodes;
     await stage.cluster.play(huntOf("lagging"));
     await (await Player.join(home, "lagging", "Ben")).find("lighthouse");
-    const context = await stage.profile();
-    // Until the next board, both new scores have the best rank of the last one.
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    // While `window.board` is set, polls bring that board beside the player's own new score and rank.
     await context.addInitScript(() => {
       const { parse } = JSON;
-      JSON.parse = (text) => parse(text, (key, value) => (key === "rank" ? 1 : value));
+      JSON.parse = (text) => {
+        const value = parse(text);
+        return value?.neighbours && window.board ? { ...value, rank: 1, neighbours: window.board } : value;
+      };
     });
     const page = await visit(stage, context, "/play/lagging");
+    const ranking = () => page.locator(".standing, .neighbours :is(.number, bdi)").allTextContents();
+    const stored = (what) => page.evaluate((key) => JSON.parse(localStorage[key]), `cairn-play-lagging-${what}`);
     await join(page, "Anna", "TENT");
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
-    await eventually(page, page.getByText("Rank 2 of 2"));
-    assert.deepEqual(await page.locator(".neighbours .place").allTextContents(), ["1", "2"]);
+    await claimPin(page, "Crane");
+    await said(page, "Found: Crane.");
+    await openTab(page, "Ranking");
+    await eventually(page, page.locator(".neighbours .me"));
+    const before = ["Rank 2 of 2", "1", "Ben", "30", "2", "Anna", "1"];
+    assert.deepEqual(await ranking(), before);
+
+    await page.evaluate((board) => (window.board = board), await stored("around"));
+    await claimPin(page, "Lighthouse");
+    await said(page, "Found: Lighthouse.");
+    await scoreIs(page, "31");
+    await openTab(page, "Ranking");
+    assert.deepEqual(await ranking(), before);
+    await waitUntil("a poll after the find", async () => {
+      await poll(page);
+      const { rank, score } = await stored("page");
+      return rank === 1 && score === "31";
+    });
+    assert.deepEqual(await ranking(), before);
+
+    // Neighbours that are fetched separately have current scores, and two new ones may get the same old rank.
+    const board = await stored("around");
+    const entries = board.entries.map((entry, at) => ({ ...entry, rank: 1, score: ["40", "31"][at] }));
+    await page.evaluate((board) => (window.board = board), { ...board, rank: 1, entries });
+    await eventually(page, page.locator(".neighbours").getByText("40"));
+    assert.deepEqual(await ranking(), ["Rank 2 of 2", "1", "Ben", "40", "2", "Anna", "31"]);
+
+    await page.evaluate(() => delete window.board);
+    await eventually(page, page.getByText("Rank 1 of 2"));
+    assert.deepEqual(await ranking(), ["Rank 1 of 2", "1", "Anna", "31", "2", "Ben", "30"]);
   },
 
-  async "an announcement is pinned until dismissed, and a sold-out treasure leaves the list"(stage) {
+  async "an announcement is pinned until dismissed, and a sold-out treasure cannot be opened"(stage) {
     const [home] = stage.cluster.nodes;
     const treasures = huntOf().treasures.map((treasure) => ({ ...treasure, shown: true }));
     await stage.cluster.play(huntOf("storm", { treasures }));
-    const { page } = await phoneIn(stage, "storm", "Anna");
-    await page.getByRole("button", { name: "Claim: Golden frog" }).waitFor();
+    const { page } = await phoneIn(stage, "storm", "Anna", { viewport: { width: 360, height: 480 } });
+    const [main, frog] = [page.locator("main"), rowOf(page, "Golden frog")];
+    await frog.getByRole("button").waitFor();
     await (await Player.join(home, "storm", "Ben")).find("golden-frog");
-    await eventually(page, page.getByText("1 prize has run out."));
-    assert.doesNotMatch(await page.locator("main").textContent(), /Golden frog|0 left/);
+    await eventually(page, frog.getByText("All gone"));
+    assert.equal(await frog.getByRole("button").count(), 0);
+    assert.doesNotMatch(await main.textContent(), /0 left/);
 
-    await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+    await main.evaluate((one) => one.scrollTo(0, one.scrollHeight));
     const announce = async (message) => {
       await home.ask("PUT", "/v1/hunts/storm/message", { text: message });
       await eventually(page, page.getByRole("alert").getByText(message));
     };
     await announce("Storm: come back to the tent at once");
-    const { y } = await page.getByRole("alert").boundingBox();
-    assert.ok(y >= 0 && y < 100 && (await page.evaluate(() => scrollY)) > 300, `at ${y}`);
+    const [box, dock] = [await page.getByRole("alert").boundingBox(), await page.locator(".dock").boundingBox()];
+    const scrolled = await main.evaluate((one) => one.scrollTop);
+    assert.ok(box.y >= 0 && box.y + box.height <= dock.y && scrolled > 50, JSON.stringify({ box, dock, scrolled }));
     await stage.picture(page, "play-announcement");
     await stage.accessible(page);
-    await page.getByRole("button", { name: "OK" }).tap();
+    await page.getByRole("button", { name: "OK", exact: true }).tap();
     await page.reload();
-    await page.locator(".notice").getByText("Storm: come back").waitFor();
+    await main.getByText("Storm: come back").waitFor();
     assert.equal(await page.getByRole("alert").count(), 0);
     await announce("All clear");
   },
@@ -97,32 +149,35 @@ export const tests = {
     await timer.getByText(/^Starts in 5\d:\d\d/).waitFor();
     const shown = await timer.textContent();
     await waitUntil("the next second", async () => (await timer.textContent()) !== shown);
-    await page.getByText("The stations appear when the hunt starts.").waitFor();
+    await page.getByText("Keep this page open.").waitFor();
+    assert.doesNotMatch(await page.locator(".play").textContent(), /Crane/);
     await stage.picture(page, "play-early");
 
     await timed(-hour, 2 * hour);
-    await eventually(page, page.getByRole("button", { name: "Claim: Crane" }));
+    await eventually(page, rowOf(page, "Crane"));
     await timer.getByText(/^Ends in 1:5\d:\d\d/).waitFor();
-    await page.getByRole("button", { name: "Claim: Crane" }).tap();
+    await claimPin(page, "Crane");
+    await said(page, "Found: Crane.");
+    await openTab(page, "Ranking");
     await eventually(page, page.getByText("Rank 1 of 1"));
     await timed(-hour, 2 * hour, Date.now() - now + 2000);
     await eventually(page, page.getByText("Rank 1 of 1 before the freeze"));
     await page.getByText("The leaderboard has been frozen since").waitFor();
 
     await context.setOffline(true);
-    await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+    await claimPin(page, "Lighthouse");
     await page.getByText("Finds that arrive later do not count.").waitFor();
-    await page.getByText("any new hints are updated when you are back online").waitFor();
-    await page.evaluate(() => scrollTo(0, 0));
+    await page.getByText("No signal. Keep playing!").waitFor();
     await stage.picture(page, "play-frozen");
     await timed(-hour, Date.now() - now);
     await context.setOffline(false);
     await page.locator(".late").getByText("This arrived after the hunt had ended, so it does not count.").waitFor();
     await (await showResult(page)).getByText("Rank 1 of 1").waitFor();
-    await timer.getByText("The hunt is over").waitFor();
-    assert.equal(await page.getByRole("button", { name: "I have a code" }).count(), 0);
     await stage.picture(page, "play-over");
     await stage.accessible(page);
+    await openTab(page);
+    await timer.getByText("The hunt is over").waitFor();
+    assert.deepEqual(await page.locator(".dock button").allTextContents(), ["Continue"]);
   },
 
   async "an unlisted hunt is played by its link, with codes from any keyboard and a reason for each rejection"(stage) {
