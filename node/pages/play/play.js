@@ -135,6 +135,9 @@ async function main() {
     followHuntLanguage();
     keepOffline();
     storePictures();
+    // Without a service worker, these could not be loaded once the signal or the page's own node is gone.
+    if (game.page?.found.length && !navigator.serviceWorker?.controller)
+      [parts.more, parts.result].forEach((part) => part.get());
     if (hasPhotos()) parts.photos.get()?.review();
   };
   followViewport(root);
