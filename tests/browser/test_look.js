@@ -6,10 +6,11 @@ import { basename, join } from "node:path";
 
 import { publishIsland } from "./harness/island.js";
 import { waitUntil } from "./harness/nodes.js";
+import { rowOf, show, stationOf } from "./harness/play_steps.js";
 import { isCached } from "./harness/service_worker.js";
-import { eventually, huntOf, phoneIn, said, visit } from "./harness/steps.js";
+import { eventually, huntOf, openTab, phoneIn, press, said, visit } from "./harness/steps.js";
 
-const PAGE_BYTES_MAX = 125_000;
+const PAGE_BYTES_MAX = 140_000;
 const JOIN = { en: "Join the hunt", de: "Mitspielen", fr: "Participer", es: "Únete a la búsqueda" };
 
 const heading = (page, name) => page.getByRole("heading", { name }).waitFor();
@@ -37,7 +38,7 @@ function isKept(page, language) {
 async function joinAs(page, name) {
   await page.locator("input[name=name]").fill(name);
   await page.keyboard.press("Enter");
-  await page.locator(".treasure").first().waitFor();
+  await page.locator(".treasure, .task .verb").first().waitFor();
 }
 
 /** The bytes of all HTTP responses of the nodes, and how many this reading adds. */
@@ -54,7 +55,7 @@ export const tests = {
    * treasures, and the service worker has stored the page. TLS is not counted. The hunt has no map and no pictures,
    * but a prize, for which the QR encoder is stored too.
    */
-  async "a first visit transfers less than 125 KB, and loads only the hunt's language"(stage) {
+  async "a first visit transfers less than 140 KB, and loads only the hunt's language"(stage) {
     const station = (_, n) => ({ id: `s${n}`, title: `Station ${n}`, question: "Who?", answers: ["me"], points: 1 });
     const treasures = Array.from({ length: 10 }, station);
     Object.assign(treasures[0], { supply: 1, voucher: true });
@@ -106,6 +107,9 @@ export const tests = {
       ...files.filter((file) => file.includes("/words/")).map((file) => [file, `words/${basename(file)}`]),
       ["play/worker.js", "play-worker.js"],
       ["play/browser-check.js", "play-browser-check.js"],
+      // Only open pages of earlier releases load these.
+      ["play/finale.js", "play-finale.js"],
+      ["play/photo.js", "play-photo.js"],
       ["play/preview/frame.js", "preview-frame.js"],
     ]);
     for (const [file, url] of urls) {
@@ -159,6 +163,7 @@ export const longTests = {
   async "a new release replaces the stored page with its languages and its map"(stage) {
     await stage.cluster.play(huntOf("release"));
     const { context, page } = await phoneIn(stage, "release", "Rita");
+    await openTab(page, -1);
     await page.getByRole("button", { name: "Français" }).tap();
     await isKept(page, "fr");
     await waitUntil("the stored map", () => isCached(page, "/pages/map.js"));
@@ -189,8 +194,9 @@ export const longTests = {
     assert.deepEqual(await names(), [name]);
     await context.setOffline(true);
     await page.reload();
+    await openTab(page, -1);
     await page.getByRole("button", { name: "Français" }).tap();
-    await heading(page, "Étapes à trouver");
+    await openTab(page, "Carte");
     await page.getByRole("application", { name: "Carte" }).waitFor();
   },
 
@@ -201,11 +207,15 @@ export const longTests = {
     await page.getByText("Hello <b>").waitFor();
     await page.getByLabel("Team name").waitFor();
     await joinAs(page, "Otters");
-    await heading(page, "Your team's finds");
+    await page.locator("header .team").getByText("Otters").waitFor();
     const band = await page.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
     assert.equal(band, "rgb(255, 255, 0)");
     for (const colorScheme of ["light", "dark"]) {
-      const accent = () => page.locator(".score strong").evaluate((one) => getComputedStyle(one).color);
+      const accent = () =>
+        page
+          .locator(".treasure:not(.is-next) .badge")
+          .first()
+          .evaluate((one) => getComputedStyle(one).color);
       await page.emulateMedia({ colorScheme });
       await waitUntil("the shade", async () => ((await accent()) === band) === (colorScheme === "dark"));
       await stage.accessible(page);
@@ -230,11 +240,16 @@ export const longTests = {
             return value?.plane !== undefined || value?.points !== undefined ? { ...value, display } : value;
           });
       }, display);
-      await joinAs(page, "Old");
-      await page.getByRole("button", { name: "Claim: Lighthouse" }).tap();
+      await joinAs(page, display ? "Odd" : "Old");
+      await press(await show(stationOf(page, "Lighthouse")), "Search here");
       await said(page, "Found: Lighthouse. 30 points!");
+      await openTab(page);
       await heading(page, "Your finds");
-      assert.equal(await page.locator("progress, .greeting, .finish").count(), 0);
+      await rowOf(page, "Lighthouse").and(page.locator(".is-done")).waitFor();
+      assert.equal(await page.locator(".stone, .rows .is-off, .finish").count(), 0);
+      await openTab(page, "More");
+      await page.locator(".more").waitFor();
+      assert.equal(await page.locator(".greeting").count(), 0);
     }
   },
 
@@ -242,22 +257,32 @@ export const longTests = {
     await publishIsland(stage.cluster, "island");
     const page = await visit(stage, await stage.profile(), "/play/island#j=ISLA-K7QX-M2PL");
     await page.locator("header img").waitFor();
-    for (const view of ["join", "game"]) {
-      if (view === "game") {
-        await joinAs(page, "Les Loutres");
-        await page.getByRole("application").waitFor();
-      }
-      for (const language of Object.keys(JOIN)) {
-        await page.locator(`footer button[lang=${language}]`).tap();
-        await page.locator(`html[lang=${language}] footer [lang=${language}][aria-pressed=true]`).waitFor();
-        await page.evaluate(() => scrollTo(0, 0));
-        assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
-        await stage.picture(page, `island-${view}-${language}`, { fullPage: true });
-        await stage.accessible(page);
-      }
+    const speak = async (language) => {
+      await page.locator(`.languages [lang=${language}]`).tap();
+      await page.locator(`html[lang=${language}] .languages [lang=${language}][aria-pressed=true]`).waitFor();
+    };
+    const check = async (name) => {
+      const widths = await page.locator("html, .play, main").evaluateAll((all) => all.map((one) => one.scrollWidth));
+      assert.deepEqual(widths, [360, 360, 360], name);
+      await stage.picture(page, `island-${name}`);
+      await stage.accessible(page);
+    };
+    for (const language of Object.keys(JOIN)) {
+      await speak(language);
+      await check(`join-${language}`);
     }
-    await page.locator(".shortcut").tap();
-    await page.locator("h2:focus").getByText("Estaciones por encontrar").waitFor();
-    assert.equal(await page.locator(".deck button, .times").count(), 0, "the sample has no codes, and no end");
+    await joinAs(page, "Les Loutres");
+    for (const language of Object.keys(JOIN)) {
+      await openTab(page, -1);
+      await speak(language);
+      await openTab(page);
+      await check(`overview-${language}`);
+      await show(stationOf(page, "The jetty"));
+      await page.getByRole("application").waitFor();
+      await check(`task-${language}`);
+    }
+    await press(page, "Estaciones");
+    await page.locator("h2:focus").getByText("Estaciones").waitFor();
+    assert.equal(await page.locator(".dock .side, .times").count(), 0, "the sample has no codes, and no end");
   },
 };

@@ -12,15 +12,20 @@ import {
   showMap,
   swipe,
   upload,
+  way,
   withCluster,
   withTiles,
 } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, join, phoneIn, recordFrames, said, scoreIs, sendCode, visit } from "./harness/steps.js";
+import { answer, mainButton, rowOf, scanByTyping, show, stationOf } from "./harness/play_steps.js";
+import * as steps from "./harness/steps.js";
+
+const { eventually, huntOf, join, openTab, phoneIn, recordFrames, said, scoreIs, sendCode, visit, waiting } = steps;
 
 const MARKUP = "<img src=x><b>Oak</b>";
 const LICENCE = "https://www.openstreetmap.org/copyright";
 const CREDIT = `© <Tiles> & Co (${LICENCE}), javascript:alert(1) http://tiles.example`;
+const OSM_CREDIT = `© OpenStreetMap contributors ${LICENCE}`;
 const PLAN = pictureOf("plan");
 
 /** `north` and `east` metres from where the phones start. */
@@ -37,25 +42,40 @@ const OAK = {
   points: 20,
   area: { at: near(0, 400), radius: 100 },
 };
+const PARK_PLAN = { picture: PLAN.sha, bounds: [near(-150, -50), near(450, 550)] };
 const park = (id, more) => huntOf(id, { plane: "geo", treasures: [WELL, OAK], ...more });
 
 const CRANE = { id: "crane", at: { x: 0, y: 0 }, radius: 10, points: 1, shown: true };
 const PIER = { id: "pier", at: { x: 400, y: 200 }, radius: 10, points: 2, shown: true };
 
-const way = (page, text) => page.locator(".guide-way").getByText(text).waitFor();
-
 /** Taps a point of a flat hunt that has CRANE and PIER. */
 async function tapAt(page, { x, y }) {
-  await showMap(page);
+  await markOf(page, "Pier").locator(".map-pin").waitFor();
+  // The map is fitted in the frame after its size has changed.
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
   const [crane, pier] = [await pointOf(markOf(page, "Crane")), await pointOf(markOf(page, "Pier"))];
   await page.touchscreen.tap(crane.x + ((pier.x - crane.x) * x) / 400, crane.y + ((pier.y - crane.y) * y) / 200);
 }
 
-/** A phone whose `celebrations()` lists the cards that its page has shown since it was loaded. */
+/** Sets the marker on the overview's map. */
+async function setMarker(page, point) {
+  await openTab(page, "Map");
+  await tapAt(page, point);
+  await page.locator(".map-me").waitFor();
+}
+
+async function searchAt(page, point) {
+  await setMarker(page, point);
+  await press(page, "Search here");
+}
+
+/** A phone whose `celebrations()` lists the finds that its page has celebrated since it was loaded. */
 async function celebratingPhone(stage, hunt, options) {
   const context = await stage.profile(options);
   const frames = await recordFrames(context, () =>
-    Object.values(document.querySelector(".celebration p")?.dataset ?? {}).join(" "),
+    [...document.querySelectorAll(".verdict.is-fresh :is(h2, .headline, .gain, .confetti:first-of-type)")]
+      .map((one) => one.textContent || "confetti")
+      .join(" "),
   );
   await context.addInitScript(() => (navigator.vibrate = () => (window.vibrated = true)));
   const page = await visit(stage, context, `/play/${hunt}`);
@@ -63,38 +83,107 @@ async function celebratingPhone(stage, hunt, options) {
   return { context, page, celebrations: async () => (await frames(page)).filter(Boolean) };
 }
 
+const streets = (page) =>
+  page.waitForFunction(() => document.querySelector("img.leaflet-tile-loaded")?.naturalWidth > 0);
+const largeArrow = (page) => page.locator(".way.is-large .guide-way", { hasText: "200 m north" });
+
+/** The distance in metres from a place to the centre of the tile at this path. */
+function metresToTile({ lat, lon }, path) {
+  const [zoom, x, y] = path.match(/\d+/g).map(Number);
+  const tileLon = ((x + 0.5) / 2 ** zoom) * 360 - 180;
+  const tileLat = (Math.atan(Math.sinh(Math.PI * (1 - (2 * (y + 0.5)) / 2 ** zoom))) * 180) / Math.PI;
+  return Math.hypot((tileLat - lat) * 111195, (tileLon - lon) * 67691);
+}
+
+/** Checks the links on the map, first for CREDIT, and then as if the nodes had OSM_CREDIT. */
+async function checkAttribution(page) {
+  const links = page.locator(".map-view .map-attribution").getByRole("link");
+  const listLinks = () => links.evaluateAll((all) => all.map(({ text, href }) => [text, href]));
+  await page.getByText(CREDIT, { exact: true }).waitFor();
+  assert.deepEqual(await listLinks(), [[LICENCE, LICENCE]]);
+  await page.evaluate((credit) => {
+    const { parse } = JSON;
+    JSON.parse = (text) => parse(text, (key, value) => (key === "attribution" ? credit : value));
+  }, OSM_CREDIT);
+  await eventually(page, links.getByText("Report an error"));
+  assert.deepEqual(await listLinks(), [
+    ["© OpenStreetMap contributors", LICENCE],
+    ["Report an error", "https://www.openstreetmap.org/fixthemap"],
+  ]);
+  // A trial fails if something covers the link, and does not follow it.
+  for (const link of await links.all()) await link.hover({ trial: true });
+}
+
+/** Hides the streets of the well, shows them again, and loses the signal. */
+async function checkHiding(page) {
+  await press(page, "Hide map");
+  await largeArrow(page).waitFor();
+  const requests = recordRequests(page.context());
+  await page.reload();
+  await largeArrow(page).waitFor();
+  await openTab(page);
+  assert.deepEqual(await page.locator(".tabs button").allTextContents(), ["Stations", "Ranking", "More"]);
+  await show(stationOf(page, "Far mill"));
+  await way(page, "20 km east");
+  await show(stationOf(page, "The old well"));
+  const tiles = () => requests.filter((request) => request.includes("/tiles/"));
+  assert.deepEqual(tiles(), []);
+  await press(page, "Show map");
+  await streets(page);
+  assert.notDeepEqual(tiles(), []);
+
+  await page.context().setOffline(true);
+  await eventually(page, largeArrow(page));
+  assert.equal(await page.locator(".map").count(), 0);
+  await page.context().setOffline(false);
+  await streets(page);
+}
+
 export const tests = {
   async "the map guides to a place and an area, marks a hidden find, and sends no position before the claim"(stage) {
-    await stage.cluster.play(park("guided", { map: { tiles: true } })); // these nodes have no tile server
+    await stage.cluster.play(park("guided", { map: { ...PARK_PLAN, tiles: true } })); // these nodes have no tile server
+    await upload(stage.cluster, "guided", PLAN);
     const context = await stage.profile();
     const requests = recordRequests(context);
     const page = await visit(stage, context, "/play/guided");
     await join(page, "Anna", "TENT");
-    await way(page, "200 m north");
+    await rowOf(page, "The old well").getByText("200 m").waitFor();
+    assert.equal(await mainButton(page).innerText(), "The old well");
+    await openTab(page, "Map");
     assert.equal(await markOf(page, "Oak").textContent(), MARKUP);
-    assert.equal(await page.locator(".map img, .map b, .map-attribution").count(), 0);
+    assert.equal(await page.locator(".map img:not(.leaflet-image-layer), .map b, .map-attribution").count(), 0);
     await stage.picture(page, "map-geo");
     await stage.accessible(page);
 
-    await page.getByLabel("Destination").selectOption("oak");
-    await way(page, "300 m east");
+    await show(stationOf(page, "Oak"));
+    await way(page.locator(".map"), "300 m east");
+    const arrow = () =>
+      page.locator(".arrow").evaluate((svg) => ({
+        ring: svg.querySelector("circle + text")?.textContent,
+        degrees: (Number(/rotate\((-?\d+)/.exec(svg.querySelector("path").style.transform)[1]) + 360) % 360,
+      }));
+    assert.deepEqual(await arrow(), { ring: "N", degrees: 90 });
     const turn = (alpha, absolute) =>
       page.evaluate((init) => dispatchEvent(new DeviceOrientationEvent("deviceorientation", init)), {
         alpha,
         absolute,
       });
-    await turn(180, true); // facing south
+    // The page listens from the frame after it has drawn the arrow.
+    await waitUntil("the heading", async () => (await turn(180, true), (await arrow()).ring === undefined)); // south
     await turn(0, false); // no compass heading
     await way(page, "300 m east, to your left");
+    assert.deepEqual(await arrow(), { ring: undefined, degrees: 270 });
 
-    await showMap(page);
-    const well = await pointOf(markOf(page, "The old well"));
-    await page.touchscreen.tap(well.x, well.y);
+    await openTab(page, "Map");
+    await page.locator(".map-me").waitFor();
+    const pin = await pointOf(markOf(page, "The old well"));
+    await page.touchscreen.tap(pin.x, pin.y);
     await way(page, "200 m north");
+    const well = await pointOf(markOf(page, "The old well"));
     await moveTo(context, near(5200, 0));
     await way(page, "5 km south");
     assert.deepEqual(await pointOf(markOf(page, "The old well")), well, "the map follows the player");
-    await page.getByLabel("Destination").selectOption("oak");
+    await show(stationOf(page, "Oak"));
     await moveTo(context, OAK.at);
     await way(page, "You are in the search area.");
     assert.deepEqual(
@@ -106,6 +195,7 @@ export const tests = {
     await said(page, `Found: ${MARKUP}`);
     assert.equal(requests.filter((request) => /52\.5/.test(request)).length, 1);
     await page.reload();
+    await openTab(page, "Map");
     const found = page.locator(".map-mark.is-found", { hasText: "Oak" });
     await page.locator(".map-me").waitFor();
     assert.deepEqual(await pointOf(found), await pointOf(page.locator(".map-me")));
@@ -121,47 +211,64 @@ export const tests = {
       { id: "box", at: { x: 300, y: 0 }, radius: 10, points: 16, code: "SEABOX" },
       { id: "sign", at: { x: 0, y: 200 }, radius: 10, points: 32, question: "Colour?", answers: ["red"], shown: true },
     ];
-    await stage.cluster.play(huntOf("tapped", { treasures }));
+    const map = {
+      bounds: [
+        { x: -50, y: -50 },
+        { x: 450, y: 250 },
+      ],
+    };
+    await stage.cluster.play(huntOf("tapped", { treasures, map }));
     const { page, celebrations } = await celebratingPhone(stage, "tapped");
+    await openTab(page, "Map");
     await canvasOf(page).press("Enter");
+    await press(page, "Search here");
     await said(page, "Found: Middle.");
-    await page.keyboard.press("Tab");
+    await openTab(page, "Map");
+    await canvasOf(page).press("Tab");
     await page.keyboard.press("Shift+Tab");
     await page.locator(".map-keys").waitFor();
     await stage.picture(page, "map-keys");
-    await tapAt(page, { x: 100, y: 200 });
-    await said(page, "Found: Hut.");
+    await setMarker(page, { x: 100, y: 200 });
     await page.locator(".map-keys").waitFor({ state: "hidden" });
-    await tapAt(page, { x: 385, y: 190 }); // outside the radius, but on the pin
+    await press(page, "Search here");
+    await said(page, "Found: Hut.");
+    await searchAt(page, { x: 385, y: 190 }); // outside the radius, but on the pin
     await said(page, "Found: Pier.");
-    assert.deepEqual(await celebrations(), ["Middle +4 points", "Hut +8 points", "Pier +2 points"]);
+    assert.deepEqual(await celebrations(), [
+      "Middle confetti Found! +4",
+      "Hut confetti Found! +8",
+      "Pier confetti Found! +2",
+    ]);
     assert.equal(await page.evaluate(() => window.vibrated), true);
 
+    const question = page.getByRole("heading", { name: "Where is this station?" });
     await sendCode(page, "SEABOX");
-    await said(page, "Now tap the map");
+    await question.waitFor();
     await stage.picture(page, "map-code");
     await page.reload();
-    await said(page, "Now tap the map");
+    await question.waitFor();
     await tapAt(page, { x: 300, y: 0 });
+    await press(page, "Send");
     await said(page, "Found: Box.");
-    await page.locator("input[name=answer]").fill("Red");
-    await page.keyboard.press("Enter");
+    await answer(stationOf(page, "Sign"), "Red");
     await said(page, "Found: Sign.");
     await scoreIs(page, "62");
-    await page.locator(".celebration").waitFor({ state: "detached" });
+    await page.waitForFunction(() => document.getAnimations().every(({ playState }) => playState === "finished"));
     await stage.accessible(page);
   },
 
-  async "tiles need the hunt's consent and are never stored; the plan and pictures open offline below a path"(stage) {
+  async "tiles need consent, cover only the view and are never stored; a plan and pictures open offline below a path"(
+    stage,
+  ) {
     await withTiles(stage, async (template, asked) => {
       const environment = { CAIRN_HTTP_MAP_TILES: template, CAIRN_HTTP_MAP_ATTRIBUTION: CREDIT };
       await withCluster(stage, { prefix: "/cairn", environment }, async (cluster) => {
         const photo = pictureOf("ship");
-        const map = { picture: PLAN.sha, bounds: [near(-150, -50), near(450, 550)] };
+        const mill = { ...WELL, id: "mill", title: "Far mill", at: near(0, 20000) };
         const look = { welcome: '"tiles":true' };
         await Promise.all([
-          cluster.play(park("planned", { map, look, treasures: [{ ...WELL, picture: photo.sha }, OAK] })),
-          cluster.play(park("tiled", { map: { tiles: true } })),
+          cluster.play(park("planned", { map: PARK_PLAN, look, treasures: [{ ...WELL, picture: photo.sha }, OAK] })),
+          cluster.play(park("tiled", { map: { tiles: true }, treasures: [WELL, mill] })),
         ]);
         await upload(cluster, "planned", PLAN, photo);
         const page = await (await stage.profile()).newPage();
@@ -170,16 +277,24 @@ export const tests = {
           await join(page, "Anna", "TENT");
         };
         await open("planned");
+        await show(stationOf(page, "The old well"));
         await page.locator(".leaflet-image-layer").waitFor();
         await stage.picture(page, "map-plan");
         assert.deepEqual(asked, []);
 
         await open("tiled");
-        const links = page.getByText(CREDIT, { exact: true }).getByRole("link");
-        await links.waitFor();
-        assert.deepEqual([await links.textContent(), await links.getAttribute("href")], [LICENCE, LICENCE]);
-        await page.waitForFunction(() => document.querySelector("img.leaflet-tile-loaded")?.naturalWidth > 0);
+        await rowOf(page, "Far mill").getByText("20 km").waitFor();
+        assert.deepEqual(asked, []);
+        await show(stationOf(page, "The old well"));
+        await streets(page);
+        await checkAttribution(page);
         await stage.picture(page, "map-tiles");
+        await stage.accessible(page);
+        await checkHiding(page);
+        assert.deepEqual(
+          asked.filter(({ url }) => metresToTile(WELL.at, url) > 1000),
+          [],
+        );
         assert.match(asked[0].url, /^\/tiles\/1\d\/\d+\/\d+\.webp$/);
         assert.deepEqual([...new Set(asked.map(({ referrer }) => referrer))], [`${cluster.nodes[0].url}/`]);
 
@@ -217,23 +332,27 @@ export const longTests = {
     await scoreIs(page, "10");
     assert.equal(await page.locator(".map, .map-to-come").count(), 0);
     assert.deepEqual(
-      requests.filter((request) => /leaflet|\/map[.-]/.test(request)),
+      requests.filter((request) => /leaflet|\/map\.|map-(canvas|view)/.test(request)),
       [],
     );
   },
 
-  async "one finger scrolls the page, and moves the map only while it is enlarged"(stage) {
-    await stage.cluster.play(park("thumb"));
+  async "one finger scrolls the view, and moves the map only while it is enlarged"(stage) {
+    await stage.cluster.play(
+      park("thumb", { map: PARK_PLAN, treasures: [{ ...WELL, hint: "Walk on.\n".repeat(25) }] }),
+    );
+    await upload(stage.cluster, "thumb", PLAN);
     const { page } = await phoneIn(stage, "thumb", "Anna");
-    await way(page, "200 m north");
+    await way(page.locator(".map"), "200 m north");
     const offset = () =>
       markOf(page, "well").evaluate(
         (mark) => mark.getBoundingClientRect().y - mark.closest(".map-view").getBoundingClientRect().y,
       );
     await showMap(page);
-    const [before, top] = [await offset(), await page.evaluate(() => scrollY)];
-    await swipe(page, 100);
-    await page.waitForFunction((top) => scrollY > top + 30, top);
+    const scrollTop = () => page.locator("main").evaluate((main) => main.scrollTop);
+    const [before, top] = [await offset(), await scrollTop()];
+    await swipe(page, -100);
+    await waitUntil("the view to scroll", async () => (await scrollTop()) < top - 30);
     assert.ok(Math.abs((await offset()) - before) < 1);
 
     await press(page, "Enlarge the map");
@@ -264,9 +383,12 @@ export const longTests = {
     await upload(stage.cluster, "taveuni", PLAN);
     const geolocation = { latitude: -16.8, longitude: -179.9995, accuracy: 20 };
     const { page } = await phoneIn(stage, "taveuni", "Anna", { geolocation });
+    await rowOf(page, "Sunrise").getByText("160 m").waitFor();
+    await press(page, "Sunrise"); // the nearest
     await way(page, "160 m east");
-    await page.getByLabel("Destination").selectOption("west");
+    await show(stationOf(page, "Sunset"));
     await way(page, "266 m west");
+    await openTab(page, "Map");
     const plan = await page.locator(".leaflet-image-layer").boundingBox();
     const share = async (locator) => Math.round((16 * ((await pointOf(locator)).x - plan.x)) / plan.width);
     assert.ok(plan.width > 200 && plan.width < 360, `${plan.width}`);
@@ -287,15 +409,17 @@ export const longTests = {
     });
     await stage.cluster.play(huntOf("vast", { treasures: Array.from({ length: 1024 }, (_, i) => spot(i)) }));
     const { page } = await phoneIn(stage, "vast", "Anna");
-    await showMap(page);
+    await openTab(page, "Map");
+    await canvasOf(page).waitFor();
     const labels = await page.locator(".map-label:visible").count();
     assert.ok(labels > 0 && labels < 200, `${labels} labels`);
     const { x, y } = await pointOf(markOf(page, /^T0$/));
     await page.touchscreen.tap(x + 8, y - 8);
+    await press(page, "Search here");
     await said(page, "Found: T0.");
   },
 
-  async "a coded pin opens the form, and a code without a place can skip the map"(stage) {
+  async "a coded pin opens its station, and a code without a place can skip the map"(stage) {
     const treasures = [
       { ...CRANE, code: "CRANE1" },
       { ...PIER, code: "PIER22" },
@@ -306,9 +430,10 @@ export const longTests = {
     await join(page, "Anna", "TENT");
     await press(page, "Send without a location");
     await said(page, "Found: Card.");
+    await openTab(page, "Map");
     await tapAt(page, PIER.at);
-    await page.getByLabel("Station code").fill("PIER22");
-    await press(page, "Send");
+    await stationOf(page, "Pier").waitFor();
+    await scanByTyping(stationOf(page, "Pier"), "PIER22");
     await said(page, "Found: Pier.");
     await sendCode(page, "CRANE1"); // the only one left
     await said(page, "Found: Crane.");
@@ -317,25 +442,31 @@ export const longTests = {
   async "a prize is celebrated only once it is won, and a reload repeats nothing"(stage) {
     await stage.cluster.play(huntOf("cheers", { treasures: [CRANE, { ...PIER, supply: 1 }] }));
     const { context, page, celebrations } = await celebratingPhone(stage, "cheers", { reducedMotion: "reduce" });
+    await setMarker(page, PIER.at);
     await context.route("**/players/**", (route) => route.abort());
-    await tapAt(page, PIER.at);
-    await page.getByText("pending", { exact: true }).waitFor();
+    await press(page, "Search here");
+    await page.getByText("In the race", { exact: true }).waitFor();
     assert.deepEqual(await celebrations(), []);
     await context.unroute("**/players/**");
-    await eventually(page, page.getByText("won", { exact: true }));
-    assert.deepEqual(await celebrations(), ["Pier won"]);
+    await eventually(page, page.locator(".outcome").getByText("You won!"));
+    assert.deepEqual(await celebrations(), ["Pier You won! +2"]);
     assert.equal(await page.evaluate(() => window.vibrated ?? document.getAnimations().length), 0);
 
     // A miss among late results keeps them on the page until they are dismissed.
     await context.setOffline(true);
-    await tapAt(page, { x: 200, y: 200 });
-    await tapAt(page, CRANE.at);
-    await page.getByText("2 finds to send").waitFor();
+    await eventually(page, page.getByText("No signal"));
+    await searchAt(page, { x: 200, y: 200 });
+    await waiting(page, 1);
+    await said(page, "Saved.");
+    await searchAt(page, CRANE.at);
+    await waiting(page, 2);
     await context.setOffline(false);
     await scoreIs(page, "3");
-    assert.deepEqual(await celebrations(), ["Pier won", "Crane +1 point"]);
+    await show(stationOf(page, "Crane"));
+    assert.deepEqual(await celebrations(), ["Pier You won! +2", "Crane Found! +1"]);
     await page.reload();
     await page.locator(".late").waitFor();
+    await stationOf(page, "Crane").getByText("Found!").waitFor();
     assert.deepEqual(await celebrations(), []);
   },
 
@@ -345,12 +476,13 @@ export const longTests = {
     await context.route("**/leaflet.js", (route) => route.abort());
     const page = await visit(stage, context, "/play/mapless");
     await join(page, "Anna", "TENT");
-    // This notice is smaller than the map, so it moves the buttons below it.
+    await show(stationOf(page, "Crane"));
     const reload = page.getByRole("button", { name: "The map could not be loaded" });
     await reload.waitFor();
-    await press(page, "Claim: Crane");
+    await press(page, "Search here");
     await said(page, "Found: Crane.");
     await context.unroute("**/leaflet.js");
+    await openTab(page, "Map");
     await reload.tap();
     await markOf(page, "Pier").locator(".map-pin").waitFor();
   },

@@ -7,10 +7,11 @@ import { cachedPaths } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
 import { inspectJpeg, sendPhoto, storedPhotos, takePhoto } from "./harness/photo_steps.js";
 import { drawing, gpsPhoto, hasMetadata } from "./harness/photos.js";
-import { cardOf, skip } from "./harness/play_steps.js";
+import { rowOf, show, skip, stationOf } from "./harness/play_steps.js";
 import * as steps from "./harness/steps.js";
 
-const { eventually, huntOf, join, phoneIn, poll, press, said, scoreIs, sendCode, storedMe, visit, waiting } = steps;
+const { eventually, huntOf, join, openTab, phoneIn, poll, press } = steps;
+const { said, scoreIs, sendCode, storedMe, visit, waiting } = steps;
 
 const station = (title, points, more) => ({ id: title.toLowerCase(), title, photo: true, points, ...more });
 const [OAK, ELM] = [station("Oak", 1, { hint: "Hug the oldest tree in the park." }), station("Elm", 2)];
@@ -19,6 +20,7 @@ const PRIVACY = "https://school.example/privacy";
 
 const small = (page, seed = 0) => drawing(page, { width: 96, height: 64, seed });
 const shows = (scope, text) => scope.getByText(text).first().waitFor();
+const printOf = (scope) => scope.getByRole("img", { name: "Your photo" });
 const UPLOAD = /\/photos\?treasure=/;
 
 const play = (stage, id, treasures, more) =>
@@ -38,14 +40,31 @@ const bodiesOf = (page) =>
     return (await withQueues((queues) => settled(queues.getAll()))).filter((one) => one instanceof ArrayBuffer).length;
   });
 
+/** The stations for which the browser has stored a copy of a photo. */
+const copiesOf = (page) =>
+  page.evaluate(async () => {
+    const { settled, withQueues } = await import("/pages/play-store.js");
+    const keys = await withQueues((queues) => settled(queues.getAllKeys()));
+    return keys.filter((key) => key[2] === "sent").map((key) => key[3]);
+  });
+
+const hasCopies = (page, ...ids) =>
+  waitUntil(`copies of just [${ids}]`, async () => `${await copiesOf(page)}` === `${ids}`);
+
 /** Ends the backoff of an upload. */
 const reconnect = (page) =>
   page.evaluate(() => ["offline", "online"].forEach((type) => dispatchEvent(new Event(type))));
 
-async function reject(stage, hunt) {
-  const [node] = stage.cluster.nodes;
-  const [{ player, seq }] = (await node.ask("GET", `/v1/hunts/${hunt}/photos`)).photos;
-  await node.ask("PUT", `/v1/hunts/${hunt}/players/${player}/actions/${seq}/void`, {});
+/** The path of the player who has sent a station's latest photo, and the seq of its claim. */
+async function claimOfPhoto(stage, hunt, id) {
+  const { photos } = await stage.cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}/photos`);
+  const { player, seq } = photos.find(({ treasure }) => treasure === id);
+  return { path: `/v1/hunts/${hunt}/players/${player}`, seq };
+}
+
+async function reject(stage, hunt, id, body = {}) {
+  const { path, seq } = await claimOfPhoto(stage, hunt, id);
+  await stage.cluster.nodes[0].ask("PUT", `${path}/actions/${seq}/void`, body);
 }
 
 export const tests = {
@@ -58,16 +77,18 @@ export const tests = {
     await waitUntil("the worker", () => page.evaluate(() => navigator.serviceWorker.controller !== null));
     await context.setOffline(true);
     await page.reload();
-    await sendPhoto(cardOf(page, "Oak"), await small(page, 1));
+    await sendPhoto(stationOf(page, "Oak"), await small(page, 1));
+    await page.reload();
+    await waiting(page, 1); // the camera's shot has needed no second confirmation
     const second = await visit(stage, context, "/play/offline");
-    await sendPhoto(cardOf(second, "Elm"), await small(page, 2));
+    await sendPhoto(stationOf(second, "Elm"), await small(page, 2));
     await sendCode(second, GATE.code);
     await said(second, "Saved.");
     await sendCode(second, cellar.code);
     await waiting(second, 4);
     await page.reload();
-    await shows(cardOf(page, "Oak"), "Your photo is sent when you are back online.");
-    await cardOf(page, "Elm").getByRole("img", { name: "Your photo" }).waitFor();
+    await shows(stationOf(page, "Oak"), "Your photo is sent when you are back online.");
+    await printOf(await show(stationOf(page, "Elm"))).waitFor();
     await stage.accessible(page);
     await stage.picture(page, "photo-waiting");
 
@@ -98,8 +119,10 @@ export const tests = {
     await join(page, "Anna", "TENT");
     const { player } = await storedMe(page, "route");
     await play(stage, "route", [oak, ELM], { route: { ...route, starts: { [player]: "oak" } }, photo_days: 7 });
-    const card = cardOf(page, "Oak");
-    await eventually(page, card.getByText(/The organiser sees your photo.*after 7 days/));
+    const card = stationOf(page, "Oak");
+    await openTab(page);
+    await eventually(page, rowOf(page, "Oak"));
+    await shows(await show(card), /The organiser sees your photo.*after 7 days/);
     const links = await card.getByRole("link").evaluateAll((all) => all.map((a) => [a.text, a.href, a.target, a.rel]));
     assert.deepEqual(links, [
       ["Open trees.example ↗", oak.link, "_blank", "noopener noreferrer"],
@@ -112,24 +135,90 @@ export const tests = {
     for (const left of ["1 try left", "No tries are left."]) {
       await sendPhoto(card, await small(page));
       await said(page, "Found: Oak. 1 point!");
-      await cardOf(page, "Elm").waitFor();
-      await reject(stage, "route");
-      await eventually(page, card.getByText(`The organiser has rejected your photo. ${left}`));
+      await press(card, "Next station");
+      await shows(stationOf(page, "Elm"), "Take a photo");
+      await reject(stage, "route", "oak");
+      await eventually(page, page.getByRole("alert").getByText("Oak: Photo rejected"));
       await said(page, "Oak: The organiser has rejected your photo.");
+      await shows(await show(card), `The organiser has rejected your photo. ${left}`);
       await scoreIs(page, "0");
       await stage.picture(page, `photo-rejected-${left[0]}`);
     }
-    assert.equal(await card.getByLabel("Take a photo").count(), 0);
+    assert.equal(await card.locator("input[type=file]").count(), 0);
     await skip(card);
-    await sendPhoto(cardOf(page, "Elm"), await small(page));
+    await sendPhoto(stationOf(page, "Elm"), await small(page));
     await scoreIs(page, "2");
+  },
+
+  async "only the sending phone shows its photo with the decision, until it is replaced or its days end"(stage) {
+    await play(stage, "kept", [OAK, ELM], { look: { teams: true }, photo_days: 7 });
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    const page = await visit(stage, context, "/play/kept#j=TENT");
+    await join(page, "Owls", undefined, { name: "Team name", start: "Start" });
+    const { token } = await storedMe(page, "kept");
+    const mate = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), `/play/kept#t=${token}`);
+    for (const title of ["Oak", "Elm"]) await sendPhoto(stationOf(page, title), await small(page));
+    await scoreIs(page, "3");
+    await hasCopies(page, "elm", "oak");
+    const { path, seq } = await claimOfPhoto(stage, "kept", "oak");
+    const bonus = { points: 5, reason: "What a <b>hug</b>!", show_reason: true };
+    await stage.cluster.nodes[0].ask("PUT", `${path}/adjustments/photo-${seq}`, bonus);
+    await reject(stage, "kept", "elm", { reason: "That is a birch.", show_reason: true });
+
+    await page.reload();
+    const decisions = {
+      Oak: ["+5 bonus from the organiser", bonus.reason],
+      Elm: ["Photo rejected", "That is a birch."],
+    };
+    for (const phone of [page, mate]) {
+      await eventually(phone, phone.locator(".score strong").getByText("6", { exact: true }));
+      for (const [title, texts] of Object.entries(decisions)) {
+        const view = (await show(stationOf(phone, title))).locator("main");
+        for (const text of texts) await shows(view, text);
+        if (phone === mate) assert.equal(await view.locator("img").count(), 0, title);
+        else await waitUntil("the photo", () => printOf(view).evaluate((image) => image.naturalWidth === 96));
+      }
+    }
+    await shows(page, "Does not count");
+    await stage.accessible(page);
+
+    await sendPhoto(stationOf(mate, "Elm"), await small(mate, 1));
+    await scoreIs(mate, "8");
+    await eventually(page, stationOf(page, "Elm").getByText("Your team found this"));
+    await hasCopies(page, "oak");
+    assert.equal(await printOf(page).count(), 0);
+
+    // The team-mate's phone misses the time in which its photo's replacement counts.
+    await reject(stage, "kept", "elm", { reason: "That is an ash.", show_reason: true });
+    await eventually(mate, mate.getByText("That is an ash."));
+    await hasCopies(mate, "elm");
+    await mate.context().setOffline(true);
+    await eventually(page, page.getByText("That is an ash."));
+    await sendPhoto(stationOf(page, "Elm"), await small(page, 2));
+    await scoreIs(page, "8");
+    await reject(stage, "kept", "elm", { reason: "That is a fir.", show_reason: true });
+    await mate.context().setOffline(false);
+    await eventually(mate, mate.getByText("That is a fir."));
+    await hasCopies(mate);
+
+    const oak = await show(stationOf(page, "Oak"));
+    const reloadAfter = async (days) => {
+      await context.clock.setSystemTime(Date.now() + days * 86400000);
+      await page.reload();
+      await shows(oak, bonus.reason);
+    };
+    await reloadAfter(6.9);
+    await printOf(oak).waitFor();
+    await reloadAfter(7);
+    await hasCopies(page);
+    assert.equal(await printOf(oak).count(), 0);
   },
 
   async "a large photo arrives upright, small and without its position, from the place where it was taken"(stage) {
     const place = { at: { lat: 52.5, lon: 13.4 }, radius: 30, shown: true };
     await play(stage, "exif", [{ ...OAK, ...place }, ELM]);
     const { context, page } = await phoneIn(stage, "exif", "Anna");
-    const card = cardOf(page, "Oak");
+    const card = stationOf(page, "Oak");
     const unusable = {
       "cannot read HEIC photos": Buffer.from("\0\0\0\x18ftypheic\0\0\0\0mif1heic", "latin1"),
       "is not a photo": Buffer.from("Dear organiser"),
@@ -148,14 +237,16 @@ export const tests = {
     const original = await gpsPhoto(page, { width: 2000, height: 1500, orientation: 6 });
     assert.ok(hasMetadata(original.buffer) && original.buffer.length > 1 << 20);
     await context.setGeolocation({ latitude: 52.5, longitude: 13.4, accuracy: 4 });
-    await takePhoto(card, original);
-    await card.getByRole("img", { name: "Your photo" }).waitFor();
+    await card.getByLabel("Choose a photo").setInputFiles(original);
+    await printOf(card).waitFor();
     await page.getByText("Finding your location").waitFor({ state: "detached" });
     await stage.accessible(page);
     await stage.picture(page, "photo-preview");
+    assert.equal(await bodiesOf(page), 0, "a chosen file is queued only once it is confirmed");
     await context.setGeolocation({ latitude: 52.51, longitude: 13.4, accuracy: 5 });
     await press(card, "Send photo");
-    await sendPhoto(cardOf(page, "Elm"), await drawing(page, { width: 96, height: 64, alpha: 0 }));
+    await scoreIs(page, "1");
+    await sendPhoto(stationOf(page, "Elm"), await drawing(page, { width: 96, height: 64, alpha: 0 }));
     await scoreIs(page, "3");
 
     const stored = await storedPhotos(stage.cluster, "exif");
@@ -186,11 +277,12 @@ export const tests = {
       return texts;
     });
     const held = new Promise((resolve) => page.route(UPLOAD, resolve, { times: 1 }));
-    await sendPhoto(cardOf(page, "Oak"), await small(page));
+    await sendPhoto(stationOf(page, "Oak"), await small(page));
     const upload = await held;
-    await shows(cardOf(page, "Oak"), "Uploading…");
+    await shows(stationOf(page, "Oak"), "Uploading…");
     await sendCode(page, GATE.code);
     await scoreIs(page, "4");
+    await shows(await show(stationOf(page, "Oak")), "Uploading…");
     await stage.accessible(page);
     await stage.picture(page, "photo-uploading");
     const damage = (route) => {
@@ -210,8 +302,8 @@ export const tests = {
   async "the 51st waiting photo is refused but not lost, and an erasure deletes them all"(stage) {
     await play(stage, "many", [OAK, ELM]);
     const { context, page } = await phoneIn(stage, "many", "Anna");
-    const [oak, elm] = [cardOf(page, "Oak"), cardOf(page, "Elm")];
-    await shows(oak, "Take a photo");
+    const [oak, elm] = [stationOf(page, "Oak"), stationOf(page, "Elm")];
+    await shows(await show(oak), "Take a photo");
     await context.setOffline(true);
     await sendPhoto(oak, await small(page));
     await page.evaluate(async () => {
@@ -222,19 +314,20 @@ export const tests = {
       await Promise.all(Array.from({ length: 49 }, () => submitPhoto(outbox, { action }, taken)));
     });
     await takePhoto(elm, await small(page));
-    await press(elm, "Send photo");
     await shows(elm, "Not saved: 50 photos are waiting on this phone already.");
     page.once("dialog", (dialog) => dialog.accept());
-    await press(oak, "Delete photo");
+    await press(await show(oak), "Delete photo");
     await waiting(page, 49);
-    await press(elm, "Send photo");
+    await press(await show(elm), "Send photo");
     await waiting(page, 50);
     assert.equal(await bodiesOf(page), 50);
+    await hasCopies(page, "elm", "oak");
 
     await stage.cluster.nodes[0].ask("DELETE", `/v1/hunts/many/players/${(await storedMe(page, "many")).player}`);
     await context.setOffline(false);
     await eventually(page, page.getByText("50 finds that had not been sent were deleted too."));
     await waitUntil("no stored bodies", async () => (await bodiesOf(page)) === 0);
+    assert.deepEqual(await copiesOf(page), []);
   },
 };
 
@@ -244,7 +337,7 @@ export const longTests = {
     const { context, page } = await phoneIn(stage, "expiry", "Anna");
     const uploads = uploadsOf(context);
     await page.route("**/claims", (route) => route.abort());
-    await sendPhoto(cardOf(page, "Oak"), await small(page));
+    await sendPhoto(stationOf(page, "Oak"), await small(page));
     await page.waitForRequest("**/claims");
     await page.waitForTimeout(181000);
     const response = page.waitForResponse("**/claims");
@@ -255,15 +348,15 @@ export const longTests = {
     assert.deepEqual(uploads, ["oak", "oak"]);
   },
 
-  async "a photo outlasts a store that is down or full and the rate limit, and the card says why it waits"(stage) {
+  async "a photo outlasts a store that is down or full and the rate limit, and its station says why it waits"(stage) {
     const [node] = stage.cluster.nodes;
     const setQuota = (photos_mib) => node.ask("PUT", "/v1/hunts/refused/organiser", { players_max: 9, photos_mib });
     const large = ["Ash", "Fir", "Yew"].map((title) => station(title, 10));
     await play(stage, "refused", [OAK, ELM, ...large, station("Box", 4)], { join: { code: "TENT", max: 9 } });
     const { page } = await phoneIn(stage, "refused", "Anna");
     const waits = async (title, sentence) => {
-      await sendPhoto(cardOf(page, title), await small(page));
-      await shows(cardOf(page, title), sentence);
+      await sendPhoto(stationOf(page, title), await small(page));
+      await shows(stationOf(page, title), sentence);
     };
 
     const store = joinPath(stage.cluster.folder, "photos");
@@ -277,7 +370,7 @@ export const longTests = {
     await scoreIs(page, "1");
 
     for (const { title } of large)
-      await sendPhoto(cardOf(page, title), await drawing(page, { width: 900, height: 800 }));
+      await sendPhoto(stationOf(page, title), await drawing(page, { width: 900, height: 800 }));
     await scoreIs(page, "31");
     await setQuota(1);
     await waitUntil("the usage", async () => {
@@ -295,8 +388,13 @@ export const longTests = {
       const request = { method: "POST", headers, body: Uint8Array.from(bytes) };
       for (let count = 0; count < 60; count++) await fetch("/v1/hunts/refused/photos?treasure=box", request);
     };
+    // The limit recovers within seconds, so the upload is held until it has been reached.
+    const held = new Promise((resolve) => page.route(UPLOAD, resolve, { times: 1 }));
+    await sendPhoto(stationOf(page, "Box"), await small(page));
+    const upload = await held;
     await page.evaluate(exhaust, [[...body], (await storedMe(page, "refused")).token]);
-    await waits("Box", "Many photos are being sent");
+    await upload.continue();
+    await shows(stationOf(page, "Box"), "Many photos are being sent");
     await scoreIs(page, "37");
   },
 
@@ -305,13 +403,12 @@ export const longTests = {
     const shown = station("Ash", 4, { at: { lat: 52.501, lon: 13.4 }, radius: 30, shown: true });
     await play(stage, "ended", [hidden, ELM, shown]);
     const { context, page } = await phoneIn(stage, "ended", "Anna");
-    await takePhoto(cardOf(page, "Ash"), await small(page));
-    await press(cardOf(page, "Ash"), "Send photo");
-    await shows(cardOf(page, "Ash"), "You are still 111 m away. Send the photo when you get there.");
-    await sendPhoto(cardOf(page, "Oak"), await small(page));
+    await takePhoto(stationOf(page, "Ash"), await small(page));
+    await shows(stationOf(page, "Ash"), "You are still 111 m away. Send the photo when you get there.");
+    await takePhoto(stationOf(page, "Oak"), await small(page));
     await shows(page.locator(".late"), "Oak: Your photo does not count: this was not the right place.");
     await context.setOffline(true);
-    await sendPhoto(cardOf(page, "Elm"), await small(page));
+    await sendPhoto(stationOf(page, "Elm"), await small(page));
     await play(stage, "ended", [hidden, ELM, shown], { closes_at: new Date().toISOString() });
     await context.setOffline(false);
     await eventually(page, page.locator(".late").getByText("Elm: Your photo arrived after the hunt had ended"));
@@ -328,10 +425,10 @@ export const longTests = {
         return put.call(this, value, key);
       };
     });
-    await sendPhoto(cardOf(page, "Oak"), await small(page));
+    await sendPhoto(stationOf(page, "Oak"), await small(page));
     await scoreIs(page, "1");
     await context.setOffline(true);
-    await sendPhoto(cardOf(page, "Elm"), await small(page));
+    await sendPhoto(stationOf(page, "Elm"), await small(page));
     await said(page, "This browser cannot store your photo. Keep this page open");
     await page.close();
     await context.setOffline(false);
@@ -345,7 +442,7 @@ export const longTests = {
     const uploads = uploadsOf(page.context());
     await press(page, "Preview");
     const phone = page.frameLocator("iframe");
-    await sendPhoto(cardOf(phone, "Elm"), await small(page));
+    await sendPhoto(stationOf(phone, "Elm"), await small(page));
     await scoreIs(phone, "2");
     assert.deepEqual(uploads, []);
   },
@@ -358,9 +455,9 @@ export const upgradeTests = {
     await stage.cluster.upgradeAndRise();
     await play(stage, "tabs", [GATE, OAK]);
     const page = await visit(stage, context, "/play/tabs");
-    await shows(page, "Take a photo");
+    await shows(await show(stationOf(page, "Oak")), "Take a photo");
     await context.setOffline(true);
-    await sendPhoto(cardOf(page, "Oak"), await small(page));
+    await sendPhoto(stationOf(page, "Oak"), await small(page));
     await page.close();
     await context.setOffline(false);
     await sendCode(old, GATE.code);

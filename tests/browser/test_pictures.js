@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 
 import { cachedPaths, pictureOf, upload } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
-import { eventually, huntOf, join, phoneIn, visit } from "./harness/steps.js";
+import { show, stationOf } from "./harness/play_steps.js";
+import { eventually, huntOf, join, phoneIn, press, visit } from "./harness/steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
 
@@ -12,7 +13,7 @@ function album(id, ...pictures) {
     id: `t${i}`,
     code: `CODE${i}`,
     points: 1,
-    hint: `Hint ${i}`,
+    title: `Picture ${i}`,
     picture: sha,
   }));
   return huntOf(id, { treasures });
@@ -59,13 +60,24 @@ export const longTests = {
       });
     });
     const page = await visit(stage, context, "/play/gaps");
+    await page.evaluate(() => {
+      window.Image = class extends Image {
+        constructor() {
+          super();
+          this.addEventListener("error", () => (window.hasFailedToDecode = true));
+        }
+      };
+    });
     const missing = page.waitForResponse((one) => one.url().endsWith(SHIP.sha) && one.status() === 404);
     await join(page, "Anna", "TENT");
     await missing;
+    await show(stationOf(page, "Picture 0"));
+    await page.waitForFunction(() => window.hasFailedToDecode);
+    assert.equal(await page.locator("main img").count(), 0);
+    await show(stationOf(page, "Picture 1"));
     assert.equal(await page.locator("main img").count(), 0);
     await upload(stage.cluster, "gaps", SHIP);
-    await eventually(page, page.locator("li", { hasText: "Hint 1" }).locator("button.picture img"));
-    assert.equal(await shown(page).count(), 1);
+    await eventually(page, shown(page));
   },
 
   async "storage is bounded in bytes and in files, and other hunts' oldest pictures go first"(stage) {
@@ -93,11 +105,16 @@ export const longTests = {
     }
   },
 
-  async "a page shows more pictures than it keeps in memory"(stage) {
+  async "a page shows more pictures than it keeps in memory, also offline"(stage) {
     const pictures = Array.from({ length: 70 }, (_, i) => pictureOf(Buffer.concat([SHIP.bytes, Buffer.from([i, 0])])));
     await stage.cluster.play(album("many", ...pictures));
     await upload(stage.cluster, "many", ...pictures);
-    const { page } = await phoneIn(stage, "many", "Anna");
-    await waitUntil("all pictures", async () => (await shown(page).count()) === pictures.length);
+    const { context, page } = await phoneIn(stage, "many", "Anna");
+    await waitUntil("all pictures", async () => (await storedOf(page, "many")).length === pictures.length);
+    await context.setOffline(true);
+    await press(page, "Show more (20)");
+    for (const title of ["Picture 69", "Picture 0"]) {
+      await (await show(stationOf(page, title))).locator("button.picture img").waitFor();
+    }
   },
 };

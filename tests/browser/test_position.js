@@ -1,7 +1,9 @@
 /** Positions on /play: distances, accuracy, permission, and codes that need a position. */
 import assert from "node:assert/strict";
 
-import { huntOf, join, phoneIn, said, scoreIs, sendCode, visit } from "./harness/steps.js";
+import { way } from "./harness/map_steps.js";
+import { claimHere, rowOf } from "./harness/play_steps.js";
+import { huntOf, join, openTab, phoneIn, said, scoreIs, sendCode, visit } from "./harness/steps.js";
 
 const AT = { lat: 52.5, lon: 13.4 };
 const WELL = { id: "well", at: AT, radius: 30, points: 10, shown: true };
@@ -9,7 +11,6 @@ const TOWER = { id: "tower", at: AT, radius: 30, points: 20, code: "TOWER" };
 const CELLAR = { id: "cellar", points: 50, code: "CELLAR" };
 
 const geoHunt = (id, treasures) => huntOf(id, { plane: "geo", treasures });
-const here = (page) => page.getByRole("button", { name: "I am here" }).tap();
 
 /** `metres` north of the treasures. */
 function moveTo(context, metres, accuracy = 5) {
@@ -54,29 +55,31 @@ async function phoneWithPrompt(stage, hunt, fragment = "") {
 }
 
 export const tests = {
-  async "the distance and the accuracy follow the phone, without a press"(stage) {
+  async "the distance follows the phone without a press, but only a press asks for permission"(stage) {
     await stage.cluster.play(geoHunt("near", [WELL]));
     const { context, page } = await phoneIn(stage, "near", "Anna");
     await moveTo(context, 334);
-    await page.getByText("334 m away").waitFor();
+    await way(page, "334 m south");
     await moveTo(context, 44, 12);
-    await page.getByText("44 m away").waitFor();
-    await page.getByText("Your position is accurate to 12 m.").waitFor();
+    await way(page, "44 m south");
+    assert.equal(await page.locator(".arrow circle + text").textContent(), "N", "this phone has no compass");
     await stage.picture(page, "play-distance");
 
     const asked = await phoneWithPrompt(stage, "near");
+    await asked.page.getByRole("button", { name: "Show the way" }).waitFor();
+    await openTab(asked.page);
     await asked.page.getByRole("button", { name: "Show distances" }).waitFor();
     assert.equal(await asked.page.evaluate(() => window.watches), 0, "it asks without being told to");
     await asked.page.getByRole("button", { name: "Show distances" }).tap();
     await asked.answer({ lat: 52.501, lon: 13.4 });
-    await asked.page.getByText("111 m away").waitFor();
+    await rowOf(asked.page, "Well").getByText("111 m").waitFor();
   },
 
   async "a poor position is explained, a useless one is not sent, and an old one is replaced"(stage) {
     await stage.cluster.play(geoHunt("vague", [{ ...WELL, shown: false }]));
     const { context, page, answer } = await phoneWithPrompt(stage, "vague");
     const press = async (position) => {
-      await here(page);
+      await claimHere(page);
       await answer(position);
       await context.clock.fastForward(6000);
     };
@@ -86,7 +89,7 @@ export const tests = {
     await press({ ...AT, accuracy: 3000 });
     await said(page, /^Your position is only accurate to 3,000 m\. Turn on Precise Location/);
     await scoreIs(page, "0");
-    await here(page);
+    await claimHere(page);
     await answer({ lat: 52.6, lon: 13.4, ageMs: 60000 });
     await answer({ ...AT, accuracy: 10 });
     await said(page, "Found: Well.");
@@ -170,7 +173,7 @@ export const tests = {
     const page = await visit(stage, context, "/play/plain");
     await page.getByText("This page needs HTTPS").waitFor();
     await join(page, "Anna", "TENT");
-    await here(page);
+    await claimHere(page);
     await said(page, "This page needs HTTPS");
   },
 };

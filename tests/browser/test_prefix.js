@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 
 import { withCluster } from "./harness/map_steps.js";
 import { waitUntil } from "./harness/nodes.js";
+import { rowOf } from "./harness/play_steps.js";
 import { withProxy } from "./harness/proxies.js";
 import { huntOf, join, open, openHelp, poll, scoreIs, sendCode } from "./harness/steps.js";
 
@@ -33,9 +34,10 @@ export const tests = {
       await play.click();
       await join(page, "Nora", "TENT");
       assert.equal(await workerScope(page), "/games/cairn/play/");
+      await rowOf(page, "Lighthouse").waitFor();
       proxy.down = true;
       await page.reload();
-      await page.getByRole("heading", { name: "Stations to find" }).waitFor();
+      await rowOf(page, "Lighthouse").waitFor();
       assert.deepEqual(proxy.strays, []);
     });
   },

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 
 import { cachedPaths, pictureOf, upload, withCluster } from "./harness/map_steps.js";
-import { huntOf, inviteOrganiser, press, said, scoreIs, sendCode, visitOrganiser } from "./harness/steps.js";
+import { next, show, stationOf } from "./harness/play_steps.js";
+import { huntOf, inviteOrganiser, openTab, press, said, scoreIs, sendCode, visitOrganiser } from "./harness/steps.js";
 
 const [SHIP, BEACH] = [pictureOf("ship"), pictureOf("beach")];
 
@@ -16,6 +17,13 @@ function park(id, more) {
     rate: { claims: 1, per_ms: 3600000 },
     max_speed: 1,
     look: { colour: "#c8102e", logo: SHIP.sha, welcome: "Hello <b>", farewell: "Goodbye", teams: true },
+    map: {
+      picture: SHIP.sha,
+      bounds: [
+        { lat: 45.77, lon: 4.84 },
+        { lat: 45.8, lon: 4.87 },
+      ],
+    },
     route: { order: "rotate", stations: ["zoo", "oak", "gate"] },
     treasures: [
       { id: "zoo", title: "Zoo", hint: "Follow the noise", question: "Who?", answers: ["éléphant"], points: 20 },
@@ -34,13 +42,13 @@ async function openEditor(stage, hunt, options) {
   return visitOrganiser(stage, link, { route: `#/edit/${hunt.hunt}/stations`, ...options });
 }
 
-const heading = (phone, name) => phone.getByRole("heading", { name, exact: true }).waitFor();
+const letsGo = (phone) => phone.locator(".lobby + .dock .main").click();
 const standAt = (page, label) => page.getByLabel("Pretend to stand at").selectOption({ label });
 
 async function openPreview(page, name = "Preview") {
   await press(page, name);
   const phone = page.frameLocator("iframe");
-  await phone.locator(".treasure").first().waitFor();
+  await phone.locator(".lobby, .treasure, .task .verb").first().waitFor();
   return phone;
 }
 
@@ -66,10 +74,11 @@ export const tests = {
     const before = await stored(page);
 
     const phone = await openPreview(page);
-    await heading(phone, "Spring Rally");
+    await phone.getByRole("heading", { name: "Spring Rally", exact: true }).waitFor();
     await phone.getByText("Hello <b>").waitFor();
     await phone.locator("header img").waitFor();
-    await phone.locator(".treasure img").first().waitFor();
+    await letsGo(phone);
+    await stationOf(phone, "Zoo").locator("button.picture img").waitFor();
     await page.getByText(/own clock: 1 Jun 2090/).waitFor();
     const band = await phone.locator("header").evaluate((one) => getComputedStyle(one).backgroundColor);
     assert.equal(band, "rgb(200, 16, 46)");
@@ -82,7 +91,7 @@ export const tests = {
       if (answer === "lion") await phone.locator(".feedback").getByText("lion").waitFor();
     }
     await scoreIs(phone, "20");
-    await press(phone, "Next");
+    await press(phone, "Next station");
     await phone.getByRole("application", { name: "Map" }).waitFor();
     await press(phone, "I am here");
     await said(phone, "Nothing");
@@ -90,25 +99,30 @@ export const tests = {
     await stage.picture(page, "preview-map");
     await press(phone, "I am here");
     await scoreIs(phone, "30");
-    await heading(phone, "Gate");
+    await next(stationOf(phone, "Oak"));
+    await stationOf(phone, "Gate").waitFor();
     await standAt(page, "3. Gate");
     await press(page, "Scan its code");
-    await heading(phone, "Cup");
-    await press(phone, "I have a code");
+    await next(stationOf(phone, "Gate"));
+    await phone.locator(".prizes").getByText("Cup").waitFor();
+    await press(phone, "Type a code");
     await phone.getByLabel("Station code").fill("w8qx-m2pl-ra");
     await page.keyboard.press("Enter");
     await scoreIs(phone, "135");
+    await press(phone, "Continue");
     await phone.getByText("Goodbye").waitFor();
     await press(page, "Skip to the end");
     await press(phone, "Show our result");
     await phone.locator(".medal.gold").waitFor();
 
     await press(page, "Try another team");
-    await heading(phone, "Oak");
+    await letsGo(phone);
+    await stationOf(phone, "Oak").waitFor();
     await phone.getByText("Team 2").waitFor();
     await scoreIs(phone, "0");
+    await openTab(phone, "More");
     await press(phone, "Deutsch");
-    await phone.locator("html[lang=de]").waitFor();
+    await phone.locator("html[lang=de] .tabs").getByText("Mehr").waitFor();
     await page.keyboard.press("Escape");
     await page.locator("button:focus", { hasText: "Preview" }).waitFor();
 
@@ -130,14 +144,16 @@ export const longTests = {
       { id: "fans", ...at(300), unlock: { reactions: 2 }, points: 8 },
       { id: "rest", code: "W8QXM2PLRA", points: 16 },
     ];
-    const hunt = park("quay", { plane: "flat", route: undefined, reactions: ["👏"], treasures });
+    const hunt = park("quay", { plane: "flat", map: undefined, route: undefined, reactions: ["👏"], treasures });
     const page = await openEditor(stage, hunt, { context: await stage.profile({ timezoneId: "UTC" }) });
     const phone = await openPreview(page);
     assert.equal(await page.getByRole("button", { name: "Try another team" }).count(), 0);
+    await letsGo(phone);
+    await openTab(phone, "Ranking");
     await press(page, "Receive 2 reactions");
     await phone.getByText("👏 2").waitFor();
     await press(page, "Skip to 1 Jun 2090, 12:00");
-    await phone.getByRole("button", { name: "Claim: Noon" }).tap();
+    await press(await show(stationOf(phone, "Noon")), "Search here");
     await scoreIs(phone, "4");
     for (const [station, button, score] of [
       ["Station 1", "Tap its place", "5"],
@@ -156,6 +172,7 @@ export const longTests = {
     await press(phone, "Show our result");
     await phone.locator(".medal.gold").waitFor();
     await press(page, "Start again");
+    await letsGo(phone);
     await scoreIs(phone, "0");
   },
 
@@ -169,6 +186,7 @@ export const longTests = {
     await page.getByRole("dialog").getByRole("alert").waitFor();
     await context.unrouteAll();
     const phone = await openPreview(page, "Réessayer");
+    await letsGo(phone);
     await phone.getByRole("application").waitFor();
     await page.getByLabel("Position simulée").selectOption({ label: "3. Gate" });
     await stage.picture(page, "preview-fr");

@@ -3,12 +3,24 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, cardOf, choose, next, saved, showVoucher, skip, takeTip, unfold } from "./harness/play_steps.js";
+import {
+  answer,
+  choose,
+  next,
+  rowOf,
+  saved,
+  show,
+  showVoucher,
+  skip,
+  stationOf,
+  takeTip,
+} from "./harness/play_steps.js";
 import {
   eventually,
   huntOf,
   inviteOrganiser,
   join,
+  openTab,
   phoneIn,
   press,
   recordFrames,
@@ -110,20 +122,21 @@ async function miss(card, text) {
 
 /** Gives a wrong number, a text that only the server can tell is none, and then the fraction with the signs' buttons. */
 async function solveSlope(phone) {
-  const card = cardOf(phone, "Slope");
+  const card = await show(stationOf(phone, "Slope"));
   const field = card.getByLabel("Enter a number");
   assert.equal(await field.getAttribute("inputmode"), "decimal");
   await miss(card, "2");
   await answer(card, "5 million");
   await card.getByText(NOT_A_NUMBER).waitFor();
   await field.fill("");
+  await press(card, "Show the minus sign and the fraction bar");
   await press(card, "Minus sign");
   await field.pressSequentially("34");
   await field.press("ArrowLeft");
   await press(card, "Fraction bar");
   assert.equal(await field.inputValue(), "-3/4");
   assert.ok(await field.evaluate((input) => input === document.activeElement), "the keypad stays open");
-  await press(card, "Check");
+  await press(card, "Check answer");
   await said(phone, "Found: Slope. 7 points!");
 }
 
@@ -149,19 +162,21 @@ export const tests = {
       }
     };
 
-    await miss(cardOf(page, "States"), "5.0");
-    await miss(cardOf(page, "Note"), "C");
+    await miss(stationOf(page, "States"), "5.0");
+    await miss(stationOf(page, "Note"), "C");
     assert.equal(await claimRaw(page, { code: codeOf(planet.id, "Jupiter") }), "nothing");
-    assert.equal(await cardOf(page, "Bonus").count(), 0);
-    await cardOf(page, "Planet").getByText("1 try left").waitFor();
-    await choose(cardOf(page, "Planet"), "Mars");
+    await openTab(page);
+    assert.deepEqual(await page.locator(".treasure .what b").allTextContents(), ["States", "Note", "Planet"]);
+    await (await show(stationOf(page, "Planet"))).getByText("1 try left").waitFor();
+    await choose(stationOf(page, "Planet"), "Mars");
     await said(page, "Planet: that was wrong, and no tries are left.");
-    await cardOf(page, "Bonus").waitFor();
+    await openTab(page);
+    await rowOf(page, "Bonus").waitFor();
     await scoreIs(page, "0");
 
     // Both phones have been asked before either confirms.
-    const cards = [first, second].map((phone) => cardOf(phone.page, "States"));
-    for (const card of cards) await press(card, "Show a tip (−3 points)");
+    const cards = [first, second].map((phone) => stationOf(phone.page, "States"));
+    for (const card of cards) await press(await show(card), "Show a tip (−3 points)");
     await assertUntold(TIP, AFTER, OTHER_AFTER);
     const confirms = await Promise.all(
       cards.map((card) => card.getByRole("button", { name: "Show tip" }).elementHandle()),
@@ -169,12 +184,13 @@ export const tests = {
     await Promise.all(confirms.map((button) => button.evaluate((one) => one.click())));
     for (const card of cards) await card.getByText(TIP).waitFor();
     await assertUntold(AFTER, OTHER_AFTER);
+    await openTab(second.page);
     await answer(cards[0], "50,0");
     await said(page, "Found: States. 7 points!");
     await cards[0].getByText(AFTER).waitFor();
     await eventually(second.page, second.page.locator(".story").getByText(AFTER));
     await assertUntold(OTHER_AFTER);
-    await answer(cardOf(page, "Note"), "c#");
+    await answer(stationOf(page, "Note"), "c#");
     await scoreIs(page, "17");
     await eventually(second.page, second.page.locator(".story").getByText(OTHER_AFTER));
     assert.equal(await second.page.locator(".story").count(), 1, "the new text replaces the last one");
@@ -182,13 +198,22 @@ export const tests = {
     assert.ok((await first.heard()).includes(TIP), "the recording has the responses");
     // A question without the new keys is found by its code, so the code above was the right one.
     assert.equal(await claimRaw(page, { code: codeOf("bonus", "Ada") }), "found");
+
+    const story = second.page.locator(".story");
+    await second.page.reload();
+    await story.getByText(OTHER_AFTER).waitFor();
+    await stage.accessible(second.page);
+    await press(story, "OK");
+    await second.page.reload();
+    await rowOf(second.page, "Note").waitFor();
+    assert.equal(await story.count(), 0);
   },
 
   async "a number is asked for, and neither a word nor a repeated answer uses a try"(stage) {
     const bird = { id: "bird", title: "Bird", question: "Who sings?", answers: ["robin"], tries: 3, points: 1 };
     await stage.cluster.play(huntOf("numbers", { plane: "geo", treasures: [SLOPE, { ...bird, match: "auto" }] }));
     const { context, page } = await phoneIn(stage, "numbers", "Mia");
-    const [slope, song] = [cardOf(page, "Slope"), cardOf(page, "Bird")];
+    const [slope, song] = [stationOf(page, "Slope"), await show(stationOf(page, "Bird"))];
     assert.equal(await song.getByLabel("Your answer").getAttribute("inputmode"), null);
     for (const text of ["wren", "Wren."]) await miss(song, text);
     await miss(song, "lark");
@@ -209,10 +234,10 @@ export const tests = {
     await stage.cluster.play(huntOf("help", { plane: "geo", keep_answers: true, treasures: [TREES, GATE, lake] }));
     const context = await stage.profile({ serviceWorkers: "block" }); // its requests would bypass the routes
     await context.addInitScript("Math.random = () => 0"); // each seq follows the last
-    const framesOf = await recordFrames(context, () => document.querySelector(".right h3, .celebration")?.textContent);
+    const framesOf = await recordFrames(context, () => document.querySelector(".verdict.is-fresh h2")?.textContent);
     const page = await visit(stage, context, "/play/help");
     await join(page, "Anna", "TENT");
-    const trees = cardOf(page, "Three trees");
+    const trees = await show(stationOf(page, "Three trees"));
     await page.getByText("The organiser can see your answers.").waitFor();
     await trees.getByText("2 tries left · A wrong answer costs 3 points").waitFor();
     await press(trees, "Show a tip");
@@ -222,27 +247,30 @@ export const tests = {
     await stage.accessible(page);
 
     await context.setOffline(true);
-    await press(trees, "Check");
+    await press(trees, "Check answer");
     await saved(trees);
-    await unfold(trees);
+    await show(trees);
     await trees.getByText("It will be checked when you are back online.").waitFor();
     assert.ok(await trees.getByRole("radio", { name: "Scots pine" }).isDisabled());
     assert.ok(await trees.getByRole("button", { name: "Tips need a connection" }).isDisabled());
-    await skip(cardOf(page, "Gate"));
+    await skip(stationOf(page, "Gate"));
     await waiting(page, 2);
-    assert.equal(await cardOf(page, "Gate").getByRole("textbox").count(), 0);
-    assert.equal(await page.locator(".deck button, .spare").count(), 0, "the hidden station can have no code or place");
+    await page.getByRole("heading", { name: "No further station is loaded" }).waitFor();
+    assert.equal(await page.locator(".dock .main, main button").count(), 0, "the hidden station has no code or place");
+    assert.equal(await (await show(stationOf(page, "Gate"))).getByRole("textbox").count(), 0);
     await stage.picture(page, "play-help-offline", { fullPage: true });
     await context.setOffline(false);
     await page.locator(".late").getByText("Skipped: Gate.").waitFor();
     await press(page.locator(".late"), "OK");
+    await show(trees);
     await trees.getByText("Not quite. 1 try left").waitFor();
     await trees.getByText("7 points", { exact: true }).waitFor();
+    await openTab(page);
     await page.getByText("1 of 3 done").waitFor();
 
     await takeTip(trees);
     await trees.getByText("Think of Scotland.").waitFor();
-    await press(cardOf(page, "Lake"), "Skip");
+    await press(await show(stationOf(page, "Lake")), "Skip");
     await stage.picture(page, "play-skip");
     await press(page, "Cancel");
     await choose(trees, "Scots pine <b>");
@@ -250,17 +278,18 @@ export const tests = {
     assert.deepEqual((await framesOf(page)).filter(Boolean), ["Three trees"]);
     await trees.getByText(TREES.after).waitFor();
     await page.reload();
-    await page.locator(".story").getByText(TREES.after).waitFor();
+    await trees.locator("main").getByText(TREES.after).waitFor();
     await stage.picture(page, "play-after", { fullPage: true });
     await stage.accessible(page);
-    await press(page.locator(".story"), "OK");
+    await next(trees);
     await page.reload();
-    await page.locator(".collected").getByText(TREES.after).waitFor();
+    await stationOf(page, "Lake").waitFor();
     assert.equal(await page.locator(".story").count(), 0);
+    await (await show(trees)).getByText(TREES.after).waitFor();
 
     // The grant takes the seq of an answer that is on its way.
     const held = new Promise((resolve) => context.route("**/claims", resolve, { times: 1 }));
-    await answer(cardOf(page, "Lake"), "1789");
+    await answer(stationOf(page, "Lake"), "1789");
     const route = await held;
     const { player } = await storedMe(page, "help");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/help/players/${player}/finds/lake`, {});
@@ -268,7 +297,9 @@ export const tests = {
       async (one) => one.url().endsWith("/claims") && /conflict/.test(await one.text()),
     );
     await Promise.all([conflict, route.continue()]);
-    await page.locator(".collected").getByText("counted by the organiser").waitFor();
+    await stationOf(page, "Lake").locator("main.verdict").waitFor();
+    await openTab(page);
+    await rowOf(page, "Lake").getByText("counted by the organiser").waitFor();
     await page.getByText(/to send/).waitFor({ state: "detached" });
     await scoreIs(page, "10");
     assert.equal(await page.locator(".late").count(), 0);
@@ -284,7 +315,7 @@ export const longTests = {
     const page = await visitOrganiser(stage, await inviteOrganiser(stage, "tried"), { route: "#/edit/tried/stations" });
     await press(page, "Preview");
     const phone = page.frameLocator("iframe");
-    const trees = cardOf(phone, "Three trees");
+    const trees = await show(stationOf(phone, "Three trees"));
     await press(trees, "Show a tip");
     await takeTip(trees);
     await trees.getByText("Think of Scotland.").waitFor();
@@ -294,10 +325,10 @@ export const longTests = {
     await scoreIs(phone, "5");
     await trees.getByText(TREES.after).waitFor();
     await next(trees);
-    await skip(cardOf(phone, "Gate"));
+    await skip(stationOf(phone, "Gate"));
     await said(phone, "Skipped: Gate.");
     await solveSlope(phone);
-    await answer(cardOf(phone, "Cup"), "4");
+    await answer(stationOf(phone, "Cup"), "4");
     const { dialog, code } = await showVoucher(phone);
     await dialog.getByRole("img").waitFor();
     assert.equal(code.length, 8);
@@ -310,15 +341,19 @@ export const longTests = {
     const page = await visit(stage, context, "/play/mates#j=TENT");
     await page.getByLabel("Team name").fill("Owls");
     await press(page, "Start");
-    await cardOf(page, "Pond").waitFor();
+    await rowOf(page, "Pond").waitFor();
     const { player, token } = await storedMe(page, "mates");
     const mate = await visit(stage, await stage.profile(), `/play/mates#t=${token}`);
     await context.setOffline(true);
-    await answer(cardOf(mate, "Old oak"), "1789");
+    await answer(stationOf(mate, "Old oak"), "1789");
     await scoreIs(mate, "5");
-    for (const title of ["Old oak", "Pond"]) await answer(cardOf(page, title), "1789");
+    for (const title of ["Old oak", "Pond"]) {
+      await answer(stationOf(page, title), "1789");
+      await saved(stationOf(page, title));
+    }
     await waiting(page, 2);
-    assert.equal(await page.locator(".deck button").count(), 0, "the phone knows that only questions remain");
+    const buttons = await page.locator(".dock button").allInnerTexts();
+    assert.deepEqual(buttons, ["Continue"], "the phone knows that only questions remain");
     await context.setOffline(false);
     await said(page, "Found: Pond. 5 points! Your team had already found Old oak.");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/mates/players/${player}/finds/s2`, {});
@@ -328,9 +363,9 @@ export const longTests = {
   async "a wrong answer that waited while its station was granted does not ask for another"(stage) {
     await stage.cluster.play(huntOf("overtaken", { plane: "geo", treasures: [GATE, TREES] }));
     const { context, page } = await phoneIn(stage, "overtaken", "Mia");
-    await cardOf(page, "Gate").waitFor();
+    await rowOf(page, "Gate").waitFor();
     await context.setOffline(true);
-    await answer(cardOf(page, "Gate"), "1798");
+    await answer(stationOf(page, "Gate"), "1798");
     await said(page, "Answer saved."); // the first attempt has failed, so the result will be a late one
     const { player } = await storedMe(page, "overtaken");
     await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/overtaken/players/${player}/finds/gate`, {});
@@ -344,7 +379,7 @@ export const longTests = {
     const { context, page } = await phoneIn(stage, "desk", "Mia");
     await context.addInitScript('Object.defineProperty(window, "isSecureContext", { value: false })');
     await page.reload();
-    await cardOf(page, "Gate").waitFor();
+    await stationOf(page, "Gate").waitFor();
     assert.equal(await page.getByText("HTTPS").count(), 0);
   },
 };

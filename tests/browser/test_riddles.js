@@ -1,8 +1,8 @@
 /** Titles, questions and routes on /play. */
 import assert from "node:assert/strict";
 
-import { answer, cardOf, next, saved, unfold } from "./harness/play_steps.js";
-import { eventually, phoneIn, said, scoreIs } from "./harness/steps.js";
+import { answer, claimHere, next, rowOf, saved, show, stationOf } from "./harness/play_steps.js";
+import { eventually, openTab, phoneIn, press, said, scoreIs } from "./harness/steps.js";
 
 const HERE = { lat: 52.5, lon: 13.4 };
 
@@ -34,7 +34,7 @@ export const tests = {
     await stage.cluster.play(huntOf("quiz", [ZOO, { ...bell, at: { lat: 52.51, lon: 13.4 } }, prize]));
     const { context, page } = await phoneIn(stage, "quiz", "Anna");
     const claims = claimsOf(page);
-    const zoo = cardOf(page, "Le zoo <b>");
+    const zoo = await show(stationOf(page, "Le zoo <b>"));
     await zoo.getByText("Qui vit <i>ici</i> ?").waitFor();
     assert.equal(await zoo.getByRole("textbox").getAttribute("autocorrect"), "off");
     assert.equal(await page.getByRole("button", { name: "I am here" }).count(), 0);
@@ -52,28 +52,28 @@ export const tests = {
     await zoo.getByRole("textbox").fill("L’ÉLÉPHANT !");
     await page.keyboard.press("Enter");
     await said(page, "Found: Le zoo <b>. 20 points!");
-    await page.locator(".verdict:focus").waitFor();
-    await page.keyboard.press("Tab");
-    await page.keyboard.press("Enter");
-    await page.locator(".treasure:focus", { hasText: "Bell" }).waitFor();
+    await page.locator(".verdict h2:focus").waitFor();
+    for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+    await page.locator(".overview h2:focus").waitFor();
+    await rowOf(page, "Bell").waitFor();
     assert.deepEqual(
       claims.map(({ treasure, answer, lat, lon }) => [treasure, answer, lat, lon]),
       ["?!", "la girafe", "L’ÉLÉPHANT !"].map((text) => ["t1", text, undefined, undefined]),
     );
 
-    await answer(cardOf(page, "Bell"), "1789");
+    await answer(stationOf(page, "Bell"), "1789");
     await page.getByText("You are still 1,112 m away.").waitFor();
     assert.equal(claims.length, 3);
     await context.setGeolocation({ latitude: 52.51, longitude: 13.4, accuracy: 5 });
-    await answer(cardOf(page, "Bell"), "۱۷۸۹");
+    await answer(stationOf(page, "Bell"), "۱۷۸۹");
     await said(page, "Found: Bell.");
     assert.equal(claims[3].lat, 52.51);
 
-    await answer(cardOf(page, "Un año de café"), "4");
+    await answer(stationOf(page, "Un año de café"), "4");
     await said(page, "Won: Un año de café!");
     await page.reload();
-    await page.locator(".collected").waitFor();
-    assert.deepEqual(await page.locator(".collected .what").allTextContents(), [prize.title, ZOO.title, "Bell"]);
+    await openTab(page);
+    assert.deepEqual(await page.locator(".is-done .what b").allTextContents(), [prize.title, ZOO.title, "Bell"]);
   },
 
   async "a route shows its next stations and the progress, and ends with the farewell"(stage) {
@@ -83,30 +83,35 @@ export const tests = {
     const look = { farewell: "Thank you for playing" };
     await stage.cluster.play(huntOf("trail", [...[1, 2, 3].map(station), last], { route, look }));
     const { context, page } = await phoneIn(stage, "trail", "Cleo");
+    await openTab(page);
     await page.getByText("2 more stations appear later.").waitFor();
     for (const done of [0, 1, 2]) {
+      await openTab(page);
       await page.getByText(`${done} of 4 found`).waitFor();
       await page
         .locator(".treasure")
         .nth(Math.min(1, 2 - done))
         .waitFor();
       assert.equal(await page.locator(".treasure").count(), Math.min(2, 3 - done));
-      const title = await page.locator(".treasure h3").first().textContent();
+      const title = await page.locator(".treasure .what b").first().textContent();
+      await press(page, "Continue");
+      await stationOf(page, title).waitFor();
       if (done === 2) await context.setOffline(true);
-      await answer(cardOf(page, title), title.at(-1));
-      if (done < 2) await next(cardOf(page, title));
+      await answer(stationOf(page, title), title.at(-1));
+      if (done < 2) await next(stationOf(page, title));
     }
 
     // The phone has never seen the last station's title when its result arrives.
     await page.getByText("1 find to send").waitFor();
     assert.equal(await page.getByText("Thank you for playing").count(), 0);
-    await page.getByText("For stations that this phone cannot load").waitFor();
-    await page.getByRole("button", { name: "I am here" }).tap();
+    await page.getByText("No further station is loaded").waitFor();
+    await claimHere(page);
     await page.getByText("2 finds to send").waitFor();
+    await openTab(page);
     await context.setOffline(false);
-    await page.locator(".collected").getByText("Finish line").waitFor();
+    await page.locator(".is-done").getByText("Finish line").waitFor();
     await page.getByText("4 of 4 found").waitFor();
-    await next(page);
+    await press(page, "Continue");
     await page.getByText("Thank you for playing").waitFor();
     await stage.picture(page, "play-finish");
     await stage.accessible(page);
@@ -138,17 +143,18 @@ export const longTests = {
   async "answers wait for the network and for the hunt's rate, once each"(stage) {
     await stage.cluster.play(huntOf("patient", [ZOO], { rate: { claims: 1, per_ms: 3000 } }));
     const { context, page } = await phoneIn(stage, "patient", "Ben");
-    const zoo = cardOf(page, "Le zoo");
+    const zoo = stationOf(page, "Le zoo");
     await zoo.waitFor();
     await page.evaluate(() => navigator.serviceWorker.ready);
     await context.setOffline(true);
     for (const text of ["lion", "lion", "l'elephant"]) {
       await answer(zoo, text);
+      await said(page, "Answer saved.");
       await saved(zoo);
     }
     await page.reload();
     await page.getByText("2 finds to send").waitFor();
-    await unfold(zoo);
+    await show(zoo);
     assert.equal(await zoo.getByRole("textbox").inputValue(), "l'elephant");
     await context.setOffline(false);
     await zoo.getByText("That was a lot of tries").waitFor();

@@ -69,6 +69,9 @@ export const canvasOf = (page) => page.locator(".map-canvas");
 export const markOf = (page, label) => page.locator(".map-mark", { hasText: label });
 export const press = (page, name) => page.getByRole("button", { name, exact: true }).tap();
 
+/** Waits until the arrow's caption has this text. */
+export const way = (page, text) => page.locator(".guide-way", { hasText: text }).waitFor();
+
 /** The point on the screen at which a mark or the player is drawn. */
 export function pointOf(locator) {
   return locator.evaluate((node) => {
@@ -81,7 +84,7 @@ export function showMap(page) {
   return canvasOf(page).evaluate((node) => node.scrollIntoView({ block: "center" }));
 }
 
-/** Drags one finger from the centre of the map, upwards. */
+/** Drags one finger from the centre of the map, upwards unless `pixels` is negative. */
 export async function swipe(page, pixels) {
   const { x, y, width, height } = await canvasOf(page).boundingBox();
   const session = await page.context().newCDPSession(page);
