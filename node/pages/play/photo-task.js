@@ -286,7 +286,7 @@ export function PhotoTask({ open }) {
     figure=${!print && html`<${Placeholder} icon="camera">${open.placeless ? w.goesHere : w.there}<//>`}
   >
     ${print} ${(rejected || tries_left === 0) && !taken && html`<${Rejection} open=${open} />`}
-    <p class="feedback" aria-live="polite">${trouble}</p>
+    <p class="feedback" aria-live="polite">${trouble}${trouble && taken && ` ${words.keepOpen}`}</p>
     ${!isSeen("photos") && html`<p class="quiet small">${privacy}</p>`}
   <//>`;
 }

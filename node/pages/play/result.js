@@ -132,7 +132,9 @@ function Ending() {
   const isReleased = info?.instance !== undefined && info.display?.solutions === info.instance;
   if (isReleased && hasSolutions) {
     const side = html`<${SideButton} icon="cross" label=${words.close} onClick=${() => showSolutions(false)} />`;
-    return html`<${View} key="solutions" side=${side} action=${html`<${RankingButton} />`}><${Solutions} /><//>`;
+    return html`<${View} key="solutions" kind="review" side=${side} action=${html`<${RankingButton} />`}
+      ><${Solutions}
+    /><//>`;
   }
   const [score, { text }] = [Number(page?.score ?? 0), finalRank()];
   const result = [text && words.finalRank(text), `${count(score)} ${words.points(score)}`].filter(Boolean).join(". ");

@@ -17,7 +17,6 @@ const FILES = [
   "colour.js",
   "cover.js",
   "emblem.js",
-  "icon.svg",
   "icons.js",
   "languages.js",
   "logo.js",
@@ -158,8 +157,10 @@ async function renew({ language, ...asked }) {
   if (language !== undefined) languages.add(language);
   // The page of release 0.2.0 has its two languages in one file, and never names the one in use.
   if (paths.includes("/pages/play-words.js")) languages.add("en").add("de");
+  // Only the workers of 0.5.0 and earlier keep the icon. They cannot add a part once the nodes are upgraded (site.c).
+  const takesAll = paths.includes(pathOf("icon.svg"));
   const parts = /** @type {(keyof typeof PARTS)[]} */ (Object.keys(PARTS))
-    .filter((part) => asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
+    .filter((part) => takesAll || asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
     .map((part) => PARTS[part]);
   const tables = ["play", "map", ...parts.flatMap(({ words }) => words)];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));

@@ -1,6 +1,6 @@
 /* The web pages (/play/{hunt} and others), and their assets under /pages/.
  *
- * All files share one ETag, computed over all of them and the security policy. Browsers revalidate
+ * The files share one ETag, computed over all of them and the security policy. Browsers revalidate
  * on each use, so an upgrade takes effect at once. The service worker (play/worker.js) uses the
  * ETag to check that its cached files belong together, whichever nodes served them.
  *
@@ -23,6 +23,11 @@
 /* The only script that may control pages outside its own directory. The scope is relative to it. */
 #define WORKER       "play-worker.js"
 #define WORKER_SCOPE "../play/"
+
+/* The one file with an ETag of its own. The workers of 0.5.0 and earlier would replace their cached
+ * page with the part of this one that they know, which cannot start offline. They all list this
+ * file, so they find the release inconsistent, and keep their page until their successor runs. */
+#define ICON "icon.svg"
 
 /* --- File lookup */
 
@@ -216,6 +221,7 @@ static void reply_file(const struct call *call)
     }
     if (strcmp(file->path, WORKER) == 0)
         headers[count++] = (struct http_header){"Service-Worker-Allowed", WORKER_SCOPE};
+    const uint64_t digest = site_digest ^ hash_bytes(policy, strlen(policy));
     routes_reply_body(call->request, &(struct routes_body){
                                          .type = type_of(file->path),
                                          .cache_control = ROUTES_CACHE_CHECKED,
@@ -223,7 +229,7 @@ static void reply_file(const struct call *call)
                                          .bytes = file->bytes,
                                          .tagged = true,
                                          .incompressible = file->gzip == NULL,
-                                         .digest = site_digest ^ hash_bytes(policy, strlen(policy)),
+                                         .digest = strcmp(file->path, ICON) == 0 ? ~digest : digest,
                                          .gzip = file->gzip,
                                          .gzip_bytes = file->gzip_bytes,
                                          .headers = headers,
