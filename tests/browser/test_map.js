@@ -366,7 +366,7 @@ export const longTests = {
     await said(page, "Nothing for you");
     await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Enlarge the map" }).waitFor();
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+    assert.equal(await page.locator("main").evaluate((main) => main.scrollWidth), 360);
   },
 
   async "a plan, its places and the player are drawn together across the antimeridian"(stage) {

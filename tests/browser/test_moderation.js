@@ -76,7 +76,7 @@ export const tests = {
     await stage.picture(page, "play-name-locked");
     await home.ask("PUT", `${path}/ban`, {});
     await poll(page);
-    await page.getByText("The organiser has banned you from this hunt.").waitFor();
+    await page.getByRole("alert").getByText("The organiser has banned you from this hunt.").waitFor();
     assert.deepEqual(await page.getByRole("button").allTextContents(), []);
     await stage.picture(page, "play-banned");
     await stage.accessible(page);

@@ -10,7 +10,7 @@ import { openTab, poll, said, scoreIs, sendCode, storedMe, visit, waiting } from
 const PLAIN = { deviceScaleFactor: 1, reducedMotion: "reduce" };
 
 const nothingWaits = (page) => page.getByText(/finds? to send/).waitFor({ state: "detached" });
-const signedOut = (page) => page.getByText("Your team has a new card").waitFor();
+const signedOut = (page) => page.getByRole("alert").getByText("Your team has a new card").waitFor();
 const range = (length) => [...Array(length).keys()];
 
 /** Opens a card's link in a new tab, as a scanner does. */

@@ -31,7 +31,7 @@ function screenOfOutsider() {
   if (game.access === "restored") return { key: "restored", body: html`<${Restored} />` };
   if (!game.isIn()) return view.joining ? statement(words.joining) : { key: "entrance", body: html`<${Entrance} />` };
   if (!game.page?.banned) return undefined;
-  const body = html`<${View} side=${false}><${Note} icon="warning" tone="alarm">${words.banned}<//><//>`;
+  const body = html`<${View} side=${false}><${Note} icon="warning" tone="alarm" role="alert">${words.banned}<//><//>`;
   return { key: "banned", header: html`<${Header} />`, body };
 }
 

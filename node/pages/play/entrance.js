@@ -153,7 +153,7 @@ export function Replaced() {
   // A team that came by its card is on the organiser's list. Joining again would add a second one.
   const mayJoin = !game.info?.join_closed && !(isTeam() && game.me.key === undefined);
   return html`<${Gate}>
-    <${Note} icon="warning" tone="alarm">${isTeam() ? words.teamCardReplaced : words.tokenDead}<//>
+    <${Note} icon="warning" tone="alarm" role="alert">${isTeam() ? words.teamCardReplaced : words.tokenDead}<//>
     ${waiting > 0 && html`<p>${words.keptForNewLink} ${mayJoin && words.wouldDrop(waiting)}</p>`}
     ${mayJoin && html`<button onClick=${() => game.forget()}>${wording().joinAnew}</button>`}
   <//>`;
