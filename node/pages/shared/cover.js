@@ -37,9 +37,9 @@ const SLOPES = html`<path class="hill-1" d="M0 132C40 84 84 78 130 112S210 150 2
   <path class="hill-2" d="M0 178C70 140 130 190 200 166S270 122 304 122 360 140 390 156V280H0z" />
   <path class="hill-3" d="M0 204C60 180 110 196 180 218S320 196 390 210V280H0z" />`;
 /** Alternately mirrored copies on either side. They overlap a little, or a seam would show. */
-const NEIGHBOURS = [-3, -2, -1, 1, 2, 3].map(
-  (at) => html`<g transform="matrix(${at % 2 ? -1 : 1} 0 0 1 ${389 * at + (at % 2 ? 390 : 0)} 0)">${SLOPES}</g>`,
-);
+const NEIGHBOURS = [1, 2, 3, 4, 5, 6, 7]
+  .flatMap((at) => [at, -at])
+  .map((at) => html`<g transform="matrix(${at % 2 ? -1 : 1} 0 0 1 ${389 * at + (at % 2 ? 390 : 0)} 0)">${SLOPES}</g>`);
 
 /**
  * A path that leads over hills to a cairn, with the sun behind.
