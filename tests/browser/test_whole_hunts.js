@@ -24,9 +24,10 @@ async function publishAll(stage) {
   const hunts = [];
   for (const name of TEMPLATE_NAMES) hunts.push(await publishTemplate(stage, admin, name));
   await admin.close();
-  // This stands for Start now. The last version to take effect is the samples'.
-  for (const { lobby, version, active_from_epoch, ...hunt } of hunts)
-    if (lobby) await node.ask("PUT", `/v1/hunts/${hunt.hunt}`, hunt);
+  // This stands for Start now. The samples are published later, so they are the last to take effect.
+  const started = { lobby: undefined, version: undefined, active_from_epoch: undefined };
+  for (const hunt of hunts.filter(({ lobby }) => lobby))
+    await node.ask("PUT", `/v1/hunts/${hunt.hunt}`, { ...hunt, ...started });
   await Promise.all([stage.cluster.play(SAFARI), publishIsland(stage.cluster, "island")]);
   const samples = await Promise.all(["safari", "island"].map((id) => node.ask("GET", `/v1/hunts/${id}`)));
   return [...hunts, ...samples];
