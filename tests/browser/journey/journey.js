@@ -3,8 +3,8 @@
  *
  *     tests/browser/journey/isolate node tests/browser/journey/journey.js firefox|webkit
  *
- * CAIRN_SHOTS names a folder for screenshots, and CAIRN_ONLY selects `walk`, `photo` or `rally`. Nothing in the page is
- * stubbed: the position comes through the browser's own Geolocation API, and the network is lost by cutting the
+ * CAIRN_SHOTS names a folder for screenshots, and CAIRN_ONLY selects `walk`, `plan`, `photo` or `rally`. Nothing in the
+ * page is stubbed: the position comes through the browser's own Geolocation API, and the network is lost by cutting the
  * browser's proxy.
  */
 import assert from "node:assert/strict";
@@ -15,11 +15,13 @@ import * as firefox from "./firefox.js";
 import { Page } from "./page.js";
 import { NodeProxy } from "./proxy.js";
 import { rallySteps } from "./rally.js";
+import { join, openOverview, openStation, sendCode, tap, tapDock } from "./steps.js";
 import * as webkit from "./webkit.js";
+import { pictureOf, upload } from "../harness/map_steps.js";
 import { Cluster, waitUntil } from "../harness/nodes.js";
 import { inspectJpeg, storedPhotos } from "../harness/photo_steps.js";
 import { gpsPhoto, hasMetadata } from "../harness/photos.js";
-import { huntOf, join, said, scoreIs, sendCode } from "../harness/steps.js";
+import { huntOf, said, scoreIs } from "../harness/steps.js";
 
 /** @typedef {{ lat: number, lon: number }} Place */
 /** @typedef {{ url: string, ask: (method: string, path: string) => Promise<any> }} Node */
@@ -95,7 +97,7 @@ class Phone {
   /** @param {Place} place */
   async claimAt(place) {
     await this.walkTo(place);
-    await this.page.getByRole("button", { name: "I am here" }).tap();
+    await tapDock(this.page, "I am here");
   }
 
   /** @param {string} name */
@@ -104,6 +106,7 @@ class Phone {
     if (folder === undefined) return;
     await this.page.evaluate(() => {
       for (const one of document.getAnimations()) if (one.effect?.getTiming().iterations !== Infinity) one.finish();
+      return new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
     });
     mkdirSync(folder, { recursive: true });
     writeFileSync(`${folder}/journey-${this.name}-${name}.png`, await this.driver.screenshot(), "base64");
@@ -139,11 +142,21 @@ function stepsOf(phone, node, proxy) {
       await page.getByLabel("Your name").waitFor();
     },
     async join() {
-      await join(page, "Anna", HUNT.join.code);
+      await join(page);
+      await page.locator(".overview").getByText("0 of 7 found").waitFor();
+    },
+    async "follow the arrow"() {
+      await openStation(page, "Where the water dances");
+      // WebKit does not tell a page that it has the permission.
+      if (phone.name === "webkit") await tap(page, "Show the way");
+      await page.locator(".guide-way").getByText("222 m").waitFor();
+      const height = await page.evaluate(() => document.querySelector(".arrow")?.getBoundingClientRect().height);
+      assert.ok(height > 150, `the arrow is ${height} pixels high`);
     },
     async "find by position"() {
       await phone.claimAt(FOUNTAIN);
       await said(page, "Found: Fountain");
+      await page.locator(".verdict .gain").getByText("+1").waitFor();
     },
     async "find by typed code"() {
       await sendCode(page, CODES.cellar);
@@ -157,6 +170,7 @@ function stepsOf(phone, node, proxy) {
     async "find without a network"() {
       await waitUntil("the service worker", () => page.evaluate(() => navigator.serviceWorker.controller !== null));
       await proxy.stop();
+      await openStation(page, "Three arches");
       await phone.claimAt(BRIDGE);
       await page.getByText("1 find to send").waitFor();
       await sendCode(page, CODES.chapel);
@@ -165,6 +179,7 @@ function stepsOf(phone, node, proxy) {
     async "reload without a network"() {
       await driver.reload();
       await page.getByText("2 finds to send").waitFor();
+      await openStation(page, "Older than the town");
       await phone.claimAt(OAK);
       await page.getByText("3 finds to send").waitFor();
       await expectScore(page, node, 7);
@@ -173,6 +188,8 @@ function stepsOf(phone, node, proxy) {
       await proxy.start();
       await expectScore(page, node, 63);
       await waitUntil("an empty queue", () => page.evaluate(() => !/finds? to send/.test(document.body.innerText)));
+      await openOverview(page);
+      await page.getByText("6 of 7 found").waitFor();
     },
     async "leave the page while it writes to its queue"() {
       await page.evaluate(async () => {
@@ -205,8 +222,6 @@ async function previewInEditor({ driver, page }, node, token) {
     waitUntil(text, () =>
       page.evaluate((text) => document.querySelector("iframe")?.contentDocument?.body?.innerText.includes(text), text),
     );
-  // Firefox reports a file that is still loading through the service worker as an error, if the page is left.
-  await page.locator(".leaflet-container").waitFor();
   await page.evaluate((token) => sessionStorage.setItem("cairn-admin-token", token), token);
   await driver.goto(`${node.url}/admin#/edit/${HUNT.hunt}/times`);
   await page.getByRole("button", { name: "Preview" }).tap();
@@ -215,11 +230,45 @@ async function previewInEditor({ driver, page }, node, token) {
     const select = /** @type {HTMLSelectElement} */ (document.querySelector("#preview-place"));
     select.value = "bridge";
     select.dispatchEvent(new Event("change"));
-    /** @type {any} */ (frames[0].document.querySelector(".deck .main")).click();
+    const rows = [...frames[0].document.querySelectorAll(".rows button")];
+    /** @type {any} */ (rows.find((row) => row.textContent?.includes("Three arches"))).click();
   });
+  await shows("Find this place");
+  await page.evaluate(() => /** @type {any} */ (frames[0].document.querySelector(".dock .main")).click());
   await shows("Found: Bridge");
   const keys = await page.evaluate(() => Object.keys(localStorage));
   assert.ok(!keys.some((/** @type {string} */ key) => key.includes("srcdoc")), `the frame has stored ${keys}`);
+}
+
+/**
+ * @param {Phone} phone
+ * @param {Cluster} cluster
+ */
+function planSteps({ driver, page }, cluster) {
+  const picture = pictureOf("plan");
+  const map = {
+    picture: picture.sha,
+    bounds: [
+      { x: 0, y: 0 },
+      { x: 1000, y: 1000 },
+    ],
+  };
+  const well = { id: "well", at: { x: 500, y: 500 }, radius: 50, hint: "In the middle of the island", points: 3 };
+  return {
+    async "set the marker on a plan"() {
+      await cluster.play(huntOf("island", { map, treasures: [well] }));
+      await upload(cluster, "island", picture);
+      await driver.goto(`${cluster.nodes[0].url}/play/island`);
+      await join(page);
+      await page.locator(".leaflet-image-layer").waitFor();
+      await page.locator(".map-canvas").tap();
+      await page.locator(".map-me").waitFor();
+    },
+    async "search at the marker"() {
+      await tapDock(page, "Search here");
+      await scoreIs(page, "3");
+    },
+  };
 }
 
 /**
@@ -231,7 +280,7 @@ async function previewInEditor({ driver, page }, node, token) {
 async function sendPhoto({ driver, page }, cluster) {
   await cluster.play(huntOf("safari", { plane: "geo", treasures: [{ id: "face", photo: true, points: 7 }] }));
   await driver.goto(`${cluster.nodes[0].url}/play/safari`);
-  await join(page, "Anna", "TENT");
+  await join(page);
   const { buffer } = await gpsPhoto(page, { width: 2000, height: 1500, orientation: 6 });
   await page.getByLabel("Take a photo").waitFor();
   await page.evaluate((base64) => {
@@ -240,8 +289,10 @@ async function sendPhoto({ driver, page }, cluster) {
     const input = /** @type {HTMLInputElement} */ (document.querySelector("input[capture]"));
     Object.assign(input, { files: transfer.files }).dispatchEvent(new Event("change"));
   }, buffer.toString("base64"));
-  await page.getByRole("button", { name: "Send photo" }).tap();
   await scoreIs(page, "7");
+  await waitUntil("the phone's copy of the photo", () =>
+    page.evaluate(() => /** @type {HTMLImageElement | null} */ (document.querySelector(".print img"))?.naturalWidth),
+  );
   const [{ body, photo }] = await storedPhotos(cluster, "safari");
   const { width, height, red } = await page.evaluate(inspectJpeg, photo.toString("base64"));
   assert.deepEqual([hasMetadata(body), red, (width / height).toFixed(2)], [false, ["topRight"], "0.75"]);
@@ -298,8 +349,11 @@ async function main(name) {
       "preview the hunt in the editor": () => previewInEditor(phone, cluster.nodes[0], cluster.token),
     };
     const rally = await rallySteps(phone.page, cluster, proxy);
+    const plan = planSteps(phone, cluster);
     const photo = { "send a photo": () => sendPhoto(phone, cluster) };
-    const parts = Object.entries({ walk, photo, rally }).filter(([part]) => part === (process.env.CAIRN_ONLY ?? part));
+    const parts = Object.entries({ walk, plan, photo, rally }).filter(
+      ([part]) => part === (process.env.CAIRN_ONLY ?? part),
+    );
     await runSteps(phone, Object.assign({}, ...parts.map(([, steps]) => steps)));
     return 0;
   } catch (error) {

@@ -24,7 +24,7 @@ const ROLES = { button: "button", heading: "h1, h2, h3", status: "[role=status]"
  */
 function find({ selector, name, text, exact }) {
   const has = (/** @type {string} */ actual, /** @type {string | undefined} */ wanted) =>
-    wanted === undefined || (exact ? actual.trim() === wanted : actual.includes(wanted));
+    wanted === undefined || (exact ? actual.trim() === wanted : actual.replace(/\s+/g, " ").includes(wanted));
   const matches = (/** @type {any} */ element) =>
     element.getClientRects().length > 0 &&
     has(element.getAttribute("aria-label") ?? (element.labels?.[0] ?? element).innerText, name) &&
@@ -43,7 +43,9 @@ async function reach(element) {
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   if (element.getBoundingClientRect().top !== top) return null;
   const [x, y] = [Math.round(left + width / 2), Math.round(top + height / 2)];
-  return element.matches(":enabled") && element.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
+  return !element.matches(":disabled, [aria-disabled=true]") && element.contains(document.elementFromPoint(x, y))
+    ? { x, y }
+    : null;
 }
 
 /**

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
+import { openOverview, sendCode, tap, tapDock, typeCode } from "./steps.js";
 import { runCairnctl } from "../harness/cairnctl.js";
 import { waitUntil } from "../harness/nodes.js";
 import { inLobby } from "../harness/play_steps.js";
-import { huntOf, poll, said, scoreIs, sendCode } from "../harness/steps.js";
+import { huntOf, poll, said, scoreIs } from "../harness/steps.js";
 
 /** @typedef {import("./page.js").Page} Page */
 
@@ -23,18 +24,14 @@ const QUESTIONS = [
 const CUP = { id: "cup", code: CODES.cup, supply: 1, voucher: true, points: 16 };
 
 /**
- * @param {Pick<Page, "getByRole">} scope
- * @param {string} name
- */
-const tap = (scope, name) => scope.getByRole("button", { name }).tap();
-
-/**
- * @param {ReturnType<Page["locator"]>} card
+ * @param {Page} page
+ * @param {string} question the one in view
  * @param {string} text
  */
-async function answer(card, text) {
-  await card.locator("input[name=answer]").fill(text);
-  await tap(card, "Check");
+async function answer(page, question, text) {
+  await page.locator(".question").getByText(question).waitFor();
+  await page.locator("input[name=answer]").fill(text);
+  await tapDock(page, "Check answer");
 }
 
 /**
@@ -77,9 +74,8 @@ export async function rallySteps(page, cluster, proxy) {
   const { driver } = page;
   const [node, , doomed] = cluster.nodes;
   const link = `${node.url}/play/rally`;
-  const [oak, gym, pond] = ["oak", "gym", "pond"].map((id) => page.locator(`.treasure:has(#answer-${id})`));
-  const sky = page.locator(".treasure:has([type=radio])");
-  const [verdict, unscanned, saved] = [".verdict", ".scan", ".is-saved"].map((selector) => page.locator(selector));
+  const [oak, sky, gym, pond] = QUESTIONS.map(({ question }) => question);
+  const [task, verdict, saved] = [".task", ".verdict", ".rows .is-saved"].map((selector) => page.locator(selector));
   const rally = { title: "School rally", plane: "geo", look: { teams: true }, treasures: [...QUESTIONS, CUP] };
 
   await cluster.play(huntOf("rally", { ...rally, lobby: true }));
@@ -98,48 +94,59 @@ export async function rallySteps(page, cluster, proxy) {
     },
     async "load all stations at the start"() {
       await publish();
+      await pollUntil(page, oak);
+      await openOverview(page);
       await pollUntil(page, "Ready to play offline");
     },
     async "answer wrong"() {
-      await answer(oak, "beech");
-      await oak.getByText("Not quite. 2 tries left").waitFor();
+      await tapDock(page, "Continue");
+      await answer(page, oak, "beech");
+      await task.getByText("Not quite. 2 tries left").waitFor();
       assert.equal(await styleOf(page, "input.struck", "text-decoration-line"), "line-through");
     },
     async "answer right"() {
-      await answer(oak, "Oak");
+      await answer(page, oak, "Oak");
       await verdict.getByText(AFTER).waitFor();
       await scoreIs(page, "1");
-      const width = await styleOf(page, ".standing .cairn", "width");
+      const width = await styleOf(page, ".trail .cairn", "width");
       assert.ok(parseFloat(width) < 100, `the cairn is ${width} wide`);
     },
+    async "choose an answer"() {
+      await tapDock(page, "Next station");
+      await task.getByText(sky).waitFor();
+      await task.getByLabel("Venus").tap();
+      await task.locator(".is-chosen").getByText("Venus").waitFor();
+    },
     async "use the last try"() {
-      await tap(verdict, "Next");
-      await sky.getByLabel("Venus").tap();
-      await tap(sky, "Check");
+      await tapDock(page, "Check answer");
       await verdict.getByText("No tries are left.").waitFor();
-      const earlier = await page.evaluate(() => document.querySelector(".score strong")?.getAttribute("data-before"));
-      assert.equal(earlier, null, "a wrong answer does not bring the earlier score back");
+      await scoreIs(page, "1");
     },
     async "win a voucher while a node is dead"() {
-      await tap(verdict, "Next");
+      await tapDock(page, "Next station");
       await cluster.kill(doomed);
       await sendCode(page, CODES.cup);
       await pollUntil(page, "Show at the desk");
+      await verdict.locator(".qr").waitFor();
+    },
+    async "collect the prize"() {
       await node.ask("PUT", `${BASE}/players/${player}/adjustments/handed-cup`, { points: 0 });
       await pollUntil(page, "Collected");
     },
     async "scan and answer without a network"() {
       await proxy.stop();
-      await unscanned.getByText("Scan the station's card").waitFor();
+      await tapDock(page, "Next station");
+      await task.getByText("Scan the station's card").waitFor();
       await driver.openTab();
       await driver.goto(`${link}#q=${CODES.gym}`);
-      await answer(gym, "6");
-      await saved.getByText("How many hoops").waitFor();
-      await unscanned.getByLabel("Or type its code").fill(CODES.pond.toLowerCase());
-      await tap(unscanned, "Open");
+      await answer(page, gym, "6");
+      await tapDock(page, "Type a code");
+      await typeCode(page, CODES.pond.toLowerCase());
       await said(page, "Scanned: Pond.");
-      await answer(pond, "frog");
-      await saved.getByText("Who croaks").waitFor();
+      await answer(page, pond, "frog");
+      await page.locator(".waiting").getByText("Everything is saved.").waitFor();
+      await openOverview(page);
+      for (const question of [gym, pond]) await saved.getByText(question).waitFor();
       await scoreIs(page, "17");
     },
     async "deliver the answers after the end"() {
@@ -152,18 +159,18 @@ export async function rallySteps(page, cluster, proxy) {
     async "show the result"() {
       const { instance } = await node.ask("GET", `${BASE}/info`);
       await publish({ closes_at, solutions: instance });
-      await pollUntil(page, "Show our result");
+      await pollUntil(page, "The result is ready.");
       await tap(page, "Show our result");
       await page.locator(".medal.gold").waitFor();
       await page.locator(".award").getByText("Rank 1 of 1").waitFor();
-      assert.equal(await page.evaluate(() => document.querySelector(".finale")?.scrollTop), 0);
+      assert.equal(await page.evaluate(() => document.querySelector(".finish")?.scrollTop), 0);
       await scoreIs(page, "29");
     },
     async "read the solutions"() {
       await tap(page, "Solutions");
       await page.locator(".solution").getByText("Mars").waitFor();
       const outcomes = await page.evaluate(() =>
-        [...document.querySelectorAll(".solution .outcome")].map((one) => one.textContent),
+        [...document.querySelectorAll(".solution .mark-line")].map((one) => one.textContent),
       );
       assert.deepEqual(outcomes, ["Solved", "Missed", "Solved", "Solved"]);
     },
@@ -174,7 +181,7 @@ export async function rallySteps(page, cluster, proxy) {
       await pollUntil(page, "Scan your card");
       await node.ask("POST", `${BASE}/join`, { token: card.token, name: "Owls" });
       await driver.goto(`${link}#t=${card.token}&e=${card.code}`);
-      await oak.getByText("3 tries left").waitFor();
+      await task.getByText("3 tries left").waitFor();
       await scoreIs(page, "0");
     },
   };
