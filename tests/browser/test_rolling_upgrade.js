@@ -3,9 +3,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 
+import { switchLanguage } from "./harness/earlier_steps.js";
 import { waitUntil } from "./harness/nodes.js";
+import { show, stationOf } from "./harness/play_steps.js";
 import { withProxy } from "./harness/proxies.js";
-import { replaceWorker } from "./harness/service_worker.js";
+import { isControlled, replaceWorker } from "./harness/service_worker.js";
 import { eventually, huntOf, join, open, poll, scoreIs, sendCode, waiting } from "./harness/steps.js";
 
 const CODES = { gate: "K7QXM2PLRA", frog: "W3HJD9TNCF" };
@@ -40,7 +42,7 @@ async function joinAt(stage, base, name) {
 
 async function cachedPhone(stage, base, name) {
   const page = await joinAt(stage, base, name);
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await isControlled(page);
   return page;
 }
 
@@ -52,11 +54,7 @@ async function openAdmin(stage, base) {
   return page;
 }
 
-/** The language changes only once its texts have been loaded. */
-async function switchToFrench(page) {
-  await page.getByRole("button", { name: "Français" }).dispatchEvent("click");
-  await page.locator("html[lang=fr]").waitFor();
-}
+const switchToFrench = (page) => switchLanguage(page, "Français", "fr");
 
 export const upgradeTests = {
   async "cached pages and open tabs keep working while old and new nodes answer in turn, and afterwards"(stage) {
@@ -118,7 +116,7 @@ export const upgradeTests = {
       await waiting(offline, 1);
       await offline.reload();
       await waiting(offline, 1);
-      await offline.getByRole("application").waitFor();
+      await (await show(stationOf(offline, "Crane"))).getByRole("application").waitFor();
       proxy.down = false;
       await offline.context().setOffline(false);
       await poll(offline);

@@ -1,7 +1,8 @@
 /** Phones that have cached /play of release 0.2.0, while their cluster is upgraded to this build. */
 import assert from "node:assert/strict";
 
-import { replaceWorker } from "./harness/service_worker.js";
+import { isCurrentPage } from "./harness/earlier_steps.js";
+import { isControlled, replaceWorker } from "./harness/service_worker.js";
 import { huntOf, join, said, scoreIs, sendCode, storedMe, visit, waiting } from "./harness/steps.js";
 
 const OLD = {
@@ -24,7 +25,6 @@ const PATH = "/play/harbour";
 
 const claimOnOld = (page, treasure) => page.getByRole("button", { name: `I am there: ${treasure}` }).tap();
 const isOld = (page) => page.getByRole("heading", { name: OLD.open }).waitFor();
-const isNew = (page) => page.getByRole("heading", { name: "Stations to find" }).waitFor();
 
 /** A player who has joined, has the page in the cache, and has found the crane. */
 async function oldPhone(stage, name) {
@@ -33,7 +33,7 @@ async function oldPhone(stage, name) {
   await join(page, name, "TENT", OLD);
   await claimOnOld(page, "Crane");
   await said(page, "Found: Crane.");
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await isControlled(page);
   return { context, page };
 }
 
@@ -81,7 +81,7 @@ export const upgradeTests = {
       await sendCode(page, "WRONG", OLD);
       await waiting(page, 2);
       await page.reload();
-      await isNew(page);
+      await isCurrentPage(page);
       await waiting(page, 2);
     });
     await said(page, "1 of 2 was a find");

@@ -2,8 +2,9 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { answer, cardOf, choose, scan, showResult } from "./harness/play_steps.js";
-import { isCached, replaceWorker } from "./harness/service_worker.js";
+import { answer, cardOf, choose, isEarlierPage } from "./harness/earlier_steps.js";
+import { scan, showResult } from "./harness/play_steps.js";
+import { isCached, isControlled, replaceWorker } from "./harness/service_worker.js";
 import { eventually, huntOf, join, press, scoreIs, storedMe, visit, waiting } from "./harness/steps.js";
 
 const BASE = "/v1/hunts/rally";
@@ -29,7 +30,7 @@ async function cachedPhone(stage) {
   const context = await stage.profile({ reducedMotion: "reduce" });
   const page = await visit(stage, context, "/play/earlier");
   await join(page, "Anna", "TENT");
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+  await isControlled(page);
   await page.close();
   return context;
 }
@@ -54,7 +55,7 @@ export const upgradeTests = {
     await answer(oak, "Oak");
     await scoreIs(page, "1");
     await replaceWorker(page);
-    assert.ok(await isCached(page, "/pages/play-verdict.js"), "the cache lacks a module of the new page");
+    assert.ok(await isCached(page, "/pages/play-navigation.js"), "the cache lacks a module of the new page");
 
     await context.setOffline(true);
     await scan(page, "GYM4K7QX");
@@ -70,10 +71,11 @@ export const upgradeTests = {
     const { instance } = await node.ask("GET", `${BASE}/info`);
     await cluster.play(rally({ closes_at, solutions: instance }));
     await eventually(page, page.getByText("Final result: Rank 1 of 1"));
-    assert.equal(await page.locator(".finale").count(), 0, "this is still the old page");
+    await isEarlierPage(page);
 
     await page.reload();
-    await (await showResult(page)).getByText("4 of 4 solved").waitFor();
+    await (await showResult(page)).getByText("Rank 1 of 1").waitFor();
+    await page.locator(".figures").getByText("4/4 solved").waitFor();
     await press(page, "Solutions");
     await page.locator(".solution").getByText("frog").first().waitFor();
   },

@@ -104,8 +104,8 @@ class Node {
           ...(!this.withoutToken && { admin_token_file: join(folder, "token") }),
         },
         peer: { listen: peer },
-        // Earlier releases do not know the key.
-        ...(this.program === programOf("cairnd") && { photos: { store: join(folder, "photos") } }),
+        // Releases before 0.5.0 do not know the key.
+        ...((this.program === programOf("cairnd") || this.hasPhotos) && { photos: { store: join(folder, "photos") } }),
         cluster: {
           ...(join_at ? { join: [join_at] } : { found: true }),
           ranges: this.ranges,
@@ -178,6 +178,7 @@ export class Cluster {
   /**
    * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
    * trusts, and may have a path `prefix`. `program`: another cairnd than this build's. `level`: one below the newest.
+   * `hasPhotos`: that program gets a photo store too.
    */
   static async start({
     certificate,
@@ -186,6 +187,7 @@ export class Cluster {
     program = programOf("cairnd"),
     level,
     replaceAfterMs,
+    hasPhotos = false,
     names = ["n1", "n2", "n3"],
   } = {}) {
     const cluster = new Cluster();
@@ -197,7 +199,7 @@ export class Cluster {
     cluster.nodes = [];
     for (const name of names)
       cluster.nodes.push(new Node(cluster.folder, name, await reservePort(), cluster.certificate, prefix, ranges));
-    for (const node of cluster.nodes) Object.assign(node, { program, level, replaceAfterMs });
+    for (const node of cluster.nodes) Object.assign(node, { program, level, replaceAfterMs, hasPhotos });
     await cluster.startNodes();
     return cluster;
   }
