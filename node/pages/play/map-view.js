@@ -40,8 +40,9 @@ export function askForPlace() {
 function claimAtOnce(place, mark) {
   const action = mark?.kind === "place" ? mark.at : place;
   if (!("x" in action)) return;
+  const open = mark?.kind === "place" ? game.page?.open.find(({ id }) => id === mark.id) : undefined;
   if (waiting) waiting(action);
-  else claim({ action });
+  else if (!open?.by_code && !open?.by_answer && !open?.photo) claim({ action });
   waiting = undefined;
 }
 
