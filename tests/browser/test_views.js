@@ -210,6 +210,24 @@ export const tests = {
     assert.doesNotMatch(await page.content(), /private note/);
   },
 
+  async "a tab that the phone has discarded during play comes back with the result"(stage) {
+    const hunt = teamHunt("pocket", [question("one", "First")], {
+      closes_at: new Date(Date.now() + 600000).toISOString(),
+    });
+    await stage.cluster.play(hunt);
+    const { token } = await stage.cluster.nodes[0].ask("POST", "/v1/hunts/pocket/join", {
+      key: randomUUID(),
+      name: "Owls",
+    });
+    const page = await phoneOf(stage, { hunt: "pocket", token }, { serviceWorkers: "block" });
+    await stationOf(page, "First").waitFor();
+    // The page starts again ten minutes later, with its history and what it had stored.
+    await page.addInitScript(() => (Date.now = () => new Date().getTime() + 601000));
+    await page.route("**/v1/**", () => {});
+    await page.reload();
+    await page.getByRole("heading", { name: "Well played, Owls!" }).waitFor();
+  },
+
   async "hidden places share one screen and list their clues 50 at a time, and free order suggests the nearest"(stage) {
     const hidden = Array.from({ length: 120 }, (_, at) => ({
       id: `t${at}`,

@@ -1,6 +1,6 @@
 /**
- * The view that /play shows, and the phone's current station. Only a tap, a scan, the start or the end changes the view.
- * It is kept in the history's state, so Back and a reload work, and no address names a station.
+ * The view that /play shows, and the phone's current station. Only a tap, a scan, the start or the end changes the
+ * view. It is kept in the history's state, so Back and a reload work, and no address names a station.
  */
 import { modeOf, suggest } from "./itinerary.js";
 import { game, hunt, onNews, phase, say, view } from "./session.js";
@@ -12,15 +12,15 @@ import { findable, isComplete, unsaved } from "./treasures.js";
 
 /** @type {Route} whatever the player should see next */
 const HOME = { name: "home" };
-/** More than a hunt has messages at a time. */
-const SEEN_MAX = 200;
 
 /** @type {Route} */
 let route = history.state?.route ?? HOME;
 /** @type {Open | undefined} As it was last seen, since the player's page omits it during a pause and after a find. */
 let current = readLocal(hunt, "station");
-/** @type {string[]} */
-let seen = readLocal(hunt, "seen") ?? [];
+/** @type {"lobby" | "play" | "over" | undefined} in which `route` was chosen. A phone may discard the tab meanwhile. */
+let stage = history.state?.stage;
+/** @type {string[]} this page's own, in case storage is blocked */
+let seen = [];
 let moves = 0;
 
 /** How often the player has changed the view. A result that arrives after that must not change it again. */
@@ -43,7 +43,7 @@ function setCurrent(open) {
 function setRoute(next, replace = true) {
   route = next;
   try {
-    history[replace ? "replaceState" : "pushState"]({ route }, "");
+    history[replace ? "replaceState" : "pushState"]({ route, stage }, "");
   } catch {
     // Safari limits the rate of these calls.
   }
@@ -96,15 +96,13 @@ function chooseRoute() {
   return mode === "station" ? { name: "station", id: next.id } : { name: "overview", tab: "stations" };
 }
 
-/** @type {"lobby" | "play" | "over" | undefined} */
-let stage;
-
 /** @returns {Route} the view to draw now, for a player who has joined */
 export function presentRoute() {
   const now = phase() === "over" ? "over" : game.awaitsStart() ? "lobby" : "play";
-  if (now !== (stage ?? now)) setRoute(HOME);
-  if (now !== "play") setCurrent(undefined);
+  const before = stage ?? now;
   stage = now;
+  if (now !== before) setRoute(HOME);
+  if (now !== "play") setCurrent(undefined);
   if (now === "lobby") return route.name === "overview" ? { name: "overview", tab: "more" } : { name: "lobby" };
   const isSpent = isAt("search", "prizes") && (isComplete() || now === "over");
   // The organiser may add a station, or take a find back.
@@ -119,12 +117,15 @@ export function presentRoute() {
   return route;
 }
 
+/** @returns {string[]} The camera opens each card in a new tab, so storage is read every time. */
+const allSeen = () => [...seen, ...(readLocal(hunt, "seen") ?? [])];
+
 /** @param {string} key of a message that the phone shows only once */
-export const isSeen = (key) => seen.includes(key);
+export const isSeen = (key) => allSeen().includes(key);
 
 /** @param {string[]} keys */
 export function markSeen(...keys) {
-  if (!keys.every(isSeen)) writeLocal(hunt, "seen", (seen = [...new Set([...seen, ...keys])].slice(-SEEN_MAX)));
+  if (!keys.every(isSeen)) writeLocal(hunt, "seen", (seen = [...new Set([...allSeen(), ...keys])]));
 }
 
 addEventListener("popstate", ({ state }) => {
