@@ -131,6 +131,9 @@ export const tests = {
     await waitUntil("the end of the pause", () =>
       poll(page).then(() => page.getByText("The hunt is paused.").isHidden()),
     );
+    // The signal fails once while the result's style sheet loads. A later poll must repair that.
+    let failures = 0;
+    await page.route("**/play-finale.css", (route) => route.abort().then(() => failures++), { times: 1 });
     await page.reload();
     await three.getByRole("textbox").waitFor();
     await page.goBack();
@@ -162,8 +165,8 @@ export const tests = {
     await afterPoll(page);
     assert.equal(await page.locator("main").evaluate((main) => main.isTheVerdict), true, "the question came back");
     await next(two);
-    await page.getByRole("heading", { name: "Well played, Owls!" }).waitFor();
-    assert.equal(await one.count(), 0);
+    await eventually(page, page.getByRole("heading", { name: "Well played, Owls!" }));
+    assert.deepEqual([await one.count(), failures], [0, 1]);
   },
 
   async "a team sees the organiser's decisions, and a voided answer loses its verdict"(stage) {

@@ -53,7 +53,7 @@ function screenOfFinish() {
   const body = html`<${View} kind="task">
     <h2 tabindex="-1">${headlineOfFinish()}</h2>
     <${Placeholder} icon="flag"><${Schedule} /><//>
-    ${parts.result.state === "failed" && html`<${Reload} label=${words.reloadForResult} />`}
+    ${parts.result.hasFailed && html`<${Reload} label=${words.reloadForResult} />`}
   <//>`;
   return { key: "finishing", header: html`<${Header} />`, body };
 }

@@ -7,11 +7,11 @@ import { draw, game } from "./session.js";
 const urlOf = (file) => new URL(file, import.meta.url).href;
 
 /** @param {string} file */
-export function loadStyle(file) {
-  return new Promise((onload, onerror) => {
-    document.head.append(
-      Object.assign(document.createElement("link"), { rel: "stylesheet", href: urlOf(file), onload, onerror }),
-    );
+export async function loadStyle(file) {
+  const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href: urlOf(file) });
+  await new Promise((onload, onerror) => document.head.append(Object.assign(link, { onload, onerror }))).catch(() => {
+    link.remove();
+    throw new Error(`cannot load ${file}`);
   });
 }
 
@@ -26,28 +26,29 @@ class Part {
     this.load = load;
     /** @type {T | undefined} */
     this.module = undefined;
-    /** @type {"idle" | "loading" | "failed"} A browser never repeats a failed import, so "failed" is final. */
-    this.state = "idle";
-    /** @type {unknown} the player's page when it could not be reached; it is tried again after the next poll */
-    this.unreachedAt = null;
+    this.isLoading = false;
+    /** It was reached but did not load. A browser never repeats a failed import, so it may need a reload. */
+    this.hasFailed = false;
+    /** @type {unknown} the player's page at the last attempt that did not succeed; the next poll brings another */
+    this.missedAt = null;
   }
 
   /** The module, once it has loaded. The page is redrawn then. */
   get() {
-    if (this.state === "idle" && this.unreachedAt !== game.page) this.fetch();
+    if (this.module === undefined && !this.isLoading && this.missedAt !== game.page) this.fetch();
     return this.module;
   }
 
-  /** Whether waiting for it is of no use. */
+  /** Whether an attempt to load it has not succeeded. */
   isMissing() {
-    return this.state === "failed" || (this.state === "idle" && this.unreachedAt !== null);
+    return this.module === undefined && this.missedAt !== null;
   }
 
   async fetch() {
-    this.state = "loading";
+    this.isLoading = true;
     const response = await fetch(urlOf(this.file)).catch(() => undefined);
-    if (response?.ok) this.module = await this.load().catch(() => void (this.state = "failed"));
-    else Object.assign(this, { state: "idle", unreachedAt: game.page });
+    if (response?.ok) this.module = await this.load().catch(() => void (this.hasFailed = true));
+    Object.assign(this, { isLoading: false, missedAt: game.page });
     draw();
   }
 }

@@ -54,7 +54,7 @@ function judge(id, own) {
   if (state === "lost") return { kind: "skipped", headline: words.tooSlow, note: words.saidLost(title) };
   if (state === "won") return { kind: "right", headline: words.wonIt };
   if (state === undefined) {
-    const isSoldOut = game.page?.open.some((one) => one.id === id);
+    const isSoldOut = game.page?.open.some((one) => one.id === id && one.supply_left === 0);
     return { kind: "skipped", headline: isSoldOut ? words.said.sold_out : words.said.closed };
   }
   if (how === "skipped") return { kind: "skipped", headline: words.skipped };
