@@ -481,7 +481,8 @@ export const longTests = {
     await reload.waitFor();
     await press(page, "Search here");
     await said(page, "Found: Crane.");
-    await context.unroute("**/leaflet.js");
+    // Some browsers would repeat the import after a poll, so the file stays unreachable until the reload.
+    await page.route("**/play/mapless", (route) => context.unroute("**/leaflet.js").then(() => route.continue()));
     await openTab(page, "Map");
     await reload.tap();
     await markOf(page, "Pier").locator(".map-pin").waitFor();

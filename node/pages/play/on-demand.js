@@ -27,7 +27,7 @@ class Part {
     /** @type {T | undefined} */
     this.module = undefined;
     this.isLoading = false;
-    /** It was reached but did not load. A browser never repeats a failed import, so it may need a reload. */
+    /** It was reached but did not load. Most browsers never repeat a failed import, so it may need a reload. */
     this.hasFailed = false;
     /** @type {unknown} the player's page at the last attempt that did not succeed; the next poll brings another */
     this.missedAt = null;
