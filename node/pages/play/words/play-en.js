@@ -207,7 +207,7 @@ export default {
   askSkip: "You get no points for a skipped station, and cannot come back to it.",
   doSkip: "Skip station",
   skipKept: "This station is skipped as soon as the request gets through.",
-  saidTip: (/** @type {string} */ what) => `${what}: the tip is on its card.`,
+  saidTip: (/** @type {string} */ what) => `${what}: your tip is at the station.`,
   saidSkipped: (/** @type {string} */ what) => `Skipped: ${what}.`,
   saidFailed: (/** @type {string} */ what) => `${what}: that was wrong, and no tries are left.`,
   saidGranted: (/** @type {string} */ what) => `The organiser has counted ${what} as found.`,
