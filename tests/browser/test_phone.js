@@ -105,16 +105,16 @@ export const tests = {
     await page.locator(".team").getByText("foxes", { exact: true }).waitFor();
     assert.notEqual((await storedMe(page, "twins")).player, first.player);
 
-    // A check that fails does not hold the next team up.
+    // A check without a response, as while a range is down, holds the next team up once, and not for each node.
     await page.close();
     const other = await stage.profile({ reducedMotion: "reduce", serviceWorkers: "block" });
     let checks = 0;
-    await other.route("**/name-check", (route) => route.abort().then(() => checks++));
+    await other.route("**/name-check", () => checks++);
     const third = await visit(stage, other, "/play/twins#j=TENT");
     await third.getByLabel("Team name").fill("Foxes");
     await press(third, "Start");
     await third.locator(".team").getByText("Foxes", { exact: true }).waitFor();
-    assert.ok(checks > 0, "the name was not checked");
+    assert.equal(checks, 1, `the name was checked ${checks} times`);
   },
 
   async "a team waits in the lobby, counts down, and starts with its first question on the screen"(stage) {

@@ -52,8 +52,11 @@ function Gate({ action, children }) {
  * @param {string} code
  */
 async function isNameTaken(name, code) {
+  // The limit is for all nodes together, since a range that is down would hold up each of them in turn.
+  const limit = new AbortController();
+  setTimeout(() => limit.abort(), NAME_CHECK_MS);
   try {
-    const asking = { method: "POST", json: { name, code }, patienceMs: NAME_CHECK_MS };
+    const asking = { method: "POST", json: { name, code }, signal: limit.signal };
     return (await ask(`/v1/hunts/${hunt}/name-check`, asking)).taken === true;
   } catch (error) {
     if (error instanceof Problem && error.code === "wrong_code") throw error;
