@@ -6,6 +6,7 @@ import { writeFileSync } from "node:fs";
 import { waitUntil } from "./harness/nodes.js";
 import { answer, choose as pick, stationOf } from "./harness/play_steps.js";
 import {
+  eventually,
   inviteOrganiser,
   join,
   press,
@@ -181,6 +182,8 @@ Pont;52;13;;`;
     await context.addInitScript(() => location.protocol === "https:" && localStorage.setItem("cairn-language", "en"));
     const phone = await visit(stage, context, `/play/${hunt}`);
     await join(phone, "Ada", stored.join.code);
+    // The player's range may take the new version a little later than the node that has reported it.
+    await eventually(phone, phone.locator(".task .verb, .treasure").first());
     await sendCode(phone, "k7qxm2plra");
     await scoreIs(phone, "10");
   },
