@@ -4,11 +4,12 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
-import { answer, choose as pick, stationOf } from "./harness/play_steps.js";
+import { answer, choose as pick, rowOf, stationOf } from "./harness/play_steps.js";
 import {
   eventually,
   inviteOrganiser,
   join,
+  openTab,
   press,
   said,
   scoreIs,
@@ -182,8 +183,9 @@ Pont;52;13;;`;
     await context.addInitScript(() => location.protocol === "https:" && localStorage.setItem("cairn-language", "en"));
     const phone = await visit(stage, context, `/play/${hunt}`);
     await join(phone, "Ada", stored.join.code);
-    // The player's range may take the new version a little later than the node that has reported it.
-    await eventually(phone, phone.locator(".task .verb, .treasure").first());
+    // Joining opens before the new version replaces the placeholder's station.
+    await openTab(phone);
+    await eventually(phone, rowOf(phone, "Cave"));
     await sendCode(phone, "k7qxm2plra");
     await scoreIs(phone, "10");
   },
