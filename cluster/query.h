@@ -105,6 +105,8 @@ struct open_treasure {
     uint32_t points;            /* its current value to the player */
     uint32_t tips, tries_left;  /* as in struct engine_offer */
     bool rejected;              /* likewise */
+    uint32_t drop_points;       /* likewise */
+    int64_t drop_ms;            /* likewise */
     uint32_t supply_left;       /* if limited; SUPPLY_HIDDEN: frozen, and not known */
     uint32_t reactions_missing; /* 0: unlocked */
 };
@@ -126,7 +128,9 @@ struct player_answer {
     /* The rank on the newest complete board (rank_epoch 0: none). `ranked`: the player is on it. */
     bool ranked;
     uint64_t rank, rank_epoch;
-    bool settled; /* the range has settled an epoch */
+    struct name division;   /* the current one; "": none */
+    uint32_t division_rank; /* on that board; 0: none */
+    bool settled;           /* the range has settled an epoch */
     uint64_t settled_through;
 };
 
@@ -168,6 +172,8 @@ struct around_entry {
     struct board_entry entry;
     uint64_t rank;           /* 0: not on the board */
     struct player_name name; /* "": none. Below LEVEL_AROUND_NAMES, from the board's top list */
+    struct name division;    /* this and its rank are from that list only */
+    uint32_t division_rank;
 };
 
 /* The player and their neighbours in current score order. Ranks are as of an epoch, so they need
@@ -198,8 +204,11 @@ struct list_line {
     bool counted;              /* the order is not PLAYERS_PLAIN, and these three are set: */
     uint64_t joined;           /* the stamp of the first action */
     uint32_t misses, wrong_codes;
-    uint32_t seen_s;     /* from LEVEL_SEEN: as in engine_note_seen(); 0: never */
-    uint16_t generation; /* from LEVEL_TEAM_CODES: of the player's token; 0: none */
+    uint32_t seen_s;           /* from LEVEL_SEEN: as in engine_note_seen(); 0: never */
+    uint16_t generation;       /* from LEVEL_TEAM_CODES: of the player's token; 0: none */
+    struct name division;      /* the current one; "": none */
+    uint32_t division_rank;    /* on the board; 0: none */
+    struct engine_timer timer; /* the current one */
     /* FINDERS. From LEVEL_AS_OF they also have `as_of`, and the current `banned` and `erased`. */
     uint64_t as_of;
     uint32_t seq;

@@ -7,6 +7,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "cluster/base/range_set.h"
 #include "cluster/hunt/engine.h"
@@ -42,6 +43,17 @@ static inline bool ask_is_list(enum ask_kind kind)
 
 /* The limit on treasures over all rows of a response. It exceeds what one player can have. */
 #define LIST_TREASURES_MAX 16384
+
+/* The limit on list_line_extra_bytes() over all rows of a response. Only long names reach it. */
+#define LIST_EXTRA_BYTES_MAX (ASK_LIMIT_MAX * PLAYER_NAME_BYTES_MAX)
+
+/* Returns the encoded size of a row's name, division and timer. */
+static inline size_t list_line_extra_bytes(const struct list_line *line)
+{
+    const size_t division = strlen(line->division.text);
+    return strlen(line->name.text) + (division > 0 ? 1 + division : 0) +
+           (line->timer.known ? TIMER_RESULT_BYTES + 4 + 1 : 0);
+}
 
 /* A request to the presumed leader of `ranges`. */
 struct query_message {

@@ -15,9 +15,10 @@
 #define TYPE_BANNED 128
 /* The next two bits are `how`, which is 0 below LEVEL_QUESTIONS. */
 #define HOW_SHIFT 5
-/* The bit below them says that the reason is shown, which none is below LEVEL_SHOW_REASON. */
-#define TYPE_SHOWN 16
-_Static_assert(HUNT_EVENT_TYPES <= TYPE_SHOWN && HOW_COUNT == 4, "they share a byte");
+/* From level 14, the bit below them says that a correction's reason is shown, or that a find ends
+ * with u32 elapsed seconds. */
+#define TYPE_MARKED 16
+_Static_assert(HUNT_EVENT_TYPES <= TYPE_MARKED && HOW_COUNT == 4, "they share a byte");
 
 _Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
@@ -84,8 +85,9 @@ static bool names_claim(enum hunt_event_type type)
 
 static void write_event(const struct hunt_event *event, struct writer *writer)
 {
-    const bool shown = event->type >= HUNT_EVENT_VOIDED && event->texts->reason.shown;
-    put_u8(writer, (uint8_t)(event->type | (shown ? TYPE_SHOWN : 0) | event->how << HOW_SHIFT |
+    const bool marked =
+        event->type >= HUNT_EVENT_VOIDED ? event->texts->reason.shown : event->elapsed_s != 0;
+    put_u8(writer, (uint8_t)(event->type | (marked ? TYPE_MARKED : 0) | event->how << HOW_SHIFT |
                              (event->banned ? TYPE_BANNED : 0)));
     put_u32(writer, event->range);
     put_u64(writer, event->hlc);
@@ -100,6 +102,8 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
     }
     if (event->type == HUNT_EVENT_FOUND || event->type == HUNT_EVENT_PENDING)
         put_u32(writer, event->version);
+    if (event->elapsed_s != 0)
+        put_u32(writer, event->elapsed_s);
     if (event->type == HUNT_EVENT_WON) {
         put_u32(writer, event->place);
         put_u32(writer, event->uncertainty_us);
@@ -127,8 +131,8 @@ static bool read_texts(struct hunt_event *event, bool shown, struct arena *arena
 static bool read_event(struct hunt_event *event, struct arena *arena, struct reader *reader)
 {
     const uint8_t first = take_u8(reader);
-    const uint8_t type = first % TYPE_SHOWN;
-    const bool shown = (first & TYPE_SHOWN) != 0;
+    const uint8_t type = first % TYPE_MARKED;
+    const bool marked = (first & TYPE_MARKED) != 0;
     *event = (struct hunt_event){.type = (enum hunt_event_type)type,
                                  .how = (enum how)(first >> HOW_SHIFT & 3),
                                  .banned = (first & TYPE_BANNED) != 0};
@@ -139,7 +143,8 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
     peer_player_read(&event->player, reader);
     if (!peer_name_read(&event->name, reader) || type == 0 || type >= HUNT_EVENT_TYPES ||
         (event->how != HOW_CLAIMED && type != HUNT_EVENT_FOUND) ||
-        (shown && type != HUNT_EVENT_VOIDED && type != HUNT_EVENT_ADJUSTED))
+        (marked && type != HUNT_EVENT_VOIDED && type != HUNT_EVENT_ADJUSTED &&
+         type != HUNT_EVENT_FOUND))
         return false;
     event->points = take_i32(reader);
     if (is_of_claim(event->type)) {
@@ -148,6 +153,10 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
     }
     if (type == HUNT_EVENT_FOUND || type == HUNT_EVENT_PENDING)
         event->version = take_u32(reader);
+    if (type == HUNT_EVENT_FOUND && marked) {
+        event->elapsed_s = take_u32(reader);
+        reader->failed |= event->elapsed_s == 0;
+    }
     if (type == HUNT_EVENT_WON) {
         event->place = take_u32(reader);
         event->uncertainty_us = take_u32(reader);
@@ -155,7 +164,7 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
     if (names_claim(event->type))
         event->claim_hlc = take_u64(reader);
     return event->treasure < TREASURE_NUMBERS_MAX &&
-           (type < HUNT_EVENT_VOIDED || read_texts(event, shown, arena, reader));
+           (type < HUNT_EVENT_VOIDED || read_texts(event, marked, arena, reader));
 }
 
 static bool is_earlier(const struct hunt_event *a, const struct hunt_event *b)

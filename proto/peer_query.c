@@ -28,7 +28,8 @@
  *      PLAYERS: i64 score, u8 flags (1 banned, 2 if the query has an order; from level 12: 4 own
  *               name, 8 erased), u16 found, u16 won, u16 for each of those; with flag 2:
  *               u64 joined, u32 misses, u32 wrong codes. From level 13, flag 16 adds u32 seen,
- *               and flag 32 u16 generation, both above 0
+ *               and flag 32 u16 generation, both above 0. From level 14, flag 64 adds u8 length and
+ *               the division, and flag 128 the timer (timer_result_encode), u32 lag, u8 cut off
  *      FINDERS: u32 seq, u32 points, u8 outcome, u8 voided plus twice `how`, u64 log index. From
  *        LEVEL_AS_OF the byte also has 32: banned, 64: erased, and 128: u64 as_of follows
  *      WRONG_ANSWERS: u16 treasure, the text (answer_text_encode)
@@ -66,7 +67,7 @@ _Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
 _Static_assert(HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a neighbours reply must fit into one frame");
-_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES + PLAYER_NAME_BYTES_MAX) +
+_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
                        2 * LIST_TREASURES_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a list reply must fit into one frame");
@@ -85,7 +86,7 @@ static uint32_t treasures_of(const struct list_line *line)
 
 static size_t line_bytes(enum ask_kind kind, const struct list_line *line)
 {
-    const size_t name = strlen(line->name.text);
+    const size_t name = list_line_extra_bytes(line);
     if (kind == ASK_PHOTOS)
         return PHOTO_LINE_BYTES + name;
     return kind == ASK_WRONG_ANSWERS ? LINE_BYTES_MIN + name + line->answer.length
@@ -433,10 +434,11 @@ static bool read_self(struct query_reply_message *reply, struct reader *reader)
 
 static void write_player_line(const struct list_line *line, struct writer *writer)
 {
+    const bool divided = line->division.text[0] != '\0';
     put_i64(writer, line->score);
-    put_u8(writer,
-           (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2 | line->erased << 3 |
-                     (line->seen_s != 0) << 4 | (line->generation != 0) << 5));
+    put_u8(writer, (uint8_t)(line->banned | line->counted << 1 | line->own_name << 2 |
+                             line->erased << 3 | (line->seen_s != 0) << 4 |
+                             (line->generation != 0) << 5 | divided << 6 | line->timer.known << 7));
     put_u16(writer, line->found);
     put_u16(writer, line->won);
     for (uint32_t i = 0; i < treasures_of(line); i++)
@@ -450,6 +452,22 @@ static void write_player_line(const struct list_line *line, struct writer *write
         put_u32(writer, line->seen_s);
     if (line->generation != 0)
         put_u16(writer, line->generation);
+    if (divided)
+        put_string(writer, line->division.text);
+    if (line->timer.known) {
+        timer_result_encode(&line->timer.times, writer);
+        put_u32(writer, line->timer.lag_ms);
+        put_u8(writer, line->timer.cut_off);
+    }
+}
+
+static bool read_timer(struct engine_timer *timer, struct reader *reader)
+{
+    timer->known = timer_result_decode(&timer->times, reader);
+    timer->lag_ms = take_u32(reader);
+    const uint8_t cut_off = take_u8(reader);
+    timer->cut_off = cut_off == 1;
+    return timer->known && cut_off <= 1;
 }
 
 /* Appends to `treasures` and advances *used. */
@@ -465,7 +483,7 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
     line->found = take_u16(reader);
     line->won = take_u16(reader);
     line->treasures = treasures + *used;
-    if (flags > 63 || treasures_of(line) > TREASURE_NUMBERS_MAX ||
+    if (treasures_of(line) > TREASURE_NUMBERS_MAX ||
         treasures_of(line) > LIST_TREASURES_MAX - *used)
         return false;
     for (uint32_t i = 0; i < treasures_of(line); i++) {
@@ -482,7 +500,9 @@ static bool read_player_line(struct list_line *line, uint16_t *treasures, uint32
     const bool seen = (flags & 16) != 0, has_token = (flags & 32) != 0;
     line->seen_s = seen ? take_u32(reader) : 0;
     line->generation = has_token ? take_u16(reader) : 0;
-    return seen == (line->seen_s != 0) && has_token == (line->generation != 0);
+    return seen == (line->seen_s != 0) && has_token == (line->generation != 0) &&
+           ((flags & 64) == 0 || name_decode(&line->division, reader)) &&
+           ((flags & 128) == 0 || read_timer(&line->timer, reader));
 }
 
 static void write_finder_line(const struct list_line *line, struct writer *writer)

@@ -18,16 +18,22 @@
 #define FLAG_VOIDED   8
 #define WHY_SHIFT     4
 #define HOW_SHIFT     6
-_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_COUNT == 6 && HOW_COUNT == 4,
+_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_COUNT == 8 && HOW_COUNT == 4,
                "the other reasons fill two bits, and so does `how`");
 
 /* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`:
- * WHY_UPLOAD. */
+ * WHY_UPLOAD. From level 14, with `ended` and a `why` of 1 or 2: WHY_FINISHED or WHY_CUTOFF. */
 #define OUTCOME_BIT_SPECIAL 0x80
 
 static bool is_special(const struct result *result)
 {
     return result->stranger || result->why >= WHY_NOT_A_NUMBER;
+}
+
+/* Returns the two bits of `why`. */
+static unsigned why_bits(enum why why)
+{
+    return why >= WHY_FINISHED ? why - WHY_UPLOAD : why < WHY_NOT_A_NUMBER ? why : 0;
 }
 
 static void write_result(const struct result *result, struct writer *writer)
@@ -59,8 +65,7 @@ static void write_one(const struct forwarded_result *forwarded, struct writer *w
     put_u8(writer,
            (uint8_t)(FLAG_JUDGED | (result->final ? FLAG_FINAL : 0) |
                      (result->replayed ? FLAG_REPLAYED : 0) | (result->voided ? FLAG_VOIDED : 0) |
-                     (result->why < WHY_NOT_A_NUMBER ? (unsigned)result->why : 0) << WHY_SHIFT |
-                     (unsigned)result->how << HOW_SHIFT));
+                     why_bits(result->why) << WHY_SHIFT | (unsigned)result->how << HOW_SHIFT));
     write_result(result, writer);
 }
 
@@ -85,7 +90,11 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
     memcpy(result->player.bytes, player, sizeof result->player.bytes);
     result->seq = take_u32(reader);
     const uint8_t coded = take_u8(reader);
-    result->stranger = coded == (OUTCOME_ENDED | OUTCOME_BIT_SPECIAL);
+    if (coded == (OUTCOME_ENDED | OUTCOME_BIT_SPECIAL)) {
+        result->stranger = result->why == WHY_NONE;
+        if (!result->stranger && WHY_UPLOAD + result->why < WHY_COUNT)
+            result->why = (enum why)(WHY_UPLOAD + result->why);
+    }
     if (coded == (OUTCOME_NOTHING | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE)
         result->why = WHY_NOT_A_NUMBER;
     if (coded == (OUTCOME_EXPIRED | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE)

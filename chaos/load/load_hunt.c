@@ -182,7 +182,9 @@ int32_t load_hunt_find(const struct load_hunt *hunt, const char *id, int32_t lik
 static void take_requires(const struct load_hunt *hunt, struct treasure *treasure,
                           const json_t *list)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
+    if (json_array_size(list) > 0)
+        treasure->requires = definition_array(hunt->definition, REQUIRES_MAX, sizeof(uint16_t));
+    for (size_t i = 0; treasure->requires != NULL && i < json_array_size(list); i++) {
         const char *id = json_string_value(json_array_get(list, i));
         const int32_t required = id != NULL ? load_hunt_find(hunt, id, -1) : -1;
         if (required >= 0 && treasure->requires_count < REQUIRES_MAX)

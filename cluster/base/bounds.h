@@ -32,7 +32,8 @@
 #define TAPS_MIN             2
 #define TAPS_MAX             16
 #define TAPS_WITHIN_MS_MAX   3600000
-#define REQUIRES_MAX         16
+#define REQUIRES_MAX         64
+#define REQUIRES_MAX_EARLIER 16 /* below LEVEL_TIMED_STATIONS */
 #define EMOJI_MAX            16
 #define EMOJI_BYTES_MAX      32
 
@@ -61,6 +62,16 @@
 #define STATIONS_MAX               64
 #define STARTS_MAX                 256
 #define LATE_MS_MAX                86400000 /* a day */
+
+/* Timed stations, timers and divisions. */
+#define TIP_DELAY_MS_MAX 604800000           /* a week */
+#define UPCOMING_MAX     32                  /* opening times on a player's page */
+#define TIMER_MS_MIN     1000                /* `limit_ms` and `cutoff_ms` */
+#define TIMER_MS_MAX     INT64_C(2592000000) /* 30 days */
+#define TIMER_PAUSES_MAX 16                  /* that a hunt remembers */
+#define ELAPSED_S_MAX    31536000            /* a year */
+#define DIVISIONS_MIN    2
+#define DIVISIONS_MAX    16
 
 /* Pictures. */
 #define FILE_BYTES_MAX          (UINT32_C(512) << 10)

@@ -6,7 +6,8 @@
  *
  * A player's rank is 1 plus the number of players with a higher score. The exception is the top
  * list of a hunt in which the first to reach a score wins ties: there the rank is the position in
- * the list. A listed player has that same rank in every response.
+ * the list, and only equal scores with equal times share one. A listed player has that same rank in
+ * every response.
  *
  * From LEVEL_FROZEN_FIXED on, a board also holds the frozen boards of the hunts that are frozen by
  * then. A hunt's freeze is that of its highest version in any summary. Its frozen board is partial

@@ -37,6 +37,8 @@ static uint64_t hunt_digest(const struct global_hunt *hunt)
         digest_u64(&digest, entry->entry.hlc);
         digest_u64(&digest, entry->entry.range);
         digest_player(&digest, &entry->entry.player);
+        if (entry->division != 0)
+            digest_u64(&digest, (uint64_t)entry->division << 32 | entry->division_rank);
     }
     for (uint32_t i = 0; hunt->names != NULL && i < hunt->entry_count; i++)
         digest_u64(&digest, hunt->entries[i].name);
@@ -178,38 +180,91 @@ static void place_player(struct global_hunt *hunt, const struct player_id *playe
     hunt->places[place] = (uint16_t)(at + 1);
 }
 
+/* Equal times are a true tie, whereas equal real stamps of two ranges are not. */
+static bool share_rank(const struct global_hunt *hunt, const struct board_entry *a,
+                       const struct board_entry *b)
+{
+    return a->score == b->score &&
+           (hunt->ties == TIES_SHARED || (a->hlc == b->hlc && board_stamp_seconds(a->hlc) != 0));
+}
+
 static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
 {
     const uint32_t at = hunt->entry_count++;
     uint64_t rank = at + UINT64_C(1);
-    if (hunt->ties == TIES_SHARED && at > 0 && hunt->entries[at - 1].entry.score == entry->score)
+    if (at > 0 && share_rank(hunt, &hunt->entries[at - 1].entry, entry))
         rank = hunt->entries[at - 1].rank;
     hunt->entries[at] = (struct global_entry){.rank = rank, .entry = *entry};
     place_player(hunt, &entry->player, at);
 }
 
-/* Copies the cursor's name to the last entry. The buffer grows by doubling; offset 0 is reserved
- * for "no name". Returns false if out of memory. */
-static bool add_name(struct global_hunt *hunt, const struct summary_cursor *cursor,
-                     size_t *capacity)
+/* The state of listing a hunt's names and divisions. */
+struct global_hunt_labels {
+    size_t capacity; /* of the hunt's `names` */
+    /* A hash table by id. Players keep the ids of removed divisions, so each can have another. */
+    struct global_hunt_division {
+        uint16_t entries, last;
+    } divisions[GLOBAL_PLACES];
+};
+
+/* Copies a text to the hunt's `names`, and sets *ret_at to its offset. The buffer grows by
+ * doubling; offset 0 is reserved for "none". Returns false if out of memory. */
+static bool add_text(struct global_hunt *hunt, struct global_hunt_labels *labels, const char *text,
+                     size_t bytes, uint32_t *ret_at)
 {
-    const size_t needed = hunt->names_bytes + cursor->name_bytes + 2U;
-    if (cursor->name_bytes == 0)
+    const size_t needed = hunt->names_bytes + bytes + 2U;
+    if (bytes == 0)
         return true;
-    if (needed > *capacity) {
+    if (needed > labels->capacity) {
         const size_t grown = 2 * needed + 1024;
         char *names = realloc(hunt->names, grown);
         if (names == NULL)
             return false;
         hunt->names = names;
-        *capacity = grown;
+        labels->capacity = grown;
     }
     if (hunt->names_bytes == 0)
         hunt->names[hunt->names_bytes++] = '\0';
-    hunt->entries[hunt->entry_count - 1].name = (uint32_t)hunt->names_bytes;
-    memcpy(hunt->names + hunt->names_bytes, cursor->name, cursor->name_bytes);
-    hunt->names_bytes += cursor->name_bytes;
+    *ret_at = (uint32_t)hunt->names_bytes;
+    memcpy(hunt->names + hunt->names_bytes, text, bytes);
+    hunt->names_bytes += bytes;
     hunt->names[hunt->names_bytes++] = '\0';
+    return true;
+}
+
+/* Returns the cell of the cursor's division, which is empty if no earlier entry has it. */
+static struct global_hunt_division *find_division(const struct global_hunt *hunt,
+                                                  struct global_hunt_labels *labels,
+                                                  const struct summary_cursor *cursor)
+{
+    const size_t bytes = cursor->division_bytes;
+    uint64_t place = hash_bytes(cursor->division, bytes) % GLOBAL_PLACES;
+    for (; labels->divisions[place].entries != 0; place = (place + 1) % GLOBAL_PLACES) {
+        const char *id = hunt->names + hunt->entries[labels->divisions[place].last].division;
+        if (strncmp(id, cursor->division, bytes) == 0 && id[bytes] == '\0')
+            break;
+    }
+    return &labels->divisions[place];
+}
+
+/* Gives the last entry the cursor's name and division. Returns false if out of memory. */
+static bool label_entry(struct global_hunt *hunt, struct global_hunt_labels *labels,
+                        const struct summary_cursor *cursor)
+{
+    struct global_entry *entry = &hunt->entries[hunt->entry_count - 1];
+    if (!add_text(hunt, labels, cursor->name, cursor->name_bytes, &entry->name))
+        return false;
+    if (cursor->division_bytes == 0)
+        return true;
+    struct global_hunt_division *division = find_division(hunt, labels, cursor);
+    const struct global_entry *above = &hunt->entries[division->last];
+    division->last = (uint16_t)(hunt->entry_count - 1);
+    entry->division_rank = ++division->entries;
+    if (division->entries == 1)
+        return add_text(hunt, labels, cursor->division, cursor->division_bytes, &entry->division);
+    entry->division = above->division;
+    if (share_rank(hunt, &above->entry, &entry->entry))
+        entry->division_rank = above->division_rank;
     return true;
 }
 
@@ -224,11 +279,11 @@ static bool merge_entries(const struct global_hunt_merge *merge)
         return false;
     }
     uint32_t count = open_lanes(merge, lanes);
-    size_t names_capacity = 0;
+    struct global_hunt_labels labels = {0};
     bool fits = true;
     while (count > 0 && hunt->entry_count < capacity && fits) {
         add_entry(hunt, &lanes[0].entry);
-        fits = add_name(hunt, &lanes[0].cursor, &names_capacity);
+        fits = label_entry(hunt, &labels, &lanes[0].cursor);
         if (!summary_next_entry(&lanes[0].cursor, &lanes[0].entry))
             lanes[0] = lanes[--count];
         if (count > 0)
@@ -363,6 +418,20 @@ const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
 const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry)
 {
     return entry->name != 0 ? hunt->names + entry->name : NULL;
+}
+
+const char *global_entry_division(const struct global_hunt *hunt, const struct global_entry *entry)
+{
+    return entry->division != 0 ? hunt->names + entry->division : NULL;
+}
+
+uint32_t global_hunt_division_rank(const struct global_hunt *hunt, const struct player_id *player,
+                                   const struct name *division)
+{
+    const struct global_entry *entry =
+        hunt != NULL && division->text[0] != '\0' ? global_hunt_entry(hunt, player) : NULL;
+    const char *listed = entry != NULL ? global_entry_division(hunt, entry) : NULL;
+    return listed != NULL && strcmp(listed, division->text) == 0 ? entry->division_rank : 0;
 }
 
 /* The search has no branch on the scores, which would be mispredicted half of the time. */

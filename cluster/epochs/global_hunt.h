@@ -16,7 +16,10 @@
 struct global_entry {
     uint64_t rank;
     struct board_entry entry;
-    uint32_t name; /* offset into the hunt's `names`; 0: no name */
+    uint32_t name, division; /* offsets into the hunt's `names`; 0: none */
+    /* Among the players of the division. Everyone above a listed player is listed, so it is exact.
+     */
+    uint32_t division_rank;
 };
 
 #define GLOBAL_PLACES 2048
@@ -31,9 +34,9 @@ struct global_hunt {
     uint32_t *above;  /* number of players above each score */
     uint32_t entry_count;
     struct global_entry *entries; /* the best BOARD_TOP, best first */
-    char *names; /* NUL-terminated, as of the epoch's end; NULL: no entry has a name */
+    char *names; /* and divisions, NUL-terminated, as of the epoch's end; NULL: none */
     size_t names_bytes;
-    /* Hashes number, ties, players, histogram, and entries with ranks and names; not the epoch. */
+    /* Hashes number, ties, players, histogram, and all that the entries have; not the epoch. */
     uint64_t digest;
     /* Frozen boards only: the last public epoch, and the awards up to then by treasure number. */
     uint64_t frozen_last;
@@ -82,8 +85,14 @@ void global_hunt_release(struct global_hunt *hunt);
 const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
                                              const struct player_id *player);
 
-/* Returns the name of the entry's player, or NULL. */
+/* These return the name or the division of the entry's player, or NULL. */
 const char *global_entry_name(const struct global_hunt *hunt, const struct global_entry *entry);
+const char *global_entry_division(const struct global_hunt *hunt, const struct global_entry *entry);
+
+/* Returns the player's rank in this division, or 0 unless the top list has them in it. `hunt` may
+ * be NULL. */
+uint32_t global_hunt_division_rank(const struct global_hunt *hunt, const struct player_id *player,
+                                   const struct name *division);
 
 /* Counts the players with a higher score. Accepts any score. */
 uint64_t global_hunt_above(const struct global_hunt *hunt, int64_t score);

@@ -221,7 +221,7 @@ struct summary *summary_assemble(const struct summary *outline, const uint8_t *h
 
 struct summary_builder {
     const struct summary_input *input;
-    const struct engine *names; /* NULL: no player of the range has a name */
+    const struct engine *names; /* NULL: no player of the range has a name or a division */
     size_t encoded_bytes;
     struct summary_draft draft;
 };
@@ -333,7 +333,8 @@ struct summary *summary_build(const struct summary_input *input)
     CHECK(input->from <= input->through);
     CHECK(input->count <= HUNTS_MAX);
     CHECK(input->freeze_count <= HUNTS_MAX);
-    const bool named = input->engine != NULL && engine_named(input->engine) > 0;
+    const bool named = input->engine != NULL &&
+                       (engine_named(input->engine) > 0 || engine_has_divisions(input->engine));
     struct summary_builder builder = {.input = input, .names = named ? input->engine : NULL};
     summary_draft_init(&builder.draft, named);
     if (input->endings != NULL) {

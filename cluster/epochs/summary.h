@@ -14,8 +14,8 @@
  *
  * Canonical layout (little-endian; varints are shortest-form LEB128):
  *
- *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED if players of the range have names; plus
- *            SUMMARY_ENDINGS from LEVEL_ENDED_LISTS on
+ *    0  u16  version: SUMMARY_VERSION, or SUMMARY_NAMED if players of the range have names or
+ *            divisions; plus SUMMARY_ENDINGS from LEVEL_ENDED_LISTS on
  *    2  u16  hunts
  *    4  u32  range
  *    8  u64  first epoch of the run
@@ -26,10 +26,11 @@
  *            with SUMMARY_ENDINGS: u8 hunts that have ended, each by rising number: u8 hunt, varint
  *              version, above 0
  *            for each hunt, by rising number:
- *              u16 number, u8 ties (0 while no version is active), varint players
+ *              u16 number, u8 ties (0 while no version is active; from LEVEL_DIVISIONS, plus
+ *                SECTION_DIVIDED if an entry has a division), varint players
  *              varint entries, each: varint score, u64 hlc, 16 bytes player, and for
- *                SUMMARY_NAMED u8 length and the name; the best min(players that have scored,
- *                BOARD_TOP), ordered by board_entry_compare
+ *                SUMMARY_NAMED u8 length and the name; for SECTION_DIVIDED likewise the division;
+ *                the best min(players that have scored, BOARD_TOP), ordered by board_entry_compare
  *              varint buckets, each: varint gap (score - previous score - 1; first: the score),
  *                varint players, above 0
  *            from LEVEL_FROZEN_FIXED on, and only if a hunt's active version has `frozen_at`:

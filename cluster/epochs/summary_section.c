@@ -68,7 +68,8 @@ static size_t size_at_most(const struct summary_source *source, bool named)
     const uint64_t players = board_players(source->board);
     const uint64_t entries = players < BOARD_TOP ? players : BOARD_TOP;
     return HUNT_BYTES_MAX +
-           entries * (ENTRY_BYTES_MOST + (named ? 1U + PLAYER_NAME_BYTES_MAX : 0U)) +
+           entries *
+               (ENTRY_BYTES_MOST + (named ? 2U + PLAYER_NAME_BYTES_MAX + NAME_LENGTH_MAX : 0U)) +
            board_buckets(source->board) * BUCKET_BYTES_MOST +
            (source->awards != NULL ? AWARDS_BYTES_MOST : 0);
 }
@@ -80,12 +81,24 @@ static void put_name(struct writer *writer, const struct engine *engine, uint32_
     put_string(writer, name.text);
 }
 
-/* Omits names if `engine` is NULL. */
+static bool lists_division(const struct board *board, const struct engine *engine, uint32_t count)
+{
+    for (uint32_t i = 0; engine != NULL && engine_has_divisions(engine) && i < count; i++) {
+        if (engine_division_at(engine, board_top_slot(board, i)).text[0] != '\0')
+            return true;
+    }
+    return false;
+}
+
+/* Writes all from the tie rule to the entries. Omits names and divisions if `engine` is NULL. */
 static FLATTEN void put_entries(struct writer *writer, struct board *board,
                                 const struct engine *engine, struct summary_section *section)
 {
     struct board_entry entries[BOARD_TOP];
     section->entries = board_top(board, entries);
+    section->divided = lists_division(board, engine, section->entries);
+    put_u8(writer, (uint8_t)(section->ties | (section->divided ? SECTION_DIVIDED : 0)));
+    put_varint(writer, section->players);
     put_varint(writer, section->entries);
     section->entries_at = writer->used;
     for (uint32_t i = 0; i < section->entries; i++) {
@@ -94,6 +107,8 @@ static FLATTEN void put_entries(struct writer *writer, struct board *board,
         put_bytes(writer, entries[i].player.bytes, sizeof entries[i].player.bytes);
         if (engine != NULL)
             put_name(writer, engine, board_top_slot(board, i));
+        if (section->divided)
+            put_string(writer, engine_division_at(engine, board_top_slot(board, i)).text);
     }
 }
 
@@ -153,8 +168,6 @@ struct summary_section *summary_section_build(const struct summary_source *sourc
     struct writer writer;
     writer_init(&writer, scratch, capacity);
     put_u16(&writer, outline.hunt);
-    put_u8(&writer, (uint8_t)outline.ties);
-    put_varint(&writer, outline.players);
     put_entries(&writer, source->board, names, &outline);
     put_buckets(&writer, source->board, &outline);
     if (source->awards != NULL)
@@ -215,6 +228,16 @@ static bool take_name(struct reader *reader, const char **ret_name, uint8_t *ret
     return true;
 }
 
+/* Sets *any if the entry has a division. */
+static bool check_division(struct reader *reader, bool *any)
+{
+    const uint8_t bytes = take_u8(reader);
+    const char *id = (const char *)take_bytes(reader, bytes);
+    struct name division;
+    *any |= bytes > 0;
+    return reader_ok(reader) && (bytes == 0 || name_set(&division, id, bytes) == STATUS_OK);
+}
+
 static bool read_entries(struct reader *reader, struct summary_section *section, struct top *top)
 {
     const uint64_t count = take_varint(reader);
@@ -226,6 +249,7 @@ static bool read_entries(struct reader *reader, struct summary_section *section,
     top->count = 0;
     memset(top->places, 0, sizeof top->places);
     struct board_entry last = {.score = INT64_MAX};
+    bool any_division = false;
     while (top->count < count) {
         struct board_entry entry = {.score = 0};
         take_entry(reader, &entry);
@@ -235,11 +259,12 @@ static bool read_entries(struct reader *reader, struct summary_section *section,
         const char *name;
         uint8_t name_bytes;
         if (!top_enter(top, &entry, player) ||
-            (section->named && !take_name(reader, &name, &name_bytes)))
+            (section->named && !take_name(reader, &name, &name_bytes)) ||
+            (section->divided && !check_division(reader, &any_division)))
             return false;
         last = entry;
     }
-    return true;
+    return any_division == section->divided;
 }
 
 static FLATTEN bool take_bucket(struct reader *reader, int64_t *score, uint32_t *ret_players)
@@ -292,7 +317,9 @@ static bool read_buckets(struct reader *reader, struct summary_section *section,
 static bool read_board(struct reader *reader, struct summary_section *section)
 {
     section->hunt = take_u16(reader);
-    const uint8_t ties = take_u8(reader);
+    const uint8_t flags = take_u8(reader);
+    section->divided = section->named && (flags & SECTION_DIVIDED) != 0;
+    const unsigned ties = flags - (section->divided ? SECTION_DIVIDED : 0U);
     const uint64_t players = take_varint(reader);
     if (!reader_ok(reader) || ties > TIES_SHARED || players > UINT32_MAX)
         return false;
@@ -372,8 +399,10 @@ bool summary_next_bucket(struct summary_cursor *cursor, struct board_bucket *ret
 void summary_entries(struct summary_cursor *cursor, const struct summary_section *section,
                      uint32_t range)
 {
-    *cursor =
-        (struct summary_cursor){.range = range, .left = section->entries, .named = section->named};
+    *cursor = (struct summary_cursor){.range = range,
+                                      .left = section->entries,
+                                      .named = section->named,
+                                      .divided = section->divided};
     reader_init(&cursor->reader, section->bytes, section->size);
     cursor->reader.at = section->entries_at;
 }
@@ -387,6 +416,10 @@ bool summary_next_entry(struct summary_cursor *cursor, struct board_entry *ret_e
     take_entry(&cursor->reader, ret_entry);
     if (cursor->named) {
         const bool taken = take_name(&cursor->reader, &cursor->name, &cursor->name_bytes);
+        CHECK(taken);
+    }
+    if (cursor->divided) {
+        const bool taken = take_name(&cursor->reader, &cursor->division, &cursor->division_bytes);
         CHECK(taken);
     }
     CHECK(reader_ok(&cursor->reader));

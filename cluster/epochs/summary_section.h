@@ -19,11 +19,14 @@
 
 struct engine;
 
+#define SECTION_DIVIDED 2 /* shares a byte with enum ties */
+
 struct summary_section {
     atomic_uint references;
     uint16_t hunt;
     enum ties ties;
-    bool named; /* each entry is followed by a name, which may be empty */
+    bool named;   /* each entry is followed by a name, which may be empty */
+    bool divided; /* and then by a division's id, likewise */
     uint32_t players, entries, buckets;
     uint32_t treasures;                          /* with awards; 0 unless the board is frozen */
     size_t entries_at, buckets_at, treasures_at; /* offsets into `bytes` */
@@ -40,8 +43,9 @@ struct summary_source {
     bool unchanged;         /* the board and its names are as in the range's previous summary */
 };
 
-/* Encodes a board, with one reference for the caller. `names` is the source of the players' names,
- * or NULL to omit them. Sorts the board's top list in place. Returns NULL if out of memory. */
+/* Encodes a board, with one reference for the caller. `names` is the source of the players' names
+ * and divisions, or NULL to omit them. Sorts the board's top list in place. Returns NULL if out of
+ * memory. */
 struct summary_section *summary_section_build(const struct summary_source *source,
                                               const struct engine *names);
 
@@ -68,9 +72,9 @@ struct summary_cursor {
     uint32_t range;
     uint32_t left;
     int64_t score; /* of the previous bucket */
-    bool named;
-    uint8_t name_bytes; /* length of the last entry's name; 0: none */
-    const char *name;   /* not NUL-terminated */
+    bool named, divided;
+    uint8_t name_bytes, division_bytes; /* of the last entry; 0: it has none */
+    const char *name, *division;        /* not NUL-terminated */
 };
 void summary_buckets(struct summary_cursor *cursor, const struct summary_section *section);
 bool summary_next_bucket(struct summary_cursor *cursor, struct board_bucket *ret_bucket);

@@ -15,6 +15,7 @@ cairn_sources(cairn_cluster
     definition_check.c
     definition_check_cycles.c
     definition_check_question.c
+    definition_check_timer.c
     definition_check_values.c
     definition_codec.c
     definition_index.c
@@ -36,11 +37,13 @@ cairn_sources(cairn_cluster
     engine_photos.c
     engine_rank.c
     engine_read.c
+    engine_repair.c
     engine_restore.c
     engine_restore_check.c
     engine_scan.c
     engine_settle.c
     engine_snapshot.c
+    engine_timer.c
     engine_tokens.c
     fault.c
     fold.c
@@ -69,5 +72,7 @@ cairn_sources(cairn_cluster
     stations_check.c
     tap_pool.c
     taps.c
+    timer.c
+    timer_codec.c
     window.c
     work.c)

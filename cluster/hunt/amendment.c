@@ -3,9 +3,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cluster/values/levels.h"
-
-enum { FLAG_CLOSES = 1, FLAG_FROZEN = 2, FLAG_JOIN_CLOSED = 4, FLAG_ENDS = 8, FLAGS_ALL = 15 };
+enum {
+    FLAG_CLOSES = 1,
+    FLAG_FROZEN = 2,
+    FLAG_JOIN_CLOSED = 4,
+    FLAG_ENDS = 8,
+    FLAG_KEEPS_TIMES = 16,
+    FLAGS_ALL = 31,
+};
 
 struct amendment amendment_of(const struct definition *definition, uint32_t base)
 {
@@ -15,6 +20,7 @@ struct amendment amendment_of(const struct definition *definition, uint32_t base
         .has_frozen_at = definition->has_frozen_at,
         .join_closed = definition->join.closed,
         .ends = definition->ends,
+        .keeps_times = definition->keeps_times,
         .closes_at_ms = definition->has_closes_at ? definition->closes_at_ms : 0,
         .frozen_at_ms = definition->has_frozen_at ? definition->frozen_at_ms : 0,
         .resumes = definition->resumes,
@@ -34,6 +40,7 @@ static struct definition patched(const struct definition *base, const struct ame
     view.ends = amendment->ends;
     view.resumes = amendment->resumes;
     view.paused_at_ms = amendment->paused_at_ms;
+    view.keeps_times = amendment->keeps_times;
     view.keeps_freeze = false;
     return view;
 }
@@ -60,6 +67,7 @@ bool amendment_suffices(const struct definition *base, const struct definition *
     view.instance = base->instance;
     view.binds_tokens = base->binds_tokens;
     view.matcher = base->matcher;
+    view.pauses = base->pauses;
     view.treasures = malloc((base->treasure_count + 1U) * sizeof *view.treasures);
     if (view.treasures == NULL)
         return false;
@@ -84,8 +92,9 @@ enum status definition_amend(const struct definition *base, const struct amendme
     if (amended == NULL)
         return STATUS_NO_MEMORY;
     if (amended->paused_at_ms != 0)
-        definition_extend(amended, amended->paused_at_ms, start_ms, LEVEL_EXTEND_PHASE);
+        definition_end_pause(amended, amended->paused_at_ms, start_ms, amended->keeps_times);
     amended->paused_at_ms = 0;
+    amended->keeps_times = false;
     *ret_definition = amended;
     return STATUS_OK;
 }
@@ -95,7 +104,8 @@ static uint8_t flags_of(const struct amendment *amendment)
     return (uint8_t)((amendment->has_closes_at ? FLAG_CLOSES : 0) |
                      (amendment->has_frozen_at ? FLAG_FROZEN : 0) |
                      (amendment->join_closed ? FLAG_JOIN_CLOSED : 0) |
-                     (amendment->ends ? FLAG_ENDS : 0));
+                     (amendment->ends ? FLAG_ENDS : 0) |
+                     (amendment->keeps_times ? FLAG_KEEPS_TIMES : 0));
 }
 
 bool amendment_equal(const struct amendment *a, const struct amendment *b)
@@ -123,6 +133,7 @@ bool amendment_decode(struct amendment *amendment, struct reader *reader)
     amendment->has_frozen_at = (flags & FLAG_FROZEN) != 0;
     amendment->join_closed = (flags & FLAG_JOIN_CLOSED) != 0;
     amendment->ends = (flags & FLAG_ENDS) != 0;
+    amendment->keeps_times = (flags & FLAG_KEEPS_TIMES) != 0;
     amendment->closes_at_ms = take_i64(reader);
     amendment->frozen_at_ms = take_i64(reader);
     amendment->resumes = take_u32(reader);

@@ -2,8 +2,8 @@
  * the whole new version: a resume, a deletion, or new values of `closes_at`, `frozen_at` and
  * `join.closed`. The system group and the ranges apply it alike, and get equal definitions.
  *
- * Encoding: u32 base, u8 flags (1 closes_at, 2 frozen_at, 4 join closed, 8 ends), i64 closes_at_ms,
- * i64 frozen_at_ms, u32 resumes, i64 paused_at_ms. */
+ * Encoding: u32 base, u8 flags (1 closes_at, 2 frozen_at, 4 join closed, 8 ends; from LEVEL_TIMERS:
+ * 16 keeps_times), i64 closes_at_ms, i64 frozen_at_ms, u32 resumes, i64 paused_at_ms. */
 #ifndef CAIRN_CLUSTER_HUNT_AMENDMENT_H
 #define CAIRN_CLUSTER_HUNT_AMENDMENT_H
 
@@ -18,7 +18,7 @@
 /* The new values of these fields of struct definition. */
 struct amendment {
     uint32_t base; /* the version that it changes; 0: there is no amendment */
-    bool has_closes_at, has_frozen_at, join_closed, ends;
+    bool has_closes_at, has_frozen_at, join_closed, ends, keeps_times;
     int64_t closes_at_ms, frozen_at_ms;
     uint32_t resumes;
     int64_t paused_at_ms;

@@ -59,7 +59,9 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
     CHECK(attempts->count < attempts->capacity);
     attempts->list = list_reserve(attempts->list, sizeof attempts->list[0], attempts->count + 1,
                                   &attempts->allocated, &attempts->cut);
-    table_insert(&attempts->index, index_hash(attempt->player, attempt->treasure), attempts->count);
+    if (attempt->kind != ATTEMPT_TIMES)
+        table_insert(&attempts->index, index_hash(attempt->player, attempt->treasure),
+                     attempts->count);
     attempts->list[attempts->count++] = *attempt;
     share_add(&attempts->by_hunt, hunt, 1);
     if (attempt_has_photo(attempt)) {

@@ -1,4 +1,5 @@
-/* cluster/hunt/attempts.h -- The tips, wrong or late answers, and photos of a range's players.
+/* cluster/hunt/attempts.h -- The tips, wrong or late answers, photos and timers of a range's
+ * players.
  *
  * A growing array (list.h) in log order, with an index by player and treasure. A player's record
  * holds only a flag, so a hunt without attempts costs nothing. Rows last as long as their hunt. */
@@ -12,6 +13,7 @@
 #include "cluster/base/share.h"
 #include "cluster/base/status.h"
 #include "cluster/base/table.h"
+#include "cluster/hunt/timer.h"
 #include "cluster/values/answer_text.h"
 #include "cluster/values/photo.h"
 
@@ -22,6 +24,11 @@ enum attempt_kind {
     ATTEMPT_WRONG = 2, /* at most TRIES_MAX */
     ATTEMPT_LATE = 3,  /* at most one: an answer made in time that arrived after the end */
     ATTEMPT_PHOTO = 4, /* at most TRIES_MAX, one for each find */
+    /* From LEVEL_TIMERS. Their treasure is TREASURE_NONE, so no reader of answers meets them. They
+     * can share their stamp with one row of the other kinds, which comes first. */
+    ATTEMPT_TIMER = 5, /* at most one per player, which claims update */
+    ATTEMPT_TIMES =
+        6, /* one for each finish and each repair; found by its stamp, not by the index */
 };
 
 /* An emptied row names no photo, but still counts as a try. */
@@ -41,6 +48,12 @@ struct attempt {
     union {
         struct answer_text answer; /* WRONG and LATE; empty after an erasure */
         struct taken_photo taken;  /* PHOTO */
+        struct timer_state timer;  /* TIMER */
+        /* TIMES; its `cost` is that of the attempts at the finish. */
+        struct TIMER_PACKED {
+            struct timer_result times;
+            uint64_t log_index;
+        };
     };
 };
 

@@ -24,10 +24,18 @@
 /* A position on a board. Sorted by descending score, then ascending hlc, range and player id. */
 struct board_entry {
     int64_t score;
-    uint64_t hlc; /* of the last claim that scored */
+    uint64_t hlc; /* of the last claim that scored, or a time (board_stamp_seconds) */
     uint32_t range;
     struct player_id player;
 };
+
+/* The tie-break stamp of a player who has finished with a time is the elapsed seconds. Real stamps
+ * are far higher, so less time wins, and players without a time follow. Returns those seconds, or 0
+ * for a real stamp. */
+static inline uint32_t board_stamp_seconds(uint64_t hlc)
+{
+    return hlc <= ELAPSED_S_MAX ? (uint32_t)hlc : 0;
+}
 
 /* Returns a negative value if `a` ranks before `b`, 0 if they are equal, else a positive value. */
 int board_entry_compare(const struct board_entry *a, const struct board_entry *b);
@@ -51,8 +59,8 @@ struct board_change {
 };
 void board_score(struct board *board, const struct board_change *change);
 
-/* Changes the id of the player in `slot`. The rank is unaffected, because no two players with
- * points share a stamp. */
+/* Changes the id of the player in `slot`. That leaves the order as it is unless their stamp is a
+ * time, which others can share; board_correct must then follow. */
 void board_change_id(struct board *board, uint32_t slot, const struct player_id *player);
 
 /* Like board_score, but the score may also fall, or stay the same with a different stamp. */
@@ -67,7 +75,7 @@ bool board_needs_refill(const struct board *board);
 void board_empty_top(struct board *board);
 void board_offer(struct board *board, const struct board_change *change);
 
-/* Notes that a player's name has changed, which summaries list with the top entries. */
+/* Notes that a player's name or division has changed, which summaries list with the top entries. */
 void board_renamed(struct board *board);
 /* Returns the number of changes of names and ids so far. */
 uint64_t board_renames(const struct board *board);

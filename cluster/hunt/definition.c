@@ -108,15 +108,42 @@ static const struct hunt_key *newer_key(const struct hunt_key *found, const stru
     return found;
 }
 
+bool treasure_delays_tips(const struct treasure *treasure)
+{
+    for (uint16_t i = 0; i < treasure->tip_count; i++) {
+        if (treasure->tips[i].delay_ms != 0)
+            return true;
+    }
+    return false;
+}
+
+/* Names what needs LEVEL_TIMED_STATIONS although no key of that level is set, or returns NULL. */
+static const char *timed_feature(const struct treasure *treasure)
+{
+    if (treasure->has_window && treasure->window_to_ms == 0)
+        return "a `window` without `to`";
+    if (treasure->requires_count > REQUIRES_MAX_EARLIER)
+        return "`requires` with more than 16 ids";
+    return treasure_delays_tips(treasure) ? "a tip's `delay_ms`" : NULL;
+}
+
 struct definition_feature definition_feature(const struct definition *definition)
 {
     static const struct hunt_key any = {.path = "hunt", .type = KEY_NAME, .level = RULES_FIRST};
-    if (definition->route.hashed)
-        return (struct definition_feature){LEVEL_HASHED_STARTS, "route.starts",
-                                           "a hashed id in `route.starts`"};
-    const struct hunt_key *const own = newer_key(&any, hunt_keys, definition), *key = own;
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
+    static const struct hunt_key hashed = {.path = "route.starts",
+                                           .level = LEVEL_HASHED_STARTS,
+                                           .feature = "a hashed id in `route.starts`"};
+    const struct hunt_key *const own =
+        newer_key(definition->route.hashed ? &hashed : &any, hunt_keys, definition);
+    const struct hunt_key *key = own;
+    struct hunt_key timed = {.path = "treasures", .level = LEVEL_TIMED_STATIONS};
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
         key = newer_key(key, treasure_keys, &definition->treasures[i]);
+        if (key->level < timed.level) {
+            timed.feature = timed_feature(&definition->treasures[i]);
+            key = timed.feature != NULL ? &timed : key;
+        }
+    }
     struct definition_feature feature = {key->level, key == own ? key->path : "treasures", ""};
     const char *value = key->type == KEY_FLAG && key->fallback ? "false"
                         : key->type == KEY_WORD                ? key->words[1]
@@ -133,6 +160,8 @@ struct definition_feature definition_feature(const struct definition *definition
 /* The level of what the system group and hunt commands add to a definition. */
 static uint32_t added_rules(const struct definition *definition)
 {
+    if (definition->pauses.count > 0)
+        return LEVEL_TIMERS;
     if (definition->matcher != MATCHER_FIRST)
         return LEVEL_SECOND_MATCHER;
     if (definition->binds_tokens)

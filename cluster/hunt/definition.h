@@ -62,7 +62,8 @@ enum matcher_edition {
 /* A hint that a player can ask for. */
 struct treasure_tip {
     const char *text;
-    uint32_t cost; /* lowers the treasure's value to that player */
+    uint32_t cost;     /* lowers the treasure's value to that player */
+    uint32_t delay_ms; /* from the start of the treasure's window, until it can be asked for */
 };
 
 /* An accepted answer to a treasure's question. */
@@ -83,9 +84,10 @@ struct treasure {
     bool shown;       /* players to whom it is open see its position */
     const char *hint; /* NULL: none; owned by the definition */
     uint16_t requires_count;
-    uint16_t requires[REQUIRES_MAX]; /* indexes into the definition's treasures */
     bool has_window;
-    int64_t window_from_ms, window_to_ms; /* open while from <= t < to */
+    uint32_t requires_any; /* how many of `requires` suffice; 0: all */
+    uint16_t *requires;    /* indexes into the definition's treasures; owned by the definition */
+    int64_t window_from_ms, window_to_ms; /* open while from <= t < to; a `to` of 0: no end */
     uint32_t taps_count;                  /* 0: a single claim suffices */
     uint32_t taps_within_ms;
     uint32_t unlock_reactions; /* 0: none */
@@ -126,6 +128,27 @@ static inline bool treasure_needs_code(const struct treasure *treasure)
 static inline bool treasure_found_by_place(const struct treasure *treasure)
 {
     return !treasure_needs_code(treasure) && !treasure->photo;
+}
+
+/* Returns the time at which the treasure's window ends, or INT64_MAX if it has none that does. */
+static inline int64_t treasure_closes_ms(const struct treasure *treasure)
+{
+    return treasure->has_window && treasure->window_to_ms != 0 ? treasure->window_to_ms : INT64_MAX;
+}
+
+/* Returns the time from which the tip at this index can be asked for, or 0 if it has no delay. */
+static inline int64_t treasure_tip_from_ms(const struct treasure *treasure, uint32_t tip)
+{
+    const uint32_t delay_ms = treasure->tips[tip].delay_ms;
+    return delay_ms != 0 ? treasure->window_from_ms + delay_ms : 0;
+}
+
+bool treasure_delays_tips(const struct treasure *treasure);
+
+/* Returns how many of its `requires` a player must hold. */
+static inline uint32_t treasure_requires_needed(const struct treasure *treasure)
+{
+    return treasure->requires_any != 0 ? treasure->requires_any : treasure->requires_count;
 }
 
 /* Returns how many more photos a player may send who has sent `sent`. */
@@ -175,6 +198,24 @@ struct entrance {
     bool fixed_names; /* `rename: false`: players cannot rename themselves */
 };
 
+/* The settings for a clock per player (`timer`); all zeros if there are none. timer.h has the
+ * rules. */
+struct hunt_timer {
+    struct name finish;
+    struct name start;  /* empty: the earliest accepted claim starts the clock */
+    uint32_t limit_ms;  /* 0: none */
+    uint32_t penalty;   /* for each started minute beyond the limit */
+    uint32_t cutoff_ms; /* 0: none */
+};
+
+/* The newest pauses that ended while the hunt had a timer, oldest first. They do not overlap. */
+struct past_pauses {
+    uint16_t count;
+    struct past_pause {
+        int64_t from_ms, to_ms;
+    } list[TIMER_PAUSES_MAX];
+};
+
 /* The most that the parts of judging one claim can cost (work.h). */
 struct definition_work {
     uint32_t position; /* a claim without a code or a name */
@@ -216,6 +257,7 @@ struct definition {
     struct hunt_route route;
     uint32_t late_ms;    /* how long after `closes_at` earlier claims still count; 0: not at all */
     uint32_t photo_days; /* 0: see definition_photo_days() */
+    struct hunt_timer timer;
 
     /* Identifies this creation of the hunt; 0: it was created below LEVEL_HUNT_INSTANCE. The system
      * group sets it, never a file. It is part of every version, so that the ranges have it too and
@@ -223,11 +265,13 @@ struct definition {
     uint64_t instance;
     bool binds_tokens; /* set likewise, from LEVEL_TOKEN_INSTANCE on: tokens cover `instance` */
     enum matcher_edition matcher; /* set likewise, by LEVEL_SECOND_MATCHER */
+    struct past_pauses pauses;    /* resumes add to them, and the system group carries them over */
 
     /* Set only in versions that a hunt command creates, never by a file. */
     uint32_t resumes;     /* the number of the pause that this version ends; 0: none */
-    int64_t paused_at_ms; /* with `resumes`: the start of the pause by which the times must still be
-                           * shifted; 0: no shift */
+    int64_t paused_at_ms; /* with `resumes`: the start of the pause, if definition_end_pause() must
+                           * still be applied; otherwise 0 */
+    bool keeps_times;     /* with `paused_at_ms` and a timer: the pause only joins `pauses` */
     bool keeps_freeze;    /* with `paused_at_ms`: a `frozen_at` that had passed by then stays */
     bool ends;            /* this version deletes the hunt */
 
@@ -235,6 +279,11 @@ struct definition {
     struct definition_texts *texts; /* storage of texts, answers and the route */
     const void *interned;           /* its encoding, if it is shared (definition_share.h) */
 };
+
+static inline bool definition_has_timer(const struct definition *definition)
+{
+    return definition->timer.finish.text[0] != '\0';
+}
 
 /* Returns the lowest level (values/levels.h) that supports the whole definition. */
 uint32_t definition_rules(const struct definition *definition);
@@ -271,6 +320,11 @@ bool definition_decays_from_activation(const struct definition *definition,
  * times always shift. From LEVEL_FROZEN_FIXED on, a `frozen_at` that had passed stays. */
 void definition_extend(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
                        uint32_t rules);
+
+/* Applies a resume from LEVEL_VERSIONS on: extends the times unless `keeps_times`, and with a timer
+ * remembers the pause. */
+void definition_end_pause(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
+                          bool keeps_times);
 
 /* Returns a copy for activation at `start_ms`, extended as its `paused_at_ms` and `keeps_freeze`
  * say, or NULL if out of memory. Groups may apply this at different levels, so it never goes by

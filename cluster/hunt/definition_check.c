@@ -62,6 +62,9 @@ void definition_check_head(const struct definition *definition, struct definitio
     check_text(&place, "look", definition->display, HUNT_DISPLAY_BYTES_MAX);
     if (definition->paused_at_ms != 0 && definition->resumes == 0)
         definition_fault(faults, "paused_at", fault_inconsistent__pause());
+    if (definition->keeps_times &&
+        (definition->paused_at_ms == 0 || !definition_has_timer(definition)))
+        definition_fault(faults, "timer", fault_inconsistent__pause());
     check_moment(&place, "paused_at", definition->paused_at_ms);
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
@@ -135,6 +138,9 @@ static void check_requires(const struct definition_position *place,
             break;
         }
     }
+    if (treasure->requires_any > count)
+        fault_at(place, "requires_any",
+                 count > 0 ? fault_any_above_requires(count) : fault_needs_key("requires"));
 }
 
 static void check_voucher(const struct definition_position *place,
@@ -181,7 +187,7 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     if (treasure->photo)
         check_photo(&place, definition, treasure);
     check_requires(&place, definition, at);
-    if (treasure->has_window && treasure->window_from_ms >= treasure->window_to_ms)
+    if (treasure->has_window && treasure->window_from_ms >= treasure_closes_ms(treasure))
         fault_at(&place, "window.to", fault_ends_too_early("from"));
     if (treasure->decay_floor > treasure->points)
         fault_at(&place, "decay.floor", fault_floor_above_points());
@@ -327,5 +333,6 @@ void definition_check(const struct definition *definition, struct definition_fau
     check_codes(definition, faults);
     check_cycles(definition, faults);
     stations_check(definition, faults);
+    check_timer(definition, faults);
     check_size(definition, faults);
 }

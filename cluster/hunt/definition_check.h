@@ -38,7 +38,8 @@ void check_keys(const struct definition_position *place, const struct hunt_key *
 /* Checks the treasure's answers, choices and tips, and the keys that depend on them. */
 void check_question(const struct definition_position *place, const struct treasure *treasure);
 
-/* Expects at most TREASURES_MAX treasures. */
+/* These expect at most TREASURES_MAX treasures. */
 void check_cycles(const struct definition *definition, struct definition_faults *faults);
+void check_timer(const struct definition *definition, struct definition_faults *faults);
 
 #endif

@@ -94,6 +94,10 @@ static void check_tips(const struct definition_position *place, const struct tre
                                   TIP_BYTES_MAX);
         if (treasure->tips[i].cost > treasure->points)
             fault_at(place, ITEM("tips[%u].cost", i), fault_cost_above_points());
+        check_range(place, ITEM("tips[%u].delay_ms", i), treasure->tips[i].delay_ms, 0,
+                    TIP_DELAY_MS_MAX);
+        if (treasure->tips[i].delay_ms != 0 && !treasure->has_window)
+            fault_at(place, ITEM("tips[%u].delay_ms", i), fault_needs_key("window"));
     }
 }
 

@@ -10,8 +10,10 @@
  *             4 route, 8 late_ms, 16 join.fixed_names; from level 12: 32 binds_tokens,
  *             64 play flags follow, 128 retired
  *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open;
- *             from level 13: 8 the second matcher, 16 photo_days
+ *             from level 13: 8 the second matcher, 16 photo_days; from level 14: 32 timer,
+ *             64 pauses
  *   u32 photo_days                                        only with its flag
+ *   timer   pauses (timer_codec.h)                        each only with its flag
  *   name hunt   text title
  *   i64 opens_at_ms   i64 closes_at_ms   i64 frozen_at_ms   u32 resumes   i64 paused_at_ms
  *   code join (code_encode)   u32 max   u64 instance      each only with its flag
@@ -21,10 +23,12 @@
  *   u16 retired_count, then each: name id, text title     only with its flag
  *   u16 treasure_count, then each:
  *     u8 flags: 1 shown, 2 window; from level 3: 4 decay_delay; from level 4: 8 code, 16 placeless;
- *               from level 10: 32 game flags follow
+ *               from level 10: 32 game flags follow; from level 14: 64 requires_any,
+ *               128 tip delays
  *     name id   u16 number   i32 x   i32 y
  *     u32 radius, points, supply   text hint   u8 requires_count, u16 each
- *     i64 from   i64 to                         only with the window flag
+ *     u8 requires_any                           only with its flag
+ *     i64 from   i64 to (from level 14 maybe 0) only with the window flag
  *     u32 taps_count, taps_within_ms, unlock_reactions, decay_per_ms, decay_points, decay_floor
  *     i64 decay_delay_ms                        only with its flag
  *     code (code_encode)                        only with its flag
@@ -33,6 +37,7 @@
  *     text title, display, one_of               each only with its flag
  *     u8 answer_count, each: text, code         only with its flag
  *     question (question_codec.h)               only with its flag
+ *     u32 delay_ms of each tip, not all 0       only with its flag
  *
  * A name is a u8 length and its bytes; a text is a u16 length (0 for none) and its bytes. Every
  * field has exactly one encoding, so decoding and encoding again gives the same bytes. */
@@ -45,51 +50,56 @@
 #include "cluster/hunt/field_codec.h"
 #include "cluster/hunt/question_codec.h"
 #include "cluster/hunt/route_codec.h"
+#include "cluster/hunt/timer_codec.h"
 #include "cluster/hunt/work.h"
 
 #define DEFINITION_FORMAT 1
 
-#define FLAG_OPENS     1u
-#define FLAG_CLOSES    2u
-#define FLAG_TIMING    4u
-#define FLAG_FROZEN    8u
-#define FLAG_RESUMES   16u
-#define FLAG_PAUSED    32u
-#define FLAG_ENDS      64u
-#define FLAG_MORE      128u
-#define FLAG_JOIN      1u
-#define FLAG_FINDS     2u
-#define FLAG_REUSE     4u
-#define FLAG_CLOSED    8u
-#define FLAG_MISSES    16u
-#define FLAG_KEEPS     32u
-#define FLAG_INSTANCE  64u
-#define FLAG_FURTHER   128u
-#define FLAG_UNLISTED  1u
-#define FLAG_LOOK      2u
-#define FLAG_ROUTE     4u
-#define FLAG_LATE      8u
-#define FLAG_FIXED     16u
-#define FLAG_BINDS     32u
-#define FLAG_PLAY      64u
-#define FLAG_RETIRED   128u
-#define FLAG_KEEP      1u
-#define FLAG_LOBBY     2u
-#define FLAG_OPEN      4u
-#define FLAG_MATCHER   8u
-#define FLAG_DAYS      16u
-#define FLAG_SHOWN     1u
-#define FLAG_WINDOW    2u
-#define FLAG_DELAY     4u
-#define FLAG_CODE      8u
-#define FLAG_PLACELESS 16u
-#define FLAG_GAME      32u
-#define FLAG_TITLE     1u
-#define FLAG_DISPLAY   2u
-#define FLAG_ONE_OF    4u
-#define FLAG_ANSWERS   8u
-#define FLAG_QUESTION  16u
-#define FLAG_PHOTO     32u
+#define FLAG_OPENS      1u
+#define FLAG_CLOSES     2u
+#define FLAG_TIMING     4u
+#define FLAG_FROZEN     8u
+#define FLAG_RESUMES    16u
+#define FLAG_PAUSED     32u
+#define FLAG_ENDS       64u
+#define FLAG_MORE       128u
+#define FLAG_JOIN       1u
+#define FLAG_FINDS      2u
+#define FLAG_REUSE      4u
+#define FLAG_CLOSED     8u
+#define FLAG_MISSES     16u
+#define FLAG_KEEPS      32u
+#define FLAG_INSTANCE   64u
+#define FLAG_FURTHER    128u
+#define FLAG_UNLISTED   1u
+#define FLAG_LOOK       2u
+#define FLAG_ROUTE      4u
+#define FLAG_LATE       8u
+#define FLAG_FIXED      16u
+#define FLAG_BINDS      32u
+#define FLAG_PLAY       64u
+#define FLAG_RETIRED    128u
+#define FLAG_KEEP       1u
+#define FLAG_LOBBY      2u
+#define FLAG_OPEN       4u
+#define FLAG_MATCHER    8u
+#define FLAG_DAYS       16u
+#define FLAG_TIMER      32u
+#define FLAG_PAUSES     64u
+#define FLAG_SHOWN      1u
+#define FLAG_WINDOW     2u
+#define FLAG_DELAY      4u
+#define FLAG_CODE       8u
+#define FLAG_PLACELESS  16u
+#define FLAG_GAME       32u
+#define FLAG_ANY        64u
+#define FLAG_TIP_DELAYS 128u
+#define FLAG_TITLE      1u
+#define FLAG_DISPLAY    2u
+#define FLAG_ONE_OF     4u
+#define FLAG_ANSWERS    8u
+#define FLAG_QUESTION   16u
+#define FLAG_PHOTO      32u
 
 /* Sizes without the variable-length texts, names and lists. */
 #define DEFINITION_FIXED_BYTES (4 + 1 + 2 + 5 * 4 + 1 + 2)
@@ -126,7 +136,8 @@ static size_t treasure_bytes(const struct treasure *treasure)
 {
     return TREASURE_FIXED_BYTES + strlen(treasure->id.text) + text_length(treasure->hint) +
            2 * (size_t)treasure->requires_count + (treasure->has_window ? 16 : 0) +
-           (treasure->decay_delay_ms != 0 ? 8 : 0) +
+           (treasure->decay_delay_ms != 0 ? 8 : 0) + (treasure->requires_any != 0 ? 1 : 0) +
+           (treasure_delays_tips(treasure) ? 4 * (size_t)treasure->tip_count : 0) +
            (code_given(&treasure->code) ? code_bytes(&treasure->code) : 0) + game_bytes(treasure);
 }
 
@@ -136,7 +147,9 @@ static uint8_t play_flags(const struct definition *definition)
                      (definition->lobby ? FLAG_LOBBY : 0u) |
                      (definition->join.open ? FLAG_OPEN : 0u) |
                      (definition->matcher == MATCHER_SECOND ? FLAG_MATCHER : 0u) |
-                     (definition->photo_days != 0 ? FLAG_DAYS : 0u));
+                     (definition->photo_days != 0 ? FLAG_DAYS : 0u) |
+                     (definition_has_timer(definition) ? FLAG_TIMER : 0u) |
+                     (definition->pauses.count > 0 ? FLAG_PAUSES : 0u));
 }
 
 static uint8_t further_flags(const struct definition *definition)
@@ -184,7 +197,7 @@ size_t definition_bytes(const struct definition *definition)
                   (more_flags(definition) != 0 ? 1 : 0) + (further_flags(definition) != 0 ? 1 : 0) +
                   (definition->instance != 0 ? 8 : 0) + flagged_text_bytes(definition->display) +
                   (definition->late_ms != 0 ? 4 : 0) + (play_flags(definition) != 0 ? 1 : 0) +
-                  (definition->photo_days != 0 ? 4 : 0);
+                  (definition->photo_days != 0 ? 4 : 0) + timer_codec_bytes(definition);
     if (definition->route.order != ROUTE_ORDER_NONE)
         size += route_codec_bytes(&definition->route);
     if (code_given(&definition->join.code))
@@ -222,12 +235,15 @@ static void put_game(struct writer *writer, const struct treasure *treasure)
 static void put_treasure(struct writer *writer, const struct treasure *treasure)
 {
     CHECK(treasure->requires_count <= REQUIRES_MAX);
+    const bool delays_tips = treasure_delays_tips(treasure);
     put_u8(writer, (uint8_t)((treasure->shown ? FLAG_SHOWN : 0u) |
                              (treasure->has_window ? FLAG_WINDOW : 0u) |
                              (treasure->decay_delay_ms != 0 ? FLAG_DELAY : 0u) |
                              (code_given(&treasure->code) ? FLAG_CODE : 0u) |
                              (treasure->placeless ? FLAG_PLACELESS : 0u) |
-                             (game_flags(treasure) != 0 ? FLAG_GAME : 0u)));
+                             (game_flags(treasure) != 0 ? FLAG_GAME : 0u) |
+                             (treasure->requires_any != 0 ? FLAG_ANY : 0u) |
+                             (delays_tips ? FLAG_TIP_DELAYS : 0u)));
     put_string(writer, treasure->id.text);
     put_u16(writer, treasure->number);
     put_i32(writer, treasure->x);
@@ -239,6 +255,8 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
     put_u8(writer, (uint8_t)treasure->requires_count);
     for (uint16_t i = 0; i < treasure->requires_count; i++)
         put_u16(writer, treasure->requires[i]);
+    if (treasure->requires_any != 0)
+        put_u8(writer, (uint8_t)treasure->requires_any);
     if (treasure->has_window) {
         put_i64(writer, treasure->window_from_ms);
         put_i64(writer, treasure->window_to_ms);
@@ -255,6 +273,8 @@ static void put_treasure(struct writer *writer, const struct treasure *treasure)
         code_encode(&treasure->code, writer);
     if (game_flags(treasure) != 0)
         put_game(writer, treasure);
+    for (uint16_t i = 0; delays_tips && i < treasure->tip_count; i++)
+        put_u32(writer, treasure->tips[i].delay_ms);
 }
 
 static void put_further(struct writer *writer, const struct definition *definition)
@@ -294,6 +314,7 @@ static void put_flags(struct writer *writer, const struct definition *definition
         put_u8(writer, play_flags(definition));
     if (definition->photo_days != 0)
         put_u32(writer, definition->photo_days);
+    timer_codec_encode(definition, writer);
 }
 
 static void put_optional(struct writer *writer, const struct definition *definition)
@@ -424,15 +445,27 @@ static void take_emoji(struct reader *reader, struct definition *definition)
     }
 }
 
-static void take_requires(struct reader *reader, struct treasure *treasure)
+static enum status take_requires(struct reader *reader, struct definition *definition,
+                                 struct treasure *treasure, bool has_any)
 {
-    treasure->requires_count = take_u8(reader);
-    if (treasure->requires_count > REQUIRES_MAX) {
-        treasure->requires_count = 0;
-        reader->failed = true;
-    }
-    for (uint16_t i = 0; i < treasure->requires_count; i++)
+    const uint8_t count = take_u8(reader);
+    if (count == 0 || count > REQUIRES_MAX)
+        return count == 0 && !has_any ? STATUS_OK : STATUS_INVALID;
+    treasure->requires = definition_array(definition, count, sizeof treasure->requires[0]);
+    if (treasure->requires == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->requires_count = count;
+    for (uint16_t i = 0; i < count; i++)
         treasure->requires[i] = take_u16(reader);
+    treasure->requires_any = has_any ? take_u8(reader) : 0;
+    return has_any == (treasure->requires_any != 0) ? STATUS_OK : STATUS_INVALID;
+}
+
+static void take_tip_delays(struct reader *reader, struct treasure *treasure)
+{
+    for (uint16_t i = 0; i < treasure->tip_count; i++)
+        treasure->tips[i].delay_ms = take_u32(reader);
+    reader->failed |= !treasure_delays_tips(treasure);
 }
 
 /* Reads an optional number, which is encoded only if it is not 0. */
@@ -447,8 +480,7 @@ static int64_t take_nonzero(struct reader *reader)
 static enum status take_treasure(struct reader *reader, struct definition *definition,
                                  struct treasure *treasure)
 {
-    const uint8_t flags = take_flags(reader, FLAG_SHOWN | FLAG_WINDOW | FLAG_DELAY | FLAG_CODE |
-                                                 FLAG_PLACELESS | FLAG_GAME);
+    const uint8_t flags = take_u8(reader); /* every bit has a meaning */
     treasure->shown = (flags & FLAG_SHOWN) != 0;
     treasure->has_window = (flags & FLAG_WINDOW) != 0;
     treasure->placeless = (flags & FLAG_PLACELESS) != 0;
@@ -459,10 +491,11 @@ static enum status take_treasure(struct reader *reader, struct definition *defin
     treasure->radius = take_u32(reader);
     treasure->points = take_u32(reader);
     treasure->supply = take_u32(reader);
-    const enum status status = take_text(reader, definition, &treasure->hint);
+    enum status status = take_text(reader, definition, &treasure->hint);
+    if (status == STATUS_OK)
+        status = take_requires(reader, definition, treasure, (flags & FLAG_ANY) != 0);
     if (status != STATUS_OK)
         return status;
-    take_requires(reader, treasure);
     if (treasure->has_window) {
         treasure->window_from_ms = take_i64(reader);
         treasure->window_to_ms = take_i64(reader);
@@ -478,8 +511,10 @@ static enum status take_treasure(struct reader *reader, struct definition *defin
     if ((flags & FLAG_CODE) != 0)
         (void)code_decode(&treasure->code, reader);
     if ((flags & FLAG_GAME) != 0)
-        return take_game(reader, definition, treasure);
-    return reader_ok(reader) ? STATUS_OK : STATUS_INVALID;
+        status = take_game(reader, definition, treasure);
+    if (status == STATUS_OK && (flags & FLAG_TIP_DELAYS) != 0)
+        take_tip_delays(reader, treasure);
+    return status != STATUS_OK || reader_ok(reader) ? status : STATUS_INVALID;
 }
 
 /* Reads the fields that are present only if their flag is set. */
@@ -504,8 +539,8 @@ static void take_optional(struct reader *reader, struct definition *definition, 
 
 static void take_play_flags(struct reader *reader, struct definition *definition)
 {
-    const uint8_t flags =
-        take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER | FLAG_DAYS);
+    const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER |
+                                                 FLAG_DAYS | FLAG_TIMER | FLAG_PAUSES);
     reader->failed |= flags == 0;
     definition->keep_answers = (flags & FLAG_KEEP) != 0;
     definition->lobby = (flags & FLAG_LOBBY) != 0;
@@ -515,6 +550,10 @@ static void take_play_flags(struct reader *reader, struct definition *definition
         definition->photo_days = take_u32(reader);
         reader->failed |= definition->photo_days == 0;
     }
+    if ((flags & FLAG_TIMER) != 0)
+        timer_codec_decode(definition, reader);
+    if ((flags & FLAG_PAUSES) != 0)
+        timer_codec_decode_pauses(&definition->pauses, reader);
 }
 
 static uint8_t take_further_flags(struct reader *reader, struct definition *definition,

@@ -1,6 +1,7 @@
 /* Versions that hunt commands create. Each is a copy of the previous version, with a flag set or
  * its times shifted. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition.h"
@@ -57,7 +58,8 @@ static int64_t latest_time(const struct definition *definition)
     latest = later(latest, definition->has_frozen_at ? definition->frozen_at_ms : 0);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        latest = later(latest, treasure->has_window ? treasure->window_to_ms : 0);
+        if (treasure->has_window)
+            latest = later(latest, later(treasure->window_from_ms, treasure->window_to_ms));
         latest = later(latest, treasure->decay_delay_ms);
     }
     return latest;
@@ -71,7 +73,7 @@ static void move_times(struct definition *definition, int64_t by_ms, bool moves_
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
         treasure->window_from_ms += treasure->has_window ? by_ms : 0;
-        treasure->window_to_ms += treasure->has_window ? by_ms : 0;
+        treasure->window_to_ms += treasure_closes_ms(treasure) != INT64_MAX ? by_ms : 0;
         treasure->decay_delay_ms +=
             definition_decays_from_activation(definition, treasure) ? by_ms : 0;
     }
@@ -96,6 +98,28 @@ void definition_extend(struct definition *definition, int64_t paused_at_ms, uint
                definition->has_frozen_at && !keeps_freeze);
 }
 
+/* After a recovery a pause can seem to begin before its predecessor ended. */
+static void remember_pause(struct past_pauses *pauses, struct past_pause pause)
+{
+    if (pauses->count > 0)
+        pause.from_ms = later(pause.from_ms, pauses->list[pauses->count - 1].to_ms);
+    if (pause.from_ms >= pause.to_ms)
+        return;
+    if (pauses->count == TIMER_PAUSES_MAX)
+        memmove(pauses->list, pauses->list + 1, --pauses->count * sizeof pauses->list[0]);
+    pauses->list[pauses->count++] = pause;
+}
+
+void definition_end_pause(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
+                          bool keeps_times)
+{
+    if (!keeps_times)
+        definition_extend(definition, paused_at_ms, resumed_ms, LEVEL_EXTEND_PHASE);
+    const int64_t until_ms = resumed_ms < MOMENT_MS_MAX ? (int64_t)resumed_ms : MOMENT_MS_MAX;
+    if (definition_has_timer(definition))
+        remember_pause(&definition->pauses, (struct past_pause){paused_at_ms, until_ms});
+}
+
 struct definition *definition_resumed(const struct definition *definition, uint64_t start_ms)
 {
     struct definition *resumed = definition_copy(definition);
@@ -105,5 +129,6 @@ struct definition *definition_resumed(const struct definition *definition, uint6
                       resumed->keeps_freeze ? LEVEL_FROZEN_FIXED : LEVEL_HUNT_COMMANDS);
     resumed->paused_at_ms = 0;
     resumed->keeps_freeze = false;
+    resumed->keeps_times = false;
     return resumed;
 }

@@ -45,6 +45,7 @@ void engine_strip(struct engine *engine)
     awards_fini(&engine->awards);
     claims_fini(&engine->claims);
     receipts_fini(&engine->receipts);
+    names_fini(&engine->divisions);
     names_fini(&engine->tags);
     names_fini(&engine->names);
     players_fini(&engine->players);

@@ -18,6 +18,7 @@
 #include "cluster/base/status.h"
 #include "cluster/hunt/board.h"
 #include "cluster/hunt/definition.h"
+#include "cluster/hunt/timer.h"
 #include "cluster/values/action.h"
 #include "cluster/values/correction.h"
 #include "cluster/values/join_report.h"
@@ -84,7 +85,8 @@ struct moment {
     /* From LEVEL_PROMPT_CLOSING, by hunt: the newest version that is logged but not active yet,
      * whose closing time applies already. The list and its elements may be NULL. */
     const struct definition *const *waiting;
-    bool roster_closed; /* for a player command: its hunt has ended (LEVEL_CLOSED_ROSTER) */
+    int64_t paused_at_ms; /* for a correction or a page: when its hunt's pause began; 0: none */
+    bool roster_closed;   /* for a player command: its hunt has ended (LEVEL_CLOSED_ROSTER) */
 };
 _Static_assert(HUNTS_MAX <= 64, "a bit for each hunt");
 
@@ -126,7 +128,15 @@ MUST_USE enum status engine_receipt(const struct engine *engine, uint16_t hunt,
 
 /* ---- Corrections (LEVEL_CORRECTIONS). */
 
-/* Why a grant is INVALID. */
+/* A player's timer, as the API reports it; all zeros if no claim or repair has set it. */
+struct engine_timer {
+    struct timer_result times; /* while it runs: the start, and the pauses that have ended since */
+    uint32_t lag_ms;
+    bool known;
+    bool cut_off; /* the time has run out before a finish */
+};
+
+/* Why a grant, a void or a repair is INVALID. */
 enum grant_refusal {
     GRANT_ALLOWED,
     GRANT_NO_JOIN,          /* a back end owns its players' seqs, and can claim for them */
@@ -136,6 +146,10 @@ enum grant_refusal {
     GRANT_UNKNOWN_ATTEMPT,  /* `as_of` is no lost claim or, if it is unlimited, stored answer */
     GRANT_BANNED,           /* a prize does not go to a banned or erased player */
     GRANT_SOLD_OUT,         /* no unit is free, as far as this range has settled */
+    GRANT_TIMED,            /* a grant of the start or the finish, or a void of the start */
+    GRANT_NO_TIMER,         /* a repair, if the active version has none */
+    GRANT_FUTURE_TIME,      /* a repair with a time after its own */
+    GRANT_REVERSED_TIMES,   /* a repair that leaves the finish before the start */
 };
 
 struct engine_corrected {
@@ -150,7 +164,8 @@ struct engine_corrected {
     bool range_full;       /* FULL: the range's limit, rather than the player's */
     uint64_t since;        /* BAN: the stamp at which the ban began */
     int64_t score;         /* the current score */
-    struct result receipt; /* VOID, GRANT: the find's current result; outcome NONE: there is none */
+    struct result receipt; /* VOID, GRANT, TIME: the find's current result; outcome NONE: none */
+    struct engine_timer timer; /* TIME */
     enum grant_refusal refusal;
 };
 
@@ -349,11 +364,26 @@ bool engine_name(const struct engine *engine, uint16_t hunt, const struct player
 uint32_t engine_named(const struct engine *engine);
 bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_name *ret_name);
 
+/* ---- Divisions (LEVEL_DIVISIONS). The engine stores a division's id like a name, and does not
+ * know which ones the hunt has. "" is none. */
+
+/* STATUS_NOT_FOUND: no such player. */
+MUST_USE enum status engine_set_division(struct engine *engine, uint16_t hunt,
+                                         const struct player_id *player,
+                                         const struct name *division, uint64_t hlc);
+
+/* Returns true if any player of this range has one. */
+bool engine_has_divisions(const struct engine *engine);
+struct name engine_division_at(const struct engine *engine, uint32_t slot);
+struct name engine_division(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player);
+
 /* ---- Player tokens (LEVEL_TOKENS; proto/player_token.h). A player joins ("enters") with a random
  * key from their phone, and gets a token of generation 1. Replacing it also invalidates the key. */
 
 struct engine_entry {
     struct player_name name; /* used if the player has none, and may set one; "": none */
+    struct name division;    /* used at the first join only; "": none */
     bool own;                /* the player has requested it, and so chosen the name */
     bool closed;             /* only a player who has joined gets their token, and no name is set */
     uint32_t places;         /* the limit on engine_places_used() */
@@ -454,10 +484,15 @@ struct player_page {
     /* Treasures that the player can still find, now or later; a `one_of` group counts once. Those
      * that would count but are sold out are in `sold_out`. */
     uint16_t remaining, sold_out;
+    uint16_t missed; /* unheld, and their windows have ended */
+    /* When the next windows open, of unheld treasures whose prerequisites are met; ascending. */
+    uint16_t upcoming_count;
+    int64_t upcoming_ms[UPCOMING_MAX];
+    struct engine_timer timer;
     bool known;
     bool banned;
     int64_t score;
-    uint64_t score_hlc; /* of the last claim that scored; 0: none */
+    uint64_t score_hlc; /* as in struct board_entry; 0: none */
     uint32_t last_seq;  /* the player's next seq must be higher */
     uint32_t reactions; /* emoji received and delivered */
     bool corrected;     /* they have had a correction */
@@ -477,8 +512,9 @@ struct player_page {
 
 /* Fills the page (43 KB) as of `moment`. While the hunt is open, a treasure is open if its
  * `requires` and `unlock` are met, the player neither holds it nor has a pending claim on it, and
- * its window, if any, is open. An unknown player gets an empty page with the treasures open to a
- * newcomer. */
+ * its window, if any, is open. With a timer, only the start is open until it is found or closed,
+ * and none after the finish or the cut-off. An unknown player gets an empty page with the treasures
+ * open to a newcomer. */
 void engine_player(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                    const struct moment *moment, struct player_page *ret_page);
 
@@ -495,10 +531,12 @@ uint32_t engine_earned(const struct engine *engine, uint16_t hunt, const struct 
 
 /* What a treasure offers one player. */
 struct engine_offer {
-    uint32_t points;     /* after decay and the costs of their attempts */
-    uint32_t tips;       /* taken; an edit may have removed some of them */
-    uint32_t tries_left; /* 0: unlimited, or for a photo treasure none */
-    bool rejected;       /* one of their photos was, so they may skip it */
+    uint32_t points;      /* after decay and the costs of their attempts */
+    uint32_t tips;        /* taken; an edit may have removed some of them */
+    uint32_t tries_left;  /* 0: unlimited, or for a photo treasure none */
+    bool rejected;        /* one of their photos was, so they may skip it */
+    int64_t drop_ms;      /* when `points` next fall, within the window; 0: never */
+    uint32_t drop_points; /* by how much */
 };
 
 /* Returns the offer, at the stamp `hlc`, of the treasure at index `place` in the active definition;

@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-/* Each correction but a grant is also a decision, which records its log index. */
+/* Each correction but a grant or a repair is also a decision, which records its log index. */
 static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
 {
     uint32_t low = 0, high = decisions->count;
@@ -29,13 +29,19 @@ static bool is_audited(const struct corrections *corrections, uint32_t reference
     return corrections_at(corrections, reference)->kind != CORRECTED_ERASURE;
 }
 
-/* A grant with `as_of` takes two stamps, so only its own void can have the stamp before its own. */
+/* A grant with `as_of` or a repair has the last of its stamps, so only its own voids can have the
+ * earlier ones. */
 static bool is_part_of_grant(const struct corrections *corrections, uint32_t reference)
 {
-    if (reference == corrections->count)
-        return false;
-    const struct corrected *next = corrections_at(corrections, reference + 1);
-    return next->as_of != 0 && next->hlc == corrections_at(corrections, reference)->hlc + 1;
+    const uint64_t hlc = corrections_at(corrections, reference)->hlc;
+    for (uint32_t at = reference + 1; at <= corrections->count && at < reference + REPAIR_STAMPS;
+         at++) {
+        const struct corrected *next = corrections_at(corrections, at);
+        if (next->kind == CORRECTION_TIME ? next->hlc - hlc < REPAIR_STAMPS
+                                          : next->as_of != 0 && next->hlc == hlc + 1)
+            return true;
+    }
+    return false;
 }
 
 static bool is_notice(const struct corrections *corrections, uint32_t reference)
@@ -45,7 +51,7 @@ static bool is_notice(const struct corrections *corrections, uint32_t reference)
         return corrected->undone == 0 && corrected->points != 0;
     if (corrected->kind == CORRECTION_VOID)
         return !is_part_of_grant(corrections, reference);
-    return corrected->kind == CORRECTION_GRANT;
+    return correction_may_add_find(corrected->kind);
 }
 
 /* The newest `capacity` references that pass a filter, ascending. */
@@ -94,13 +100,19 @@ static void fill(const struct engine *engine, uint32_t reference, struct engine_
     corrections_texts(corrections, corrected, &ret_done->key, &ret_done->reason);
     if (corrected->kind == CORRECTION_WITHDRAW)
         ret_done->points = -(int64_t)corrections_at(corrections, corrected->of)->points;
-    if (corrected->kind != CORRECTION_VOID && corrected->kind != CORRECTION_GRANT)
+    if (corrected->kind == CORRECTION_TIME) {
+        const struct attempt *row = engine_times_at(engine, corrected->hlc);
+        ret_done->start_ms = row->times.start_ms;
+        ret_done->finish_ms = row->times.finish_ms;
+        ret_done->log_index = row->log_index;
+    }
+    if (corrected->kind == CORRECTION_WITHDRAW || corrected->of == 0)
         return;
     const struct receipt *receipt = receipts_at(&engine->receipts, corrected->of);
     ret_done->seq = receipt->seq;
     ret_done->treasure = receipt->treasure;
     ret_done->points = -(int64_t)receipt->points;
-    if (corrected->kind == CORRECTION_GRANT) {
+    if (corrected->kind != CORRECTION_VOID) {
         ret_done->points = receipt->points;
         ret_done->log_index = receipt->log_index;
         ret_done->skipped = receipt_how(receipt) == HOW_SKIPPED;

@@ -18,11 +18,12 @@ struct engine_audit {
     uint64_t hlc, log_index;
     struct name key;   /* ADJUST, WITHDRAW */
     int64_t points;    /* the change in the player's total; WITHDRAW: the negated adjustment */
-    uint32_t seq;      /* VOID, GRANT: of the find; otherwise 0 */
-    uint16_t treasure; /* VOID, GRANT */
+    uint32_t seq;      /* VOID, GRANT, TIME: of the find; otherwise 0 */
+    uint16_t treasure; /* with `seq` */
     uint64_t as_of;    /* GRANT; 0: none */
-    bool skipped;      /* GRANT */
-    bool undone;       /* ADJUST: withdrawn since */
+    int64_t start_ms, finish_ms; /* TIME: the times that it left; 0: none */
+    bool skipped;                /* GRANT */
+    bool undone;                 /* ADJUST: withdrawn since */
     struct reason reason;
 };
 
@@ -31,10 +32,11 @@ uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct p
                       struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all);
 
 /* Lists the newest corrections that the player is told of, newest first, and returns their number:
- * voids, grants, and the adjustments in force that have points. The void within a replacing grant
- * is left out, and an erased player has none. They have no key or author, and a reason only if it
- * is shown. An adjustment with the key `photo-SEQ` has the `seq` and `treasure` of that find. Takes
- * time linear in the player's corrections, of which an organiser can make only 1024. */
+ * voids, grants, repairs, and the adjustments in force that have points. A void within a replacing
+ * grant or a repair is left out, and an erased player has none. They have no key or author, and a
+ * reason only if it is shown. An adjustment with the key `photo-SEQ` has the `seq` and `treasure`
+ * of that find. Takes time linear in the player's corrections, of which an organiser can make only
+ * 1024. */
 uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                         struct engine_audit list[ENGINE_NOTICES_MAX]);
 

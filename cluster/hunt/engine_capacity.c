@@ -67,8 +67,16 @@ bool engine_admits_attempt(const struct engine *engine, uint16_t hunt, bool need
         return share_admits(held, attempts->count, attempts->capacity / (needed ? 1 : 2));
     const uint64_t limit = attempts_limit(1, share_held(&engine->players.by_hunt, hunt));
     if (needed)
-        return held < limit && share_admits(held, attempts->count, attempts->capacity);
+        return engine_admits_attempts(engine, hunt, 1);
     return held < limit / 2 && held < attempts->capacity - attempts->count;
+}
+
+bool engine_admits_attempts(const struct engine *engine, uint16_t hunt, uint32_t count)
+{
+    const struct attempts *attempts = &engine->attempts;
+    const uint64_t held = (uint64_t)share_held(&attempts->by_hunt, hunt) + count - 1;
+    return held < attempts_limit(1, share_held(&engine->players.by_hunt, hunt)) &&
+           share_admits(held, (uint64_t)attempts->count + count - 1, attempts->capacity);
 }
 
 uint64_t engine_take_work(struct engine *engine)

@@ -38,6 +38,8 @@ uint32_t engine_hunt_usage(const struct engine *engine, uint16_t hunt, enum reso
 /* Returns true if the hunt may store another attempt. `needed`: the rules depend on it; otherwise
  * it is only for `keep_answers`. */
 bool engine_admits_attempt(const struct engine *engine, uint16_t hunt, bool needed);
+/* The same for one or more rows that are needed together, from LEVEL_ATTEMPT_LIMITS on. */
+bool engine_admits_attempts(const struct engine *engine, uint16_t hunt, uint32_t count);
 
 /* Returns how many of its player's receipts and corrections judging the action may visit. */
 uint32_t engine_history(const struct engine *engine, const struct action *action);

@@ -4,7 +4,7 @@
  * clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed. Its tie-break
  * stamp is that of the latest valid claim that scored or, failing that, of the earliest positive
  * adjustment. A backdated grant has the stamp of its `as_of`. A corrected player therefore ranks as
- * if the correction had always been in effect. */
+ * if the correction had always been in effect. The time of a finish takes the stamp's place. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
@@ -16,23 +16,28 @@ static bool scores(const struct receipt *receipt)
     return receipt_counts(receipt) && receipt->points > 0;
 }
 
-static void add_claims(const struct engine *engine, const struct player *player,
-                       struct engine_total *sum)
+/* Returns the seconds of the finish that counts, or 0. */
+static uint32_t add_claims(const struct engine *engine, const struct player *player,
+                           struct engine_total *sum)
 {
+    uint32_t seconds = 0;
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
+        if (receipt->finish && receipt_counts(receipt))
+            seconds = engine_finish_seconds(engine, receipt);
         if (!scores(receipt))
             continue;
         sum->score += receipt->points;
         if (!receipt->backdated && receipt->hlc > sum->hlc)
             sum->hlc = receipt->hlc;
     }
+    return seconds;
 }
 
 struct engine_total engine_add_up(const struct engine *engine, const struct player *player)
 {
     struct engine_total sum = {0};
-    add_claims(engine, player, &sum);
+    const uint32_t seconds = add_claims(engine, player, &sum);
     uint64_t earliest = 0;
     struct corrections_walk walk =
         corrections_of(&engine->corrections, players_slot(&engine->players, player));
@@ -48,8 +53,8 @@ struct engine_total engine_add_up(const struct engine *engine, const struct play
     }
     if (sum.score <= 0)
         return (struct engine_total){0};
-    if (sum.hlc == 0)
-        sum.hlc = earliest;
+    if (seconds != 0 || sum.hlc == 0)
+        sum.hlc = seconds != 0 ? seconds : earliest;
     if (sum.score > BOARD_SCORE_MAX)
         sum.score = BOARD_SCORE_MAX;
     return sum;
@@ -132,7 +137,7 @@ uint32_t engine_add_correction(struct engine *engine, struct player *player,
         .of = reference,
         .kind = DECISION_CORRECTED,
     };
-    if (entered.kind != CORRECTION_GRANT)
+    if (!correction_may_add_find(entered.kind))
         decisions_add(&engine->decisions, &decision);
     players_touch(&engine->players, player);
     player->corrected = true;
@@ -256,6 +261,12 @@ void engine_void(struct engine *engine, struct player *player, uint32_t receipt,
     if (player->attempted)
         attempts_reject_photo(&engine->attempts, players_slot(&engine->players, player),
                               voided->treasure, voided->seq, player->hunt);
+    if (voided->finish) {
+        struct timer_state timer = engine_timer_state(engine, player);
+        timer.finish_ms = 0;
+        timer.finish_hlc = 0;
+        engine_store_timer(engine, player, &timer, moment->hlc);
+    }
     engine_rescore(engine, player, moment->hlc);
 }
 
@@ -276,6 +287,11 @@ static enum status void_claim(const struct engine_correct_work *work)
         return STATUS_OK;
     if (!receipt_counts(receipt))
         return STATUS_CONFLICT;
+    /* Voiding the start would not reset the clock, as the organiser may expect; a repair does. */
+    const struct hunt_state *hunt = engine_hunt(engine, player->hunt);
+    if (hunt->definition != NULL &&
+        name_equal(hunt_state_name(hunt, receipt->treasure), &hunt->definition->timer.start))
+        return STATUS_INVALID;
     engine_void(engine, player, reference, work->request, work->moment);
     return STATUS_OK;
 }
@@ -296,6 +312,7 @@ static enum status apply_correction(const struct engine_correct_work *work)
     case CORRECTION_VOID:
         return void_claim(work);
     case CORRECTION_GRANT:
+    case CORRECTION_TIME:
     case CORRECTION_KINDS:
         break;
     }
@@ -322,8 +339,12 @@ void engine_correct(struct engine *engine, const struct correction *correction,
     engine->work += (uint64_t)WORK_VISIT * work.player->history;
     if (correction->kind == CORRECTION_GRANT)
         engine_grant(engine, work.player, correction, moment, ret_corrected);
+    else if (correction->kind == CORRECTION_TIME)
+        engine_repair(engine, work.player, correction, moment, ret_corrected);
     else
         ret_corrected->status = apply_correction(&work);
+    if (correction->kind == CORRECTION_VOID && ret_corrected->status == STATUS_INVALID)
+        ret_corrected->refusal = GRANT_TIMED;
     ret_corrected->range_full = ret_corrected->status == STATUS_FULL && !has_all_adjustments(&work);
     ret_corrected->score = work.player->score;
     if (work.player->banned)
@@ -346,6 +367,8 @@ bool engine_correction_in_effect(const struct engine *engine, const struct corre
         return player->banned == (correction->kind == CORRECTION_BAN);
     if (correction->kind == CORRECTION_GRANT)
         return engine_holds_granted(engine, correction);
+    if (correction->kind == CORRECTION_TIME)
+        return engine_is_repaired(engine, player, correction);
     if (correction->kind == CORRECTION_VOID) {
         const struct receipt *receipt =
             receipts_find(&engine->receipts, player->receipts, correction->seq);

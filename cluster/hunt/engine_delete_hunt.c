@@ -49,6 +49,8 @@ static void copy_player(struct engine_deletion *deletion, uint32_t slot)
         names_set(&to->names, to->players.count - 1, &name);
     if (names_get(&from->tags, slot, &name))
         names_set(&to->tags, to->players.count - 1, &name);
+    if (names_get(&from->divisions, slot, &name))
+        names_set(&to->divisions, to->players.count - 1, &name);
     deletion->slots[slot] = to->players.count;
     for (uint32_t at = old->receipts; at != 0; at = from->receipts.list[at - 1].next)
         deletion->receipts[at] = 1;
@@ -146,7 +148,7 @@ static void copy_correction(struct engine_deletion *deletion, uint32_t i)
     struct correction texts = {0};
     corrections_texts(&from->corrections, &corrected, &texts.key, &texts.reason);
     corrected.player = deletion->slots[corrected.player] - 1;
-    if (corrected.kind == CORRECTION_VOID || corrected.kind == CORRECTION_GRANT)
+    if (corrected.kind == CORRECTION_VOID || correction_may_add_find(corrected.kind))
         corrected.of = deletion->receipts[corrected.of];
     else if (corrected.kind == CORRECTION_WITHDRAW)
         corrected.of = deletion->corrections[corrected.of];

@@ -77,6 +77,21 @@ static void forget_places(struct players *players, struct player *player)
     player->place_us = 0;
 }
 
+/* Players with equal scores and times are listed by id, so the new one can move them, even out of
+ * the top list or into it. */
+static void change_board_id(struct engine *engine, const struct player *player)
+{
+    struct board *board = engine_hunt(engine, player->hunt)->board;
+    const struct board_change change = {.slot = players_slot(&engine->players, player),
+                                        .player = player->id,
+                                        .before = player->score,
+                                        .after = player->score,
+                                        .hlc = player->score_hlc};
+    board_change_id(board, change.slot, &player->id);
+    if (player->timed && !player->banned && board_stamp_seconds(player->score_hlc) != 0)
+        board_correct(board, &change);
+}
+
 enum status engine_erase_player(struct engine *engine, uint16_t hunt,
                                 const struct player_id *player, const struct player_id *other,
                                 const struct moment *moment)
@@ -103,7 +118,7 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
         (uint64_t)WORK_VISIT * (known->history + engine_hunt(engine, hunt)->names_count);
     for (uint16_t i = 0; known->attempted && i < engine_hunt(engine, hunt)->names_count; i++)
         attempts_erase(&engine->attempts, slot, i, hunt);
-    board_change_id(engine_hunt(engine, hunt)->board, slot, other);
+    change_board_id(engine, known);
     engine_rank_moved(engine, known);
     names_set(&engine->names, slot, &(struct player_name){""});
     return STATUS_OK;

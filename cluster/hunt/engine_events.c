@@ -55,6 +55,7 @@ static enum hunt_event_type correction_type(const struct corrected *corrected)
     case CORRECTION_VOID:
         return HUNT_EVENT_VOIDED;
     case CORRECTION_GRANT: /* its receipt is the event */
+    case CORRECTION_TIME:
     case CORRECTION_KINDS:
         break;
     }
@@ -256,6 +257,7 @@ void engine_read_event(const struct engine *engine, const struct engine_event_pl
     } else {
         player = engine->receipts.list[place->at].player;
         fill_judged(&engine->receipts.list[place->at], &event);
+        event.elapsed_s = engine_finish_seconds(engine, &engine->receipts.list[place->at]);
     }
     event.player = engine->players.records[player].id;
     event.banned = engine->players.records[player].banned;

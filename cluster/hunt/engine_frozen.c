@@ -59,18 +59,22 @@ static struct frozen_view *view_new(struct engine *engine, uint16_t hunt, uint64
     return view;
 }
 
-static bool bans_changed(const struct frozen_view *view, const struct engine *engine, uint16_t hunt)
+/* An erasure can reorder players with equal times. */
+static bool order_changed(const struct frozen_view *view, const struct engine *engine,
+                          uint16_t hunt)
 {
     for (uint32_t i = view->corrections; i < engine->corrections.count; i++) {
         const struct corrected *corrected = &engine->corrections.list[i];
-        if ((corrected->kind == CORRECTION_BAN || corrected->kind == CORRECTION_UNBAN) &&
-            engine->players.records[corrected->player].hunt == hunt)
+        const struct player *player = &engine->players.records[corrected->player];
+        if (player->hunt == hunt &&
+            (corrected->kind == CORRECTION_BAN || corrected->kind == CORRECTION_UNBAN ||
+             (corrected->kind == CORRECTED_ERASURE && player->timed)))
             return true;
     }
     return false;
 }
 
-/* An erasure replaces a player's id. The order stays, because no two entries share a stamp. */
+/* An erasure replaces a player's id. The order stays, because no two real stamps are equal. */
 static void update_ids(struct board *board, const struct engine *engine)
 {
     struct board_entry entries[BOARD_TOP];
@@ -86,7 +90,7 @@ static void update_ids(struct board *board, const struct engine *engine)
 bool frozen_view_update(struct frozen_view **view, struct engine *engine, uint16_t hunt,
                         uint64_t before)
 {
-    if (*view != NULL && ((*view)->before != before || bans_changed(*view, engine, hunt)))
+    if (*view != NULL && ((*view)->before != before || order_changed(*view, engine, hunt)))
         frozen_view_free(view);
     if (*view == NULL)
         *view = view_new(engine, hunt, before);

@@ -23,8 +23,8 @@ struct frozen_view {
 
 /* Builds *view if it is NULL, and otherwise updates it. `before` is the first stamp of an epoch,
  * and no record with an earlier stamp may follow. Building scans all players of the range, and is
- * repeated after a ban or an unban. A view is valid for one hunt of one engine. Returns false if
- * out of memory. */
+ * repeated after a ban, an unban, or the erasure of a player with a timer. A view is valid for one
+ * hunt of one engine. Returns false if out of memory. */
 bool frozen_view_update(struct frozen_view **view, struct engine *engine, uint16_t hunt,
                         uint64_t before);
 /* Sets *view to NULL, which it may already be. */

@@ -175,6 +175,8 @@ static enum grant_refusal find_refusal(const struct grant_target *target,
     const bool limited = target->treasure->supply > 0, backdated = target->grant->as_of != 0;
     if (!may_take_seq(target, moment))
         return GRANT_NO_JOIN;
+    if (timer_role(target->hunt->definition, target->treasure) != TIMER_NONE)
+        return GRANT_TIMED;
     if (limited && !backdated)
         return GRANT_LIMITED;
     if (backdated && find_lost_claim(target) == NULL && (limited || find_answer(target) == NULL))

@@ -8,6 +8,7 @@
 #include "cluster/hunt/corrections.h"
 #include "cluster/hunt/decisions.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_rank.h"
 #include "cluster/hunt/given.h"
 #include "cluster/hunt/hunts.h"
@@ -26,6 +27,7 @@ struct engine {
     struct players players;
     struct names names;
     struct names tags; /* of erased players, as text (engine_tag_player) */
+    struct names divisions;
     struct receipts receipts;
     struct received received;
     struct share_tally received_by_hunt;
@@ -56,6 +58,10 @@ struct player *engine_add_player(struct engine *engine, uint16_t hunt,
 /* Sets or, with "", removes the name of a player, and notes the change on the board. */
 void engine_set_name(struct engine *engine, struct player *player, const struct player_name *name,
                      bool own);
+
+/* Sets the division of a player, and notes the change on the board. */
+void engine_store_division(struct engine *engine, struct player *player,
+                           const struct name *division);
 
 /* Returns the index of the first of `count` records whose stamp is at least `from`. The records are
  * sorted by stamp and `stride` bytes apart; `stamp` points to the first one's. */
@@ -88,6 +94,37 @@ void engine_grant(struct engine *engine, struct player *player, const struct cor
 
 /* Returns true if the grant would store nothing, because the player holds the treasure. */
 bool engine_holds_granted(const struct engine *engine, const struct correction *grant);
+
+/* Applies a CORRECTION_TIME to a known player, and sets the status, `refusal`, `receipt` and
+ * `timer`. */
+void engine_repair(struct engine *engine, struct player *player, const struct correction *repair,
+                   const struct moment *moment, struct engine_corrected *corrected);
+
+/* Returns true if the repair would store nothing, because the times and the value would stay. */
+bool engine_is_repaired(const struct engine *engine, const struct player *player,
+                        const struct correction *repair);
+
+/* Returns a player's clock. NULL is a newcomer. */
+struct timer_state engine_timer_state(const struct engine *engine, const struct player *player);
+
+/* Stores the clock. A player who is not `timed` needs space for a row, which gets the stamp. */
+void engine_store_timer(struct engine *engine, struct player *player,
+                        const struct timer_state *state, uint64_t hlc);
+
+/* Stores the clock, and the row `times`, for which there must be space. If that has a finish, it is
+ * the last receipt, with the row's stamp. */
+void engine_store_times(struct engine *engine, struct player *player, struct timer_state state,
+                        struct attempt times);
+
+/* Returns the ATTEMPT_TIMES with this stamp, or NULL. */
+const struct attempt *engine_times_at(const struct engine *engine, uint64_t hlc);
+
+/* Returns the elapsed seconds of a finish, or 0 if it has none or the receipt is no finish. */
+uint32_t engine_finish_seconds(const struct engine *engine, const struct receipt *receipt);
+
+/* Reads a player's timer as of the moment's `hlc` and `paused_at_ms`. */
+struct engine_timer engine_read_timer(const struct engine *engine, const struct player *player,
+                                      const struct moment *moment);
 
 /* Returns the stamp to which a grant has backdated the receipt, or 0. */
 uint64_t engine_as_of(const struct engine *engine, const struct receipt *receipt);
@@ -132,8 +169,8 @@ struct engine_total engine_total_before(const struct engine *engine, const struc
 /* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
 void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
 
-/* Records a correction of the player, or their erasure, and its decision; a grant has a receipt
- * instead. It must fit. Returns its reference. */
+/* Records a correction of the player, or their erasure, and its decision; a grant or a repair has
+ * none, since its find is its event. It must fit. Returns its reference. */
 uint32_t engine_add_correction(struct engine *engine, struct player *player,
                                const struct corrected *corrected, const struct correction *texts,
                                const struct moment *moment);

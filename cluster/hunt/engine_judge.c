@@ -4,7 +4,6 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
-#include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/rules.h"
 #include "cluster/values/record.h"
@@ -152,7 +151,7 @@ struct judgement {
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain)
 {
     CHECK(gain->points > 0);
-    if (player->corrected) {
+    if (player->corrected || (player->timed && engine_timer_state(engine, player).finish_ms != 0)) {
         engine_rescore(engine, player, gain->from);
         return;
     }
@@ -375,16 +374,73 @@ struct player *engine_add_player(struct engine *engine, uint16_t hunt,
     return added;
 }
 
+/* Rule 9 for an accepted claim in a hunt with a timer. `player` is NULL for a newcomer. Returns the
+ * player, or NULL if the timer's rows do not fit. */
+__attribute__((noinline)) static struct player *record_timed(struct engine *engine,
+                                                             struct player *player,
+                                                             struct judgement *judgement,
+                                                             struct timer_state timer)
+{
+    const struct action *claim = judgement->action;
+    const struct moment *moment = judgement->moment;
+    struct verdict *verdict = &judgement->verdict;
+    const struct definition *definition = engine_hunt(engine, claim->hunt)->definition;
+    const enum timer_role role = timer_role(definition, verdict->treasure);
+    const uint32_t rows = (player == NULL || !player->timed ? 1U : 0) + (role == TIMER_FINISH);
+    if (rows > 0 && !engine_admits_attempts(engine, claim->hunt, rows + verdict->needs_row))
+        return NULL;
+    if (player == NULL)
+        player = engine_add_player(engine, claim->hunt, &claim->player, moment->hlc);
+    const uint32_t lag_ms = (uint32_t)((hlc_us(moment->hlc) - verdict->pace_us) / 1000);
+    timer.lag_ms = lag_ms > timer.lag_ms ? lag_ms : timer.lag_ms;
+    timer_accept(definition, &timer, role, (int64_t)(verdict->pace_us / 1000));
+    if (role != TIMER_FINISH) {
+        record_action(engine, player, judgement);
+        engine_store_timer(engine, player, &timer, moment->hlc);
+        return player;
+    }
+    struct attempt row = {.hlc = moment->hlc, .cost = verdict->treasure->points - verdict->points};
+    row.log_index = moment->log_index;
+    row.times = timer_result(definition, &timer, 0, &verdict->points);
+    record_action(engine, player, judgement);
+    engine_store_times(engine, player, timer, row);
+    return player;
+}
+
+/* Records a judged action. Returns the player, or NULL with *ret_shortage if it does not fit. */
+static struct player *record_judged(struct engine *engine, struct player *player,
+                                    struct judgement *judgement, const struct timer_state *timer,
+                                    enum outcome *ret_shortage)
+{
+    *ret_shortage = find_shortage(engine, player, judgement);
+    if (*ret_shortage != OUTCOME_NONE)
+        return NULL;
+    if (timer != NULL && outcome_accepted(judgement->verdict.outcome)) {
+        *ret_shortage = OUTCOME_FULL;
+        return record_timed(engine, player, judgement, *timer);
+    }
+    if (player == NULL)
+        player = engine_add_player(engine, judgement->action->hunt, &judgement->action->player,
+                                   judgement->moment->hlc);
+    record_action(engine, player, judgement);
+    return player;
+}
+
 /* Rules 2 to 9, for a new seq. `player` is NULL for a newcomer. */
 static void judge_new(struct engine *engine, struct player *player, const struct action *action,
                       const struct moment *moment, struct result *result)
 {
     const struct hunt_state *hunt = engine_hunt(engine, action->hunt);
+    struct timer_state timer;
+    const bool timed = definition_has_timer(hunt->definition);
+    if (timed)
+        timer = engine_timer_state(engine, player);
     const struct trial trial = {
         .hunt = hunt,
         .waiting = moment_waiting(moment, action->hunt),
         .player = player != NULL ? player : &newcomer,
         .taps = players_taps(&engine->players, player != NULL ? player : &newcomer),
+        .timer = timed ? &timer : NULL,
         .receipts = &engine->receipts,
         .attempts = &engine->attempts,
         .players = &engine->players,
@@ -400,8 +456,9 @@ static void judge_new(struct engine *engine, struct player *player, const struct
     judgement.content = window_content(action);
     const struct verdict *verdict = &judgement.verdict;
     rules_judge(&trial, &judgement.verdict);
-    if (verdict->too_early) {
-        result->why = WHY_PAUSED;
+    if (verdict->too_early || verdict->ended != WHY_NONE) {
+        result->outcome = verdict->outcome;
+        result->why = verdict->too_early ? WHY_PAUSED : (enum why)verdict->ended;
         return;
     }
     /* A stranger must not change a final board. */
@@ -411,14 +468,12 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         return;
     }
 
-    const enum outcome shortage = find_shortage(engine, player, &judgement);
-    if (shortage != OUTCOME_NONE) {
+    enum outcome shortage;
+    player = record_judged(engine, player, &judgement, trial.timer, &shortage);
+    if (player == NULL) {
         refuse(action, shortage, result);
         return;
     }
-    if (player == NULL)
-        player = engine_add_player(engine, action->hunt, &action->player, moment->hlc);
-    record_action(engine, player, &judgement);
     if (verdict->treasure != NULL)
         fill_treasure(hunt, verdict->treasure->number, result);
     result->outcome = verdict->outcome;

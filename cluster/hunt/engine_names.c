@@ -1,4 +1,4 @@
-/* Player names. */
+/* Players' names and divisions, which summaries list beside the board's entries. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -71,4 +71,52 @@ bool engine_name_at(const struct engine *engine, uint32_t slot, struct player_na
 {
     CHECK(slot < engine->players.count);
     return names_get(&engine->names, slot, ret_name);
+}
+
+void engine_store_division(struct engine *engine, struct player *player,
+                           const struct name *division)
+{
+    struct player_name text = {""};
+    memcpy(text.text, division->text, strlen(division->text) + 1);
+    names_set(&engine->divisions, players_slot(&engine->players, player), &text);
+    board_renamed(engine_hunt(engine, player->hunt)->board);
+}
+
+enum status engine_set_division(struct engine *engine, uint16_t hunt,
+                                const struct player_id *player, const struct name *division,
+                                uint64_t hlc)
+{
+    struct player *known = players_find(&engine->players, hunt, player);
+    if (known == NULL)
+        return STATUS_NOT_FOUND;
+    const struct name before = engine_division_at(engine, players_slot(&engine->players, known));
+    if (name_equal(&before, division))
+        return STATUS_OK;
+    engine_store_division(engine, known, division);
+    /* Ranks in divisions change, so no list is final until a board has this change. */
+    engine_rescore(engine, known, hlc);
+    return STATUS_OK;
+}
+
+bool engine_has_divisions(const struct engine *engine)
+{
+    return engine->divisions.named > 0;
+}
+
+struct name engine_division_at(const struct engine *engine, uint32_t slot)
+{
+    struct name division = {""};
+    struct player_name text;
+    if (engine_has_divisions(engine) && names_get(&engine->divisions, slot, &text))
+        memcpy(division.text, text.text, NAME_LENGTH_MAX);
+    return division;
+}
+
+struct name engine_division(const struct engine *engine, uint16_t hunt,
+                            const struct player_id *player)
+{
+    const struct player *known =
+        engine_has_divisions(engine) ? players_find(&engine->players, hunt, player) : NULL;
+    return known != NULL ? engine_division_at(engine, players_slot(&engine->players, known))
+                         : (struct name){""};
 }

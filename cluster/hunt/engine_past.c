@@ -17,19 +17,25 @@ static bool counted(const struct engine *engine, const struct receipt *receipt, 
     return scored && engine_counts_from(engine, receipt) < before;
 }
 
-static void add_claims(const struct engine *engine, const struct player *player, uint64_t before,
-                       struct engine_total *total)
+/* Returns the seconds of the finish that counted, or 0. */
+static uint32_t add_claims(const struct engine *engine, const struct player *player,
+                           uint64_t before, struct engine_total *total)
 {
+    uint32_t seconds = 0;
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
-        if (receipt->points == 0 || !counted(engine, receipt, before) ||
-            engine_voided_before(engine, receipt, before))
+        if (!counted(engine, receipt, before) || engine_voided_before(engine, receipt, before))
+            continue;
+        if (receipt->finish)
+            seconds = engine_finish_seconds(engine, receipt);
+        if (receipt->points == 0)
             continue;
         total->score += receipt->points;
         const uint64_t hlc = receipt->backdated ? engine_as_of(engine, receipt) : receipt->hlc;
         if (hlc > total->hlc)
             total->hlc = hlc;
     }
+    return seconds;
 }
 
 /* Adds the adjustments that were in force. The earliest positive one stands in for a claim's
@@ -61,9 +67,11 @@ struct engine_total engine_total_before(const struct engine *engine, const struc
     if (player->score_from < before)
         return (struct engine_total){.score = player->score, .hlc = player->score_hlc};
     struct engine_total total = {0};
-    add_claims(engine, player, before, &total);
+    const uint32_t seconds = add_claims(engine, player, before, &total);
     if (player->corrected)
         add_adjustments(engine, player, before, &total);
+    if (seconds != 0)
+        total.hlc = seconds;
     if (total.score > BOARD_SCORE_MAX)
         total.score = BOARD_SCORE_MAX;
     return total.score > 0 ? total : (struct engine_total){0};

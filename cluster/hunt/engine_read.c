@@ -51,32 +51,74 @@ static void list_claims(const struct engine *engine, const struct player *player
     engine_page_outcomes(page, outcomes);
 }
 
-/* Counts the treasures that the player can still find. If `playing`, also lists those claimable now
- * as open, or as locked if only reactions are missing. */
-static void list_remaining(const struct hunt_state *hunt, struct itinerary *itinerary,
-                           uint64_t t_us, bool playing, struct player_page *page)
+/* Keeps the earliest times, in ascending order. */
+static void add_upcoming(struct player_page *page, int64_t from_ms)
 {
-    const struct definition *definition = hunt->definition;
-    struct holdings *holdings = itinerary->holdings;
+    uint16_t at = page->upcoming_count;
+    if (at == UPCOMING_MAX && from_ms >= page->upcoming_ms[--at])
+        return;
+    page->upcoming_count = at + 1;
+    for (; at > 0 && page->upcoming_ms[at - 1] > from_ms; at--)
+        page->upcoming_ms[at] = page->upcoming_ms[at - 1];
+    page->upcoming_ms[at] = from_ms;
+}
+
+/* What a page is listed for. */
+struct page_view {
+    const struct hunt_state *hunt;
+    struct itinerary *itinerary;
+    uint64_t t_us;
+    bool playing;                   /* the hunt is open */
+    bool over;                      /* the player's timer has ended their play */
+    const struct treasure *awaited; /* the timer's start, which hides the others; NULL: none */
+};
+
+/* Lists a treasure that the player can still find: as upcoming or, if it is claimable now, as open,
+ * or as locked if only reactions are missing. */
+static void list_one(const struct page_view *view, uint16_t place, struct player_page *page)
+{
+    const struct definition *definition = view->hunt->definition;
+    const struct treasure *treasure = &definition->treasures[place];
+    struct holdings *holdings = view->itinerary->holdings;
+    const bool coming = !rules_in_window(treasure, view->t_us);
+    if ((!view->playing && !coming) || !rules_requires_met(definition, treasure, holdings) ||
+        !itinerary_allows(view->itinerary, place))
+        return;
+    if (coming) {
+        if (!definition->has_closes_at || treasure->window_from_ms < definition->closes_at_ms)
+            add_upcoming(page, treasure->window_from_ms);
+    } else if (view->awaited == NULL || view->awaited == treasure) {
+        if (rules_unlocked(treasure, holdings->player))
+            page->open[page->open_count++] = place;
+        else
+            page->locked[page->locked_count++] = place;
+    }
+}
+
+/* Counts and lists the treasures that the player does not hold. */
+static void list_remaining(const struct page_view *view, struct player_page *page)
+{
+    const struct definition *definition = view->hunt->definition;
+    struct holdings *holdings = view->itinerary->holdings;
+    const bool start_closed = view->awaited == NULL && definition->timer.start.text[0] != '\0';
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         const struct treasure *treasure = &definition->treasures[place];
         if (holdings_own(holdings, treasure->number) ||
             holdings_pending(holdings, treasure->number))
             continue;
-        page->places[place].other = !itinerary_assigns(itinerary, place);
-        if (page->places[place].other || rules_window_ended(treasure, t_us))
+        page->places[place].other = !itinerary_assigns(view->itinerary, place);
+        if (page->places[place].other ||
+            (start_closed && timer_role(definition, treasure) == TIMER_START))
             continue;
-        if (treasure->supply > 0 && hunt_state_left(hunt, treasure->number) == 0)
+        const bool missed = rules_window_ended(treasure, view->t_us);
+        page->missed += missed;
+        if (missed || view->over)
+            continue;
+        if (treasure->supply > 0 && hunt_state_left(view->hunt, treasure->number) == 0)
             page->sold_out++;
         else
             page->remaining++;
-        if (!playing || !rules_requires_met(definition, treasure, holdings) ||
-            !rules_in_window(treasure, t_us) || !itinerary_allows(itinerary, place))
-            continue;
-        if (rules_unlocked(treasure, holdings->player))
-            page->open[page->open_count++] = place;
-        else
-            page->locked[page->locked_count++] = place;
+        list_one(view, place, page);
     }
 }
 
@@ -129,6 +171,7 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         ret_page->last_seq = window_last(&known->window, moment->rules);
         ret_page->reactions = known->reactions;
         ret_page->corrected = known->corrected;
+        ret_page->timer = engine_read_timer(engine, known, moment);
         list_claims(engine, known, ret_page);
     }
     const struct hunt_state *played = engine_hunt(engine, hunt);
@@ -142,11 +185,16 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         .player = player,
         .holdings = &holdings,
     };
-    const uint64_t t_us = hlc_us(moment->hlc);
-    const bool playing =
-        is_open(played->definition, moment_waiting(moment, hunt), (int64_t)(t_us / 1000)) &&
+    struct page_view view = {.hunt = played, .itinerary = &itinerary, .t_us = hlc_us(moment->hlc)};
+    view.playing =
+        is_open(played->definition, moment_waiting(moment, hunt), (int64_t)(view.t_us / 1000)) &&
         !moment_pauses(moment, hunt);
-    list_remaining(played, &itinerary, t_us, playing, ret_page);
+    if (definition_has_timer(played->definition)) {
+        const struct timer_state timer = engine_timer_state(engine, known);
+        view.over = timer.finish_ms != 0 || ret_page->timer.cut_off;
+        view.awaited = rules_awaited_start(played->definition, &timer, &holdings, view.t_us);
+    }
+    list_remaining(&view, ret_page);
     if (played->definition->route.order != ROUTE_ORDER_NONE)
         list_steps(&itinerary, ret_page);
     if (known != NULL && known->attempted)
@@ -185,14 +233,21 @@ struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
     const struct treasure *treasure = &played->definition->treasures[place];
     const struct attempts_made made = engine_attempts_made(
         engine, players_find(&engine->players, hunt, player), treasure->number);
-    return (struct engine_offer){
-        .points = rules_value(played, treasure, engine->config.epoch_ms, hlc_us(hlc),
-                              made.tip_costs + made.wrong_costs),
+    const uint32_t epoch_ms = engine->config.epoch_ms, costs = made.tip_costs + made.wrong_costs;
+    struct engine_offer offer = {
+        .points = rules_value(played, treasure, epoch_ms, hlc_us(hlc), costs),
         .tips = made.tips,
         .tries_left = treasure->photo ? treasure_photos_left(treasure, made.photos)
                                       : question_tries_left(treasure, made.wrong),
         .rejected = treasure->photo && made.rejected,
     };
+    const int64_t step_ms = rules_next_decay_ms(played, treasure, epoch_ms, hlc_us(hlc));
+    if (step_ms == 0 || step_ms >= treasure_closes_ms(treasure))
+        return offer;
+    offer.drop_points =
+        offer.points - rules_value(played, treasure, epoch_ms, (uint64_t)step_ms * 1000, costs);
+    offer.drop_ms = offer.drop_points > 0 ? step_ms : 0;
+    return offer;
 }
 
 static void add_kind(struct engine_received *list, uint32_t count,

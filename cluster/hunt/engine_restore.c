@@ -228,11 +228,20 @@ static bool take_misses(struct reader *reader, struct misses *misses)
     return misses->places != 0 || misses->codes != 0;
 }
 
+static bool take_division(struct engine *engine, struct reader *reader, struct player *player)
+{
+    struct name division;
+    if (engine->rules < LEVEL_DIVISIONS || !name_decode(&division, reader))
+        return false;
+    engine_store_division(engine, player, &division);
+    return true;
+}
+
 static bool take_player(struct engine_restore *restore, struct reader *reader)
 {
     struct engine *engine = restore->engine;
     struct players *players = &engine->players;
-    const uint16_t hunt = take_u16(reader);
+    const uint16_t marked = take_u16(reader), hunt = marked & (uint16_t)~PLAYER_HAS_DIVISION;
     const uint8_t flags = take_u8(reader);
     struct player_id id;
     if ((flags & ~known_flags(restore->rules)) != 0 || !take_id(reader, &id) ||
@@ -248,7 +257,8 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
            ((flags & FLAG_TOKEN) == 0 ||
             take_generation(reader, engine_hunt(engine, hunt), player)) &&
            ((flags & FLAG_TAG) == 0 || take_tag(reader, &engine->tags, slot)) &&
-           ((flags & FLAG_MISSES) == 0 || take_misses(reader, &players->misses[slot]));
+           ((flags & FLAG_MISSES) == 0 || take_misses(reader, &players->misses[slot])) &&
+           (marked == hunt || take_division(engine, reader, player));
 }
 
 static bool take_receipt(struct engine_restore *restore, struct reader *reader)
@@ -359,7 +369,9 @@ static bool take_correction(struct engine *engine, struct reader *reader)
     if (corrected.kind == CORRECTED_ERASURE)
         return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
     return reader_ok(reader) && corrected.kind > 0 &&
-           corrected.kind < (engine->rules >= LEVEL_GRANTS ? CORRECTION_KINDS : CORRECTION_GRANT);
+           corrected.kind < (engine->rules >= LEVEL_TIMERS   ? CORRECTION_KINDS
+                             : engine->rules >= LEVEL_GRANTS ? CORRECTION_TIME
+                                                             : CORRECTION_GRANT);
 }
 
 static bool take_text(struct corrections *corrections, struct reader *reader)
@@ -393,6 +405,52 @@ static bool take_photo(struct taken_photo *taken, struct reader *reader)
            (state == TAKEN_KEPT ? photo_decode(&taken->photo, reader) : state <= TAKEN_REJECTED);
 }
 
+static bool take_timer(struct timer_state *timer, struct reader *reader)
+{
+    *timer = (struct timer_state){.start_ms = timer_take_ms(reader)};
+    timer->first_ms = timer_take_ms(reader);
+    timer->last_ms = timer_take_ms(reader);
+    timer->finish_ms = timer_take_ms(reader);
+    timer->finish_hlc = take_u64(reader);
+    timer->lag_ms = take_u32(reader);
+    const uint8_t fixed = take_u8(reader);
+    timer->fixed = fixed == 1;
+    return reader_ok(reader) && fixed <= 1 && (timer->finish_ms != 0) == (timer->finish_hlc != 0);
+}
+
+/* Marks the finish that the times belong to, if they have one. Its owner is checked at the end. */
+static bool take_times(struct engine *engine, struct attempt *attempt, struct reader *reader)
+{
+    struct receipts *receipts = &engine->receipts;
+    if (!timer_result_decode(&attempt->times, reader))
+        return false;
+    attempt->log_index = take_u64(reader);
+    if (attempt->times.finish_ms == 0 || receipts->count == 0)
+        return attempt->times.finish_ms == 0;
+    const uint32_t at =
+        engine_seek(&receipts->list->hlc, sizeof receipts->list[0], receipts->count, attempt->hlc);
+    if (at == receipts->count || receipts->list[at].hlc != attempt->hlc ||
+        receipts->list[at].outcome != OUTCOME_FOUND)
+        return false;
+    receipts_modify(receipts, at + 1)->finish = true;
+    return true;
+}
+
+/* Of the rows with one stamp, these come last, in this order. */
+static bool take_timer_row(struct engine *engine, struct attempt *attempt, struct reader *reader)
+{
+    const struct attempts *attempts = &engine->attempts;
+    const struct attempt *last = attempts->count > 0 ? &attempts->list[attempts->count - 1] : NULL;
+    struct player *player = &engine->players.records[attempt->player];
+    if (engine->rules < LEVEL_TIMERS || attempt->treasure != TREASURE_NONE ||
+        player->timed != (attempt->kind == ATTEMPT_TIMES) ||
+        (last != NULL && last->hlc == attempt->hlc && last->kind >= attempt->kind))
+        return false;
+    player->timed = true;
+    return attempt->kind == ATTEMPT_TIMER ? take_timer(&attempt->timer, reader)
+                                          : take_times(engine, attempt, reader);
+}
+
 static bool take_attempt(struct engine_restore *restore, struct reader *reader)
 {
     struct engine *engine = restore->engine;
@@ -403,16 +461,22 @@ static bool take_attempt(struct engine_restore *restore, struct reader *reader)
     attempt.treasure = take_u16(reader);
     attempt.kind = take_u8(reader);
     const uint64_t last = attempts->count > 0 ? attempts->list[attempts->count - 1].hlc : 0;
-    const bool valid = attempt.kind == ATTEMPT_PHOTO ? take_photo(&attempt.taken, reader)
-                                                     : answer_text_decode(&attempt.answer, reader);
-    if (!valid || attempt.player >= engine->players.count || attempt.hlc <= last ||
+    if (attempt.player >= engine->players.count || attempt.hlc < last ||
         attempt.hlc > restore->last_hlc || attempt.cost > POINTS_MAX)
         return false;
     struct player *player = &engine->players.records[attempt.player];
-    if (!may_attempt(engine, player, &attempt))
-        return false;
+    if (attempt.kind == ATTEMPT_TIMER || attempt.kind == ATTEMPT_TIMES) {
+        if (!take_timer_row(engine, &attempt, reader))
+            return false;
+    } else {
+        const bool valid = attempt.kind == ATTEMPT_PHOTO
+                               ? take_photo(&attempt.taken, reader)
+                               : answer_text_decode(&attempt.answer, reader);
+        if (!valid || attempt.hlc == last || !may_attempt(engine, player, &attempt))
+            return false;
+        player->attempted = true;
+    }
     attempts_add(attempts, &attempt, player->hunt);
-    player->attempted = true;
     return true;
 }
 

@@ -57,6 +57,9 @@ static bool takes_effect(struct engine *engine, const struct corrected *correcte
         return true;
     case CORRECTION_GRANT:
         return marks_grant(engine, corrected);
+    case CORRECTION_TIME:
+        return engine_times_at(engine, corrected->hlc) != NULL &&
+               (corrected->of == 0 || marks_grant(engine, corrected));
     case CORRECTION_KINDS:
         break;
     }
@@ -96,7 +99,7 @@ static bool has_valid_target(const struct engine *engine, const struct decision 
     case DECISION_CORRECTED:
         return decision->of <= corrections->count &&
                corrections_at(corrections, decision->of)->hlc == decision->hlc &&
-               corrections_at(corrections, decision->of)->kind != CORRECTION_GRANT;
+               !correction_may_add_find(corrections_at(corrections, decision->of)->kind);
     default:
         return false;
     }
@@ -122,7 +125,7 @@ static bool check_decisions(const struct engine *engine)
     }
     for (uint32_t i = 0; i < engine->corrections.count; i++) {
         const struct corrected *corrected = &engine->corrections.list[i];
-        if ((corrected->kind == CORRECTION_VOID || corrected->kind == CORRECTION_GRANT) &&
+        if (corrected->kind != CORRECTION_WITHDRAW && corrected->of != 0 &&
             receipts_at(&engine->receipts, corrected->of)->player != corrected->player)
             return false;
     }
@@ -190,6 +193,24 @@ static bool count_receipt(struct audit *audit, uint32_t slot, const struct recei
     return true;
 }
 
+/* The finish that counts, if any, must be the one that the player's timer names. Requires a valid
+ * chain. */
+static bool check_finish(const struct engine *engine, const struct player *player)
+{
+    const uint64_t named = player->timed ? engine_timer_state(engine, player).finish_hlc : 0;
+    bool found = false;
+    const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
+    for (; receipt != NULL; receipt = receipts_at(&engine->receipts, receipt->next)) {
+        if (!receipt->finish)
+            continue;
+        if (engine_times_at(engine, receipt->hlc)->player != receipt->player ||
+            receipt_counts(receipt) != (receipt->hlc == named))
+            return false;
+        found |= receipt->hlc == named;
+    }
+    return found == (named != 0);
+}
+
 /* The player's chain must descend by seq, so it has no cycle, and must not share any receipt. */
 static bool check_receipts(struct audit *audit, uint32_t slot)
 {
@@ -197,6 +218,7 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
     struct player *player = &audit->engine->players.records[slot];
     struct player sum = {.hunt = player->hunt};
     uint32_t above = 0;
+    bool finishes = false;
     for (uint32_t at = player->receipts; at != 0; at = receipts->list[at - 1].next) {
         if (at > receipts->count || audit->owners[at - 1] != 0)
             return false;
@@ -207,10 +229,13 @@ static bool check_receipts(struct audit *audit, uint32_t slot)
         if ((above != 0 && receipt->seq >= above) || !count_receipt(audit, slot, receipt, &sum))
             return false;
         above = receipt->seq;
+        finishes |= receipt->finish;
     }
     player->own = sum.own;
     player->pending = sum.pending;
-    if (player->corrected) {
+    if ((player->timed || finishes) && !check_finish(audit->engine, player))
+        return false;
+    if (player->corrected || finishes) {
         const struct engine_total total = engine_add_up(audit->engine, player);
         return player->score == total.score && player->score_hlc == total.hlc;
     }

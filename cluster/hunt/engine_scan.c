@@ -220,6 +220,13 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     ret_holder->won = list_marked(&won, ret_holder->treasures + ret_holder->found);
 }
 
+struct engine_timer engine_timer_at(const struct engine *engine, uint32_t at,
+                                    const struct moment *moment)
+{
+    CHECK(at < engine->players.count);
+    return engine_read_timer(engine, &engine->players.records[at], moment);
+}
+
 void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_finder *ret_finder)
 {
     CHECK(at < engine->receipts.count);

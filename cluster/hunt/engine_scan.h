@@ -63,6 +63,9 @@ struct engine_holder {
 };
 void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t before,
                         struct engine_holder *ret_holder);
+/* Returns that player's timer as of the moment's `hlc` and `paused_at_ms`. */
+struct engine_timer engine_timer_at(const struct engine *engine, uint32_t at,
+                                    const struct moment *moment);
 
 /* A claim with its current result. */
 struct engine_finder {

@@ -7,7 +7,7 @@
 
 /* Elements per block: the largest power of two that fits even if all have the maximum size. */
 static const uint32_t block_elements[ENGINE_LISTS] = {
-    [ENGINE_PLAYERS] = 256,      /* of at most 879 bytes */
+    [ENGINE_PLAYERS] = 256,      /* of at most 943 bytes */
     [ENGINE_RECEIPTS] = 4096,    /* 43 */
     [ENGINE_CLAIMS] = 16384,     /* 12 */
     [ENGINE_AWARDS] = 8192,      /* 20 */
@@ -74,6 +74,7 @@ static enum status cut_lists(struct engine *engine)
         cut_begin(&players->misses_cut, players->misses, sizeof players->misses[0], 0,
                   players->count) != STATUS_OK ||
         names_cut(&engine->names) != STATUS_OK || names_cut(&engine->tags) != STATUS_OK ||
+        names_cut(&engine->divisions) != STATUS_OK ||
         cut_begin(&taps->cut, taps->sets, sizeof taps->sets[0], 0, taps->count) != STATUS_OK ||
         cut_begin(&receipts->cut, receipts->list, sizeof receipts->list[0], 0, receipts->count) !=
             STATUS_OK ||
@@ -121,12 +122,14 @@ void engine_cut_end(struct engine *engine)
     cut_end(&engine->players.misses_cut);
     names_cut_end(&engine->names);
     names_cut_end(&engine->tags);
+    names_cut_end(&engine->divisions);
 }
 
 bool engine_cut_failed(const struct engine *engine)
 {
     bool failed = engine->players.taps.cut.failed || engine->players.misses_cut.failed ||
-                  names_cut_failed(&engine->names) || names_cut_failed(&engine->tags);
+                  names_cut_failed(&engine->names) || names_cut_failed(&engine->tags) ||
+                  names_cut_failed(&engine->divisions);
     for (int list = 0; list < ENGINE_LISTS; list++)
         failed = failed || cut_of(engine, (enum engine_list)list)->failed;
     return failed;
@@ -219,12 +222,13 @@ static void put_taps(struct writer *writer, const struct tap_set *set)
 static void put_player(const struct engine *engine, struct writer *writer, uint32_t slot)
 {
     const struct player *player = cut_at(&engine->players.cut, slot);
-    struct player_name name, tag;
+    struct player_name name, tag, division;
+    const bool divided = names_get_cut(&engine->divisions, slot, &division);
     const bool named = names_get_cut(&engine->names, slot, &name);
     const bool tagged = names_get_cut(&engine->tags, slot, &tag);
     const struct misses *misses = cut_at(&engine->players.misses_cut, slot);
     const bool missed = misses->places != 0 || misses->codes != 0;
-    put_u16(writer, player->hunt);
+    put_u16(writer, (uint16_t)(player->hunt | (divided ? PLAYER_HAS_DIVISION : 0)));
     put_u8(writer,
            (uint8_t)(player->has_bucket | player->has_place << 1 | player->window.again << 2 |
                      named << 3 | (player->generation != 0) << 4 | tagged << 5 |
@@ -258,6 +262,8 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
         put_u32(writer, misses->places);
         put_u32(writer, misses->codes);
     }
+    if (divided)
+        put_string(writer, division.text);
 }
 
 static void put_receipt(struct writer *writer, const void *element)
@@ -335,6 +341,28 @@ static void put_correction(struct writer *writer, const void *element)
         put_u64(writer, corrected->as_of);
 }
 
+static void put_timer(struct writer *writer, const struct timer_state *timer)
+{
+    put_i64(writer, timer->start_ms);
+    put_i64(writer, timer->first_ms);
+    put_i64(writer, timer->last_ms);
+    put_i64(writer, timer->finish_ms);
+    put_u64(writer, timer->finish_hlc);
+    put_u32(writer, timer->lag_ms);
+    put_u8(writer, timer->fixed);
+}
+
+static void put_photo(struct writer *writer, const struct attempt *attempt)
+{
+    put_u32(writer, attempt->taken.seq);
+    put_u16(writer, attempt->taken.days);
+    put_u8(writer, attempt_has_photo(attempt) ? TAKEN_KEPT
+                   : attempt->taken.rejected  ? TAKEN_REJECTED
+                                              : TAKEN_EMPTIED);
+    if (attempt_has_photo(attempt))
+        photo_encode(&attempt->taken.photo, writer);
+}
+
 static void put_attempt(struct writer *writer, const void *element)
 {
     const struct attempt *attempt = element;
@@ -343,17 +371,16 @@ static void put_attempt(struct writer *writer, const void *element)
     put_u32(writer, attempt->cost);
     put_u16(writer, attempt->treasure);
     put_u8(writer, attempt->kind);
-    if (attempt->kind != ATTEMPT_PHOTO) {
+    if (attempt->kind == ATTEMPT_PHOTO) {
+        put_photo(writer, attempt);
+    } else if (attempt->kind == ATTEMPT_TIMER) {
+        put_timer(writer, &attempt->timer);
+    } else if (attempt->kind == ATTEMPT_TIMES) {
+        timer_result_encode(&attempt->times, writer);
+        put_u64(writer, attempt->log_index);
+    } else {
         answer_text_encode(&attempt->answer, writer);
-        return;
     }
-    put_u32(writer, attempt->taken.seq);
-    put_u16(writer, attempt->taken.days);
-    put_u8(writer, attempt_has_photo(attempt) ? TAKEN_KEPT
-                   : attempt->taken.rejected  ? TAKEN_REJECTED
-                                              : TAKEN_EMPTIED);
-    if (attempt_has_photo(attempt))
-        photo_encode(&attempt->taken.photo, writer);
 }
 
 static void put_element(const struct engine *engine, enum engine_list list, struct writer *writer,

@@ -11,7 +11,8 @@
  *             u16 emoji, each: u8 length, text;
  *             u16 treasures, each: u8 length (0: no name), name, u32 awarded, from level 3 u32
  *             returned, u32 first and last of its awards, u64 first active epoch plus 1 (0: never)
- *   player    u16 hunt, u8 flags, 16 bytes id, u64 joined, i64 score, u64 score_hlc, u64
+ *   player    u16 hunt (from level 14, plus PLAYER_HAS_DIVISION if u8 length and its id end the
+ *             record), u8 flags, 16 bytes id, u64 joined, i64 score, u64 score_hlc, u64
  *             score_from, u64 units and u64 at_us of the bucket, u64 place_us, i32 x, i32 y, u32
  *             reactions, u32 receipts, u32 received; u8 judged seqs, highest first, each: u32
  *             seq, u32 content, u64 hlc, u16 treasure, u8 outcome; u8 tap patterns, newest
@@ -45,7 +46,9 @@
  *
  *   attempt     u64 hlc, u32 player, u32 cost, u16 treasure, u8 kind, text (answer_text_encode).
  *               A photo has instead of the text: u32 seq, u16 days, u8 enum taken_state, and if it
- *               is kept, the photo (photo_encode)
+ *               is kept, the photo (photo_encode). From level 14, a timer has instead: i64 start,
+ *               first, last and finish, u64 the finish's stamp, u32 lag, u8 fixed; and times have:
+ *               i64 start, finish and paused, u32 seconds, u32 penalty, u64 log index
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H
@@ -58,6 +61,8 @@
 #include "cluster/base/bytes.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/engine.h"
+
+#define PLAYER_HAS_DIVISION 0x8000
 
 enum engine_list {
     ENGINE_PLAYERS,

@@ -48,6 +48,8 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
         player = engine_add_player(engine, hunt, id, entry->hlc);
     if (generation == 0)
         set_generation(engine, player, 1);
+    if (generation == 0 && entry->division.text[0] != '\0')
+        engine_store_division(engine, player, &entry->division);
     const uint32_t slot = players_slot(&engine->players, player);
     struct player_name name;
     if (entry->name.text[0] != '\0' && may_name_self(engine, player) &&

@@ -120,6 +120,15 @@ FAULT_4(group_size, number, number, text, number, "a group must have {low} to {h
 FAULT_0(group_member, "a `one_of` member cannot have `supply` or be required")
 FAULT_1(group_member__station, text, "is a `one_of` member; list its group {group} instead")
 
+/* Timed stations, the timer and divisions. */
+FAULT_1(any_above_requires, number, "must not be above the number of ids in `requires`, which is {count}")
+FAULT_1(timer_treasure, text, "the timer's start or finish cannot have `{key}` here")
+FAULT_1(timer_treasure__same, text, "must be another treasure than `{key}`")
+FAULT_1(timer_treasure__points, text, "the timer's start must have 0 `{key}`")
+FAULT_1(timer_treasure__listed, text, "the timer's start or finish cannot be listed in `{key}`")
+FAULT_0(cutoff_below_limit, "must be at least `limit_ms`")
+FAULT_1(too_few_divisions, number, "must list at least {min} divisions")
+
 /* A definition that no file can produce. */
 FAULT_0(inconsistent__pause, "is only valid in a version that ends a pause")
 FAULT_0(inconsistent__code, "is missing: a treasure without `at` needs one")
@@ -149,6 +158,9 @@ FAULT_0(swapped, "is far from the other places: are latitude and longitude swapp
 FAULT_0(far_away, "is far from the other places: check its digits and signs")
 FAULT_0(unlock_impossible, "cannot be met, because the hunt lists no `reactions` that players could send")
 FAULT_0(window_outside_hours, "is outside the hunt's opening times, so nobody can find the treasure: check its dates and time zone against `opens_at` and `closes_at`")
+FAULT_0(tip_after_window, "is not before the window's end, so nobody can ask for this tip")
+FAULT_1(timer_finish_low, number, "is so low that the penalty can use it up, so a player who never finishes can rank above one who does: give the finish at least {points} points")
+FAULT_1(divisions_unranked, number, "rank only the best {max} players of the whole hunt, and `join.max` lets more join")
 FAULT_0(short_code, "is short enough to be guessed: `cairnctl codes` generates safe codes")
 FAULT_1(short_join_code, number, "can be guessed, and one guesser can block joining for their whole network: use {min} or more letters and digits")
 FAULT_0(no_join_max, "is missing, so anyone with the code can fill this hunt until the cluster has little or no room for other players")

@@ -56,10 +56,11 @@ const struct hunt_key hunt_keys[] = {
              "those that [find nothing](running.md#cheating)."},
     {"timing", KEY_WORD, FIELD(player_timing), .words = {"server", "player"}, .always = true,
      .level = LEVEL_PLAYER_TIMING, .pass = 3,
-     .help = "The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, so "
-             "that claims which an [offline phone](#offline-players) sends in one batch are judged "
-             "as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds "
-             "how far a player who lies about the time can exceed the limits."},
+     .help =
+         "The clock for `timer`, `max_speed` and `rate`. `player` uses each claim's `time_ms`, so "
+         "that claims which an [offline phone](#offline-players) sends in one batch are judged "
+         "as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds "
+         "how far a player who lies about the time can exceed the limits."},
     {"rate", KEY_GROUP, MARKER(rate_claims), .pass = 2,
      .help = "Each player may make `claims` actions per `per_ms`. More are `rate_limited`."},
     {"rate.claims", KEY_NUMBER, FIELD(rate_claims), RANGE(1, RATE_CLAIMS_MAX), .required = true},
@@ -79,6 +80,25 @@ const struct hunt_key hunt_keys[] = {
      .help = "Makes the code public, so that [anyone can join](#open-joining). It requires `max`."},
     {"join.rename", KEY_FLAG, FIELD(join.fixed_names), .fallback = true, .level = LEVEL_FIXED_NAMES,
      .help = "`false` lets only the organiser change names."},
+    {"timer", KEY_GROUP, MARKER(timer.finish), .level = LEVEL_TIMERS, .pass = 2, .summary = "",
+     .help = "Gives each player [their own clock](#the-timer). Of equal scores, the shorter time "
+             "ranks higher. It requires `join`."},
+    {"timer.start", KEY_NAME, FIELD(timer.start),
+     .help = "The treasure, worth 0 points, that starts the clock. Without it, the first find "
+             "does."},
+    {"timer.finish", KEY_NAME, FIELD(timer.finish), .required = true,
+     .help = "The treasure that stops the clock, and ends the player's play."},
+    {"timer.limit_ms", KEY_NUMBER, FIELD(timer.limit_ms), RANGE(TIMER_MS_MIN, TIMER_MS_MAX),
+     .help = "The time that costs nothing. It requires `penalty`."},
+    {"timer.penalty", KEY_NUMBER, FIELD(timer.penalty), RANGE(1, POINTS_MAX),
+     .help = "What each started minute beyond `limit_ms` takes from the finish's points."},
+    {"timer.cutoff_ms", KEY_NUMBER, FIELD(timer.cutoff_ms), RANGE(TIMER_MS_MIN, TIMER_MS_MAX),
+     .help = "The longest time allowed, at least `limit_ms`. Later claims are `ended`."},
+    {"divisions", KEY_LIST, .display = true, RANGE(DIVISIONS_MIN, DIVISIONS_MAX),
+     .schema = "Division", .level = LEVEL_DIVISIONS,
+     .help = "Groups of players, [each with its own ranking](#divisions). It requires `join`."},
+    {"divisions.id", KEY_NAME, .required = true},
+    {"divisions.title", KEY_TEXT, RANGE(1, TITLE_BYTES_MAX), .required = true},
     {"public", KEY_LIST, MARKER(public_finds), .words = {"finds"}, .level = LEVEL_EVENTS, .pass = 2,
      .help = "What is public besides boards and awards. `finds`: who found which treasure, and for "
              "how many points."},
@@ -226,6 +246,8 @@ const struct hunt_key treasure_keys[] = {
     {"tips.text", KEY_TEXT, RANGE(1, TIP_BYTES_MAX), .required = true},
     {"tips.cost", KEY_NUMBER, .max = POINTS_MAX,
      .help = "Lowers the treasure's value to that player. At most the treasure's `points`."},
+    {"tips.delay_ms", KEY_NUMBER, .max = TIP_DELAY_MS_MAX, .level = LEVEL_TIMED_STATIONS,
+     .help = "It can be asked for only this long after `window.from`, which it requires."},
     {"skip", KEY_FLAG, FIELD(skip), .level = LEVEL_QUESTIONS, .pass = 2,
      .help =
          "The player may [give it up](#tips-skipping-and-texts-after-a-find), for 0 points. Not "
@@ -242,10 +264,13 @@ const struct hunt_key treasure_keys[] = {
              "`join`, and an id of at most 55 characters."},
     {"requires", KEY_LIST, MARKER(requires_count), .max = REQUIRES_MAX, .schema = "Id",
      .always = true, .help = "Treasures that the player must have first, without cycles."},
+    {"requires_any", KEY_NUMBER, FIELD(requires_any), RANGE(1, REQUIRES_MAX),
+     .level = LEVEL_TIMED_STATIONS, .help = "Any this many of `requires` suffice."},
     {"window", KEY_GROUP, MARKER(has_window), .pass = 2,
-     .help = "It can be claimed only from `from` (inclusive) to `to` (exclusive)."},
+     .help = "It can be claimed only from `from` (inclusive) to `to` (exclusive), or without `to` "
+             "until the hunt closes. Players [see these times](#timed-stations)."},
     {"window.from", KEY_TIME, FIELD(window_from_ms), MARKER(has_window), .required = true},
-    {"window.to", KEY_TIME, FIELD(window_to_ms), MARKER(has_window), .required = true},
+    {"window.to", KEY_TIME, FIELD(window_to_ms)},
     {"taps", KEY_GROUP, MARKER(taps_count), .pass = 2,
      .help = "The player must claim it `count` times within `within_ms`."},
     {"taps.count", KEY_NUMBER, FIELD(taps_count), RANGE(TAPS_MIN, TAPS_MAX), .required = true},

@@ -51,7 +51,8 @@ struct player {
     bool erased : 1;      /* has a tag, or an erasure among the corrections */
     bool name_locked : 1; /* an organiser has removed the name */
     bool own_name : 1;    /* the player chose the name; meaningless without one */
-    bool attempted : 1;   /* has attempts (attempts.h) */
+    bool attempted : 1;   /* has attempts at treasures (attempts.h) */
+    bool timed : 1;       /* has an ATTEMPT_TIMER */
     struct window window;
     struct bucket bucket;
     uint64_t score_hlc;  /* of the last claim that scored; 0: none */

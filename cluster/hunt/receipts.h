@@ -27,9 +27,10 @@ struct receipt {
     uint32_t next;        /* reference to the next lower seq; 0: none */
     uint16_t treasure;
     uint8_t outcome; /* enum outcome: found, pending, won or lost */
-    /* A snapshot derives these two from the corrections. */
+    /* A snapshot derives these from the corrections and the attempts. */
     bool voided : 1;    /* found, won: voided by a correction */
     bool backdated : 1; /* by a grant with `as_of`, which is its tie-break stamp */
+    bool finish : 1;    /* it stopped the player's timer: an ATTEMPT_TIMES has its stamp */
     uint32_t player;    /* the owner's slot */
 };
 

@@ -51,7 +51,7 @@ static uint64_t earliest_us(const struct trial *trial)
     return trial->rules >= LEVEL_LATE_JOINS && player->generation != 0 ? hlc_us(player->joined) : 0;
 }
 
-/* Returns the time used for the speed and rate checks: the stamp's time t or, with `timing:
+/* Returns the time used for the timer, the speed and the rate: the stamp's time t or, with `timing:
  * player`, the player's own time, clamped to [t - claim_ttl_ms, t] and to earliest_us(). Queued
  * actions are then judged as if they had arrived when they were made. A player who lies gains
  * claim_ttl_ms only once, because neither check's clock runs backwards. */
@@ -143,9 +143,11 @@ bool rules_unlocked(const struct treasure *treasure, const struct player *player
 bool rules_requires_met(const struct definition *definition, const struct treasure *treasure,
                         struct holdings *holdings)
 {
+    uint32_t spare = treasure->requires_count - treasure_requires_needed(treasure);
     for (uint32_t i = 0; i < treasure->requires_count; i++) {
         CHECK(treasure->requires[i] < definition->treasure_count);
-        if (!holdings_own(holdings, definition->treasures[treasure->requires[i]].number))
+        if (!holdings_own(holdings, definition->treasures[treasure->requires[i]].number) &&
+            spare-- == 0)
             return false;
     }
     return true;
@@ -153,14 +155,25 @@ bool rules_requires_met(const struct definition *definition, const struct treasu
 
 bool rules_in_window(const struct treasure *treasure, uint64_t t_us)
 {
-    if (!treasure->has_window)
-        return true;
-    return !is_before(t_us, treasure->window_from_ms) && is_before(t_us, treasure->window_to_ms);
+    return !treasure->has_window ||
+           (!is_before(t_us, treasure->window_from_ms) && !rules_window_ended(treasure, t_us));
 }
 
 bool rules_window_ended(const struct treasure *treasure, uint64_t t_us)
 {
-    return treasure->has_window && !is_before(t_us, treasure->window_to_ms);
+    return !is_before(t_us, treasure_closes_ms(treasure));
+}
+
+const struct treasure *rules_awaited_start(const struct definition *definition,
+                                           const struct timer_state *timer,
+                                           struct holdings *holdings, uint64_t t_us)
+{
+    if (!timer_may_start(timer, INT64_MAX))
+        return NULL;
+    const struct treasure *start = timer_treasure(definition, &definition->timer.start);
+    const bool awaited =
+        start != NULL && !holdings_own(holdings, start->number) && !rules_window_ended(start, t_us);
+    return awaited ? start : NULL;
 }
 
 static int64_t time_ms_of(const struct trial *trial)
@@ -254,6 +267,44 @@ static bool is_better(const struct rules_candidate *a, const struct rules_candid
     return a->place < b->place;
 }
 
+static bool holds_more_than_start(const struct trial *trial)
+{
+    const struct name *start = &trial->hunt->definition->timer.start;
+    const struct receipt *receipt = receipts_at(trial->receipts, trial->player->receipts);
+    for (; receipt != NULL; receipt = receipts_at(trial->receipts, receipt->next)) {
+        if ((receipt_counts(receipt) || receipt->outcome == OUTCOME_PENDING) &&
+            !name_equal(hunt_state_name(trial->hunt, receipt->treasure), start))
+            return true;
+    }
+    return false;
+}
+
+static bool may_finish(const struct trial *trial, int64_t at_ms)
+{
+    const struct timer_span span = {.from_ms = trial->timer->start_ms, .to_ms = at_ms};
+    return trial->timer->finish_ms == 0 &&
+           (holds_more_than_start(trial) ||
+            (span.from_ms != 0 &&
+             timer_elapsed_s(trial->hunt->definition, span) >= TIMER_EMPTY_RUN_S));
+}
+
+/* Rule 7 for the start and the finish. A position that hits several treasures finds the start
+ * first and the finish last, because nothing can make up for either mistake. */
+__attribute__((noinline)) static void judge_timed(const struct trial *trial,
+                                                  struct rules_candidate *candidate)
+{
+    const struct definition *definition = trial->hunt->definition;
+    const enum timer_role role = timer_role(definition, &definition->treasures[candidate->place]);
+    const int64_t at_ms = (int64_t)(pace_us(trial) / US_PER_MS);
+    if (role == TIMER_NONE)
+        candidate->square++;
+    else if (role == TIMER_START ? !timer_may_start(trial->timer, at_ms)
+                                 : !may_finish(trial, at_ms))
+        candidate->class = CLASS_CLOSED;
+    else
+        candidate->square = role == TIMER_START ? 0 : UINT64_MAX;
+}
+
 static struct rules_candidate candidate_of(const struct trial *trial, const struct places_hit *hit,
                                            struct itinerary *itinerary)
 {
@@ -266,11 +317,14 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
     if (itinerary->stations != NULL && !holdings_own(holdings, treasure->number) &&
         !itinerary_allows(itinerary, hit->place))
         return (struct rules_candidate){.class = CLASS_NONE};
-    return (struct rules_candidate){
+    struct rules_candidate candidate = {
         .class = classify(trial, treasure, holdings),
         .square = hit->square,
         .place = hit->place,
     };
+    if (trial->timer != NULL && candidate.class == CLASS_FREE)
+        judge_timed(trial, &candidate);
+    return candidate;
 }
 
 static struct itinerary itinerary_of(const struct trial *trial, struct holdings *ret_holdings)
@@ -390,6 +444,17 @@ static uint32_t decayed_points(const struct hunt_state *hunt, const struct treas
     return treasure->decay_floor;
 }
 
+int64_t rules_next_decay_ms(const struct hunt_state *hunt, const struct treasure *treasure,
+                            uint32_t epoch_ms, uint64_t t_us)
+{
+    if (treasure->decay_per_ms == 0)
+        return 0;
+    const int64_t start_ms = decay_start_us(hunt, treasure, epoch_ms) / US_PER_MS;
+    const int64_t passed_ms = (int64_t)(t_us / US_PER_MS) - start_ms;
+    const int64_t steps = passed_ms > 0 ? passed_ms / treasure->decay_per_ms : 0;
+    return start_ms + (steps + 1) * treasure->decay_per_ms;
+}
+
 uint32_t rules_value(const struct hunt_state *hunt, const struct treasure *treasure,
                      uint32_t epoch_ms, uint64_t t_us, uint32_t costs)
 {
@@ -434,6 +499,16 @@ judge_candidate(const struct trial *trial, const struct rules_candidate *best,
     }
 }
 
+/* Tips wait for the start, or a player could buy them all before their clock runs. */
+static bool is_tip_open(const struct trial *trial, const struct treasure *treasure, uint32_t tip)
+{
+    struct holdings holdings;
+    holdings_init(&holdings, trial->player, trial->receipts);
+    return !is_before(trial->t_us, treasure_tip_from_ms(treasure, tip)) &&
+           (trial->timer == NULL || rules_awaited_start(trial->hunt->definition, trial->timer,
+                                                        &holdings, trial->t_us) == NULL);
+}
+
 static void judge_tip(const struct trial *trial, const struct treasure *treasure,
                       struct verdict *verdict)
 {
@@ -441,9 +516,11 @@ static void judge_tip(const struct trial *trial, const struct treasure *treasure
     if (tip > taken + 1 || tip > treasure->tip_count)
         return;
     verdict->treasure = treasure;
-    verdict->outcome = tip <= taken ? OUTCOME_ALREADY : OUTCOME_REVEALED;
-    if (tip <= taken)
+    if (tip <= taken || !is_tip_open(trial, treasure, taken)) {
+        verdict->outcome = tip <= taken ? OUTCOME_ALREADY : OUTCOME_CLOSED;
         return;
+    }
+    verdict->outcome = OUTCOME_REVEALED;
     verdict->needs_row = true;
     verdict->attempt = ATTEMPT_TIP;
     verdict->tried = treasure->number;
@@ -618,6 +695,14 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
     CHECK(definition != NULL);
     CHECK(trial->t_us <= HLC_US_MAX);
     *ret_verdict = (struct verdict){.outcome = OUTCOME_NONE, .pace_us = pace_us(trial)};
+    if (trial->timer != NULL && action->kind == ACTION_CLAIM) {
+        const int64_t at_ms = (int64_t)(ret_verdict->pace_us / US_PER_MS);
+        ret_verdict->ended = (uint8_t)timer_ended(definition, trial->timer, at_ms, 0);
+        if (ret_verdict->ended != WHY_NONE) {
+            ret_verdict->outcome = OUTCOME_ENDED;
+            return;
+        }
+    }
     judge_phase(trial, ret_verdict);
     if (ret_verdict->outcome == OUTCOME_ENDED)
         keep_late_answer(trial, ret_verdict);

@@ -11,6 +11,7 @@
 #include "cluster/hunt/hunts.h"
 #include "cluster/hunt/players.h"
 #include "cluster/hunt/receipts.h"
+#include "cluster/hunt/timer.h"
 #include "cluster/values/action.h"
 
 /* The inputs for judging an action. */
@@ -19,6 +20,7 @@ struct trial {
     const struct definition *waiting; /* as in `struct moment`; NULL: none */
     const struct player *player;      /* all zeros for a newcomer */
     const struct tap_set *taps;       /* the player's; all zeros for a newcomer */
+    const struct timer_state *timer;  /* the player's; NULL: the hunt has no timer */
     const struct receipts *receipts;
     const struct attempts *attempts;
     const struct players *players;
@@ -33,12 +35,13 @@ struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
-    bool too_early;       /* not_open: only the waiting version takes it. Nothing is recorded */
-    bool over;            /* ended: so it is for every action, under the waiting version too */
-    bool moves;           /* the next speed check starts from this claim */
-    bool took_token;      /* a rate-limit token was taken */
+    bool too_early;  /* not_open: only the waiting version takes it. Nothing is recorded */
+    bool over;       /* ended: so it is for every action, under the waiting version too */
+    uint8_t ended;   /* ended: enum why, if the player's timer is the cause. Nothing is recorded */
+    bool moves;      /* the next speed check starts from this claim */
+    bool took_token; /* a rate-limit token was taken */
     struct bucket bucket; /* if `took_token`: the updated bucket */
-    uint64_t pace_us;     /* the time used for the speed and rate checks */
+    uint64_t pace_us;     /* the time used for the timer, and the speed and rate checks */
     uint8_t how;          /* found: enum how */
     bool no_number;       /* nothing: the question asks for a number, and the answer is none */
     /* Whether it needs space for an attempt. That does not depend on the answer, or a full list
@@ -54,7 +57,7 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict);
 /* Returns true if the claim matches a limited treasure that is not sold out, for any player. */
 bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim);
 
-/* Returns true if the player holds every treasure that this one requires. */
+/* Returns true if the player holds enough of the treasures that this one requires. */
 bool rules_requires_met(const struct definition *definition, const struct treasure *treasure,
                         struct holdings *holdings);
 
@@ -66,6 +69,16 @@ bool rules_in_window(const struct treasure *treasure, uint64_t t_us);
 
 /* Returns true if the treasure has a window that has ended by `t_us`. */
 bool rules_window_ended(const struct treasure *treasure, uint64_t t_us);
+
+/* Returns the timer's start if the player has yet to find it, and still can. Otherwise NULL. */
+const struct treasure *rules_awaited_start(const struct definition *definition,
+                                           const struct timer_state *timer,
+                                           struct holdings *holdings, uint64_t t_us);
+
+/* Returns the first time after `t_us` at which a treasure's decay takes a step, or 0 if it has
+ * none. */
+int64_t rules_next_decay_ms(const struct hunt_state *hunt, const struct treasure *treasure,
+                            uint32_t epoch_ms, uint64_t t_us);
 
 /* Returns the points of a treasure of the active version at `t_us`, less the costs of a player's
  * attempts, and at least 0. */

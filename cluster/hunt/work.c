@@ -110,7 +110,11 @@ struct definition_work work_of_definition(const struct definition *definition)
         if (treasure->answer_count > 0 && treasure->choice_count == 0)
             keeps_wrong = keeps_wrong || question_keeps_wrong(definition, treasure);
     }
-    const uint32_t route = route_work(definition);
+    /* A timer's claim looks up the player's clock, and a tip searches for the start. */
+    const uint32_t timer = definition_has_timer(definition)
+                               ? WORK_COPY + WORK_VISIT * (uint32_t)definition->treasure_count
+                               : 0;
+    const uint32_t route = route_work(definition) + timer;
     return (struct definition_work){.position = route + scan_work(definition),
                                     .lookup = route + hashes / 2 + 2 * candidate,
                                     .keys = keys,

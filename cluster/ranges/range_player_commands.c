@@ -47,10 +47,24 @@ static enum status enter_player(struct engine *engine, const struct record *reco
         .places = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
     entry.closed = entry.own && moment->roster_closed;
     const size_t bytes = reader_left(&reader);
-    const uint8_t *text = take_bytes(&reader, bytes);
-    if (!reader_ok(&reader) || player_name_set(&entry.name, text, bytes) != STATUS_OK)
+    const char *text = (const char *)take_bytes(&reader, bytes);
+    const char *zero =
+        bytes > 0 && moment->rules >= LEVEL_DIVISIONS ? memchr(text, 0, bytes) : NULL;
+    const size_t name_bytes = zero != NULL ? (size_t)(zero - text) : bytes;
+    if (!reader_ok(&reader) || player_name_set(&entry.name, text, name_bytes) != STATUS_OK ||
+        (zero != NULL && name_set(&entry.division, zero + 1, bytes - name_bytes - 1) != STATUS_OK))
         return STATUS_INVALID;
     return engine_enter_player(engine, record->hunt, &record->player, &entry);
+}
+
+static enum status set_division(struct engine *engine, const struct record *record,
+                                const struct moment *moment)
+{
+    struct name division = {""};
+    if (record->body_bytes > 0 &&
+        name_set(&division, (const char *)record->body, record->body_bytes) != STATUS_OK)
+        return STATUS_INVALID;
+    return engine_set_division(engine, record->hunt, &record->player, &division, moment->hlc);
 }
 
 static enum status renew_token(struct engine *engine, const struct record *record)
@@ -75,6 +89,8 @@ static enum status apply(struct engine *engine, const struct record *record,
     case RECORD_ENTER:
     case RECORD_OWN_ENTER:
         return enter_player(engine, record, moment);
+    case RECORD_DIVISION:
+        return set_division(engine, record, moment);
     case RECORD_RENEW:
         return renew_token(engine, record);
     default:

@@ -306,6 +306,7 @@ static enum status apply_correction(struct range_state *state,
     if (status != STATUS_OK)
         return status;
     moment.paused = range_closing_paused(state, moment.hlc);
+    moment.paused_at_ms = range_state_paused_at_ms(state, record->hunt);
     struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
@@ -503,6 +504,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_ADJUST:
     case RECORD_VOID:
     case RECORD_GRANT:
+    case RECORD_TIME:
         return apply_correction(state, position, record, applied);
     case RECORD_BARRIER:
         return STATUS_OK;
@@ -513,6 +515,7 @@ static enum status apply_record(struct range_state *state, const struct range_po
     case RECORD_RENEW:
     case RECORD_OWN_NAME:
     case RECORD_BAN_JOINED:
+    case RECORD_DIVISION:
         return apply_player_command(state, position, record, applied);
     default:
         applied->ignored = true;
@@ -600,6 +603,12 @@ uint32_t range_state_pause(const struct range_state *state, uint16_t hunt)
 uint64_t range_state_paused(const struct range_state *state)
 {
     return state->pauses.paused;
+}
+
+int64_t range_state_paused_at_ms(const struct range_state *state, uint16_t hunt)
+{
+    const bool paused = hunt < HUNTS_MAX && (state->pauses.paused >> hunt & 1) != 0;
+    return paused ? (int64_t)(state->pauses.newest[hunt].since_us / 1000) : 0;
 }
 
 struct summary *const *range_state_kept(const struct range_state *state, uint32_t *ret_count,

@@ -138,6 +138,8 @@ bool range_state_hunt_ended(const struct range_state *state, uint16_t hunt);
 uint32_t range_state_pause(const struct range_state *state, uint16_t hunt);
 /* Returns a bitmap of the paused hunts. */
 uint64_t range_state_paused(const struct range_state *state);
+/* Returns the start of the hunt's pause, or 0 if none is in force. */
+int64_t range_state_paused_at_ms(const struct range_state *state, uint16_t hunt);
 
 /* Returns the retained summaries (range_kept.h), sorted by epoch. Those before index *ret_whole
  * have only ledgers; the rest also have boards. */

@@ -84,7 +84,9 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     CHECK(definition != NULL);
     const int64_t since_ms = (int64_t)(hunt->pause.since_us / 1000);
     definition->resumes = hunt->pause.number;
-    definition->paused_at_ms = extends == 1 && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
+    const bool needs_start = extends == 1 || definition_has_timer(definition);
+    definition->paused_at_ms = needs_start && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
+    definition->keeps_times = definition->paused_at_ms != 0 && extends == 0;
     definition->keeps_freeze = definition->paused_at_ms != 0 && state->rules >= LEVEL_FROZEN_FIXED;
     system_state_enter_version(state, record, hunt, definition, active->version);
     return STATUS_OK;

@@ -46,6 +46,7 @@ static size_t uploaded_bytes(const struct definition *definition)
     uploaded.resumes = 0;
     uploaded.paused_at_ms = 0;
     uploaded.keeps_freeze = false;
+    uploaded.pauses.count = 0;
     uploaded.ends = false;
     return definition_bytes(&uploaded);
 }

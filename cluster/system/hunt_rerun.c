@@ -70,6 +70,7 @@ static struct definition *next_definition(const struct definition *previous,
     view.resumes = 0;
     view.paused_at_ms = 0;
     view.keeps_freeze = false;
+    view.keeps_times = false;
     view.route.start_count = 0;
     view.route.hashed = false;
     view.retired_count = 0;

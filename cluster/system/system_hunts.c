@@ -252,6 +252,7 @@ void system_state_enter_definition(struct system_state *state, const struct reco
     definition->binds_tokens =
         active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
     definition->matcher = system_state_matcher(state, hunt);
+    definition->pauses = active != NULL ? active->definition->pauses : (struct past_pauses){0};
     system_state_enter_version(state, record, hunt, definition, 0);
 }
 
@@ -295,7 +296,7 @@ enum status system_hunts_define(struct system_state *state, const struct record 
     /* Only RESUME and DELETE may resume or end a hunt, and only this state assigns instances. */
     const bool reserved = definition->resumes != 0 || definition->ends ||
                           definition->instance != 0 || definition->binds_tokens ||
-                          definition->matcher != MATCHER_FIRST;
+                          definition->matcher != MATCHER_FIRST || definition->pauses.count > 0;
     const enum status status =
         reserved ? STATUS_INVALID : enter_version(state, record, definition, change);
     if (status != STATUS_OK)

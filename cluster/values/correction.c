@@ -12,6 +12,7 @@ const char *correction_type_name(enum correction_kind kind)
         [CORRECTION_BAN] = "banned",      [CORRECTION_UNBAN] = "unbanned",
         [CORRECTION_ADJUST] = "adjusted", [CORRECTION_WITHDRAW] = "adjusted",
         [CORRECTION_VOID] = "voided",     [CORRECTION_GRANT] = "granted",
+        [CORRECTION_TIME] = "timed",
     };
     CHECK(kind > 0 && kind < CORRECTION_KINDS);
     return names[kind];
@@ -55,6 +56,8 @@ enum status reason_set(struct reason *reason, const char *text, const char *by)
 
 uint32_t correction_level(const struct correction *correction)
 {
+    if (correction->kind == CORRECTION_TIME)
+        return LEVEL_TIMERS;
     if (correction->reason.shown)
         return LEVEL_SHOW_REASON;
     if (correction->kind != CORRECTION_GRANT)
@@ -64,6 +67,8 @@ uint32_t correction_level(const struct correction *correction)
 
 uint32_t correction_stamps(const struct correction *correction)
 {
+    if (correction->kind == CORRECTION_TIME)
+        return REPAIR_STAMPS;
     return correction->as_of != 0 ? 2 : 1;
 }
 
@@ -80,6 +85,8 @@ static enum record_kind record_kind_of(enum correction_kind kind)
         return RECORD_VOID;
     case CORRECTION_GRANT:
         return RECORD_GRANT;
+    case CORRECTION_TIME:
+        return RECORD_TIME;
     case CORRECTION_KINDS:
         break;
     }
@@ -100,6 +107,10 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
         put_i32(&writer, correction->points);
     if (kind == CORRECTION_VOID)
         put_u32(&writer, correction->seq);
+    if (kind == CORRECTION_TIME) {
+        put_i64(&writer, correction->start_ms);
+        put_i64(&writer, correction->finish_ms);
+    }
     put_counted(&writer, correction->reason.text, correction->reason.text_bytes);
     put_counted(&writer, correction->reason.by, correction->reason.by_bytes);
     if (correction->limited)
@@ -146,6 +157,12 @@ static bool take_change(struct reader *reader, enum record_kind kind, struct cor
         correction->kind = CORRECTION_GRANT;
         correction->skip = undone;
         return name_decode(&correction->key, reader);
+    case RECORD_TIME:
+        correction->kind = CORRECTION_TIME;
+        correction->start_ms = take_i64(reader);
+        correction->finish_ms = take_i64(reader);
+        return !undone && correction->start_ms >= 0 && correction->finish_ms >= 0 &&
+               (correction->start_ms != 0 || correction->finish_ms != 0);
     default:
         return false;
     }

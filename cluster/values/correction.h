@@ -1,14 +1,15 @@
 /* cluster/values/correction.h -- Manual corrections: the organiser bans a player, adjusts their
- * score, voids one of their claims or grants them a treasure. Each is a record in the player's
- * range, and requires LEVEL_CORRECTIONS; a grant requires LEVEL_GRANTS.
+ * score, voids one of their claims, grants them a treasure or repairs their timer. Each is a record
+ * in the player's range, and requires at least LEVEL_CORRECTIONS (correction_level).
  *
  * The body of the record (little-endian):
  *
  *   u8 undo flag (GRANT: skip), 0 or 1; from LEVEL_ROLES, plus twice the author's role;
- *      from LEVEL_SHOW_REASON, plus 8 if the reason is shown (ADJUST, VOID and GRANT only)
+ *      from LEVEL_SHOW_REASON, plus 8 if the reason is shown (ADJUST, VOID, GRANT and TIME only)
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
  *   GRANT: u8 length, the treasure's id
+ *   TIME: i64 start_ms, i64 finish_ms, not both 0
  *   u8 length, reason, u8 length, by
  *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places
  *   GRANT, from LEVEL_AS_OF, optional and not with skip: u64 as_of, which is not 0 */
@@ -34,11 +35,11 @@ enum correction_kind {
     CORRECTION_WITHDRAW = 4, /* undoes an ADJUST */
     CORRECTION_VOID = 5,
     CORRECTION_GRANT = 6,
+    CORRECTION_TIME = 7, /* repairs the player's timer */
     CORRECTION_KINDS,
 };
 
-/* Returns the kind's `type` in the API: that of its event, except that a grant's event is `found`.
- */
+/* Returns the kind's `type` in the API: that of its event, unless that is `found`. */
 const char *correction_type_name(enum correction_kind kind);
 
 /* Whose token authorised a change. The values are stored and are never reused. */
@@ -77,22 +78,30 @@ struct correction {
     struct name key; /* ADJUST, WITHDRAW; GRANT: the treasure's id */
     bool skip;       /* GRANT: as skipped, for no points */
     uint64_t as_of;  /* GRANT: the stamp of the player's lost claim or wrong answer; 0: none */
+    int64_t start_ms, finish_ms; /* TIME; 0: it stays */
     struct reason reason;
     bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
     uint32_t places; /* with `limited`: the range's join quota */
 };
 
+/* Returns true if the kind has no event of its own, but that of the find which it may add. */
+static inline bool correction_may_add_find(unsigned kind)
+{
+    return kind == CORRECTION_GRANT || kind == CORRECTION_TIME;
+}
+
 /* Returns true if players are told of corrections of this kind, so their reasons can be shown. */
 static inline bool correction_reaches_player(unsigned kind)
 {
-    return kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || kind == CORRECTION_GRANT;
+    return kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || correction_may_add_find(kind);
 }
 
 /* Returns the level that the correction requires. */
 uint32_t correction_level(const struct correction *correction);
 
 /* Returns the number of stamps that it takes. A grant with `as_of` takes two: the first is for the
- * void of a find that it replaces, and the second is its own. */
+ * void of a find that it replaces, and the second is its own. A repair may replace two finds. */
+#define REPAIR_STAMPS 3
 uint32_t correction_stamps(const struct correction *correction);
 
 /* A ban of all players who joined a hunt at a stamp in [from, before). Each range applies it in

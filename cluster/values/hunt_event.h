@@ -59,8 +59,9 @@ struct hunt_event {
     /* FOUND, PENDING, WON, LOST, VOIDED: the claim. */
     uint32_t seq;
     uint16_t treasure;
-    uint32_t version; /* FOUND, PENDING: of the definition */
-    enum how how;     /* FOUND */
+    uint32_t version;   /* FOUND, PENDING: of the definition */
+    enum how how;       /* FOUND */
+    uint32_t elapsed_s; /* FOUND: the time of a timer's finish; 0: none */
     /* WON. */
     uint32_t place; /* from 1 */
     uint32_t uncertainty_us;

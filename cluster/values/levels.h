@@ -115,5 +115,9 @@
 #define LEVEL_LATE_PAUSES 14 /* a pause that a range logs after the end holds nothing there */
 #define LEVEL_LINK_PROBES 14 /* of peers only: bulk connections are probed */
 #define LEVEL_SHOW_REASON 14 /* a correction's reason can be shown to its player */
+#define LEVEL_TIMED_STATIONS                                                                       \
+    14                     /* open-ended windows, delayed tips, `requires_any`, 64 `requires` */
+#define LEVEL_TIMERS    14 /* `timer`, and its repair */
+#define LEVEL_DIVISIONS 14 /* `divisions`; players and summaries have their ids */
 
 #endif

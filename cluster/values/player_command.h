@@ -8,8 +8,9 @@
  *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
  *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
  *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by
- *                its leader, then an optional name. Unless it is `by_admin`, it is proposed as
- *                OWN_ENTER, from LEVEL_OWN_NAMES
+ *                its leader, then an optional name; from LEVEL_DIVISIONS, then optionally a zero
+ * and a division's id. Unless it is `by_admin`, it is proposed as OWN_ENTER, from LEVEL_OWN_NAMES
+ *    DIVISION    sets the division, whose id is the body (engine_set_division)
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
  *                raised. The node that took the request sends 0 to read it, then sends that plus
  *                1. Each step carries an absolute value, so a duplicate changes nothing.
@@ -50,6 +51,10 @@ uint32_t player_command_stamps(enum record_kind kind);
 
 #define ENTER_NAME_AT 4 /* offset in the body */
 #define RENEW_BYTES   2
+
+/* Writes the body of an ENTER, without its quota. The name and the division may be empty. */
+void player_command_set_entry(struct player_command *command, const struct player_name *name,
+                              const struct name *division);
 
 struct player_command_result {
     enum status status; /* OK: in effect; errors: see above. INVALID also for a malformed body */

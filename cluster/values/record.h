@@ -62,6 +62,8 @@ enum record_kind {
     RECORD_RETURN = 49,    /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
     RECORD_OWN_ENTER = 53, /* LEVEL_OWN_NAMES; an ENTER that the player requested */
     RECORD_GRANT = 51,     /* LEVEL_GRANTS; a correction that gives the player a treasure */
+    RECORD_DIVISION = 55,  /* LEVEL_DIVISIONS; a player command; body: the id; empty: none */
+    RECORD_TIME = 56,      /* LEVEL_TIMERS; a correction that repairs the player's timer */
     /* In the system group's log. */
     RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
     RECORD_DEFINE = 17,   /* body: a definition */

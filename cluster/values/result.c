@@ -4,11 +4,11 @@
 
 const char *why_name(enum why why)
 {
-    static const char *const names[WHY_COUNT] = {[WHY_PAUSED] = "paused",
-                                                 [WHY_BANNED] = "banned",
-                                                 [WHY_TOKEN] = "token",
-                                                 [WHY_NOT_A_NUMBER] = "not_a_number",
-                                                 [WHY_UPLOAD] = "upload"};
+    static const char *const names[WHY_COUNT] = {
+        [WHY_PAUSED] = "paused", [WHY_BANNED] = "banned",
+        [WHY_TOKEN] = "token",   [WHY_NOT_A_NUMBER] = "not_a_number",
+        [WHY_UPLOAD] = "upload", [WHY_FINISHED] = "finished",
+        [WHY_CUTOFF] = "cutoff"};
     CHECK(why < WHY_COUNT);
     return names[why];
 }

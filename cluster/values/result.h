@@ -19,6 +19,8 @@ enum why {
                     * is rejected */
     WHY_NOT_A_NUMBER = 4, /* nothing: it cost no try. Unlike the others, it consumes the seq */
     WHY_UPLOAD = 5,       /* expired: the photo must be uploaded again (photo_claimable()) */
+    WHY_FINISHED = 6,     /* ended: the player's timer had stopped */
+    WHY_CUTOFF = 7,       /* ended: the player's time had run out */
     WHY_COUNT,
 };
 

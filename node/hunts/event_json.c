@@ -54,6 +54,8 @@ static void write_treasure(struct json_text *text, const struct event_labels *la
     display_write_title(text, labels->definition, labels->names, event->treasure);
     if (event->how != HOW_CLAIMED)
         write_text(text, "how", how_name(event->how));
+    if (event->elapsed_s != 0)
+        json_text_add_number(text, "elapsed_ms", event->elapsed_s * UINT64_C(1000));
 }
 
 static void write_won(struct json_text *text, const struct hunt_event *event)

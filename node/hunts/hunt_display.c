@@ -113,10 +113,31 @@ void hunt_display_unpack(struct hunt_display *ret_display, const struct definiti
     ret_display->look.has_privacy = json_is_string(json_object_get(look, "privacy"));
     take_text(ret_display->look.logo, sizeof ret_display->look.logo, look, "logo");
     take_text(ret_display->map.picture, sizeof ret_display->map.picture, map, "picture");
+    ret_display->has_divisions = json_array_size(json_object_get(json, "divisions")) > 0;
     ret_display->map.tiles = json_is_true(json_object_get(map, "tiles"));
     ret_display->map.has_bounds =
         take_bounds(ret_display->map.bounds, definition->plane, json_object_get(map, "bounds"));
     json_decref(json);
+}
+
+bool hunt_divisions_have(const json_t *divisions, const struct name *id)
+{
+    for (size_t i = 0; i < json_array_size(divisions); i++) {
+        const char *own = json_string_value(json_object_get(json_array_get(divisions, i), "id"));
+        if (own != NULL && strcmp(own, id->text) == 0)
+            return true;
+    }
+    return false;
+}
+
+enum status hunt_find_division(const struct definition *definition, const struct name *id)
+{
+    json_t *json;
+    if (!hunt_display_load(&json, definition->display))
+        return STATUS_NO_MEMORY;
+    const bool found = hunt_divisions_have(json_object_get(json, "divisions"), id);
+    json_decref(json);
+    return found ? STATUS_OK : STATUS_NOT_FOUND;
 }
 
 /* The first word is the default, which is not stored. */
@@ -144,6 +165,8 @@ bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *
     if (key->type == KEY_WORD)
         return !is_other_word(key, json_string_value(value)) ||
                json_object_set(object, name, value) == 0;
+    if (strcmp(name, "divisions") == 0)
+        return json_array_size(value) == 0 || json_object_set(object, name, value) == 0;
     if (strcmp(name, "bounds") == 0)
         return !take_bounds(at, plane, value) ||
                json_object_set_new(object, name,

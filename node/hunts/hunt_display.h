@@ -35,6 +35,7 @@ struct hunt_display {
         struct hunt_point bounds[2]; /* south-west, north-east; may cross the date line */
         bool tiles;
     } map;
+    bool has_divisions;
 };
 
 /* If memory runs out, they omit everything. */
@@ -49,6 +50,11 @@ bool hunt_display_load(json_t **ret_json, const char *display);
 /* Copies one key from such a value to `object`, if it is set. Returns false if out of memory. */
 bool hunt_display_copy(json_t *object, enum plane plane, const struct hunt_key *key,
                        const json_t *display);
+
+/* Returns true if a value of `divisions` lists the id. */
+bool hunt_divisions_have(const json_t *divisions, const struct name *id);
+/* Returns STATUS_NOT_FOUND if the hunt has no such division, or STATUS_NO_MEMORY. */
+MUST_USE enum status hunt_find_division(const struct definition *definition, const struct name *id);
 
 /* Returns a display key of the hunt or of a treasure that is set and needs more than `level`, or
  * NULL. The core's own check (definition_rules) covers only those of LEVEL_DISPLAY. */

@@ -294,6 +294,7 @@ void hunt_file_note(const struct hunt_file *file, const struct definition *defin
         hunt_note_codes(tree, definition, notes);
         hunt_note_questions(tree, definition, notes);
         hunt_note_display(tree, definition, notes);
+        hunt_note_timer(tree, definition, notes);
         hunt_note_join(tree, definition, notes);
     }
     tree_close(file, tree);

@@ -180,6 +180,39 @@ static bool read_scan(const struct section *section, json_t *object)
     return json_object_set_new(object, "scan", json_string(code.text)) == 0;
 }
 
+static bool read_division(const struct section *entry, json_t *list)
+{
+    struct name id = {""};
+    char title[TITLE_BYTES_MAX + 1] = "";
+    const uint32_t faults = entry->faults->count;
+    section_get_text(entry, "title", title, sizeof title);
+    if (title[0] == '\0' && faults == entry->faults->count && section_has(entry, "title"))
+        section_fault(entry, entry->map->line, "title", fault_missing__empty());
+    if (section_get_name(entry, "id", &id) == GOT_VALUE && hunt_divisions_have(list, &id))
+        section_fault(entry, section_find(entry, "id")->line, "id", fault_listed_twice());
+    return json_array_append_new(list, json_pack("{s:s, s:s}", "id", id.text, "title", title)) == 0;
+}
+
+static bool read_divisions(const struct section *top, json_t *object)
+{
+    const struct tree_node *node = section_get_list(top, "divisions");
+    const uint16_t count = section_count(top, node, DIVISIONS_MAX);
+    if (count == 0)
+        return true;
+    if (count < DIVISIONS_MIN)
+        section_fault(top, node->line, "divisions", fault_too_few_divisions(DIVISIONS_MIN));
+    if (!section_has(top, "join"))
+        section_fault(top, node->line, "divisions", fault_needs_key("join"));
+    json_t *list = json_array();
+    bool ok = json_object_set_new(object, "divisions", list) == 0;
+    const struct tree_node *item = node->first;
+    for (uint16_t i = 0; ok && i < count; i++, item = item->next) {
+        struct section entry;
+        ok = !section_enter_entry(top, node, item, i, &entry) || read_division(&entry, list);
+    }
+    return ok;
+}
+
 static bool read_text(const struct section *section, const struct hunt_key *key, json_t *object)
 {
     const char *name = hunt_key_name(key);
@@ -212,6 +245,8 @@ static bool read_key(const struct section *section, const struct hunt_key *key, 
         return read_area(section, object);
     if (strcmp(name, "scan") == 0)
         return read_scan(section, object);
+    if (strcmp(name, "divisions") == 0)
+        return read_divisions(section, object);
     if (key->type == KEY_FLAG)
         return section_get_flag(section, name, &flag) != GOT_VALUE || !flag ||
                json_object_set_new(object, name, json_true()) == 0;

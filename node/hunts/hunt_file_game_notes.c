@@ -1,5 +1,6 @@
 #include "node/hunts/hunt_file_notes.h"
 
+#include "cluster/hunt/timer.h"
 #include "node/hunts/hunt_display.h"
 
 void noted_findings_add(struct noted_findings *findings, const char *field)
@@ -52,6 +53,28 @@ void hunt_note_display(const struct tree *tree, const struct definition *definit
             hunt_fault_in(notes, tree, TREASURE_FIELD(i, "area"), fault_area_centred());
     }
     note_outside(tree, definition, &display.map, notes);
+    if (display.has_divisions && (definition->join.max == 0 || definition->join.max > BOARD_TOP))
+        hunt_fault_in(notes, tree, "divisions", fault_divisions_unranked(BOARD_TOP));
+}
+
+/* The finish must outweigh all other treasures, and the penalty of whoever finishes at the cut-off.
+ * Without one, that is taken to be twice the limit. */
+void hunt_note_timer(const struct tree *tree, const struct definition *definition,
+                     struct hunt_faults *notes)
+{
+    const struct hunt_timer *timer = &definition->timer;
+    if (timer->limit_ms == 0)
+        return;
+    const struct treasure *finish = timer_treasure(definition, &timer->finish);
+    const int64_t over_ms =
+        timer->cutoff_ms != 0 ? timer->cutoff_ms - timer->limit_ms : timer->limit_ms;
+    int64_t needed = 1 + (over_ms + 59999) / 60000 * timer->penalty;
+    for (uint16_t i = 0; i < definition->treasure_count; i++)
+        needed += &definition->treasures[i] != finish ? definition->treasures[i].points : 0;
+    needed = needed < POINTS_MAX ? needed : POINTS_MAX;
+    if (finish->points < needed)
+        hunt_fault_in(notes, tree, TREASURE_FIELD(finish - definition->treasures, "points"),
+                      fault_timer_finish_low(needed));
 }
 
 void hunt_note_pictures(const struct definition *definition,

@@ -53,9 +53,15 @@ static void note_windows(const struct tree *tree, const struct definition *defin
         const struct treasure *treasure = &definition->treasures[i];
         if (!treasure->has_window)
             continue;
-        if ((definition->has_opens_at && treasure->window_to_ms <= definition->opens_at_ms) ||
+        if ((definition->has_opens_at && treasure_closes_ms(treasure) <= definition->opens_at_ms) ||
             (definition->has_closes_at && treasure->window_from_ms >= definition->closes_at_ms))
             hunt_fault_in(notes, tree, TREASURE_FIELD(i, "window"), fault_window_outside_hours());
+        for (unsigned tip = 0; tip < treasure->tip_count; tip++) {
+            if (treasure_tip_from_ms(treasure, tip) >= treasure_closes_ms(treasure))
+                hunt_fault_in(notes, tree,
+                              fault_field("treasures[%u].tips[%u].delay_ms", i, tip).text,
+                              fault_tip_after_window());
+        }
     }
 }
 

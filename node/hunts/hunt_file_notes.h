@@ -66,9 +66,13 @@ void hunt_note_matching(const struct tree *tree, const struct definition *defini
                         struct hunt_faults *notes);
 
 /* Warns about teams with a speed limit, photos without a privacy notice, areas that give their
- * place away, and treasures outside the map. */
+ * place away, treasures outside the map, and more players than divisions rank. */
 void hunt_note_display(const struct tree *tree, const struct definition *definition,
                        struct hunt_faults *notes);
+
+/* Warns about a timer's finish that is worth too little to put every finisher above all others. */
+void hunt_note_timer(const struct tree *tree, const struct definition *definition,
+                     struct hunt_faults *notes);
 
 /* Warns about the pictures for which `has_file` returns false. It gets `context` and a SHA-256 in
  * lower-case hex. One note without a line covers all of them. */

@@ -57,11 +57,10 @@ static bool is_reachable(const struct shown_box *box, const struct treasure *tre
 
 static bool is_open(const struct treasure *treasure, const bool found[TREASURES_MAX])
 {
-    for (uint16_t i = 0; i < treasure->requires_count; i++) {
-        if (!found[treasure->requires[i]])
-            return false;
-    }
-    return true;
+    uint32_t held = 0;
+    for (uint16_t i = 0; i < treasure->requires_count; i++)
+        held += found[treasure->requires[i]];
+    return held >= treasure_requires_needed(treasure);
 }
 
 /* Plays the hunt as far as the page allows: a find can open a shown place, which widens the map.

@@ -125,11 +125,15 @@ static enum status read_tips(const struct section *section, struct treasure *tre
     const struct tree_node *item = list->first;
     for (uint16_t i = 0; i < count && status == STATUS_OK; i++, item = item->next) {
         struct section tip;
-        int64_t cost = 0;
+        int64_t cost = 0, delay_ms = 0;
         if (!section_enter_entry(section, list, item, i, &tip))
             continue;
         status = section_copy_text(&tip, "text", TIP_BYTES_MAX, &treasure->tips[i].text);
         (void)section_get_number(&tip, "cost", (struct limits){0, POINTS_MAX}, &cost);
+        (void)section_get_number(&tip, "delay_ms", (struct limits){0, TIP_DELAY_MS_MAX}, &delay_ms);
+        /* An invalid window has been reported, and is not missing. */
+        if (treasure->has_window || !section_has(section, "window"))
+            treasure->tips[i].delay_ms = (uint32_t)delay_ms;
         /* The cost is compared with the points only if those are valid. */
         treasure->tips[i].cost = section->points_known ? (uint32_t)cost : 0;
     }

@@ -70,12 +70,26 @@ static enum status read_decay(struct section *outer)
     return status;
 }
 
+/* A `to` of 0 means none, so one that is written as such must not pass for that. */
+static enum status read_window_end(struct section *section)
+{
+    struct treasure *treasure = section->owner;
+    if (section_read_key(section, "to") == GOT_VALUE && treasure->window_to_ms == 0)
+        section_fault(section, section_find(section, "to")->line, "to",
+                      fault_ends_too_early("from"));
+    return STATUS_OK;
+}
+
 /* Reads everything except `requires`, which needs the ids of all treasures. */
 static enum status read_treasure(struct section *section, struct treasure *treasure)
 {
-    static const struct key_reader readers[] = {{"title", NULL},         {"at", read_place},
-                                                {"points", read_points}, {"decay", read_decay},
-                                                {"after", read_after},   {0}};
+    static const struct key_reader readers[] = {{"title", NULL},
+                                                {"at", read_place},
+                                                {"points", read_points},
+                                                {"decay", read_decay},
+                                                {"after", read_after},
+                                                {"window.to", read_window_end},
+                                                {0}};
     section->owner = treasure;
     section->keys = treasure_keys;
     section->readers = readers;
@@ -114,16 +128,21 @@ static uint16_t resolve(const struct section *section, const struct name_index *
     return place;
 }
 
-static void read_requires(const struct section *section, const struct name_index *ids,
-                          struct treasure *treasure)
+static enum status read_requires(const struct section *section, const struct name_index *ids,
+                                 struct treasure *treasure)
 {
     const struct tree_node *list = section_get_list(section, "requires");
     const uint16_t count = section_count(section, list, REQUIRES_MAX);
-    const struct tree_node *item = list != NULL ? list->first : NULL;
-    for (; item != NULL && treasure->requires_count < count; item = item->next) {
-        const uint16_t at = treasure->requires_count++;
+    if (count == 0)
+        return STATUS_OK;
+    treasure->requires = definition_array(section->definition, count, sizeof *treasure->requires);
+    if (treasure->requires == NULL)
+        return STATUS_NO_MEMORY;
+    treasure->requires_count = count;
+    const struct tree_node *item = list->first;
+    for (uint16_t at = 0; at < count; at++, item = item->next)
         treasure->requires[at] = resolve(section, ids, item, at);
-    }
+    return STATUS_OK;
 }
 
 enum status hunt_file_read_treasures(const struct section *top)
@@ -152,8 +171,9 @@ enum status hunt_file_read_treasures(const struct section *top)
     name_index_sort(&ids);
     at = 0;
     for (const struct tree_node *item = list->first; item != NULL; item = item->next, at++) {
-        if (item->kind == TREE_MAP && section_enter_item(top, list, item, at, &section))
-            read_requires(&section, &ids, &definition->treasures[at]);
+        if (item->kind == TREE_MAP && section_enter_item(top, list, item, at, &section) &&
+            read_requires(&section, &ids, &definition->treasures[at]) != STATUS_OK)
+            return STATUS_NO_MEMORY;
     }
     return STATUS_OK;
 }

@@ -49,7 +49,9 @@ static bool print_group(struct printing to, const struct hunt_key *group)
 static json_t *tip_json(const struct treasure_tip *tip)
 {
     json_t *object = json_pack("{s:s}", "text", tip->text);
-    return kept_if(tip->cost == 0 || set(object, "cost", json_integer(tip->cost)), object);
+    return kept_if((tip->cost == 0 || set(object, "cost", json_integer(tip->cost))) &&
+                       (tip->delay_ms == 0 || set(object, "delay_ms", json_integer(tip->delay_ms))),
+                   object);
 }
 
 static json_t *retired_json(const struct retired_treasure *retired)

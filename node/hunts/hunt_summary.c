@@ -126,7 +126,8 @@ static bool same_lists(const struct treasure *a, const struct treasure *b)
     for (uint16_t i = 0; same && i < a->choice_count; i++)
         same = same_text(a->choices[i], b->choices[i]);
     for (uint16_t i = 0; same && i < a->tip_count; i++)
-        same = same_text(a->tips[i].text, b->tips[i].text) && a->tips[i].cost == b->tips[i].cost;
+        same = same_text(a->tips[i].text, b->tips[i].text) && a->tips[i].cost == b->tips[i].cost &&
+               a->tips[i].delay_ms == b->tips[i].delay_ms;
     return same;
 }
 

@@ -57,6 +57,8 @@ int64_t preview_next_ms(const struct definition *definition, int64_t now_ms)
         const struct treasure *treasure = &definition->treasures[i];
         consider(&next_ms, now_ms, treasure->has_window, treasure->window_from_ms);
         consider(&next_ms, now_ms, treasure->has_window, treasure->window_to_ms);
+        for (uint16_t tip = 0; tip < treasure->tip_count; tip++)
+            consider(&next_ms, now_ms, true, treasure_tip_from_ms(treasure, tip));
     }
     return next_ms <= PREVIEW_MS_MAX ? next_ms : 0;
 }
@@ -225,6 +227,8 @@ static void describe(const struct preview *preview, const uint16_t *places, uint
             .points = offer.points,
             .tips = offer.tips,
             .tries_left = offer.tries_left,
+            .drop_points = offer.drop_points,
+            .drop_ms = offer.drop_ms,
             .supply_left = engine_left(preview->engine, HUNT, treasure->number),
             .reactions_missing = needed > received ? needed - received : 0,
         };

@@ -26,7 +26,7 @@ struct preview_clock {
 int64_t preview_start_ms(const struct definition *definition, int64_t real_ms);
 
 /* Returns the first time after `now_ms` at which the hunt or a treasure's window opens or closes,
- * or the boards freeze; 0 if there is none up to PREVIEW_MS_MAX. */
+ * a tip opens or the boards freeze; 0 if there is none up to PREVIEW_MS_MAX. */
 int64_t preview_next_ms(const struct definition *definition, int64_t now_ms);
 
 struct preview;

@@ -75,7 +75,9 @@ static inline void fuzz_treasure(struct treasure *treasure, uint16_t place, uint
     treasure->supply = place % 2 == 0 ? 1 + (rules & 3U) : 0;
     if ((rules & 4) != 0 && place > 0) {
         treasure->requires_count = 1;
-        treasure->requires[0] = (uint16_t)(place - 1);
+        static uint16_t previous[FUZZ_TREASURES];
+        previous[place] = (uint16_t)(place - 1);
+        treasure->requires = &previous[place];
     }
     if ((rules & 8) != 0) {
         treasure->taps_count = 2;
@@ -118,7 +120,7 @@ static inline struct definition *fuzz_definition(struct fuzz_input *input)
 
 static inline void fuzz_free_station(struct treasure *treasure)
 {
-    treasure->requires_count = treasure->requires[0] = 0;
+    treasure->requires_count = 0;
     treasure->unlock_reactions = 0;
     treasure->has_window = false;
     treasure->window_from_ms = treasure->window_to_ms = 0;
@@ -133,7 +135,7 @@ static inline void fuzz_route(struct definition *definition, uint8_t how)
     const uint16_t count = definition->treasure_count;
     if (count == FUZZ_TREASURES) {
         treasures[5].one_of = treasures[7].one_of = "pair";
-        treasures[6].requires_count = treasures[6].requires[0] = 0;
+        treasures[6].requires_count = 0;
     }
     if (count < 4 || how % 4 == 0)
         return;

@@ -163,15 +163,22 @@ static struct around_entry rank_one(const struct scatter *scatter,
     return entry;
 }
 
-/* Below LEVEL_AROUND_NAMES the ranges report no names, but the board has those of its top list. */
-static void name_from_board(const struct scatter *scatter, struct around_entry *entry)
+/* The ranges report no divisions, and below LEVEL_AROUND_NAMES no names, but the board has those of
+ * its top list. */
+static void label_from_board(const struct scatter *scatter, struct around_entry *entry, bool names)
 {
     const struct global_hunt *played = global_board_hunt(scatter->view.board, scatter->query.hunt);
     const struct global_entry *listed =
         played != NULL ? global_hunt_entry(played, &entry->entry.player) : NULL;
-    const char *name = listed != NULL ? global_entry_name(played, listed) : NULL;
-    if (name != NULL)
+    if (listed == NULL)
+        return;
+    const char *name = global_entry_name(played, listed);
+    const char *division = global_entry_division(played, listed);
+    if (names && name != NULL)
         memcpy(entry->name.text, name, strlen(name) + 1);
+    if (division != NULL)
+        memcpy(entry->division.text, division, strlen(division) + 1);
+    entry->division_rank = listed->division_rank;
 }
 
 static uint32_t least(uint32_t a, uint32_t b)
@@ -198,8 +205,8 @@ static void list_around(struct cluster *cluster, struct scatter *scatter,
     for (uint32_t i = 0; i < below; i++)
         list[around->count++] = rank_one(scatter, &lower[i]);
     CHECK(around->count <= limit);
-    for (uint32_t i = 0; cluster_level(cluster) < LEVEL_AROUND_NAMES && i < around->count; i++)
-        name_from_board(scatter, &list[i]);
+    for (uint32_t i = 0; i < around->count; i++)
+        label_from_board(scatter, &list[i], cluster_level(cluster) < LEVEL_AROUND_NAMES);
     around->entries = list;
 }
 
@@ -232,6 +239,8 @@ struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter
         struct list_line *line = &lines->list[i];
         line->rank =
             global_board_rank(view->board, scatter->query.hunt, line->score, &line->player);
+        line->division_rank = global_hunt_division_rank(
+            global_board_hunt(view->board, scatter->query.hunt), &line->player, &line->division);
     }
     return reply;
 }

@@ -99,6 +99,8 @@ static void rank_player(const struct cluster *cluster, const struct range_replic
     player->rank = query_rank(&view, range_state_engine(local->state), query->hunt, &query->player);
     player->rank_epoch = view.epoch;
     player->ranked = player->rank > 0;
+    player->division_rank = global_hunt_division_rank(global_board_hunt(view.board, query->hunt),
+                                                      &query->player, &player->division);
     query_board_view_close(&view);
 }
 
@@ -133,6 +135,8 @@ static struct open_treasure *describe_open(struct cluster *cluster,
             .tips = offer.tips,
             .tries_left = offer.tries_left,
             .rejected = offer.rejected,
+            .drop_points = offer.drop_points,
+            .drop_ms = offer.drop_ms,
             .supply_left = engine_left(engine, places->hunt, treasure->number),
             .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
         };
@@ -197,7 +201,9 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     const struct moment moment = {.hlc = present,
                                   .waiting = range_closing_waiting(local->state, waiting),
                                   .rules = range_state_rules(local->state),
-                                  .paused = range_state_paused(local->state)};
+                                  .paused = range_state_paused(local->state),
+                                  .paused_at_ms =
+                                      range_state_paused_at_ms(local->state, query->hunt)};
     engine_player(engine, query->hunt, &query->player, &moment, page);
     player->received_count =
         engine_reactions(engine, query->hunt, &query->player, player->received);
@@ -218,6 +224,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
         player->handed = find_handovers(cluster, engine, query, page);
     explain_score(cluster, engine, query, player);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
+    player->division = engine_division(engine, query->hunt, &query->player);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);
     if (places.hidden == 0)

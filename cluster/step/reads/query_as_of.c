@@ -30,12 +30,16 @@ static void read_player(const struct cluster *cluster, const struct engine *engi
 {
     engine_player_before(engine, query->hunt, &query->player, query->before, &player->page);
     player->epoch = last_epoch(cluster, query);
+    if (player->page.known)
+        player->division = engine_division(engine, query->hunt, &query->player);
     struct global_board *board = frozen_complete_board(cluster, query->hunt, player->epoch);
     if (board == NULL)
         return;
     player->rank = frozen_rank(cluster, engine, query, board);
     player->rank_epoch = player->epoch;
     player->ranked = player->rank > 0;
+    player->division_rank = global_hunt_division_rank(global_board_hunt(board, query->hunt),
+                                                      &query->player, &player->division);
     global_board_release(board);
 }
 

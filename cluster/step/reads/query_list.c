@@ -198,9 +198,15 @@ static void read_players(struct cluster *cluster, const struct query_message *as
     struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
     const uint32_t level = cluster_level(cluster); /* older peers reject newer members */
     uint32_t used = 0;
+    size_t extra_bytes = 0;
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
-        engine_read_holder(engine_of(cluster, line->place.range), line->seq, ask->before, holder);
+        const struct engine *engine = engine_of(cluster, line->place.range);
+        const struct moment now = {
+            .hlc = hlc_from_us(cluster->now.physical_us),
+            .paused_at_ms = range_state_paused_at_ms(
+                cluster->range_replicas[line->place.range]->state, ask->hunt)};
+        engine_read_holder(engine, line->seq, ask->before, holder);
         const struct list_line read = {
             .place = line->place,
             .player = holder->player,
@@ -218,8 +224,11 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .wrong_codes = holder->wrong_codes,
             .seen_s = level >= LEVEL_SEEN ? holder->seen_s : 0,
             .generation = level >= LEVEL_TEAM_CODES ? holder->generation : 0,
+            .division = engine_division_at(engine, line->seq),
+            .timer = engine_timer_at(engine, line->seq, &now),
         };
-        if (copy_line(line, &read, lines->treasures, &used))
+        extra_bytes += list_line_extra_bytes(&read);
+        if (extra_bytes <= LIST_EXTRA_BYTES_MAX && copy_line(line, &read, lines->treasures, &used))
             continue;
         end_at(lines, i);
         return;

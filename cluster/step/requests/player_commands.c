@@ -34,7 +34,8 @@ struct waiting_player_command {
 
 static bool may_resend(const struct player_command *command)
 {
-    return command->kind != RECORD_NAME && command->kind != RECORD_BAN_JOINED;
+    return command->kind != RECORD_NAME && command->kind != RECORD_DIVISION &&
+           command->kind != RECORD_BAN_JOINED;
 }
 
 /* --- Replies ---------------------------------------------------------------------------------- */

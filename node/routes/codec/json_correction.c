@@ -102,6 +102,18 @@ static bool take_period(const struct request_reading *reading, const json_t *roo
     return take_integer(reading, root, &to, &ret_period->to_ms);
 }
 
+static bool take_times(const struct request_reading *reading, const json_t *root,
+                       struct correction *repair)
+{
+    const char *range = "a time in milliseconds since 1970";
+    const struct integer_member start = {"start_ms", 1, MOMENT_MS_MAX, range};
+    const struct integer_member finish = {"finish_ms", 1, MOMENT_MS_MAX, range};
+    const bool has_start = json_member_optional(root, start.name) != NULL;
+    return (!has_start || take_integer(reading, root, &start, &repair->start_ms)) &&
+           ((has_start && json_member_optional(root, finish.name) == NULL) ||
+            take_integer(reading, root, &finish, &repair->finish_ms));
+}
+
 static bool read_root(const struct request_reading *reading, json_t *root,
                       struct correction *correction, struct joined_period *ret_period)
 {
@@ -110,6 +122,7 @@ static bool read_root(const struct request_reading *reading, json_t *root,
     static const char *const voiding[] = {"reason", "by", "show_reason"};
     static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
     static const char *const grant[] = {"skip", "as_of", "reason", "by", "show_reason"};
+    static const char *const repair[] = {"start_ms", "finish_ms", "reason", "by", "show_reason"};
     struct reason *reason = &correction->reason;
     if (ret_period != NULL)
         return json_object_check(reading, root, period, 4) && take_reason(reading, root, reason) &&
@@ -122,6 +135,9 @@ static bool read_root(const struct request_reading *reading, json_t *root,
         return json_object_check(reading, root, grant, 5) && take_reason(reading, root, reason) &&
                take_flag(reading, root, "skip", &correction->skip) &&
                take_as_of(reading, root, correction);
+    if (correction->kind == CORRECTION_TIME)
+        return json_object_check(reading, root, repair, 5) && take_reason(reading, root, reason) &&
+               take_times(reading, root, correction);
     if (correction->kind == CORRECTION_VOID)
         return json_object_check(reading, root, voiding, 3) && take_reason(reading, root, reason);
     return json_object_check(reading, root, plain, 2) && take_reason(reading, root, reason);

@@ -43,9 +43,12 @@ static void reply_current(const struct call *call, const struct around_read *rea
     json_text_object(&text);
     routes_write_standing(&text, call->routes, &standing);
     json_text_add_array(&text, "entries");
-    for (uint32_t i = 0; i < around->count; i++)
-        routes_write_entry(&text, around->entries[i].rank, &around->entries[i].entry,
-                           around->entries[i].name.text);
+    for (uint32_t i = 0; i < around->count; i++) {
+        const struct around_entry *one = &around->entries[i];
+        routes_write_entry(
+            &text, one->rank, &one->entry,
+            &(struct entry_labels){one->name.text, one->division.text, one->division_rank});
+    }
     json_text_array_end(&text);
     json_text_object_end(&text);
     routes_reply_cached(call->request, &text, ROUTES_CACHE_CHECKED);

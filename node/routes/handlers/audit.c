@@ -4,6 +4,7 @@
 #include "node/hunts/display_json.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/desk.h"
+#include "node/routes/views/timer.h"
 
 struct audit_read {
     uint16_t hunt;
@@ -26,7 +27,8 @@ static void write_one(struct json_text *text, const struct engine_audit *done,
                       const struct hunt *hunt)
 {
     json_text_add_string(text, "type", correction_type_name(done->kind));
-    if (done->kind == CORRECTION_VOID || done->kind == CORRECTION_GRANT) {
+    routes_write_repair(text, done);
+    if (done->seq != 0) {
         json_text_add_quoted(text, "seq", done->seq);
         /* The range can be ahead of this node's view of the system group. */
         if (done->treasure < hunt->names.count)

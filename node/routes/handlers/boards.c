@@ -134,9 +134,10 @@ static void write_entries(struct json_text *text, const struct global_hunt *hunt
                           uint32_t to)
 {
     json_text_add_array(text, "entries");
-    for (uint32_t i = from; i < to; i++)
-        routes_write_entry(text, hunt->entries[i].rank, &hunt->entries[i].entry,
-                           global_entry_name(hunt, &hunt->entries[i]));
+    for (uint32_t i = from; i < to; i++) {
+        const struct entry_labels labels = routes_entry_labels(hunt, &hunt->entries[i]);
+        routes_write_entry(text, hunt->entries[i].rank, &hunt->entries[i].entry, &labels);
+    }
     json_text_array_end(text);
 }
 

@@ -1,5 +1,5 @@
-/* Corrections: bans, score adjustments, voids and grants. The leader of the player's range decides
- * (cluster/step/requests/corrections.c), and other nodes forward to it. */
+/* Corrections: bans, score adjustments, voids, grants and repairs of timers. The leader of the
+ * player's range decides (cluster/step/requests/corrections.c), and other nodes forward to it. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,6 +8,7 @@
 #include "node/routes/codec/json_results.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/desk.h"
+#include "node/routes/views/timer.h"
 
 /* A correction that awaits the core's reply. */
 struct pending_correction {
@@ -70,6 +71,17 @@ static void refuse_grant(struct http_request *request, const struct engine_corre
             {409, "sold_out",
              "no unit of this treasure is free; a voided award frees one once its epoch is settled",
              .field = "treasure"},
+        [GRANT_TIMED] = {422, "timed",
+                         "the timer's start and finish stand for times; set the player's times "
+                         "with PUT .../players/{player}/timer instead",
+                         .field = "treasure"},
+        [GRANT_NO_TIMER] = {409, "no_timer", "the hunt's active version has no `timer`",
+                            .field = "hunt"},
+        [GRANT_FUTURE_TIME] = {422, "out_of_range",
+                               .detail =
+                                   "the times must not be in the future by the cluster's clock"},
+        [GRANT_REVERSED_TIMES] = {422, "out_of_range",
+                                  .detail = "the finish must not be before the start"},
     };
     if (corrected->refusal != GRANT_ALLOWED)
         routes_refuse_problem(request, &refusals[corrected->refusal]);
@@ -88,7 +100,7 @@ static void refuse(struct http_request *request, const struct correction *correc
     if (!corrected->known)
         routes_refuse(request, 404, "unknown_player", "player",
                       "this player has no judged actions in the hunt");
-    else if (correction->kind == CORRECTION_GRANT)
+    else if (correction_may_add_find(correction->kind) || corrected->refusal != GRANT_ALLOWED)
         refuse_grant(request, corrected);
     else if (corrected->status == STATUS_NOT_FOUND)
         routes_refuse(request, 404, "not_judged", "seq", "no action with this seq has been judged");
@@ -126,6 +138,13 @@ static void write_ban(struct json_text *text, const struct engine_corrected *cor
         json_text_add_number(text, "since_ms", hlc_us(corrected->since) / 1000);
 }
 
+static void write_repair(struct json_text *text, const struct engine_corrected *corrected)
+{
+    routes_write_timer(text, &corrected->timer);
+    json_text_add_quoted_signed(text, "score", corrected->score);
+    routes_write_flag(text, "replayed", corrected->receipt.replayed);
+}
+
 /* A desk must not see past a freeze. */
 static void write_adjustment(struct json_text *text, const struct call *call,
                              const struct correction *correction,
@@ -148,6 +167,8 @@ static void reply(const struct call *call, const struct correction *correction,
         json_text_add_player(&text, "player", &correction->player);
         if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
             write_ban(&text, corrected);
+        else if (correction->kind == CORRECTION_TIME)
+            write_repair(&text, corrected);
         else
             write_adjustment(&text, call, correction, corrected);
     }
@@ -162,6 +183,7 @@ static void log_correction(const struct call *call, const struct correction *cor
         [CORRECTION_BAN] = "ban",       [CORRECTION_UNBAN] = "unban",
         [CORRECTION_ADJUST] = "adjust", [CORRECTION_WITHDRAW] = "withdraw",
         [CORRECTION_VOID] = "void",     [CORRECTION_GRANT] = "grant",
+        [CORRECTION_TIME] = "timer",
     };
     const struct system_state *system = routes_system_state(call->routes);
     const struct hunt *hunt = system_state_hunt(system, correction->hunt);
@@ -323,4 +345,10 @@ void routes_grant_find(const struct call *call)
     struct correction correction = {.kind = CORRECTION_GRANT};
     if (routes_path_treasure(call, 6, &correction.key))
         command(call, &correction);
+}
+
+void routes_repair_timer(const struct call *call)
+{
+    struct correction correction = {.kind = CORRECTION_TIME};
+    command(call, &correction);
 }

@@ -17,6 +17,7 @@ route_fn routes_get_player, routes_get_solutions, routes_put_name, routes_erase_
 route_fn routes_enter, routes_join_hunt, routes_check_name, routes_renew_token;
 route_fn routes_ban_player, routes_unban_player, routes_ban_joined, routes_get_corrections;
 route_fn routes_put_adjustment, routes_delete_adjustment, routes_void_claim, routes_grant_find;
+route_fn routes_repair_timer, routes_put_division;
 route_fn routes_get_leaderboard, routes_get_around, routes_get_epoch;
 route_fn routes_get_awards, routes_get_proof, routes_get_proof_key, routes_get_signed_receipt;
 route_fn routes_get_players, routes_get_finders, routes_get_wrong_answers;

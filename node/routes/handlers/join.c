@@ -24,6 +24,7 @@ struct join_request {
     struct code code;             /* empty if it is malformed, which counts as a wrong code */
     struct code_fault code_fault; /* set if so */
     struct player_name name;
+    char division[NAME_LENGTH_MAX + 2]; /* unchecked; cut after one byte too many */
     struct join_attempt attempt;
 };
 
@@ -48,11 +49,12 @@ static bool may_omit_code(const struct call *call)
 }
 
 static const struct body_schema join_schema = {
-    .expected = "one of: key, name, code, token",
+    .expected = "one of: key, name, code, token, division",
     .members = {{"key", .check = body_check_text},
                 {"code", .check = body_check_text},
                 {"name", .check = body_check_text},
-                {"token", .check = body_check_text}},
+                {"token", .check = body_check_text},
+                {"division", .check = body_check_text}},
 };
 
 static bool take_code(const struct call *call, const json_t *body, struct join_request *ret_request)
@@ -123,6 +125,8 @@ static bool take_members(const struct call *call, const json_t *body,
     const bool taken = json_object_get(body, "token") != NULL
                            ? take_earlier_token(call, body, &ret_request->earlier)
                            : take_key(call, body, ret_request);
+    (void)snprintf(ret_request->division, sizeof ret_request->division, "%s",
+                   routes_member_text(body, "division"));
     return taken && routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
 }
 
@@ -352,7 +356,8 @@ void routes_join_hunt(const struct call *call)
     if (hunt == NULL || !open_entrance(call, hunt, take_request, &wanted))
         return;
     charge(call, &wanted);
-    if (!routes_admit_growth(call))
+    struct name division;
+    if (!routes_take_division(call, hunt, wanted.division, &division) || !routes_admit_growth(call))
         return;
     const bool by_admin = is_by_admin(call, &wanted);
     const bool supported = cluster_level(node_cluster(call->routes->node)) >= LEVEL_FIXED_NAMES;
@@ -361,8 +366,7 @@ void routes_join_hunt(const struct call *call)
     if (!identify(call, hunt, &wanted, &command.player) ||
         !routes_admit_write(call, &command.player))
         return;
-    command.bytes = ENTER_NAME_AT + (uint32_t)strlen(wanted.name.text);
-    memcpy(command.body + ENTER_NAME_AT, wanted.name.text, command.bytes - ENTER_NAME_AT);
+    player_command_set_entry(&command, &wanted.name, &division);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
                                       by_admin && !supported, wanted.earlier.generation};
     routes_command_player(call, &command, grant.generation != 0 ? entered_again : entered, &grant,

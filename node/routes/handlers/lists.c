@@ -9,6 +9,7 @@
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/hunt_queue.h"
 #include "node/routes/request/photo_limits.h"
+#include "node/routes/views/timer.h"
 #include "node/routes/views/wrong_answers.h"
 
 struct list_read {
@@ -26,6 +27,8 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     routes_write_flag(text, "own_name", line->own_name);
     json_text_add_quoted_signed(text, "score", line->score);
     json_text_add_number(text, "rank", line->rank);
+    routes_write_division(text, line->division.text, line->division_rank);
+    routes_write_timer(text, &line->timer);
     routes_write_treasures(text, "found", hunt, line->treasures, line->found);
     routes_write_treasures(text, "won", hunt, line->treasures + line->found, line->won);
     routes_write_flag(text, "banned", line->banned);

@@ -1,5 +1,5 @@
-/* Naming and erasing players. Any node accepts these player commands, and the core routes them to
- * the player's range. */
+/* Naming players, setting their divisions, and erasing them. Any node accepts these player
+ * commands, and the core routes them to the player's range. */
 #include <string.h>
 
 #include <sodium.h>
@@ -143,6 +143,56 @@ void routes_put_name(const struct call *call)
         look_up(call, &naming);
     else
         submit_name(call, &naming);
+}
+
+/* --- Divisions */
+
+struct division_change {
+    struct player_id player;
+    struct name division;
+};
+
+static void division_set(const struct call *call, void *state, const struct query_reply *reply)
+{
+    const struct division_change *change = state;
+    if (reply->status != STATUS_OK) {
+        routes_refuse_player_command(call->request, reply->status);
+    } else if (reply->done.status == STATUS_NOT_FOUND) {
+        routes_refuse(call->request, 404, "unknown_player", "player",
+                      "the hunt has no such player");
+    } else if (reply->done.status != STATUS_OK) {
+        routes_refuse_stale(call->request);
+    } else {
+        struct json_text text = {0};
+        json_text_object(&text);
+        json_text_add_player(&text, "player", &change->player);
+        json_text_add_string(&text, "division", change->division.text);
+        json_text_object_end(&text);
+        routes_reply(call->request, &text);
+    }
+}
+
+void routes_put_division(const struct call *call)
+{
+    static const struct body_schema schema = {
+        "only: division", .members = {{"division", body_check_text, .required = true}}};
+    struct division_change change;
+    if (!routes_path_player(call, 4, &change.player))
+        return;
+    const struct hunt *hunt = find_hunt(call, &change.player);
+    json_t *body = hunt != NULL ? routes_take_object(call, &schema) : NULL;
+    const bool taken =
+        body != NULL &&
+        routes_take_division(call, hunt, routes_member_text(body, "division"), &change.division);
+    json_decref(body);
+    if (!taken)
+        return;
+    struct player_command command = {.kind = RECORD_DIVISION,
+                                     .hunt = hunt->number,
+                                     .player = change.player,
+                                     .bytes = (uint32_t)strlen(change.division.text)};
+    memcpy(command.body, change.division.text, command.bytes);
+    routes_command_player(call, &command, division_set, &change, sizeof change);
 }
 
 /* --- Erasing ---------------------------------------------------------------------------------- */

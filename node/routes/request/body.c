@@ -4,6 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cluster/hunt_numbers.h"
+#include "node/hunts/display_json.h"
+#include "node/hunts/hunt_display.h"
 #include "node/hunts/organiser_text.h"
 #include "node/hunts/player_name.h"
 #include "node/routes/codec/json_body.h"
@@ -65,6 +68,26 @@ static void refuse_name(struct http_request *request, const struct name_fault *f
     routes_refuse_problem(request,
                           &(struct http_problem){422, "invalid_name", fault->text, .field = "name",
                                                  .members = json_pack("{s:s}", "why", fault->why)});
+}
+
+bool routes_take_division(const struct call *call, const struct hunt *hunt, const char *text,
+                          struct name *ret_division)
+{
+    const struct definition *definition = display_definition(hunt);
+    enum status status = STATUS_NOT_FOUND;
+    *ret_division = (struct name){""};
+    if (text[0] == '\0')
+        return true;
+    if (definition != NULL && name_set(ret_division, text, strlen(text)) == STATUS_OK)
+        status = hunt_find_division(definition, ret_division);
+    if (status == STATUS_NO_MEMORY)
+        routes_refuse_memory(call->request);
+    else if (status != STATUS_OK && !cluster_system_current(node_cluster(call->routes->node)))
+        routes_refuse_stale(call->request);
+    else if (status != STATUS_OK)
+        routes_refuse(call->request, 422, "unknown_division", "division",
+                      "must be the `id` of one of the hunt's `divisions`");
+    return status == STATUS_OK;
 }
 
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name)

@@ -20,6 +20,9 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
                             struct joined_period *ret_period);
 /* Validates a player's name as typed (422). "" means no name. */
 bool routes_take_name(const struct call *call, const char *text, struct player_name *ret_name);
+/* Validates the id of one of the hunt's divisions (422). "" means none. */
+bool routes_take_division(const struct call *call, const struct hunt *hunt, const char *text,
+                          struct name *ret_division);
 
 /* --- JSON objects ----------------------------------------------------------------------------- */
 

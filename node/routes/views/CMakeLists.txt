@@ -5,4 +5,5 @@ cairn_sources(cairn_node
     hunt_info.c
     json_preview.c
     player_page.c
+    timer.c
     wrong_answers.c)

@@ -2,20 +2,31 @@
 
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/reply.h"
+#include "node/routes/views/timer.h"
 
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
-                        const char *name)
+                        const struct entry_labels *labels)
 {
+    const uint32_t seconds = board_stamp_seconds(entry->hlc);
     json_text_object(text);
     if (rank > 0)
         json_text_add_number(text, "rank", rank);
     json_text_add_player(text, "player", &entry->player);
-    routes_write_text(text, "name", name);
+    routes_write_text(text, "name", labels->name);
     json_text_add_quoted_signed(text, "score", entry->score);
-    /* The stamp of the last claim that scored. */
-    if (entry->hlc > 0)
+    if (seconds > 0)
+        json_text_add_number(text, "elapsed_ms", seconds * UINT64_C(1000));
+    else if (entry->hlc > 0)
         json_text_add_quoted(text, "hlc", entry->hlc);
+    routes_write_division(text, labels->division, labels->division_rank);
     json_text_object_end(text);
+}
+
+struct entry_labels routes_entry_labels(const struct global_hunt *hunt,
+                                        const struct global_entry *entry)
+{
+    return (struct entry_labels){global_entry_name(hunt, entry), global_entry_division(hunt, entry),
+                                 entry->division_rank};
 }
 
 void routes_write_standing(struct json_text *text, const struct routes *routes,
@@ -58,12 +69,16 @@ static void write_neighbour(struct json_text *text, const struct global_hunt *pl
                             const struct global_board *newer)
 {
     const struct global_entry *named = entry;
+    struct entry_labels labels = routes_entry_labels(played, entry);
     if (newer != NULL && newer->summaries[entry->entry.range] != NULL) {
         played = global_board_hunt(newer, played->hunt);
         named = played != NULL ? global_hunt_entry(played, &entry->entry.player) : NULL;
     }
-    if (named != NULL)
-        routes_write_entry(text, rank, &entry->entry, global_entry_name(played, named));
+    if (named == NULL)
+        return;
+    labels.name = global_entry_name(played, named);
+    labels.division_rank = rank > 0 ? labels.division_rank : 0;
+    routes_write_entry(text, rank, &entry->entry, &labels);
 }
 
 /* Centres the player in the top list. If one side is short, the other fills the page. The list does

@@ -5,9 +5,16 @@
 #include "node/base/json_text.h"
 #include "node/routes/request/call.h"
 
-/* Writes one entry. `rank` is 0 for an unranked player; `name` is NULL if unknown. */
+struct entry_labels {
+    const char *name, *division; /* NULL or "": none */
+    uint32_t division_rank;      /* 0: none */
+};
+struct entry_labels routes_entry_labels(const struct global_hunt *hunt,
+                                        const struct global_entry *entry);
+
+/* Writes one entry. `rank` is 0 for an unranked player. */
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
-                        const char *name);
+                        const struct entry_labels *labels);
 
 /* A player's place on a board: the members of a response other than its entries. */
 struct standing {

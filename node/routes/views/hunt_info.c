@@ -9,6 +9,7 @@
 #include "node/routes/request/caller.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/reply.h"
+#include "node/routes/views/timer.h"
 
 static bool is_listed(const struct routes *routes, const struct hunt *hunt)
 {
@@ -158,6 +159,7 @@ static void write_rules(struct json_text *text, const struct definition *definit
     }
     if (definition->player_timing)
         json_text_add_string(text, "timing", "player");
+    routes_write_timer_rules(text, definition);
     if (definition->max_speed > 0)
         json_text_add_number(text, "max_speed", definition->max_speed);
     if (definition->join.fixed_names)

@@ -5,6 +5,7 @@
 #include "cluster/hunt/question.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/request/reply.h"
+#include "node/routes/views/timer.h"
 
 static void write_position(struct json_text *text, enum plane plane,
                            const struct treasure *treasure)
@@ -53,6 +54,8 @@ static void write_tips(struct json_text *text, const struct treasure *treasure, 
         json_text_add_number(text, "cost", treasure->tips[i].cost);
         if (i < taken)
             json_text_add_string(text, "text", treasure->tips[i].text);
+        else
+            routes_write_nonzero(text, "from_ms", treasure_tip_from_ms(treasure, i));
         json_text_object_end(text);
     }
     json_text_array_end(text);
@@ -72,6 +75,14 @@ static void write_card(struct json_text *text, const struct player_answer *answe
         json_text_add_number(text, "step", answer->page.places[place].step);
 }
 
+static const char *role_name(const struct definition *definition, const struct treasure *treasure)
+{
+    static const char *const names[] = {[TIMER_START] = "start", [TIMER_FINISH] = "finish"};
+    return definition_has_timer(definition) && treasure != NULL
+               ? names[timer_role(definition, treasure)]
+               : NULL;
+}
+
 /* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
 static void write_open_one(struct json_text *text, const struct player_answer *answer,
                            uint16_t place, const struct open_treasure *open)
@@ -82,6 +93,11 @@ static void write_open_one(struct json_text *text, const struct player_answer *a
     json_text_object(text);
     write_card(text, answer, place);
     json_text_add_number(text, "points", open->points);
+    routes_write_text(text, "timer", role_name(definition, treasure));
+    if (treasure_closes_ms(treasure) != INT64_MAX)
+        json_text_add_signed(text, "closes_ms", treasure_closes_ms(treasure));
+    routes_write_nonzero(text, "drop_ms", open->drop_ms);
+    routes_write_nonzero(text, "drop_points", open->drop_points);
     if (treasure->supply > 0 && open->supply_left != SUPPLY_HIDDEN)
         json_text_add_number(text, "supply_left", open->supply_left);
     if (open->reactions_missing > 0)
@@ -238,6 +254,11 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
     map_end(&map);
     if (answer->definition == NULL)
         return;
+    map.key = "timer_treasures";
+    for (uint16_t i = 0; i < page->found_count; i++)
+        add_text(&map, page->found[i],
+                 role_name(answer->definition, display_index_find(&index, page->found[i])));
+    map_end(&map);
     map.key = "after";
     add_afters(&map, page->found, page->found_count);
     add_afters(&map, page->won, page->won_count);
@@ -261,6 +282,13 @@ static void write_treasures(struct json_text *text, const struct hunt *hunt,
     write_open(text, answer, hide_open);
     if (current)
         json_text_add_number(text, "remaining", page->remaining);
+    routes_write_nonzero(text, "missed", page->missed);
+    if (page->upcoming_count == 0 || hide_open)
+        return;
+    json_text_add_array(text, "upcoming_ms");
+    for (uint16_t i = 0; i < page->upcoming_count; i++)
+        json_text_number(text, (uint64_t)page->upcoming_ms[i]);
+    json_text_array_end(text);
 }
 
 static void write_reactions(struct json_text *text, const struct player_answer *answer)
@@ -281,6 +309,7 @@ static void write_head(struct json_text *text, const struct player_id *player,
     routes_write_text(text, "name", reply->name.text);
     json_text_add_quoted_signed(text, "score", answer->page.score);
     routes_write_flag(text, "banned", answer->page.banned);
+    routes_write_division(text, answer->division.text, answer->ranked ? answer->division_rank : 0);
     if (!answer->ranked)
         return;
     json_text_add_number(text, "rank", answer->rank);
@@ -302,6 +331,7 @@ void player_page_write(struct json_text *text, const struct hunt *hunt,
     const struct player_answer *answer = &reply->player;
     write_head(text, player, reply);
     write_treasures(text, hunt, answer, hide_open);
+    routes_write_timer(text, &answer->page.timer);
     json_text_add_quoted(text, "last_seq", answer->page.last_seq);
     write_reactions(text, answer);
     json_text_add_quoted(text, "epoch", answer->epoch);
@@ -342,6 +372,7 @@ bool player_page_write_decisions(struct json_text *text, const struct hunt *hunt
         /* The range can be ahead of this node's view of the system group. */
         if (notice->seq != 0 && notice->treasure < hunt->names.count)
             json_text_add_string(text, "treasure", hunt->names.names[notice->treasure].text);
+        routes_write_repair(text, notice);
         routes_write_text(text, "reason", notice->reason.text);
         json_text_object_end(text);
     }

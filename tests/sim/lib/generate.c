@@ -143,9 +143,11 @@ static void draw_code(struct rng *rng, uint16_t at, struct treasure *treasure)
 }
 
 static void draw_treasure(struct rng *rng, const struct generate_hunt *hunt,
-                          const struct definition *definition, uint16_t at)
+                          struct definition *definition, uint16_t at)
 {
     struct treasure *treasure = &definition->treasures[at];
+    treasure->requires = definition_array(definition, REQUIRES_MAX, sizeof(uint16_t));
+    CHECK(treasure->requires != NULL);
     char name[16];
     const int length = snprintf(name, sizeof name, "t%u", (unsigned)at);
     CHECK(name_set(&treasure->id, name, (size_t)length) == STATUS_OK);

@@ -145,7 +145,6 @@ static void draw_stations(struct rng *rng, const struct definition *definition,
 
 static void clear_conditions(struct treasure *treasure)
 {
-    memset(treasure->requires, 0, sizeof treasure->requires);
     treasure->requires_count = 0;
     treasure->unlock_reactions = 0;
     treasure->has_window = false;

@@ -397,7 +397,7 @@ TEST(a_locked_treasure_looks_like_a_miss)
     struct treasure *anchor = put(game, "anchor", 100, 0);
     put(game, "gate", 0, 0);
     anchor->requires_count = 1;
-    anchor->requires[0] = 1;
+    anchor->requires = (uint16_t[]){1};
     play(game, 1, 0);
 
     const struct result locked = click(game, 1, 1, 100, 0);
@@ -601,7 +601,7 @@ TEST(a_limited_treasure_is_pending_until_settled)
     put(game, "gem", 0, 0)->supply = 1;
     struct treasure *next = put(game, "next", 100, 0);
     next->requires_count = 1;
-    next->requires[0] = 0;
+    next->requires = (uint16_t[]){0};
     play(game, 1, 0);
 
     const struct result pending = click(game, 1, 1000, 0, 0);

@@ -21,6 +21,7 @@ struct stage {
     struct engine *engine;
     struct definition definition;
     struct treasure treasures[STAGE_TREASURES];
+    uint16_t requires[STAGE_TREASURES][REQUIRES_MAX];
     int64_t us; /* since STAGE_START_MS */
     uint64_t hlc;
     uint64_t log_index;
@@ -46,6 +47,7 @@ static inline void stage_init_limited(struct stage *stage, uint16_t treasures, u
         struct treasure *treasure = &stage->treasures[i];
         (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
         treasure->number = i;
+        treasure->requires = stage->requires[i];
         treasure->x = 1000 * i;
         treasure->radius = 10;
         treasure->points = 100U + i;

@@ -313,25 +313,27 @@ TEST(times_must_be_ordered_and_in_range)
 static void require_one(struct definition *definition, uint16_t from, uint16_t to)
 {
     struct treasure *treasure = &definition->treasures[from];
+    if (treasure->requires == NULL)
+        treasure->requires = definition_array(definition, REQUIRES_MAX, sizeof(uint16_t));
     treasure->requires[treasure->requires_count++] = to;
 }
 
 TEST(requirements_name_other_treasures_once)
 {
-    struct definition *definition = plain_hunt(20);
-    struct treasure *last = &definition->treasures[19];
+    struct definition *definition = plain_hunt(70);
+    struct treasure *last = &definition->treasures[69];
     for (uint16_t i = 0; i < REQUIRES_MAX; i++)
-        require_one(definition, 19, i);
+        require_one(definition, 69, i);
     assert_no_faults(definition);
-    last->requires[15] = 19;
-    assert_only_fault(definition, "treasures[19].requires[15]", "itself");
-    last->requires[15] = 20;
-    assert_only_fault(definition, "treasures[19].requires[15]", "not a treasure");
+    last->requires[15] = 69;
+    assert_only_fault(definition, "treasures[69].requires[15]", "itself");
+    last->requires[15] = 70;
+    assert_only_fault(definition, "treasures[69].requires[15]", "not a treasure");
     last->requires[15] = 3;
-    assert_only_fault(definition, "treasures[19].requires[15]", "twice");
+    assert_only_fault(definition, "treasures[69].requires[15]", "twice");
     last->requires[15] = 15;
     last->requires_count = REQUIRES_MAX + 1;
-    assert_only_fault(definition, "treasures[19].requires", "from 0 to 16");
+    assert_only_fault(definition, "treasures[69].requires", "from 0 to 64");
     definition_free(definition);
 }
 
@@ -685,7 +687,8 @@ static void assert_same_treasure(const struct treasure *a, const struct treasure
     assert_int_equal(a->supply, b->supply);
     assert_int_equal(a->shown, b->shown);
     assert_int_equal(a->requires_count, b->requires_count);
-    assert_memory_equal(a->requires, b->requires, sizeof a->requires);
+    for (uint16_t i = 0; i < a->requires_count; i++)
+        assert_int_equal(a->requires[i], b->requires[i]);
     assert_int_equal(a->has_window, b->has_window);
     assert_int_equal(a->window_from_ms, b->window_from_ms);
     assert_int_equal(a->window_to_ms, b->window_to_ms);

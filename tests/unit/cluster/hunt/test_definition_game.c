@@ -273,6 +273,7 @@ TEST(stations_must_exist_once_and_be_unconditional)
     assert_valid();
 
     const struct treasure plain = treasures[4];
+    treasures[4].requires = (uint16_t[]){0};
     treasures[4].requires_count = 1;
     assert_fault("treasures[4].requires", "a station cannot have");
     treasures[4] = plain;
@@ -299,6 +300,7 @@ TEST(the_last_treasure_is_outside_stations_and_groups)
     }
     hunt->route.last = name_of("t2");
     treasures[2].supply = 1;
+    treasures[2].requires = (uint16_t[]){0};
     treasures[2].requires_count = 1;
     assert_valid();
 }
@@ -333,7 +335,7 @@ TEST(a_group_has_2_to_16_unlimited_members_that_nothing_requires)
     assert_fault("treasures[2].supply", "cannot have `supply` or be required");
     treasures[2].supply = 0;
     treasures[0].requires_count = 1;
-    treasures[0].requires[0] = 2;
+    treasures[0].requires = (uint16_t[]){2};
     assert_fault("treasures[0].requires[0]", "cannot have `supply` or be required");
 
     begin(3);

@@ -22,6 +22,7 @@ struct scene {
     struct tap_set taps;
     struct definition definition;
     struct treasure treasures[4];
+    uint16_t requires[4][4];
 };
 
 static void scene_init(struct scene *scene)
@@ -33,6 +34,7 @@ static void scene_init(struct scene *scene)
         struct treasure *treasure = &scene->treasures[i];
         (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)i);
         treasure->number = i;
+        treasure->requires = scene->requires[i];
         treasure->x = i < 2 ? 20 * i : 1000;
         treasure->radius = 15;
         treasure->points = 100;
