@@ -112,9 +112,9 @@ static void put_record(struct writer *writer, const struct player *player)
     put_u8(writer, player->has_bucket);
     put_u64(writer, player->own);
     put_u64(writer, player->pending);
-    put_u8(writer,
-           (uint8_t)(player->has_place | player->window.again << 1 | player->banned << 2 |
-                     player->corrected << 3 | player->erased << 4 | player->name_locked << 5));
+    put_u8(writer, (uint8_t)(player->has_place | player->window.again << 1 | player->banned << 2 |
+                             player->corrected << 3 | player->erased << 4 |
+                             player->name_locked << 5 | player->timed << 6));
     put_u64(writer, player->place_us);
     put_i32(writer, player->place_x);
     put_i32(writer, player->place_y);
@@ -159,7 +159,7 @@ static void put_receipt(struct writer *writer, const struct receipt *receipt)
     put_u32(writer, receipt->final_after);
     put_u16(writer, receipt->treasure);
     put_u8(writer, receipt->outcome);
-    put_u8(writer, (uint8_t)(receipt->voided | receipt->backdated << 1));
+    put_u8(writer, (uint8_t)(receipt->voided | receipt->backdated << 1 | receipt->finish << 2));
 }
 
 static uint64_t digest_chains(const struct engine *engine, uint64_t seed,
@@ -200,6 +200,9 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
     struct player_name name;
     if (engine_name_at(engine, players_slot(&engine->players, player), &name))
         digest = hash_chain(digest + player->own_name, &name, sizeof name);
+    const struct name division = engine_division_at(engine, players_slot(&engine->players, player));
+    if (division.text[0] != '\0')
+        digest = hash_chain(digest, division.text, strlen(division.text));
     return digest_chains(engine, digest, player);
 }
 
@@ -269,6 +272,17 @@ static uint64_t digest_decisions(const struct engine *engine, uint64_t seed)
     return digest;
 }
 
+static void put_timer(struct writer *writer, const struct timer_state *timer)
+{
+    put_i64(writer, timer->start_ms);
+    put_i64(writer, timer->first_ms);
+    put_i64(writer, timer->last_ms);
+    put_i64(writer, timer->finish_ms);
+    put_u64(writer, timer->finish_hlc);
+    put_u32(writer, timer->lag_ms);
+    put_u8(writer, timer->fixed);
+}
+
 static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
 {
     uint64_t digest = seed;
@@ -287,6 +301,11 @@ static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
             put_u32(&chunk.writer, attempt->taken.seq);
             put_u16(&chunk.writer, attempt->taken.days);
             put_u8(&chunk.writer, attempt->taken.rejected);
+        } else if (attempt->kind == ATTEMPT_TIMER) {
+            put_timer(&chunk.writer, &attempt->timer);
+        } else if (attempt->kind == ATTEMPT_TIMES) {
+            timer_result_encode(&attempt->times, &chunk.writer);
+            put_u64(&chunk.writer, attempt->log_index);
         } else {
             answer_text_encode(&attempt->answer, &chunk.writer);
         }
