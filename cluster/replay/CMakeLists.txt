@@ -6,5 +6,6 @@ cairn_sources(cairn_cluster
     what_if_hand.c
     what_if_lane.c
     what_if_report.c
+    what_if_seqs.c
     what_if_settle.c
     what_if_text.c)

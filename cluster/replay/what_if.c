@@ -15,6 +15,7 @@ static void lane_fini(struct what_if_lane *lane)
     definition_free(lane->text);
     settling_fini(&lane->settling);
     free(lane->claims);
+    free(lane->moved);
     while (lane->record_count > 0)
         free(lane->records[--lane->record_count].data);
     free(lane->records);

@@ -6,7 +6,8 @@
  * - The new definition replaces every version of the hunt, starting with the first. Treasures are
  *   matched by name and keep their numbers.
  * - Pauses stay where they were. A pause that shifted the hunt's times shifts the new times too, so
- *   the definition gives the times as they were before the pause.
+ *   the definition gives the times as they were before the pause. A timer excludes the
+ *   pauses, even if the real hunt had none.
  * - Limited treasures are settled again from the new ledgers of all ranges, at the log positions
  *   where the epochs were settled. Other hunts keep their logged settlements.
  * - Corrections and erasures are applied again, to claims whose outcome may differ. A void of a
@@ -14,6 +15,8 @@
  * - A grant is repeated if it added a find in the real history. It then takes its seq even if it
  *   adds none, because the player's later actions and the organiser's voids count on that. One with
  *   `as_of` adds none unless the attempt that it names is lost or wrong there too.
+ * - A repair of a timer is repeated, with the same times, unless it was refused.
+ * - An action whose seq is taken only there gets the next free one, and voids follow it.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.
  * Players might have acted differently under other rules, and such claims are in no log. The replay
  * therefore counts the claims that follow their player's first changed result.
@@ -97,6 +100,7 @@ struct range_state *what_if_state(const struct what_if *what_if, uint32_t range,
 
 struct what_if_place {
     int64_t score;
+    uint32_t elapsed_s; /* of a timed finish; 0: none */
     uint64_t rank; /* as on the board; 0: unranked, because the player is banned or never played */
 };
 
@@ -105,7 +109,7 @@ struct what_if_player {
     struct what_if_place played, changed;
 };
 
-/* Lists the players whose score or rank differs, sorted by the better of their two ranks. The
+/* Lists the players whose score, time or rank differs, sorted by the better of their two ranks. The
  * caller frees the list with free(). May return STATUS_NO_MEMORY. */
 MUST_USE enum status what_if_players(const struct what_if *what_if,
                                      struct what_if_player **ret_list, uint32_t *ret_count);

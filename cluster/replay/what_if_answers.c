@@ -73,23 +73,26 @@ void answers_count_finds(struct what_if *what_if, const struct result *played,
 }
 
 static bool wait_for(struct what_if *what_if, struct what_if_lane *lane,
-                     const struct action *action)
+                     const struct action *action, uint32_t changed_seq)
 {
     struct waiting_claim *grown =
         array_reserve(lane->claims, sizeof *grown, lane->claim_count, &lane->claim_capacity, 64);
     if (grown == NULL)
         return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     lane->claims = grown;
-    lane->claims[lane->claim_count++] =
-        (struct waiting_claim){.player = action->player, .seq = action->seq};
+    lane->claims[lane->claim_count++] = (struct waiting_claim){
+        .player = action->player, .seq = action->seq, .changed_seq = changed_seq};
     return true;
 }
 
 static bool note(struct what_if *what_if, struct what_if_lane *lane, const struct action *action,
                  const struct result *played, const struct result *changed)
 {
-    if (played->replayed && changed->replayed)
+    if (played->replayed && (changed->replayed || !outcome_accepted(changed->outcome)))
         return true;
+    if (outcome_accepted(played->outcome) &&
+        !seqs_note(what_if, lane, played, why_rejects(changed->why) ? SEQ_ABSENT : changed->seq))
+        return false;
     answers_count_finds(what_if, played, changed);
     if (action->kind == ACTION_CLAIM) {
         what_if->counts.claims++;
@@ -99,7 +102,7 @@ static bool note(struct what_if *what_if, struct what_if_lane *lane, const struc
     }
     if (!same_answer(played, changed))
         return note_changed(what_if, &action->player);
-    return played->outcome != OUTCOME_PENDING || wait_for(what_if, lane, action);
+    return played->outcome != OUTCOME_PENDING || wait_for(what_if, lane, action, changed->seq);
 }
 
 bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
@@ -133,10 +136,10 @@ bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
 /* --- Pending claims --------------------------------------------------------------------------- */
 
 static bool is_decided(const struct what_if *what_if, struct range_state *state,
-                       const struct waiting_claim *claim, struct result *ret_receipt)
+                       const struct player_id *player, uint32_t seq, struct result *ret_receipt)
 {
-    const enum status status = engine_receipt(range_state_engine(state), what_if->hunt,
-                                              &claim->player, claim->seq, ret_receipt);
+    const enum status status =
+        engine_receipt(range_state_engine(state), what_if->hunt, player, seq, ret_receipt);
     CHECK(status == STATUS_OK); /* accepted claims are kept, and block erasure while pending */
     return ret_receipt->outcome != OUTCOME_PENDING;
 }
@@ -147,8 +150,8 @@ bool answers_settled(struct what_if *what_if, struct what_if_lane *lane)
     for (uint32_t i = 0; i < lane->claim_count; i++) {
         const struct waiting_claim claim = lane->claims[i];
         struct result played, changed;
-        if (!is_decided(what_if, lane->played, &claim, &played) ||
-            !is_decided(what_if, lane->changed, &claim, &changed))
+        if (!is_decided(what_if, lane->played, &claim.player, claim.seq, &played) ||
+            !is_decided(what_if, lane->changed, &claim.player, claim.changed_seq, &changed))
             lane->claims[left++] = claim;
         else if (played.outcome != changed.outcome && !note_changed(what_if, &claim.player))
             return false;

@@ -1,6 +1,6 @@
-/* Voids, erasures and grants. If the changed state still has a claim pending that was already
- * decided in the real history, a void or an erasure is deferred and retried after each settlement
- * of the range. */
+/* Voids, erasures, grants and repairs. If the changed state still has a claim pending that was
+ * already decided in the real history, a void or an erasure is deferred and retried after each
+ * settlement of the range. */
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
@@ -58,7 +58,30 @@ bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane)
     struct record record = lane->record;
     if (applied.done.status != STATUS_OK)
         record.body_bytes = 0; /* makes the erasure a no-op */
+    else
+        seqs_follow_erasure(lane);
     return do_changed(what_if, lane, &record);
+}
+
+/* Returns the correction of the lane's record, which the played state has not ignored. */
+static struct correction logged_correction(const struct what_if_lane *lane)
+{
+    struct correction correction;
+    const bool read = correction_read(&correction, &lane->record);
+    CHECK(read);
+    return correction;
+}
+
+/* Returns a record for `correction` that takes the place of the lane's. */
+static struct record record_of(struct what_if *what_if, const struct what_if_lane *lane,
+                               const struct correction *correction)
+{
+    struct record record;
+    correction_write(correction, arena_take(&what_if->arena, CORRECTION_BODY_BYTES_MAX), &record);
+    record.rules = lane->record.rules;
+    record.stamp = lane->record.stamp;
+    record.uncertainty_us = lane->record.uncertainty_us;
+    return record;
 }
 
 bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane)
@@ -69,25 +92,37 @@ bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane)
     /* A void that failed in the real history is applied as logged, without being deferred. */
     if (played.corrected == NULL || played.corrected->status != STATUS_OK)
         return lane_apply_record(what_if, lane, true, &lane->record, &changed);
-    return do_changed(what_if, lane, &lane->record);
+    struct correction correction = logged_correction(lane);
+    correction.seq = seqs_translate(lane, &correction.player, correction.seq);
+    const struct record record = record_of(what_if, lane, &correction);
+    return do_changed(what_if, lane, &record);
 }
 
 static bool added_find(const struct engine_corrected *corrected)
 {
-    return corrected != NULL && corrected->status == STATUS_OK && !corrected->receipt.replayed;
+    return corrected != NULL && corrected->status == STATUS_OK &&
+           corrected->receipt.outcome != OUTCOME_NONE && !corrected->receipt.replayed;
 }
 
 /* Applies `correction` to the changed state instead of the lane's record. */
 static bool substitute(struct what_if *what_if, struct what_if_lane *lane,
                        const struct correction *correction, struct range_applied *ret_applied)
 {
-    uint8_t body[CORRECTION_BODY_BYTES_MAX];
-    struct record record;
-    correction_write(correction, body, &record);
-    record.rules = lane->record.rules;
-    record.stamp = lane->record.stamp;
-    record.uncertainty_us = lane->record.uncertainty_us;
-    return lane_apply_record(what_if, lane, true, &record, ret_applied);
+    const struct record record = record_of(what_if, lane, correction);
+    return lane_apply_record(what_if, lane, true, &record, ret_applied) &&
+           (!ret_applied->ignored || what_if_fail(what_if, WHAT_IF_CORRUPT));
+}
+
+/* After a grant or a repair that added a find in the real history: takes a seq in the changed state
+ * too, because the player's later actions count on that. */
+static void align_seqs(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct engine_corrected *changed)
+{
+    const struct moment moment = {.hlc = range_state_last_hlc(lane->changed),
+                                  .rules = range_state_rules(lane->changed)};
+    if (!added_find(changed))
+        engine_reserve_seq(range_state_engine(lane->changed), what_if->hunt, &lane->record.player,
+                           &moment);
 }
 
 /* Applies a correction that only takes the grant's stamps. It leaves the player's ban as it is, or
@@ -115,9 +150,7 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
         return false;
     if (played.ignored)
         return true;
-    struct correction grant;
-    const bool read = correction_read(&grant, &lane->record);
-    CHECK(read); /* or it would have been ignored */
+    struct correction grant = logged_correction(lane);
     if (!added_find(played.corrected))
         return omit_grant(what_if, lane, &grant);
     if (grant.as_of != 0)
@@ -125,17 +158,34 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
                                              range_state_engine(lane->changed), &grant);
     if (!substitute(what_if, lane, &grant, &changed))
         return false;
-    if (changed.ignored)
-        return what_if_fail(what_if, WHAT_IF_CORRUPT);
-    if (!added_find(changed.corrected)) {
-        const struct moment moment = {.hlc = range_state_last_hlc(lane->changed),
-                                      .rules = range_state_rules(lane->changed)};
-        engine_reserve_seq(range_state_engine(lane->changed), what_if->hunt, &lane->record.player,
-                           &moment);
-    }
+    align_seqs(what_if, lane, changed.corrected);
     if (lane->ours)
         answers_count_finds(what_if, &played.corrected->receipt, &changed.corrected->receipt);
-    return true;
+    return seqs_note(what_if, lane, &played.corrected->receipt,
+                     added_find(changed.corrected) ? changed.corrected->receipt.seq : SEQ_ABSENT);
+}
+
+/* A later void of the real finish voids the changed one, even if the repair has left that as it
+ * was. */
+bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane)
+{
+    struct range_applied played, changed;
+    if (!lane_apply_record(what_if, lane, false, &lane->record, &played))
+        return false;
+    if (played.ignored)
+        return true;
+    struct correction repair = logged_correction(lane);
+    if (played.corrected->status != STATUS_OK)
+        repair.finish_ms = INT64_MAX; /* it is refused again, and only takes its stamps */
+    if (!substitute(what_if, lane, &repair, &changed))
+        return false;
+    if (added_find(played.corrected))
+        align_seqs(what_if, lane, changed.corrected);
+    const struct result *real = &played.corrected->receipt, *other = &changed.corrected->receipt;
+    if (lane->ours)
+        answers_count_finds(what_if, real, other);
+    return real->outcome == OUTCOME_NONE ||
+           seqs_note(what_if, lane, real, other->outcome != OUTCOME_NONE ? other->seq : SEQ_ABSENT);
 }
 
 bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane)

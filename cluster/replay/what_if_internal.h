@@ -6,7 +6,8 @@
  *    what_if_begin.c    starts from ranges that already know the hunt
  *    what_if_text.c     substitutes the new definition for the hunt's versions
  *    what_if_settle.c   recomputes settlements
- *    what_if_hand.c     defers voids and erasures, and repeats grants
+ *    what_if_hand.c     defers voids and erasures, and repeats grants and repairs
+ *    what_if_seqs.c     renumbers the actions whose seqs are taken in the changed state
  *    what_if_answers.c  counts changed results
  *    what_if_report.c   reports ranks and winners in both states */
 #ifndef CAIRN_CLUSTER_REPLAY_WHAT_IF_INTERNAL_H
@@ -20,7 +21,15 @@
 /* A claim that is pending in both states. */
 struct waiting_claim {
     struct player_id player;
-    uint32_t seq;
+    uint32_t seq, changed_seq;
+};
+
+/* An accepted claim of the real history that has another seq in the changed state, or SEQ_ABSENT.
+ */
+#define SEQ_ABSENT UINT32_MAX
+struct moved_seq {
+    struct player_id player;
+    uint32_t played, changed;
 };
 
 /* A void or an erasure, deferred because a claim is still pending in the changed state. */
@@ -49,8 +58,9 @@ struct what_if_lane {
     uint32_t version_offset; /* offset of the changed state's version numbers: 0 or 1 */
     uint64_t begun_settled;  /* first unsettled epoch at the start; 0 if the range did not know the
                               * hunt then */
-    struct definition *text; /* with its times shifted by a pause; NULL: unshifted */
-    uint32_t text_version;   /* the version that shifted them last */
+    struct definition *text; /* as the past pauses have left it; NULL: unchanged */
+    uint32_t text_version;   /* the version that changed it last */
+    uint32_t resumed;        /* the newest pause that a logged version ends */
     uint32_t last_version;   /* the version that deletes the hunt; 0: none */
     uint64_t over_from;      /* the epoch of the deletion; 0: none */
     bool over;               /* the deletion has taken effect */
@@ -60,6 +70,8 @@ struct what_if_lane {
     uint32_t claim_count, claim_capacity;
     struct waiting_record *records;
     uint32_t record_count;
+    struct moved_seq *moved;
+    uint32_t moved_count, moved_capacity;
 };
 
 struct what_if {
@@ -126,8 +138,25 @@ bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane);
 bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane);
 /* Applies the lane's GRANT so that it takes a seq in both states or in neither. */
 bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane);
+/* Applies the lane's TIME, which repairs a timer, to both states or to neither. */
+bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane);
 /* Retries the deferred records after a settlement. */
 bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane);
+
+/* what_if_seqs.c */
+/* Returns the seq under which the changed state judges action `at` of an entry: its own, or the
+ * next free one, with which the phone would have sent it again after a conflict. The earlier
+ * `actions` have their chosen seqs, and `any_moved` if one is new. `played` has the entry's real
+ * results. */
+uint32_t seqs_choose(const struct what_if_lane *lane, const struct action *actions, uint32_t at,
+                     const struct result *played, bool any_moved);
+/* Remembers the seq that an accepted claim has in the changed state, in case it is voided. */
+bool seqs_note(struct what_if *what_if, struct what_if_lane *lane, const struct result *played,
+               uint32_t changed_seq);
+uint32_t seqs_translate(const struct what_if_lane *lane, const struct player_id *player,
+                        uint32_t seq);
+/* Call after the lane's ERASE has given its player another id. */
+void seqs_follow_erasure(struct what_if_lane *lane);
 
 /* what_if_answers.c: these compare the results of an entry's actions, and of settled claims. */
 bool answers_note(struct what_if *what_if, struct what_if_lane *lane,

@@ -70,6 +70,7 @@ static struct what_if_place place_of(const struct what_if *what_if, uint32_t ran
         return (struct what_if_place){0};
     return (struct what_if_place){
         .score = entry.score,
+        .elapsed_s = board_stamp_seconds(entry.hlc),
         .rank = global_board_rank(board, what_if->hunt, entry.score, player),
     };
 }
@@ -92,7 +93,8 @@ static bool add_player(const struct what_if *what_if, uint32_t range, bool chang
         .changed = place_of(what_if, range, true, places->changed, &holder.player),
     };
     if ((player.played.rank == 0) != changed ||
-        (player.played.score == player.changed.score && player.played.rank == player.changed.rank))
+        (player.played.score == player.changed.score && player.played.rank == player.changed.rank &&
+         player.played.elapsed_s == player.changed.elapsed_s))
         return true;
     struct what_if_player *grown =
         array_reserve(places->list, sizeof *grown, places->count, &places->capacity, 256);

@@ -176,11 +176,42 @@ bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
            lane_apply_record(what_if, lane, true, &changed, &applied) && keep_times(what_if, lane);
 }
 
-/* Shifts the lane's text as the record's version requires. A whole definition does not say how it
+/* Gives the lane's text the pauses that the record's version has ended. `since_ms` is the start of
+ * the range's own pause, if the version ends that: without a timer or a shift, no version has it.
+ */
+static bool end_pauses(struct what_if *what_if, struct what_if_lane *lane,
+                       const struct amendment *amendment, const struct definition *logged,
+                       int64_t since_ms)
+{
+    const uint16_t count = logged != NULL ? logged->pauses.count : 0;
+    if (amendment->paused_at_ms == 0 && count == 0 && since_ms == 0)
+        return true;
+    struct definition *text = definition_copy(lane->text != NULL ? lane->text : what_if->text);
+    if (!set_text(what_if, lane, text, lane->record.version))
+        return false;
+    const uint64_t start = epoch_start(lane->record.epoch, what_if->settings.epoch_ms);
+    for (uint16_t i = 0; i < count; i++) {
+        const struct past_pause *pause = &logged->pauses.list[i];
+        definition_end_pause(text, pause->from_ms, (uint64_t)pause->to_ms, true);
+    }
+    if (amendment->paused_at_ms != 0)
+        definition_end_pause(text, amendment->paused_at_ms, hlc_us(start) / 1000,
+                             amendment->keeps_times);
+    else if (since_ms != 0 && (count == 0 || logged->pauses.list[count - 1].to_ms <= since_ms))
+        definition_end_pause(text, since_ms, hlc_us(start) / 1000, true);
+    return true;
+}
+
+/* Updates the lane's text as the record's version requires. A whole definition does not say how it
  * was shifted, so a range that skipped a resume takes the text of one that did not. */
 static bool shift_text(struct what_if *what_if, struct what_if_lane *lane,
-                       const struct amendment *amendment)
+                       const struct version_body *body, const struct definition *logged,
+                       int64_t paused_at_ms)
 {
+    const struct amendment *amendment = &body->amendment;
+    const bool resumes = body->resumed > lane->resumed &&
+                         body->resumed >= range_state_pause(lane->played, what_if->hunt);
+    lane->resumed = body->resumed;
     const struct what_if_lane *newest = lane;
     for (uint32_t i = 0; i < what_if->settings.ranges && amendment->base == 0; i++) {
         const struct what_if_lane *other = &what_if->lanes[i];
@@ -188,15 +219,10 @@ static bool shift_text(struct what_if *what_if, struct what_if_lane *lane,
             other->text_version <= lane->record.version)
             newest = other;
     }
-    if (newest != lane)
-        return set_text(what_if, lane, definition_copy(newest->text), newest->text_version);
-    if (amendment->paused_at_ms == 0)
-        return true;
-    struct definition *text = definition_copy(lane->text != NULL ? lane->text : what_if->text);
-    const uint64_t start = epoch_start(lane->record.epoch, what_if->settings.epoch_ms);
-    if (text != NULL)
-        definition_extend(text, amendment->paused_at_ms, hlc_us(start) / 1000, LEVEL_EXTEND_PHASE);
-    return set_text(what_if, lane, text, lane->record.version);
+    if (newest == lane)
+        return end_pauses(what_if, lane, amendment, logged, resumes ? paused_at_ms : 0);
+    return set_text(what_if, lane, definition_copy(newest->text), newest->text_version) &&
+           end_pauses(what_if, lane, amendment, logged, 0);
 }
 
 /* The new definition's treasures are all there from the hunt's first epoch on. */
@@ -231,10 +257,11 @@ static bool replace_version(struct what_if *what_if, struct what_if_lane *lane,
         return skip_both(what_if, lane);
     }
     struct range_applied applied;
+    const int64_t paused_at_ms = range_state_paused_at_ms(lane->played, what_if->hunt);
     if ((logged != NULL && !may_replace(what_if, lane, logged)) ||
         !lane_apply_record(what_if, lane, false, record, &applied))
         return false;
-    return applied.ignored || (shift_text(what_if, lane, &body->amendment) &&
+    return applied.ignored || (shift_text(what_if, lane, body, logged, paused_at_ms) &&
                                schedule_text(what_if, lane, body->resumed));
 }
 

@@ -91,6 +91,17 @@ static void add_number(struct sheet *sheet, int64_t number, bool known)
     sheet_text(sheet, text);
 }
 
+static void add_time(struct sheet *sheet, uint32_t seconds)
+{
+    char text[24] = "-";
+    if (seconds >= 3600)
+        (void)snprintf(text, sizeof text, "%" PRIu32 ":%02" PRIu32 ":%02" PRIu32, seconds / 3600,
+                       seconds / 60 % 60, seconds % 60);
+    else if (seconds > 0)
+        (void)snprintf(text, sizeof text, "%" PRIu32 ":%02" PRIu32, seconds / 60, seconds % 60);
+    sheet_text(sheet, text);
+}
+
 static void add_player(struct sheet *sheet, const struct what_if *what_if,
                        const struct player_id *player)
 {
@@ -200,20 +211,29 @@ static void show_players(const struct what_if *what_if, const struct what_if_sho
 {
     static const char *const heads[] = {">RANK",  ">WOULD BE", ">POINTS", ">WOULD BE",
                                         "PLAYER", "NAME",      NULL};
+    static const char *const timed_heads[] = {
+        ">RANK", ">WOULD BE", ">POINTS", ">WOULD BE", ">TIME", ">WOULD BE", "PLAYER", "NAME", NULL};
     const uint32_t shown =
         all || lists->player_count <= ROWS_SHOWN ? lists->player_count : ROWS_SHOWN;
     if (shown == 0) {
         (void)puts("\nevery player has the same rank and points");
         return;
     }
+    bool timed = false;
+    for (uint32_t i = 0; i < shown; i++)
+        timed |= lists->players[i].played.elapsed_s + lists->players[i].changed.elapsed_s > 0;
     struct sheet sheet;
-    sheet_init(&sheet, heads);
+    sheet_init(&sheet, timed ? timed_heads : heads);
     for (uint32_t i = 0; i < shown; i++) {
         const struct what_if_player *player = &lists->players[i];
         add_number(&sheet, (int64_t)player->played.rank, player->played.rank > 0);
         add_number(&sheet, (int64_t)player->changed.rank, player->changed.rank > 0);
         add_number(&sheet, player->played.score, player->played.rank > 0);
         add_number(&sheet, player->changed.score, player->changed.rank > 0);
+        if (timed) {
+            add_time(&sheet, player->played.elapsed_s);
+            add_time(&sheet, player->changed.elapsed_s);
+        }
         add_player(&sheet, what_if, &player->player);
     }
     (void)putchar('\n');
@@ -281,8 +301,9 @@ static json_t *place_json(const struct what_if_place *place)
 {
     if (place->rank == 0)
         return json_null();
-    return json_pack("{s:I, s:I}", "rank", (json_int_t)place->rank, "score",
-                     (json_int_t)place->score);
+    return json_pack("{s:I, s:I, s:o*}", "rank", (json_int_t)place->rank, "score",
+                     (json_int_t)place->score, "elapsed_ms",
+                     place->elapsed_s > 0 ? json_integer(place->elapsed_s * INT64_C(1000)) : NULL);
 }
 
 static json_t *winners_json(const struct what_if *what_if, const struct prize *prize, int which)

@@ -104,6 +104,8 @@ cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NE
 cairn_python_test(integration_replay_routes integration 240 integration/test_replay_routes.py NEEDS ${all_programs})
 cairn_python_test(integration_replay_questions integration 240 integration/test_replay_questions.py
     NEEDS ${all_programs})
+cairn_python_test(integration_replay_timers integration 240 integration/test_replay_timers.py
+    NEEDS cairnd cairnctl cairn-replay)
 cairn_python_test(integration_editions integration 240 integration/test_editions.py NEEDS cairnd cairnctl cairn-replay)
 cairn_python_test(integration_write_budget integration 240 integration/test_write_budget.py NEEDS cairnd cairn-load)
 cairn_python_test(integration_busy_event integration 240 integration/test_busy_event.py NEEDS cairnd)

@@ -6,6 +6,8 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/epochs/settle.h"
+#include "cluster/ranges/range_pauses.h"
+#include "cluster/ranges/version_record.h"
 #include "cluster/replay/what_if.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/sample_photos.h"
@@ -539,4 +541,52 @@ TEST(a_shifted_stamp_does_not_decide_whether_a_photo_is_in_time)
 {
     assert_int_equal(count_photos_at_the_limit(20, 30), 1);
     assert_int_equal(count_photos_at_the_limit(30, 20), 0);
+}
+
+/* A range that has missed the resume gets a whole version, which names the newest pause. */
+static void write_whole(struct played_log *played, uint32_t version, uint32_t resumed,
+                        const struct definition *text, uint64_t after_ms)
+{
+    static const uint64_t first_epochs[TREASURE_NUMBERS_MAX];
+    struct record record = {.kind = RECORD_VERSION,
+                            .hunt = HUNT,
+                            .version = version,
+                            .epoch = settings.first_epoch + after_ms / EPOCH_MS + 1};
+    uint8_t *body = version_body_encode_whole(&record, resumed, text, first_epochs);
+    assert_non_null(body);
+    write_record(played, record, after_ms);
+    free(body);
+}
+
+/* The player takes 60 seconds from the gate to the cup. The range is paused from 10 to 31 seconds,
+ * but the hunt only until 20, which a version with a timer says. Returns the player's time. */
+static uint32_t time_across_missed_resume(bool has_timer)
+{
+    struct played_log played = {.rules = LEVEL_TIMERS};
+    struct definition *real = make_rally(30), *text = make_rally(30);
+    text->timer.finish = text->treasures[1].id;
+    real->timer = has_timer ? text->timer : real->timer;
+    write_whole(&played, 1, 0, real, 0);
+    write_claim(&played, 1, 1, 0, 2000);
+    uint8_t body[sizeof(uint64_t)];
+    write_record(&played, range_pause_record(HUNT, 1, START_US + 10000000, body), 10000);
+    definition_end_pause(real, START_US / 1000 + 10000, START_US / 1000 + 20000, true);
+    write_whole(&played, 3, 1, real, 30000);
+    write_whole(&played, 4, 1, real, 40000);
+    write_claim(&played, 1, 2, 1000, 62000);
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
+    struct board_entry place;
+    assert_true(engine_place(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
+                             &(struct player_id){{1}}, &place));
+    what_if_free(what_if);
+    definition_free(real);
+    definition_free(text);
+    memory_log_fini(&played.log);
+    return board_stamp_seconds(place.hlc);
+}
+
+TEST(a_range_that_missed_the_resume_excludes_the_pause_once)
+{
+    assert_int_equal(time_across_missed_resume(true), 50);
+    assert_int_equal(time_across_missed_resume(false), 39);
 }
