@@ -140,6 +140,21 @@ static void add_uncovered(const struct tree *tree, const struct definition_fault
     faults->count += found->count - listed;
 }
 
+/* An invalid `limit_ms` or `penalty` must not make the other one look unpaired. */
+static enum status read_timer(struct section *top)
+{
+    struct section section;
+    if (!section_enter_group(top, "timer", &section))
+        return STATUS_OK;
+    const uint32_t faults = top->faults->count;
+    const enum status status = section_read_keys(&section);
+    if (section.incomplete)
+        section_clear_keys(&section);
+    if (top->faults->count > faults)
+        top->definition->timer.limit_ms = top->definition->timer.penalty = 0;
+    return status;
+}
+
 static enum status check_definition(const struct tree *tree, const struct definition *definition,
                                     struct hunt_faults *faults)
 {
@@ -161,13 +176,10 @@ static enum status check_definition(const struct tree *tree, const struct defini
 static enum status read_hunt(struct section *top, const struct tree *tree, const struct name *hunt)
 {
     static const struct key_reader readers[] = {
-        {"plane", read_plane},
-        {"join", read_join},
-        {"public", read_public},
-        {"reactions", read_emoji},
-        {"route", NULL},
-        {"retired", read_retired},
-        {0},
+        {"plane", read_plane},     {"join", read_join},
+        {"timer", read_timer},     {"public", read_public},
+        {"reactions", read_emoji}, {"route", NULL},
+        {"retired", read_retired}, {0},
     };
     top->owner = top->definition;
     top->keys = hunt_keys;
