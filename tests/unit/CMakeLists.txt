@@ -38,7 +38,8 @@ cairn_unit_tests(node/base clock cpus histogram log loop peak suggest unfinished
 cairn_unit_tests(node/base certificate LINKS cairn_certificates cairn_node)
 cairn_unit_tests(node/base supervisor LINKS cairn_scratch)
 cairn_unit_tests(node/hunts codes display_json event_cursor hunt_empty hunt_extent hunt_file hunt_forms hunt_game
-    hunt_keys hunt_notes hunt_questions hunt_summary player_name LINKS cairn_node)
+    hunt_keys hunt_notes hunt_questions hunt_summary hunt_timer player_name LINKS cairn_node)
+cairn_unit_tests(node/hunts kinds timer_play LINKS cairn_engine_checks cairn_node)
 cairn_unit_tests(node/import import import_maps import_notations import_plan import_quiz import_random
     import_tables import_cells import_workbooks LINKS cairn_import_checks)
 cairn_unit_tests(node/import import_words LINKS cairn_node)

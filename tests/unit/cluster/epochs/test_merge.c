@@ -35,7 +35,7 @@ static void world_init(struct world *world, struct rng *rng, uint32_t players, i
         player->score = (int64_t)rng_below(rng, (uint64_t)score_max + 1);
         if (rng_chance(rng, 1, 50))
             player->score = BOARD_SCORE_MAX - (int64_t)rng_below(rng, 3);
-        player->hlc = player->score > 0 ? 100 + rng_below(rng, players) : 0;
+        player->hlc = player->score > 0 ? ELAPSED_S_MAX + 1 + rng_below(rng, players) : 0;
     }
 }
 

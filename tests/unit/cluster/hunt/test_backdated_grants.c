@@ -16,7 +16,7 @@ static struct engine_awarded prize;
 /* The question and the prize start at 100 points, and lose one each second. */
 static struct treasure *prepare(void)
 {
-    static struct treasure_tip tip = {"Half of a hundred", 7};
+    static struct treasure_tip tip = {.text = "Half of a hundred", .cost = 7};
     struct treasure *treasures = quiz_init(&quiz);
     quiz.stage.rules = LEVEL_AS_OF;
     (void)engine_raise(quiz.stage.engine, LEVEL_AS_OF, 0, 0);

@@ -29,7 +29,7 @@ static void assert_refused(uint16_t place, enum grant_refusal refusal)
 
 TEST(a_grant_forgives_wrong_answers_but_not_tips_and_counts_once)
 {
-    static struct treasure_tip tip = {"Half of a hundred", 3};
+    static struct treasure_tip tip = {.text = "Half of a hundred", .cost = 3};
     struct treasure *treasures = quiz_init(&quiz);
     treasures[0].wrong_cost = 2;
     treasures[0].tips = &tip;

@@ -11,7 +11,7 @@
 #define DOTS "................................................................"
 
 static struct quiz quiz;
-static struct treasure_tip tips[] = {{"Half of a hundred", 3}, {"Five tens", 4}, {"L", 9}};
+static struct treasure_tip tips[] = {{"Half of a hundred", 3, 0}, {"Five tens", 4, 0}, {"L", 9, 0}};
 static const char *choices[] = {"40", "50", "60"};
 
 static struct engine_offer offer(uint8_t player, uint16_t place)

@@ -520,7 +520,8 @@ TEST(a_locked_treasure_answers_like_an_empty_place)
     scene.treasures[0].requires_count = 2;
     scene.treasures[0].requires[0] = 2;
     scene.treasures[0].requires[1] = 3;
-    scene.treasures[0].has_window = true; /* would be closed */
+    scene.treasures[0].has_window = true;
+    scene.treasures[0].window_to_ms = 1; /* would be closed */
     static const uint64_t not_enough[] = {0, 4, 8, 3};
     for (size_t i = 0; i < 4; i++) {
         scene.player.own = not_enough[i];

@@ -711,7 +711,8 @@ TEST(a_treasure_is_locked_until_enough_reactions_arrive)
     play.stage.treasures[2].requires_count = 1;
     play.stage.treasures[2].requires[0] = 4;
     play.stage.treasures[3].unlock_reactions = 1;
-    play.stage.treasures[3].has_window = true; /* the window has closed */
+    play.stage.treasures[3].has_window = true;
+    play.stage.treasures[3].window_to_ms = 1; /* the window has closed */
     stage_activate(&play.stage);
     click(&play, 1, 1, NOWHERE);
     static const uint16_t first[] = {0, 1}, then[] = {0, 4};

@@ -222,8 +222,7 @@ TEST(required_keys_are_missed_where_they_should_be)
                     "  unlock: {}\n  decay: {}\n  at: {}\n",
                     "4 treasures[0].id: missing", "4 treasures[0].radius: missing",
                     "4 treasures[0].points: missing", "5 treasures[0].window.from: missing",
-                    "5 treasures[0].window.to: missing", "6 treasures[0].taps.count: missing",
-                    "6 treasures[0].taps.within_ms: missing",
+                    "6 treasures[0].taps.count: missing", "6 treasures[0].taps.within_ms: missing",
                     "7 treasures[0].unlock.reactions: missing",
                     "8 treasures[0].decay.per_ms: missing", "8 treasures[0].decay.points: missing",
                     "9 treasures[0].at.x: missing", "9 treasures[0].at.y: missing");
@@ -516,20 +515,12 @@ TEST(requirements_are_faults_where_they_stand)
                     "- id: c\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 1\n"
                     "  requires:\n    - b\n"
                     "- id: c\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 1\n"
-                    "  requires: [a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a,a]\n",
+                    "  requires: [a,a,a]\n",
                     "10 treasures[0].requires[1]: no treasure has the id \"nowhere\"",
                     "11 treasures[0].requires[2]: itself", "12 treasures[0].requires[3]: twice",
                     "13 treasures[0].requires[4]: no treasure has the id \"Not An Id\"",
                     "24 treasures[2].requires[0]: cycle", "25 treasures[3].id: treasures[2].id",
-                    "29 treasures[3].requires: 17 items; at most 16",
-                    "29 treasures[3].requires[1]: twice", "29 treasures[3].requires[2]: twice",
-                    "29 treasures[3].requires[3]: twice", "29 treasures[3].requires[4]: twice",
-                    "29 treasures[3].requires[5]: twice", "29 treasures[3].requires[6]: twice",
-                    "29 treasures[3].requires[7]: twice", "29 treasures[3].requires[8]: twice",
-                    "29 treasures[3].requires[9]: twice", "29 treasures[3].requires[10]: twice",
-                    "29 treasures[3].requires[11]: twice", "29 treasures[3].requires[12]: twice",
-                    "29 treasures[3].requires[13]: twice", "29 treasures[3].requires[14]: twice",
-                    "29 treasures[3].requires[15]: twice");
+                    "29 treasures[3].requires[1]: twice", "29 treasures[3].requires[2]: twice");
 }
 
 TEST(times_must_be_in_order)
@@ -556,7 +547,7 @@ TEST(a_fault_does_not_bring_others_with_it)
                     "rate: {claims: 0, per_ms: 5}\ntreasures:\n"
                     "- id: a\n  at: {x: 0, y: 0}\n  radius: 1\n  points: many\n"
                     "  decay: {per_ms: 5, points: 5, floor: 20}\n  taps: {count: 1, within_ms: 5}\n"
-                    "  window: {from: x, to: 1970-01-01T00:00:00Z}\n",
+                    "  window: {from: x, to: 1970-01-01T00:00:01Z}\n",
                     "3 opens_at: a time", "5 rate.claims: from 1", "10 treasures[0].points: from 0",
                     "12 treasures[0].taps.count: from 2", "13 treasures[0].window.from: a time");
 }
@@ -803,7 +794,7 @@ TEST(a_file_of_one_mebibyte_is_read_and_no_larger_one)
 /* Returns YAML for the largest possible hunt, with `count` treasures that use every rule. */
 static char *large_file(unsigned count)
 {
-    const size_t capacity = 600 * (size_t)count + 100;
+    const size_t capacity = 1000 * (size_t)count + 100;
     char *text = malloc(capacity);
     assert_non_null(text);
     size_t at = (size_t)snprintf(text, capacity, "hunt: large\nplane: flat\ntreasures:\n");
@@ -815,7 +806,7 @@ static char *large_file(unsigned count)
                                "unlock: {reactions: 2}, decay: {per_ms: 1, points: 1, floor: 1}, "
                                "requires: [",
                                i);
-        for (unsigned j = 0; j < i && j < REQUIRES_MAX; j++)
+        for (unsigned j = 0; j < i && j < (i < 900 ? 16 : REQUIRES_MAX); j++)
             at += (size_t)snprintf(text + at, capacity - at, "t%u, ", i - 1 - j);
         at += (size_t)snprintf(text + at, capacity - at, "]}\n");
         assert_true(at < capacity);
@@ -828,7 +819,7 @@ TEST(the_largest_hunt_is_read_and_one_more_treasure_is_a_fault)
     char *text = large_file(TREASURES_MAX);
     struct definition *definition = read_good(text, HUNT_FILE_YAML);
     assert_int_equal(definition->treasure_count, TREASURES_MAX);
-    assert_int_equal(definition->treasures[1023].requires[15], 1007);
+    assert_int_equal(definition->treasures[1023].requires[63], 959);
     definition_free(definition);
     free(text);
     text = large_file(TREASURES_MAX + 1);

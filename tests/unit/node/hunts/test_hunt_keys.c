@@ -14,11 +14,13 @@
 static const char base[] =
     "{hunt: h, plane: flat, opens_at: 2030-01-01T01:00:00Z, closes_at: 2030-01-01T09:00:00Z,"
     " claim_ttl_ms: 5, max_speed: 5, rate: {claims: 5, per_ms: 5}, join: {code: B, max: 5},"
-    " route: {order: rotate, stations: [b, c]}, treasures: ["
+    " route: {order: rotate, stations: [b, c]},"
+    " timer: {start: s, finish: f, limit_ms: 1000, penalty: 5}, treasures: ["
     "  {id: a, at: {x: 0, y: 0}, radius: 5, points: 1000000, taps: {count: 5, within_ms: 5},"
     "   window: {from: 2030-01-01T01:00:00Z, to: 2030-01-01T09:00:00Z}, unlock: {reactions: 5},"
     "   decay: {per_ms: 5, points: 5}},"
-    "  {id: b, code: B, points: 1}, {id: c, code: C, points: 1}]}";
+    "  {id: b, code: B, points: 1}, {id: c, code: C, points: 1},"
+    "  {id: s, code: S, points: 0}, {id: f, code: F, points: 0}]}";
 
 /* Returns the definition, or NULL with the field of the only fault in `ret_field`. */
 static struct definition *parse(const char *text, char ret_field[80])
@@ -64,6 +66,20 @@ static void make_room(json_t *hunt, const struct hunt_key *key)
     }
     if (strcmp(key->path, "lobby") == 0)
         json_object_del(hunt, "opens_at");
+    json_t *treasures = json_object_get(hunt, "treasures");
+    if (strcmp(key->path, "timer.start") == 0 || strcmp(key->path, "timer.finish") == 0)
+        json_array_set_new(treasures, 0,
+                           json_pack("{s:s, s:s, s:i}", "id", "a", "code", "A", "points", 0));
+    if (strcmp(key->path, "requires_any") != 0)
+        return;
+    json_t *requires = json_array();
+    json_object_set_new(json_array_get(treasures, 0), "requires", requires);
+    for (int i = 0; i < REQUIRES_MAX; i++) {
+        json_t *id = json_sprintf("r%d", i);
+        json_array_append_new(requires, id);
+        json_array_append_new(treasures,
+                              json_pack("{s:O, s:O, s:i}", "id", id, "code", id, "points", 1));
+    }
 }
 
 /* Parses the base with one value replaced. */
@@ -202,7 +218,8 @@ static void check_field(const struct hunt_key *keys, const struct hunt_key *key)
     (void)keys;
     assert_in_range(key->type, KEY_FLAG, KEY_TEXT);
     assert_true(sizes[key->type] == 0 || key->field.size == sizes[key->type]);
-    assert_true(key->type != KEY_TIME || key->marker.size == sizeof(bool));
+    assert_true(key->type != KEY_TIME || key->marker.size == sizeof(bool) ||
+                strcmp(key->path, "window.to") == 0);
     /* A definition from before the key has zeros. */
     assert_true(key->fallback == 0 || key->type == KEY_FLAG ||
                 strcmp(key->path, "route.ahead") == 0);
@@ -222,7 +239,7 @@ TEST(only_the_first_keys_and_members_of_later_groups_have_no_level)
         count += key->level == 0 && key->field.size > 0;
     for (const struct hunt_key *key = treasure_keys; key->path != NULL; key++)
         count += key->level == 0 && key->field.size > 0;
-    assert_int_equal(count, 30);
+    assert_int_equal(count, 35);
 }
 
 TEST(every_key_without_a_field_survives_too)
@@ -239,15 +256,16 @@ TEST(every_key_without_a_field_survives_too)
         " map: {picture: %s, bounds: [{lat: 0, lon: 0}, {lat: 1, lon: 1}], tiles: true},"
         " route: {order: rotate, stations: [c, d], starts: {4be0643f-1d98-573b-97cd-ca98a65347dd: "
         "c}},"
-        " retired: [{id: e, title: E}],"
+        " retired: [{id: e, title: E}], timer: {finish: f},"
+        " divisions: [{id: a, title: A}, {id: b, title: B}],"
         " treasures: [{id: a, one_of: g, at: {lat: 0, lon: 0}, radius: 5, points: 1, question: a,"
         "  picture: %s, area: {at: {lat: 0, lon: 0}, radius: 9}, answers: [a], requires: [d],"
         "  alt: a, link: 'https://example.org', scan: S, choices: [a, b], tips: [{text: a, cost: "
-        "1}],"
+        "1, delay_ms: 5}],"
         "  window: {from: 2030-01-01T01:00:00Z, to: 2030-01-01T09:00:00Z}, unlock: {reactions: 5},"
         "  taps: {count: 5, within_ms: 5}, decay: {per_ms: 5, points: 5}},"
         " {id: b, one_of: g, code: B, points: 1}, {id: c, code: C, points: 1}, {id: d, code: D, "
-        "points: 1}]}",
+        "points: 1}, {id: f, code: F, points: 0}]}",
         hash, hash, hash);
     struct definition *parsed = parse(text, NULL), *decoded = definition_copy(parsed);
     json_t *before = hunt_json(parsed), *after = hunt_json(decoded);
