@@ -95,7 +95,7 @@ const struct hunt_key hunt_keys[] = {
     {"timer.cutoff_ms", KEY_NUMBER, FIELD(timer.cutoff_ms), RANGE(TIMER_MS_MIN, TIMER_MS_MAX),
      .help = "The longest time allowed, at least `limit_ms`. Later claims are `ended`."},
     {"divisions", KEY_LIST, .display = true, RANGE(DIVISIONS_MIN, DIVISIONS_MAX),
-     .schema = "Division", .level = LEVEL_DIVISIONS,
+     .schema = "Division", .level = LEVEL_DIVISIONS, .summary = "divisions {}",
      .help = "Groups of players, [each with its own ranking](#divisions). It requires `join`."},
     {"divisions.id", KEY_NAME, .required = true},
     {"divisions.title", KEY_TEXT, RANGE(1, TITLE_BYTES_MAX), .required = true},
