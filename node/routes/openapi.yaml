@@ -25,7 +25,8 @@ info:
       only those is rejected.
     - Zero coordinates are ignored in a tip or a skip, and for the other plane if the claim has a position on the
       hunt's. Otherwise 0, 0 is a real place, to which `max_speed` applies: omit an unknown position, or send `null`.
-    - `""` removes a player's `name` or the `preferred_zone`, and is a wrong join `code`. Any other `0` is a number.
+    - `""` removes a player's `name` or `division`, or the `preferred_zone`, and is a wrong join `code`. Any other `0` is
+      a number.
     - In a query, `cursor=` is absent. Other empty parameters are not, because that would drop a filter or a limit.
 
     **Errors** are always `application/problem+json` (RFC 9457). `code` is a stable identifier for programs, `detail` is
@@ -492,6 +493,56 @@ paths:
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
         "504": { $ref: "#/components/responses/NotKnown" }
+  /v1/hunts/{hunt}/players/{player}/division:
+    put:
+      operationId: putDivision
+      tags: [players]
+      summary: Set a player's division
+      description: |
+        The player's state shows it at once, and leaderboards from the current epoch on. A frozen leaderboard follows it
+        too. An empty `division` takes the player out of theirs. Requires level 14.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/player" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/DivisionRequest" }
+            example: { division: sales }
+      responses:
+        "200":
+          description: The division as stored.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/PlayerDivision" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`), or does not know the player (`unknown_player`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The hunt has no such division (`unknown_division`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
   /v1/hunts/{hunt}/join:
     post:
       operationId: joinHunt
@@ -502,7 +553,7 @@ paths:
         same key returns the same player and token, even if an earlier response was lost. The token
         (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
         that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
-        With `join.rename: false`, only a player's first join sets a name.
+        With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`.
 
         An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
         that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player
@@ -555,7 +606,8 @@ paths:
         "422":
           description: |
             The key is invalid (`invalid_key`), the token was not issued for this hunt (`invalid_token`), the name is not
-            allowed (`invalid_name`), or the hunt or the cluster has reached its player limit (`full`).
+            allowed (`invalid_name`), the hunt has no such division (`unknown_division`), or the hunt or the cluster has
+            reached its player limit (`full`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -996,7 +1048,8 @@ paths:
       description: |
         The claim earns no points from the current epoch's leaderboard on, and the treasure is open to the player again.
         Finds that it unlocked are kept. For a limited treasure, one more claim can win once the void is settled, and
-        gets a new `place`. This cannot be undone. Idempotent: a repeated request returns the same response.
+        gets a new `place`. Voiding the timer's finish lets the player's clock run on. This cannot be undone. Idempotent:
+        a repeated request returns the same response.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1038,7 +1091,12 @@ paths:
         "413": { $ref: "#/components/responses/TooLarge" }
         "415": { $ref: "#/components/responses/UnsupportedMediaType" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
-        "422": { $ref: "#/components/responses/Unprocessable" }
+        "422":
+          description: The claim is the timer's start, so set the player's `timer` instead (`timed`); or a text is too long (`out_of_range`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
@@ -1121,8 +1179,70 @@ paths:
         "422":
           description: |
             The treasure has a `supply`, and needs `as_of` (`limited`); `as_of` names no such attempt of the player
-            (`unknown_attempt`); the player has, or was assigned, another treasure of its group (`not_assigned`); or a
-            text is too long, or `as_of` comes with `skip` (`out_of_range`).
+            (`unknown_attempt`); the player has, or was assigned, another treasure of its group (`not_assigned`); it is
+            the timer's start or finish, so set the player's `timer` instead (`timed`); or a text is too long, or `as_of`
+            comes with `skip` (`out_of_range`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+  /v1/hunts/{hunt}/players/{player}/timer:
+    put:
+      operationId: repairTimer
+      tags: [players]
+      summary: Set a player's start time, finish time or both
+      description: |
+        Repairs a forgotten start or finish. An omitted time stays. If the player then has a finish time, they are granted
+        the finish at its value for the new times, and an earlier finish is voided in the same step. The events are
+        `voided` and `found`. It also works during a pause, after the cut-off and after the hunt's end. To remove a finish,
+        void it. Idempotent: a request that would change neither the times nor the value is not recorded again. Requires
+        level 14.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+        - { $ref: "#/components/parameters/player" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/TimerRepair" }
+            example: { start_ms: 1780304400000, reason: Forgot to scan the start }
+      responses:
+        "200":
+          description: The player's timer and score.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/TimerRepaired" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`), or does not know the player (`unknown_player`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: |
+            The hunt's active version has no `timer` (`no_timer`), or the range or the organiser has no capacity for more
+            finds or corrections (`full`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/CorrectionProblem" } }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: A time is in the future, the finish would be before the start, or a text is too long (`out_of_range`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1143,6 +1263,8 @@ paths:
         the scores of the last leaderboard that closed before that time. From level 7, that leaderboard still follows
         bans, names and erasures, and is partial while a range is unavailable or has not got the freeze.
         The freeze also applies to all data about players, awards and epochs.
+
+        For a division's ranking, read all entries, keep those with its `division`, and show their `division_rank`.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/limit" }
@@ -1189,7 +1311,8 @@ paths:
       summary: Get the leaderboard around a player, at any rank
       description: |
         Entries are ordered by current score. Ranks come from the epoch's leaderboard, so they are absent for players
-        who are not on it yet. An unknown player has no neighbours. Below level 8, only the top 1000 have names.
+        who are not on it yet. An unknown player has no neighbours. Only the top 1000 have a `division`, and below
+        level 8 a name.
         Each request queries all ranges, so poll the player's page with `neighbours` instead.
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -3673,6 +3796,7 @@ components:
         - no_memory
         - no_organiser
         - no_photo_task
+        - no_timer
         - node_alive
         - not_assigned
         - not_judged
@@ -3694,6 +3818,7 @@ components:
         - repeated_header
         - request_timeout
         - sold_out
+        - timed
         - too_few_nodes
         - too_large
         - too_many_actions
@@ -3708,6 +3833,7 @@ components:
         - unclear_import
         - unknown
         - unknown_attempt
+        - unknown_division
         - unknown_epoch
         - unknown_field
         - unknown_file
@@ -3966,8 +4092,10 @@ components:
         - `revealed`: the player has taken the tip.
         - `already`: the player already has the treasure, a pending claim on it, or the tip.
         - `sold_out`: the treasure's supply is exhausted.
-        - `closed`: outside the treasure's time window, a late claim on a limited treasure, or a photo with no tries left.
-        - `not_open`, `ended`: the hunt has not started or is paused; it is over or the player is banned.
+        - `closed`: outside the treasure's time window, a late claim on a limited treasure, a photo with no tries left, a
+          tip before its time, a start after the clock has started, or a finish in the first minute without another find.
+        - `not_open`, `ended`: the hunt has not started or is paused; it is over, or the player is banned, has finished or
+          has run out of time.
         - `too_fast`, `rate_limited`: the hunt's `max_speed` or `rate` is exceeded.
         - `clock_skew`, `expired`: the client's time is too far ahead; it or the photo's upload is too old.
         - `reacted`: the reaction was accepted.
@@ -3996,13 +4124,14 @@ components:
         seq: { $ref: "#/components/schemas/Quoted" }
         outcome: { $ref: "#/components/schemas/Outcome" }
         why:
-          enum: [paused, banned, not_a_number, upload]
+          enum: [paused, banned, not_a_number, upload, finished, cutoff]
           description: |
             `paused` (with `not_open`): the hunt is paused, or a version that extends it is not active yet. The same
             `seq` can be retried later. `banned` (with `ended`): the player is banned. `upload` (with `expired`): upload
             the photo again, and retry the same `seq` with the new ticket. `not_a_number` (with `nothing`):
             the question asks for a number, and the answer is none. It uses its `seq`, but no try and no points. A
-            replayed result lacks it.
+            replayed result lacks it. `finished`, `cutoff` (with `ended`): the claim's time is at or after the player's
+            finish, or beyond `timer.cutoff_ms`. As with `banned`, the `seq` is not used up.
         how: { $ref: "#/components/schemas/How" }
         treasure: { $ref: "#/components/schemas/Id", description: "With `nothing`: present if the wrong answer used a try or lowered the treasure's value." }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
@@ -4054,7 +4183,7 @@ components:
           then: { properties: { outcome: { enum: [found, won] }, points: { const: 0 } } }
         - if: { required: [why], properties: { why: { const: paused } } }
           then: { properties: { outcome: { const: not_open } } }
-        - if: { required: [why], properties: { why: { const: banned } } }
+        - if: { required: [why], properties: { why: { enum: [banned, finished, cutoff] } } }
           then: { properties: { outcome: { const: ended } } }
         - if: { required: [why], properties: { why: { const: upload } } }
           then: { properties: { outcome: { const: expired } } }
@@ -4101,6 +4230,56 @@ components:
       properties:
         player: { $ref: "#/components/schemas/Player16" }
         name: { type: string, description: Empty if the player has no name., maxLength: 40 }
+    DivisionRequest:
+      type: object
+      additionalProperties: false
+      required: [division]
+      properties:
+        division: { type: string, pattern: "^[a-z0-9-]{0,63}$", description: The id of one of the hunt's `divisions`. Empty for none. }
+    PlayerDivision:
+      description: A player's division, after it was set.
+      type: object
+      additionalProperties: false
+      required: [player, division]
+      properties:
+        player: { $ref: "#/components/schemas/Player16" }
+        division: { type: string, pattern: "^[a-z0-9-]{0,63}$", description: Empty if the player has none. }
+    DivisionId: { type: string, pattern: "^[a-z0-9-]{1,63}$", description: "The id of the player's division, which the hunt may have removed since. Absent if they have none." }
+    DivisionRank: { type: integer, minimum: 1, maximum: 1000, description: "The rank within `division`, by the same rule as `rank`. Only players with points in the hunt's top 1000 have one." }
+    Elapsed: { type: integer, minimum: 1000, multipleOf: 1000, description: "The time from the player's start to their finish, without pauses, rounded down to seconds." }
+    PlayerTimer:
+      description: A player's clock. It exists once a claim or a repair has touched it. Members that would be 0 are absent.
+      type: object
+      additionalProperties: false
+      dependentRequired: { elapsed_ms: [start_ms, finish_ms], penalty: [elapsed_ms] }
+      properties:
+        start_ms: { type: integer, minimum: 1, description: "Absent if the player has not started, or has forgotten to. A finish then earns no points until the timer is repaired." }
+        finish_ms: { type: integer, minimum: 1 }
+        elapsed_ms: { $ref: "#/components/schemas/Elapsed" }
+        paused_ms: { type: integer, minimum: 1, description: "The pauses between start and finish. While the clock runs, only those that have ended: add the one since the hunt's `paused_since_ms`." }
+        penalty: { type: integer, minimum: 1, maximum: 1000000, description: The points that the finish has lost for exceeding `timer.limit_ms`. }
+        lag_ms: { type: integer, minimum: 1, description: The longest delay between the time and the arrival of any accepted claim. }
+        cut_off: { const: true, description: The time ran out before the player finished. }
+    TimerRepair:
+      description: At least one of the two times.
+      type: object
+      additionalProperties: false
+      anyOf: [{ required: [start_ms], properties: { start_ms: { type: integer } } }, { required: [finish_ms], properties: { finish_ms: { type: integer } } }]
+      properties:
+        start_ms: { type: [integer, "null"], minimum: 1, maximum: 253402300799999 }
+        finish_ms: { type: [integer, "null"], minimum: 1, maximum: 253402300799999 }
+        reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
+        show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`." }
+        by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
+    TimerRepaired:
+      type: object
+      additionalProperties: false
+      required: [player, timer, score]
+      properties:
+        player: { $ref: "#/components/schemas/Player16" }
+        timer: { $ref: "#/components/schemas/PlayerTimer" }
+        score: { $ref: "#/components/schemas/Score" }
+        replayed: { const: true, description: "The player had these times already, so nothing has changed." }
     JoinRequest:
       type: object
       additionalProperties: false
@@ -4109,6 +4288,7 @@ components:
         token: { type: [string, "null"], description: "In place of `key` and `code`: the player's last token of an earlier run." }
         key: { type: [string, "null"], description: "A random secret: anyone who guesses it can act as the player.", pattern: "^[A-Za-z0-9_-]{22,64}$" }
         name: { type: [string, "null"], description: Follows the same rules as `name` in `NameRequest`., maxLength: 40 }
+        division: { type: [string, "null"], pattern: "^[a-z0-9-]{0,63}$", description: "The id of one of the hunt's `divisions`. Empty for none. Requires level 14." }
         code: { type: [string, "null"], description: "The hunt's join code, which only the administrator or the organiser may omit. With their tokens, `null` therefore admits anyone. It is compared like a `TreasureCode`, so an empty one is wrong." }
     Joined:
       type: object
@@ -4198,6 +4378,11 @@ components:
         decisions: [last_seq]
         open: [last_seq]
         remaining: [last_seq]
+        missed: [last_seq]
+        upcoming_ms: [last_seq]
+        timer: [last_seq]
+        timer_treasures: [last_seq]
+        division_rank: [division, rank]
         reactions: [last_seq]
       properties:
         player: { $ref: "#/components/schemas/Player16" }
@@ -4206,6 +4391,15 @@ components:
         banned: { const: true, description: The player is banned. }
         rank: { type: integer, description: The rank on the leaderboard of `rank_epoch`. Absent until a complete leaderboard includes the player., minimum: 1 }
         rank_epoch: { $ref: "#/components/schemas/Quoted" }
+        division: { $ref: "#/components/schemas/DivisionId" }
+        division_rank: { $ref: "#/components/schemas/DivisionRank" }
+        timer: { $ref: "#/components/schemas/PlayerTimer" }
+        timer_treasures:
+          type: object
+          description: The timer's start and finish among the player's treasures, by ID. Absent if they hold neither.
+          minProperties: 1
+          propertyNames: { $ref: "#/components/schemas/Id" }
+          additionalProperties: { enum: [start, finish] }
         found: { $ref: "#/components/schemas/Treasures" }
         pending: { $ref: "#/components/schemas/Treasures" }
         won: { $ref: "#/components/schemas/Treasures" }
@@ -4272,6 +4466,8 @@ components:
           description: |
             How many treasures the player can still find, now or later; a `one_of` group counts once. During a freeze it
             includes those that have sold out since, and callers without a token do not get it.
+        missed: { type: integer, minimum: 1, description: How many treasures the player does not hold although their `window` has ended. }
+        upcoming_ms: { type: array, minItems: 1, maxItems: 32, items: { type: integer }, description: "The next `window.from` of the treasures whose prerequisites the player has met, ascending, and before `closes_at`. A time is repeated for each treasure." }
         open: { type: array, description: "The treasures that the player can claim next, including those that are locked only until the player receives more reactions.", items: { $ref: "#/components/schemas/OpenTreasure" } }
         last_seq: { $ref: "#/components/schemas/Quoted", description: The player's highest `seq` so far; see `Result`. }
         reactions:
@@ -4304,11 +4500,13 @@ components:
       additionalProperties: false
       required: [type, points, time_ms]
       properties:
-        type: { enum: [adjusted, voided, granted] }
-        points: { type: integer, description: "The change in the player's points: negative for a deduction or a void. A granted prize earns them once it is won, and has 0 if it is lost.", minimum: -1000000, maximum: 1000000 }
+        type: { enum: [adjusted, voided, granted, timed] }
+        points: { type: integer, description: "The change in the player's points: negative for a deduction or a void. A granted prize earns them once it is won, and has 0 if it is lost. With `timed`: the value of the new finish.", minimum: -1000000, maximum: 1000000 }
         time_ms: { $ref: "#/components/schemas/Count" }
         seq: { $ref: "#/components/schemas/Quoted", description: "Of the claim that was voided or granted, or that an adjustment with the key `photo-SEQ` is for." }
         treasure: { $ref: "#/components/schemas/Id", description: Of that claim. }
+        start_ms: { type: integer, minimum: 1, description: "With `timed`: the player's start time after the repair, if they have one." }
+        finish_ms: { type: integer, minimum: 1, description: "Likewise. `seq` and `treasure` are then those of the new finish." }
         reason: { type: string, description: Only if the correction was sent with `show_reason`., minLength: 1, maxLength: 200 }
     Void:
       type: object
@@ -4395,7 +4593,7 @@ components:
       additionalProperties: false
       required: [type, range, hlc, log_index, epoch, time_ms]
       properties:
-        type: { enum: [banned, unbanned, adjusted, voided, granted] }
+        type: { enum: [banned, unbanned, adjusted, voided, granted, timed], description: "`timed` is a repair of the timer. The finish that it replaces is listed before it, as `voided`." }
         how: { enum: [granted, skipped], description: With the type `granted`. }
         as_of: { $ref: "#/components/schemas/Quoted", description: "The attempt that a grant stands for. A prize earns its `points` only if it is won." }
         key: { $ref: "#/components/schemas/Id" }
@@ -4404,6 +4602,8 @@ components:
         seq: { $ref: "#/components/schemas/Quoted" }
         treasure: { $ref: "#/components/schemas/Id" }
         title: { $ref: "#/components/schemas/TreasureTitle" }
+        start_ms: { type: integer, minimum: 1, description: "With `timed`: the player's start time after the repair, if they have one." }
+        finish_ms: { type: integer, minimum: 1, description: "Likewise. `seq` and `treasure` are then those of the new finish." }
         reason: { type: string, description: Absent if no reason was given., minLength: 1, maxLength: 200 }
         show_reason: { const: true, description: The reason was sent with `show_reason`. }
         by: { type: string, description: "Who made the correction, in their own words.", minLength: 1, maxLength: 40 }
@@ -4418,6 +4618,7 @@ components:
         - { properties: { type: { const: adjusted }, seq: false, treasure: false, how: false }, required: [key, points] }
         - { properties: { type: { const: voided }, key: false, withdrawn: false, how: false }, required: [seq, treasure, points] }
         - { properties: { type: { const: granted }, key: false, withdrawn: false }, required: [seq, treasure, points, how] }
+        - { properties: { type: { const: timed }, key: false, withdrawn: false, how: false }, required: [points], anyOf: [{ required: [start_ms] }, { required: [finish_ms] }] }
     BehindSince:
       type: integer
       minimum: 1
@@ -4464,10 +4665,19 @@ components:
         language: { type: string, minLength: 1, maxLength: 35, description: A BCP 47 tag. }
         look: { $ref: "#/components/schemas/Look" }
         map: { $ref: "#/components/schemas/Map" }
+        divisions: { type: array, minItems: 2, maxItems: 16, items: { $ref: "#/components/schemas/Division" } }
         solutions: { $ref: "#/components/schemas/Instance", description: "The organiser has released the solutions, if this equals the hunt's `instance`." }
     WebLink: { type: string, maxLength: 500, description: "An `https://` address without user information. It is stored as printable ASCII, and nodes never fetch it." }
     Colour: { type: string, pattern: "^#[0-9a-fA-F]{6}$" }
     # Generated from hunt_key_table.c: shared groups.
+    Division:
+      description: "Groups of players, each with its own ranking. It requires `join`."
+      type: object
+      additionalProperties: false
+      required: [id, title]
+      properties:
+        id: { $ref: "#/components/schemas/Id" }
+        title: { description: "At most 200 bytes.", type: string, minLength: 1, maxLength: 200 }
     Look:
       description: "The pages' colour, logo, greetings and privacy notice, all public."
       type: object
@@ -4512,6 +4722,7 @@ components:
       properties:
         text: { description: "At most 500 bytes.", type: string, minLength: 1, maxLength: 500 }
         cost: { description: "Lowers the treasure's value to that player. At most the treasure's `points`.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
+        delay_ms: { description: "It can be asked for only this long after `window.from`, which it requires. Requires level 14.", type: integer, minimum: 0, maximum: 604800000, default: 0 }
     # End of generated lines.
     Step: { type: integer, minimum: 1, maximum: 65, description: "The position in the player's route; `route.last` follows the stations. Absent outside the route." }
     Solutions:
@@ -4541,7 +4752,7 @@ components:
         reactions to unlock.
       additionalProperties: false
       required: [id, points]
-      dependentRequired: { x: [y, radius], y: [x], lat: [lon, radius], lon: [lat] }
+      dependentRequired: { x: [y, radius], y: [x], lat: [lon, radius], lon: [lat], drop_ms: [drop_points], drop_points: [drop_ms] }
       dependentSchemas:
         radius: { oneOf: [{ required: [x] }, { required: [lat] }] }
         reactions_missing: { properties: { radius: false }, description: How many more reactions the player must receive to unlock it. }
@@ -4552,6 +4763,10 @@ components:
         display: { $ref: "#/components/schemas/TreasureDisplay" }
         step: { $ref: "#/components/schemas/Step" }
         points: { $ref: "#/components/schemas/Count", description: "What it is worth now, less the costs of the player's tips and wrong answers." }
+        timer: { enum: [start, finish], description: The treasure starts or stops the player's clock. }
+        closes_ms: { type: integer, description: "The end of its `window`, if it has one." }
+        drop_ms: { type: integer, description: When `points` next falls by `decay`. }
+        drop_points: { type: integer, minimum: 1, description: The size of that fall. }
         supply_left: { $ref: "#/components/schemas/Count", description: "While leaderboards are frozen, a player sees the count at the freeze, or none if the node does not know it." }
         reactions_missing: { type: integer, minimum: 1 }
         by_code: { const: true, description: The treasure is claimed with a code posted at its location. }
@@ -4580,6 +4795,7 @@ components:
             required: [cost]
             properties:
               cost: { $ref: "#/components/schemas/Count", description: What it takes off `points`. }
+              from_ms: { type: integer, description: "For a tip with `delay_ms`: asking before this time is `closed`." }
               text: { type: string, minLength: 1, maxLength: 500, description: Present once the player has taken it. }
         skip: { const: true, description: "The player may give the treasure up: it has `skip`, or their photo was rejected." }
         x: { $ref: "#/components/schemas/X" }
@@ -4592,12 +4808,16 @@ components:
       type: object
       additionalProperties: false
       required: [player, score]
+      dependentRequired: { division_rank: [division] }
       properties:
         rank: { type: integer, minimum: 1 }
         player: { $ref: "#/components/schemas/Player16" }
         name: { $ref: "#/components/schemas/PlayerName", description: "The name at the end of the epoch. Around a player, from level 8, the current name." }
         score: { $ref: "#/components/schemas/Score" }
-        hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the player's last claim that earned points. }
+        hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the player's last claim that earned points. Absent if `elapsed_ms` breaks ties instead. }
+        elapsed_ms: { $ref: "#/components/schemas/Elapsed" }
+        division: { $ref: "#/components/schemas/DivisionId" }
+        division_rank: { $ref: "#/components/schemas/DivisionRank" }
     Leaderboard:
       type: object
       additionalProperties: false
@@ -4619,7 +4839,7 @@ components:
         entries:
           type: array
           maxItems: 1000
-          items: { allOf: [{ $ref: "#/components/schemas/Entry" }], required: [rank, hlc] }
+          items: { allOf: [{ $ref: "#/components/schemas/Entry" }], required: [rank], oneOf: [{ required: [hlc] }, { required: [elapsed_ms] }] }
         next_cursor: { type: string, minLength: 1 }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
       allOf:
@@ -4705,6 +4925,9 @@ components:
               name: { $ref: "#/components/schemas/PlayerName" }
               score: { $ref: "#/components/schemas/Score" }
               rank: { type: integer, minimum: 1 }
+              division: { $ref: "#/components/schemas/DivisionId" }
+              division_rank: { $ref: "#/components/schemas/DivisionRank" }
+              timer: { $ref: "#/components/schemas/PlayerTimer" }
               found: { $ref: "#/components/schemas/Treasures" }
               won: { $ref: "#/components/schemas/Treasures" }
               banned: { const: true, description: "The player was banned after this leaderboard, and is on no later one." }
@@ -4849,12 +5072,14 @@ components:
         title: { $ref: "#/components/schemas/TreasureTitle" }
         how: { $ref: "#/components/schemas/How" }
         points: { type: integer, minimum: 0, maximum: 1000000 }
+        elapsed_ms: { $ref: "#/components/schemas/Elapsed", description: "With the `found` of the timer's finish: the player's time, if they have a start." }
     Event:
       type: object
       description: |
         A claim (`found`, or `pending` followed by `won` or `lost`) or an organiser's correction (`voided`, `adjusted`,
         `banned`, `unbanned`), or an erasure (`erased`). The withdrawal of an adjustment has its `points` negated. A
-        treasure that is skipped, failed or granted is `found` too, with `how`.
+        treasure that is skipped, failed or granted is `found` too, with `how`. A repair of a finish is `voided` and
+        `found`.
       additionalProperties: false
       required: [id, type, range, hlc, log_index, epoch, time_ms, player]
       properties:
@@ -4874,6 +5099,7 @@ components:
         key: { $ref: "#/components/schemas/Id", description: The adjustment's key. }
         was_hash: { type: string, description: "With `erased`: the first 16 bytes of the SHA-256 of the old ID's 36 lower-case characters.", pattern: "^[0-9a-f]{32}$" }
         points: { type: integer, description: "The points added, or deducted if negative.", minimum: -1000000, maximum: 1000000 }
+        elapsed_ms: { $ref: "#/components/schemas/Elapsed", description: "With the `found` of the timer's finish: the player's time, if they have a start." }
         definition_version: { type: integer, minimum: 1 }
         place: { type: integer, minimum: 1, description: "With `won`: the position among the treasure's winners." }
         claim_hlc: { $ref: "#/components/schemas/Quoted", description: The timestamp of the winning claim. }
@@ -4882,7 +5108,7 @@ components:
         show_reason: { const: true, description: The reason was sent with `show_reason`. }
         by: { type: string, minLength: 1, maxLength: 40 }
       allOf:
-        - if: { required: [how] }
+        - if: { anyOf: [{ required: [how] }, { required: [elapsed_ms] }] }
           then: { properties: { type: { const: found } } }
         - if: { properties: { type: { enum: [found, pending, won, lost, voided] } } }
           then: { required: [seq, treasure], properties: { key: false } }
@@ -4928,7 +5154,7 @@ components:
         max_speed: { description: "The speed limit between two finds, in units or metres per second. A faster claim is `too_fast`. 0 disables the check.", type: integer, minimum: 0, maximum: 1000000, default: 0 }
         listed: { description: "`false` keeps the hunt off the start page and out of lists, except for the administrator and back ends. Anyone who knows its id can still see its board, so give the id a random suffix. An organiser cannot list an unlisted hunt: it stays `false`, and the response has a note. Requires level 8.", type: boolean, default: true }
         max_speed_misses: { description: "Applies `max_speed`, which it requires, between any two claims with a position, also those that find nothing. Requires level 7.", type: boolean, default: false }
-        timing: { description: "The clock that `max_speed` and `rate` use. `player` uses each claim's `time_ms`, so that claims which an offline phone sends in one batch are judged as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds how far a player who lies about the time can exceed the limits. Requires level 2.", enum: [server, player], default: server }
+        timing: { description: "The clock for `timer`, `max_speed` and `rate`. `player` uses each claim's `time_ms`, so that claims which an offline phone sends in one batch are judged as if they had arrived when they were made. It requires `claim_ttl_ms`, which bounds how far a player who lies about the time can exceed the limits. Requires level 2.", enum: [server, player], default: server }
         rate:
           description: "Each player may make `claims` actions per `per_ms`. More are `rate_limited`."
           type: object
@@ -4949,6 +5175,18 @@ components:
             closed: { description: "No new player can join. Tokens stay valid and required. Requires level 7.", type: boolean, default: false }
             open: { description: "Makes the code public, so that anyone can join. It requires `max`. Requires level 12.", type: boolean, default: false }
             rename: { description: "`false` lets only the organiser change names. Requires level 10.", type: boolean, default: true }
+        timer:
+          description: "Gives each player their own clock. Of equal scores, the shorter time ranks higher. It requires `join`. Requires level 14."
+          type: object
+          additionalProperties: false
+          required: [finish]
+          properties:
+            start: { description: "The treasure, worth 0 points, that starts the clock. Without it, the first find does.", $ref: "#/components/schemas/Id" }
+            finish: { description: "The treasure that stops the clock, and ends the player's play.", $ref: "#/components/schemas/Id" }
+            limit_ms: { description: "The time that costs nothing. It requires `penalty`.", type: integer, minimum: 1000, maximum: 2592000000 }
+            penalty: { description: "What each started minute beyond `limit_ms` takes from the finish's points.", type: integer, minimum: 1, maximum: 1000000 }
+            cutoff_ms: { description: "The longest time allowed, at least `limit_ms`. Later claims are `ended`.", type: integer, minimum: 1000, maximum: 2592000000 }
+        divisions: { description: "Groups of players, each with its own ranking. It requires `join`. Requires level 14.", type: array, minItems: 2, maxItems: 16, items: { $ref: "#/components/schemas/Division" } }
         public: { description: "What is public besides boards and awards. `finds`: who found which treasure, and for how many points. Requires level 4.", type: array, items: { enum: [finds] } }
         keep_answers: { description: "Keeps wrong answers for the organiser, and says so to players. Requires level 12.", type: boolean, default: false }
         photo_days: { description: "How long photos are kept, instead of 30 days. A change affects later photos only. Requires level 13.", type: integer, minimum: 1, maximum: 365 }
@@ -5042,12 +5280,13 @@ components:
         shown: { description: "Shows its position with the hint, once the player meets its `unlock`.", type: boolean, default: false }
         supply: { description: "Makes the treasure limited: only this many claims win, the earliest across the cluster.", type: integer, minimum: 1, maximum: 1000000 }
         voucher: { description: "Each winner gets a code to show at the desk. It requires `supply`, `join`, and an id of at most 55 characters. Requires level 12.", type: boolean, default: false }
-        requires: { description: "Treasures that the player must have first, without cycles.", type: array, maxItems: 16, items: { $ref: "#/components/schemas/Id" } }
+        requires: { description: "Treasures that the player must have first, without cycles.", type: array, maxItems: 64, items: { $ref: "#/components/schemas/Id" } }
+        requires_any: { description: "Any this many of `requires` suffice. Requires level 14.", type: integer, minimum: 1, maximum: 64 }
         window:
-          description: "It can be claimed only from `from` (inclusive) to `to` (exclusive)."
+          description: "It can be claimed only from `from` (inclusive) to `to` (exclusive), or without `to` until the hunt closes. Players see these times."
           type: object
           additionalProperties: false
-          required: [from, to]
+          required: [from]
           properties:
             from: { $ref: "#/components/schemas/Moment" }
             to: { $ref: "#/components/schemas/Moment" }
@@ -5104,58 +5343,60 @@ components:
       description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
       enum:
         [above_header, address, ambiguous_number, answer_dropped, answer_has_unit, answer_not_split, answer_split,
-        answers_and_code, answers_merged, area_centred, area_misses_place, backdated_answers, boolean_answer,
-        cancelled_hunt, choice_count, choice_missing, coarse_position, code_removed, code_required, colour_unquoted,
-        column_needs_level, columns_missing, comma_in_number, comma_in_text, conflicting_key, control_skipped,
-        corners_missing, corners_reversed, cost_above_points, cut_by_comment, cycle, damaged, dash_choice, database,
-        date_cell, decays_in_lobby, decimal_comma, doubtful_degrees, doubtful_number, duplicate_answer,
-        duplicate_choice, duplicate_code, duplicate_id, duplicate_key, duplicate_reaction, empty_answer, ends_too_early,
-        far_away, file_too_large, floor_above_points, formula_cell, group_changed, group_member, group_size,
-        guessable_prize, hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped, hunt_reopened, hunt_too_large,
-        id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice, invalid_code, invalid_colour,
-        invalid_cost, invalid_decimal, invalid_degrees, invalid_host, invalid_id, invalid_instance, invalid_language,
-        invalid_last, invalid_link, invalid_mark, invalid_picture, invalid_player, invalid_plus_code, invalid_point,
-        invalid_points, invalid_position, invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time,
-        invalid_tolerance, join_code_known, join_removed, join_reopened, link_has_login, link_has_space, link_not_https,
-        link_without_position, listed_twice, map_empty, mark_count, match_recommended, missing, missing_value,
-        must_stay_limited, must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position, needs_unpacking,
-        no_answers, no_join_max, no_photo_quota, no_places, no_position, no_privacy_notice, no_rate, no_treasures,
-        not_a_choice, not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list, not_mapping,
-        not_string, number_with_words, only_lines, only_network_link, open_needs_max, open_prize_without_code,
-        out_of_range, outlier, outside_map, over_quota, password_protected, photo_needs_rerun, photo_store,
-        picture_cell, picture_ignored, picture_missing, plane_changed, points_changed, position_column,
-        position_from_link, position_ignored, precise_answer, prize_behind_photo, prize_behind_skip, projected,
-        public_without_join, punctuation_ignored, question_without_answers, raised_text, rate_delays_finds,
-        rate_per_player, repeated_choice, repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals,
-        same_position, scan_is_join_code, several_answers, several_files, several_positions, several_right,
-        several_scores, several_sheets, short_code, short_join_code, short_plus_code, short_ttl, speed_delays_finds,
-        spreadsheet, starts_need_rotate, station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed,
-        text_too_long, tiles_need_geo, time_zone_missing, timing_needs_ttl, title_is_answer, tolerance_needs_match,
-        tolerance_needs_number, too_few_choices, too_long, too_many_answers, too_many_hunts, too_many_ids,
-        too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns, unclear_heading,
-        unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format, unknown_key,
-        unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre, voucher_id_too_long,
-        voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours, workbook_too_large,
-        wrong_encoding, wrong_hunt, x_and_y]
+        answers_and_code, answers_merged, any_above_requires, area_centred, area_misses_place, backdated_answers,
+        boolean_answer, cancelled_hunt, choice_count, choice_missing, coarse_position, code_removed, code_required,
+        colour_unquoted, column_needs_level, columns_missing, comma_in_number, comma_in_text, conflicting_key,
+        control_skipped, corners_missing, corners_reversed, cost_above_points, cut_by_comment, cutoff_below_limit,
+        cycle, damaged, dash_choice, database, date_cell, decays_in_lobby, decimal_comma, divisions_unranked,
+        doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice, duplicate_code, duplicate_id,
+        duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points,
+        formula_cell, group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored,
+        hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent,
+        invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees,
+        invalid_host, invalid_id, invalid_instance, invalid_language, invalid_last, invalid_link, invalid_mark,
+        invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points, invalid_position,
+        invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time, invalid_tolerance, join_code_known,
+        join_removed, join_reopened, link_has_login, link_has_space, link_not_https, link_without_position,
+        listed_twice, map_empty, mark_count, match_recommended, missing, missing_value, must_stay_limited,
+        must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position, needs_unpacking, no_answers,
+        no_join_max, no_photo_quota, no_places, no_position, no_privacy_notice, no_rate, no_treasures, not_a_choice,
+        not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list, not_mapping, not_string,
+        number_with_words, only_lines, only_network_link, open_needs_max, open_prize_without_code, out_of_range,
+        outlier, outside_map, over_quota, password_protected, photo_needs_rerun, photo_store, picture_cell,
+        picture_ignored, picture_missing, plane_changed, points_changed, position_column, position_from_link,
+        position_ignored, precise_answer, prize_behind_photo, prize_behind_skip, projected, public_without_join,
+        punctuation_ignored, question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice,
+        repeated_code, reveals_answer, route_changed, route_too_short, row_of_totals, same_position, scan_is_join_code,
+        several_answers, several_files, several_positions, several_right, several_scores, several_sheets, short_code,
+        short_join_code, short_plus_code, short_ttl, speed_delays_finds, spreadsheet, starts_need_rotate,
+        station_blocks_route, stays_unlisted, struck_text, swapped, syntax, team_speed, text_too_long, tiles_need_geo,
+        time_zone_missing, timer_finish_low, timer_treasure, timing_needs_ttl, tip_after_window, title_is_answer,
+        tolerance_needs_match, tolerance_needs_number, too_few_choices, too_few_divisions, too_long, too_many_answers,
+        too_many_hunts, too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns,
+        unclear_heading, unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format,
+        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre,
+        voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours,
+        workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
       patternProperties:
-        "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|metres|min|more|needed|ttl_ms|value)$": { type: integer }
+        "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|metres|min|more|needed|points|ttl_ms|value)$": { type: integer }
         "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|name|number|reason|rest|second|source|suggestion|type)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
 
         Integers: `after`, `before`, `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`,
-        `line`, `low`, `max_kib`, `max`, `metres`, `min`, `more`, `needed`, `ttl_ms`, `value`.
+        `line`, `low`, `max_kib`, `max`, `metres`, `min`, `more`, `needed`, `points`, `ttl_ms`, `value`.
 
         By code: `above_header(line)`, `address(got)`, `ambiguous_number(number, got?)`, `answers_merged(column)`,
-        `boolean_answer(got)`, `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
-        `coarse_position(metres, count)`, `code_required(source)`, `column_needs_level(column, level)`,
-        `columns_missing(line?, column?)`, `comma_in_number(head, rest)`, `comma_in_text(rest)`, `conflicting_key(key)`,
-        `control_skipped(type)`, `corners_reversed(first, second?)`, `cycle(first?, second?)`, `damaged(reason?)`,
-        `dash_choice(column)`, `date_cell(column)`, `decimal_comma(head?, rest?)`, `doubtful_degrees(first?, second?)`,
+        `any_above_requires(count)`, `boolean_answer(got)`, `cancelled_hunt(id)`, `choice_count(low, high)`,
+        `choice_missing(first, second)`, `coarse_position(metres, count)`, `code_required(source)`,
+        `column_needs_level(column, level)`, `columns_missing(line?, column?)`, `comma_in_number(head, rest)`,
+        `comma_in_text(rest)`, `conflicting_key(key)`, `control_skipped(type)`, `corners_reversed(first, second?)`,
+        `cycle(first?, second?)`, `damaged(reason?)`, `dash_choice(column)`, `date_cell(column)`,
+        `decimal_comma(head?, rest?)`, `divisions_unranked(max)`, `doubtful_degrees(first?, second?)`,
         `doubtful_number(key, got, value)`, `duplicate_answer(index, key)`, `duplicate_choice(index, bytes)`,
         `duplicate_code(index, key)`, `duplicate_id(index?)`, `duplicate_key(first_line)`, `duplicate_reaction(index)`,
         `empty_answer(got?)`, `ends_too_early(key)`, `file_too_large(max?, reason?)`, `formula_cell(column)`,
@@ -5178,10 +5419,10 @@ components:
         `several_answers(got)`, `several_files(count)`, `several_positions(first?, second?)`, `several_right(count)`,
         `several_scores(first, second)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
         `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`,
-        `text_too_long(key?, max, got?)`, `too_few_choices(min)`, `too_long(bytes, max)`, `too_many_answers(max)`,
-        `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`, `too_many_items(count, max)`,
-        `too_many_places(count, max)`, `too_many_tips(max)`, `unclear_choice(got)`,
-        `unclear_columns(first, second, column)`, `unclear_heading(column)`,
+        `text_too_long(key?, max, got?)`, `timer_finish_low(points)`, `timer_treasure(key)`, `too_few_choices(min)`,
+        `too_few_divisions(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
+        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
+        `unclear_choice(got)`, `unclear_columns(first, second, column)`, `unclear_heading(column)`,
         `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_key(got)`, `unclear_marks(column)`,
         `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_number_format(column)`,
         `unknown_treasure(id?)`, `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`,
@@ -5481,6 +5722,18 @@ components:
             closed: { const: true }
             open: { const: true }
             rename: { const: false }
+        timer:
+          description: "Present if the hunt has `timer`. Omits nothing."
+          type: object
+          additionalProperties: false
+          required: [finish]
+          properties:
+            start: { $ref: "#/components/schemas/Id" }
+            finish: { $ref: "#/components/schemas/Id" }
+            limit_ms: { type: integer, minimum: 1000, maximum: 2592000000 }
+            penalty: { type: integer, minimum: 1, maximum: 1000000 }
+            cutoff_ms: { type: integer, minimum: 1000, maximum: 2592000000 }
+        divisions: { description: "The number of divisions.", type: integer, minimum: 2, maximum: 16 }
         keep_answers: { const: true }
         photo_days: { type: integer, minimum: 1, maximum: 365 }
         route:
@@ -5619,7 +5872,17 @@ components:
           properties:
             claims: { type: integer, minimum: 1, maximum: 1000000 }
             per_ms: { type: integer, minimum: 1, maximum: 3600000 }
-        timing: { const: player, description: "`max_speed` and `rate` use each claim's `time_ms`." }
+        timing: { const: player, description: "`timer`, `max_speed` and `rate` use each claim's `time_ms`." }
+        timer:
+          type: object
+          description: Present if each player has their own clock. Its start and finish count among the `treasures`.
+          additionalProperties: false
+          dependentRequired: { limit_ms: [penalty], penalty: [limit_ms] }
+          properties:
+            has_start: { const: true, description: "A treasure starts the clock, and not the first find." }
+            limit_ms: { type: integer, minimum: 1000, description: The time that costs nothing. }
+            penalty: { type: integer, minimum: 1, description: What each started minute beyond `limit_ms` takes from the finish's points. }
+            cutoff_ms: { type: integer, minimum: 1000, description: The longest time allowed. }
         max_speed: { type: integer, description: In units or metres per second., minimum: 1, maximum: 1000000 }
         join_full: { const: true, description: "All places of `join.max` are taken. Not in the `info` of a player's state." }
         join_rename: { const: false, description: Players cannot rename themselves. }
@@ -6081,6 +6344,8 @@ x-protobuf: |
     BANNED = 2;      // ENDED
     NOT_A_NUMBER = 4; // NOTHING: the question asks for a number; no try or points were spent
     UPLOAD = 5;      // EXPIRED: upload the photo again, and retry the same seq with the new ticket
+    FINISHED = 6;    // ENDED: the player's timer had stopped
+    CUTOFF = 7;      // ENDED: the player's time had run out
   }
 
   // The stored result of the action that already has this seq.

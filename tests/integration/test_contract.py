@@ -19,7 +19,7 @@ from integration.contract import (steps_access, steps_actions, steps_answers, st
                                   steps_events, steps_fair_play, steps_files, steps_hunts, steps_import, steps_join,
                                   steps_names, steps_orders, steps_organisers, steps_pages, steps_paths, steps_photos,
                                   steps_preview, steps_proof, steps_questions, steps_rest, steps_runs,
-                                  steps_serialisers, steps_teams, steps_throttling)
+                                  steps_serialisers, steps_teams, steps_throttling, steps_timers)
 from integration.contract.asking import BACKEND, TOKEN, Contract
 
 STEPS = [
@@ -129,6 +129,11 @@ STEPS = [
     steps_questions.a_voided_prize_and_its_voucher_are_passed_on,
     steps_questions.a_lobby_is_described,
     steps_questions.late_answers_and_solutions_are_described,
+    steps_timers.timed_hunts_are_described,
+    steps_timers.claims_after_the_finish_or_the_cut_off_say_why_in_both_encodings,
+    steps_timers.repairs_and_divisions_show_everywhere,
+    steps_timers.bad_repairs_and_divisions_are_rejected,
+    steps_timers.repairs_and_divisions_need_level_14,
     steps_photos.photos_are_uploaded_claimed_listed_and_read,
     steps_photos.bad_requests_for_photos_are_rejected,
     steps_photos.photos_need_a_store,
@@ -162,7 +167,7 @@ if "CAIRN_HTTP_THREADS" not in os.environ:
 # A step of these modules needs only `hunts_are_put` and the earlier steps of its module. Others need all earlier steps.
 SELF_CONTAINED = {steps_access, steps_codes, steps_corrections, steps_fair_play, steps_import, steps_orders,
                   steps_organisers, steps_photos, steps_preview, steps_questions, steps_runs, steps_serialisers,
-                  steps_teams, steps_throttling}
+                  steps_teams, steps_throttling, steps_timers}
 
 
 def compile_messages(folder):

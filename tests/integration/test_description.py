@@ -28,12 +28,13 @@ UPPER_BOUNDS = ["maximum", "maxLength", "maxItems"]
 
 # Hunts of kinds that the first release did not have: players who let themselves in are told of by name,
 # score and rank alone, and a treasure that is found by a code may lie nowhere. A desk token, which it did not
-# have either, is told no score.
+# have either, is told no score. A window may have no end, and in a hunt with a timer, a time replaces the stamp.
 PLAYER = "GET /v1/hunts/{hunt}/players/{player}, 200, application/json."
 TREASURE = "GET /v1/hunts/{hunt}, 200, application/json.treasures[]."
 LATER_HUNTS = {place + name + " may be absent now" for place, names in (
     (PLAYER, ["found", "last_seq", "lost", "open", "pending", "reactions", "won", "score", "epoch"]),
-    (TREASURE, ["at", "radius"])) for name in names}
+    (TREASURE, ["at", "radius", "window.to"]),
+    ("GET /v1/hunts/{hunt}/leaderboard, 200, application/json.entries[].", ["hlc"])) for name in names}
 
 # What the old description says in two places, so that neither is missed.
 SAID_TWICE = ["/schemas/Hunt/properties/treasures"]

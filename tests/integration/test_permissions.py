@@ -36,7 +36,8 @@ ANONYMOUS = ("X-Forwarded-For", "192.0.2.7")
 def hunt_file(name, **more):
     return {"hunt": name, "plane": "flat", "listed": False, "join": {"code": "HAFEN", "max": QUOTA},
             "treasures": [{"id": "gate", "code": "GATE", "points": 1},
-                          {"id": "chest", "code": "CHEST", "points": 5, "supply": 1}], **more}
+                          {"id": "chest", "code": "CHEST", "points": 5, "supply": 1},
+                          {"id": "exit", "code": "EXIT", "points": 0}], "timer": {"finish": "exit"}, **more}
 
 
 def bearer(token):
@@ -107,6 +108,7 @@ class Hunts:
         claims = {"claims": [self.claim(name, 3, "WRONG")]}
         bodies = {"/hunt": {"hunt": name, **claims}, "claims": claims, "name": {"name": "Foxes"},
                   "join": {"key": 22 * "k"}, "name-check": {"name": "Foxes"},
+                  "timer": {"start_ms": 1700000000000}, "division": {"division": ""},
                   "{key}": {"points": 2}, "{hunt}": self.files[name], "{file}": PNG,
                   "bans": {"joined_from_ms": 1, "joined_to_ms": 2}, "message": {"text": "Lunch"},
                   "organiser": {"players_max": 1000}, "settings": {"players_max": 2000},
@@ -201,7 +203,8 @@ def test_the_quota_cannot_be_exceeded(cluster):
     stranger = hunt + "/players/" + STRANGER
     for node in cluster.nodes:
         for path, body in (("/name", {"name": "Extra"}), ("/ban", b""), ("/adjustments/dog", {"points": 1}),
-                           ("/token", b""), ("/token?keep=true", b""), ("/actions/1/void", b"")):
+                           ("/token", b""), ("/token?keep=true", b""), ("/actions/1/void", b""),
+                           ("/timer", {"start_ms": 1}), ("/division", {"division": ""})):
             assert ask(node, token, "PUT", stranger + path, body, 404).value["code"] == "unknown_player"
         ask(node, token, "DELETE", stranger, status=200)
         for join in ({"code": "HAFEN"}, {"code": "HAFEN", "max": QUOTA + 1}):

@@ -175,6 +175,8 @@ class Description:
         }
         if one.treasure:
             value["treasure"] = one.treasure
+        if one.why:
+            value["why"] = self.messages.Why.Name(one.why).lower()
         if one.how:
             value["how"] = self.messages.How.Name(one.how).lower()
         if outcome not in ("full", "unavailable"):

@@ -38,7 +38,8 @@ OPTIONAL_IN = {"putAdjustment": {"score"}, "withdrawAdjustment": {"score"}, "ren
                "getUsage": {"players_max", "throttled_changes"}, "getPlayers": {"own_name"},
                "importPlaces": {"shown", "requires", "name", "description", "lines"},
                "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"},
-               "grantFind": {"how"}, "getWrongAnswers": {"cut"}, "getCluster": {"state_since_ms"}}
+               "grantFind": {"how"}, "getWrongAnswers": {"cut"}, "getCluster": {"state_since_ms"},
+               "repairTimer": {"start_ms", "cut_off"}}
 
 # Whose members have names of the players' or the organiser's choice.
 FREE = {"reactions", "titles", "places", "points", "starts"}

@@ -16,7 +16,8 @@ HUNT = {"hunt": "forms", "plane": "flat", "join": {"code": "CCCC-DDDD-3333", "ma
     {"id": "gate", "at": {"x": 0, "y": 0}, "radius": 1, "points": 1},
     {"id": "card", "code": "K7QXM2PLRA", "points": 1},
     {"id": "zoo", "answers": ["lion"], "points": 1, "tips": [{"text": "It roars"}]},
-    {"id": "sum", "answers": ["50"], "points": 1, "skip": True}]}
+    {"id": "sum", "answers": ["50"], "points": 1, "skip": True},
+    {"id": "exit", "code": "RA4T9WQMKC", "points": 0}], "timer": {"finish": "exit"}}
 NO_POSITION = dict.fromkeys(("x", "y", "lat", "lon"))
 ZEROS = {**dict.fromkeys(NO_POSITION, 0), "code": "", "treasure": "", "answer": "", "tip": 0, "skip": False}
 IN_USE = {"x": 5, "y": 6, "lat": 1.5, "lon": 2.5, "code": "A", "treasure": "zoo", "answer": "a", "tip": 1, "skip": True}
@@ -71,6 +72,8 @@ BODIES = {
     "withdrawAdjustment": (PLAYER + "/adjustments/bonus", {}),
     "voidClaim": (PLAYER + "/actions/2/void", {}),
     "grantFind": (f"{BASE}/players/{player(2)}/finds/card", {}),
+    "repairTimer": (PLAYER + "/timer", {"start_ms": 1.7e12}),
+    "putDivision": (PLAYER + "/division", {"division": ""}),
     "banPlayer": (PLAYER + "/ban", {}),
     "unbanPlayer": (PLAYER + "/ban", {}),
     "banJoined": (BASE + "/bans", {"joined_from_ms": 1.0, "joined_to_ms": 2}),

@@ -145,7 +145,8 @@ def writes_to_players_have_a_rate(contract):
             ("PUT", PLAYER + "/name", b"{}"), ("PUT", PLAYER + "/token", b""), ("PUT", PLAYER + "/ban", b"{}"),
             ("DELETE", PLAYER + "/ban", None), ("PUT", PLAYER + "/adjustments/a", b'{"points":1}'),
             ("DELETE", PLAYER + "/adjustments/a", None), ("PUT", PLAYER + "/actions/1/void", b"{}"),
-            ("PUT", PLAYER + "/finds/a", b"{}"),
+            ("PUT", PLAYER + "/finds/a", b"{}"), ("PUT", PLAYER + "/timer", b'{"start_ms":1}'),
+            ("PUT", PLAYER + "/division", b'{"division":""}'),
         ]:
             request = (method, target, own, body)
             assert_throttled(contract, node, "players", use_up, lambda request=request: request)
