@@ -15,6 +15,7 @@ cairn_library(cairn_ctl SYSTEM
         correction_commands.c
         csv_file.c
         defaults.c
+        divisions.c
         events_command.c
         export_command.c
         file_commands.c

@@ -1,6 +1,7 @@
 #include "node/ctl/client.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -278,4 +279,24 @@ struct ctl_answer ctl_get_at(struct ctl *ctl, const char *pattern, const char *c
     if (!ctl_target(target, pattern, words))
         return ctl_problem("the arguments are too long");
     return ctl_get(ctl, target);
+}
+
+struct ctl_answer ctl_send_json(struct ctl *ctl, const char *method, const char *pattern,
+                                const char *const *words, json_t *body)
+{
+    char target[CTL_TARGET_BYTES];
+    char *text = json_dumps(body, JSON_COMPACT);
+    json_decref(body);
+    if (text == NULL || !ctl_target(target, pattern, words)) {
+        free(text);
+        return ctl_problem(text == NULL ? "the text is not UTF-8" : "the arguments are too long");
+    }
+    const struct ctl_request request = {.method = method,
+                                        .target = target,
+                                        .content_type = "application/json",
+                                        .body = text,
+                                        .body_bytes = strlen(text)};
+    const struct ctl_answer answer = ctl_send(ctl, &request);
+    free(text);
+    return answer;
 }

@@ -89,4 +89,8 @@ bool ctl_target(char ret_target[CTL_TARGET_BYTES], const char *pattern, const ch
 /* ctl_target followed by ctl_get. */
 struct ctl_answer ctl_get_at(struct ctl *ctl, const char *pattern, const char *const *words);
 
+/* ctl_target followed by ctl_send, with a JSON body, which it releases. */
+struct ctl_answer ctl_send_json(struct ctl *ctl, const char *method, const char *pattern,
+                                const char *const *words, json_t *body);
+
 #endif

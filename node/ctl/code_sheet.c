@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include <qrencode.h>
 #include <sodium.h>
@@ -130,20 +131,44 @@ static void write_grouped(FILE *file, const char *code)
     (void)fputs("</code>", file);
 }
 
-/* A title stays on one line, so that the code fits on the card. */
-static void write_heading(FILE *file, const char *heading, const char *title)
+/* Returns the word on a start or finish card, in the hunt's language, or "" for any other card. */
+static const char *timer_word(const json_t *hunt, const json_t *card)
 {
-    if (title[0] == '\0') {
+    static const struct {
+        const char *language, *start, *finish;
+    } words[] = {{"en", "Start", "Finish"},
+                 {"de", "Start", "Ziel"},
+                 {"fr", "Départ", "Arrivée"},
+                 {"es", "Salida", "Meta"}};
+    const char *language = print_text(hunt, "language"), *role = print_text(card, "timer");
+    size_t at = sizeof words / sizeof words[0] - 1;
+    while (at > 0 &&
+           (strcspn(language, "-") != 2 || strncasecmp(language, words[at].language, 2) != 0))
+        at--;
+    return role[0] == '\0' ? "" : strcmp(role, "start") == 0 ? words[at].start : words[at].finish;
+}
+
+/* A title or a mark stays on one line, so that the code fits on the card. */
+static void write_heading(FILE *file, const char *heading, const char *title, const char *mark)
+{
+    if (title[0] == '\0' && mark[0] == '\0') {
         write_element(file, "h2", heading);
         return;
     }
     (void)fputs("<h2 class=\"titled\">", file);
+    if (mark[0] != '\0')
+        write_element(file, "strong", mark);
     write_element(file, "small", heading);
     write_element(file, "bdi", title);
     (void)fputs("</h2>", file);
 }
 
-static enum status write_card(FILE *file, const char *title, const json_t *card,
+static const char *title_of(const json_t *hunt)
+{
+    return print_text(hunt, print_text(hunt, "title")[0] != '\0' ? "title" : "hunt");
+}
+
+static enum status write_card(FILE *file, const json_t *hunt, const json_t *card,
                               const char *heading)
 {
     const char *link = print_text(card, "link"), *code = print_text(card, "code");
@@ -153,8 +178,9 @@ static enum status write_card(FILE *file, const char *title, const json_t *card,
     if (address == NULL)
         return STATUS_NO_MEMORY;
     (void)fputs("<section>", file);
-    write_element(file, "h1", title);
-    write_heading(file, print_text(card, heading), print_text(card, "title"));
+    write_element(file, "h1", title_of(hunt));
+    write_heading(file, print_text(card, heading), print_text(card, "title"),
+                  timer_word(hunt, card));
     const enum status status = write_link(file, link);
     if (code[0] != '\0')
         write_grouped(file, code);
@@ -185,23 +211,25 @@ static const char head[] =
     "h2 { font-size: 5mm; font-weight: bold }\n"
     ".titled { white-space: nowrap; overflow: hidden; text-overflow: ellipsis }\n"
     "small { font-size: 3mm; font-weight: normal; margin-right: 2mm }\n"
+    "strong { margin-right: 2mm; padding: 0 2mm; text-transform: uppercase; outline: 0.5mm solid; "
+    "outline-offset: -0.5mm }\n"
     "svg { display: block; width: 54mm; height: 54mm; margin: 0 auto }\n"
     "code { font: bold 6mm monospace }\n"
     "p { font-size: 3mm }\n"
     "</style>\n";
 
-static enum status write_sheet(FILE *file, const char *title, const json_t *cards,
+static enum status write_sheet(FILE *file, const json_t *hunt, const json_t *cards,
                                const char *heading)
 {
     const size_t count = json_array_size(cards);
     enum status status = STATUS_OK;
     (void)fputs(head, file);
-    write_element(file, "title", title);
+    write_element(file, "title", title_of(hunt));
     (void)fputc('\n', file);
     for (size_t i = 0; status == STATUS_OK && i < count; i++) {
         if (i % PAGE_CARDS == 0)
             (void)fputs(i > 0 ? "</main>\n<main>\n" : "<main>\n", file);
-        status = write_card(file, title, json_array_get(cards, i), heading);
+        status = write_card(file, hunt, json_array_get(cards, i), heading);
     }
     (void)fputs(count > 0 ? "</main>\n</html>\n" : "</html>\n", file);
     return status;
@@ -209,11 +237,10 @@ static enum status write_sheet(FILE *file, const char *title, const json_t *card
 
 const char *code_sheet_print(const json_t *hunt, const json_t *cards, const char *heading)
 {
-    const char *title = print_text(hunt, print_text(hunt, "title")[0] != '\0' ? "title" : "hunt");
     char *text = NULL;
     size_t size = 0;
     FILE *file = open_memstream(&text, &size);
-    enum status status = file != NULL ? write_sheet(file, title, cards, heading) : STATUS_NO_MEMORY;
+    enum status status = file != NULL ? write_sheet(file, hunt, cards, heading) : STATUS_NO_MEMORY;
     if (file != NULL && fclose(file) != 0)
         status = STATUS_NO_MEMORY;
     if (status == STATUS_OK)

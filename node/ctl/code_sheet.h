@@ -27,8 +27,8 @@ char *code_link(const char *base, const char *hunt, char key, const char *secret
 
 /* Prints a self-contained HTML document for A4 paper on stdout. `hunt` is the response to
  * GET /v1/hunts/{hunt}. Each of `cards` has a `link`, the member `heading`, and optionally a
- * `title`, a `code` to type, and the `address` at which to type it, if that is not the link's.
- * Returns NULL, or why nothing was printed. */
+ * `title`, its role in the `timer`, a `code` to type, and the `address` at which to type it, if
+ * that is not the link's. Returns NULL, or why nothing was printed. */
 const char *code_sheet_print(const json_t *hunt, const json_t *cards, const char *heading);
 
 #endif

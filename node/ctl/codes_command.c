@@ -139,6 +139,15 @@ static bool is_public(const json_t *hunt, const json_t *treasure)
            json_array_size(json_object_get(treasure, "requires")) == 0;
 }
 
+/* Returns "start", "finish" or NULL. */
+static const char *timer_role_of(const json_t *hunt, const json_t *treasure)
+{
+    const json_t *timer = json_object_get(hunt, "timer"), *id = json_object_get(treasure, "id");
+    if (json_equal(json_object_get(timer, "start"), id))
+        return "start";
+    return json_equal(json_object_get(timer, "finish"), id) ? "finish" : NULL;
+}
+
 /* Any passer-by can read a card, so cards get only public titles. */
 static json_t *list_codes(const json_t *hunt, const char *base, bool for_cards)
 {
@@ -149,14 +158,16 @@ static json_t *list_codes(const json_t *hunt, const char *base, bool for_cards)
         const char *code = print_text(treasure, "code");
         if (code[0] == '\0')
             continue;
-        json_t *line =
-            json_pack("{s:s, s:s}", "treasure", print_text(treasure, "id"), "code", code);
+        json_t *line = json_pack("{s:s, s:s, s:s*}", "treasure", print_text(treasure, "id"), "code",
+                                 code, "timer", timer_role_of(hunt, treasure));
         json_t *title = json_object_get(treasure, "title");
         if (title != NULL && (!for_cards || is_public(hunt, treasure)))
             (void)json_object_set(line, "title", title);
         char *link = base != NULL ? code_link(base, print_text(hunt, "hunt"), 'c', code) : NULL;
+        /* /play then asks before it ends the player's game. */
+        const char *flag = strcmp(print_text(line, "timer"), "finish") == 0 ? "&finish=1" : "";
         if (link != NULL)
-            (void)json_object_set_new(line, "link", json_string(link));
+            (void)json_object_set_new(line, "link", json_pack("s+", link, flag));
         free(link);
         (void)json_array_append_new(list, line);
     }
@@ -165,13 +176,9 @@ static json_t *list_codes(const json_t *hunt, const char *base, bool for_cards)
 
 static int show_list(const struct ctl *ctl, const json_t *hunt, const char *base)
 {
-    const char *heads[] = {"TREASURE", "CODE", NULL, NULL};
-    static const char *const keys[] = {"treasure", "code", "title"};
+    static const char *const heads[] = {"TREASURE", "CODE", "?TIMER", "?TITLE", NULL};
+    static const char *const keys[] = {"treasure", "code", "timer", "title"};
     json_t *list = list_codes(hunt, base, base != NULL && !ctl->json);
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        if (json_object_get(json_array_get(list, i), "title") != NULL)
-            heads[2] = "TITLE";
-    }
     const char *failure = NULL;
     if (ctl->json) {
         json_t *object = json_pack("{s:s, s:O}", "hunt", print_text(hunt, "hunt"), "codes", list);

@@ -42,6 +42,8 @@ const struct argp_option ctl_options[] = {
          "The table's column of names: its letter, A to Z, or its heading"),
     LONG(EXTEND, "extend", NULL, "Give back the time that the pause has taken"),
     SHORT(LIMIT, 'l', "limit", "N", "Show at most N entries (1 to 1000)"),
+    LONG(DIVISION, "division", "DIVISION",
+         "Show the ranking of the division with this id or title"),
     LONG(WRONG_CODES, "wrong-codes", NULL, "Sort by wrong codes instead of misses"),
     LONG(FOLLOW, "follow", NULL, "Keep printing new events until Ctrl-C"),
     LONG(OUT, "out", "DIR", "The directory to write to (required)"),
@@ -52,6 +54,8 @@ const struct argp_option ctl_options[] = {
          "With verify, the public key that the organiser published (required). With hunts import, "
          "how the right choice is given: text, letter, number1, number0, marks or any"),
     LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
+    LONG(START, "start", "TIME", "When the player started"),
+    LONG(FINISH, "finish", "TIME", "When the player finished"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
     LONG(SHOW_REASON, "show-reason", NULL, "Show the reason to the player too (needs level 14)"),
     LONG(BY, "by", "NAME", "The person responsible, for the log"),
@@ -182,7 +186,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",
      TAKES(NEW) | TAKES(URL),
      .details = "A list of treasures requires --new, and limits the new codes to those. New codes "
-                "take effect when you publish the printed hunt."},
+                "take effect when you publish the printed hunt. The cards of a timer's start and "
+                "finish say so, in the hunt's language."},
     {"message", "HUNT [TEXT]", ctl_message, 1, 2,
      .summary = "Show players a message; without TEXT, clear it"},
     {"pause", "HUNT", ctl_pause, 1, 1, "Pause a hunt", .options = LOGGED},
@@ -193,7 +198,10 @@ const struct ctl_command_info ctl_commands[] = {
     {"reopen-joining", "HUNT", ctl_reopen_joining, 1, 1, .summary = "Let new players join again"},
 
     {"board", "HUNT [PLAYER]", ctl_board, 1, 2, "Show the leaderboard, or the part around PLAYER",
-     TAKES(LIMIT), "The default limit is 50, or 10 around a player.", .heading = "Result"},
+     TAKES(LIMIT) | TAKES(DIVISION),
+     "The default limit is 50, or 10 around a player. TIME is the time from start to finish. A "
+     "division ranks only its players among the hunt's top 1000.",
+     .heading = "Result"},
     {"awards", "HUNT", ctl_awards, 1, 1, "List the winners of limited treasures", TAKES(LIMIT),
      .details = "The default limit is 50 winners."},
     {"events", "HUNT", ctl_events, 1, 1, "List recent events", TAKES(LIMIT) | TAKES(FOLLOW),
@@ -221,7 +229,9 @@ const struct ctl_command_info ctl_commands[] = {
          "A NAME of - reads standard input: one name per line, or a table with a column headed "
          "Team or Name, whose rows may repeat a team. A team that exists is kept, so the command "
          "can be repeated, unless a team "
-         "has renamed itself. join.max applies, but join.closed does not."},
+         "has renamed itself. join.max applies, but join.closed does not. In a hunt with "
+         "divisions, a column headed Division or Category gives each team's, by id or title. It "
+         "also moves a team that exists, unless the cell is empty."},
     {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
      TAKES(URL),
      .details = "Requires --url. TEAM is a name or a player id; the default is all teams. A card "
@@ -243,6 +253,8 @@ const struct ctl_command_info ctl_commands[] = {
          "A claim that finds nothing is a wrong code if it has a code or an answer, and a miss "
          "otherwise. The default limit is 20 players."},
     {"name", "HUNT PLAYER NAME", ctl_name, 3, 3, .summary = "Set a player's name; \"\" removes it"},
+    {"division", "HUNT PLAYER DIVISION", ctl_division, 3, 3,
+     "Set a player's division; \"\" removes it", .details = "DIVISION is an id or a title."},
     {"token", "HUNT PLAYER", ctl_token, 2, 2, .summary = "Replace a player's token and code"},
     {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", TAKES(YES),
      .details = "Other players keep their ranks and awards."},
@@ -260,7 +272,13 @@ const struct ctl_command_info ctl_commands[] = {
      TAKES(SKIP) | LOGGED | TAKES(SHOW_REASON),
      .details =
          "The player gets its points and moves on, wherever they are on the route. Repeating "
-         "it changes nothing, and `void` undoes it. For a limited treasure, see `pass-on`."},
+         "it changes nothing, and `void` undoes it. For a limited treasure, see `pass-on`, and for "
+         "a start or a finish, `timer`."},
+    {"timer", "HUNT PLAYER", ctl_timer, 2, 2, "Set a player's start time, finish time or both",
+     TAKES(START) | TAKES(FINISH) | LOGGED | TAKES(SHOW_REASON),
+     .details = "Each TIME is `now`, or is written as for `ban-joined`. An omitted one stays. A "
+                "player who then has a finish time gets the finish's points, less the penalty for "
+                "the new times. To remove a finish, `void` it. Requires level 14."},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points",
      LOGGED | TAKES(SHOW_REASON),
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},

@@ -15,17 +15,18 @@
 struct ctl_arguments {
     const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
-    bool allow_missing;  /* hunts put */
-    bool wait, force;    /* drain, scale */
-    const char *without; /* level raise: comma-separated nodes, or NULL */
-    uint32_t limit;      /* 0 for the default */
-    bool wrong_codes;    /* misses */
-    bool follow;         /* events */
-    uint32_t count;      /* watch; 0 runs until interrupted */
-    uint32_t rate;       /* backup: megabytes a second; 0 for the default */
-    uint32_t keep;       /* backup: files to keep in a directory; 0: no rotation */
-    bool verify, now;    /* backup */
-    const char *key;     /* verify: the organiser's public key; hunts import: the plan's key */
+    bool allow_missing;   /* hunts put */
+    bool wait, force;     /* drain, scale */
+    const char *without;  /* level raise: comma-separated nodes, or NULL */
+    uint32_t limit;       /* 0 for the default */
+    const char *division; /* board: an id or a title, or NULL */
+    bool wrong_codes;     /* misses */
+    bool follow;          /* events */
+    uint32_t count;       /* watch; 0 runs until interrupted */
+    uint32_t rate;        /* backup: megabytes a second; 0 for the default */
+    uint32_t keep;        /* backup: files to keep in a directory; 0: no rotation */
+    bool verify, now;     /* backup */
+    const char *key;      /* verify: the organiser's public key; hunts import: the plan's key */
 
     /* hunts import: the hunt's id (NULL to use the file's name), and the defaults for places. */
     const struct name *hunt;
@@ -44,11 +45,12 @@ struct ctl_arguments {
     const char *photos; /* organiser issue: MiB, or NULL */
 
     /* Manual changes to hunts and players. */
-    bool yes;                /* skip the confirmation */
-    bool extend;             /* resume */
-    bool skip;               /* grant */
-    bool show_reason;        /* adjust, void, grant */
-    const char *reason, *by; /* for the log; optional */
+    bool yes;                   /* skip the confirmation */
+    bool extend;                /* resume */
+    bool skip;                  /* grant */
+    bool show_reason;           /* adjust, void, grant, timer */
+    const char *start, *finish; /* timer: as in typed_time.h; one may be NULL */
+    const char *reason, *by;    /* for the log; optional */
 };
 
 typedef int ctl_command(struct ctl *ctl, const struct ctl_arguments *arguments);
@@ -69,10 +71,10 @@ ctl_command ctl_put_files, ctl_list_files, ctl_get_file, ctl_delete_file;
 ctl_command ctl_backup;
 ctl_command ctl_board, ctl_awards, ctl_player, ctl_misses, ctl_wrong_answers, ctl_events;
 ctl_command ctl_export, ctl_first, ctl_proof, ctl_verify;
-ctl_command ctl_name, ctl_token, ctl_erase;
+ctl_command ctl_name, ctl_division, ctl_token, ctl_erase;
 
 ctl_command ctl_ban, ctl_ban_joined, ctl_unban;
-ctl_command ctl_grant, ctl_adjust, ctl_withdraw, ctl_void, ctl_pass_on, ctl_corrections;
+ctl_command ctl_grant, ctl_timer, ctl_adjust, ctl_withdraw, ctl_void, ctl_pass_on, ctl_corrections;
 
 /* The two halves of `status`, which `watch` shares. */
 struct ctl_answer ctl_get_status(struct ctl *ctl);
@@ -103,6 +105,9 @@ struct ctl_answer ctl_ban_player(struct ctl *ctl, const struct ctl_arguments *ar
 struct ctl_answer ctl_put_correction(struct ctl *ctl, const struct ctl_arguments *arguments,
                                      const char *pattern, const char *const *words,
                                      const char *as_of);
+
+/* Prints the lines for the member `timer` of a response, if it has one. */
+void ctl_print_timer(const json_t *object);
 
 /* Prints one line with the cluster's level and what the next level is waiting for. */
 void ctl_print_level(const json_t *level);

@@ -1,6 +1,6 @@
-/* Correction commands: ban, ban-joined, unban, grant, adjust, withdraw, void and their history.
- * Bans and voids first show whom they affect and ask for confirmation, so that a typo costs no
- * prize. */
+/* Correction commands: ban, ban-joined, unban, grant, timer, adjust, withdraw, void and their
+ * history. Bans and voids first show whom they affect and ask for confirmation, so that a typo
+ * costs no prize. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -98,27 +98,6 @@ static json_t *new_body(const struct ctl_arguments *arguments)
     return body;
 }
 
-/* Takes ownership of the body. */
-static struct ctl_answer command(struct ctl *ctl, const char *method, const char *pattern,
-                                 const char *const *words, json_t *body)
-{
-    char target[CTL_TARGET_BYTES];
-    char *text = json_dumps(body, JSON_COMPACT);
-    json_decref(body);
-    if (text == NULL || !ctl_target(target, pattern, words)) {
-        free(text);
-        return ctl_problem(text == NULL ? "the text is not UTF-8" : "the arguments are too long");
-    }
-    const struct ctl_request request = {.method = method,
-                                        .target = target,
-                                        .content_type = "application/json",
-                                        .body = text,
-                                        .body_bytes = strlen(text)};
-    const struct ctl_answer answer = ctl_send(ctl, &request);
-    free(text);
-    return answer;
-}
-
 struct ctl_answer ctl_put_correction(struct ctl *ctl, const struct ctl_arguments *arguments,
                                      const char *pattern, const char *const *words,
                                      const char *as_of)
@@ -126,7 +105,7 @@ struct ctl_answer ctl_put_correction(struct ctl *ctl, const struct ctl_arguments
     json_t *body = new_body(arguments);
     if (as_of != NULL)
         (void)json_object_set_new(body, "as_of", json_string(as_of));
-    return command(ctl, "PUT", pattern, words, body);
+    return ctl_send_json(ctl, "PUT", pattern, words, body);
 }
 
 static void show_ban(const json_t *answer)
@@ -137,8 +116,8 @@ static void show_ban(const json_t *answer)
 
 struct ctl_answer ctl_ban_player(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    return command(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words,
-                   new_body(arguments));
+    return ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/ban", arguments->words,
+                         new_body(arguments));
 }
 
 int ctl_ban(struct ctl *ctl, const struct ctl_arguments *arguments)
@@ -152,13 +131,25 @@ int ctl_ban(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 int ctl_unban(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban",
-                                       arguments->words, new_body(arguments));
+    struct ctl_answer answer = ctl_send_json(ctl, "DELETE", "/v1/hunts/{}/players/{}/ban",
+                                             arguments->words, new_body(arguments));
     const bool full = answer.status == 422 && strcmp(print_text(answer.json, "code"), "full") == 0;
     const int code = ctl_finish(ctl, &answer, show_ban);
     if (full)
         (void)fputs("The player stays banned: with join.reuse, an unban needs a free place.\n",
                     stderr);
+    return code;
+}
+
+/* ctl_finish() for a grant or a void, which cannot change a player's times. */
+static int finish_untimed(const struct ctl *ctl, const struct ctl_arguments *arguments,
+                          struct ctl_answer *answer, void (*show)(const json_t *object))
+{
+    const bool timed = strcmp(print_text(answer->json, "code"), "timed") == 0;
+    const int code = ctl_finish(ctl, answer, show);
+    if (timed)
+        (void)fprintf(stderr, "Run `cairnctl timer %s %s` with --start TIME or --finish TIME.\n",
+                      arguments->words[0], arguments->words[1]);
     return code;
 }
 
@@ -182,13 +173,56 @@ int ctl_grant(struct ctl *ctl, const struct ctl_arguments *arguments)
     if (arguments->skip)
         (void)json_object_set_new(body, "skip", json_true());
     struct ctl_answer answer =
-        command(ctl, "PUT", "/v1/hunts/{}/players/{}/finds/{}", arguments->words, body);
+        ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/finds/{}", arguments->words, body);
     const unsigned long long closed_by = strtoull(print_text(answer.json, "seq"), NULL, 10);
-    const int code = ctl_finish(ctl, &answer, show_granted);
+    const int code = finish_untimed(ctl, arguments, &answer, show_granted);
     if (answer.status == 409 && closed_by > 0)
         (void)fprintf(stderr, "Run `cairnctl void %s %s %llu`, and then repeat this command.\n",
                       arguments->words[0], arguments->words[1], closed_by);
     return code;
+}
+
+static void show_repaired(const json_t *answer)
+{
+    if (json_is_true(json_object_get(answer, "replayed")))
+        (void)puts("nothing has changed");
+    ctl_print_timer(answer);
+    (void)fputs("score     ", stdout);
+    print_clean(stdout, print_text(answer, "score"));
+    (void)fputc('\n', stdout);
+}
+
+/* Times count from the cluster's clock, because on a fast one `now` would be in the future. */
+static struct ctl_answer repair(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    const struct {
+        const char *text, *option, *key;
+    } times[] = {{arguments->start, "--start", "start_ms"},
+                 {arguments->finish, "--finish", "finish_ms"}};
+    const struct ctl_answer cluster = ctl_get(ctl, "/v1/cluster");
+    if (!cluster.ok)
+        return cluster;
+    const int64_t now_ms = print_integer(cluster.json, "time_ms");
+    json_decref(cluster.json);
+    json_t *body = new_body(arguments);
+    for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
+        int64_t time_ms;
+        if (times[i].text == NULL)
+            continue;
+        const char *fault = typed_time_read(&time_ms, times[i].text, now_ms);
+        if (fault != NULL) {
+            json_decref(body);
+            return ctl_problem_from(json_sprintf("%s: %s", times[i].option, fault));
+        }
+        (void)json_object_set_new(body, times[i].key, json_integer(time_ms));
+    }
+    return ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/timer", arguments->words, body);
+}
+
+int ctl_timer(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct ctl_answer answer = repair(ctl, arguments);
+    return ctl_finish(ctl, &answer, show_repaired);
 }
 
 static void show_adjusted(const json_t *answer)
@@ -216,14 +250,15 @@ int ctl_adjust(struct ctl *ctl, const struct ctl_arguments *arguments)
     const char *const words[] = {arguments->words[0], arguments->words[1], key, NULL};
     json_t *body = new_body(arguments);
     (void)json_object_set_new(body, "points", json_integer(points));
-    answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/adjustments/{}", words, body);
+    answer = ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/adjustments/{}", words, body);
     return ctl_finish(ctl, &answer, show_adjusted);
 }
 
 int ctl_withdraw(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = command(ctl, "DELETE", "/v1/hunts/{}/players/{}/adjustments/{}",
-                                       arguments->words, new_body(arguments));
+    struct ctl_answer answer =
+        ctl_send_json(ctl, "DELETE", "/v1/hunts/{}/players/{}/adjustments/{}", arguments->words,
+                      new_body(arguments));
     return ctl_finish(ctl, &answer, show_adjusted);
 }
 
@@ -240,9 +275,9 @@ int ctl_void(struct ctl *ctl, const struct ctl_arguments *arguments)
     int code;
     if (!confirm(ctl, arguments, "Void this claim permanently?", true, &code))
         return code;
-    struct ctl_answer answer = command(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
-                                       arguments->words, new_body(arguments));
-    return ctl_finish(ctl, &answer, show_void);
+    struct ctl_answer answer = ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/actions/{}/void",
+                                             arguments->words, new_body(arguments));
+    return finish_untimed(ctl, arguments, &answer, show_void);
 }
 
 /* --- Banning by join time --------------------------------------------------------------------- */
@@ -282,8 +317,8 @@ static struct ctl_answer ban_period(struct ctl *ctl, const struct ctl_arguments 
     json_t *body = new_body(arguments);
     (void)json_object_update(body, times);
     struct ctl_answer answer =
-        command(ctl, "POST", dry_run ? "/v1/hunts/{}/bans?dry_run=true" : "/v1/hunts/{}/bans",
-                (const char *const[]){arguments->words[0], NULL}, body);
+        ctl_send_json(ctl, "POST", dry_run ? "/v1/hunts/{}/bans?dry_run=true" : "/v1/hunts/{}/bans",
+                      (const char *const[]){arguments->words[0], NULL}, body);
     if (answer.ok)
         (void)json_object_update(answer.json, times);
     json_decref(times);
@@ -359,12 +394,12 @@ int ctl_ban_joined(struct ctl *ctl, const struct ctl_arguments *arguments)
 /* --- History ---------------------------------------------------------------------------------- */
 
 /* Whole seconds are enough to find out who was on duty. */
-static void sheet_time(struct sheet *sheet, const json_t *correction)
+static void sheet_time(struct sheet *sheet, const json_t *correction, const char *key)
 {
     char text[STAMP_TEXT_BYTES];
-    stamp_text(text, strtoull(print_text(correction, "hlc"), NULL, 10));
+    stamp_text_ms(text, print_integer(correction, key));
     text[strcspn(text, ".")] = '\0';
-    sheet_text(sheet, text);
+    sheet_text(sheet, text[0] != '\0' ? text : "-");
 }
 
 static void sheet_reason(struct sheet *sheet, const json_t *correction)
@@ -379,10 +414,13 @@ static void sheet_reason(struct sheet *sheet, const json_t *correction)
 
 static void show_corrections(const json_t *answer)
 {
-    static const char *const heads[] = {"TIME (UTC)", "WHAT",   ">POINTS", "KEY",  ">SEQ",
-                                        "TREASURE",   "REASON", "BY",      "ROLE", NULL};
     static const char *const keys[] = {"points", "key", "seq", "treasure"};
     const json_t *list = json_object_get(answer, "corrections");
+    const bool timed = print_any_has(list, "start_ms") || print_any_has(list, "finish_ms");
+    const char *const heads[] = {
+        "TIME (UTC)",   "WHAT",   ">POINTS", "KEY",  ">SEQ",
+        "TREASURE",     "REASON", "BY",      "ROLE", timed ? "START (UTC)" : NULL,
+        "FINISH (UTC)", NULL};
     const long long earlier = print_integer(answer, "earlier");
     struct sheet sheet;
     if (json_array_size(list) == 0) {
@@ -392,7 +430,7 @@ static void show_corrections(const json_t *answer)
     sheet_init(&sheet, heads);
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *one = json_array_get(list, i);
-        sheet_time(&sheet, one);
+        sheet_time(&sheet, one, "time_ms");
         sheet_text(&sheet, json_is_true(json_object_get(one, "withdrawn"))
                                ? "adjusted, later withdrawn"
                                : print_outcome(one, "type"));
@@ -401,6 +439,10 @@ static void show_corrections(const json_t *answer)
         sheet_reason(&sheet, one);
         sheet_member(&sheet, one, "by");
         sheet_member(&sheet, one, "role");
+        if (timed) {
+            sheet_time(&sheet, one, "start_ms");
+            sheet_time(&sheet, one, "finish_ms");
+        }
     }
     sheet_print(&sheet);
     if (earlier > 0)

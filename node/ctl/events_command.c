@@ -27,7 +27,7 @@ static void on_interrupt(int number)
 /* "2026-12-17 18:04:13.924517  found     gate (Harbour gate) +10  Anna" */
 static void show_event(const json_t *event)
 {
-    char time[STAMP_TEXT_BYTES];
+    char time[STAMP_TEXT_BYTES], elapsed[DURATION_TEXT_BYTES];
     const json_t *points = json_object_get(event, "points");
     const char *name = print_text(event, "name");
     const char *reason = print_text(event, "reason");
@@ -40,6 +40,8 @@ static void show_event(const json_t *event)
     print_clean(stdout, print_text(event, "key"));
     if (points != NULL)
         (void)printf(" %+lld", (long long)json_integer_value(points));
+    if (json_object_get(event, "elapsed_ms") != NULL)
+        (void)printf(" in %s", duration_text(elapsed, print_integer(event, "elapsed_ms")));
     (void)fputs("  ", stdout);
     print_clean(stdout, name[0] != '\0' ? name : print_text(event, "player"));
     if (reason[0] != '\0')

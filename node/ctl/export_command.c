@@ -10,10 +10,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "cluster/base/hlc.h"
 #include "node/base/plural.h"
 #include "node/ctl/commands.h"
 #include "node/ctl/csv_file.h"
+#include "node/ctl/divisions.h"
 #include "node/ctl/pages.h"
 #include "node/ctl/print.h"
 #include "node/ctl/sorted_rows.h"
@@ -41,6 +41,12 @@ static const char *const heads[TABLES][TITLE_COLUMN + 2] = {
      "range", "log index", "stamp", "title", NULL},
 };
 
+/* The further columns of players, in a hunt that uses those keys. */
+static const char *const division_heads[] = {"division", "division rank", NULL};
+static const char *const timer_heads[] = {"start (UTC)", "finish (UTC)", "seconds", "penalty",
+                                          NULL};
+#define PLAYER_COLUMNS_MAX 15
+
 struct tables {
     struct ctl *ctl;
     const char *hunt;
@@ -52,6 +58,8 @@ struct tables {
     long long lines[TABLES];
     char separator;
     bool has_titles;
+    bool has_timer;
+    json_t *divisions;    /* the hunt's; NULL if it has none */
     json_t *treasures;    /* a set: every treasure that may have claims */
     const char *treasure; /* the treasure whose finders are being read */
     json_t *about;        /* the summary to print at the end */
@@ -76,7 +84,7 @@ static void put_number(struct csv_file *csv, const json_t *object, const char *k
     csv_number(csv, json_integer_value(json_object_get(object, key)));
 }
 
-/* The next two leave the cell empty if the node does not report the value. */
+/* The next three leave the cell empty if the node does not report the value. */
 
 static void put_count(struct csv_file *csv, const json_t *object, const char *key)
 {
@@ -86,13 +94,22 @@ static void put_count(struct csv_file *csv, const json_t *object, const char *ke
         csv_text(csv, "");
 }
 
-static void put_joined(struct csv_file *csv, const json_t *player)
+static void put_time_ms(struct csv_file *csv, const json_t *object, const char *key)
 {
-    char text[STAMP_TEXT_BYTES] = "";
-    const long long joined_ms = print_integer(player, "joined_ms");
-    if (joined_ms > 0)
-        stamp_text(text, hlc_from_us((uint64_t)joined_ms * 1000));
+    char text[STAMP_TEXT_BYTES];
+    stamp_text_ms(text, print_integer(object, key));
     csv_text(csv, text);
+}
+
+static void put_timer(struct csv_file *csv, const json_t *timer)
+{
+    put_time_ms(csv, timer, "start_ms");
+    put_time_ms(csv, timer, "finish_ms");
+    if (json_object_get(timer, "elapsed_ms") != NULL)
+        csv_number(csv, print_integer(timer, "elapsed_ms") / 1000);
+    else
+        csv_text(csv, "");
+    put_count(csv, timer, "penalty");
 }
 
 /* Writes a cell such as "gate, chest", and adds each treasure to the set. */
@@ -125,9 +142,15 @@ static bool take_players(void *context, const json_t *page)
         csv_number(csv, strtoll(print_text(player, "score"), NULL, 10));
         put_treasures(tables, json_object_get(player, "found"));
         put_treasures(tables, json_object_get(player, "won"));
-        put_joined(csv, player);
+        put_time_ms(csv, player, "joined_ms");
         put_count(csv, player, "misses");
         put_count(csv, player, "wrong_codes");
+        if (tables->divisions != NULL) {
+            csv_name(csv, division_title(tables->divisions, print_text(player, "division")));
+            put_count(csv, player, "division_rank");
+        }
+        if (tables->has_timer)
+            put_timer(csv, json_object_get(player, "timer"));
         csv_end_row(csv);
         const long long rank = print_integer(player, "rank");
         sorted_rows_add(&tables->players, rank > 0 ? (uint32_t)rank : UINT32_MAX);
@@ -228,12 +251,10 @@ static bool make_files(struct tables *tables, const struct ctl_arguments *argume
             return false;
         }
     }
-    csv_begin(&tables->csv[PLAYERS], tables->streams[PLAYERS], tables->separator, heads[PLAYERS]);
     if (!sorted_rows_open(&tables->players, tables->paths[PLAYERS])) {
         (void)snprintf(ret_why, why_bytes, "%.400s: %s", folder, strerror(errno));
         return false;
     }
-    tables->csv[PLAYERS].stream = tables->players.stream;
     return true;
 }
 
@@ -336,11 +357,40 @@ static void begin_treasure_table(struct tables *tables, enum export_table table)
     csv_begin(&tables->csv[table], tables->streams[table], tables->separator, columns);
 }
 
+static const char **append_heads(const char **end, const char *const *more)
+{
+    while (*more != NULL)
+        *end++ = *more++;
+    return end;
+}
+
+/* Reads the public description, because a back-end token may export, but not read the hunt. */
+static struct ctl_answer begin_players(struct tables *tables, const char *const *hunt)
+{
+    const struct ctl_answer info = ctl_get_at(tables->ctl, "/v1/hunts/{}/info", hunt);
+    if (!info.ok && info.status != 404)
+        return info;
+    tables->has_timer = json_object_get(info.json, "timer") != NULL;
+    tables->divisions =
+        json_incref(json_object_get(json_object_get(info.json, "display"), "divisions"));
+    json_decref(info.json);
+    const char *columns[PLAYER_COLUMNS_MAX + 1] = {0};
+    const char **end = append_heads(columns, heads[PLAYERS]);
+    if (tables->divisions != NULL)
+        end = append_heads(end, division_heads);
+    if (tables->has_timer)
+        (void)append_heads(end, timer_heads);
+    csv_begin(&tables->csv[PLAYERS], tables->streams[PLAYERS], tables->separator, columns);
+    tables->csv[PLAYERS].stream = tables->players.stream;
+    return (struct ctl_answer){.ok = true};
+}
+
 static struct ctl_answer read_all(struct tables *tables)
 {
     const char *const hunt[] = {tables->hunt, NULL};
-    struct ctl_answer answer =
-        ctl_read_pages(tables->ctl, "/v1/hunts/{}/players", hunt, take_players, tables);
+    struct ctl_answer answer = begin_players(tables, hunt);
+    if (answer.ok)
+        answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/players", hunt, take_players, tables);
     if (!answer.ok)
         return answer;
     json_decref(answer.json);
@@ -402,6 +452,7 @@ int ctl_export(struct ctl *ctl, const struct ctl_arguments *arguments)
                       (json_int_t)tables.lines[AWARDS], "files", tables.paths[PLAYERS],
                       tables.paths[FINDS], tables.paths[AWARDS]));
     }
+    json_decref(tables.divisions);
     json_decref(tables.treasures);
     json_decref(tables.about);
     return ctl_finish(ctl, &answer, show_exported);

@@ -226,6 +226,27 @@ static void show_route(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
+/* "timer     from go to home; limit 1:00:00, then 10 points a minute; cut-off 1:30:00" */
+static void show_timer(const json_t *object)
+{
+    const json_t *timer = json_object_get(object, "timer");
+    char text[DURATION_TEXT_BYTES];
+    if (timer == NULL)
+        return;
+    (void)fputs("timer     from ", stdout);
+    print_clean(stdout, json_object_get(timer, "start") != NULL ? print_text(timer, "start")
+                                                                : "the first find");
+    (void)fputs(" to ", stdout);
+    print_clean(stdout, print_text(timer, "finish"));
+    if (json_object_get(timer, "limit_ms") != NULL)
+        (void)printf("; limit %s, then %lld point%s a minute",
+                     duration_text(text, print_integer(timer, "limit_ms")),
+                     COUNTED(print_integer(timer, "penalty")));
+    if (json_object_get(timer, "cutoff_ms") != NULL)
+        (void)printf("; cut-off %s", duration_text(text, print_integer(timer, "cutoff_ms")));
+    (void)fputc('\n', stdout);
+}
+
 /* Values come first, and flags last, from the end of the table. */
 static void show_keys(const json_t *object)
 {
@@ -236,6 +257,7 @@ static void show_keys(const json_t *object)
     }
     show_join(object);
     show_route(object);
+    show_timer(object);
     while (key != hunt_keys) {
         if ((--key)->type == KEY_FLAG)
             show_key(object, key);

@@ -58,6 +58,10 @@ static void check_options(const struct options *options, struct argp_state *stat
         argp_error(state, "`export` requires --out DIR");
     if (command->run == ctl_team_cards && arguments->url == NULL)
         argp_error(state, "`teams cards` requires --url URL");
+    if (command->run == ctl_timer && arguments->start == NULL && arguments->finish == NULL)
+        argp_error(state, "`timer` requires --start TIME, --finish TIME or both");
+    if (arguments->division != NULL && arguments->words[1] != NULL)
+        argp_error(state, "--division cannot be combined with PLAYER");
     if (arguments->new_codes && arguments->url != NULL)
         argp_error(state, "--new cannot be combined with --url: publish new codes before printing");
     if (command->run == ctl_codes && arguments->words[1] != NULL && !arguments->new_codes)
@@ -144,6 +148,9 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_CONNECT_TO] = &options->connect_to,
         [CTL_COLUMN] = &arguments->column,
         [CTL_COLUMNS] = &arguments->plan.columns,
+        [CTL_DIVISION] = &arguments->division,
+        [CTL_START] = &arguments->start,
+        [CTL_FINISH] = &arguments->finish,
     };
     const struct {
         uint32_t *value, low, high;

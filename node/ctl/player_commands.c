@@ -1,4 +1,4 @@
-/* The `board`, `awards`, `player`, `misses`, `name`, `token` and `erase` commands. */
+/* The `board`, `awards`, `player`, `misses`, `name`, `division`, `token` and `erase` commands. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,6 +6,7 @@
 
 #include "node/base/plural.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/divisions.h"
 #include "node/ctl/input.h"
 #include "node/ctl/print.h"
 #include "node/ctl/typed_time.h"
@@ -20,14 +21,14 @@ static void show_text(const char *name, const json_t *object, const char *key)
     (void)fputc('\n', stdout);
 }
 
-/* Returns true if any object in the list has the member. Empty columns are omitted. */
-static bool any_has(const json_t *list, const char *key)
+/* The same for a time, in the local zone. */
+static void show_time(const char *name, const json_t *time_ms)
 {
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        if (json_object_get(json_array_get(list, i), key) != NULL)
-            return true;
-    }
-    return false;
+    char text[TYPED_TIME_BYTES];
+    if (time_ms == NULL)
+        return;
+    typed_time_write(text, json_integer_value(time_ms));
+    (void)printf("%-9s %s\n", name, text);
 }
 
 /* Ends the heading of a board or of the awards, and says if the public cannot see newer ones. */
@@ -48,23 +49,42 @@ static void end_heading(const json_t *object)
 
 /* Board. */
 
+#define BOARD_SHOWN 50
+
 static void show_entries(const json_t *object)
 {
-    static const char *const heads[] = {">RANK", "PLAYER", ">SCORE", "NAME", NULL};
-    static const char *const nameless[] = {">RANK", "PLAYER", ">SCORE", NULL};
-    static const char *const keys[] = {"rank", "player", "score", "name"};
+    static const char *const heads[] = {">RANK",     "PLAYER",          ">SCORE", "?>TIME",
+                                        "?DIVISION", "?>DIVISION RANK", "?NAME",  NULL};
+    static const char *const keys[] = {"rank",     "player",        "score", "time",
+                                       "division", "division_rank", "name"};
     const json_t *entries = json_object_get(object, "entries");
-    print_table(entries, any_has(entries, "name") ? heads : nameless, keys);
+    for (size_t i = 0; i < json_array_size(entries); i++) {
+        json_t *entry = json_array_get(entries, i);
+        char time[DURATION_TEXT_BYTES];
+        const long long elapsed_ms = print_integer(entry, "elapsed_ms");
+        if (elapsed_ms > 0)
+            (void)json_object_set_new(entry, "time", json_string(duration_text(time, elapsed_ms)));
+    }
+    if (json_object_get(object, "division") == NULL)
+        print_table(entries, heads, keys);
+    else
+        print_table(
+            entries,
+            (const char *const[]){">RANK", "PLAYER", ">SCORE", "?>TIME", ">OVERALL", "?NAME", NULL},
+            (const char *const[]){"division_rank", "player", "score", "time", "rank", "name"});
 }
 
 static void show_board(const json_t *board)
 {
     print_clean(stdout, print_text(board, "hunt"));
+    (void)fputs(json_object_get(board, "division") != NULL ? ", division " : "", stdout);
+    print_clean(stdout, print_text(board, "division"));
     (void)fputs(", epoch ", stdout);
     print_clean(stdout, print_text(board, "epoch"));
     (void)fputs(", ", stdout);
     print_clean(stdout, print_text(board, "state"));
     (void)printf(", %lld player%s", COUNTED(print_integer(board, "players")));
+    (void)fputs(json_object_get(board, "division") != NULL ? " in all divisions" : "", stdout);
     end_heading(board);
     (void)fputc('\n', stdout);
     show_entries(board);
@@ -103,12 +123,35 @@ static struct ctl_answer get_list(struct ctl *ctl, const char *pattern, const ch
     return ctl_get(ctl, limited);
 }
 
+/* Only the players of the top list have a rank in their division, and one page holds them all. */
+static struct ctl_answer get_division(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct name id;
+    struct ctl_answer answer = division_resolve(ctl, arguments->words[0], arguments->division, &id);
+    if (answer.ok)
+        answer = ctl_get_at(ctl, "/v1/hunts/{}/leaderboard?limit=1000", arguments->words);
+    if (!answer.ok)
+        return answer;
+    const size_t limit = arguments->limit > 0 ? arguments->limit : BOARD_SHOWN;
+    json_t *entries = json_object_get(answer.json, "entries");
+    for (size_t i = 0; i < json_array_size(entries);) {
+        if (i < limit && strcmp(print_text(json_array_get(entries, i), "division"), id.text) == 0)
+            i++;
+        else
+            (void)json_array_remove(entries, i);
+    }
+    (void)json_object_set_new(answer.json, "division", json_string(id.text));
+    return answer;
+}
+
 int ctl_board(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const bool all = arguments->words[1] == NULL;
     struct ctl_answer answer =
-        get_list(ctl, all ? "/v1/hunts/{}/leaderboard" : "/v1/hunts/{}/leaderboard/around/{}",
-                 arguments->words, arguments->limit);
+        arguments->division != NULL
+            ? get_division(ctl, arguments)
+            : get_list(ctl, all ? "/v1/hunts/{}/leaderboard" : "/v1/hunts/{}/leaderboard/around/{}",
+                       arguments->words, arguments->limit);
     return ctl_finish(ctl, &answer, all ? show_board : show_around);
 }
 
@@ -116,10 +159,9 @@ int ctl_board(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 static void show_treasures(const json_t *awards)
 {
-    static const char *const heads[] = {"TREASURE", ">SUPPLY", ">AWARDED", NULL};
-    static const char *const titled[] = {"TREASURE", ">SUPPLY", ">AWARDED", "TITLE", NULL};
+    static const char *const heads[] = {"TREASURE", ">SUPPLY", ">AWARDED", "?TITLE", NULL};
     static const char *const keys[] = {"treasure", "supply", "awarded", "title"};
-    print_table(awards, any_has(awards, "title") ? titled : heads, keys);
+    print_table(awards, heads, keys);
 }
 
 static size_t count_winners(const json_t *awards)
@@ -141,7 +183,7 @@ static void show_winners(const json_t *awards)
                                        "uncertainty_us", "voided", "banned", "name"};
     bool named = false;
     for (size_t i = 0; i < json_array_size(awards); i++)
-        named |= any_has(json_object_get(json_array_get(awards, i), "winners"), "name");
+        named |= print_any_has(json_object_get(json_array_get(awards, i), "winners"), "name");
     struct sheet sheet;
     sheet_init(&sheet, named ? heads : nameless);
     for (size_t i = 0; i < json_array_size(awards); i++) {
@@ -192,11 +234,55 @@ int ctl_awards(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 static void show_open(const json_t *open)
 {
-    static const char *const heads[] = {"OPEN", ">POINTS", ">LEFT", ">REACTIONS MISSING",
-                                        "HINT", NULL};
-    static const char *const keys[] = {"id", "points", "supply_left", "reactions_missing", "hint"};
+    static const char *const heads[] = {"OPEN",   ">POINTS", ">LEFT", ">REACTIONS MISSING",
+                                        "?TIMER", "?CLOSES", "HINT",  NULL};
+    static const char *const keys[] = {"id",    "points", "supply_left", "reactions_missing",
+                                       "timer", "closes", "hint"};
+    for (size_t i = 0; i < json_array_size(open); i++) {
+        json_t *treasure = json_array_get(open, i);
+        char closes[TYPED_TIME_BYTES];
+        if (json_object_get(treasure, "closes_ms") == NULL)
+            continue;
+        typed_time_write(closes, print_integer(treasure, "closes_ms"));
+        (void)json_object_set_new(treasure, "closes", json_string(closes));
+    }
     (void)fputc('\n', stdout);
     print_table(open, heads, keys);
+}
+
+/* Prints nothing below a second, which is the usual delay of any claim. */
+static void show_duration(const char *name, const json_t *timer, const char *key, const char *end)
+{
+    char text[DURATION_TEXT_BYTES];
+    if (print_integer(timer, key) >= 1000)
+        (void)printf("%-9s %s%s\n", name, duration_text(text, print_integer(timer, key)), end);
+}
+
+void ctl_print_timer(const json_t *object)
+{
+    const json_t *timer = json_object_get(object, "timer");
+    if (timer != NULL && json_object_get(timer, "start_ms") == NULL)
+        (void)puts("start     missing; set it with `cairnctl timer`");
+    show_time("start", json_object_get(timer, "start_ms"));
+    show_time("finish", json_object_get(timer, "finish_ms"));
+    if (json_is_true(json_object_get(timer, "cut_off")))
+        (void)puts("finish    none before the cut-off");
+    show_duration("time", timer, "elapsed_ms", "");
+    show_duration("paused", timer, "paused_ms", ", not counted");
+    if (print_integer(timer, "penalty") > 0)
+        (void)printf("penalty   %lld point%s\n", COUNTED(print_integer(timer, "penalty")));
+    show_duration("delay", timer, "lag_ms", " at most, until a claim arrived");
+}
+
+static void show_division(const json_t *page)
+{
+    if (json_object_get(page, "division") == NULL)
+        return;
+    (void)fputs("division  ", stdout);
+    print_clean(stdout, print_text(page, "division"));
+    if (json_object_get(page, "division_rank") != NULL)
+        (void)printf(", rank %lld", print_integer(page, "division_rank"));
+    (void)fputc('\n', stdout);
 }
 
 static void show_reactions(const json_t *reactions)
@@ -245,6 +331,8 @@ static void show_player(const json_t *page)
         print_clean(stdout, print_text(page, "rank_epoch"));
         (void)fputc('\n', stdout);
     }
+    show_division(page);
+    ctl_print_timer(page);
     show_text("last seq", page, "last_seq");
     for (size_t i = 0; i < sizeof lists / sizeof lists[0]; i++) {
         (void)printf("%-9s ", lists[i]);
@@ -254,6 +342,9 @@ static void show_player(const json_t *page)
     show_how(page, "granted");
     show_how(page, "skipped");
     show_how(page, "failed");
+    if (print_integer(page, "missed") > 0)
+        (void)printf("missed    %lld\n", print_integer(page, "missed"));
+    show_time("upcoming", json_array_get(json_object_get(page, "upcoming_ms"), 0));
     show_reactions(json_object_get(page, "reactions"));
     if (json_object_get(page, "settled_through_epoch") != NULL) {
         (void)printf("%-9s through epoch ", "settled");
@@ -313,7 +404,7 @@ int ctl_misses(struct ctl *ctl, const struct ctl_arguments *arguments)
     return ctl_finish(ctl, &answer, show_misses);
 }
 
-/* Name. */
+/* Name and division. */
 
 static void show_named(const json_t *object)
 {
@@ -324,26 +415,41 @@ static void show_named(const json_t *object)
     (void)fputc('\n', stdout);
 }
 
+/* Sets the player's name or division, whose route and member are both called `key`. */
+static struct ctl_answer put_text(struct ctl *ctl, const char *const *words, const char *key,
+                                  const char *text)
+{
+    json_t *body = json_pack("{s:s}", key, text);
+    if (body == NULL)
+        return ctl_problem_from(json_sprintf("the %s is not UTF-8", key));
+    return ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/{}",
+                         (const char *const[]){words[0], words[1], key, NULL}, body);
+}
+
 int ctl_name(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    char target[CTL_TARGET_BYTES];
-    const char *const words[] = {arguments->words[0], arguments->words[1], NULL};
-    json_t *object = json_pack("{s:s}", "name", arguments->words[2]);
-    char *body = object != NULL ? json_dumps(object, JSON_COMPACT) : NULL;
-    struct ctl_answer answer;
-    if (body == NULL)
-        answer = ctl_problem("the name is not UTF-8");
-    else if (!ctl_target(target, "/v1/hunts/{}/players/{}/name", words))
-        answer = ctl_problem("the arguments are too long");
-    else
-        answer = ctl_send(ctl, &(struct ctl_request){.method = "PUT",
-                                                     .target = target,
-                                                     .content_type = "application/json",
-                                                     .body = body,
-                                                     .body_bytes = strlen(body)});
-    free(body);
-    json_decref(object);
+    struct ctl_answer answer = put_text(ctl, arguments->words, "name", arguments->words[2]);
     return ctl_finish(ctl, &answer, show_named);
+}
+
+static void show_moved(const json_t *object)
+{
+    const char *division = print_text(object, "division");
+    print_clean(stdout, print_text(object, "player"));
+    (void)fputs(division[0] != '\0' ? " is in the division " : " is in no division", stdout);
+    print_clean(stdout, division);
+    (void)fputc('\n', stdout);
+}
+
+int ctl_division(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct name id = {0};
+    struct ctl_answer answer = {.ok = true};
+    if (arguments->words[2][0] != '\0')
+        answer = division_resolve(ctl, arguments->words[0], arguments->words[2], &id);
+    if (answer.ok)
+        answer = put_text(ctl, arguments->words, "division", id.text);
+    return ctl_finish(ctl, &answer, show_moved);
 }
 
 /* Token. */

@@ -98,6 +98,26 @@ void print_list(FILE *file, const json_t *list)
         (void)fputc('-', file);
 }
 
+const char *duration_text(char ret_text[DURATION_TEXT_BYTES], long long duration_ms)
+{
+    const long long seconds = duration_ms / 1000;
+    if (seconds < 3600)
+        (void)snprintf(ret_text, DURATION_TEXT_BYTES, "%lld:%02lld", seconds / 60, seconds % 60);
+    else
+        (void)snprintf(ret_text, DURATION_TEXT_BYTES, "%lld:%02lld:%02lld", seconds / 3600,
+                       seconds / 60 % 60, seconds % 60);
+    return ret_text;
+}
+
+bool print_any_has(const json_t *list, const char *key)
+{
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (json_object_get(json_array_get(list, i), key) != NULL)
+            return true;
+    }
+    return false;
+}
+
 /* Writes the value and a newline to the file, or with NULL only measures them. Returns the number
  * of bytes. jansson escapes only the C0 controls, so a raw line feed is part of its layout. */
 static size_t dump(FILE *file, const json_t *value, size_t layout)
@@ -257,11 +277,20 @@ void sheet_fini(struct sheet *sheet)
 
 void print_table(const json_t *list, const char *const *heads, const char *const *keys)
 {
+    const char *shown_heads[SHEET_COLUMNS_MAX + 1] = {0}, *shown_keys[SHEET_COLUMNS_MAX] = {0};
+    for (size_t i = 0, columns = 0; heads[i] != NULL; i++) {
+        const bool optional = heads[i][0] == '?';
+        if (optional && !print_any_has(list, keys[i]))
+            continue;
+        CHECK(columns < SHEET_COLUMNS_MAX);
+        shown_heads[columns] = heads[i] + optional;
+        shown_keys[columns++] = keys[i];
+    }
     struct sheet sheet;
-    sheet_init(&sheet, heads);
+    sheet_init(&sheet, shown_heads);
     for (size_t i = 0; i < json_array_size(list); i++) {
         for (size_t j = 0; j < sheet.columns; j++)
-            sheet_member(&sheet, json_array_get(list, i), keys[j]);
+            sheet_member(&sheet, json_array_get(list, i), shown_keys[j]);
     }
     sheet_print(&sheet);
 }

@@ -28,6 +28,13 @@ void print_treasure(FILE *file, const json_t *object);
 /* Prints strings and numbers as "1, 2, 5", or "-" for an empty list. */
 void print_list(FILE *file, const json_t *list);
 
+/* Formats whole seconds as the pages do: "40:00", "1:02:01". Returns `ret_text`. */
+#define DURATION_TEXT_BYTES 32
+const char *duration_text(char ret_text[DURATION_TEXT_BYTES], long long duration_ms);
+
+/* Returns true if any object in the list has the member. */
+bool print_any_has(const json_t *list, const char *key);
+
 /* Prints the object on one line of stdout. */
 void print_json(const json_t *object);
 /* The same for a text, which it frees. Returns false, printing nothing, if the text has failed. */
@@ -65,7 +72,8 @@ void sheet_print(struct sheet *sheet);
 /* Frees the sheet without printing it. */
 void sheet_fini(struct sheet *sheet);
 
-/* Prints a table with a row for each object in the list and a column for each key. */
+/* Prints a table with a row for each object in the list and a column for each key. A column whose
+ * title starts with '?' is omitted if no row has its key. */
 void print_table(const json_t *list, const char *const *heads, const char *const *keys);
 /* The same for a cluster's members. If any has a zone, it adds the column ZONE: last, so that the
  * others keep their positions for scripts. */

@@ -22,6 +22,10 @@ static const char *const headings[] = {
     " name names namen nom noms nombre nombres ",
 };
 
+static const char division_headings[] =
+    " division divisions category categories wertungsgruppe wertungsgruppen kategorie kategorien "
+    "categorie categoria categorias ";
+
 static const char totals[] = " total totals sum summe gesamt somme suma ";
 
 static const struct import_interrupt never = {0};
@@ -32,6 +36,8 @@ struct roster_layout {
     uint32_t heading_line; /* 0: none */
     bool has_column;       /* otherwise each whole row is a name */
     unsigned column;
+    bool has_divisions;
+    unsigned division_column;
     unsigned rows;       /* that are not blank */
     unsigned wide_rows;  /* with several filled cells */
     unsigned tight_rows; /* with a separator that no space follows, as spreadsheets write it */
@@ -142,6 +148,12 @@ static void find_heading(struct roster_layout *layout, const struct csv_rows *ro
             layout->column = i;
         }
     }
+    for (unsigned i = csv_rows_filled(rows); best < RANK_NONE && i-- > 0;) {
+        if (i != layout->column && is_among(rows->cells[i], division_headings)) {
+            layout->has_divisions = true;
+            layout->division_column = i;
+        }
+    }
 }
 
 static bool is_tight(const char *row, const char *end, char separator)
@@ -250,6 +262,18 @@ static enum status add_name(struct roster *roster, json_t *seen, bool in_table, 
     return STATUS_OK;
 }
 
+static enum status add_division(struct roster *roster, const struct roster_layout *layout,
+                                const struct csv_rows *rows, const char *name)
+{
+    if (layout->heading_line == 0 || !layout->has_divisions ||
+        is_blank(csv_rows_cell(rows, layout->division_column)))
+        return STATUS_OK;
+    json_t *cell =
+        json_pack("{s:s, s:s, s:I}", "name", name, "text",
+                  csv_rows_cell(rows, layout->division_column), "line", (json_int_t)rows->line);
+    return json_array_append_new(roster->divisions, cell) == 0 ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
 static enum status check_row(struct roster *roster, const struct roster_layout *layout,
                              const struct csv_rows *rows, const char *name)
 {
@@ -287,6 +311,8 @@ static enum status read_names(struct roster *roster, const struct roster_layout 
         status = check_row(roster, layout, &rows, name);
         if (status == STATUS_OK && name[0] != '\0')
             status = add_name(roster, seen, layout->has_column, name);
+        if (status == STATUS_OK && name[0] != '\0')
+            status = add_division(roster, layout, &rows, name);
     }
     csv_rows_close(&rows);
     json_decref(seen);
@@ -315,7 +341,7 @@ enum status roster_read(struct roster *ret_roster, const char *bytes, size_t siz
 {
     struct hunt_faults faults = {0};
     struct decoded decoded;
-    *ret_roster = (struct roster){.names = json_array()};
+    *ret_roster = (struct roster){.names = json_array(), .divisions = json_array()};
     enum status status = decode(&decoded, bytes, size, &faults);
     hunt_faults_fini(&faults);
     if (status != STATUS_OK) {
@@ -328,4 +354,10 @@ enum status roster_read(struct roster *ret_roster, const char *bytes, size_t siz
     status = read_text(ret_roster, decoded.text, column);
     decoded_fini(&decoded);
     return status;
+}
+
+void roster_fini(struct roster *roster)
+{
+    json_decref(roster->names);
+    json_decref(roster->divisions);
 }

@@ -8,4 +8,7 @@
 #define STAMP_TEXT_BYTES 40
 void stamp_text(char ret_text[STAMP_TEXT_BYTES], uint64_t hlc);
 
+/* The same for Unix milliseconds; "" for 0, which stands for none. */
+void stamp_text_ms(char ret_text[STAMP_TEXT_BYTES], int64_t time_ms);
+
 #endif

@@ -11,6 +11,7 @@
 #include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/divisions.h"
 #include "node/ctl/print.h"
 #include "node/ctl/team_list.h"
 #include "node/ctl/team_names.h"
@@ -26,8 +27,10 @@ struct team_job {
     const char *hunt;
     char base[CODE_BASE_BYTES]; /* of the cards' links; "": no cards */
     struct team_list list;
-    json_t *names; /* as given */
-    json_t *teams; /* those to show */
+    json_t *names;     /* as given */
+    json_t *cells;     /* of their Division column */
+    json_t *divisions; /* the id that those give, by name */
+    json_t *teams;     /* those to show */
 };
 
 /* Sends an idempotent write, and retries it while the cluster is unavailable. `body` may be "". */
@@ -67,7 +70,8 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
     CHECK(sodium_init() >= 0);
     randombytes_buf(random, sizeof random);
     (void)sodium_bin2hex(key, sizeof key, random, sizeof random);
-    json_t *request = json_pack("{s:s, s:s}", "key", key, "name", name);
+    json_t *division = json_object_get(job->divisions, name);
+    json_t *request = json_pack("{s:s, s:s, s:O*}", "key", key, "name", name, "division", division);
     char *body = json_dumps(request, JSON_COMPACT);
     json_decref(request);
     if (body == NULL)
@@ -76,9 +80,9 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
     free(body);
     if (!answer.ok)
         return answer;
-    (void)json_array_append_new(job->teams,
-                                json_pack("{s:s, s:s}", "player", print_text(answer.json, "player"),
-                                          "name", print_text(answer.json, "name")));
+    (void)json_array_append_new(
+        job->teams, json_pack("{s:s, s:s, s:O*}", "player", print_text(answer.json, "player"),
+                              "name", print_text(answer.json, "name"), "division", division));
     json_decref(answer.json);
     return (struct ctl_answer){.ok = true};
 }
@@ -98,9 +102,29 @@ static struct ctl_answer create_team(struct team_job *job, const char *name, siz
     return answer;
 }
 
+/* Gives a team that exists the division that the list has for it, if any. */
+static struct ctl_answer keep_team(struct team_job *job, json_t *team, const char *name)
+{
+    json_t *division = json_object_get(job->divisions, name);
+    if (division == NULL || json_equal(division, json_object_get(team, "division")))
+        return add_to_shown(job, team);
+    char body[sizeof "{\"division\":\"\"}" + NAME_LENGTH_MAX];
+    (void)snprintf(body, sizeof body, "{\"division\":\"%s\"}", json_string_value(division));
+    const struct ctl_answer answer = send_write(job, "PUT", "/v1/hunts/{}/players/{}/division",
+                                                print_text(team, "player"), body);
+    if (!answer.ok)
+        return answer;
+    json_decref(answer.json);
+    (void)json_object_set(team, "division", division);
+    return add_to_shown(job, team);
+}
+
 static struct ctl_answer add_teams(struct team_job *job)
 {
-    struct ctl_answer answer = {.ok = true};
+    struct ctl_answer answer = division_assign(
+        job->divisions, json_object_get(job->list.definition, "divisions"), job->cells);
+    if (!answer.ok)
+        return answer;
     const size_t count = json_array_size(job->names);
     size_t created = 0;
     for (size_t i = 0; answer.ok && i < count; i++) {
@@ -110,7 +134,7 @@ static struct ctl_answer add_teams(struct team_job *job)
         if (team_list_count(&job->list, name, true, &namesake) > 0 && namesake != team)
             team_warn_of_own_name(namesake, "they are not that team, so rename or ban them");
         if (answer.ok && team != NULL) {
-            answer = add_to_shown(job, team);
+            answer = keep_team(job, team, name);
         } else if (answer.ok) {
             answer = create_team(job, name, created);
             created += answer.ok;
@@ -209,8 +233,8 @@ static struct ctl_answer show(const struct team_job *job)
         const char *failure = code_sheet_print(job->list.definition, job->teams, "name");
         return failure != NULL ? ctl_problem(failure) : answer;
     } else {
-        print_table(job->teams, (const char *const[]){"PLAYER", "NAME", NULL},
-                    (const char *const[]){"player", "name"});
+        print_table(job->teams, (const char *const[]){"PLAYER", "NAME", "?DIVISION", NULL},
+                    (const char *const[]){"player", "name", "division"});
     }
     return answer;
 }
@@ -224,15 +248,19 @@ static struct ctl_answer prepare(struct team_job *job, const struct ctl_argument
         return ctl_problem(CODE_BASE_REFUSAL);
     struct ctl_answer answer = {.ok = true};
     if (arguments->words[1] != NULL)
-        answer = team_names_read(job->names, arguments->words + 1, arguments->column);
+        answer = team_names_read(job->names, job->cells, arguments->words + 1, arguments->column);
     return answer.ok ? team_list_read(&job->list, job->ctl, job->hunt) : answer;
 }
 
 static int run(struct ctl *ctl, const struct ctl_arguments *arguments,
                struct ctl_answer (*choose)(struct team_job *job))
 {
-    struct team_job job = {
-        .ctl = ctl, .hunt = arguments->words[0], .names = json_array(), .teams = json_array()};
+    struct team_job job = {.ctl = ctl,
+                           .hunt = arguments->words[0],
+                           .names = json_array(),
+                           .cells = json_array(),
+                           .divisions = json_object(),
+                           .teams = json_array()};
     struct ctl_answer answer = prepare(&job, arguments);
     if (answer.ok)
         answer = choose(&job);
@@ -243,6 +271,8 @@ static int run(struct ctl *ctl, const struct ctl_arguments *arguments,
     json_decref(answer.json);
     team_list_fini(&job.list);
     json_decref(job.names);
+    json_decref(job.cells);
+    json_decref(job.divisions);
     json_decref(job.teams);
     return answer.ok ? 0 : 1;
 }

@@ -31,8 +31,9 @@ static unsigned long long epoch_of(const json_t *object)
 
 static json_t *new_team(const json_t *player)
 {
-    return json_pack("{s:s, s:s, s:O*}", "player", print_text(player, "player"), "name",
-                     print_text(player, "name"), "own_name", json_object_get(player, "own_name"));
+    return json_pack("{s:s, s:s, s:O*, s:O*}", "player", print_text(player, "player"), "name",
+                     print_text(player, "name"), "own_name", json_object_get(player, "own_name"),
+                     "division", json_object_get(player, "division"));
 }
 
 static bool take_page(void *context, const json_t *page)

@@ -9,7 +9,7 @@
 
 struct team_list {
     json_t *definition;
-    json_t *players; /* {player, name, own_name}, without the banned and the erased */
+    json_t *players; /* {player, name, own_name, division}, without the banned and the erased */
     size_t ranges;   /* of the cluster */
 };
 

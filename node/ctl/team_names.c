@@ -74,7 +74,8 @@ static void print_notes(const struct roster *roster, const char *column)
                     stderr);
 }
 
-static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size, const char *column)
+static struct ctl_answer add_file(json_t *names, json_t *divisions, const char *bytes, size_t size,
+                                  const char *column)
 {
     struct roster roster;
     if (size > INPUT_BYTES_MAX)
@@ -88,11 +89,13 @@ static struct ctl_answer add_file(json_t *names, const char *bytes, size_t size,
             "standard input: %s", status == STATUS_INVALID ? roster.refusal : "out of memory"));
     for (size_t i = 0; answer.ok && i < json_array_size(roster.names); i++)
         answer = add_name(names, json_string_value(json_array_get(roster.names, i)));
-    json_decref(roster.names);
+    if (answer.ok && json_array_extend(divisions, roster.divisions) != 0)
+        answer = ctl_problem("out of memory");
+    roster_fini(&roster);
     return answer;
 }
 
-static struct ctl_answer add_input(json_t *names, const char *column)
+static struct ctl_answer add_input(json_t *names, json_t *divisions, const char *column)
 {
     char *bytes;
     size_t size;
@@ -101,12 +104,13 @@ static struct ctl_answer add_input(json_t *names, const char *column)
         (void)snprintf(detail, sizeof detail, "standard input: %s", strerror(errno));
         return ctl_problem(detail);
     }
-    const struct ctl_answer answer = add_file(names, bytes, size, column);
+    const struct ctl_answer answer = add_file(names, divisions, bytes, size, column);
     free(bytes);
     return answer;
 }
 
-struct ctl_answer team_names_read(json_t *names, const char *const *words, const char *column)
+struct ctl_answer team_names_read(json_t *names, json_t *divisions, const char *const *words,
+                                  const char *column)
 {
     bool has_input = false;
     for (const char *const *word = words; *word != NULL; word++)
@@ -115,7 +119,8 @@ struct ctl_answer team_names_read(json_t *names, const char *const *words, const
         return ctl_problem("--column needs a table on standard input; give - as the NAME");
     struct ctl_answer answer = {.ok = true};
     for (; answer.ok && *words != NULL; words++)
-        answer = input_is_standard(*words) ? add_input(names, column) : add_name(names, *words);
+        answer = input_is_standard(*words) ? add_input(names, divisions, column)
+                                           : add_name(names, *words);
     return answer.ok && json_array_size(names) == 0 ? ctl_problem("standard input has no names")
                                                     : answer;
 }

@@ -14,8 +14,9 @@ MUST_USE enum status team_name_read(struct player_name *ret_name, const char *te
 
 /* Appends the names to the JSON array `names`, as team_name_read() gives them. `words` ends with
  * NULL; "-" stands for a roster (roster.h) on standard input, of which `column` is read, and notes
- * on stderr say how. Fails if there is no name or more than TEAMS_MAX, or if one is invalid or
- * repeated. A successful result has no `json`. */
-struct ctl_answer team_names_read(json_t *names, const char *const *words, const char *column);
+ * on stderr say how. Its `divisions` are appended to that array. Fails if there is no name or more
+ * than TEAMS_MAX, or if one is invalid or repeated. A successful result has no `json`. */
+struct ctl_answer team_names_read(json_t *names, json_t *divisions, const char *const *words,
+                                  const char *column);
 
 #endif

@@ -14,6 +14,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CHECK(name[0] != '\0' && name[0] != ' ' && name[strlen(name) - 1] != ' ');
         CHECK(strpbrk(name, "\t\n") == NULL && strstr(name, "  ") == NULL);
     }
-    json_decref(roster.names);
+    roster_fini(&roster);
     return 0;
 }

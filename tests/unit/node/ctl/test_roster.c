@@ -2,11 +2,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node/ctl/divisions.h"
 #include "node/ctl/print.h"
 #include "node/ctl/roster.h"
 #include "tests/lib/test.h"
-
-#define VECTORS "tests/unit/node/ctl/rosters.json"
 
 static void check_vector(const json_t *vector)
 {
@@ -26,19 +25,57 @@ static void check_vector(const json_t *vector)
     if (!expected)
         fail_msg("%s: %s %s%s", print_text(vector, "about"), json_dumps(roster.names, 0), note,
                  roster.refusal);
-    json_decref(roster.names);
+    roster_fini(&roster);
+}
+
+static void check_vectors(const char *name, void (*check)(const json_t *vector))
+{
+    char path[1024];
+    const char *source = getenv("CAIRN_SOURCE");
+    (void)snprintf(path, sizeof path, "%s/tests/unit/node/ctl/%s", source != NULL ? source : ".",
+                   name);
+    json_t *vectors = json_load_file(path, 0, NULL);
+    assert_true(json_array_size(vectors) > 0);
+    for (size_t i = 0; i < json_array_size(vectors); i++)
+        check(json_array_get(vectors, i));
+    json_decref(vectors);
 }
 
 TEST(every_vector_gives_its_names_or_its_refusal)
 {
-    char path[1024];
-    const char *source = getenv("CAIRN_SOURCE");
-    (void)snprintf(path, sizeof path, "%s/" VECTORS, source != NULL ? source : ".");
-    json_t *vectors = json_load_file(path, 0, NULL);
-    assert_true(json_array_size(vectors) > 0);
-    for (size_t i = 0; i < json_array_size(vectors); i++)
-        check_vector(json_array_get(vectors, i));
-    json_decref(vectors);
+    check_vectors("rosters.json", check_vector);
+}
+
+static void check_divisions(const json_t *vector)
+{
+    const char *text = print_text(vector, "text"), *refused = print_text(vector, "refused");
+    json_t *divisions =
+        json_pack("[{s:s, s:s}, {s:s, s:s}, {s:s, s:s}]", "id", "sales", "title", "Sales", "id",
+                  "u18", "title", "U18", "id", "over", "title", "Ü18");
+    json_t *by_team = json_object(), *got = json_array();
+    struct roster roster;
+    assert_int_equal(roster_read(&roster, text, strlen(text), NULL), STATUS_OK);
+    assert_true(division_assign(by_team, NULL, roster.divisions).ok);
+    assert_int_equal(json_object_size(by_team), 0);
+    const struct ctl_answer answer = division_assign(by_team, divisions, roster.divisions);
+    for (size_t i = 0; i < json_array_size(roster.names); i++) {
+        const char *name = json_string_value(json_array_get(roster.names, i));
+        (void)json_array_append_new(got, json_string(print_text(by_team, name)));
+    }
+    const char *detail = print_text(answer.json, "detail");
+    if (refused[0] != '\0' ? strstr(detail, refused) == NULL
+                           : !answer.ok || !json_equal(got, json_object_get(vector, "divisions")))
+        fail_msg("%s: %s %s", print_text(vector, "about"), json_dumps(got, 0), detail);
+    json_decref(answer.json);
+    json_decref(got);
+    json_decref(by_team);
+    json_decref(divisions);
+    roster_fini(&roster);
+}
+
+TEST(a_division_column_counts_only_in_a_hunt_with_divisions)
+{
+    check_vectors("roster_divisions.json", check_divisions);
 }
 
 static void assert_column(const char *text, const char *column, const char *expected)
@@ -50,7 +87,7 @@ static void assert_column(const char *text, const char *column, const char *expe
     if (strstr(got, expected) == NULL)
         fail_msg("%s of %s gives %s", column, text, got);
     free(names);
-    json_decref(roster.names);
+    roster_fini(&roster);
 }
 
 TEST(a_column_is_chosen_by_its_heading)
@@ -74,7 +111,7 @@ static enum status read_legacy(const char *text)
     struct roster roster;
     const enum status status = roster_read(&roster, text, strlen(text), NULL);
     assert_true(status != STATUS_OK || roster.guessed_encoding);
-    json_decref(roster.names);
+    roster_fini(&roster);
     return status;
 }
 
