@@ -20,8 +20,8 @@ It keeps one client object for each distinct `client`. Values are spelt as in th
     info, awards    hunt
     leaderboard     hunt, and the route's query parameters
     around          hunt, player
-    join            hunt, key, code, name?
-    create_team     hunt, key, name
+    join            hunt, key, code, name?, division?
+    create_team     hunt, key, name, division?
     player_token    hunt, player, renew?
     set_name        hunt, player, name
     upload_photo    hunt, treasure, photo, thumbnail: the last two in Base64

@@ -232,6 +232,46 @@ def test_a_player_joins_once_and_chooses_a_name(driver, proxy):
     expect(page_of(proxy.node, "club", player.id), {"name": "北極 🐻‍❄️", "score": "10"})
 
 
+def test_a_division_is_sent_only_if_there_is_one(driver, proxy):
+    """Nodes of earlier releases reject the member."""
+    admin = driver.client([proxy.url], ADMIN)
+    for op, members in (("join", {"code": "HAFEN"}), ("create_team", {"name": NAME})):
+        def register(**more):
+            return {"hunt": "race", "key": secrets.token_urlsafe(16), **members, **more}
+
+        for none in ({}, {"division": ""}):
+            admin.call(op, **register(**none))
+            assert b"division" not in proxy.exchanges[-1].body, proxy.exchanges[-1].body
+        expect(admin.error(op, **register(division="guests")), problem(422, "unknown_division"))
+        joined = admin.call(op, **register(division="senior"))
+        expect(read(admin, proxy, "player", hunt="race", player=joined["player"]), {"division": "senior"})
+    info = read(admin, proxy, "info", hunt="race")
+    expect(info, {"timer": {"has_start": True}, "display": {"divisions": [{"id": "junior"}, {"id": "senior"}]}})
+
+
+def test_a_device_drops_claims_after_the_finish_or_the_cut_off_and_plays_on_after_a_repair(driver, proxy):
+    client, team = new_team(driver, proxy, "race")
+    timer = f"/v1/hunts/race/players/{team['player']}/timer"
+
+    def play(*positions):
+        done = client.call("device", attempts=attempts(*positions), **team)
+        assert done["queue"]["waiting"] == [], done
+        return [result.get("why", result["outcome"]) for result in done["results"]]
+
+    expect(play({"code": "GO"}, GATE["at"]), ["found", "found"])
+    administer(proxy.node, "PUT", timer, {"start_ms": now_ms() - 7200000})
+    expect(play(link(0), link(0)), ["cutoff", "cutoff"])
+    expect(read(client, proxy, "player", **team), {"timer": {"cut_off": True}})
+    administer(proxy.node, "PUT", timer, {"start_ms": now_ms() - 600000})
+    expect(play(link(0), {"code": "HOME"}, link(1)), ["found", "found", "finished"])
+    expect(client.call("claim_next", attempt=attempts(link(1))[0], **team), {"outcome": "ended", "why": "finished"})
+    page = read(client, proxy, "player", **team)
+    expect(page, {"score": "16", "timer_treasures": {"go": "start", "home": "finish"},
+                  "decisions": [{"type": "timed"}, {"type": "timed"}]})
+    eventually(lambda: expect(read(client, proxy, "leaderboard", hunt="race")["entries"][:1],
+                              [{"player": team["player"], "elapsed_ms": page["timer"]["elapsed_ms"]}]))
+
+
 def new_team(driver, proxy, hunt):
     """Returns a client with the team's token, and the arguments that name the team."""
     team = driver.client([proxy.url], ADMIN).call("create_team", hunt=hunt, key=secrets.token_urlsafe(16), name=NAME)

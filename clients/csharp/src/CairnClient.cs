@@ -174,17 +174,31 @@ namespace Cairn.Client
         public Task<Joined> JoinAsync(string hunt, string key, string code, string? name = null,
                                       CancellationToken cancellationToken = default)
         {
-            return RegisterAsync(hunt, key, Require.NotNull(code, nameof(code)), name, cancellationToken);
+            return RegisterAsync(hunt, key, Require.NotNull(code, nameof(code)), name, null, cancellationToken);
+        }
+
+        /// <summary>Registers a player in a division, whose id counts only in their first join.</summary>
+        public Task<Joined> JoinAsync(string hunt, string key, string code, string? name, string? division,
+                                      CancellationToken cancellationToken = default)
+        {
+            return RegisterAsync(hunt, key, Require.NotNull(code, nameof(code)), name, division, cancellationToken);
         }
 
         /// <summary>
         /// Creates a team, which is one player for several devices. Needs the admin or organiser token.
         /// </summary>
-        /// <remarks>The key is as for <see cref="JoinAsync"/>. It works while joining is closed.</remarks>
+        /// <remarks>The key is as for <c>JoinAsync</c>. It works while joining is closed.</remarks>
         public Task<Joined> CreateTeamAsync(string hunt, string key, string name,
                                             CancellationToken cancellationToken = default)
         {
-            return RegisterAsync(hunt, key, null, name, cancellationToken);
+            return RegisterAsync(hunt, key, null, name, null, cancellationToken);
+        }
+
+        /// <summary>Creates a team in the division with this id.</summary>
+        public Task<Joined> CreateTeamAsync(string hunt, string key, string name, string? division,
+                                            CancellationToken cancellationToken = default)
+        {
+            return RegisterAsync(hunt, key, null, name, division, cancellationToken);
         }
 
         /// <summary>
@@ -320,10 +334,13 @@ namespace Cairn.Client
             return Request.ForHunt(HttpMethod.Get, hunt, "players", player, "actions", number).Expect("outcome");
         }
 
-        private Task<Joined> RegisterAsync(string hunt, string key, string? code, string? name,
+        private Task<Joined> RegisterAsync(string hunt, string key, string? code, string? name, string? division,
                                            CancellationToken cancellationToken)
         {
-            JsonValue body = JsonValue.FromMembers(("key", key), ("code", code), ("name", name));
+            // Nodes before release 0.6.0 reject even an empty division.
+            division = string.IsNullOrEmpty(division) ? null : division;
+            JsonValue body =
+                JsonValue.FromMembers(("key", key), ("code", code), ("name", name), ("division", division));
             Request request = Request.ForHunt(HttpMethod.Post, hunt, "join").Send(body).Expect("token");
             return SendAsync(request, json => new Joined(json), cancellationToken);
         }

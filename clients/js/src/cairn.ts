@@ -53,9 +53,10 @@ export interface Result<O extends ActionOutcome = Outcome> {
   cause?: string;
   /**
    * After `paused`, send the action again with the same `seq` when the hunt resumes. After `upload`, do so with the
-   * ticket of a new upload. `not_a_number` cost no try.
+   * ticket of a new upload. `not_a_number` cost no try. `finished` and `cutoff` come with `ended`: the player's clock
+   * had stopped, or their time had run out. Like `banned`, they leave the `seq` unused.
    */
-  why?: "paused" | "banned" | "not_a_number" | "upload";
+  why?: "paused" | "banned" | "not_a_number" | "upload" | "finished" | "cutoff";
   how?: How;
   treasure?: string;
   points?: number;
@@ -88,12 +89,21 @@ export interface Player {
   banned?: true;
   rank?: number;
   rank_epoch?: string;
+  division?: string;
+  division_rank?: number;
+  timer?: PlayerTimer;
+  /** The start and the finish among the player's treasures, by id. */
+  timer_treasures?: Record<string, "start" | "finish">;
   found: string[];
   pending: string[];
   won: string[];
   lost: string[];
   open: OpenTreasure[];
   remaining?: number;
+  /** The number of treasures whose window has ended without a find. */
+  missed?: number;
+  /** When the next treasures open, in ascending order. */
+  upcoming_ms?: number[];
   titles?: Record<string, string>; // by treasure id, like the next four
   places?: Record<string, Point>;
   how?: Record<string, How>;
@@ -112,6 +122,19 @@ export interface Player {
   behind_since_ms?: number;
   info?: Info;
   neighbours?: Around;
+}
+
+/** A player's clock. Members that would be 0 are absent. */
+export interface PlayerTimer {
+  start_ms?: number;
+  finish_ms?: number;
+  /** From start to finish, without pauses, in whole seconds. */
+  elapsed_ms?: number;
+  /** While the clock runs, it lacks the pause in force, which began at the hunt's `paused_since_ms`. */
+  paused_ms?: number;
+  penalty?: number; // the points that the finish has lost
+  lag_ms?: number; // the longest delay in the arrival of an accepted claim
+  cut_off?: true;
 }
 
 /** It has a position and a radius only if it is `shown`. */
@@ -144,7 +167,13 @@ export interface OpenTreasure extends Point {
   input?: "number";
   tries_left?: number;
   wrong_cost?: number;
-  tips?: { cost: number; text?: string }[];
+  /** A tip can be taken from its `from_ms` on. */
+  tips?: { cost: number; text?: string; from_ms?: number }[];
+  timer?: "start" | "finish";
+  closes_ms?: number;
+  /** When `points` next falls, by `drop_points`. */
+  drop_ms?: number;
+  drop_points?: number;
   skip?: true;
 }
 
@@ -157,11 +186,13 @@ export interface Joined {
 }
 
 export interface Decision {
-  type: "adjusted" | "voided" | "granted";
+  type: "adjusted" | "voided" | "granted" | "timed";
   points: number; // negative if they are taken away
   time_ms: number;
   seq?: string; // this and `treasure`: of the claim that it is about
   treasure?: string;
+  start_ms?: number; // this and `finish_ms`: with `timed`, the player's new times
+  finish_ms?: number;
   reason?: string; // only if the organiser chose to show it
 }
 
@@ -199,6 +230,8 @@ export interface Info {
   reactions?: string[];
   rate?: { claims: number; per_ms: number };
   timing?: "server" | "player";
+  /** Present if each player has their own clock. `penalty` is per started minute beyond `limit_ms`. */
+  timer?: { has_start?: true; limit_ms?: number; penalty?: number; cutoff_ms?: number };
   max_speed?: number;
   keep_answers?: true;
   photo_days?: number;
@@ -214,12 +247,23 @@ export interface Info {
       privacy?: string;
     };
     map?: { picture?: string; bounds?: Point[]; tiles?: boolean };
+    divisions?: { id: string; title: string }[];
     solutions?: string;
   };
   tiles?: { url: string; attribution: string };
 }
 
-export type Entry = { rank?: number; player: string; name?: string; score: string; hlc?: string };
+export type Entry = {
+  rank?: number;
+  player: string;
+  name?: string;
+  score: string;
+  /** Breaks ties, unless the player has an `elapsed_ms`, which then replaces it. */
+  hlc?: string;
+  elapsed_ms?: number;
+  division?: string;
+  division_rank?: number;
+};
 
 interface Board {
   hunt: string;
@@ -287,6 +331,7 @@ export interface HuntEvent {
   title?: string;
   how?: How;
   points?: number; // negative if they are taken back
+  elapsed_ms?: number; // with the `found` of the timer's finish
   definition_version?: number;
   place?: number;
   claim_hlc?: string;
@@ -1038,19 +1083,20 @@ export class Cairn {
 
   /**
    * Registers a player in a hunt that has `join`. Generate the key with `crypto.randomUUID()`, and store it before it
-   * is sent. The same key always gives the same player and token.
+   * is sent. The same key always gives the same player and token. `division` is an id from the hunt's
+   * `display.divisions`, and counts only in a player's first join.
    *
    * A Problem has a code such as `wrong_code`, `join_closed`, `full` or `unauthorized`. The last means that the player
    * was erased or got a new token: delete the stored key, name and unsent claims, and join with a new key only if the
    * player asks to.
    */
-  async join(hunt: string, key: string, code: string, name = ""): Promise<Joined> {
-    return this.call("token", route(hunt, ["join"]), { method: "POST" }, { key, code, name });
+  async join(hunt: string, key: string, code: string, name = "", division = ""): Promise<Joined> {
+    return this.register(hunt, { key, code, name }, division);
   }
 
   /** Creates a team: one player for several devices. Needs the admin or organiser token. The key is as for `join`. */
-  async createTeam(hunt: string, key: string, name: string): Promise<Joined> {
-    return this.call("token", route(hunt, ["join"]), { method: "POST" }, { key, name });
+  async createTeam(hunt: string, key: string, name: string, division = ""): Promise<Joined> {
+    return this.register(hunt, { key, name }, division);
   }
 
   /**
@@ -1138,6 +1184,11 @@ export class Cairn {
     const exchange = { deadline, ...options, method, path, body: () => raw, parse, causes: [] };
     const { value, response } = await this.transport.send(exchange);
     return { status: response.status, etag: response.headers.get("ETag") ?? undefined, body: value as T };
+  }
+
+  /** Nodes before release 0.6.0 reject even an empty `division`. */
+  private register(hunt: string, body: Members, division: string): Promise<Joined> {
+    return this.call("token", route(hunt, ["join"]), { method: "POST" }, division ? { ...body, division } : body);
   }
 
   private submit(hunt: string, ...call: Parameters<Batcher["submit"]>): Promise<Result<ActionOutcome>[]> {

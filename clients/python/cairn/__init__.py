@@ -154,7 +154,10 @@ Look = TypedDict("Look", {
     "colour": str, "logo": str, "welcome": str, "farewell": str, "teams": bool, "emblems": str, "privacy": str},
     total=False)
 Map = TypedDict("Map", {"picture": str, "bounds": List[Point], "tiles": bool}, total=False)
-HuntDisplay = TypedDict("HuntDisplay", {"language": str, "look": Look, "map": Map, "solutions": str}, total=False)
+Division = TypedDict("Division", {"id": str, "title": str})
+HuntDisplay = TypedDict("HuntDisplay", {
+    "language": str, "look": Look, "map": Map, "solutions": str, "divisions": List[Division]}, total=False)
+HuntTimer = TypedDict("HuntTimer", {"has_start": bool, "limit_ms": int, "penalty": int, "cutoff_ms": int}, total=False)
 Rate = TypedDict("Rate", {"claims": int, "per_ms": int})
 Tiles = TypedDict("Tiles", {"url": str, "attribution": str})
 HuntInfo = TypedDict("HuntInfo", {
@@ -164,10 +167,11 @@ HuntInfo = TypedDict("HuntInfo", {
     "frozen_epoch": str, "paused_since_ms": int, "message": str, "listed": bool, "join": bool, "join_closed": bool,
     "join_code": str, "join_rename": bool, "reactions": List[str], "rate": Rate, "timing": str, "max_speed": int,
     "keep_answers": bool, "display": HuntDisplay, "tiles": Tiles, "first_epoch": str, "instance": str,
-    "codeless": bool, "preloaded": bool, "join_full": bool, "photo_days": int}, total=False)
+    "codeless": bool, "preloaded": bool, "join_full": bool, "photo_days": int, "timer": HuntTimer}, total=False)
 
 Entry = TypedDict("Entry", {
-    "player": Required[str], "score": Required[str], "rank": int, "name": str, "hlc": str}, total=False)
+    "player": Required[str], "score": Required[str], "rank": int, "name": str, "hlc": str, "elapsed_ms": int,
+    "division": str, "division_rank": int}, total=False)
 Leaderboard = TypedDict("Leaderboard", {
     "hunt": Required[str], "epoch": Required[str], "state": Required[str], "missing_ranges": Required[List[int]],
     "players": Required[int], "entries": Required[List[Entry]], "digest": str, "frozen_epoch": str, "final": bool,
@@ -191,30 +195,36 @@ Area = TypedDict("Area", {"at": Point, "radius": int})
 TreasureDisplay = TypedDict("TreasureDisplay", {
     "area": Area, "picture": str, "alt": str, "question": str, "scan": str, "link": str}, total=False)
 PhotoTask = TypedDict("PhotoTask", {"tries_left": int, "rejected": bool})
-Tip = TypedDict("Tip", {"cost": Required[int], "text": str}, total=False)
+TakenTip = TypedDict("TakenTip", {"cost": Required[int], "text": str}, total=False)
+Tip = TypedDict("Tip", {"cost": Required[int], "text": str, "from_ms": int}, total=False)
 OpenTreasure = TypedDict("OpenTreasure", {
     "id": Required[str], "points": Required[int], "title": str, "hint": str, "display": TreasureDisplay,
     "supply_left": int, "reactions_missing": int, "by_code": bool, "by_answer": bool, "placeless": bool,
     "choices": List[str], "tries_left": int, "wrong_cost": int, "tips": List[Tip], "skip": bool, "x": int, "y": int,
-    "lat": float, "lon": float, "radius": int, "input": str, "step": int, "photo": PhotoTask}, total=False)
+    "lat": float, "lon": float, "radius": int, "input": str, "step": int, "photo": PhotoTask, "timer": str,
+    "closes_ms": int, "drop_ms": int, "drop_points": int}, total=False)
 Voucher = TypedDict("Voucher", {"treasure": Required[str], "code": Required[str], "collected_ms": int}, total=False)
 Decision = TypedDict("Decision", {
     "type": Required[str], "points": Required[int], "time_ms": Required[int], "seq": str, "treasure": str,
-    "reason": str}, total=False)
+    "reason": str, "start_ms": int, "finish_ms": int}, total=False)
+PlayerTimer = TypedDict("PlayerTimer", {
+    "start_ms": int, "finish_ms": int, "elapsed_ms": int, "paused_ms": int, "penalty": int, "lag_ms": int,
+    "cut_off": bool}, total=False)
 Player = TypedDict("Player", {
     "player": Required[str], "score": Required[str], "epoch": Required[str], "name": str, "banned": bool, "rank": int,
     "rank_epoch": str, "found": List[str], "pending": List[str], "won": List[str], "lost": List[str],
     "titles": Dict[str, str], "places": Dict[str, Point], "how": Dict[str, str], "after": Dict[str, str],
     "vouchers": List[Voucher], "remaining": int, "open": List[OpenTreasure], "last_seq": str,
     "reactions": Dict[str, int], "settled_through_epoch": str, "behind_since_ms": int, "info": HuntInfo,
-    "neighbours": Around, "tips": Dict[str, List[Tip]], "points": Dict[str, int], "decisions": List[Decision]},
-    total=False)
+    "neighbours": Around, "tips": Dict[str, List[TakenTip]], "points": Dict[str, int], "decisions": List[Decision],
+    "division": str, "division_rank": int, "timer": PlayerTimer, "timer_treasures": Dict[str, str], "missed": int,
+    "upcoming_ms": List[int]}, total=False)
 
 Event = TypedDict("Event", {
     "id": Required[str], "type": Required[str], "range": Required[int], "hlc": Required[str], "time_ms": Required[int],
     "log_index": str, "epoch": str, "player": str, "name": str, "seq": str, "treasure": str, "title": str, "how": str,
     "key": str, "was_hash": str, "points": int, "definition_version": int, "place": int, "claim_hlc": str,
-    "uncertainty_us": int, "reason": str, "show_reason": bool, "by": str}, total=False)
+    "uncertainty_us": int, "reason": str, "show_reason": bool, "by": str, "elapsed_ms": int}, total=False)
 HuntState = TypedDict("HuntState", {
     "play": Required[str], "epoch": Required[str], "paused_since_ms": int, "version": int, "message": str}, total=False)
 Events = TypedDict("Events", {
@@ -1166,18 +1176,23 @@ class _Routes(_Client):
         path = _path(hunt, "awards", limit=limit, cursor=cursor, epoch=epoch)
         return cast(Awards, await self._ask("GET", path, "awards"))
 
-    async def join(self, hunt: str, key: str, code: str, name: str = "") -> Joined:
+    async def join(self, hunt: str, key: str, code: str, name: str = "", division: str = "") -> Joined:
         """Registers a player in a hunt that has `join`. The same key always gives the same player and token.
 
         Generate the key with secrets.token_urlsafe(16), and store it first. A Problem with the code `unauthorized`
-        means that the key is revoked: delete it, the name and the unsent claims.
+        means that the key is revoked: delete it, the name and the unsent claims. `division` is an id from the hunt's
+        `display`, and counts only in a player's first join.
         """
-        body = {"key": key, "code": code, "name": name}
-        return cast(Joined, await self._ask("POST", _path(hunt, "join"), "token", body))
+        return await self._register(hunt, {"key": key, "code": code, "name": name}, division)
 
-    async def create_team(self, hunt: str, key: str, name: str) -> Joined:
+    async def create_team(self, hunt: str, key: str, name: str, division: str = "") -> Joined:
         """Creates a player for several devices, even while joining is closed. Needs the admin or organiser token."""
-        return cast(Joined, await self._ask("POST", _path(hunt, "join"), "token", {"key": key, "name": name}))
+        return await self._register(hunt, {"key": key, "name": name}, division)
+
+    async def _register(self, hunt: str, body: Dict[str, str], division: str) -> Joined:
+        if division:  # nodes before release 0.6.0 reject even an empty one
+            body["division"] = division
+        return cast(Joined, await self._ask("POST", _path(hunt, "join"), "token", body))
 
     async def player_token(self, hunt: str, player: str, renew: bool = False) -> str:
         """A player's token; with `renew`, a new one that revokes it. Needs the admin or organiser token.

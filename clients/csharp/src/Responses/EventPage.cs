@@ -101,6 +101,9 @@ namespace Cairn.Client
         /// <summary>With <c>found</c>: <c>skipped</c>, <c>failed</c> or <c>granted</c>, if it was no find.</summary>
         public string? How => Json["how"].AsString();
 
+        /// <summary>With the <c>found</c> of the timer's finish: the player's time.</summary>
+        public long? ElapsedMs => Json["elapsed_ms"].AsInt64();
+
         /// <summary>The adjustment's key.</summary>
         public string? Key => Json["key"].AsString();
 

@@ -12,6 +12,7 @@ namespace Cairn.Client
         {
             Look = ReadObject("look", item => new HuntLook(item));
             Map = ReadObject("map", item => new HuntMap(item));
+            Divisions = ReadList("divisions", item => new Division(item));
         }
 
         /// <summary>A BCP 47 tag.</summary>
@@ -23,8 +24,25 @@ namespace Cairn.Client
         /// <summary>The players' map.</summary>
         public HuntMap? Map { get; }
 
+        /// <summary>The divisions that a player can join.</summary>
+        public IReadOnlyList<Division> Divisions { get; }
+
         /// <summary>The instance of the run whose solutions are released.</summary>
         public string? Solutions => Json["solutions"].AsString();
+    }
+
+    /// <summary>A group of players with its own ranking.</summary>
+    public sealed class Division : ApiObject
+    {
+        internal Division(JsonValue json) : base(json)
+        {
+        }
+
+        /// <summary>Its id, with which a player joins it.</summary>
+        public string Id => Json["id"].AsString() ?? "";
+
+        /// <summary>Its title.</summary>
+        public string Title => Json["title"].AsString() ?? "";
     }
 
     /// <summary>A hunt's colour, logo and greetings.</summary>

@@ -11,6 +11,7 @@ namespace Cairn.Client
         {
             Reactions = ReadList("reactions", ReadString);
             Rate = ReadObject("rate", item => new RateLimit(item));
+            Timer = ReadObject("timer", item => new HuntTimer(item));
             Display = ReadObject("display", item => new HuntDisplay(item));
             Tiles = ReadObject("tiles", item => new TileServer(item));
         }
@@ -108,7 +109,10 @@ namespace Cairn.Client
         /// <summary>The limit on each player's actions.</summary>
         public RateLimit? Rate { get; }
 
-        /// <summary><c>player</c> if the limits on rate and speed go by each claim's own time.</summary>
+        /// <summary>Present if each player has their own clock.</summary>
+        public HuntTimer? Timer { get; }
+
+        /// <summary><c>player</c> if the timer and the limits on rate and speed go by each claim's own time.</summary>
         public string? Timing => Json["timing"].AsString();
 
         /// <summary>The speed limit, in units or metres per second.</summary>
@@ -119,6 +123,26 @@ namespace Cairn.Client
 
         /// <summary>The server of its street map.</summary>
         public TileServer? Tiles { get; }
+    }
+
+    /// <summary>The rules of each player's own clock.</summary>
+    public sealed class HuntTimer : ApiObject
+    {
+        internal HuntTimer(JsonValue json) : base(json)
+        {
+        }
+
+        /// <summary>Whether a treasure starts the clock, and not the first find.</summary>
+        public bool HasStart => Json["has_start"].AsBoolean() ?? false;
+
+        /// <summary>The time that costs nothing.</summary>
+        public long? LimitMs => Json["limit_ms"].AsInt64();
+
+        /// <summary>What each started minute beyond that takes from the finish's points.</summary>
+        public int? Penalty => Json["penalty"].AsInt32();
+
+        /// <summary>The longest time allowed.</summary>
+        public long? CutoffMs => Json["cutoff_ms"].AsInt64();
     }
 
     /// <summary>A limit on each player's actions.</summary>

@@ -106,7 +106,16 @@ namespace Cairn.Client
         /// <summary>The score.</summary>
         public long Score => Json["score"].AsInt64() ?? 0;
 
-        /// <summary>The timestamp of the player's last claim that earned points.</summary>
+        /// <summary>The timestamp of the player's last claim that earned points, unless they have a time.</summary>
         public ulong? Hlc => Json["hlc"].AsUInt64();
+
+        /// <summary>The time from start to finish, without pauses, in whole seconds.</summary>
+        public long? ElapsedMs => Json["elapsed_ms"].AsInt64();
+
+        /// <summary>The id of the player's division.</summary>
+        public string? Division => Json["division"].AsString();
+
+        /// <summary>The rank within that division, for a player in the hunt's top 1000.</summary>
+        public int? DivisionRank => Json["division_rank"].AsInt32();
     }
 }

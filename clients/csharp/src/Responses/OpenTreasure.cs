@@ -33,6 +33,18 @@ namespace Cairn.Client
         /// <summary>Its value now, less the costs of the player's tips and wrong answers.</summary>
         public int Points => Json["points"].AsInt32() ?? 0;
 
+        /// <summary>When its value next falls.</summary>
+        public long? DropMs => Json["drop_ms"].AsInt64();
+
+        /// <summary>The size of that fall.</summary>
+        public int? DropPoints => Json["drop_points"].AsInt32();
+
+        /// <summary>The end of its window.</summary>
+        public long? ClosesMs => Json["closes_ms"].AsInt64();
+
+        /// <summary><c>start</c> or <c>finish</c>, if it starts or stops the player's clock.</summary>
+        public string? Timer => Json["timer"].AsString();
+
         /// <summary>The number of players who can still win it, if it is limited.</summary>
         public int? SupplyLeft => Json["supply_left"].AsInt32();
 
@@ -111,6 +123,9 @@ namespace Cairn.Client
 
         /// <summary>Its text, once the player has taken it.</summary>
         public string? Text => Json["text"].AsString();
+
+        /// <summary>When it can first be taken, if it has a delay.</summary>
+        public long? FromMs => Json["from_ms"].AsInt64();
     }
 
     /// <summary>A treasure's content. Texts are plain, without markup.</summary>

@@ -38,7 +38,7 @@ namespace Cairn.Client
         /// <summary>The hunt has not started, or is paused.</summary>
         public const string NotOpen = "not_open";
 
-        /// <summary>The hunt is over, or the player is banned.</summary>
+        /// <summary>The hunt is over, or the player is banned, has finished or has run out of time.</summary>
         public const string Ended = "ended";
 
         /// <summary>The player exceeded the hunt's speed limit.</summary>

@@ -22,6 +22,9 @@ namespace Cairn.Client
             Tips = ReadMap<IReadOnlyList<Tip>>("tips", list => list.Items.Select(item => new Tip(item)).ToArray());
             Vouchers = ReadList("vouchers", item => new Voucher(item));
             Decisions = ReadList("decisions", item => new Decision(item));
+            Timer = ReadObject("timer", item => new PlayerTimer(item));
+            TimerTreasures = ReadMap("timer_treasures", ReadString);
+            UpcomingMs = ReadList("upcoming_ms", ReadInt64);
             Open = ReadList("open", item => new OpenTreasure(item));
             Reactions = ReadMap("reactions", ReadInt64);
             Info = ReadObject("info", item => new HuntInfo(item));
@@ -45,6 +48,18 @@ namespace Cairn.Client
 
         /// <summary>The epoch of that leaderboard.</summary>
         public ulong? RankEpoch => Json["rank_epoch"].AsUInt64();
+
+        /// <summary>The id of the player's division.</summary>
+        public string? Division => Json["division"].AsString();
+
+        /// <summary>The rank within that division, for a player in the hunt's top 1000.</summary>
+        public int? DivisionRank => Json["division_rank"].AsInt32();
+
+        /// <summary>The player's clock, once a claim or the organiser has set it.</summary>
+        public PlayerTimer? Timer { get; }
+
+        /// <summary>The <c>start</c> and the <c>finish</c> among the player's treasures, by id.</summary>
+        public IReadOnlyDictionary<string, string> TimerTreasures { get; }
 
         /// <summary>The ids of the treasures that the player has found.</summary>
         public IReadOnlyList<string> Found { get; }
@@ -85,6 +100,12 @@ namespace Cairn.Client
         /// <summary>The number of treasures that the player can still find, now or later.</summary>
         public int? Remaining => Json["remaining"].AsInt32();
 
+        /// <summary>The number of treasures whose window has ended without a find, unless that is 0.</summary>
+        public int? Missed => Json["missed"].AsInt32();
+
+        /// <summary>When the next treasures open, in ascending order.</summary>
+        public IReadOnlyList<long> UpcomingMs { get; }
+
         /// <summary>The treasures that the player can claim next.</summary>
         public IReadOnlyList<OpenTreasure> Open { get; }
 
@@ -117,7 +138,7 @@ namespace Cairn.Client
         {
         }
 
-        /// <summary><c>adjusted</c>, <c>voided</c> or <c>granted</c>. Later versions may add others.</summary>
+        /// <summary><c>adjusted</c>, <c>voided</c>, <c>granted</c> or <c>timed</c>. Others may be added.</summary>
         public string Type => Json["type"].AsString() ?? "";
 
         /// <summary>The change in the player's points, which is negative if they are taken away.</summary>
@@ -134,6 +155,12 @@ namespace Cairn.Client
 
         /// <summary>The reason, if the organiser chose to show it.</summary>
         public string? Reason => Json["reason"].AsString();
+
+        /// <summary>With <c>timed</c>: the player's new start time.</summary>
+        public long? StartMs => Json["start_ms"].AsInt64();
+
+        /// <summary>With <c>timed</c>: the player's new finish time.</summary>
+        public long? FinishMs => Json["finish_ms"].AsInt64();
     }
 
     /// <summary>The proof of a prize, to show when collecting it.</summary>

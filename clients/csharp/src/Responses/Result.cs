@@ -27,7 +27,8 @@ namespace Cairn.Client
 
         /// <summary>
         /// <c>paused</c>, after which the same claim can be sent again; <c>upload</c>, after which it needs the ticket
-        /// of a new upload; <c>banned</c>; or <c>not_a_number</c>, which cost no try.
+        /// of a new upload; <c>banned</c>, <c>finished</c> or <c>cutoff</c>, which leave the sequence number unused;
+        /// or <c>not_a_number</c>, which cost no try.
         /// </summary>
         public string? Why => Json["why"].AsString();
 

@@ -37,9 +37,9 @@ internal static class Operations
         case "awards":
             return await cairn.GetAwardsAsync(hunt, limit, args.Text("cursor"), args["epoch"].AsUInt64());
         case "join":
-            return await cairn.JoinAsync(hunt, args.Text("key"), args.Text("code"), name);
+            return await cairn.JoinAsync(hunt, args.Text("key"), args.Text("code"), name, args.Text("division"));
         case "create_team":
-            return await cairn.CreateTeamAsync(hunt, args.Text("key"), name);
+            return await cairn.CreateTeamAsync(hunt, args.Text("key"), name, args.Text("division"));
         case "player_token":
             return await cairn.GetPlayerTokenAsync(hunt, player, args.Flag("renew"));
         case "set_name":
