@@ -84,7 +84,7 @@ class Feed:
             for _ in range(count):
                 self.add(self.random.randrange(len(self.events)), type="found",
                          player="d8d61fe0-83d7-4e14-b4d0-%012x" % self.random.randrange(20),
-                         name="Zo\u00eb \"\\\u2603", seq="1", treasure="gate", points=10)
+                         name="Zo\u00eb \"\\\u2603", seq="1", treasure="gate", points=10, elapsed_ms=2400000)
 
     def will_be_asked(self) -> Callable[[], bool]:
         """Whether somebody has come since."""
