@@ -82,10 +82,10 @@ function inspect(page, id, file) {
 
 export const tests = {
   async "stations of each kind are placed without tiles, ordered, removed and put on a route"(stage) {
-    const decay = { per_ms: 60000, points: 1, floor: 1 };
-    const page = await edit(stage, "cards", { treasures: [{ ...CELLAR, decay }] });
+    const taps = { count: 2, within_ms: 60000 };
+    const page = await edit(stage, "cards", { treasures: [{ ...CELLAR, taps }] });
     await openCard(page, "Cellar");
-    await told(page, "only the YAML under “Advanced” shows: points that fall over time");
+    await told(page, "only the YAML under “Advanced” shows: repeated taps");
 
     await press(page, "Add a station");
     await isFocused(field(page, "Station name"));
@@ -151,7 +151,7 @@ export const tests = {
       [[], [pond.id], [cellar.id], [gate.id]],
     );
     assert.deepEqual(
-      [cellar.decay.per_ms, gate.at, gate.points, gate.code],
+      [cellar.taps.within_ms, gate.at, gate.points, gate.code],
       [60000, { lat: 45.78, lon: 4.85 }, 5, undefined],
     );
     assert.ok(gate.area.radius === 150 && gate.area.at.lat !== gate.at.lat && pond.at.lat < zoo.at.lat);

@@ -35,7 +35,7 @@ async function checkTemplates(stage, page) {
   );
   for (const { name, language, hunt } of made) {
     assert.deepEqual([hunt.listed, hunt.language, hunt.rate], [false, language, { claims: 10, per_ms: 60000 }]);
-    assert.equal(hunt.treasures.length, 3);
+    assert.equal(hunt.treasures.filter(({ id }) => id !== hunt.timer?.start && id !== hunt.timer?.finish).length, 3);
     if (name === "walk") for (const station of hunt.treasures) station.at = { lat: 52.5, lon: 13.4 };
     if (name === "safari") hunt.look.privacy = "https://example.org/privacy";
     const { notes } = await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt.hunt}?dry_run=true`, hunt);
@@ -62,8 +62,16 @@ export const tests = {
     assert.ok(home.treasures.every(({ match }) => match === "auto"));
     assert.ok(prizes.join.open && prizes.treasures.every(({ voucher, after }) => voucher && after));
 
+    const { race, trail, score, advent } = hunts;
+    assert.deepEqual(
+      [race, trail, score].map(({ timer, timing }) => [timing, ...Object.keys(timer).sort()].join(" ")),
+      ["player finish start", "player finish", "player cutoff_ms finish limit_ms penalty start"],
+    );
+    const days = advent.treasures.map(({ window }) => Math.ceil((Date.parse(window.from) - Date.now()) / 86_400_000));
+    assert.ok(days[0] <= 0 && days[2] >= 1, `the doors open in ${days} days`);
+
     const covers = await page
-      .locator(".hunt-cover")
+      .locator(".start-templates:not(.is-small) .hunt-cover")
       .evaluateAll((all) => all.map((one) => getComputedStyle(one).backgroundColor));
     const published = [];
     for (const name of TEMPLATE_NAMES) published.push(await publishTemplate(stage, page, name));
@@ -104,7 +112,7 @@ export const tests = {
     assert.ok(await field(page, "When I press Start now").isChecked());
     await page.getByText("Empty: the hunt stays open.").waitFor();
     await field(page, "End").fill("2090-06-01T12:00");
-    await page.getByText("Empty:").waitFor({ state: "detached" });
+    await page.getByText("Empty: the hunt stays open.").waitFor({ state: "detached" });
     await stage.accessible(page);
     await stage.picture(page, "templates-times", { fullPage: true });
     const hunt = await publishNew(stage, page);
@@ -239,13 +247,13 @@ export const longTests = {
       await waitUntil("level 11", async () => (await cluster.nodes[0].ask("GET", "/v1/cluster/level")).level === 11);
       const page = await visitAdmin(older, "/new", LAPTOP);
       assert.doesNotMatch(JSON.stringify(await checkTemplates(older, page)), LEVEL_12_KEYS);
-      assert.equal(await page.getByText("Photo safari").count(), 0);
+      assert.equal(await page.getByText(/Photo safari|Timed rally|Advent/).count(), 0);
       await choose(page, "School rally");
       await press(page, "Add a station");
       assert.equal(await page.getByRole("radio", { name: "Take a photo" }).count(), 0);
       await field(page, "Answer 1").fill("50");
       const offered = page.getByText(
-        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep|Emblems/,
+        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep|Emblems|Timer|Opening times/,
       );
       assert.equal(await offered.count(), 0);
       for (const [name, label] of [

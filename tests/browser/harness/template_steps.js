@@ -3,6 +3,7 @@ import { goTo, press } from "./steps.js";
 
 /** The templates' names on the editor's start screen. */
 export const TEMPLATE_NAMES = ["City walk", "School rally", "Riddles at home", "QR hunt", "Photo safari", "Prize rush"];
+export const TIMED_TEMPLATE_NAMES = ["Timed rally", "Always-open trail", "Score orienteering", "Advent calendar"];
 
 /** Publishes the new hunt in the editor. Resolves to it as the cluster has it, with its codes and answers. */
 export async function publishNew(stage, page) {

@@ -15,7 +15,7 @@ import { count, wordsOf } from "../../shared/words.js";
 export const f = wordsOf("faults");
 
 /** A code can have a translation of its own for the fields that end like this. The first match counts. */
-const FIELDS = [".at", ".photo", "late_ms", "_ms", "join.max"];
+const FIELDS = [".at", ".photo", "late_ms", "limit_ms", "_ms", "join.max", "timer", "divisions"];
 
 const textOf = (/** @type {string} */ kind) => /** @type {Record<string, string>} */ (f.codes)?.[kind];
 

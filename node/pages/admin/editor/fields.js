@@ -10,7 +10,8 @@ import { html, useState } from "../../vendor/preact.js";
 import { explain, f } from "./faults.js";
 import { fieldOf, getAt, isWithin, setAt } from "../tree.js";
 import { fromLocal, parseLink, parseNumber, toLocal } from "./typed.js";
-import { locale } from "../../shared/words.js";
+import { tw } from "./words.js";
+import { language, locale } from "../../shared/words.js";
 
 export { fieldOf, getAt, randomCode, randomId, setAt } from "../tree.js";
 export { parseNumber } from "./typed.js";
@@ -126,10 +127,11 @@ export function LinkField(props) {
  * `unit` is what the tree holds for a typed 1, such as 60000 for minutes. `fractions` is for degrees. `signed` is for
  * numbers that can be negative, as the numeric keyboards of some phones have no minus.
  *
- * @param {Bound & { unit?: number, fractions?: boolean, signed?: boolean, placeholder?: string }} props
+ * @param {Bound & { unit?: number, fractions?: boolean, signed?: boolean, placeholder?: string,
+ *                  beside?: unknown }} props
  */
 export function NumberField(props) {
-  const { hunt, path, unit = 1, fractions = unit !== 1, signed, placeholder } = props;
+  const { hunt, path, unit = 1, fractions = unit !== 1, signed, placeholder, beside } = props;
   const value = getAt(hunt, path);
   const [typed, setTyped] = useState(/** @type {{ text: string, value: unknown } | undefined} */ (undefined));
   const onInput = (/** @type {any} */ { target: { value: text } }) => {
@@ -140,7 +142,7 @@ export function NumberField(props) {
   };
   const format = { useGrouping: false, maximumFractionDigits: 7, numberingSystem: "latn" };
   const stored = typeof value === "number" ? (value / unit).toLocaleString(locale, format) : (value ?? "");
-  const control = (/** @type {object} */ attributes) =>
+  const input = (/** @type {object} */ attributes) =>
     html`<input
       ...${{ ...attributes, placeholder, onInput }}
       value=${typed && typed.value === value ? typed.text : stored}
@@ -148,7 +150,30 @@ export function NumberField(props) {
       autocomplete="off"
       onBlur=${() => setTyped(undefined)}
     />`;
+  const control = (/** @type {object} */ attributes) =>
+    beside ? html`<div class="beside">${input(attributes)}${beside}</div>` : input(attributes);
   return html`<${Field} ...${props} kind="short" control=${control} />`;
+}
+
+const UNITS = { seconds: 1000, minutes: 60_000, hours: 3_600_000, days: 86_400_000 };
+
+/**
+ * Milliseconds, as a number and its unit. Another unit keeps the number.
+ *
+ * @param {Bound & { placeholder?: string }} props
+ */
+export function DurationField(props) {
+  const value = getAt(props.hunt, props.path);
+  const fitting = Object.values(UNITS).filter((ms) => value > 0 && (value % ms === 0 || ms === UNITS.seconds));
+  const [unit, setUnit] = useState(fitting.at(-1) ?? UNITS.minutes);
+  const onChange = (/** @type {{ target: HTMLSelectElement }} */ { target }) => {
+    setUnit(Number(target.value));
+    if (typeof value === "number") store(props, Math.round((value / unit) * Number(target.value)));
+  };
+  const beside = html`<select aria-label=${tw.unitOf(props.label)} value=${unit} onChange=${onChange}>
+    ${Object.entries(tw.units).map(([name, text]) => html`<option value=${Object(UNITS)[name]}>${text}</option>`)}
+  </select>`;
+  return html`<${NumberField} ...${{ ...props, unit, beside }} />`;
 }
 
 /**
@@ -188,6 +213,12 @@ export function SelectField(props) {
       ${all.map(([one, text]) => html`<option key=${one} value=${one}>${text}</option>`)}
     </select>`;
   return html`<${Field} ...${props} control=${control} />`;
+}
+
+export function zoneName() {
+  const format = new Intl.DateTimeFormat(language, { timeZoneName: "longGeneric" });
+  const id = format.resolvedOptions().timeZone.replaceAll("_", " ");
+  return `${format.formatToParts().find(({ type }) => type === "timeZoneName")?.value} (${id})`;
 }
 
 /** Stands for a date without a time of day, or the reverse, which the browser does not let us read. */

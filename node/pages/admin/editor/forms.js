@@ -1,7 +1,8 @@
 /** The forms for the whole hunt: its name, times and rules, look, and advanced settings. */
 import { html, useState } from "../../vendor/preact.js";
-import { e, MINUTE_MS, rateLabel } from "./words.js";
+import { e, MINUTE_MS, rateLabel, tw } from "./words.js";
 import { Choice } from "./choice.js";
+import { DivisionsForm } from "./division-settings.js";
 import {
   CheckField,
   Field,
@@ -12,15 +13,19 @@ import {
   SelectField,
   TextField,
   TimeField,
+  zoneName,
 } from "./fields.js";
 import { HuntCover } from "./hunt-cover.js";
 import { PositionNeedsHttps } from "../links.js";
 import { PictureField } from "./picture-field.js";
 import { merged, stationsOf } from "./stations/edits.js";
 import { needsPlace } from "./stations/places.js";
+import { DailyForm } from "./stations/schedule-form.js";
 import { supports } from "./support.js";
+import { OFFLINE_FINDS } from "./timer-edits.js";
+import { TimerForm } from "./timer-settings.js";
 import { setAt } from "../tree.js";
-import { language, LANGUAGES } from "../../shared/words.js";
+import { LANGUAGES } from "../../shared/words.js";
 
 export { PlayersForm, teamFaults } from "./players-form.js";
 
@@ -28,7 +33,7 @@ export { PlayersForm, teamFaults } from "./players-form.js";
 
 const LATE_MS = 15 * MINUTE_MS;
 /** How long a find may wait on a phone when the phone's clock counts. The dry run asks for this much. */
-const OFFLINE_MS = 240 * MINUTE_MS;
+const OFFLINE_MS = OFFLINE_FINDS.claim_ttl_ms;
 /** --brand of style.css. */
 const COLOUR_DEFAULT = "#0b5a45";
 
@@ -54,12 +59,6 @@ function writeTiming(tree, timing) {
   return setAt({ ...tree, timing }, ["claim_ttl_ms"], timing === "player" ? own || OFFLINE_MS : own);
 }
 
-function zoneName() {
-  const format = new Intl.DateTimeFormat(language, { timeZoneName: "longGeneric" });
-  const id = format.resolvedOptions().timeZone.replaceAll("_", " ");
-  return `${format.formatToParts().find(({ type }) => type === "timeZoneName")?.value} (${id})`;
-}
-
 /** @param {{ form: Form }} props */
 function StartFields({ form }) {
   const { lobby, opens_at } = form.hunt;
@@ -81,9 +80,26 @@ function StartFields({ form }) {
     ${start === "timed" && html`<${TimeField} ...${form} path=${["opens_at"]} label=${e.labels.opens} ifEmpty=${e.help.opens} />`}`;
 }
 
+/**
+ * The rules that most hunts do without.
+ *
+ * @param {{ form: Form }} props
+ */
+function MoreRules({ form }) {
+  const { timer, divisions } = form.hunt;
+  const [open] = useState(Boolean(timer ?? divisions) || stationsOf(form.hunt).some(({ window }) => window));
+  return html`<details class="more-rules" open=${open}>
+    <summary>${tw.moreRules}</summary>
+    <div class="columns">
+      <div><${TimerForm} form=${form} /></div>
+      <div><${DailyForm} form=${form} /><${DivisionsForm} form=${form} /></div>
+    </div>
+  </details>`;
+}
+
 /** @param {{ form: Form }} props */
 export function TimesForm({ form }) {
-  const { closes_at, late_ms, rate, photo_days } = form.hunt;
+  const { closes_at, late_ms, rate, photo_days, timer } = form.hunt;
   const hasPhotos = photo_days !== undefined || stationsOf(form.hunt).some(({ photo }) => photo);
   // Clearing the field to type another number must not turn "per hour" into "per minute".
   const [period] = useState(rate?.per_ms ?? MINUTE_MS);
@@ -91,40 +107,41 @@ export function TimesForm({ form }) {
   const write = (tree, claims) =>
     setAt(tree, ["rate"], claims === undefined ? undefined : { ...tree.rate, claims, per_ms: period });
   return html`<div class="columns">
-    <${Group} title=${e.times}>
-      <p>${e.zone(zoneName())}</p>
-      <${StartFields} form=${form} />
-      <${TimeField}
-        ...${form}
-        path=${["closes_at"]}
-        label=${e.labels.closes}
-        ifEmpty=${e.help.closes}
-        write=${writeEnd}
-      />
-      ${(closes_at || late_ms) && html`<${NumberField} ...${form} path=${["late_ms"]} unit=${MINUTE_MS} label=${e.labels.late} help=${e.help.late} write=${writeLate} />`}
-      <${TimeField} ...${form} path=${["frozen_at"]} label=${e.labels.frozen} help=${e.help.frozen} />
-    <//>
-    <${Group} title=${e.rules}>
-      <${NumberField}
-        ...${form}
-        path=${["rate", "claims"]}
-        label=${rateLabel(period)}
-        help=${e.help.rate}
-        ifEmpty=${e.help.noRate}
-        write=${write}
-      />
-      <${Messages} faults=${form.faults} path=${["rate"]} exact />
-      <${SelectField}
-        ...${form}
-        path=${["ties"]}
-        fallback="first"
-        label=${e.labels.ties}
-        options=${Object.entries(e.ties)}
-      />
-      ${supports.questions && html`<${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />`}
-      ${hasPhotos && html`<${NumberField} ...${form} path=${["photo_days"]} label=${e.labels.photoDays} help=${e.help.photoDays} placeholder="30" />`}
-    <//>
-  </div>`;
+      <${Group} title=${e.times}>
+        <p>${e.zone(zoneName())}</p>
+        <${StartFields} form=${form} />
+        <${TimeField}
+          ...${form}
+          path=${["closes_at"]}
+          label=${e.labels.closes}
+          ifEmpty=${e.help.closes}
+          write=${writeEnd}
+        />
+        ${(closes_at || late_ms) && html`<${NumberField} ...${form} path=${["late_ms"]} unit=${MINUTE_MS} label=${e.labels.late} help=${e.help.late} write=${writeLate} />`}
+        <${TimeField} ...${form} path=${["frozen_at"]} label=${e.labels.frozen} help=${e.help.frozen} />
+      <//>
+      <${Group} title=${e.rules}>
+        <${NumberField}
+          ...${form}
+          path=${["rate", "claims"]}
+          label=${rateLabel(period)}
+          help=${e.help.rate}
+          ifEmpty=${e.help.noRate}
+          write=${write}
+        />
+        <${Messages} faults=${form.faults} path=${["rate"]} exact />
+        <${SelectField}
+          ...${form}
+          path=${["ties"]}
+          fallback="first"
+          label=${e.labels.ties}
+          options=${Object.entries({ ...e.ties, ...(timer && tw.ties) })}
+        />
+        ${supports.questions && html`<${CheckField} ...${form} path=${["keep_answers"]} label=${e.labels.keepAnswers} help=${e.help.keepAnswers} />`}
+        ${hasPhotos && html`<${NumberField} ...${form} path=${["photo_days"]} label=${e.labels.photoDays} help=${e.help.photoDays} placeholder="30" />`}
+      <//>
+    </div>
+    ${supports.timed && html`<${MoreRules} form=${form} />`}`;
 }
 
 /** @param {{ form: Form }} props */
@@ -188,7 +205,7 @@ export function AdvancedForm({ huntFile: { id, draft, change }, faults }) {
       ...${form}
       path=${["timing"]}
       fallback="server"
-      label=${e.labels.timing}
+      label=${first.timer ? tw.clock : e.labels.timing}
       options=${Object.entries(e.timings)}
       help=${e.help.timing}
       write=${writeTiming}

@@ -116,6 +116,17 @@ export class PreviewGame {
     this.phone?.refresh();
   }
 
+  /** The coming moments that depend on the player, and so are not in `next_ms`. Times count in whole seconds. */
+  moments() {
+    const { player, info } = this.played ?? {};
+    const start = player?.timer?.finish_ms ? undefined : player?.timer?.start_ms;
+    const past = (/** @type {number | undefined} */ ms) => (start && ms ? start + ms + 1000 : 0);
+    const drop = Math.min(...(player?.open ?? []).flatMap(({ drop_ms }) => drop_ms ?? []));
+    const all = { drop, limit: past(info?.timer?.limit_ms), cutoff: past(info?.timer?.cutoff_ms) };
+    const coming = Object.entries(all).filter(([, ms]) => ms > this.now() && ms < (info?.closes_at_ms ?? Infinity));
+    return /** @type {[keyof typeof all, number][]} */ (coming);
+  }
+
   /** How many reactions would unlock the next station; 0 if none waits for any. */
   reactionsMissing() {
     const missing = (this.played?.player.open ?? []).flatMap((open) => open.reactions_missing ?? []);
@@ -144,7 +155,8 @@ export class PreviewGame {
    * @param {Actions} body
    */
   async valueAt(path, body) {
-    if (path.endsWith("/v1/cluster")) return { cluster_id: "", epoch: this.now(), epoch_ms: 1, members: [] };
+    if (path.endsWith("/v1/cluster"))
+      return { cluster_id: "", epoch: this.now(), epoch_ms: 1, time_ms: this.now(), members: [] };
     if (path.endsWith("/info")) return (await this.page()).info;
     if (path.endsWith(`/players/${this.player}`)) return this.page();
     if (!path.endsWith("/claims")) throw new Problem(404, { code: "unknown_path" });

@@ -99,7 +99,7 @@ function Controls({ game, hunt, restart }) {
   const missing = game.reactionsMissing();
   // The game reports a failure as its trouble.
   const ignore = () => {};
-  const skip = () => game.skipTo(next_ms ?? 0).catch(ignore);
+  const skip = (/** @type {number} */ ms) => () => game.skipTo(ms).catch(ignore);
   const receive = () => game.receiveReactions().catch(ignore);
   return html`<div class="preview-controls">
     <div class="buttons">
@@ -107,10 +107,11 @@ function Controls({ game, hunt, restart }) {
       ${personal && html`<button onClick=${() => restart(true)}>${words.nextTeam}</button>`}
       ${
         next_ms &&
-        html`<button onClick=${skip}>
+        html`<button onClick=${skip(next_ms)}>
           ${next_ms === info?.closes_at_ms ? words.skipToEnd : words.skipTo(moment(next_ms))}
         </button>`
       }
+      ${game.moments().map(([name, ms]) => html`<button key=${name} onClick=${skip(ms)}>${words.skips[name]}</button>`)}
       ${missing > 0 && html`<button onClick=${receive}>${words.receive(missing)}</button>`}
     </div>
     <ul class="quiet">

@@ -27,6 +27,11 @@ const DRAWINGS = {
   safari:
     "M9 14h6l4-6h10l4 6h6a4 4 0 0 1 4 4v18a4 4 0 0 1-4 4H9a4 4 0 0 1-4-4V18a4 4 0 0 1 4-4zM24 18a8 8 0 1 0 0 16 8 8 0 0 0 0-16zM37 20h.01",
   prizes: "M15 7h18v12a9 9 0 0 1-18 0zM15 11H7c0 7 3 10 8 11M33 11h8c0 7-3 10-8 11M24 28v7M17 35h14l2 6H15z",
+  race: "M24 11a16 16 0 1 0 0 32 16 16 0 0 0 0-32zM24 27l6-8M19 5h10M24 5v6M36 15l3-3",
+  trail: "M24 5v3M24 19v4M24 34v9M17 43h14M10 8h24l6 5.5-6 5.5H10zM38 23H14l-6 5.5 6 5.5h24z",
+  score: "M24 6a18 18 0 1 0 0 36 18 18 0 0 0 0-36zM32 16l-4.5 11.5L16 32l4.5-11.5zM24 24h.01",
+  advent:
+    "M11 10h26a4 4 0 0 1 4 4v24a4 4 0 0 1-4 4H11a4 4 0 0 1-4-4V14a4 4 0 0 1 4-4zM16 6v8M32 6v8M7 20h34M21 28l4-3v12",
   file: "M12 5h16l9 9v29H12zM28 5v9h9M24 36V23M18 28l6-6 6 6",
 };
 
@@ -100,6 +105,14 @@ export function Start({ id, base, done }) {
     begin(tree, template.kind, tree.treasures);
   };
 
+  const cards = (/** @type {boolean} */ timed) =>
+    offered
+      .filter(({ needs }) => (needs === "timed") === timed)
+      .map(
+        (one) =>
+          html`<${TemplateCard} key=${one.name} template=${one} note=${noteOn(one)} choose=${() => choose(one)} />`,
+      );
+
   return html`<div class="start">
     <label class="start-name"
       >${w.name}<input
@@ -112,8 +125,15 @@ export function Start({ id, base, done }) {
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>
     <ul class="start-templates">
-      ${offered.map((one) => html`<${TemplateCard} key=${one.name} template=${one} note=${noteOn(one)} choose=${() => choose(one)} />`)}
+      ${cards(false)}
     </ul>
+    ${
+      supports.timed &&
+      html`<h2>${templateWords.timed}</h2>
+        <ul class="start-templates is-small">
+          ${cards(true)}
+        </ul>`
+    }
     ${
       importable &&
       html`<h2>${w.orFile}</h2>

@@ -1,6 +1,6 @@
 /** Where each fault belongs in the editor, and the list that leads there. */
 import { html } from "../../vendor/preact.js";
-import { e, rateLabel } from "./words.js";
+import { e, rateLabel, tw } from "./words.js";
 import { explain, kindOf } from "./faults.js";
 import { isWithin, pathOf } from "../tree.js";
 
@@ -32,6 +32,8 @@ const PLACES = [
   ["late_ms", "times", "late"],
   ["rate", "times", "rate"],
   ["timing", "yaml", "timing"],
+  ["timer", "times", ""],
+  ["divisions", "times", ""],
   ["keep_answers", "times", "keepAnswers"],
   ["photo_days", "times", "photoDays"],
   ["language", "look", "language"],
@@ -69,6 +71,7 @@ function labelOf(fault, hunt) {
   const [first, at] = pathOf(fault.field ?? "");
   const [, section = "yaml", label = ""] = placeOf(fault) ?? [];
   if (first === "treasures" && typeof at === "number") return e.station(at + 1, hunt?.treasures?.[at]?.title);
+  if (first === "timer" || first === "divisions") return tw[first];
   if (label === "rate") return rateLabel(hunt?.rate?.per_ms);
   return label ? e.labels[label] : e.sections[section];
 }

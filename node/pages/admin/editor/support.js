@@ -6,6 +6,7 @@ const LEVEL_QUESTIONS = 12;
 const LEVEL_OPEN_JOIN = 12;
 const LEVEL_STATION_CARDS = 13;
 const LEVEL_PHOTOS = 13;
+const LEVEL_TIMERS = 14;
 /** The key needs no level, but only from this one on does every node know it. */
 const LEVEL_EMBLEMS = 14;
 
@@ -13,9 +14,9 @@ const LEVEL_EMBLEMS = 14;
  * `questions`: kinds of question, tips, skipping, `after`, `keep_answers` and `retired`. `openJoin`: `join.open`,
  * `lobby`, `voucher`, and creating teams while joining is closed. `scan`: `scan`, `alt`, and a route that keeps its
  * order on the phone although all its stations are open. `photos`: `photo`, `photo_days`, `link` and `look.privacy`.
- * `emblems`: `look.emblems`.
+ * `emblems`: `look.emblems`. `timed`: `timer`, `divisions` and timed stations.
  */
-export const supports = { questions: false, openJoin: false, scan: false, photos: false, emblems: false };
+export const supports = { questions: false, openJoin: false, scan: false, photos: false, emblems: false, timed: false };
 
 /** A level never falls, so it is read only while something is missing. */
 export async function readSupport() {
@@ -26,6 +27,7 @@ export async function readSupport() {
   supports.scan = level >= LEVEL_STATION_CARDS;
   supports.photos = level >= LEVEL_PHOTOS;
   supports.emblems = level >= LEVEL_EMBLEMS;
+  supports.timed = level >= LEVEL_TIMERS;
 }
 
 /** The comparison of a new question's answers. */

@@ -2,7 +2,11 @@
 import { randomCode, randomId } from "./fields.js";
 import { addStations, merged, setLoadsAll, setOrder } from "./stations/edits.js";
 import { RADIUS } from "./stations/places.js";
+import { setDaily } from "./stations/schedule.js";
 import { supports } from "./support.js";
+import { OFFLINE_FINDS, setRole } from "./timer-edits.js";
+import { timerCard } from "./timer-settings.js";
+import { toLocal } from "./typed.js";
 import { language, wordsOf } from "../../shared/words.js";
 
 /** @type {typeof import("./words/templates-en.js").default} */
@@ -11,14 +15,14 @@ export const templateWords = wordsOf("templates");
 const PLAYERS_MAX = 500;
 const SLUG_LENGTH_MAX = 30;
 const POINTS = 10;
+const HOUR_MS = 3_600_000;
 const PRIZES = [
   { supply: 1, points: 100 },
   { supply: 5, points: 50 },
   { supply: 20, points: 10 },
 ];
 
-/** Finds made without a signal arrive at once when it returns. Not for typed answers, which could then be guessed. */
-export const OFFLINE_FINDS = { timing: "player", claim_ttl_ms: 4 * 3_600_000 };
+export { OFFLINE_FINDS };
 
 /** The big screen shows finds only if they are public. */
 const forTeams = () => ({ look: { teams: true }, public: ["finds"] });
@@ -36,13 +40,16 @@ function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
   return merged(typed, { match: choices ? undefined : "auto", choices, tips, skip, after });
 }
 
+/** @type {(hunt: Tree, role: import("./stations/edits.js").Role, points?: number) => Tree} */
+const withCard = (hunt, role, points = 0) => setRole(hunt, role, { ...timerCard(role), points }, Array.of);
+
 /**
  * `kind` is the kind of station that the editor adds to an empty list. `station` completes the texts of an example.
- * Without support for `needs`, the template is not offered.
+ * Without support for `needs`, the template is not offered. `complete` edits the hunt once it has its examples.
  *
  * @type {{ name: keyof typeof templateWords.templates, colour: string, kind: string,
  *          order?: import("./stations/edits.js").Order, needs?: keyof typeof supports, settings: () => Tree,
- *          station: (texts: Tree, index: number) => Tree }[]}
+ *          station: (texts: Tree, index: number) => Tree, complete?: (hunt: Tree) => Tree }[]}
  */
 export const TEMPLATES = [
   {
@@ -94,6 +101,46 @@ export const TEMPLATES = [
       ...PRIZES[index],
       ...(supports.openJoin && { voucher: true, after: templateWords.collect }),
     }),
+  },
+  {
+    name: "race",
+    colour: "#a3202c",
+    kind: "question",
+    needs: "timed",
+    settings: () => ({ ...OFFLINE_FINDS, ...forTeams() }),
+    // With the phone's clock, only `tries` limits a burst of guesses.
+    station: (texts) => merged(question(texts, { tipCost: 3, skip: true }), { tries: texts.choices ? undefined : 3 }),
+    complete: (hunt) => withCard(withCard(hunt, "finish"), "start"),
+  },
+  {
+    name: "trail",
+    colour: "#6b4a1f",
+    kind: "code",
+    needs: "timed",
+    settings: () => ({ ...OFFLINE_FINDS, join: { open: true } }),
+    station: (texts) => ({ ...texts, code: randomCode() }),
+    complete: (hunt) => withCard(hunt, "finish"),
+  },
+  {
+    name: "score",
+    colour: "#4d6410",
+    kind: "code",
+    needs: "timed",
+    settings: () => ({ ...OFFLINE_FINDS }),
+    station: (texts, index) => ({ ...texts, code: randomCode(), points: POINTS * (index + 1) }),
+    complete(hunt) {
+      const { timer, ...timed } = withCard(withCard(hunt, "finish", 1000), "start");
+      return { ...timed, timer: { ...timer, limit_ms: HOUR_MS, penalty: 10, cutoff_ms: 1.5 * HOUR_MS } };
+    },
+  },
+  {
+    name: "advent",
+    colour: "#1c3557",
+    kind: "question",
+    needs: "timed",
+    settings: () => ({}),
+    station: (texts) => question(texts, {}),
+    complete: (hunt) => setDaily(hunt, `${toLocal(new Date().toISOString()).slice(0, 10)}T00:00`),
   },
 ];
 
@@ -147,6 +194,6 @@ export function fromTemplate(template, title, base) {
     ...template.station(texts, index),
   }));
   const stocked = addStations(newHunt(title || name, { ...settings, look }, base), examples);
-  const hunt = setOrder(stocked, template.order ?? "any");
+  const hunt = setOrder(template.complete?.(stocked) ?? stocked, template.order ?? "any");
   return hunt.route && supports.scan ? setLoadsAll(hunt, true) : hunt;
 }

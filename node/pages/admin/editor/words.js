@@ -4,6 +4,9 @@ import { wordsOf } from "../../shared/words.js";
 /** @type {typeof import("./words/editor-en.js").default} */
 export const e = wordsOf("editor");
 
+/** @type {typeof import("./words/timing-en.js").default} */
+export const tw = wordsOf("timing");
+
 export const MINUTE_MS = 60_000;
 
 /** The name of the field for `rate`, whose period only the YAML can change. */

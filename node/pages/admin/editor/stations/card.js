@@ -5,13 +5,15 @@ import { CheckField, faultsAt, Messages, NumberField, randomCode, TextField } fr
 import { PictureField } from "../picture-field.js";
 import { defaultMatch, supports } from "../support.js";
 import { PlaceField } from "./place-field.js";
-import { editStation, merged } from "./edits.js";
+import { editStation, merged, roleOf } from "./edits.js";
 import { Links } from "./links.js";
 import * as places from "./places.js";
 import { AnswerForm, JudgingForm } from "./question-form.js";
 import { ANSWER_KEYS } from "./questions.js";
+import { ScheduleForm } from "./schedule-form.js";
 import { STORY_KEYS, StoryForm } from "./story-form.js";
 import { qw, sw } from "./words.js";
+import { tw } from "../words.js";
 import { randomScanCode } from "../../tree.js";
 
 /**
@@ -19,6 +21,7 @@ import { randomScanCode } from "../../tree.js";
  * @property {string} id the hunt's
  * @property {Form} form
  * @property {Tree} station
+ * @property {import("./edits.js").Role} [role]
  * @property {import("../../tree.js").Path} path
  * @property {(edit: (station: Tree) => Tree) => void} edit
  * @property {(key: string, edit?: (station: Tree, value: any) => Tree) => object} bind the props of a key's field
@@ -27,6 +30,7 @@ import { randomScanCode } from "../../tree.js";
 
 const FORM_KEYS = "id title hint picture points at radius shown area code question answers supply requires one_of";
 const PENALTY_KEYS = ["tries", "wrong_cost", "tolerance"];
+const SCHEDULE_KEYS = ["window", "decay"];
 
 /** @param {Tree} station @param {string} key */
 function hasField(station, key) {
@@ -34,6 +38,7 @@ function hasField(station, key) {
   if (key === "voucher") return supports.openJoin && "supply" in station;
   if (key === "alt") return supports.scan && "picture" in station;
   if (key === "link") return supports.photos;
+  if (key === "requires_any" || SCHEDULE_KEYS.includes(key)) return supports.timed;
   if (station.photo && (key === "photo" || key === "tries")) return true;
   const asks = "answers" in station && ANSWER_KEYS.includes(key);
   return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
@@ -150,14 +155,18 @@ function Fold({ card: { form, path }, title, keys, used, children }) {
 
 /** @param {Card} card */
 function Main(card) {
-  const { form, station, path, bind } = card;
+  const { form, station, path, bind, role } = card;
   const { way, choose, needPlace } = useWay(card);
   const needsPlace = places.needsPlace(station);
   const hint = html`<${TextField} ...${bind("hint")} label=${sw.hint} help=${sw.hintHelp} rows=${2} />`;
   const question = html`<${TextField} ...${bind("question")} label=${sw.question} rows=${2} />`;
   const place = html`${way !== "place" && html`<${Toggle} label=${sw.alsoPlace} checked=${needsPlace} set=${needPlace} />`}
   ${needsPlace && html`<${Place} ...${card} />`}`;
-  const points = html`<${NumberField} ...${bind("points")} label=${sw.points} />`;
+  const points =
+    (role !== "start" || station.points !== 0) &&
+    html`<${NumberField} ...${bind("points")} label=${sw.points} help=${role === "finish" && tw.finishHelp} />`;
+  const lacking = { photo: role || !supports.photos, question: role === "start" };
+  const ways = Object.entries(sw.ways).filter(([one]) => one === way || !Object(lacking)[one]);
   const has = (/** @type {string[]} */ keys) => keys.some((key) => key in station);
   const asking = () =>
     html`${question}<${AnswerForm} ...${card} /><${Picture} ...${card} />
@@ -188,7 +197,7 @@ function Main(card) {
   return html`<${Choice}
       legend=${sw.way}
       value=${way}
-      options=${merged(sw.ways, supports.photos || way === "photo" ? {} : { photo: undefined })}
+      options=${Object.fromEntries(ways)}
       disabled=${"supply" in station && way !== "photo" ? ["photo"] : []}
       choose=${choose}
     />
@@ -240,9 +249,10 @@ function Others({ form, station, path }) {
 export function StationForm({ id, form, index, remove, duplicate, showMap }) {
   const station = form.hunt.treasures[index];
   const path = ["treasures", index];
+  const role = roleOf(form.hunt, station.id);
   /** @type {Card} */
   const card = {
-    ...{ id, form, station, path, showMap },
+    ...{ id, form, station, role, path, showMap },
     edit: (edit) => form.change((tree) => editStation(tree, station.id, edit)),
     bind: (key, edit = (one, value) => merged(one, { [key]: value })) => ({
       ...form,
@@ -252,20 +262,29 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
     }),
   };
   const { bind } = card;
-  const [more, setMore] = useState("supply" in station || "one_of" in station);
+  const isTimed = supports.timed && SCHEDULE_KEYS.some((key) => key in station);
+  const [more, setMore] = useState(isTimed || ["supply", "one_of", "requires_any"].some((key) => key in station));
   // The menus list all stations, so they are rendered only when needed.
-  const needsLinks = more || ["requires", "one_of"].some((key) => faultsAt(form.faults, [...path, key]).length > 0);
+  const needsLinks =
+    more || ["requires", "requires_any", "one_of"].some((key) => faultsAt(form.faults, [...path, key]).length > 0);
+  const schedule = html`<${Fold} card=${card} title=${tw.schedule} keys=${SCHEDULE_KEYS} used=${isTimed}>
+    <${ScheduleForm} ...${card} />
+  <//>`;
   return html`<div class="fields station-form">
+    ${role && html`<p class="advice">${tw.roleHelps[role]}</p>`}
     <${TextField} ...${bind("title")} label=${sw.title} />
     <${Main} ...${card} />
     ${supports.questions && html`<${StoryForm} ...${card} />`}
     <details open=${more} onToggle=${(/** @type {any} */ event) => setMore(event.target.open)}>
-      <summary>${sw.more}</summary>
-      <div class="fields"><${Prize} ...${card} />${needsLinks && html`<${Links} ...${card} />`}</div>
+      <summary>${!supports.timed ? sw.more : role ? tw.moreOfRole : tw.more}</summary>
+      <div class="fields">
+        ${supports.timed && schedule}${(!role || "supply" in station) && html`<${Prize} ...${card} />`}
+        ${needsLinks && html`<${Links} ...${card} />`}
+      </div>
     </details>
     <${Others} ...${card} />
     <div class="buttons">
-      <button type="button" disabled=${!duplicate} onClick=${duplicate}>${sw.duplicate}</button>
+      ${!role && html`<button type="button" disabled=${!duplicate} onClick=${duplicate}>${sw.duplicate}</button>`}
       <button type="button" class="danger" onClick=${remove}>${sw.remove}</button>
     </div>
   </div>`;

@@ -1,15 +1,18 @@
 /**
- * Edits of a draft's stations, as pure functions from one hunt file to the next. Each keeps `route`, `requires` and
- * the `one_of` groups valid.
+ * Edits of a draft's stations, as pure functions from one hunt file to the next. Each keeps `route`, `requires`,
+ * `timer` and the `one_of` groups valid.
  *
  * The editor calls every treasure a station. An entry of `route.stations`, a treasure or a group, is a *stop* here.
  */
 
-/** @typedef {"any" | "listed" | "rotate" | "shuffle"} Order `listed` is a chain of `requires`. */
+/**
+ * @typedef {"any" | "listed" | "rotate" | "shuffle"} Order `listed` is a chain of `requires`.
+ * @typedef {"start" | "finish"} Role of a station in the timer
+ */
 
 export const STATIONS_MAX = 1024;
 export const STOPS_MAX = 64;
-export const REQUIRES_MAX = 16;
+export const REQUIRES_MAX = 64;
 export const GROUP_MAX = 16;
 /** With two stops open, one hard riddle does not stop play. */
 const AHEAD = 2;
@@ -26,6 +29,12 @@ export const stopOf = (station) => station.one_of ?? station.id;
 /** @param {Tree} station @returns {string[]} */
 export const requiresOf = (station) => station.requires ?? [];
 
+/** @type {(tree: Tree, id: string) => Role | undefined} */
+export const roleOf = ({ timer }, id) => (id === timer?.finish ? "finish" : id === timer?.start ? "start" : undefined);
+
+/** The stations besides the timer's start and finish, which are part of no order. */
+export const ordinaryStations = (/** @type {Tree} */ tree) => stationsOf(tree).filter(({ id }) => !roleOf(tree, id));
+
 /**
  * A copy with these members; an undefined one is removed.
  *
@@ -36,10 +45,17 @@ export const requiresOf = (station) => station.requires ?? [];
 export const merged = (object, members) =>
   Object.fromEntries(Object.entries({ ...object, ...members }).filter(([, value]) => value !== undefined));
 
-/** @param {Tree} station @param {string[]} ids */
-function requiring(station, ids) {
+/**
+ * @param {Tree} station
+ * @param {string[]} ids
+ * @param {number} any how many of them suffice
+ */
+export function requiring(station, ids, any = station.requires_any) {
   if (ids.join() === requiresOf(station).join()) return station;
-  return merged(station, { requires: ids.length > 0 ? ids : undefined });
+  return merged(station, {
+    requires: ids.length > 0 ? ids : undefined,
+    requires_any: any < ids.length ? any : undefined,
+  });
 }
 
 /**
@@ -56,7 +72,9 @@ const suitsRoute = (station) =>
  * @param {Tree} tree
  */
 export function possibleStops(tree) {
-  const unfit = new Set(stationsOf(tree).flatMap((one) => (suitsRoute(one) ? [] : stopOf(one))));
+  const unfit = new Set(
+    stationsOf(tree).flatMap((one) => (suitsRoute(one) && !roleOf(tree, one.id) ? [] : stopOf(one))),
+  );
   return [...new Set(stationsOf(tree).map(stopOf))].filter((stop) => !unfit.has(stop) && stop !== tree.route?.last);
 }
 
@@ -65,12 +83,13 @@ export function possibleStops(tree) {
 /**
  * Makes each station require the one before it. None requires a prize, which may run out, or an alternative.
  *
- * @param {Tree[]} stations
+ * @param {Tree} tree
  */
-function chained(stations) {
+function chained(tree) {
   /** @type {string[]} */
   let previous = [];
-  return stations.map((station) => {
+  return stationsOf(tree).map((station) => {
+    if (roleOf(tree, station.id)) return station;
     const next = requiring(station, previous);
     if (!("supply" in station || "one_of" in station)) previous = [station.id];
     return next;
@@ -80,9 +99,8 @@ function chained(stations) {
 /** @param {Tree} tree @returns {Order} */
 export function orderOf(tree) {
   if (tree.route) return tree.route.order === "shuffle" ? "shuffle" : "rotate";
-  const stations = stationsOf(tree);
-  const isChain = stations.some((one) => requiresOf(one).length > 0);
-  return isChain && chained(stations).every((one, at) => one === stations[at]) ? "listed" : "any";
+  const isChain = ordinaryStations(tree).some((one) => requiresOf(one).length > 0);
+  return isChain && chained(tree).every((one, at) => one === tree.treasures[at]) ? "listed" : "any";
 }
 
 // --- Consistency
@@ -144,7 +162,7 @@ function withValidReferences(stations) {
 function rerouted(before, after) {
   const now = new Map(stationsOf(after).map((one) => [one.id, one]));
   const last = now.get(after.route.last);
-  const route = merged(after.route, { last: last?.one_of ? undefined : last?.id });
+  const route = merged(after.route, { last: last?.one_of || last?.id === after.timer?.start ? undefined : last?.id });
   const possible = possibleStops({ ...after, route });
 
   /** @type {Map<string, string>} a stop's new name, if it has joined or left a group */
@@ -164,33 +182,46 @@ function rerouted(before, after) {
 }
 
 /**
+ * The timer goes with its finish.
+ *
  * @param {Tree} tree
  * @param {Tree[]} stations
  * @param {boolean} [rechain]
+ * @param {Tree} [timer]
  * @returns {Tree}
  */
-function withStations(tree, stations, rechain = orderOf(tree) === "listed") {
-  const valid = withValidReferences(stations);
-  const next = { ...tree, treasures: rechain ? chained(valid) : valid };
+export function withStations(tree, stations, rechain = orderOf(tree) === "listed", timer = tree.timer ?? {}) {
+  const [start, finish] = [timer.start, timer.finish].map((id) => stations.find((one) => one.id === id)?.id);
+  const treasures = withValidReferences(stations);
+  const valid = merged(tree, { timer: finish && merged(timer, { start }), treasures });
+  const next = rechain ? { ...valid, treasures: chained(valid) } : valid;
   return tree.route ? rerouted(tree, next) : next;
 }
 
 // --- Stations
 
+/** The index of a new station. The timer's finish stays last. */
+export const endOf = (/** @type {Tree} */ tree) =>
+  stationsOf(tree).length - Number(roleOf(tree, stationsOf(tree).at(-1)?.id ?? "") === "finish");
+
 /** @param {Tree} tree @param {Tree[]} added */
-export const addStations = (tree, added) => withStations(tree, [...stationsOf(tree), ...added]);
+export const addStations = (tree, added) =>
+  withStations(tree, [...stationsOf(tree).slice(0, endOf(tree)), ...added, ...stationsOf(tree).slice(endOf(tree))]);
 
 /**
- * Stations that required it require what it required.
+ * Stations that required it require what it required, unless "any of these" would then mean something else.
  *
  * @param {Tree} tree
  * @param {string} id
  */
 export function removeStation(tree, id) {
-  const inherited = requiresOf(stationsOf(tree).find((one) => one.id === id) ?? {});
+  const removed = stationsOf(tree).find((one) => one.id === id) ?? {};
   const bridged = (/** @type {Tree} */ station) => {
-    const [own, all] = [requiresOf(station), new Set([...requiresOf(station), ...inherited])];
-    return own.includes(id) ? requiring(station, [...all].filter((one) => one !== id).slice(0, REQUIRES_MAX)) : station;
+    const others = requiresOf(station).filter((one) => one !== id);
+    if (others.length === requiresOf(station).length) return station;
+    if (others.length === 0) return requiring(station, requiresOf(removed), removed.requires_any ?? REQUIRES_MAX);
+    const inherited = station.requires_any || removed.requires_any ? [] : requiresOf(removed);
+    return requiring(station, [...new Set([...others, ...inherited])].slice(0, REQUIRES_MAX));
   };
   return withStations(
     tree,
@@ -229,7 +260,8 @@ export function editStation(tree, id, edit) {
   const after = edit(before);
   const stations = stationsOf(tree).map((one) => (one === before ? after : one));
   if (before.requires !== after.requires) return withStations(tree, stations, false);
-  const structural = "supply" in before !== "supply" in after || before.one_of !== after.one_of;
+  const structural =
+    ["supply", "window"].some((key) => key in before !== key in after) || before.one_of !== after.one_of;
   return structural ? withStations(tree, stations) : { ...tree, treasures: stations };
 }
 
@@ -250,7 +282,7 @@ export function groupStations(tree, id, other, name) {
 }
 
 /**
- * The stations that one may require in addition: no alternative, and none that depends on it.
+ * The stations that one may require in addition: no alternative, neither start nor finish, and none that depends on it.
  *
  * @param {Tree} tree
  * @param {Tree} station
@@ -259,7 +291,9 @@ export function requirableBy(tree, station) {
   const stations = stationsOf(tree);
   const dependent = new Set([station.id]);
   for (const id of dependent) for (const one of stations) if (one.requires?.includes(id)) dependent.add(one.id);
-  return stations.filter((one) => !one.one_of && !dependent.has(one.id) && !requiresOf(station).includes(one.id));
+  return ordinaryStations(tree).filter(
+    (one) => !one.one_of && !dependent.has(one.id) && !requiresOf(station).includes(one.id),
+  );
 }
 
 // --- The route
@@ -269,7 +303,8 @@ export function setOrder(tree, order) {
   const was = orderOf(tree);
   if (order === was) return tree;
   if (order === "listed") return withStations(merged(tree, { route: undefined }), stationsOf(tree), true);
-  const free = was === "listed" ? { ...tree, treasures: stationsOf(tree).map((one) => requiring(one, [])) } : tree;
+  const unchained = (/** @type {Tree} */ one) => (roleOf(tree, one.id) ? one : requiring(one, []));
+  const free = was === "listed" ? { ...tree, treasures: stationsOf(tree).map(unchained) } : tree;
   if (order === "any") return merged(free, { route: undefined });
   const route = tree.route ?? { ahead: AHEAD, stations: possibleStops(free).slice(0, STOPS_MAX) };
   return { ...free, route: merged(route, { order, starts: undefined }) };

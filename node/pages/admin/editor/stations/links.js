@@ -1,11 +1,16 @@
 /** The part of a station's form that ties it to other stations: the route, requirements and alternatives. */
 import { html, useRef, useState } from "../../../vendor/preact.js";
 import { Toggle } from "../choice.js";
-import { Field, randomId } from "../fields.js";
+import { Field, randomId, SelectField } from "../fields.js";
+import { supports } from "../support.js";
+import { tw } from "../words.js";
 import * as edits from "./edits.js";
 import { numberedName, sw } from "./words.js";
 
 /** @typedef {import("./card.js").Card} Card */
+
+/** The most that a station can require below level 14. */
+const REQUIRES_MAX_EARLIER = 16;
 
 /**
  * Some of the hunt's stations, and a menu to add one. Arrow keys change a menu's value, so a button confirms it.
@@ -50,27 +55,47 @@ function StationPicker({ card: { form, path }, name, label, help, chosen, offer,
   return html`<${Field} faults=${form.faults} path=${[...path, name]} ...${{ label, help, control }} />`;
 }
 
+/** @param {Card} card of a station that requires several */
+function HowMany({ station, bind }) {
+  const { length } = edits.requiresOf(station);
+  const numbers = Array.from({ length }, (_, at) => at + 1).filter((n) => n < length || n === station.requires_any);
+  return html`<${SelectField}
+    ...${bind("requires_any", (one, any) => edits.merged(one, { requires_any: any && Number(any) }))}
+    label=${tw.howMany}
+    options=${[["", tw.allOf], ...numbers.map((number) => [number, tw.anyOf(number)])]}
+  />`;
+}
+
 /** @param {Card} card */
 function Requires(card) {
   const { form, station, edit } = card;
   const chosen = edits.requiresOf(station);
-  const set = (/** @type {string[]} */ ids) =>
-    edit((one) => edits.merged(one, { requires: ids.length > 0 ? ids : undefined }));
+  const room = (supports.timed ? edits.REQUIRES_MAX : REQUIRES_MAX_EARLIER) - chosen.length;
+  const offered = room > 0 ? edits.requirableBy(form.hunt, station) : [];
+  const set = (/** @type {string[]} */ ids) => edit((one) => edits.requiring(one, ids));
+  const addAll = (/** @type {{ currentTarget: HTMLElement }} */ { currentTarget }) => {
+    currentTarget.closest(".fields")?.querySelector("select")?.focus();
+    set([...chosen, ...offered.slice(0, room).map(({ id }) => id)]);
+  };
+  const isListed = edits.orderOf(form.hunt) === "listed";
+  const offersAll = supports.timed && !isListed && chosen.length > 0 && offered.length > 1;
   return html`<${StationPicker}
-    ...${{ card, chosen }}
-    name="requires"
-    label=${sw.requires}
-    help=${edits.orderOf(form.hunt) === "listed" ? sw.requiresListed : ""}
-    offer=${() => (chosen.length < edits.REQUIRES_MAX ? edits.requirableBy(form.hunt, station) : [])}
-    add=${(/** @type {string} */ id) => set([...chosen, id])}
-    remove=${(/** @type {string} */ id) => set(chosen.filter((one) => one !== id))}
-  />`;
+      ...${{ card, chosen }}
+      name="requires"
+      label=${sw.requires}
+      help=${isListed ? sw.requiresListed : ""}
+      offer=${() => offered}
+      add=${(/** @type {string} */ id) => set([...chosen, id])}
+      remove=${(/** @type {string} */ id) => set(chosen.filter((one) => one !== id))}
+    />
+    ${offersAll && html`<p><button type="button" onClick=${addAll}>${tw.addOthers(Math.min(room, offered.length))}</button></p>`}
+    ${supports.timed && (chosen.length > 1 || station.requires_any) && html`<${HowMany} ...${card} />`}`;
 }
 
 /** @param {Card} card */
 function Alternatives(card) {
   const { form, station } = card;
-  const others = edits.stationsOf(form.hunt).filter((one) => one !== station);
+  const others = edits.ordinaryStations(form.hunt).filter((one) => one !== station);
   const chosen = others.filter((one) => edits.stopOf(one) === station.one_of).map(({ id }) => id);
   const hasRoom = chosen.length + 1 < edits.GROUP_MAX;
   const leave = (/** @type {Tree} */ one) => edits.merged(one, { one_of: undefined });
@@ -91,7 +116,7 @@ function Alternatives(card) {
 
 /** @param {Card} card */
 export function Links(card) {
-  const { form, station } = card;
+  const { form, station, role } = card;
   const { hunt } = form;
   const [stop, stops] = [edits.stopOf(station), edits.stopsOf(hunt)];
   const onRoute = stops.includes(stop);
@@ -109,6 +134,6 @@ export function Links(card) {
       set=${setOnRoute}
     />`
   }
-  ${(!onRoute || edits.requiresOf(station).length > 0) && html`<${Requires} ...${card} />`}
-  ${(station.one_of || !("supply" in station)) && html`<${Alternatives} ...${card} />`}`;
+  ${((!onRoute && role !== "start") || edits.requiresOf(station).length > 0) && html`<${Requires} ...${card} />`}
+  ${(station.one_of || !(role || "supply" in station)) && html`<${Alternatives} ...${card} />`}`;
 }

@@ -92,7 +92,7 @@ export function PhoneCard({ id, hunt, index }) {
       <div class="phone-card">
         <p class="phone-kind">
           <${Icon} name=${isPrize ? "gift" : ICONS[task]} />${isPrize ? sw.short.prize : qw.phone.verbs[task]}
-          ${typeof points === "number" && html`<span>${sw.pointCount(points)}</span>`}
+          ${typeof points === "number" && station.id !== hunt.timer?.start && html`<span>${sw.pointCount(points)}</span>`}
         </p>
         <p class="phone-title" dir="auto">${numberedName(station, index)}</p>
         ${hint && html`<p class="quiet" dir="auto">${hint}</p>`} ${picture && html`<img src=${picture} alt="" />`}

@@ -175,11 +175,11 @@ function Choices(card) {
 }
 
 /** @param {Card} card */
-function Penalties({ station, bind }) {
+function Penalties({ station, bind, role }) {
   const hasOneTry = "choices" in station && !("wrong_cost" in station);
   return html`<div class="field-pair is-even">
     ${
-      (!("supply" in station) || "tries" in station) &&
+      (!(role || "supply" in station) || "tries" in station) &&
       html`<${NumberField}
         ...${bind("tries")}
         label=${qw.tries}
@@ -206,7 +206,7 @@ export function AnswerForm(card) {
   const kind = questions.answerKindOf(station);
   /** So that arrowing through the choice loses nothing. */
   const earlier = useRef(/** @type {Partial<Record<questions.AnswerKind, Tree>>} */ ({})).current;
-  if (!supports.questions) return html`<${Answers} ...${card} />`;
+  if (!supports.questions || (card.role && kind === "typed")) return html`<${Answers} ...${card} />`;
   const choose = (/** @type {questions.AnswerKind} */ next) => {
     earlier[kind] = station;
     edit((one) => questions.withAnswerKind(one, next, earlier[next]));

@@ -17,7 +17,9 @@ function Stops({ hunt, change, faults }) {
     names.set(edits.stopOf(one), [...(names.get(edits.stopOf(one)) ?? []), nameOf(one, index)]);
   });
   const stops = edits.stopsOf(hunt);
-  const others = [...names.keys()].filter((stop) => !stops.includes(stop) && stop !== hunt.route.last).length;
+  const isOff = (/** @type {string} */ stop) =>
+    !stops.includes(stop) && stop !== hunt.route.last && !edits.roleOf(hunt, stop);
+  const others = [...names.keys()].filter(isOff).length;
   const sort = () => change((tree) => edits.setStops(tree, edits.stopsOf(tree), true));
   const isCustom = hunt.route.order === "rotate" && !edits.followsList(hunt);
   return html`<div class="field">
@@ -51,7 +53,9 @@ function NeedSignal({ hunt }) {
 /** @param {Form} form */
 function Personal(form) {
   const { hunt, faults } = form;
-  const candidates = edits.stationsOf(hunt).flatMap((one, at) => (one.one_of ? [] : [[one.id, numberedName(one, at)]]));
+  const candidates = edits
+    .stationsOf(hunt)
+    .flatMap((one, at) => (one.one_of || one.id === hunt.timer?.start ? [] : [[one.id, numberedName(one, at)]]));
   return html`<${Stops} ...${form} />
     <${Ahead} ...${form} />
     <${SelectField}
@@ -68,7 +72,7 @@ function Personal(form) {
 /** @param {Form} props */
 export function RouteForm({ hunt, change, faults }) {
   const order = edits.orderOf(hunt);
-  const stations = edits.stationsOf(hunt);
+  const stations = edits.ordinaryStations(hunt);
   const hasOwnRequires = order !== "listed" && stations.some((one) => edits.requiresOf(one).length > 0);
   // The listed order is no key of its own, so it cannot be chosen before there is something to chain.
   const canChain = edits.orderOf(edits.setOrder(hunt, "listed")) === "listed";

@@ -4,7 +4,9 @@ import { randomCode, randomId } from "../fields.js";
 import { defaultMatch } from "../support.js";
 import * as edits from "./edits.js";
 import { lacksPlace, placed, RADIUS, stationLike } from "./places.js";
+import { nextWindow } from "./schedule.js";
 import { nameOf, sw } from "./words.js";
+import { tw } from "../words.js";
 import { randomScanCode } from "../../tree.js";
 import { w } from "../../words.js";
 
@@ -74,10 +76,13 @@ export function useActions({ hunt, change }, kind, root) {
   const add = (/** @type {Place | undefined} */ at) => {
     if (stations.length >= edits.STATIONS_MAX) return;
     const fresh = { id: randomId(), code: randomCode(), scan: randomScanCode(), match: defaultMatch() };
-    const like = stationLike(stations.at(-1) ?? MODELS[kind] ?? MODELS.place, fresh);
+    /** @type {Tree} */
+    const model = edits.ordinaryStations(hunt).at(-1) ?? MODELS[kind] ?? MODELS.place;
+    const window = nextWindow(hunt);
+    const like = edits.merged(stationLike(model, fresh), { window, decay: window && model.decay });
     const after = edits.addStations(hunt, [at ? placed(like, at) : like]);
     show(like.id, "input");
-    if (at) offerUndo(after, sw.added(stations.length + 1));
+    if (at) offerUndo(after, sw.added(edits.endOf(hunt) + 1));
     else change(() => after);
   };
   const moveTo = (/** @type {string} */ id, /** @type {number} */ to) => {
@@ -101,13 +106,14 @@ export function useActions({ hunt, change }, kind, root) {
       show(own.id, "input");
     },
     remove(/** @type {string[]} */ ids, text = sw.removed(named(ids[0]))) {
-      offerUndo(ids.reduce(edits.removeStation, hunt), text, indexOf(ids[0]));
+      const after = ids.reduce(edits.removeStation, hunt);
+      offerUndo(after, hunt.timer && !after.timer ? `${text} ${tw.timerOff}` : text, indexOf(ids[0]));
       focus(".station-undo button");
     },
     takeBack() {
       if (!undo) return;
-      const { treasures, route } = undo.before;
-      change((tree) => edits.merged(tree, { treasures, route }));
+      const { treasures, route, timer } = undo.before;
+      change((tree) => edits.merged(tree, { treasures, route, timer }));
       if (undo.index === undefined) focus(".map-canvas");
       else show(treasures[undo.index].id);
       say({ text: w.undone });

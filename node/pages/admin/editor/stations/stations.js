@@ -12,13 +12,14 @@ import { lacksPlace, needsPlace, wayOf } from "./places.js";
 import { StreetMapField } from "./plan-form.js";
 import { useActions } from "./station-actions.js";
 import { nameOf, qw, sw } from "./words.js";
-import { w } from "../../words.js";
+import { tw } from "../words.js";
+import { moment, w } from "../../words.js";
 
 /** @typedef {ReturnType<typeof useActions>} Actions */
 
 const indexOfField = (field = "") => Number(/^treasures\[(\d+)\]/.exec(field)?.[1] ?? -1);
 
-/** @param {Tree} station @param {string} role on the route */
+/** @param {Tree} station @param {string} role on the route or in the timer */
 function summaryOf(station, role) {
   const way = wayOf(station);
   return [
@@ -29,6 +30,7 @@ function summaryOf(station, role) {
     station.picture && sw.short.picture,
     "supply" in station && sw.short.prize,
     station.one_of && sw.short.alternative,
+    Date.parse(station.window?.from) >= 0 && tw.opensAt(moment(station.window.from)),
     role,
   ]
     .filter(Boolean)
@@ -101,12 +103,12 @@ function List({ id, form, actions, examples, showMap }) {
     if (!note) worst.set(index, "error");
     else if (!worst.has(index) && !field?.endsWith(".picture")) worst.set(index, "note");
   }
-  const roleOf = (/** @type {Tree} */ station) =>
-    station.id === hunt.route?.last
-      ? sw.short.last
-      : hunt.route && !stops.has(edits.stopOf(station))
-        ? sw.short.offRoute
-        : "";
+  const roleOf = (/** @type {Tree} */ station) => {
+    const role = edits.roleOf(hunt, station.id);
+    if (role) return tw.roles[role];
+    if (station.id === hunt.route?.last) return sw.short.last;
+    return hunt.route && !stops.has(edits.stopOf(station)) ? sw.short.offRoute : "";
+  };
   const rows = stations.map((station, index) => {
     const isOpen = station === opened;
     const remove = () => actions.remove([station.id]);
@@ -156,14 +158,15 @@ function MapHelp({ hunt, actions: { opened, target, undo, takeBack, toggle, show
 }
 
 /**
- * The ids of the examples that are still as the template made them. Their order and requirements do not count.
+ * The ids of the examples that are still as the template made them. Their order, requirements and days do not count.
  *
  * @param {Tree[]} stations
  * @param {Tree[]} examples
  * @returns {string[]}
  */
 function untouched(stations, examples) {
-  const textOf = (/** @type {Tree} */ station) => JSON.stringify({ ...station, requires: undefined });
+  const textOf = (/** @type {Tree} */ station) =>
+    JSON.stringify({ ...station, requires: undefined, window: undefined });
   const isExample = (/** @type {Tree} */ station) =>
     examples.some((one) => one.id === station.id && textOf(one) === textOf(station));
   return stations.filter(isExample).map(({ id }) => id);
@@ -188,7 +191,7 @@ export function Stations({ id, hunt, change, faults, kind = "place", examples: m
   const hasPlaces = stations.length > 0 ? stations.some((one) => needsPlace(one) || one.area) : kind === "place";
   const wantsMap = actions.opened ? needsPlace(actions.opened) : hasPlaces;
   const showMap = hasBearings(hunt, tiles) ? actions.showMap : undefined;
-  const examples = untouched(stations, made);
+  const examples = untouched(edits.ordinaryStations(hunt), made);
   const hasPhone = !(wantsMap && showMap) && stations.length > 0;
   return html`<div class="stations" ref=${root}>
     <div class="stations-cards">

@@ -1,7 +1,8 @@
 /** The part of a station's form for a link, tips on request, skipping, and the text after a find. */
 import { html, useRef, useState } from "../../../vendor/preact.js";
-import { CheckField, LinkField, Messages, NumberField, TextField } from "../fields.js";
+import { CheckField, DurationField, LinkField, Messages, NumberField, TextField } from "../fields.js";
 import { supports } from "../support.js";
+import { tw } from "../words.js";
 import { merged } from "./edits.js";
 import { qw } from "./words.js";
 
@@ -15,7 +16,7 @@ export const STORY_KEYS = ["link", "tips", "skip", "after"];
 const withTips = (station, tips) => merged(station, { tips: tips.length > 0 ? tips : undefined });
 
 /** @param {Card & { at: number, remove: () => void }} props */
-function Tip({ path, bind, at, remove }) {
+function Tip({ station, path, bind, at, remove }) {
   const bindTip = (/** @type {string} */ key) => ({
     ...bind("tips", (one, value) =>
       withTips(
@@ -30,13 +31,18 @@ function Tip({ path, bind, at, remove }) {
   return html`<div class="tip-form">
     <${TextField} ...${bindTip("text")} label=${qw.tip(at + 1)} rows=${2} />
     <${NumberField} ...${bindTip("cost")} label=${qw.tipCost(at + 1)} placeholder="0" />
+    ${
+      supports.timed &&
+      station.window &&
+      html`<${DurationField} ...${bindTip("delay_ms")} label=${tw.tipDelay(at + 1)} placeholder="0" />`
+    }
     <button type="button" class="plain" onClick=${remove}>${qw.removeTip(at + 1)}</button>
   </div>`;
 }
 
 /** @param {Card} card */
 export function StoryForm(card) {
-  const { form, station, path, edit, bind } = card;
+  const { form, station, path, edit, bind, role } = card;
   const [open, setOpen] = useState(STORY_KEYS.some((key) => key in station));
   const root = useRef(/** @type {HTMLElement | null} */ (null));
   /** @type {Tree[]} */
@@ -58,13 +64,13 @@ export function StoryForm(card) {
     <div class="fields">
       ${supports.photos && html`<${LinkField} ...${bind("link")} label=${qw.link} help=${qw.linkHelp} />`}
       ${tips.map((_, at) => html`<${Tip} key=${at} ...${card} at=${at} remove=${() => remove(at)} />`)}
-      <div class="field">
+      <div class="field" hidden=${role === "start"}>
         ${tips.length < TIPS_MAX && html`<button type="button" class="add-tip" onClick=${add}>${qw.addTip}</button>`}
         <${Messages} faults=${form.faults} path=${[...path, "tips"]} exact />
         <p class="help">${qw.tipsHelp(TIPS_MAX)}</p>
       </div>
       ${
-        (!("supply" in station) || station.skip) &&
+        (!(role || "supply" in station) || station.skip) &&
         html`<${CheckField} ...${bind("skip")} label=${qw.skip} help=${qw.skipHelp} />`
       }
       <${TextField}

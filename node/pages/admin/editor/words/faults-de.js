@@ -67,6 +67,19 @@ export default {
     group_member:
       "Eine Station in einer Gruppe kann kein Preis und keine Voraussetzung sein und nicht einzeln auf der Route stehen.",
     over_quota: "Gib eine Höchstzahl bis {max} ein. Die Administration kann diese Grenze erhöhen.",
+    "needs_key limit_ms": "Gib auch Strafpunkte ein oder lass das leer.",
+    "needs_key timer": "Die Zeitnahme braucht eine Schatzsuche mit Anmeldung. Gib ihr einen Code.",
+    "needs_key divisions": "Wertungsgruppen brauchen eine Schatzsuche mit Anmeldung. Gib ihr einen Code.",
+    any_above_requires: "Das darf nicht mehr sein als die Zahl der aufgeführten Stationen: {count}.",
+    timer_treasure:
+      "Start oder Ziel der Zeitnahme können diese Einstellung nicht haben ({key}). Entferne sie oder wähle eine andere Station.",
+    cutoff_below_limit: "Die Höchstzeit darf nicht kürzer sein als das Zeitlimit.",
+    too_few_divisions: "Gib mindestens {min} Wertungsgruppen ein.",
+    tip_after_window: "Die Station schließt, bevor man diesen Tipp anfordern kann.",
+    timer_finish_low:
+      "Wer nie ins Ziel kommt, könnte jemanden schlagen, der ankommt. Gib dem Ziel mindestens {points} Punkte.",
+    divisions_unranked:
+      "Nur die besten {max} der ganzen Schatzsuche bekommen einen Platz in ihrer Wertungsgruppe, aber es können mehr beitreten.",
     "needs_key .photo": "Fotos brauchen eine Schatzsuche mit Anmeldung. Gib ihr einen Code.",
     link_not_https: "Gib eine Adresse ein, die mit https:// beginnt.",
     link_has_space: "Gib nur die Adresse ein, ohne Leerzeichen oder weiteren Text.",
@@ -91,7 +104,7 @@ export default {
     rate_per_player: "Wer sich mehrmals anmeldet, kann öfter raten. Schließe die Anmeldung, sobald alle da sind.",
     rate_delays_finds: "Funde ohne Netz kommen nur so schnell an, wie es die Grenze für Versuche erlaubt.",
     backdated_answers:
-      "Mit der Uhr des Handys kann man schummeln und viele Antworten auf einmal raten. Verwende die Uhr des Servers.",
+      "Mit der Uhr des Handys kann man schummeln und viele Antworten auf einmal raten. Begrenze die Versuche jeder Frage oder verwende die Uhr des Servers.",
     short_ttl: "Ein Fund verfällt, wenn das Handy lange ohne Netz bleibt. Erhöhe claim_ttl_ms unter „Erweitert“.",
     team_speed:
       "Das Tempolimit gilt für das ganze Team: Wer sich aufteilt, ist zu schnell. Entferne max_speed unter „Erweitert“.",

@@ -64,6 +64,18 @@ export default {
     group_size: "A group needs {low} to {high} stations.",
     group_member: "A station in a group cannot be a prize, be waited for, or be on the route by itself.",
     over_quota: "Enter a maximum of up to {max}. The administrator can raise this limit.",
+    "needs_key limit_ms": "Enter a penalty too, or leave this empty.",
+    "needs_key timer": "A timer needs a hunt that players join. Give it a hunt code.",
+    "needs_key divisions": "Divisions need a hunt that players join. Give it a hunt code.",
+    any_above_requires: "This must not be more than the number of stations listed, which is {count}.",
+    timer_treasure:
+      "The timer's start or finish cannot have this setting ({key}). Remove it, or choose another station.",
+    cutoff_below_limit: "The cut-off must not be shorter than the time limit.",
+    too_few_divisions: "Enter at least {min} divisions.",
+    tip_after_window: "The station closes before players can ask for this tip.",
+    timer_finish_low:
+      "Someone who never finishes could beat someone who does. Give the finish at least {points} points.",
+    divisions_unranked: "Only the best {max} of the whole hunt get a rank in their division, but more can join.",
     "needs_key .photo": "Photos need a hunt that players join. Give it a hunt code.",
     link_not_https: "Enter an address that begins with https://.",
     link_has_space: "Enter only the address, without spaces or other text.",
@@ -85,7 +97,8 @@ export default {
     no_rate: "Without a limit, players can guess as often as they like. 10 a minute is a good limit.",
     rate_per_player: "Someone who joins several times gets more guesses. Close joining once everyone is there.",
     rate_delays_finds: "Finds made offline arrive only as fast as the limit on guesses allows.",
-    backdated_answers: "With the phone's clock, a cheat can guess many answers at once. Use the server's clock.",
+    backdated_answers:
+      "With the phone's clock, a cheat can guess many answers at once. Limit each question's tries, or use the server's clock.",
     short_ttl: "A find expires if the phone stays offline for long. Raise claim_ttl_ms under “Advanced”.",
     team_speed:
       "The speed limit applies to a whole team, so members who split up are too fast. Remove max_speed under “Advanced”.",

@@ -64,6 +64,18 @@ export default {
     group_size: "Un grupo necesita de {low} a {high} estaciones.",
     group_member: "Una estación de un grupo no puede ser un premio, un requisito ni estar sola en la ruta.",
     over_quota: "Escribe un máximo de hasta {max}. La administración puede subir este límite.",
+    "needs_key limit_ms": "Indica también una penalización o déjalo vacío.",
+    "needs_key timer": "El cronómetro necesita una búsqueda con inscripción. Ponle un código.",
+    "needs_key divisions": "Las categorías necesitan una búsqueda con inscripción. Ponle un código.",
+    any_above_requires: "No puede superar el número de estaciones de la lista: {count}.",
+    timer_treasure:
+      "La salida o la meta del cronómetro no puede tener este ajuste ({key}). Quítalo o elige otra estación.",
+    cutoff_below_limit: "El tiempo máximo no puede ser menor que el tiempo límite.",
+    too_few_divisions: "Indica al menos {min} categorías.",
+    tip_after_window: "La estación se cierra antes de que se pueda pedir esta ayuda.",
+    timer_finish_low: "Quien no termine podría ganar a quien sí lo haga. Da a la meta al menos {points} puntos.",
+    divisions_unranked:
+      "Solo los {max} mejores de toda la búsqueda reciben un puesto en su categoría, pero pueden unirse más.",
     "needs_key .photo": "Las fotos necesitan una búsqueda con inscripción. Ponle un código.",
     link_not_https: "Escribe una dirección que empiece por https://.",
     link_has_space: "Escribe solo la dirección, sin espacios ni más texto.",
@@ -88,7 +100,7 @@ export default {
     rate_per_player: "Quien se inscribe varias veces tiene más intentos. Cierra la inscripción cuando estén todos.",
     rate_delays_finds: "Los hallazgos sin conexión solo llegan al ritmo que permite el límite de intentos.",
     backdated_answers:
-      "Con el reloj del móvil, un tramposo puede probar muchas respuestas de golpe. Usa el reloj del servidor.",
+      "Con el reloj del móvil, un tramposo puede probar muchas respuestas de golpe. Limita los intentos de cada pregunta o usa el reloj del servidor.",
     short_ttl: "Un hallazgo caduca si el móvil pasa mucho tiempo sin conexión. Aumenta claim_ttl_ms en «Avanzado».",
     team_speed:
       "El límite de velocidad vale para todo el equipo: si se separa, lo supera. Quita max_speed en «Avanzado».",

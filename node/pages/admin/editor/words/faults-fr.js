@@ -65,6 +65,19 @@ export default {
     group_size: "Un groupe doit compter de {low} à {high} étapes.",
     group_member: "Une étape d’un groupe ne peut être ni un lot, ni un prérequis, ni figurer seule dans le parcours.",
     over_quota: "Saisissez un maximum de {max} au plus. L’administrateur peut relever cette limite.",
+    "needs_key limit_ms": "Indiquez aussi une pénalité, ou laissez ce champ vide.",
+    "needs_key timer": "Le chronomètre demande une chasse avec inscription. Donnez-lui un code.",
+    "needs_key divisions": "Les catégories demandent une chasse avec inscription. Donnez-lui un code.",
+    any_above_requires: "Ce nombre ne doit pas dépasser celui des étapes de la liste\u00a0: {count}.",
+    timer_treasure:
+      "Le départ ou l’arrivée du chronomètre ne peut pas avoir ce réglage ({key}). Retirez-le, ou choisissez une autre étape.",
+    cutoff_below_limit: "Le temps maximal ne doit pas être inférieur au temps imparti.",
+    too_few_divisions: "Indiquez au moins {min} catégories.",
+    tip_after_window: "L’étape ferme avant que l’on puisse demander ce coup de pouce.",
+    timer_finish_low:
+      "Un joueur qui ne finit pas pourrait battre un joueur arrivé. Donnez au moins {points} points à l’arrivée.",
+    divisions_unranked:
+      "Seuls les {max} premiers de toute la chasse sont classés dans leur catégorie, mais il peut y avoir plus d’inscrits.",
     "needs_key .photo": "Les photos demandent une chasse avec inscription. Donnez-lui un code.",
     link_not_https: "Saisissez une adresse qui commence par https://.",
     link_has_space: "Saisissez seulement l’adresse, sans espace ni autre texte.",
@@ -91,7 +104,7 @@ export default {
       "S’inscrire plusieurs fois donne plus d’essais. Fermez les inscriptions quand tout le monde est là.",
     rate_delays_finds: "Les trouvailles faites hors ligne n’arrivent qu’au rythme permis par la limite d’essais.",
     backdated_answers:
-      "Avec l’horloge du téléphone, un tricheur peut essayer beaucoup de réponses d’un coup. Utilisez celle du serveur.",
+      "Avec l’horloge du téléphone, un tricheur peut essayer beaucoup de réponses d’un coup. Limitez les essais de chaque question, ou utilisez celle du serveur.",
     short_ttl:
       "Une trouvaille expire si le téléphone reste longtemps hors ligne. Augmentez claim_ttl_ms sous «\u00a0Avancé\u00a0».",
     team_speed:

@@ -23,6 +23,11 @@ export default {
   nextTeam: "Anderes Team",
   skipTo: (time) => `Vorspulen: ${time}`,
   skipToEnd: "Zum Ende vorspulen",
+  skips: {
+    drop: "Zum nächsten Punktabzug vorspulen",
+    limit: "Hinter das Zeitlimit vorspulen",
+    cutoff: "Hinter die Höchstzeit vorspulen",
+  },
   receive: (number) => `${counted(number, "Reaktion", "Reaktionen")} erhalten`,
   nothingKept:
     "Du spielst den Entwurf allein. Nichts wird gespeichert, und die echten Teams und Preise bleiben unberührt.",

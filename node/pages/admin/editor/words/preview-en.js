@@ -22,6 +22,11 @@ export default {
   nextTeam: "Try another team",
   skipTo: (/** @type {string} */ time) => `Skip to ${time}`,
   skipToEnd: "Skip to the end",
+  skips: {
+    drop: "Skip to the next fall in points",
+    limit: "Skip past the time limit",
+    cutoff: "Skip past the cut-off",
+  },
   receive: (/** @type {number} */ number) => `Receive ${counted(number, "reaction", "reactions")}`,
   nothingKept: "You play the draft alone. Nothing is saved, and the real players and prizes are not affected.",
   clock: (/** @type {string} */ time) => `The preview has its own clock: ${time}.`,

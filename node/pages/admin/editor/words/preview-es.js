@@ -23,6 +23,11 @@ export default {
   nextTeam: "Probar otro equipo",
   skipTo: (time) => `Adelantar: ${time}`,
   skipToEnd: "Adelantar al final",
+  skips: {
+    drop: "Adelantar a la próxima bajada de puntos",
+    limit: "Pasar el tiempo límite",
+    cutoff: "Pasar el tiempo máximo",
+  },
   receive: (number) => `Recibir ${counted(number, "reacción", "reacciones")}`,
   nothingKept: "Juegas el borrador a solas. No se guarda nada, y no afecta a los jugadores ni a los premios reales.",
   clock: (time) => `La vista previa tiene su propio reloj: ${time}.`,

@@ -23,6 +23,11 @@ export default {
   nextTeam: "Autre équipe",
   skipTo: (time) => `Avancer\u00a0: ${time}`,
   skipToEnd: "Avancer à la fin",
+  skips: {
+    drop: "Avancer à la prochaine baisse de points",
+    limit: "Dépasser le temps imparti",
+    cutoff: "Dépasser le temps maximal",
+  },
   receive: (number) => `Recevoir ${counted(number, "réaction", "réactions")}`,
   nothingKept:
     "Vous testez le brouillon en solo. Rien n’est enregistré, et les vrais joueurs et prix ne sont pas touchés.",

@@ -1,5 +1,32 @@
 /** The templates of a new hunt and their example stations, in German. */
 
+const QUESTIONS = [
+  {
+    title: "Zeit",
+    question: "Wie viele Minuten sind zweieinhalb Stunden?",
+    answers: "150",
+    tip: "Eine Stunde hat 60 Minuten.",
+  },
+  {
+    title: "Bäume",
+    question: "Welcher Baum wächst aus einer Eichel?",
+    answers: "Eiche",
+    choices: ["Buche", "Eiche", "Birke"],
+  },
+  {
+    title: "Kompass",
+    question: "In welcher Himmelsrichtung geht die Sonne auf?",
+    answers: "Osten; im Osten; Ost",
+    after: "Und mittags steht sie am höchsten.",
+  },
+];
+
+const CARDS = [
+  { title: "Der Eingang", hint: "Suche dort, wo alle hereinkommen." },
+  { title: "Das Fenster", hint: "Suche dort, wo das Tageslicht einfällt." },
+  { title: "Der Sitzplatz", hint: "Setz dich und schau darunter." },
+];
+
 /** @type {typeof import("./templates-en.js").default} */
 export default {
   templates: {
@@ -19,26 +46,7 @@ export default {
       help: "Teams beantworten Fragen entlang einer Route. Jedes beginnt an einer anderen Station.",
       next: "Du ergänzt: Fragen und Teams",
       welcome: "Willkommen! Bleibt als Team zusammen und beantwortet an jeder Station die Frage.",
-      stations: [
-        {
-          title: "Zeit",
-          question: "Wie viele Minuten sind zweieinhalb Stunden?",
-          answers: "150",
-          tip: "Eine Stunde hat 60 Minuten.",
-        },
-        {
-          title: "Bäume",
-          question: "Welcher Baum wächst aus einer Eichel?",
-          answers: "Eiche",
-          choices: ["Buche", "Eiche", "Birke"],
-        },
-        {
-          title: "Kompass",
-          question: "In welcher Himmelsrichtung geht die Sonne auf?",
-          answers: "Osten; im Osten; Ost",
-          after: "Und mittags steht sie am höchsten.",
-        },
-      ],
+      stations: QUESTIONS,
     },
     home: {
       name: "Rätsel für zu Hause",
@@ -74,11 +82,7 @@ export default {
       help: "Du druckst und versteckst Karten, die anderen scannen sie. Geht auch drinnen, ohne GPS.",
       next: "Du ergänzt: einen Hinweis je Karte",
       welcome: "Willkommen! Finde die versteckten Karten, scanne sie und lass sie an ihrem Platz.",
-      stations: [
-        { title: "Der Eingang", hint: "Suche dort, wo alle hereinkommen." },
-        { title: "Das Fenster", hint: "Suche dort, wo das Tageslicht einfällt." },
-        { title: "Der Sitzplatz", hint: "Setz dich und schau darunter." },
-      ],
+      stations: CARDS,
     },
     safari: {
       name: "Fotosafari",
@@ -102,7 +106,56 @@ export default {
         { title: "Aufkleber", hint: "Suche am Eingang." },
       ],
     },
+    race: {
+      name: "Rallye auf Zeit",
+      help: "Teams starten, wenn sie bereit sind. Bei gleichen Punkten gewinnt das schnellere.",
+      next: "Du ergänzt: Fragen und Teams",
+      welcome: "Willkommen! Eure Zeit läuft von der Startkarte bis zur Zielkarte. Zuerst zählen die Punkte.",
+      stations: QUESTIONS,
+    },
+    trail: {
+      name: "Dauerhafter Rundgang",
+      help: "Gäste spielen an jedem Tag, alle mit ihrer eigenen Uhr. Für ein Museum oder einen Park.",
+      next: "Du ergänzt: einen Hinweis je Karte",
+      welcome: "Willkommen! Deine Zeit beginnt mit dem ersten Fund und endet an der Zielkarte.",
+      stations: CARDS,
+    },
+    score: {
+      name: "Score-Orientierungslauf",
+      help: "Alle sammeln in einer Stunde Posten. Jede Minute mehr kostet Punkte.",
+      next: "Du ergänzt: Posten und ihre Punkte",
+      welcome: "Willkommen! Laufe möglichst viele Posten in beliebiger Reihenfolge an und sei rechtzeitig im Ziel.",
+      stations: [
+        { title: "Posten 31", hint: "Wegkreuzung, Nordseite." },
+        { title: "Posten 32", hint: "Steg, Ostende." },
+        { title: "Posten 33", hint: "Kuppe, am Felsblock." },
+      ],
+    },
+    advent: {
+      name: "Adventskalender",
+      help: "Jeden Tag öffnet ein neues Rätsel, ab heute.",
+      next: "Du ergänzt: Rätsel und den ersten Tag",
+      welcome: "Willkommen! Jeden Tag öffnet ein neues Türchen, also komm morgen wieder.",
+      stations: [
+        {
+          title: "Türchen 1",
+          question: "Je länger ich leuchte, desto kürzer werde ich. Was bin ich?",
+          answers: "Kerze",
+        },
+        {
+          title: "Türchen 2",
+          question: "Meine Nase ist eine Möhre, und ich fürchte die Sonne. Was bin ich?",
+          answers: "Schneemann",
+        },
+        {
+          title: "Türchen 3",
+          question: "Ich habe viele Nadeln und nähe doch nie. Was bin ich?",
+          answers: "Tanne; Tannenbaum; Weihnachtsbaum; Christbaum; Fichte",
+        },
+      ],
+    },
   },
+  timed: "Auf Zeit oder über mehrere Tage",
   noStreetMap:
     "Dieser Server hat keine Straßenkarte. Setze jeden Ort, indem du dort stehst, oder füge Koordinaten ein.",
   farewell: "Danke fürs Mitspielen!",

@@ -1,5 +1,32 @@
 /** The templates of a new hunt and their example stations, in English. */
 
+const QUESTIONS = [
+  {
+    title: "Time",
+    question: "How many minutes are there in two and a half hours?",
+    answers: "150",
+    tip: "An hour has 60 minutes.",
+  },
+  {
+    title: "Trees",
+    question: "Which tree grows from an acorn?",
+    answers: "Oak",
+    choices: ["Beech", "Oak", "Birch"],
+  },
+  {
+    title: "Compass",
+    question: "In which direction does the sun rise?",
+    answers: "east; in the east",
+    after: "And at noon it is at its highest.",
+  },
+];
+
+const CARDS = [
+  { title: "The entrance", hint: "Look where everyone comes in." },
+  { title: "The window", hint: "Look where the daylight falls." },
+  { title: "The seat", hint: "Sit down, and look underneath." },
+];
+
 export default {
   templates: {
     walk: {
@@ -18,26 +45,7 @@ export default {
       help: "Teams answer questions along a route. Each team starts at a different station.",
       next: "You add: questions and teams",
       welcome: "Welcome! Stay together as a team, and answer the question at each station.",
-      stations: [
-        {
-          title: "Time",
-          question: "How many minutes are there in two and a half hours?",
-          answers: "150",
-          tip: "An hour has 60 minutes.",
-        },
-        {
-          title: "Trees",
-          question: "Which tree grows from an acorn?",
-          answers: "Oak",
-          choices: ["Beech", "Oak", "Birch"],
-        },
-        {
-          title: "Compass",
-          question: "In which direction does the sun rise?",
-          answers: "east; in the east",
-          after: "And at noon it is at its highest.",
-        },
-      ],
+      stations: QUESTIONS,
     },
     home: {
       name: "Riddles at home",
@@ -73,11 +81,7 @@ export default {
       help: "You print and hide cards, and players scan them. Works indoors, without GPS.",
       next: "You add: a hint for each card",
       welcome: "Welcome! Find the hidden cards, scan them, and leave them where they are.",
-      stations: [
-        { title: "The entrance", hint: "Look where everyone comes in." },
-        { title: "The window", hint: "Look where the daylight falls." },
-        { title: "The seat", hint: "Sit down, and look underneath." },
-      ],
+      stations: CARDS,
     },
     safari: {
       name: "Photo safari",
@@ -101,7 +105,48 @@ export default {
         { title: "Sticker", hint: "Look near the entrance." },
       ],
     },
+    race: {
+      name: "Timed rally",
+      help: "Teams start when they are ready. With equal points, the faster one wins.",
+      next: "You add: questions and teams",
+      welcome: "Welcome! Your time runs from the start card to the finish card. Points count first.",
+      stations: QUESTIONS,
+    },
+    trail: {
+      name: "Always-open trail",
+      help: "Visitors play on any day, each against their own clock. For a museum or a park.",
+      next: "You add: a hint for each card",
+      welcome: "Welcome! Your time starts with your first find, and stops at the finish card.",
+      stations: CARDS,
+    },
+    score: {
+      name: "Score orienteering",
+      help: "Runners collect controls in an hour. Each minute more costs points.",
+      next: "You add: controls and their points",
+      welcome: "Welcome! Visit as many controls as you can, in any order, and reach the finish in time.",
+      stations: [
+        { title: "Control 31", hint: "Path junction, north side." },
+        { title: "Control 32", hint: "Footbridge, east end." },
+        { title: "Control 33", hint: "Hilltop, at the boulder." },
+      ],
+    },
+    advent: {
+      name: "Advent calendar",
+      help: "A new riddle opens each day, starting today.",
+      next: "You add: riddles, and the first day",
+      welcome: "Welcome! A new door opens each day, so come back tomorrow.",
+      stations: [
+        { title: "Door 1", question: "I grow shorter the longer I shine. What am I?", answers: "candle" },
+        { title: "Door 2", question: "I have a carrot for a nose, and I fear the sun. What am I?", answers: "snowman" },
+        {
+          title: "Door 3",
+          question: "I have many needles, but I never sew. What am I?",
+          answers: "fir; fir tree; Christmas tree; pine; spruce",
+        },
+      ],
+    },
   },
+  timed: "Against the clock, or over several days",
   noStreetMap: "This server has no street map. Set each place by standing there, or paste its coordinates.",
   farewell: "Thank you for playing!",
   collect: "Show this voucher at the information desk.",

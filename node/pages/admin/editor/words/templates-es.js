@@ -1,5 +1,32 @@
 /** The templates of a new hunt and their example stations, in Spanish. */
 
+const QUESTIONS = [
+  {
+    title: "El tiempo",
+    question: "¿Cuántos minutos hay en dos horas y media?",
+    answers: "150",
+    tip: "Una hora tiene 60 minutos.",
+  },
+  {
+    title: "Los árboles",
+    question: "¿Qué árbol nace de una bellota?",
+    answers: "Roble",
+    choices: ["Haya", "Roble", "Abedul"],
+  },
+  {
+    title: "La brújula",
+    question: "¿Por qué punto cardinal sale el sol?",
+    answers: "este; por el este; oriente",
+    after: "Y a mediodía está en lo más alto.",
+  },
+];
+
+const CARDS = [
+  { title: "La entrada", hint: "Busca por donde entra todo el mundo." },
+  { title: "La ventana", hint: "Busca por donde entra la luz del día." },
+  { title: "El asiento", hint: "Siéntate y mira debajo." },
+];
+
 /** @type {typeof import("./templates-en.js").default} */
 export default {
   templates: {
@@ -19,26 +46,7 @@ export default {
       help: "Los equipos responden preguntas a lo largo de una ruta. Cada uno empieza en una estación distinta.",
       next: "Tú añades: preguntas y equipos",
       welcome: "¡Hola! No os separéis del equipo y responded a la pregunta de cada estación.",
-      stations: [
-        {
-          title: "El tiempo",
-          question: "¿Cuántos minutos hay en dos horas y media?",
-          answers: "150",
-          tip: "Una hora tiene 60 minutos.",
-        },
-        {
-          title: "Los árboles",
-          question: "¿Qué árbol nace de una bellota?",
-          answers: "Roble",
-          choices: ["Haya", "Roble", "Abedul"],
-        },
-        {
-          title: "La brújula",
-          question: "¿Por qué punto cardinal sale el sol?",
-          answers: "este; por el este; oriente",
-          after: "Y a mediodía está en lo más alto.",
-        },
-      ],
+      stations: QUESTIONS,
     },
     home: {
       name: "Acertijos en casa",
@@ -74,11 +82,7 @@ export default {
       help: "Imprimes y escondes tarjetas, y los demás las escanean. Funciona en interiores, sin GPS.",
       next: "Tú añades: una pista por tarjeta",
       welcome: "¡Hola! Encuentra las tarjetas escondidas, escanéalas y déjalas en su sitio.",
-      stations: [
-        { title: "La entrada", hint: "Busca por donde entra todo el mundo." },
-        { title: "La ventana", hint: "Busca por donde entra la luz del día." },
-        { title: "El asiento", hint: "Siéntate y mira debajo." },
-      ],
+      stations: CARDS,
     },
     safari: {
       name: "Safari fotográfico",
@@ -102,7 +106,52 @@ export default {
         { title: "Pegatina", hint: "Busca cerca de la entrada." },
       ],
     },
+    race: {
+      name: "Yincana cronometrada",
+      help: "Los equipos salen cuando están listos. A igualdad de puntos, gana el más rápido.",
+      next: "Tú añades: preguntas y equipos",
+      welcome: "¡Hola! El tiempo corre de la tarjeta de salida a la de meta. Primero cuentan los puntos.",
+      stations: QUESTIONS,
+    },
+    trail: {
+      name: "Recorrido permanente",
+      help: "Cada visitante juega cualquier día, con su propio reloj. Para un museo o un parque.",
+      next: "Tú añades: una pista por tarjeta",
+      welcome: "¡Hola! Tu tiempo empieza con el primer hallazgo y se detiene en la tarjeta de meta.",
+      stations: CARDS,
+    },
+    score: {
+      name: "Orientación score",
+      help: "Hay una hora para reunir balizas. Cada minuto de más cuesta puntos.",
+      next: "Tú añades: balizas y sus puntos",
+      welcome: "¡Hola! Visita todas las balizas que puedas, en cualquier orden, y llega a tiempo a la meta.",
+      stations: [
+        { title: "Baliza 31", hint: "Cruce de caminos, lado norte." },
+        { title: "Baliza 32", hint: "Pasarela, extremo este." },
+        { title: "Baliza 33", hint: "Cima, junto a la roca." },
+      ],
+    },
+    advent: {
+      name: "Calendario de Adviento",
+      help: "Cada día se abre un acertijo nuevo, a partir de hoy.",
+      next: "Tú añades: acertijos y el primer día",
+      welcome: "¡Hola! Cada día se abre una puerta nueva, así que vuelve mañana.",
+      stations: [
+        { title: "Puerta 1", question: "Cuanto más alumbro, más pequeña me hago. ¿Qué soy?", answers: "vela; candela" },
+        {
+          title: "Puerta 2",
+          question: "Tengo una zanahoria por nariz y le temo al sol. ¿Qué soy?",
+          answers: "muñeco de nieve",
+        },
+        {
+          title: "Puerta 3",
+          question: "Tengo muchas agujas, pero nunca coso. ¿Qué soy?",
+          answers: "abeto; pino; árbol de Navidad",
+        },
+      ],
+    },
   },
+  timed: "Contra el reloj o durante varios días",
   noStreetMap: "Este servidor no tiene callejero. Fija cada lugar estando allí, o pega sus coordenadas.",
   farewell: "¡Gracias por jugar!",
   collect: "Muestra este vale en el punto de información.",

@@ -1,5 +1,32 @@
 /** The templates of a new hunt and their example stations, in French. */
 
+const QUESTIONS = [
+  {
+    title: "Le temps",
+    question: "Combien y a-t-il de minutes dans deux heures et demie\u00a0?",
+    answers: "150",
+    tip: "Une heure compte 60 minutes.",
+  },
+  {
+    title: "Les arbres",
+    question: "Quel arbre naît d’un gland\u00a0?",
+    answers: "Chêne",
+    choices: ["Hêtre", "Chêne", "Bouleau"],
+  },
+  {
+    title: "La boussole",
+    question: "De quel côté le soleil se lève-t-il\u00a0?",
+    answers: "est; à l’est",
+    after: "Et à midi, il est au plus haut.",
+  },
+];
+
+const CARDS = [
+  { title: "L’entrée", hint: "Cherchez là où tout le monde arrive." },
+  { title: "La fenêtre", hint: "Cherchez là où entre le jour." },
+  { title: "Le siège", hint: "Asseyez-vous, et regardez dessous." },
+];
+
 /** @type {typeof import("./templates-en.js").default} */
 export default {
   templates: {
@@ -22,26 +49,7 @@ export default {
       help: "Les équipes répondent à des questions le long d’un parcours. Chacune part d’une étape différente.",
       next: "À ajouter\u00a0: des questions et des équipes",
       welcome: "Bienvenue\u00a0! Restez en équipe et répondez à la question de chaque étape.",
-      stations: [
-        {
-          title: "Le temps",
-          question: "Combien y a-t-il de minutes dans deux heures et demie\u00a0?",
-          answers: "150",
-          tip: "Une heure compte 60 minutes.",
-        },
-        {
-          title: "Les arbres",
-          question: "Quel arbre naît d’un gland\u00a0?",
-          answers: "Chêne",
-          choices: ["Hêtre", "Chêne", "Bouleau"],
-        },
-        {
-          title: "La boussole",
-          question: "De quel côté le soleil se lève-t-il\u00a0?",
-          answers: "est; à l’est",
-          after: "Et à midi, il est au plus haut.",
-        },
-      ],
+      stations: QUESTIONS,
     },
     home: {
       name: "Énigmes à la maison",
@@ -77,11 +85,7 @@ export default {
       help: "Vous imprimez et cachez des cartes, que les joueurs scannent. Fonctionne en intérieur, sans GPS.",
       next: "À ajouter\u00a0: un indice par carte",
       welcome: "Bienvenue\u00a0! Trouvez les cartes cachées, scannez-les et laissez-les à leur place.",
-      stations: [
-        { title: "L’entrée", hint: "Cherchez là où tout le monde arrive." },
-        { title: "La fenêtre", hint: "Cherchez là où entre le jour." },
-        { title: "Le siège", hint: "Asseyez-vous, et regardez dessous." },
-      ],
+      stations: CARDS,
     },
     safari: {
       name: "Safari photo",
@@ -105,7 +109,57 @@ export default {
         { title: "Autocollant", hint: "Cherchez près de l’entrée." },
       ],
     },
+    race: {
+      name: "Rallye chronométré",
+      help: "Les équipes partent quand elles sont prêtes. À égalité de points, la plus rapide gagne.",
+      next: "À ajouter\u00a0: des questions et des équipes",
+      welcome:
+        "Bienvenue\u00a0! Votre temps court de la carte de départ à celle d’arrivée. Les points comptent d’abord.",
+      stations: QUESTIONS,
+    },
+    trail: {
+      name: "Parcours permanent",
+      help: "Les visiteurs jouent n’importe quel jour, chacun avec son chronomètre. Pour un musée ou un parc.",
+      next: "À ajouter\u00a0: un indice par carte",
+      welcome: "Bienvenue\u00a0! Votre temps démarre à la première trouvaille, et s’arrête à la carte d’arrivée.",
+      stations: CARDS,
+    },
+    score: {
+      name: "Course au score",
+      help: "Les coureurs ont une heure pour trouver des balises. Chaque minute de plus coûte des points.",
+      next: "À ajouter\u00a0: des balises et leurs points",
+      welcome: "Bienvenue\u00a0! Trouvez un maximum de balises, dans n’importe quel ordre, et arrivez à temps.",
+      stations: [
+        { title: "Balise 31", hint: "Croisement de chemins, côté nord." },
+        { title: "Balise 32", hint: "Passerelle, extrémité est." },
+        { title: "Balise 33", hint: "Sommet, près du rocher." },
+      ],
+    },
+    advent: {
+      name: "Calendrier de l’Avent",
+      help: "Une nouvelle énigme s’ouvre chaque jour, dès aujourd’hui.",
+      next: "À ajouter\u00a0: des énigmes et le premier jour",
+      welcome: "Bienvenue\u00a0! Une nouvelle case s’ouvre chaque jour, alors revenez demain.",
+      stations: [
+        {
+          title: "Case 1",
+          question: "Plus je brille, plus je rapetisse. Qui suis-je\u00a0?",
+          answers: "bougie; chandelle",
+        },
+        {
+          title: "Case 2",
+          question: "J’ai une carotte pour nez, et je crains le soleil. Qui suis-je\u00a0?",
+          answers: "bonhomme de neige",
+        },
+        {
+          title: "Case 3",
+          question: "J’ai mille aiguilles, mais je ne couds jamais. Qui suis-je\u00a0?",
+          answers: "sapin; sapin de Noël; pin",
+        },
+      ],
+    },
   },
+  timed: "Contre la montre, ou sur plusieurs jours",
   noStreetMap: "Ce serveur n’a pas de fond de carte. Placez chaque lieu en vous y rendant, ou collez ses coordonnées.",
   farewell: "Merci d’avoir joué\u00a0!",
   collect: "Présentez ce bon à l’accueil.",

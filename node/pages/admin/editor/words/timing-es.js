@@ -1,0 +1,73 @@
+/** The texts of the editor's timer, timed stations and divisions in Spanish. */
+import { count, counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./timing-en.js").default} */
+export default {
+  moreRules: "Cronómetro, estaciones diarias y categorías",
+  unitOf: (label) => `Unidad: ${label}`,
+  units: { seconds: "segundos", minutes: "minutos", hours: "horas", days: "días" },
+
+  timer: "Cronómetro",
+  useTimer: "Cronometrar a cada jugador o equipo",
+  timerHelp: "Cada cual tiene su propio reloj, de la salida a la meta. A igualdad de puntos, gana el menor tiempo.",
+  timerOff: "El cronómetro está desactivado.",
+  roles: { start: "Inicia el cronómetro", finish: "Detiene el cronómetro" },
+  roleHelps: {
+    start: "La salida no da puntos, y antes de ella no se ve nada más.",
+    finish: "Quien encuentra la meta termina su partida. Los hallazgos posteriores no cuentan.",
+  },
+  cards: {
+    start: { title: "Salida", hint: "Escanea la tarjeta de salida cuando quieras empezar." },
+    finish: { title: "Meta", hint: "Escanea la tarjeta de meta para parar el reloj." },
+  },
+  firstFind: "El primer hallazgo",
+  newCard: "Una tarjeta nueva con código QR",
+  limit: "Tiempo límite",
+  noLimit: "Vacío: no hay penalización.",
+  penalty: "Penalización por minuto",
+  penaltyHelp: "Los puntos que cuesta cada minuto empezado tras el tiempo límite.",
+  finishPoints: "Puntos de la meta",
+  finishHelp: "Las penalizaciones se restan de estos puntos.",
+  giveFinish: (points) => `Dar ${counted(points, "punto", "puntos")} a la meta`,
+  cutoff: "Tiempo máximo",
+  cutoffHelp: "Pasado este tiempo, no cuentan ni los hallazgos ni la meta.",
+  noCutoff: "Vacío: no lo hay.",
+  ties: { first: "Gana el menor tiempo", shared: "Comparten el puesto, sin importar el tiempo" },
+  clock: "Reloj para el cronómetro y el límite de intentos",
+
+  more: "Horario, premio y orden",
+  moreOfRole: "Más ajustes",
+  schedule: "Horario de apertura",
+  opens: "Se abre",
+  opensAt: (time) => `Se abre: ${time}`,
+  closes: "Se cierra",
+  staysOpen: "Vacío: la estación sigue abierta hasta el final de la búsqueda.",
+  leavesRoute: "Una estación con horario propio queda fuera de la ruta.",
+  decay: "Los puntos bajan con el tiempo",
+  decayHelp: "Desde que se abre la estación o, si no, desde el inicio de la búsqueda.",
+  decayPoints: "Puntos que se pierden",
+  decayPeriod: "Cada",
+  decayFloor: "Mínimo de puntos",
+  decayDelay: "Margen sin pérdida",
+  tipDelay: (number) => `Espera para la ayuda ${number} desde la apertura`,
+  addOthers: (number) => `Añadir ${count(number)} más de una vez`,
+  howMany: "Hacen falta",
+  allOf: "Todas",
+  anyOf: (number) => `Al menos ${number}`,
+
+  daily: "Una estación cada día",
+  dailyHelp:
+    "Da un día a cada estación, en el orden de tu lista. Una final que se abre después de otras estaciones solo recibe uno si ya tiene horario.",
+  replacesRoute: "Esto sustituye a la ruta.",
+  firstDay: "Primer día y hora",
+  dailyClose: "Cada una se cierra a las",
+  setDaily: "Fijar el horario de las estaciones",
+  dailySet: (first, last) => `La primera estación se abre el ${first}, y la última el ${last}.`,
+
+  divisions: "Categorías",
+  useDivisions: "Clasificar también por categorías",
+  divisionsHelp: "Por ejemplo, edades o departamentos. Cada cual elige la suya al unirse, y cada una tiene su podio.",
+  division: (number) => `Categoría ${number}`,
+  addDivision: "Añadir una categoría",
+  removeDivision: (number) => `Quitar la categoría ${number}`,
+};
