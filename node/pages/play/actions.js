@@ -1,11 +1,13 @@
 /** The player's actions on /play: claims by position, code or answer, requests for help, and reactions. */
 import { storageName } from "../shared/base.js";
 import { sleep } from "../shared/cluster.js";
+import { phaseOf } from "../shared/hunt-model.js";
 import { placeOnMap } from "./map.js";
 import { distance, locate } from "../shared/position.js";
 import { isByPlace } from "./itinerary.js";
 import { countMoves, currentStation, go, goNext, isAt } from "./navigation.js";
-import { distanceTo, savedFor } from "./treasures.js";
+import { timing } from "./on-demand.js";
+import { distanceTo, isFinished, savedFor } from "./treasures.js";
 import { isAccepted, isWaiting } from "./rules.js";
 import {
   accuracyAdvice,
@@ -26,6 +28,7 @@ import {
 import { count } from "../shared/words.js";
 
 /** @typedef {import("./outbox.js").Reply} Reply */
+/** @typedef {Omit<import("./rules.js").Draft, "action">} Context */
 /** @typedef {import("./types").Open} Open */
 /** @typedef {import("../shared/position.js").Fix} Fix */
 
@@ -138,7 +141,7 @@ function followReply(reply) {
   }
   const { action, unplaced, rejection, result: { outcome, how, treasure: id } = {} } = reply.entry;
   const mayRetype = (unplaced && outcome === "nothing") || rejection?.field?.endsWith(".code");
-  if (how === "skipped") goNext();
+  if (how === "skipped" || isFinished()) goNext();
   else if (id !== undefined && isAccepted(reply.entry)) go({ name: "station", id }, isAt("station", "code"));
   else if (mayRetype && !isAt("code")) go({ name: "code", text: action.code });
 }
@@ -164,12 +167,17 @@ function sayReply(reply, trouble) {
   if (!document.hidden) outbox?.acknowledge([entry]);
 }
 
+const isEarly = () => game.info?.timer !== undefined && phaseOf(game.info, game.now()) === "early";
+
 /**
  * @param {import("./rules.js").Draft} draft
  * @returns {Promise<number | undefined>} the entry's id; undefined if the player was told why it was not queued
  */
 async function submit(draft) {
   if (hasClosed()) return void say(words.closedNow);
+  // A start that was queued in the lobby would be timed too early. A new tab may not know that the hunt has begun.
+  if (isEarly() && game.online) await game.lookAtHunt().catch(() => {});
+  if (isEarly()) return void say(words.scanAgain);
   movesAtAction = countMoves();
   showBusy(words.sending);
   const { said } = view;
@@ -184,6 +192,7 @@ async function submit(draft) {
  * @param {string} [trouble] as for sayReply()
  */
 export async function claim(draft, trouble) {
+  if (timing()?.asksFirst(draft)) return;
   const id = await submit(draft);
   if (id !== undefined) sayReply(await game.follow(id), trouble);
 }
@@ -223,12 +232,12 @@ export async function searchHere(open) {
 
 /**
  * @param {string} code
- * @param {string} [station]
+ * @param {Context} context
  */
-async function claimCodeWithPosition(code, station) {
+async function claimCodeWithPosition(code, context) {
   const { fix, trouble } = await holdCodeUntil(code, findPosition());
-  if (fix === undefined) await claim({ action: { code }, unplaced: true, station }, trouble);
-  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy, station });
+  if (fix === undefined) await claim({ action: { code }, unplaced: true, ...context }, trouble);
+  else await claim({ action: { code, lat: fix.lat, lon: fix.lon }, accuracy: fix.accuracy, ...context });
 }
 
 /** @param {Reply} reply to a code without a position */
@@ -240,11 +249,11 @@ function mayNeedPosition(reply) {
  * For a code that may or may not need a position: it is sent alone at once, and with a position if that finds nothing.
  *
  * @param {string} code
- * @param {string} [station]
+ * @param {Context} context
  */
-async function claimCodeAloneFirst(code, station) {
+async function claimCodeAloneFirst(code, context) {
   const { outbox } = game;
-  const id = await submit({ action: { code }, unplaced: true, station });
+  const id = await submit({ action: { code }, unplaced: true, ...context });
   if (id === undefined || outbox === undefined) return;
   const first = game.follow(id);
   const prompt = await Promise.race([first, sleep(CODE_ALONE_MS)]);
@@ -276,24 +285,36 @@ function knowsEnoughForCode() {
 /**
  * @param {string} code
  * @param {Open} [open] the station at which it was typed
+ * @param {Context} [known] if its link has said that it is the finish's
  */
-export async function claimCode(code, open) {
+export async function claimCode(code, open, known) {
   if (!game.isIn() || !knowsEnoughForCode()) {
     holdCode(code);
     return draw();
   }
   holdCode("");
   const coded = (game.page?.open ?? []).filter((one) => one.by_code);
-  // On a route, a scanned card is most likely the current station's.
-  const station = (open ?? coded.find(({ id, step }) => step && id === currentStation()?.id))?.id;
+  // On a route and before the start, a scanned card is most likely the current station's.
+  const likely =
+    open ?? coded.find(({ id, step, timer }) => (step || timer === "start") && id === currentStation()?.id);
+  const context = known ?? { station: likely?.id, finish: open?.timer === "finish" || undefined };
   if (game.info?.plane !== "geo") {
     const place = await holdCodeUntil(code, placeOnMap(open ? [open] : coded));
-    return claim({ action: { code, ...place }, station });
+    return claim({ action: { code, ...place }, ...context });
   }
-  if (game.info.placed_codes === false) return claim({ action: { code }, station });
+  if (game.info.placed_codes === false) return claim({ action: { code }, ...context });
   // The list may be out of date, so it decides only the order of the attempts.
   const allPlaced = coded.length > 0 && !coded.some((one) => one.placeless);
-  return (allPlaced ? claimCodeWithPosition : claimCodeAloneFirst)(code, station);
+  return (allPlaced ? claimCodeWithPosition : claimCodeAloneFirst)(code, context);
+}
+
+/**
+ * @param {string} code of a scanned card
+ * @param {number} [made_ms] the time of the scan, if it is the finish's card
+ */
+export function claimCard(code, made_ms) {
+  if (!made_ms || !game.info?.timer || !game.mayPlay() || isEarly()) return claimCode(code);
+  go({ name: "code", text: code, finish: { action: { code }, made_ms } }, isAt("code"));
 }
 
 /**

@@ -8,7 +8,7 @@ import { CoverHeader, Header } from "./header.js";
 import { Lobby, needsWelcome } from "./lobby.js";
 import { go, openStation, presentRoute } from "./navigation.js";
 import { Notices } from "./notices.js";
-import { parts, Reload } from "./on-demand.js";
+import { parts, Reload, timing } from "./on-demand.js";
 import { Overview } from "./overview.js";
 import { Schedule } from "./schedule.js";
 import { Placing, Prizes, Search, Waiting } from "./search.js";
@@ -37,6 +37,7 @@ function screenOfOutsider() {
 
 function headlineOfFinish() {
   if (phase() === "over") return words.huntOver;
+  if (game.page?.timer?.cut_off) return words.timeIsUp;
   if (game.page?.found.length || missedPrizes() === 0) return words.finished;
   return game.page?.won.length ? words.prizesGoneOrYours : words.prizesGone;
 }
@@ -80,6 +81,9 @@ function screenOf(route) {
   if (route.name === "lobby" || needsWelcome()) return screenOfLobby();
   if (route.name === "finish") return screenOfFinish();
   if (route.name === "overview") return screen("overview", html`<${Overview} tab=${route.tab} />`);
+  const FinishQuestion = timing()?.FinishQuestion;
+  if (route.name === "code" && route.finish && FinishQuestion)
+    return screen(`finish ${route.finish.made_ms}`, html`<${FinishQuestion} draft=${route.finish} />`);
   if (route.name === "code") return screen("code", html`<${CodeView} id=${route.id} text=${route.text} />`);
   if (route.name !== "station")
     return screen(

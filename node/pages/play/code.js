@@ -3,6 +3,7 @@ import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
 import { claimCode } from "./actions.js";
 import { Heading, MainButton, SideButton, View } from "./dock.js";
 import { go, goHome, openStation } from "./navigation.js";
+import { timing } from "./on-demand.js";
 import { needsScan, scan, stationOfScan } from "./scan.js";
 import { say, view, words } from "./session.js";
 import { numbered } from "./station.js";
@@ -47,5 +48,6 @@ export function CodeView({ id, text = "" }) {
     <form id="code" class="answer" onSubmit=${onSubmit}>
       <label>${words.treasureCode}<${CodeInput} text=${text} inputRef=${input} /></label>
     </form>
+    ${timing()?.codeNote(open)}
   <//>`;
 }

@@ -27,7 +27,7 @@ function headlineOf({ type, points, treasure }) {
   if (game.page?.open.some(({ id, photo }) => id === treasure && photo?.rejected) && type === "voided")
     return words.photoRejected;
   if (type === "adjusted") return (points > 0 ? words.bonus : words.deduction)(signed(points));
-  return type === "voided" ? words.decided.voided : type === "granted" ? words.decided.granted : words.decided.other;
+  return words.decided[type] ?? words.decided.other;
 }
 
 /** @param {{ decision: Decision, isElsewhere?: boolean, button?: unknown }} props `isElsewhere`: it names its station */

@@ -64,6 +64,21 @@ async function isNameTaken(name, code) {
   }
 }
 
+function DivisionChoice() {
+  const options = game.info?.display?.divisions?.map(
+    ({ id, title }) => html`<option key=${id} value=${id} defaultSelected=${id === view.division}>${title}</option>`,
+  );
+  return (
+    options &&
+    html`<label
+      >${words.division}<select name="division" required key=${view.division}>
+        <option value="">${words.choose}</option>
+        ${options}
+      </select></label
+    >`
+  );
+}
+
 /** @param {{ before?: Children, children?: Children }} props shown above and below the form */
 function JoinView({ before, children }) {
   const [trouble, setTrouble] = useState(view.joinFailure);
@@ -86,7 +101,7 @@ function JoinView({ before, children }) {
       // With a key, the name may be the player's own, from a join whose response was lost.
       const mustWarn = name !== taken && game.me.key === undefined && (await isNameTaken(name, code));
       if (mustWarn) setTrouble(`${words.nameTaken(isolated(name))} ${wording().playingAlready}`);
-      else await game.join(name, code);
+      else await game.join(name, code, { division: form.get("division")?.toString() });
       setTaken(mustWarn ? name : "");
     } catch (error) {
       const failure = describeFailure(error);
@@ -113,6 +128,7 @@ function JoinView({ before, children }) {
           onInput=${() => setTaken("")}
       /></label>
       ${asksForCode && html`<label>${words.code}<${CodeInput} key=${view.joinCode} text=${view.joinCode || (game.me.code ?? "")} /></label>`}
+      <${DivisionChoice} />
       <p class="feedback" role="alert" ref=${alert}>${trouble}</p>
       <p class="quiet small">
         ${asksForCode ? wording().joinIntro : wording().joinIntroWithCode}${" "}

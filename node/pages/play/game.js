@@ -8,7 +8,7 @@ import { notePublicUrl } from "../shared/public-url.js";
 import { checkAccess, isRejectedToken } from "./access.js";
 import { Identity, isBusy, playerOf } from "./identity.js";
 import { Outbox } from "./outbox.js";
-import { awaitsStart, lobbyPauseMs, nextEnding, poll, repeat } from "./poll.js";
+import { awaitsStart, lobbyPauseMs, nextAheadMs, nextEnding, poll, repeat } from "./poll.js";
 import { clearProof, Proof } from "./proof.js";
 import { isAccepted, isClaim, isUnsolved, isWaiting } from "./rules.js";
 import { clearQueues, localKey, readLocal, writeLocal } from "./store.js";
@@ -128,6 +128,11 @@ export class Game {
     return this.about("titles", id) ?? open?.title ?? this.requestsFor(id).at(-1)?.title;
   }
 
+  /** @param {string} id of a treasure that is open or was claimed */
+  roleOf(id) {
+    return this.about("timer_treasures", id) ?? this.page?.open.find((one) => one.id === id)?.timer;
+  }
+
   /** This phone's actions in this run. A team that is kept for the next run keeps its queue. */
   ownEntries() {
     const present = runOf(this.me.token);
@@ -153,7 +158,7 @@ export class Game {
   /**
    * What the player's page says of a treasure that was claimed.
    *
-   * @template {"titles" | "how" | "after" | "points"} K
+   * @template {"titles" | "how" | "after" | "points" | "timer_treasures"} K
    * @param {K} member
    * @param {string} id it may be "constructor"
    * @returns {NonNullable<Page[K]>[string] | undefined}
@@ -209,16 +214,16 @@ export class Game {
    *
    * @param {string} name
    * @param {string} code
-   * @param {true} [guest]
+   * @param {{ guest?: true, division?: string }} how
    */
-  async join(name, code, guest) {
+  async join(name, code, { guest, division }) {
     if (this.followOtherTabs() && this.isIn()) return;
-    const told = await this.identity.register(name, code).catch(async (error) => {
+    const told = await this.identity.register(name, code, division).catch(async (error) => {
       if (!isRejectedToken(error)) throw error;
       // The key is an erased player's, or revoked. If the page still had the name, the player is told first.
       const wasIn = this.isIn();
       await this.forget(wasIn ? { gone: true } : {});
-      return wasIn ? undefined : this.identity.register(name, code);
+      return wasIn ? undefined : this.identity.register(name, code, division);
     });
     if (told === undefined) return;
     const { key, token } = this.me;
@@ -307,7 +312,7 @@ export class Game {
   }
 
   clearCache() {
-    for (const what of ["page", "around", "places", "unread", "scans", "station", "seen"])
+    for (const what of ["page", "around", "places", "unread", "scans", "station", "seen", "timed"])
       writeLocal(this.hunt, what, undefined);
   }
 
@@ -320,7 +325,8 @@ export class Game {
 
   /** What an action records of the hunt in which it is made. */
   origin() {
-    return { instance: this.info?.instance, run: runOf(this.me.token), ahead_ms: this.aheadMs };
+    const { info, aheadMs: ahead_ms } = this;
+    return { instance: info?.instance, run: runOf(this.me.token), ahead_ms, offset_ms: info?.timer && ahead_ms };
   }
 
   /**
@@ -408,12 +414,13 @@ export class Game {
     const kind = /** @type {"found" | "pending" | "won" | "lost"} */ (outcome);
     if (page === undefined || this.holds(treasure)) return;
     this.finds.added++;
-    const title = this.titleOf(treasure);
+    const [title, role] = [this.titleOf(treasure), this.roleOf(treasure)];
     this.page = {
       ...page,
       titles: { ...page.titles, ...(title !== undefined && { [treasure]: title }) },
       how: { ...page.how, ...(how !== undefined && { [treasure]: how }) },
       points: { ...page.points, ...(outcome === "found" && points && { [treasure]: points }) },
+      timer_treasures: { ...page.timer_treasures, ...(role && { [treasure]: role }) },
       remaining: page.remaining && page.remaining - 1,
       score: score ?? page.score,
       open: page.open.filter(({ id }) => id !== treasure),
@@ -471,10 +478,14 @@ export class Game {
   async lookAtHunt(polled) {
     const info = polled ?? (await findHunt(this.hunt));
     if (this.isOutOfTouch()) {
+      const sentMs = Date.now();
       const cluster = await learnNodes();
+      const [clusterMs, receivedMs] = [cluster.time_ms, Date.now()];
       notePublicUrl(cluster);
       this.cluster = cluster.cluster_id;
-      this.aheadMs = clockAhead(cluster, Date.now());
+      this.aheadMs = clusterMs
+        ? nextAheadMs(this.aheadMs, { sentMs, clusterMs, receivedMs })
+        : clockAhead(cluster, receivedMs);
       writeLocal(this.hunt, "ahead", this.aheadMs || undefined);
     }
     this.unknown = info === undefined;

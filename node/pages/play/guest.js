@@ -1,15 +1,21 @@
 /** Guests on /play: joining without a form, under a generated name that the player can change afterwards. */
 import { ask } from "../shared/cluster.js";
 import { describeFailure } from "./entrance.js";
-import { game, hunt, phase, view, wording, words } from "./session.js";
+import { divisionOf, game, hunt, phase, view, wording, words } from "./session.js";
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 
 const isNewBrowser = () => !game.isIn() && !game.me.gone;
 
-/** A name that cannot be changed must be the player's own choice. */
+/** A name that cannot be changed must be the player's own choice, and so must a division that the link leaves open. */
 function admitsGuests() {
   const { info } = game;
-  return info?.join && !info.join_closed && info.join_rename !== false && phase() !== "over";
+  return (
+    info?.join &&
+    !info.join_closed &&
+    info.join_rename !== false &&
+    phase() !== "over" &&
+    (!info.display?.divisions || divisionOf(view.division))
+  );
 }
 
 /** Where that is not possible, the page shows the form or the reason. */
@@ -20,7 +26,8 @@ export async function joinAsGuest() {
     game.followOtherTabs();
     const code = game.info?.join_code ?? view.joinCode;
     const name = words.guest(1000 + Math.floor(9000 * Math.random()));
-    if (code !== "" && isNewBrowser() && admitsGuests()) await game.join(name, code, true);
+    if (code !== "" && isNewBrowser() && admitsGuests())
+      await game.join(name, code, { guest: true, division: divisionOf(view.division)?.id });
   };
   try {
     // Tabs that open together would each store a key. Without HTTPS there are no locks.

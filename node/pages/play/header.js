@@ -7,6 +7,7 @@ import { titleOf } from "../shared/names.js";
 import { count } from "../shared/words.js";
 import { html } from "../vendor/preact.js";
 import { sizeOf } from "./dock.js";
+import { timing } from "./on-demand.js";
 import { Countdown } from "./schedule.js";
 import { authored, game, hunt, look, team, words } from "./session.js";
 import { Trail } from "./trail.js";
@@ -34,7 +35,7 @@ export function Header({ isAtFind }) {
   return html`<header>
     <${Hills} hunt=${hunt} />
     <div class="bar">
-      <${Logo} /><${Countdown} />
+      <${Logo} />${timing()?.runningClock() || html`<${Countdown} />`}
       <h1 ...${authored()}>${huntTitle()}</h1>
       <${TeamChip} />
     </div>

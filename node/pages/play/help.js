@@ -1,6 +1,7 @@
 /** The help at a station: tips on request, and skipping. */
 import { claim } from "./actions.js";
 import { Icon } from "../shared/icons.js";
+import { timing } from "./on-demand.js";
 import { isWaiting } from "./rules.js";
 import { authored, game, isTip, words } from "./session.js";
 import { savedFor } from "./treasures.js";
@@ -12,7 +13,7 @@ import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 export const isSkipping = (open) => game.requestsFor(open.id).some((entry) => entry.action.skip && isWaiting(entry));
 
 /** @param {{ question: string, label: string, confirm: () => void, cancel: () => void }} props */
-function Confirmation({ question, label, confirm, cancel }) {
+export function Confirmation({ question, label, confirm, cancel }) {
   const group = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => {
     const opener = /** @type {HTMLElement | null} */ (document.activeElement);
@@ -87,7 +88,8 @@ export function Help({ open, children }) {
   // A locked station takes no request, and a waiting photo closes it.
   const mayAsk = open.reactions_missing === undefined && !(open.photo && savedFor(open));
   return html`<div class="help">
-      ${children} ${mayAsk && tip > 0 && html`<${TipButton} open=${open} tip=${tip} cost=${cost} onClick=${onTip} />`}
+      ${children}
+      ${mayAsk && tip > 0 && (timing()?.comingTip(tips[tip - 1]) || html`<${TipButton} open=${open} tip=${tip} cost=${cost} onClick=${onTip} />`)}
       ${mayAsk && open.skip && html`<button class="plain" onClick=${() => setAsking("skip")}>${words.skip}</button>`}
     </div>
     ${asked && html`<${Confirmation} key=${asking} ...${asked} cancel=${cancel} />`}`;

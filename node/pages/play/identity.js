@@ -84,14 +84,15 @@ export class Identity {
    *
    * @param {string} name
    * @param {string} code
+   * @param {string} [division]
    * @returns {Promise<{ player: string, token: string, name?: string, last_seq: string }>}
    */
-  async register(name, code) {
+  async register(name, code, division) {
     for (let keys = 1; ; keys++) {
       if (keys > 1 || this.me.key === undefined)
         this.update({ key: base64url(crypto.getRandomValues(new Uint8Array(16))) });
       try {
-        return await this.sendJoin({ key: this.me.key, code, ...(name !== "" && { name }) });
+        return await this.sendJoin({ key: this.me.key, code, division, ...(name !== "" && { name }) });
       } catch (error) {
         const full = error instanceof Problem && error.code === "full";
         if (!full || this.me.player !== undefined || keys === JOIN_KEYS) throw error;

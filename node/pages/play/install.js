@@ -4,7 +4,7 @@ import { loadPicture } from "../shared/picture-store.js";
 import { language } from "../shared/words.js";
 import { html } from "../vendor/preact.js";
 import { hasBackground } from "./map.js";
-import { parts } from "./on-demand.js";
+import { needsTiming, parts } from "./on-demand.js";
 import { draw, game, hasPhotos, hunt, onNews, textOf, words } from "./session.js";
 import { findable } from "./treasures.js";
 
@@ -19,9 +19,10 @@ export async function keepOffline() {
     page && (page.vouchers?.length || page.pending.length || page.open.some((one) => one.supply_left)),
   );
   // A first visit has enough to load, so the result and the tabs Ranking and More wait for the first find.
-  const finale = Boolean(game.me.ending || page?.found.length || page?.won.length);
+  // With a timer, that may be the finish, without a signal.
+  const finale = Boolean(game.me.ending || page?.found.length || page?.won.length || (page && game.info?.timer));
   const more = finale || parts.more.module !== undefined;
-  const wanted = { language, map: hasBackground(), qr, more, finale, photos: hasPhotos() };
+  const wanted = { language, map: hasBackground(), qr, more, finale, photos: hasPhotos(), timing: needsTiming() };
   if (JSON.stringify(wanted) === asked) return;
   asked = JSON.stringify(wanted);
   try {

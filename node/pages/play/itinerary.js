@@ -4,6 +4,11 @@ import { distance } from "../shared/position.js";
 /** @typedef {import("./types").Open} Open */
 /** @typedef {import("../shared/map-places.js").Geo} Geo */
 
+/** @typedef {{ nowMs?: number, isFinishDue?: boolean }} Clock `isFinishDue`: the player's time limit is near */
+
+/** A station that closes within this time comes before the others. */
+const SOON_MS = 15 * 60000;
+
 /** @param {Open} open */
 export const isByPlace = (open) => !open.by_code && !open.by_answer && !open.photo;
 
@@ -27,38 +32,72 @@ export function metresTo(open, fix) {
   return Number.isNaN(metres) ? undefined : Math.max(0, metres);
 }
 
-/**
- * The stations of the route in their order, then the others as the hunt lists them.
- *
- * @param {Open[]} open
- */
-export const inOrder = (open) => [...open].sort((a, b) => (a.step ?? Infinity) - (b.step ?? Infinity) || 0);
+/** @type {(open: Open, nowMs?: number) => boolean} */
+export const closesSoon = ({ closes_ms = NaN }, nowMs = NaN) => closes_ms > nowMs && closes_ms - nowMs <= SOON_MS;
 
 /**
- * The lowest step of the route, else the nearest station, else the first. Blocked stations come last.
+ * Sorts by the first key that differs. An undefined value comes last.
+ *
+ * @param {Open[]} open
+ * @param {((open: Open) => number | undefined)[]} keys
+ */
+const sortBy = (open, keys) =>
+  [...open].sort((a, b) => keys.reduce((order, key) => order || (key(a) ?? Infinity) - (key(b) ?? Infinity), 0) || 0);
+
+/** @param {Clock} clock */
+const keysAt = ({ nowMs = NaN, isFinishDue }) => ({
+  // Without a signal, a station that has closed is still listed.
+  turn: (/** @type {Open} */ { timer, closes_ms = NaN }) =>
+    closes_ms <= nowMs ? 2 : timer !== "finish" ? 0 : isFinishDue ? -1 : 1,
+  soon: (/** @type {Open} */ one) => (closesSoon(one, nowMs) ? one.closes_ms : undefined),
+});
+
+/**
+ * The stations that close soon, those of the route in their order, then the others as the hunt lists them. The finish
+ * comes last, or first once it is due.
+ *
+ * @param {Open[]} open
+ * @param {Clock} [clock]
+ */
+export function inOrder(open, clock = {}) {
+  const { turn, soon } = keysAt(clock);
+  return sortBy(open, [turn, soon, (one) => one.step]);
+}
+
+/**
+ * The lowest step of the route, else a station that closes soon, else the nearest, else the first to close, else the
+ * first. Blocked stations come last, and the finish just before them until it is due.
  *
  * @param {Open[]} open without those for which a claim is waiting
  * @param {Geo} [fix]
+ * @param {Clock} [clock]
  * @returns {Open | undefined}
  */
-export function suggest(open, fix) {
+export function suggest(open, fix, clock = {}) {
+  const { turn, soon } = keysAt(clock);
   const playable = open.filter((one) => !isBlocked(one));
-  const sorted = inOrder(playable.length > 0 ? playable : open);
-  if (sorted[0]?.step) return sorted[0];
-  return sorted.sort((a, b) => (metresTo(a, fix) ?? Infinity) - (metresTo(b, fix) ?? Infinity) || 0)[0];
+  return sortBy(playable.length > 0 ? playable : open, [
+    turn,
+    (one) => one.step,
+    soon,
+    (one) => metresTo(one, fix),
+    (one) => one.closes_ms,
+  ])[0];
 }
 
 /**
  * How the page presents these stations. "station": it opens the suggested one. "choice": the player picks one from the
  * overview. "search" and "prizes": one screen serves them all.
  *
- * @param {Open[]} open without those for which a claim is waiting
+ * @param {Open[]} all without those for which a claim is waiting
  * @param {"flat" | "geo"} [plane]
+ * @param {Clock} [clock]
  * @returns {"none" | "station" | "choice" | "search" | "prizes"}
  */
-export function modeOf(open, plane) {
-  if (open.length === 0) return "none";
-  if (suggest(open)?.step) return "station";
+export function modeOf(all, plane, clock) {
+  const [next, open] = [suggest(all, undefined, clock), all.filter((one) => !one.timer)];
+  if (next === undefined) return "none";
+  if (next.step || next.timer) return "station";
   if (open.every((one) => one.by_code && one.supply_left !== undefined && !one.display)) return "prizes";
   if (open.length === 1) return "station";
   // A riddle about a plan must be on the screen together with the plan.

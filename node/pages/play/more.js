@@ -3,6 +3,7 @@ import { Languages } from "../shared/languages.js";
 import { html } from "../vendor/preact.js";
 import { ChangeName } from "./guest.js";
 import { Greeting } from "./lobby.js";
+import { timing } from "./on-demand.js";
 import { game, hasPhotos, hunt, look, say, words } from "./session.js";
 import { Link } from "./station.js";
 import { Transfer } from "./transfer.js";
@@ -26,7 +27,7 @@ export function More() {
   ];
   return html`<div class="more">
     <${Greeting} text=${look().welcome} />
-    <${ChangeName} /><${Transfer} />
+    ${timing()?.nextVisitor()}<${ChangeName} /><${Transfer} />
     ${game.proof?.any && html`<button onClick=${saveProof}>${words.saveProof}</button>`}
     <${Languages} onChange=${(/** @type {boolean} */ loaded) => say(loaded ? "" : words.noLanguage)} />
     <p class="quiet small">

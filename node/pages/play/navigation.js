@@ -1,11 +1,11 @@
 /**
- * The view that /play shows, and the phone's current station. Only a tap, a scan, the start or the end changes the
- * view. It is kept in the history's state, so Back and a reload work, and no address names a station.
+ * The view that /play shows, and the phone's current station. Only a tap, a scan, the start or the end, also the
+ * player's own, changes the view. It is kept in the history's state, so Back and a reload work, and no address names a station.
  */
 import { modeOf, suggest } from "./itinerary.js";
 import { game, hunt, onNews, phase, say, view } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
-import { findable, isComplete, unsaved } from "./treasures.js";
+import { clock, findable, isComplete, isFinished, unsaved } from "./treasures.js";
 
 /** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").Route} Route */
@@ -17,7 +17,7 @@ const HOME = { name: "home" };
 let route = history.state?.route ?? HOME;
 /** @type {Open | undefined} As it was last seen, since the player's page omits it during a pause and after a find. */
 let current = readLocal(hunt, "station");
-/** @type {"lobby" | "play" | "over" | undefined} in which `route` was chosen. A phone may discard the tab meanwhile. */
+/** @type {"lobby" | "play" | "finished" | "over" | undefined} in which `route` was chosen. A phone may discard the tab meanwhile. */
 let stage = history.state?.stage;
 /** @type {string[]} this page's own, in case storage is blocked */
 let seen = [];
@@ -89,7 +89,7 @@ function chooseRoute() {
     return { name: "station", id: current.id };
   if (isComplete()) return { name: "finish" };
   const open = unsaved();
-  const [mode, next] = [modeOf(open, game.info?.plane), suggest(open)];
+  const [mode, next] = [modeOf(open, game.info?.plane, clock()), suggest(open, undefined, clock())];
   // The poll after a find may bring the next step of the route.
   if (next === undefined || (game.awaitsPage() && !next.step)) return { name: "waiting" };
   if (mode === "search" || mode === "prizes") return { name: mode };
@@ -98,7 +98,7 @@ function chooseRoute() {
 
 /** @returns {Route} the view to draw now, for a player who has joined */
 export function presentRoute() {
-  const now = phase() === "over" ? "over" : game.awaitsStart() ? "lobby" : "play";
+  const now = phase() === "over" ? "over" : isFinished() ? "finished" : game.awaitsStart() ? "lobby" : "play";
   const before = stage ?? now;
   stage = now;
   if (now !== before) setRoute(HOME);

@@ -5,7 +5,7 @@ import { html, useEffect } from "../vendor/preact.js";
 import { Decision, decisionsOn, keyOf } from "./decisions.js";
 import { Note } from "./dock.js";
 import { go, isSeen, markSeen } from "./navigation.js";
-import { parts } from "./on-demand.js";
+import { parts, timing } from "./on-demand.js";
 import { lateUntilMs } from "./rules.js";
 import { NEVER_MS, timeOf } from "./schedule.js";
 import {
@@ -36,7 +36,7 @@ function dismiss(message) {
 }
 
 /** @param {() => void} act */
-function button(act, label = words.ok) {
+export function button(act, label = words.ok) {
   const onClick = () => {
     act();
     draw();
@@ -190,7 +190,7 @@ export function Notices({ route }) {
     ${announcement() || dropped() || (game.mayPlay() && own())}
     ${info && phaseOf(info, game.now()) === "paused" && html`<${Note} icon="pause" tone="warm">${words.paused}<//>`}
     ${info && !isSecureContext && needsPosition() && !isSeen("https") && html`<${Note} icon="warning" tone="alarm" button=${button(() => markSeen("https"))}>${words.noPosition.insecure}<//>`}
-    ${connection()} ${Leftovers && html`<${Leftovers} />`}
+    ${route && timing()?.timerNotice(route)} ${connection()} ${Leftovers && html`<${Leftovers} />`}
     <div class=${isUnseen ? "unseen" : `note said ${good ? "calm" : "alarm"}`}>
       <${Icon} name=${good ? "check" : "warning"} />
       <p role="status">${text}</p>

@@ -1,7 +1,8 @@
 /** The parts of /play that load when they are first needed, so that a first visit stays small. */
 import { loadWords } from "../shared/words.js";
 import { html } from "../vendor/preact.js";
-import { draw, game } from "./session.js";
+import { draw, game, hunt } from "./session.js";
+import { readLocal } from "./store.js";
 
 /** @param {string} file its name below /pages/ */
 const urlOf = (file) => new URL(file, import.meta.url).href;
@@ -70,7 +71,20 @@ export const parts = {
   photos: new Part("play-photo-task.js", () => import("./photo-task.js").then(started)),
   result: new Part("play-result.js", () => import("./result.js").then(started)),
   more: new Part("play-more.js", () => import("./more.js")),
+  timing: new Part("play-timing.js", () => import("./timing.js").then(started)),
 };
+
+/** The part for the timer, timed stations and lent phones, once it has loaded. */
+export const timing = () => parts.timing.module;
+
+export function needsTiming() {
+  const { info, page } = game;
+  const isTimed = (/** @type {import("./types").Open} */ { closes_ms, drop_ms, tips }) =>
+    closes_ms || drop_ms || tips?.some((tip) => tip.from_ms);
+  return Boolean(
+    info?.timer || page?.upcoming_ms || page?.missed || page?.open.some(isTimed) || readLocal(hunt, "lent"),
+  );
+}
 
 /** @param {{ label: string }} props */
 export const Reload = ({ label }) => html`<button class="plain" onClick=${() => location.reload()}>${label}</button>`;

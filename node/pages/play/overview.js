@@ -7,13 +7,13 @@ import { OfflineState } from "./install.js";
 import { inOrder, modeOf, suggest } from "./itinerary.js";
 import { hasBackground, HuntMap } from "./map.js";
 import { currentStation, go, goHome, goNext } from "./navigation.js";
-import { parts, Reload } from "./on-demand.js";
+import { parts, Reload, timing } from "./on-demand.js";
 import { usePosition } from "./place.js";
 import { DoneRow, OpenRow, Row, Rows, VoucherRows } from "./rows.js";
 import { Schedule } from "./schedule.js";
 import { authored, game, phase, words } from "./session.js";
 import { PlaceButton } from "./task.js";
-import { findable, stateOf, tally, titleOfOpen, unsaved } from "./treasures.js";
+import { clock, findable, isFinished, stateOf, tally, titleOfOpen, unsaved } from "./treasures.js";
 
 /** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").Tab} Tab */
@@ -21,12 +21,17 @@ import { findable, stateOf, tally, titleOfOpen, unsaved } from "./treasures.js";
 /** @param {{ next?: Open, position: ReturnType<typeof usePosition> }} props */
 function Stations({ next, position: { fix, ask } }) {
   const { page, info } = game;
-  const open = phase() === "over" ? [] : (page?.open ?? []);
+  const open = phase() === "over" || isFinished() ? [] : (page?.open ?? []);
   const listed = [
-    ...inOrder(open.filter((one) => one.supply_left !== 0)),
+    ...inOrder(
+      open.filter((one) => one.supply_left !== 0),
+      clock(),
+    ),
     ...open.filter((one) => one.supply_left === 0),
   ];
-  const later = phase() === "open" ? (page?.remaining ?? 0) - findable().length : 0;
+  const coming = timing()?.comingRows() ?? [];
+  const unlisted = (page?.remaining ?? 0) - findable().length - coming.length - Number(timing()?.hidesFinish() ?? 0);
+  const later = phase() === "open" && !isFinished() ? unlisted : 0;
   const closed = [...new Set([page?.pending, page?.won, page?.found, page?.lost].flatMap((ids) => ids ?? []))];
   const { all, done, solved } = tally();
   const general = (page?.decisions ?? []).filter(({ treasure }) => treasure === undefined);
@@ -35,19 +40,16 @@ function Stations({ next, position: { fix, ask } }) {
   return html`<${Schedule} />
     ${info?.message && html`<${Note} icon="message"><p ...${authored()}>${info.message}</p><//>`}
     <${Rows} items=${listed} row=${openRow}><${VoucherRows} /><//>
-    ${
-      later > 0 &&
-      html`<ul class="rows">
-        <${Row} kind="is-off" badge=${html`<${Icon} name="lock" />`} title=${words.later(later)} />
-      </ul>`
-    }
+    <ul class="rows">
+      ${coming}${later > 0 && html`<${Row} kind="is-off" badge=${html`<${Icon} name="lock" />`} title=${words.later(later)} />`}
+    </ul>
     ${ask && html`<button class="plain" onClick=${ask}>${words.showDistances}</button>`}
     <h3 id="progress">${all > 0 ? (solved < done ? words.progressDone : words.progress)(done, all) : words.finds}</h3>
     <${Rows}
       items=${closed.filter(stateOf)}
       row=${(/** @type {string} */ id) => html`<${DoneRow} key=${id} id=${id} />`}
     />
-    ${general.map((decision) => html`<${Decision} decision=${decision} />`)}
+    ${timing()?.missedRows()}${general.map((decision) => html`<${Decision} decision=${decision} />`)}
     ${phase() !== "over" && html`<${OfflineState} />`}`;
 }
 
@@ -91,9 +93,9 @@ export function Overview({ tab: wanted }) {
   const tab = tabs.includes(wanted) ? wanted : tabs[0];
   const open = phase() === "over" ? [] : unsaved();
   const position = usePosition(open.some((one) => (one.lat ?? one.display?.area?.at?.lat) !== undefined));
-  const mode = modeOf(open, game.info?.plane);
+  const mode = modeOf(open, game.info?.plane, clock());
   const current = open.find(({ id }) => id === currentStation()?.id);
-  const next = current ?? (["station", "choice"].includes(mode) ? suggest(open, position.fix) : undefined);
+  const next = current ?? (["station", "choice"].includes(mode) ? suggest(open, position.fix, clock()) : undefined);
   const hasCodes =
     phase() !== "over" && !game.awaitsStart() && (!game.info?.codeless || open.some((one) => one.display?.scan));
   const side =

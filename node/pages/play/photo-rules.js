@@ -62,8 +62,8 @@ function remove(state, photo) {
  * @returns {Entry | undefined} undefined if the queue is full
  */
 function enqueueClaim(state, photo, ticket) {
-  const { id, action, instance, run, title, accuracy, ahead_ms, made_ms } = photo;
-  const draft = { action: { ...action, ...ticket }, instance, run, title, accuracy, ahead_ms, photo_id: id };
+  const { id, action, instance, run, title, accuracy, ahead_ms, offset_ms, made_ms } = photo;
+  const draft = { action: { ...action, ...ticket }, instance, run, title, accuracy, ahead_ms, offset_ms, photo_id: id };
   return enqueue(state, draft, made_ms) === undefined ? undefined : state.entries.at(-1);
 }
 

@@ -72,6 +72,17 @@ export function lobbyPauseMs({ opens_at_ms = Infinity }, nowMs, random) {
 }
 
 /**
+ * How far the cluster's clock is ahead of the phone's. The last estimate stays while the response allows it, so a slow
+ * network cannot move the clock between a player's start and finish.
+ *
+ * @param {number} aheadMs the last estimate
+ * @param {{ sentMs: number, clusterMs: number, receivedMs: number }} reading
+ */
+export function nextAheadMs(aheadMs, { sentMs, clusterMs, receivedMs }) {
+  return Math.min(Math.max(aheadMs, clusterMs - receivedMs), clusterMs - sentMs);
+}
+
+/**
  * Runs `work` repeatedly: after the delay that it returns, or at once when triggered.
  *
  * @param {() => Promise<number>} work

@@ -1,12 +1,13 @@
-/** The tab Ranking of /play: the player's rank, their neighbours on the board, and reactions to and from them. */
-import { backoffMs, sleep } from "../shared/cluster.js";
+/** The tab Ranking of /play: the player's rank, their neighbours on the board, each division's ranking, and reactions to and from them. */
+import { ask, backoffMs, sleep } from "../shared/cluster.js";
+import { durationText } from "../shared/duration.js";
 import { TeamEmblem } from "../shared/emblem.js";
 import { namesOf } from "../shared/names.js";
 import { react } from "./actions.js";
 import { Note } from "./dock.js";
 import { fetchNeighbours } from "./poll.js";
 import { timeOf } from "./schedule.js";
-import { game, look, wording, words } from "./session.js";
+import { authored, divisionOf, game, isolated, look, wording, words } from "./session.js";
 import { isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 import { count } from "../shared/words.js";
@@ -15,6 +16,18 @@ import { count } from "../shared/words.js";
 
 /** How long neighbours that were fetched on request are shown. Polls do not update them. */
 const FETCHED_MS = 60000;
+
+/** The players that a board lists. Below them, ranks ignore times. */
+const LISTED_MAX = 1000;
+/** Of a division's ranking, besides the player's own. */
+const DIVISION_ROWS = 50;
+
+/** @param {{ player: string }} entry */
+const isMe = ({ player }) => player === game.me.player;
+
+/** Whether the player's rank would ignore their time. */
+const isBelowTimes = () =>
+  game.info?.timer && Number(game.around?.players) > LISTED_MAX && !game.around?.entries.some(isMe);
 
 const isBoardFrozen = () =>
   game.around?.frozen_epoch !== undefined || (game.info !== undefined && isFrozen(game.info, game.now()));
@@ -25,7 +38,7 @@ const isBoardFrozen = () =>
  * @param {Around | undefined} around
  */
 function withOrderedRanks(around) {
-  const entries = (around?.entries ?? []).map((entry) => ({ ...entry }));
+  const entries = (around?.entries ?? []).map((entry) => ({ ...entry, ...(isBelowTimes() && { rank: undefined }) }));
   entries.forEach((entry, at) => {
     const above = entries[at - 1];
     if (entry.rank === undefined || above?.rank === undefined) return;
@@ -36,9 +49,10 @@ function withOrderedRanks(around) {
 
 /** @param {Around | undefined} around All ranks and scores in the tab come from this one board, so that they agree. */
 function describeRank(around) {
-  const own = around?.entries.find(({ player }) => player === game.me.player);
+  const own = around?.entries.find(isMe);
   if (!Number(own?.score ?? game.page?.score)) return isBoardFrozen() ? "" : words.noRankYet;
-  const rank = own?.rank ?? around?.rank ?? game.page?.rank;
+  if (isBelowTimes()) return words.unlisted(count(LISTED_MAX));
+  const rank = own?.rank ?? around?.rank ?? (game.info?.timer ? undefined : game.page?.rank);
   if (rank === undefined) return isBoardFrozen() ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
   return isBoardFrozen() ? words.rankAtFreeze(standing) : standing;
@@ -68,21 +82,24 @@ function Reactions({ player, name, emoji }) {
     ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
 }
 
-/** @param {{ around: Around | undefined }} props */
-function List({ around }) {
+/** @param {{ around: Around | undefined, minimum?: number }} props */
+function List({ around, minimum = 2 }) {
   const entries = around?.entries ?? [];
   const names = namesOf(entries);
   const playing = game.info !== undefined && phaseOf(game.info, game.now()) === "open";
   const emoji = (playing && game.info?.reactions) || [];
-  if (entries.length < 2) return null;
+  if (entries.length < minimum) return null;
   return html`${Boolean(around?.missing_ranges?.length) && html`<p class="quiet">${words.partial}</p>`}
     <ol class="neighbours ${emoji.length > 0 ? "with-emoji" : ""}" aria-label=${words.neighbours}>
-      ${entries.map(({ player, name, rank, score }, at) => {
+      ${entries.map(({ player, name, rank, score, elapsed_ms }, at) => {
         const me = player === game.me.player;
         return html`<li key=${player} class=${me ? "me" : ""}>
           <span class="place number">${rank !== undefined && score !== "0" ? count(rank) : "–"}</span>
           <${TeamEmblem} player=${player} name=${name} look=${look()} />
-          <span class="what"><bdi>${names[at]}</bdi>${me && html` <small>(${wording().you})</small>`}</span>
+          <span class="what"
+            ><bdi>${names[at]}</bdi
+            >${me && html` <small>(${wording().you})</small>`}${elapsed_ms && html`<small class="time number">${durationText(elapsed_ms)}</small>`}</span
+          >
           <span class="number">${count(Number(score))}</span>
           ${!me && emoji.length > 0 && html`<${Reactions} player=${player} name=${names[at]} emoji=${emoji} />`}
         </li>`;
@@ -118,7 +135,56 @@ function useFetchedNeighbours() {
   };
 }
 
+/** @param {{ id: string }} props A division's ranking. It is read again with each poll. */
+function Division({ id }) {
+  const [board, setBoard] = useState(/** @type {Around | "failed" | undefined} */ (undefined));
+  useEffect(() => {
+    ask(`/v1/hunts/${game.hunt}/leaderboard?limit=${LISTED_MAX}`).then(setBoard, () => setBoard(board ?? "failed"));
+  }, [game.around]);
+  if (typeof board !== "object") return html`<p class="quiet">${board ? words.noNeighbours : words.loading}</p>`;
+  const entries = board.entries
+    .filter(({ division }) => division === id)
+    .filter((entry, at) => at < DIVISION_ROWS || isMe(entry))
+    .map((entry) => ({ ...entry, rank: entry.division_rank }));
+  const rank = entries.find(isMe)?.rank;
+  const standing = rank
+    ? words.rankIn(count(rank), isolated(divisionOf(id)?.title ?? ""))
+    : entries.length === 0 && words.noPoints;
+  return html`<p class="standing ask">${standing}</p>
+    <${Frozen} /><${List} around=${{ ...board, entries }} minimum=${1} />`;
+}
+
+const Frozen = () =>
+  game.info &&
+  isFrozen(game.info, game.now()) &&
+  html`<${Note} icon="lock">${words.frozen(timeOf(game.info.frozen_at_ms ?? 0))}<//>`;
+
 export function Ranking() {
+  const [chosen, choose] = useState("");
+  const divisions = game.info?.display?.divisions;
+  const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
+  const option = (/** @type {{ id: string, title: string }} */ { id, title }) =>
+    html`<option key=${id} value=${id} ...${authored()}>
+      ${title}${id === game.page?.division ? ` (${wording().you})` : ""}
+    </option>`;
+  return html`${
+    divisions &&
+    html`<select aria-label=${words.division} onChange=${onChange}>
+      <option value="">${words.allDivisions}</option>
+      ${divisions.map(option)}
+    </select>`
+  }
+  ${divisionOf(chosen) ? html`<${Division} id=${chosen} />` : html`<${Overall} />`}`;
+}
+
+/** @param {Around | undefined} around */
+function describeDivision(around) {
+  const { division = game.page?.division, division_rank: rank } = around?.entries.find(isMe) ?? {};
+  const title = divisionOf(division)?.title;
+  return title && (rank ? words.rankIn(count(rank), isolated(title)) : isolated(title));
+}
+
+function Overall() {
   const fetched = useFetchedNeighbours();
   const polled = game.around;
   // The board lists only the best 1000 with points. During a freeze nobody else can be identified.
@@ -127,9 +193,8 @@ export function Ranking() {
   const around = withOrderedRanks((isUnlisted && fetched.around) || polled);
   const received = Object.entries(game.page?.reactions ?? {});
   return html`<p class="standing ask">${describeRank(around)}</p>
-    ${game.info && isFrozen(game.info, game.now()) && html`<${Note} icon="lock">${words.frozen(timeOf(game.info.frozen_at_ms ?? 0))}<//>`}
-    <${List} around=${around} />
-    ${
+    ${describeDivision(around) && html`<p class="own-division">${describeDivision(around)}</p>`}
+    <${Frozen} /><${List} around=${around} /> ${
       isUnlisted &&
       !fetched.around &&
       html`<div class="on-request">

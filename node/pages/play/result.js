@@ -6,9 +6,9 @@ import { html, useEffect, useState } from "../vendor/preact.js";
 import { Confetti, isStill, vibrate } from "./celebration.js";
 import { MainButton, RankingButton, SideButton, sizeOf, View } from "./dock.js";
 import { Greeting } from "./lobby.js";
-import { loadStyle, parts } from "./on-demand.js";
+import { loadStyle, parts, timing } from "./on-demand.js";
 import { VoucherRows } from "./rows.js";
-import { draw, game, isolated, isTeam, look, phase, team, words } from "./session.js";
+import { divisionOf, draw, game, isolated, isTeam, look, phase, team, words } from "./session.js";
 import { Solutions } from "./solutions.js";
 import { tally } from "./treasures.js";
 
@@ -59,40 +59,57 @@ function useResultDue() {
   return leftMs <= 0;
 }
 
-/** The final rank. As on the podium, it takes a point to have one. */
+/** As on the podium, it takes a point to have a rank. Below the listed players, ranks ignore times. */
+function ownRank() {
+  const { around, page, info } = game;
+  return Number(page?.score) > 0 ? (around?.rank ?? (info?.timer ? undefined : page?.rank)) : undefined;
+}
+
+const ownEntry = () => game.around?.entries.find(({ player }) => player === game.me.player);
+
+function divisionRank() {
+  const { division, division_rank: rank } = ownEntry() ?? {};
+  const title = divisionOf(division)?.title;
+  return rank && title ? { rank, text: words.rankIn(count(rank), isolated(title)) } : undefined;
+}
+
+/** Each division has a podium of its own, so the medal is for the rank there. */
 function finalRank() {
-  const { around, page } = game;
-  const rank = Number(page?.score) > 0 ? (around?.rank ?? page?.rank) : undefined;
-  const text = rank && words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
-  return { rank, text, hasMedal: rank !== undefined && rank <= METALS.length };
+  const [overall, division] = [ownRank(), divisionRank()];
+  const text = overall && words.rank(count(overall), count(Math.max(overall, game.around?.players ?? 0)));
+  const rank = division?.rank ?? overall;
+  return { rank, texts: [division?.text, text].filter(Boolean), hasMedal: rank !== undefined && rank <= METALS.length };
 }
 
 /** @param {{ fresh: boolean }} props the player has just asked for it */
 function Award({ fresh }) {
-  const { rank = 0, text, hasMedal } = finalRank();
+  const { rank = 0, texts, hasMedal } = finalRank();
   const { solved, all } = tally();
-  const lines = [text, !hasMedal && all > 0 && w.solved(solved, all)].filter(Boolean);
-  const [first, second] = lines.reverse();
+  const [first, ...others] = [!hasMedal && all > 0 && w.solved(solved, all), ...texts].filter(Boolean);
   return html`<div class="figure award ${fresh ? "is-fresh" : ""}">
     <div class="burst">
       ${hasMedal ? html`<${Medal} rank=${rank} />` : html`<${Rosette} />`}
       ${hasMedal && fresh && html`<${Confetti} pieces=${60} />`}
     </div>
     <p class="headline">${first}</p>
-    <p>${second}</p>
+    <p>${others.join(" · ")}</p>
   </div>`;
 }
 
 /** @param {{ hasRank: boolean }} props */
 function Figures({ hasRank }) {
   const [score, { solved, all }] = [Number(game.page?.score ?? 0), tally()];
-  const rank = hasRank && score > 0 && (game.around?.rank ?? game.page?.rank);
+  // The board is a few seconds behind a finish.
+  const isCurrent = hasRank && ownEntry()?.elapsed_ms === game.page?.timer?.elapsed_ms && !timing()?.awaitsFinish();
+  const [rank, division] = isCurrent ? [ownRank(), divisionRank()] : [];
   const figure = (/** @type {string} */ value, /** @type {string} */ label, kind = "") =>
     html`<p class=${kind}><strong class="number">${value}</strong> <small>${label}</small></p>`;
   return html`<div class="figures">
-    ${figure(count(score), words.points(score), "score")}
-    ${all > 0 && figure(`${count(solved)}/${count(all)}`, w.stationsSolved)} ${rank && figure(count(rank), w.rankSoFar)}
-  </div>`;
+      ${timing()?.timeFigure()}${figure(count(score), words.points(score), "score")}
+      ${all > 0 && figure(`${count(solved)}/${count(all)}`, w.stationsSolved)}
+      ${rank && figure(count(rank), w.rankSoFar)}
+    </div>
+    ${division && html`<p class="ask">${division.text}</p>`}${timing()?.scoreDetails()}`;
 }
 
 /** @param {{ action: unknown, status: string, isQuiet?: boolean, children: unknown }} props `isQuiet`: `status` is only read out */
@@ -107,7 +124,7 @@ function Frame({ action, status, isQuiet, children }) {
       </ul>
       ${children}
       <p class=${isQuiet ? "unseen" : "wait"} aria-live="polite">${status}</p>
-      <${Greeting} text=${look().farewell} />
+      ${timing()?.nextVisitor()}<${Greeting} text=${look().farewell} />
     <//>`;
 }
 
@@ -136,8 +153,10 @@ function Ending() {
       ><${Solutions}
     /><//>`;
   }
-  const [score, { text }] = [Number(page?.score ?? 0), finalRank()];
-  const result = [text && words.finalRank(text), `${count(score)} ${words.points(score)}`].filter(Boolean).join(". ");
+  const [score, { texts }] = [Number(page?.score ?? 0), finalRank()];
+  const result = [texts.length > 0 && words.finalRank(texts.join(". ")), `${count(score)} ${words.points(score)}`]
+    .filter(Boolean)
+    .join(". ");
   return html`<${Frame} action=${html`<${RankingButton} />`} status=${result} isQuiet>
     <${Award} fresh=${fresh} /><${Figures} hasRank=${false} />
     ${isReleased && html`<button onClick=${() => showSolutions(true)}>${w.solutions}</button>`}

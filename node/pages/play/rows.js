@@ -4,9 +4,9 @@ import { count } from "../shared/words.js";
 import { html, useState } from "../vendor/preact.js";
 import { bonusOf } from "./decisions.js";
 import { formatLength } from "./guide.js";
-import { metresTo } from "./itinerary.js";
+import { closesSoon, metresTo } from "./itinerary.js";
 import { go } from "./navigation.js";
-import { parts } from "./on-demand.js";
+import { parts, timing } from "./on-demand.js";
 import { isUnsolved } from "./rules.js";
 import { needsScan } from "./scan.js";
 import { authored, game, textOf, titleOfTreasure, words } from "./session.js";
@@ -29,11 +29,11 @@ export function Rows({ items, row, children }) {
     ${items.length > length && html`<button class="plain" onClick=${() => setLength(length + PAGE)}>${words.showMore(items.length - length)}</button>`}`;
 }
 
-/** @param {{ id?: string, kind?: string, badge: Children, title: string, facts?: unknown[], children?: Children }} props */
-export function Row({ id, kind = "", badge, title, facts = [], children }) {
+/** @param {{ id?: string, kind?: string, badge: Children, title: Children, facts?: unknown[], note?: Children, children?: Children }} props */
+export function Row({ id, kind = "", badge, title, facts = [], note, children }) {
   const content = html`<span class="badge number">${badge}</span>
     <span class="what"
-      ><b ...${authored()}>${title}</b> <small dir="auto">${facts.filter(Boolean).join(" · ")}</small></span
+      ><b ...${authored()}>${title}</b> <small dir="auto">${facts.filter(Boolean).join(" · ")}</small>${note}</span
     >
     ${children}`;
   return html`<li class=${kind}>
@@ -46,7 +46,7 @@ const icon = (name) => html`<${Icon} name=${name} />`;
 
 /** @param {{ open: Open, isNext?: boolean, fix?: import("../shared/position.js").Fix }} props */
 export function OpenRow({ open, isNext, fix }) {
-  const { id, step, hint, photo, supply_left } = open;
+  const { id, step, hint, photo, supply_left, timer } = open;
   const title = titleOfOpen(open);
   const question = needsScan(open) ? undefined : textOf(open.display?.question);
   const name = title ?? hint ?? question ?? (open.by_code ? words.noHintCode : words.noHint);
@@ -56,16 +56,25 @@ export function OpenRow({ open, isNext, fix }) {
   const state = saved ? words.saved : photo?.rejected ? words.photoRejected : isNext && step && words.yourNext;
   // A route's clues are read at their station. Elsewhere they help to choose one.
   const about = (!step && title && hint) || (supply_left ? words.prize : words.kinds[kindOf(open)]);
-  const badge = saved ? icon("clock") : step ? count(step) : icon(supply_left ? "gift" : KIND_ICONS[kindOf(open)]);
+  const isHot = closesSoon(open, game.now());
+  const badge =
+    saved || isHot
+      ? icon("clock")
+      : timer
+        ? icon("flag")
+        : step
+          ? count(step)
+          : icon(supply_left ? "gift" : KIND_ICONS[kindOf(open)]);
   const facts = [metres !== undefined && formatLength(metres), state || about];
   return html`<${Row}
     id=${id}
-    kind="treasure ${isNext ? "is-next" : ""} ${saved ? "is-saved" : ""}"
+    kind="treasure ${isNext ? "is-next" : ""} ${saved ? "is-saved" : isHot ? "is-hot" : ""}"
     badge=${badge}
     title=${name}
     facts=${facts}
+    note=${timing()?.rowNote(open)}
   >
-    ${supply_left ? html`<span class="left"><b>${count(supply_left)}</b> ${words.leftOver}</span>` : html`<span class="number">${count(open.points)}</span>`}
+    ${supply_left ? html`<span class="left"><b>${count(supply_left)}</b> ${words.leftOver}</span>` : (!timer || open.points > 0) && html`<span class="number">${count(open.points)}</span>`}
   <//>`;
 }
 

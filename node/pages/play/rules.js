@@ -24,6 +24,9 @@
  * @property {string} [station] at which the player gave a code or a place, which does not name it
  * @property {number} [accuracy] of the position, in metres
  * @property {number} [ahead_ms] how far the cluster's clock was ahead of the phone's, if that was known
+ * @property {number} [offset_ms] the same, if `time_ms` is corrected by it
+ * @property {number} [made_ms] by the phone's clock, if that was before it was queued
+ * @property {true} [finish] it is meant to stop the player's timer
  * @property {true} [unplaced] a code that may need a position, which the phone has not supplied
  * @property {number} [photo_id] of the photo that it claims
  */
@@ -32,7 +35,7 @@
  * @typedef {object} Progress
  * @property {number} id
  * @property {number} made_ms
- * @property {number} time_ms as sent; later than `made_ms` if the hunt's limits required that
+ * @property {number} time_ms as sent: `made_ms` plus `offset_ms`, or later if the hunt's limits required that
  * @property {number} [seq]
  * @property {number} [numbered_ms] when `seq` was assigned
  * @property {number} [sends] under this `seq`
@@ -165,9 +168,19 @@ export function enqueue(state, draft, nowMs) {
     ...done.filter((entry) => entry.untold).slice(0, -WAITING_MAX),
   ]);
   state.entries = state.entries.filter((entry) => !excess.has(entry));
-  state.entries.push({ ...draft, id: ++state.last_id, made_ms: nowMs, time_ms: nowMs });
+  const { made_ms = nowMs } = draft;
+  state.entries.push({ ...draft, id: ++state.last_id, made_ms, time_ms: corrected(draft, made_ms) });
   return state.last_id;
 }
+
+/**
+ * A time of the phone, on the clock of an entry's `time_ms`. The offset is the one from when the action was made, so
+ * every send has the same time.
+ *
+ * @param {Draft} draft
+ * @param {number} phoneMs
+ */
+const corrected = ({ offset_ms = 0 }, phoneMs) => phoneMs + offset_ms;
 
 /**
  * How long the entry is still held back. A clock that was set back ends the hold.
@@ -216,7 +229,7 @@ export function prepare(state, hunt, nowMs, random) {
   if (entry.seq === undefined) {
     state.last_seq = Math.min(SEQ_MAX, state.last_seq + 1 + Math.floor(random * SEQ_STEP_MAX));
     Object.assign(entry, { seq: state.last_seq, numbered_ms: nowMs, sends: 0 });
-    entry.time_ms = Math.min(entry.time_ms, nowMs, latestTimeMs(entry, hunt));
+    entry.time_ms = Math.min(entry.time_ms, corrected(entry, nowMs), latestTimeMs(entry, hunt));
   }
   entry.sends = (entry.sends ?? 0) + 1;
   return entry;
@@ -253,7 +266,7 @@ function postpone(state, entry, hunt, { why, delayMs, nowMs, ownClock }) {
     for (const later of state.entries) {
       if (isWaiting(later) && later.seq === undefined) later.time_ms += delayMs;
     }
-    forMs = Math.min(delayMs, entry.time_ms - nowMs);
+    forMs = Math.min(delayMs, entry.time_ms - corrected(entry, nowMs));
   }
   if (forMs > 0) entry.hold = { why, since_ms: nowMs, for_ms: Math.min(HOLD_MAX_MS, forMs) };
 }
@@ -270,7 +283,7 @@ function awaitToken(state, entry, hunt, nowMs) {
   // An older node reports neither `rate` nor `timing`.
   const ownClock = timing === "player" || rate === undefined;
   // Another phone of the same player may have drained the bucket much later than this claim was made.
-  const catchUpMs = Math.min(tokenMs * 2 ** (entry.retries ?? 0), nowMs - entry.time_ms);
+  const catchUpMs = Math.min(tokenMs * 2 ** (entry.retries ?? 0), corrected(entry, nowMs) - entry.time_ms);
   postpone(state, entry, hunt, { why: "rate", delayMs: Math.max(tokenMs, ownClock ? catchUpMs : 0), nowMs, ownClock });
 }
 
@@ -302,14 +315,15 @@ function recordJudged(state, entry, result, hunt, nowMs) {
     ownClock &&
     entry.time_ms >= latestTimeMs(entry, hunt) &&
     isClosed(hunt, (entry.numbered_ms ?? nowMs) + (entry.ahead_ms ?? 0));
+  const movedMs = entry.time_ms - corrected(entry, entry.made_ms);
   if (result.outcome === "rate_limited" && !outOfTime) return awaitToken(state, entry, hunt, nowMs);
   if (result.outcome === "too_fast" && !outOfTime) {
-    const missingMs = compressionMs(state, (ownClock ? entry.time_ms : (entry.numbered_ms ?? nowMs)) - entry.made_ms);
+    const missingMs = compressionMs(state, ownClock ? movedMs : (entry.numbered_ms ?? nowMs) - entry.made_ms);
     const delayMs = Math.min(missingMs, RETRY_MS * 2 ** (entry.retries ?? 0));
     if (missingMs > JITTER_MS) return postpone(state, entry, hunt, { why: "speed", delayMs, nowMs, ownClock });
   }
   if (result.outcome === "nothing" && entry.fallback !== undefined) return retryAt(entry, entry.fallback);
-  entry.lag_ms = (ownClock ? entry.time_ms : nowMs) - entry.made_ms;
+  entry.lag_ms = ownClock ? movedMs : nowMs - entry.made_ms;
   finish(entry, { result });
 }
 

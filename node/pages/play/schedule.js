@@ -5,8 +5,8 @@ import { timeOf as timeOn } from "../shared/words.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 import { draw, game, words } from "./session.js";
 
-const HOUR_MS = 3600000;
-const DAY_MS = 24 * HOUR_MS;
+export const HOUR_MS = 3600000;
+export const DAY_MS = 24 * HOUR_MS;
 /** An end that is further away stands for "never". */
 export const NEVER_MS = 365 * DAY_MS;
 /** Phones that see the hunt open or end spread their requests over this time. */
@@ -28,7 +28,7 @@ export function followSchedule() {
 }
 
 /** The cluster's time. The component is redrawn every second. */
-function useNow() {
+export function useNow() {
   const [, tick] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => tick(Date.now()), 1000);

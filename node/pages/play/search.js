@@ -6,6 +6,7 @@ import { Heading, MainButton, Placeholder, View } from "./dock.js";
 import { MapSwitch } from "./way.js";
 import { hasBackground, HuntMap, supplyPlace } from "./map.js";
 import { go } from "./navigation.js";
+import { timing } from "./on-demand.js";
 import { OpenRow, Rows, VoucherRows } from "./rows.js";
 import { game, needsPosition, phase, titleOfTreasure, view, words } from "./session.js";
 import { CodeButton, PlaceButton } from "./task.js";
@@ -70,6 +71,8 @@ const hasMore = () => (game.page?.remaining ?? Infinity) > findable().length;
 /** The cluster may know of an open station that the phone has not loaded, so a code and a place can still be claimed. */
 export function Waiting() {
   const [icon, title, text] = reasonToWait();
+  const opening = [words.nothingNow, words.noneLoaded].includes(title) && timing()?.nextOpening();
+  if (opening) return opening;
   const mayClaim = hasMore() && !game.awaitsPage();
   const byCode = mayClaim && !game.info?.codeless;
   const byPlace = mayClaim && (needsPosition() || (game.info?.plane === "flat" && !game.info.placeless));

@@ -39,6 +39,8 @@ export const view = {
   located: false,
   /** The join code from the link. */
   joinCode: "",
+  /** The id of the division that the link proposes. */
+  division: "",
   /** A node has rejected a join code, so the form shows it. */
   isCodeWrong: false,
   /** The page is joining as a guest. */
@@ -47,6 +49,8 @@ export const view = {
   joinFailure: "",
   /** @type {((entry: Entry) => string | undefined) | undefined} how a claim has ended, if photos have a part in that */
   describePhoto: undefined,
+  /** @type {((entry: Entry) => string | undefined) | undefined} the same for the timer and timed stations */
+  describeTimed: undefined,
   render: () => {},
 };
 
@@ -116,6 +120,9 @@ export const authored = () => ({ dir: "auto", lang: huntLanguage() });
 /** The player, as their emblem needs them. */
 export const team = () => ({ player: game.me.player ?? "", name: (game.page ?? game.me).name, look: look() });
 
+/** @param {string} [id] */
+export const divisionOf = (id) => game.info?.display?.divisions?.find((one) => one.id === id);
+
 export const isTeam = () => look().teams === true;
 
 /** The texts that differ between a team and a single player. */
@@ -135,7 +142,7 @@ export const isolated = (text) =>
  * @param {string} id
  */
 export function titleOfTreasure(id) {
-  return isolated(stationTitle(id, game.titleOf(id)));
+  return isolated(stationTitle(id, game.titleOf(id) ?? words.roles[game.roleOf(id) ?? ""]));
 }
 
 /** @param {number} accuracy in metres */
@@ -183,8 +190,8 @@ function describeAlready(id) {
  * @param {Entry} entry
  */
 export function describe(entry) {
-  const ofPhoto = view.describePhoto?.(entry);
-  if (ofPhoto) return ofPhoto;
+  const special = view.describeTimed?.(entry) ?? view.describePhoto?.(entry);
+  if (special) return special;
   if (entry.rejection !== undefined) return describeRejection(entry.rejection);
   const { outcome = "", why, how, treasure = "", points = 0 } = entry.result ?? {};
   if (isTip(entry)) return words.saidTip(titleOfTreasure(treasure));

@@ -7,6 +7,7 @@ import { Heading, Note, View } from "./dock.js";
 import { Help, Tips } from "./help.js";
 import { OfflineState } from "./install.js";
 import { isByPlace } from "./itinerary.js";
+import { timing } from "./on-demand.js";
 import { needsScan } from "./scan.js";
 import { authored, game, hunt, textOf, words } from "./session.js";
 import { savedFor, tally, titleOfOpen, worth } from "./treasures.js";
@@ -35,7 +36,8 @@ export function numbered(title, step) {
 }
 
 /** @param {Open} open */
-function chipOf({ points, supply_left }) {
+function chipOf({ points, supply_left, timer }) {
+  if (timer && points === 0) return undefined;
   return supply_left === undefined ? worth(points) : `${worth(points)} · ${words.left(count(supply_left))}`;
 }
 
@@ -64,6 +66,7 @@ export function Station({ open, icon, verb, kind = "", action, figure, links, ch
   const heading = { icon: saved ? "clock" : icon, chip: chipOf(open), title: numbered(title, open.step) };
   return html`<${View} kind="task ${kind} ${showsMap(open) ? "has-map" : ""}" action=${action}>
     <${Heading} ...${heading} verb=${saved ? words.saved : open.supply_left ? `${words.prize}: ${verb}` : verb} />
+    ${timing()?.stationNotes(open)}
     ${hint && html`<p class="hint ${textOf(question) || isByPlace(open) || open.by_code ? "quiet" : "ask"}" ...${authored()}>${hint}</p>`}
     <${Picture} hunt=${hunt} file=${picture} alt=${textOf(alt) ?? words.picture} labels=${labels} />
     ${textOf(question) && html`<p class="question ask" id="question" ...${authored()}>${question}</p>`}

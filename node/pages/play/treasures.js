@@ -2,6 +2,7 @@
 import { distance } from "../shared/position.js";
 import { count } from "../shared/words.js";
 import { isByPlace } from "./itinerary.js";
+import { timing } from "./on-demand.js";
 import { isUnsolved } from "./rules.js";
 import { game, isolated, titleOfTreasure, words } from "./session.js";
 
@@ -9,8 +10,18 @@ import { game, isolated, titleOfTreasure, words } from "./session.js";
 
 /** The page lists a sold-out treasure as open. */
 export function findable() {
-  return (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
+  return isFinished() ? [] : (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
 }
+
+/** Whether the timer has ended this player's play, or will once a saved claim is sent. */
+export function isFinished() {
+  const { timer, timer_treasures = {} } = game.page ?? {};
+  const holdsFinish = Object.values(timer_treasures).includes("finish");
+  return Boolean(holdsFinish || timer?.cut_off || game.outbox?.saved().some((entry) => entry.finish));
+}
+
+/** @returns {import("./itinerary.js").Clock} */
+export const clock = () => ({ nowMs: game.now(), isFinishDue: timing()?.isFinishDue() });
 
 /** How many prizes have gone to others. */
 export function missedPrizes() {
@@ -20,15 +31,16 @@ export function missedPrizes() {
 }
 
 /** Whether the player has nothing left to find or to wait for. */
-export const isComplete = () => game.page?.remaining === 0 && game.page.pending.length === 0;
+export const isComplete = () => isFinished() || (game.page?.remaining === 0 && game.page.pending.length === 0);
 
 /** The player's stations in numbers. `all` is 0 if the node does not say how many remain. */
 export function tally() {
   if (game.page === undefined) return { done: 0, solved: 0, all: 0 };
-  const { found, won, pending, how = {}, remaining } = game.page;
+  const { found, won, pending, how = {}, remaining, missed = 0 } = game.page;
   const done = found.length + won.length + pending.length;
   const solved = done - Object.values(how).filter(isUnsolved).length;
-  return { done, solved, all: remaining === undefined ? 0 : done + remaining + missedPrizes() };
+  const counts = { done, solved, all: remaining === undefined ? 0 : done + remaining + missed + missedPrizes() };
+  return timing()?.withoutTimer(counts) ?? counts;
 }
 
 /**
@@ -78,9 +90,9 @@ export const KIND_ICONS = { photo: "camera", answer: "question", code: "code", p
  *
  * @param {Open} open
  */
-export function titleOfOpen({ id, title, radius }) {
+export function titleOfOpen({ id, title, radius, timer }) {
   if (title !== undefined) return isolated(title);
-  return radius === undefined ? undefined : titleOfTreasure(id);
+  return radius === undefined && !timer ? undefined : titleOfTreasure(id);
 }
 
 /** @param {number} points */

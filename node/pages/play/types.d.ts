@@ -1,5 +1,5 @@
 /* What /play reads from the cluster, and the news that it derives from that; for `tsc` only. */
-import type { Entry, How, Limits, Place } from "./rules.js";
+import type { Draft, Entry, How, Limits, Place } from "./rules.js";
 import type { Hunt as Listed } from "../shared/hunt-model.js";
 
 export interface Look {
@@ -17,6 +17,7 @@ export interface Display {
   look?: Look;
   /** The `instance` of the run whose solutions are released. */
   solutions?: string;
+  divisions?: { id: string; title: string }[];
   map?: { picture?: string; bounds?: Place[]; tiles?: boolean };
 }
 
@@ -34,9 +35,24 @@ export type Hunt = Listed &
     preloaded?: true;
     /** For how long photos are kept; only if a treasure takes one. */
     photo_days?: number;
+    timer?: { limit_ms?: number; penalty?: number; cutoff_ms?: number; has_start?: true };
     display?: Display;
     tiles?: { url: string; attribution: string };
   };
+
+export type TimerRole = "start" | "finish";
+
+/** A player's own clock. It exists once a claim or a repair has touched it. */
+export interface Timer {
+  start_ms?: number;
+  finish_ms?: number;
+  elapsed_ms?: number;
+  /** Without a pause that is in force. */
+  paused_ms?: number;
+  /** The points that the finish has lost. */
+  penalty?: number;
+  cut_off?: true;
+}
 
 /** A treasure that this player may find now. It has a place and a radius if it is `shown`. */
 export interface Open extends Place {
@@ -66,8 +82,13 @@ export interface Open extends Place {
   tries_left?: number;
   wrong_cost?: number;
   /** A tip has its text once it is taken. */
-  tips?: { cost: number; text?: string }[];
+  tips?: { cost: number; text?: string; from_ms?: number }[];
   skip?: true;
+  timer?: TimerRole;
+  closes_ms?: number;
+  /** When its value falls next, and by how much. */
+  drop_ms?: number;
+  drop_points?: number;
 }
 
 export interface Voucher {
@@ -78,7 +99,7 @@ export interface Voucher {
 
 /** A correction by the organiser. */
 export interface Decision {
-  type: "adjusted" | "voided" | "granted";
+  type: "adjusted" | "voided" | "granted" | "timed";
   points: number;
   time_ms: number;
   treasure?: string;
@@ -115,6 +136,14 @@ export interface Page {
   places?: Record<string, Place>;
   /** Treasures that the player can still find, now or later. */
   remaining?: number;
+  /** When the next treasures open, in ascending order. */
+  upcoming_ms?: number[];
+  /** Treasures that have closed unfound. */
+  missed?: number;
+  timer?: Timer;
+  /** The start and the finish, if the player holds them. */
+  timer_treasures?: Record<string, TimerRole>;
+  division?: string;
   reactions: Record<string, number>;
   last_seq: string;
   epoch?: string;
@@ -125,6 +154,9 @@ export interface Neighbour {
   player: string;
   name?: string;
   score: string;
+  elapsed_ms?: number;
+  division?: string;
+  division_rank?: number;
 }
 
 export interface Around {
@@ -143,8 +175,11 @@ export type Route =
   | { name: "home" | "lobby" | "waiting" | "search" | "prizes" | "finish" }
   | { name: "station"; id: string }
   | { name: "overview"; tab: Tab }
-  /** `id` is the station from which the player came, and `text` what the field holds at first. */
-  | { name: "code"; id?: string; text?: string };
+  /**
+   * `id` is the station from which the player came, and `text` what the field holds at first. `finish` is a claim that
+   * would stop the timer, which the player is asked to confirm instead.
+   */
+  | { name: "code"; id?: string; text?: string; finish?: Draft };
 
 export type News =
   /** A claim of this phone was accepted. */

@@ -5,7 +5,7 @@ import { bonusOf, isVoided, StationDecisions } from "./decisions.js";
 import { Heading, MainButton, NextButton, View } from "./dock.js";
 import { PaidTips } from "./help.js";
 import { currentStation, goNext } from "./navigation.js";
-import { parts } from "./on-demand.js";
+import { parts, timing } from "./on-demand.js";
 import { isAccepted } from "./rules.js";
 import { authored, game, isTeam, phase, titleOfTreasure, wording, words } from "./session.js";
 import { numbered } from "./station.js";
@@ -19,6 +19,8 @@ const MARKS = {
   skipped: "M23 36h26",
 };
 const ICONS = { right: "check", wrong: "cross", undecided: "clock", skipped: "dash" };
+
+/** @typedef {{ kind: keyof typeof MARKS, headline: string, note?: string, title?: string, answer?: string }} Judgement */
 
 /** @param {{ kind: keyof typeof MARKS }} props */
 export const Mark = ({ kind }) =>
@@ -45,7 +47,7 @@ function ownClaim(id) {
  *
  * @param {string} id
  * @param {import("./rules.js").Entry} [own]
- * @returns {{ kind: keyof typeof MARKS, headline: string, note?: string }}
+ * @returns {Judgement}
  */
 function judge(id, own) {
   const [state, how, title] = [stateOf(id), game.about("how", id), titleOfTreasure(id)];
@@ -66,21 +68,21 @@ function judge(id, own) {
 /** @param {{ id: string }} props */
 export function Verdict({ id }) {
   const own = ownClaim(id);
-  const { kind, headline, note } = judge(id, own);
+  const { kind, headline, note, title: known, answer = own?.action.answer } = timing()?.judge(id) ?? judge(id, own);
   const isFresh = useRef(false);
   isFresh.current ||= takeCheer(id);
   const voucher = game.page?.vouchers?.find(({ treasure }) => treasure === id);
   const points = kind === "right" ? (game.about("points", id) ?? own?.result?.points ?? 0) : 0;
   const [after, current] = [game.about("after", id), currentStation()?.id === id ? currentStation() : undefined];
-  const title = stateOf(id) ? titleOfTreasure(id) : current && titleOfOpen(current);
+  const title = stateOf(id) ? titleOfTreasure(id) : (known ?? (current && titleOfOpen(current)));
   const print = kind === "right" && parts.photos.module?.printOf(id, points > 0 ? signed(points) : "");
   const card = html`<div class="figure outcome ${kind}">
     <div class="burst">
       <${Mark} key=${kind} kind=${kind} />${isFresh.current && kind === "right" && html`<${Confetti} />`}
     </div>
     <p class="headline">${headline}</p>
-    ${own?.action.answer && html`<p class="given" ...${authored()}>${own.action.answer}</p>`}
-    ${note && html`<p>${note}</p>`} ${points > 0 && html`<p class="gain number">${signed(points)}</p>`}
+    ${answer && html`<p class="given" ...${authored()}>${answer}</p>`} ${note && html`<p>${note}</p>`}
+    ${points > 0 && html`<p class="gain number">${signed(points)}</p>`}
   </div>`;
   const isLast = isComplete() || phase() === "over";
   const action = isLast

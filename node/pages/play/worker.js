@@ -16,6 +16,7 @@ const FILES = [
   "cluster.js",
   "colour.js",
   "cover.js",
+  "duration.js",
   "emblem.js",
   "icons.js",
   "languages.js",
@@ -89,6 +90,18 @@ const PARTS = {
   more: { words: [], files: ["play-guest.js", "play-more.js", "play-neighbours.js", "play-transfer.js"] },
   qr: { words: [], files: ["qr.js", "vendor/qrcode.js"] },
   finale: { words: ["result"], files: ["play-finale.css", "play-result.js", "play-solutions.js"] },
+  timing: {
+    words: ["timing"],
+    files: [
+      "play-timing.js",
+      "play-timed-stations.js",
+      "play-timer.js",
+      "play-timing-rules.js",
+      "play-timing-state.js",
+      "play-timing.css",
+      "play-visitor.js",
+    ],
+  },
   photos: {
     words: ["photo"],
     files: [

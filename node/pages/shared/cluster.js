@@ -97,7 +97,7 @@ function remembered() {
 /** Asks which nodes there are, for when this one is gone. Resolves to the cluster's description. */
 export async function learnNodes() {
   /** @type {{ cluster_id: string, epoch: string, epoch_ms: number, members: { public?: string, state: string }[],
-   *           level?: { level: number },
+   *           time_ms?: number, level?: { level: number },
    *           health?: { state: "healthy" | "degraded" | "down" | "unknown", down: string[] } }} */
   const cluster = await ask("/v1/cluster");
   const others = cluster.members

@@ -11,3 +11,9 @@ export function durationText(ms) {
   const padded = (/** @type {number} */ value) => String(value).padStart(2, "0");
   return `${hours > 0 ? `${hours}:${padded(minutes)}` : minutes}:${padded(seconds % 60)}`;
 }
+
+/**
+ * The same, rounded up, so that a countdown reads 0:00 only once it has ended.
+ * @param {number} ms
+ */
+export const countdownText = (ms) => durationText(Math.ceil(ms / 1000) * 1000);

@@ -263,17 +263,7 @@ export function newWinners(before, after) {
   );
 }
 
-/**
- * `1:02:09`, or `2:09`; nothing is less than nothing.
- * @param {number} ms
- */
-export function duration(ms) {
-  const seconds = Math.max(0, Math.ceil(ms / 1000));
-  const two = (/** @type {number} */ number) => String(number).padStart(2, "0");
-  const hours = Math.floor(seconds / 3600);
-  const minutes = Math.floor(seconds / 60) % 60;
-  return hours > 0 ? `${hours}:${two(minutes)}:${two(seconds % 60)}` : `${minutes}:${two(seconds % 60)}`;
-}
+export { countdownText as duration } from "./duration.js";
 
 /**
  * How far this clock is from the cluster's, as far as its epoch tells: a screen whose clock is set

@@ -19,6 +19,30 @@ function replace(owner, members) {
 
 const realFetch = window.fetch;
 
+/** @type {{ name?: string, division?: string }} what the player has entered in the join form */
+let joined = {};
+
+/**
+ * The node's preview judges claims only, so this adds the join, and a board on which the lone player leads.
+ *
+ * @type {typeof host.respond}
+ */
+async function respond(path, body) {
+  const { player } = host;
+  if (path.endsWith("/join")) {
+    joined = { name: body.name, division: body.division };
+    return { status: 200, value: { player, token: "preview", name: body.name, last_seq: "0" } };
+  }
+  const isBoard = path.endsWith("/leaderboard");
+  const { status, value } = await host.respond(isBoard ? `/players/${player}` : path, body);
+  if (status !== 200 || !(isBoard || path.endsWith(player))) return { status, value };
+  const page = { .../** @type {import("../types").Page & { neighbours: object }} */ (value), ...joined };
+  const { name, score, division, timer } = page;
+  const entry = { player, name, score, division, rank: 1, division_rank: 1, elapsed_ms: timer?.elapsed_ms };
+  const neighbours = { ...page.neighbours, ...(Number(score) > 0 && { rank: 1, entries: [entry] }) };
+  return { status, value: isBoard ? neighbours : { ...page, neighbours } };
+}
+
 /**
  * @param {string | URL} url
  * @param {{ body?: string }} request
@@ -33,7 +57,7 @@ async function fetch(url, { body } = {}) {
   }
   // The preview takes any ticket, so the photo never leaves the browser.
   if (path.endsWith("/photos")) return new Response(JSON.stringify({ photo: "preview" }));
-  const { status, value } = await host.respond(path, body && JSON.parse(body));
+  const { status, value } = await respond(path, body && JSON.parse(body));
   return new Response(JSON.stringify(value), { status });
 }
 

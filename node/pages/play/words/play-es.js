@@ -338,10 +338,21 @@ export default {
   decided: {
     voided: "La organización ha anulado este hallazgo",
     granted: "La organización lo ha dado por encontrado",
+    timed: "La organización ha corregido tu tiempo",
     other: "De la organización",
   },
   finished: "¡Terminado!",
   huntOver: "Se acabó",
+  timeIsUp: "Se acabó el tiempo",
+  roles: { start: "Salida", finish: "Meta" },
+  scanAgain: "La búsqueda aún no ha empezado. Vuelve a escanear la salida cuando empiece.",
+
+  division: "Categoría",
+  choose: "Elige…",
+  allDivisions: "Todas las categorías",
+  rankIn: (rank, division) => `Puesto ${rank} en ${division}`,
+  noPoints: "Aquí nadie tiene puntos todavía.",
+  unlisted: (count) => `Solo los ${count} primeros tienen puesto`,
 
   howTo: ["Lee la tarea", "Toca el botón grande", "Suma puntos"],
   letsGo: "¡Vamos!",

@@ -347,10 +347,21 @@ export default {
   decided: {
     voided: "Les organisateurs ont annulé cette trouvaille",
     granted: "Les organisateurs ont validé cette étape",
+    timed: "Les organisateurs ont corrigé votre temps",
     other: "De la part des organisateurs",
   },
   finished: "Terminé\u202f!",
   huntOver: "C’est fini",
+  timeIsUp: "Le temps est écoulé",
+  roles: { start: "Départ", finish: "Arrivée" },
+  scanAgain: "La chasse n’a pas encore commencé. Scannez de nouveau le départ à ce moment-là.",
+
+  division: "Catégorie",
+  choose: "Choisir…",
+  allDivisions: "Toutes les catégories",
+  rankIn: (rank, division) => `Rang ${rank} en ${division}`,
+  noPoints: "Personne n’a encore de points ici.",
+  unlisted: (count) => `Seuls les ${count} premiers ont un rang`,
 
   howTo: ["Lisez la consigne", "Touchez le grand bouton", "Gagnez des points"],
   letsGo: "C’est parti",

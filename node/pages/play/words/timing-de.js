@@ -1,0 +1,62 @@
+/** The texts of the timer, timed stations and lent phones in German. */
+import { counted } from "../../shared/words.js";
+
+/** @type {typeof import("./timing-en.js").default} */
+export default {
+  at: (time) => `um ${time}`,
+  tomorrow: (time) => `morgen um ${time}`,
+  on: (day, time) => `am ${day} um ${time}`,
+  within: (left) => `in ${left}`,
+  opens: (when) => `Öffnet ${when}`,
+  nextOpens: (when) => `Die nächste Station öffnet ${when}`,
+  comeBack: "Bis dann!",
+  closes: (when) => `Schließt ${when}`,
+  closed: (when) => `Die Station hat ${when} geschlossen`,
+  drops: (points, when) => `Sinkt ${when} auf ${points}`,
+  tipFrom: (when) => `Ein Tipp kommt ${when}`,
+  tipClosed: "Diesen Tipp gibt es noch nicht.",
+  tooLate: "Zu spät",
+  hasClosed: "Diese Station ist schon geschlossen.",
+  notYet: "Diese Station ist noch nicht geöffnet.",
+  missed: (count) => `${counted(count, "Station", "Stationen")} verpasst`,
+
+  starts: "Startet deine Zeit",
+  stops: "Stoppt deine Zeit",
+  limit: (time) => `Zeitlimit: ${time}.`,
+  costs: (points) => `Jede Minute darüber kostet ${points}.`,
+  cutoff: (time) => `Nach ${time} zählt nichts mehr.`,
+  go: "Los!",
+  running: "Deine Zeit läuft.",
+  stopped: "Deine Zeit ist gestoppt.",
+  startedAlready: "Du bist schon gestartet.",
+  noStart:
+    "Du hast den Start ausgelassen, deshalb läuft deine Zeit nicht. Deine Funde zählen. Bitte die Spielleitung, die Zeit einzutragen.",
+  yourTime: "Deine Zeit:",
+  of: (limit) => `von ${limit}`,
+  headForFinish: "Auf zum Ziel",
+  left: (time) => `Noch ${time}`,
+  overLimit: "Zeitlimit überschritten",
+
+  askFinish: "Schon ins Ziel?",
+  stationsLeft: (count) => `${counted(count, "Station fehlt", "Stationen fehlen")} noch.`,
+  nothingAfter: "Nach dem Ziel zählen keine Funde mehr.",
+  finishCode: "Der Code des Ziels stoppt deine Zeit.",
+  finishNow: "Jetzt beenden",
+  keepPlaying: "Noch nicht",
+  startFirst: "Das ist das Ziel. Geh zuerst zum Start.",
+  finishClosed: "Das ist das Ziel. Finde zuerst eine Station.",
+  afterFinish: "Das kam nach deinem Zieleinlauf und zählt deshalb nicht.",
+  afterCutoff: "Die Höchstzeit war schon um, deshalb zählt das nicht.",
+
+  time: "Zeit",
+  penalty: "Strafpunkte",
+  cutOff: "Du warst nicht innerhalb der Höchstzeit im Ziel. Deine Funde bis dahin zählen.",
+  noFinish: "Du warst nicht im Ziel und hast deshalb keine Zeit.",
+  noTime: "Ohne Start gibt es keine Zeit. Bitte die Spielleitung, sie einzutragen.",
+  finishSaved: "Dein Zieleinlauf ist mit seiner Zeit gespeichert. Lass die Seite offen, bis er gesendet ist.",
+  finishUnsent: "Deine Zeit läuft, bis dein Zieleinlauf gesendet ist. Geh jetzt online.",
+
+  nextVisitor: "Nächster Gast",
+  askForget: "Dieses Telefon vergisst, wer gerade spielt. Weiterspielen geht dann nicht mehr.",
+  forget: "Vergessen",
+};

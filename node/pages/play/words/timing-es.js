@@ -1,0 +1,62 @@
+/** The texts of the timer, timed stations and lent phones in Spanish. */
+import { counted } from "../../shared/words.js";
+
+/** @type {typeof import("./timing-en.js").default} */
+export default {
+  at: (time) => `a las ${time}`,
+  tomorrow: (time) => `mañana a las ${time}`,
+  on: (day, time) => `el ${day} a las ${time}`,
+  within: (left) => `en ${left}`,
+  opens: (when) => `Se abre ${when}`,
+  nextOpens: (when) => `La próxima estación se abre ${when}`,
+  comeBack: "¡Hasta entonces!",
+  closes: (when) => `Se cierra ${when}`,
+  closed: (when) => `La estación se cerró ${when}`,
+  drops: (points, when) => `Baja a ${points} ${when}`,
+  tipFrom: (when) => `Habrá una ayuda ${when}`,
+  tipClosed: "Esta ayuda aún no está disponible.",
+  tooLate: "Demasiado tarde",
+  hasClosed: "Esta estación ya se ha cerrado.",
+  notYet: "Esta estación aún no está abierta.",
+  missed: (count) => `${counted(count, "estación perdida", "estaciones perdidas")}`,
+
+  starts: "Pone en marcha tu cronómetro",
+  stops: "Detiene tu cronómetro",
+  limit: (time) => `Tiempo límite: ${time}.`,
+  costs: (points) => `Cada minuto de más cuesta ${points}.`,
+  cutoff: (time) => `Después de ${time} ya no cuenta nada.`,
+  go: "¡Adelante!",
+  running: "Tu cronómetro está en marcha.",
+  stopped: "Tu cronómetro se ha detenido.",
+  startedAlready: "Ya has tomado la salida.",
+  noStart:
+    "Te has saltado la salida, así que tu cronómetro no corre. Tus hallazgos cuentan. Pide a la organización que anote tu tiempo.",
+  yourTime: "Tu tiempo:",
+  of: (limit) => `de ${limit}`,
+  headForFinish: "Dirígete a la meta",
+  left: (time) => `Quedan ${time}`,
+  overLimit: "Tiempo límite superado",
+
+  askFinish: "¿Terminar ya?",
+  stationsLeft: (count) => `Aún tienes ${counted(count, "estación pendiente", "estaciones pendientes")}.`,
+  nothingAfter: "Después de la meta ya no cuenta ningún hallazgo.",
+  finishCode: "El código de la meta detiene tu cronómetro.",
+  finishNow: "Terminar ahora",
+  keepPlaying: "Aún no",
+  startFirst: "Esta es la meta. Pasa primero por la salida.",
+  finishClosed: "Esta es la meta. Encuentra primero una estación.",
+  afterFinish: "Ha sido después de tu llegada a meta, así que no cuenta.",
+  afterCutoff: "Se había agotado el tiempo máximo, así que no cuenta.",
+
+  time: "tiempo",
+  penalty: "Penalización",
+  cutOff: "No has llegado a la meta en el tiempo máximo. Tus hallazgos hasta entonces cuentan.",
+  noFinish: "No has llegado a la meta, así que no tienes tiempo.",
+  noTime: "Sin salida no hay tiempo. Pide a la organización que lo anote.",
+  finishSaved: "Tu llegada se ha guardado con su hora. Deja esta página abierta hasta que se envíe.",
+  finishUnsent: "Tu cronómetro corre hasta que se envíe tu llegada. Conéctate ahora.",
+
+  nextVisitor: "Siguiente visitante",
+  askForget: "Este teléfono olvida a quien está jugando, que no podrá continuar.",
+  forget: "Olvidar",
+};

@@ -1,0 +1,62 @@
+/** The texts of the timer, timed stations and lent phones in French. */
+import { counted } from "../../shared/words.js";
+
+/** @type {typeof import("./timing-en.js").default} */
+export default {
+  at: (time) => `à ${time}`,
+  tomorrow: (time) => `demain à ${time}`,
+  on: (day, time) => `le ${day} à ${time}`,
+  within: (left) => `dans ${left}`,
+  opens: (when) => `Ouvre ${when}`,
+  nextOpens: (when) => `La prochaine étape ouvre ${when}`,
+  comeBack: "À bientôt\u00a0!",
+  closes: (when) => `Ferme ${when}`,
+  closed: (when) => `L’étape a fermé ${when}`,
+  drops: (points, when) => `Passe à ${points} ${when}`,
+  tipFrom: (when) => `Un coup de pouce arrive ${when}`,
+  tipClosed: "Ce coup de pouce n’est pas encore disponible.",
+  tooLate: "Trop tard",
+  hasClosed: "Cette étape est déjà fermée.",
+  notYet: "Cette étape n’est pas encore ouverte.",
+  missed: (count) => `${counted(count, "étape manquée", "étapes manquées")}`,
+
+  starts: "Lance votre chronomètre",
+  stops: "Arrête votre chronomètre",
+  limit: (time) => `Temps imparti\u00a0: ${time}.`,
+  costs: (points) => `Chaque minute en plus coûte ${points}.`,
+  cutoff: (time) => `Après ${time}, plus rien ne compte.`,
+  go: "Partez\u00a0!",
+  running: "Votre chronomètre tourne.",
+  stopped: "Votre chronomètre est arrêté.",
+  startedAlready: "Vous avez déjà pris le départ.",
+  noStart:
+    "Vous avez manqué le départ\u00a0: votre chronomètre ne tourne pas. Vos trouvailles comptent. Demandez aux organisateurs de saisir votre temps.",
+  yourTime: "Votre temps\u00a0:",
+  of: (limit) => `sur ${limit}`,
+  headForFinish: "Rejoignez l’arrivée",
+  left: (time) => `Il reste ${time}`,
+  overLimit: "Temps imparti dépassé",
+
+  askFinish: "Déjà terminer\u00a0?",
+  stationsLeft: (count) => `Il reste ${counted(count, "étape", "étapes")}.`,
+  nothingAfter: "Après l’arrivée, plus aucune trouvaille ne compte.",
+  finishCode: "Le code de l’arrivée arrête votre chronomètre.",
+  finishNow: "Terminer",
+  keepPlaying: "Pas encore",
+  startFirst: "C’est l’arrivée. Passez d’abord par le départ.",
+  finishClosed: "C’est l’arrivée. Trouvez d’abord une étape.",
+  afterFinish: "Cet essai vient après votre arrivée\u00a0: il ne compte pas.",
+  afterCutoff: "Le temps maximal était écoulé\u00a0: cet essai ne compte pas.",
+
+  time: "temps",
+  penalty: "Pénalité",
+  cutOff: "Vous n’avez pas atteint l’arrivée dans le temps maximal. Vos trouvailles jusque-là comptent.",
+  noFinish: "Vous n’avez pas atteint l’arrivée\u00a0: vous n’avez pas de temps.",
+  noTime: "Sans départ, vous n’avez pas de temps. Demandez aux organisateurs de le saisir.",
+  finishSaved: "Votre arrivée est enregistrée avec son heure. Gardez cette page ouverte jusqu’à son envoi.",
+  finishUnsent: "Votre chronomètre tourne jusqu’à l’envoi de votre arrivée. Connectez-vous vite.",
+
+  nextVisitor: "Visiteur suivant",
+  askForget: "Ce téléphone oublie la personne qui joue, qui ne pourra pas continuer.",
+  forget: "Oublier",
+};

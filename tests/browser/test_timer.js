@@ -1,0 +1,305 @@
+/** The timer on /play, with divisions and a lent phone. */
+import assert from "node:assert/strict";
+
+import { waitUntil } from "./harness/nodes.js";
+import { inLobby, mainButton, rowOf, show, showResult, stationOf } from "./harness/play_steps.js";
+import { isCached } from "./harness/service_worker.js";
+import {
+  eventually,
+  join,
+  openTab,
+  phoneIn,
+  Player,
+  poll,
+  press,
+  said,
+  scoreIs,
+  storedMe,
+  visit,
+  waiting,
+} from "./harness/steps.js";
+import {
+  confirmFinish,
+  finishWith,
+  joinDivision,
+  nextVisitor,
+  openDivision,
+  resultTime,
+  scanCard,
+  scanFinish,
+  scanStart,
+  scoreDetails,
+  stopwatch,
+} from "./harness/timing_steps.js";
+
+const [MINUTE_MS, HOUR_MS] = [60000, 3600000];
+
+/** Score orienteering. */
+function huntOf(id, more = {}) {
+  const treasures = [
+    { id: "go", code: "GO", points: 0 },
+    { id: "home", code: "HOME", points: 1000 },
+    { id: "hill", title: "Hill", code: "HILL", points: 100 },
+    { id: "pond", title: "Pond", code: "POND", points: 50 },
+  ];
+  const timer = { start: "go", finish: "home", limit_ms: HOUR_MS, penalty: 10, cutoff_ms: 1.5 * HOUR_MS };
+  return {
+    hunt: id,
+    title: "Forest Run",
+    plane: "flat",
+    join: { code: "TENT" },
+    timer,
+    timing: "player",
+    claim_ttl_ms: 4 * HOUR_MS,
+    treasures,
+    ...more,
+  };
+}
+
+const text = (page, value) => page.getByText(value, { exact: true });
+
+async function asPlayer(stage, page, hunt) {
+  return new Player(stage.cluster.nodes[0], hunt, (await storedMe(page, hunt)).player);
+}
+
+/** Moves the player's start into the past. */
+const startedAgo = ({ node, path }, ms) => node.ask("PUT", `${path}/timer`, { start_ms: Date.now() - ms });
+
+async function check(stage, page, name) {
+  await stage.accessible(page);
+  await stage.picture(page, name);
+}
+
+export const tests = {
+  async "a runner starts, is warned of the limit, confirms the finish, and sees the penalty and both ranks"(stage) {
+    const divisions = [
+      { id: "youth", title: "Youth" },
+      { id: "open", title: "Open class" },
+    ];
+    await stage.cluster.play(huntOf("run", { divisions }));
+    const node = stage.cluster.nodes[0];
+    const joined = await node.ask("POST", "/v1/hunts/run/join", {
+      key: "a-rival-with-a-key-0001",
+      code: "TENT",
+      name: "Bea",
+      division: "open",
+    });
+    const rival = new Player(node, "run", joined.player);
+    for (const code of ["GO", "HILL", "POND", "HOME"]) assert.equal(await rival.claim({ code }), "found");
+
+    const page = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), "/play/run#j=TENT&division=open");
+    assert.equal(await page.getByLabel("Division").inputValue(), "open");
+    await check(stage, page, "timer-join");
+    await joinDivision(page, "Anna", "Youth");
+    await stationOf(page, "Start").getByText("Time limit: 1:00:00.").waitFor();
+    await check(stage, page, "timer-start");
+    await scanFinish(page, "HOME");
+    await said(page, "This is the finish. Go to the start first.");
+    await scanStart(page, "GO");
+    await stopwatch(page)
+      .getByText(/^0:\d\d$/)
+      .waitFor();
+    await stage.picture(page, "timer-go");
+    await scanCard(page, "GO");
+    await said(page, "You have started already.");
+
+    await openTab(page);
+    await text(page, "0 of 2 found").waitFor();
+    assert.deepEqual(await page.locator(".treasure b").allTextContents(), ["Hill", "Pond", "Finish"]);
+    await check(stage, page, "timer-list");
+    await scanCard(page, "HILL");
+    await scoreIs(page, "100");
+
+    const anna = await asPlayer(stage, page, "run");
+    await startedAgo(anna, 56 * MINUTE_MS);
+    await eventually(page, text(page, "Head for the finish"));
+    await page.getByText("The organiser has corrected your time").waitFor();
+    await press(page, "OK");
+    await openTab(page);
+    assert.deepEqual(await page.locator(".treasure b").allTextContents(), ["Finish", "Pond"]);
+    await check(stage, page, "timer-due");
+    await startedAgo(anna, 62 * MINUTE_MS);
+    await eventually(page, text(page, "Past the time limit"));
+    await press(page, "OK");
+    await check(stage, page, "timer-over");
+
+    await scanFinish(page, "HOME");
+    await press(page, "Not yet");
+    await scanFinish(page, "HOME");
+    await page.getByText("1 station is left.").waitFor();
+    const askedMs = Date.now();
+    await page.reload();
+    await text(page, "Finish already?").waitFor();
+    await check(stage, page, "timer-question");
+    await confirmFinish(page);
+    await text(page, "Rank 1 in Youth").waitFor();
+    const { timer } = await node.ask("GET", anna.path);
+    assert.ok(timer.finish_ms <= askedMs, `finished ${timer.finish_ms - askedMs} ms after the question`);
+    assert.match(await resultTime(page).textContent(), /^1:02:\d\d$/);
+    assert.deepEqual(await scoreDetails(page), { Stations: "100", Finish: "+1,000", Penalty: "−30" });
+    assert.deepEqual((await page.locator(".figures strong").allTextContents()).slice(1), ["1,070", "1/2", "2"]);
+    await check(stage, page, "timer-result");
+    await scanCard(page, "POND");
+    await said(page, "This came after your finish, so it does not count.");
+
+    await openTab(page, "Ranking");
+    await text(page, "Rank 2 of 2").waitFor();
+    assert.match((await page.locator(".neighbours .time").allTextContents()).join(), /^0:\d\d,1:02:\d\d$/);
+    await check(stage, page, "timer-ranking");
+    await openDivision(page, "youth");
+    await page.locator(".standing", { hasText: "Rank 1 in Youth" }).waitFor();
+    assert.deepEqual(await page.locator(".neighbours :is(.place, bdi)").allTextContents(), ["1", "Anna"]);
+    await openDivision(page, "open");
+    await page.locator(".neighbours li", { hasText: "Bea" }).waitFor();
+
+    await stage.cluster.play(huntOf("run", { divisions, closes_at: new Date().toISOString() }));
+    const award = await showResult(page);
+    assert.deepEqual(await award.locator("p").allTextContents(), ["Rank 1 in Youth", "Rank 2 of 2"]);
+    await check(stage, page, "timer-award");
+  },
+
+  async "a finish without a signal keeps its time, although the phone's clock is wrong"(
+    stage,
+  ) {
+    await stage.cluster.play(huntOf("dark"));
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    await context.clock.setSystemTime(Date.now() - 10 * MINUTE_MS);
+    const page = await visit(stage, context, "/play/dark");
+    await join(page, "Anna", "TENT");
+    await scanStart(page, "GO");
+    const anna = await asPlayer(stage, page, "dark");
+    await startedAgo(anna, 40 * MINUTE_MS);
+    await eventually(page, stopwatch(page).getByText(/^40:/));
+    for (const file of ["play-timer.js", "play-result.js"])
+      await waitUntil(file, () => isCached(page, `/pages/${file}`));
+    await context.setOffline(true);
+    await scanCard(page, "HILL");
+    await waiting(page, 1);
+    await page.reload();
+    await waiting(page, 1);
+    const beforeMs = Date.now();
+    await finishWith(page, "HOME");
+    const afterMs = Date.now();
+    await page.getByText("Your finish is saved with its time.").waitFor();
+    await check(stage, page, "timer-offline");
+    const shown = await resultTime(page).textContent();
+    await waitUntil("a later second", () => Date.now() > afterMs + 2000);
+    await scanCard(page, "POND");
+    await waiting(page, 3);
+    assert.equal(await resultTime(page).textContent(), shown);
+
+    await context.setOffline(false);
+    await scoreIs(page, "1,100");
+    await page.locator(".late").getByText("This came after your finish").waitFor();
+    const { timer } = await anna.node.ask("GET", anna.path);
+    // The offset is as exact as the request that measured it was fast.
+    assert.ok(timer.finish_ms > beforeMs - 2000 && timer.finish_ms <= afterMs, `${timer.finish_ms - beforeMs} ms`);
+    await page.locator(".score-details").waitFor();
+    assert.equal(await resultTime(page).textContent(), shown);
+  },
+
+  async "a lent phone forgets each visitor, and warns of finds that it has not sent"(stage) {
+    const { treasures } = huntOf("trail");
+    await stage.cluster.play(huntOf("trail", { timer: { finish: "home" }, treasures: treasures.slice(1, 3) }));
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    const page = await visit(stage, context, "/play/trail#j=TENT&lend=1");
+    await join(page, "Anna");
+    await stationOf(page, "Hill").waitFor();
+    await scanFinish(page, "HOME");
+    await confirmFinish(page);
+    await said(page, "This is the finish. Find a station first.");
+    await scanCard(page, "HILL");
+    await scoreIs(page, "100");
+    await scanFinish(page, "HOME");
+    await resultTime(page)
+      .getByText(/^0:\d\d$/)
+      .waitFor();
+    const first = await storedMe(page, "trail");
+    await page.reload();
+    await nextVisitor(page);
+    assert.equal(await page.getByLabel("Your name").inputValue(), "");
+    const stored = await page.evaluate(() => JSON.stringify(localStorage));
+    for (const trace of [first.player, first.key, "Anna", "home"]) assert.ok(!stored.includes(trace), stored);
+
+    await join(page, "Bea");
+    assert.notEqual((await storedMe(page, "trail")).player, first.player);
+    await stationOf(page, "Hill").waitFor();
+    await openTab(page, "More");
+    await page.getByRole("button", { name: "Next visitor" }).waitFor();
+    await context.setOffline(true);
+    await scanCard(page, "HILL");
+    await waiting(page, 1);
+    await press(page, "Next visitor");
+    await page.getByText("1 find has not been sent yet").waitFor();
+    await check(stage, page, "timer-visitor");
+    await press(page, "Forget player");
+    await page.getByLabel("Your name").waitFor();
+  },
+};
+
+export const longTests = {
+  async "the lobby queues no start, a pause holds the clock, and the cut-off ends the play"(stage) {
+    await stage.cluster.play(huntOf("cut", { lobby: true }));
+    const { context, page } = await phoneIn(stage, "cut", "Anna");
+    await inLobby(page, "Anna");
+    await context.setOffline(true);
+    await scanCard(page, "GO");
+    await said(page, "Scan the start again when it has.");
+    await stage.cluster.play(huntOf("cut"));
+    await context.setOffline(false);
+    await eventually(page, stationOf(page, "Start"));
+    const anna = await asPlayer(stage, page, "cut");
+    assert.equal((await anna.node.ask("GET", anna.path)).timer, undefined);
+
+    await scanStart(page, "GO");
+    await anna.node.ask("POST", "/v1/hunts/cut/pause");
+    await eventually(page, page.getByText("The hunt is paused."));
+    const { paused_since_ms } = await anna.node.ask("GET", "/v1/hunts/cut/info");
+    await anna.node.ask("PUT", `${anna.path}/timer`, { start_ms: paused_since_ms - 10 * MINUTE_MS });
+    await waitUntil("two seconds of the pause", () => Date.now() > paused_since_ms + 2000);
+    await eventually(page, stopwatch(page).getByText("10:00"));
+    await anna.node.ask("POST", "/v1/hunts/cut/resume");
+    await eventually(page, stopwatch(page).getByText(/^10:(?!00)/));
+
+    await startedAgo(anna, 1.6 * HOUR_MS);
+    await eventually(page, text(page, "Time is up"));
+    await page.getByText("You did not reach the finish before the cut-off.").waitFor();
+    await page.getByText("0/2").waitFor();
+    await check(stage, page, "timer-cutoff");
+    await scanFinish(page, "HOME");
+    await said(page, "Your time had run out, so this does not count.");
+  },
+
+  async "a forgotten start loses no finds, and I am here asks before it finds the finish"(stage) {
+    const hunt = huntOf("forgot", { plane: "geo" });
+    hunt.treasures[1] = { id: "home", at: { lat: 52.5, lon: 13.4 }, radius: 30, shown: true, points: 1000 };
+    hunt.treasures[3] = { id: "pond", title: "Pond", at: { lat: 52.6, lon: 13.4 }, radius: 30, points: 50 };
+    await stage.cluster.play(hunt);
+    const { page } = await phoneIn(stage, "forgot", "Anna");
+    await stationOf(page, "Start").waitFor();
+    await scanCard(page, "HILL");
+    await page.getByText("You have missed the start").waitFor();
+    await press(page, "OK");
+    await scanCard(page, "GO");
+    await said(page, "You have missed the start");
+    await show(stationOf(page, "Pond"));
+    await mainButton(page).click();
+    await confirmFinish(page);
+    await page.getByText("Without a start, you have no time.").waitFor();
+    assert.deepEqual(
+      await page
+        .locator(".figures strong")
+        .allTextContents()
+        .then((all) => all.slice(0, 3)),
+      ["–", "100", "1/2"],
+    );
+
+    const anna = await asPlayer(stage, page, "forgot");
+    const { timer } = await anna.node.ask("GET", anna.path);
+    await anna.node.ask("PUT", `${anna.path}/timer`, { start_ms: timer.finish_ms - 45 * MINUTE_MS });
+    await poll(page);
+    await resultTime(page).getByText("45:00").waitFor();
+    await openTab(page);
+    await rowOf(page, "Finish").getByText("+1,000").waitFor();
+  },
+};
