@@ -6,8 +6,8 @@ import { isFinished, tally, titleOfOpen } from "./treasures.js";
 
 /** @typedef {{ id: string, title?: string, closes_ms?: number, timer?: import("./types").TimerRole }} Known */
 
-/** @type {typeof import("./words/timing-en.js").default} */
-export const w = wordsOf("timing");
+/** @type {typeof import("./words/play-timing-en.js").default} */
+export const w = wordsOf("play-timing");
 
 /** @type {{ stations: Known[], total?: number }} `total`: the number of stations, as of before the finish */
 export let memory = readLocal(hunt, "timed") ?? { stations: [] };

@@ -91,7 +91,7 @@ const PARTS = {
   qr: { words: [], files: ["qr.js", "vendor/qrcode.js"] },
   finale: { words: ["result"], files: ["play-finale.css", "play-result.js", "play-solutions.js"] },
   timing: {
-    words: ["timing"],
+    words: ["play-timing"],
     files: [
       "play-timing.js",
       "play-timed-stations.js",

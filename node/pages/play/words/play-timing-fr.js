@@ -1,7 +1,7 @@
 /** The texts of the timer, timed stations and lent phones in French. */
 import { counted } from "../../shared/words.js";
 
-/** @type {typeof import("./timing-en.js").default} */
+/** @type {typeof import("./play-timing-en.js").default} */
 export default {
   at: (time) => `à ${time}`,
   tomorrow: (time) => `demain à ${time}`,

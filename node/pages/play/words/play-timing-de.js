@@ -1,7 +1,7 @@
 /** The texts of the timer, timed stations and lent phones in German. */
 import { counted } from "../../shared/words.js";
 
-/** @type {typeof import("./timing-en.js").default} */
+/** @type {typeof import("./play-timing-en.js").default} */
 export default {
   at: (time) => `um ${time}`,
   tomorrow: (time) => `morgen um ${time}`,

@@ -1,7 +1,7 @@
 /** The texts of the timer, timed stations and lent phones in Spanish. */
 import { counted } from "../../shared/words.js";
 
-/** @type {typeof import("./timing-en.js").default} */
+/** @type {typeof import("./play-timing-en.js").default} */
 export default {
   at: (time) => `a las ${time}`,
   tomorrow: (time) => `mañana a las ${time}`,
