@@ -32,14 +32,17 @@ struct player {
     uint32_t limited_seq;          /* the same on a limited treasure */
     uint32_t failed_seq;           /* of their last failed question; 0: none */
     uint32_t photo_seq;            /* of their last find of a photo treasure; 0: none */
+    uint32_t finish_seq;           /* of their last finish; 0: none */
     bool has[TREASURE_NUMBERS_MAX];
 };
 
 struct generate_players {
     uint32_t count;
     uint16_t hunt;
-    bool named;     /* generate_named_claims */
-    int64_t now_ms; /* of the action that is being generated */
+    bool named;                  /* generate_named_claims */
+    int64_t now_ms;              /* of the action that is being generated */
+    int64_t start_ms, length_ms; /* generate_timed_play; 0: they are all there from the start */
+    struct correction repair;    /* the last one */
     const struct definition *definition;
     struct player *list;
 };
@@ -308,6 +311,31 @@ static const struct treasure *draw_target(const struct generate_players *players
     return NULL;
 }
 
+/* Returns NULL if the hunt has none with this id. */
+static const struct treasure *find_treasure(const struct definition *definition,
+                                            const struct name *id)
+{
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        if (name_equal(&definition->treasures[i].id, id))
+            return &definition->treasures[i];
+    }
+    return NULL;
+}
+
+/* Returns the start, the finish, or NULL for any other treasure. */
+static const struct treasure *draw_timer_target(const struct generate_players *players,
+                                                const struct player *player, struct rng *rng)
+{
+    const struct definition *definition = players->definition;
+    if (players->length_ms == 0 || !definition_has_timer(definition))
+        return NULL;
+    const struct treasure *start = find_treasure(definition, &definition->timer.start);
+    if (start != NULL && !player->has[start->number] &&
+        rng_chance(rng, player->taken_seq == 0 ? 6 : 2, 8))
+        return start;
+    return rng_chance(rng, 1, 6) ? find_treasure(definition, &definition->timer.finish) : NULL;
+}
+
 /* Aims anywhere inside the radius, so that overlapping treasures compete. */
 static void aim_at(const struct definition *definition, const struct treasure *treasure,
                    struct rng *rng, struct action *action)
@@ -351,11 +379,9 @@ static void draw_click(const struct generate_players *players, const struct play
     /* The players do not know their routes or the answers, so they need many more tries. */
     const bool photos = definition_has_photos(definition);
     const bool routed = definition->route.order != ROUTE_ORDER_NONE || players->named || photos;
-    const struct treasure *target = dice < (routed ? 10 : 60) ? NULL
-                                                              : draw_target(players, player, rng,
-                                                                            dice < (photos   ? 55
-                                                                                    : routed ? 25
-                                                                                             : 90));
+    const struct treasure *target = draw_timer_target(players, player, rng);
+    if (target == NULL && dice >= (routed ? 10 : 60))
+        target = draw_target(players, player, rng, dice < (photos ? 55 : routed ? 25 : 90));
     if (target != NULL) {
         aim_at(definition, target, rng, action);
         bring_code(definition, target, rng, action);
@@ -431,6 +457,28 @@ void generate_named_claims(struct generate_players *players)
     players->named = true;
 }
 
+void generate_timed_play(struct generate_players *players, const struct generate_hunt *hunt)
+{
+    players->start_ms = hunt->start_ms;
+    players->length_ms = hunt->length_ms;
+    players->named = true;
+}
+
+/* In timed play, most who act are among the last quarter of the players to have arrived. */
+static struct player *draw_player(const struct generate_players *players, struct rng *rng,
+                                  int64_t now_ms)
+{
+    const uint64_t count = players->count;
+    if (players->length_ms == 0)
+        return &players->list[rng_below(rng, count)];
+    const uint64_t passed_ms =
+        now_ms > players->start_ms ? (uint64_t)(now_ms - players->start_ms) : 0;
+    const uint64_t arrived = 1 + passed_ms * count / (uint64_t)players->length_ms;
+    const uint64_t recent = count / 4 + 1;
+    const uint64_t among = arrived < recent || rng_chance(rng, 1, 8) ? arrived : recent;
+    return &players->list[(arrived - 1 - rng_below(rng, among)) % count];
+}
+
 static uint32_t smaller(uint32_t a, uint32_t b)
 {
     return a < b ? a : b;
@@ -476,7 +524,7 @@ static void spoil(const struct generate_players *players, const struct player *p
 void generate_action(struct generate_players *players, struct rng *rng, int64_t now_ms,
                      struct action *ret_action)
 {
-    struct player *player = &players->list[rng_below(rng, players->count)];
+    struct player *player = draw_player(players, rng, now_ms);
     const uint64_t dice = rng_below(rng, 1000);
     players->now_ms = now_ms;
     if (player->sent_count > 0 && dice < 100) {
@@ -490,6 +538,8 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
     *ret_action = (struct action){.hunt = players->hunt, .player = player->id};
     ret_action->seq = draw_seq(player, rng);
     ret_action->time_ms = draw_time(rng, now_ms);
+    if (players->length_ms != 0 && players->definition->player_timing && rng_chance(rng, 1, 3))
+        ret_action->time_ms = now_ms - number(rng, 0, players->definition->claim_ttl_ms);
     backdate(players->definition, rng, ret_action);
     draw_content(players, player, rng, ret_action);
     player->sent[player->sent_count++ % SENT_KEPT] = *ret_action;
@@ -525,6 +575,10 @@ void generate_learn(struct generate_players *players, const struct result *resul
         player->taken_seq = result->seq;
         if (takes_photos(players->definition, result->treasure))
             player->photo_seq = result->seq;
+        const struct treasure *finish =
+            find_treasure(players->definition, &players->definition->timer.finish);
+        if (finish != NULL && finish->number == result->treasure)
+            player->finish_seq = result->seq;
         if (result->how == HOW_FAILED)
             player->failed_seq = result->seq;
         if (result->outcome != OUTCOME_FOUND && result->outcome != OUTCOME_LOST)
@@ -621,6 +675,41 @@ void generate_correction(const struct generate_players *players, struct rng *rng
     CHECK(reason_set(&correction.reason, rng_chance(rng, 1, 2) ? "seen there" : "", "desk") ==
           STATUS_OK);
     *ret_correction = correction;
+}
+
+/* Returns a time that is usually up to `most_ms` ago, in whole seconds so that times are equal. */
+static int64_t draw_repaired_ms(struct rng *rng, int64_t now_ms, uint32_t most_ms)
+{
+    const uint64_t dice = rng_below(rng, 40);
+    if (dice == 0)
+        return rng_chance(rng, 1, 2) ? INT64_MAX : now_ms + 5000;
+    if (dice == 1)
+        return rng_chance(rng, 1, 2) ? 1 : now_ms;
+    const int64_t ms = now_ms - number(rng, 0, dice < 8 ? 300000 : most_ms);
+    return ms - ms % 1000;
+}
+
+void generate_repair(struct generate_players *players, struct rng *rng, int64_t now_ms,
+                     struct correction *ret_correction)
+{
+    const struct player *player = draw_player(players, rng, now_ms - players->length_ms / 8);
+    const uint64_t dice = rng_below(rng, 10);
+    if (dice < 2 && player->finish_seq != 0) {
+        *ret_correction = void_of(players, player, player->finish_seq);
+        return;
+    }
+    if (dice < 8 || players->repair.kind != CORRECTION_TIME) {
+        const uint32_t length_ms = (uint32_t)players->length_ms;
+        const uint64_t times = rng_between(rng, 1, 3);
+        players->repair = (struct correction){
+            .kind = CORRECTION_TIME, .hunt = players->hunt, .player = player->id};
+        if ((times & 1) != 0)
+            players->repair.start_ms = draw_repaired_ms(rng, now_ms, length_ms / 2);
+        if ((times & 2) != 0)
+            players->repair.finish_ms = draw_repaired_ms(rng, now_ms, length_ms / 10);
+        CHECK(reason_set(&players->repair.reason, "flat battery", "desk") == STATUS_OK);
+    }
+    *ret_correction = players->repair;
 }
 
 void generate_show_reason(struct correction *correction, uint32_t level, uint64_t number)

@@ -96,6 +96,16 @@ void generate_high_seqs(struct generate_players *players);
  * (generate_questions.h). Their corrections then include grants. */
 void generate_named_claims(struct generate_players *players);
 
+/* Makes the players play as those of a timed hunt do. They arrive one after another during the
+ * hunt's length, usually look for the start first, soon look for the finish, and with `timing:
+ * player` often send their claims late. */
+void generate_timed_play(struct generate_players *players, const struct generate_hunt *hunt);
+
+/* Generates a repair of a player's timer, a retry of the last one, or a void of their finish. Some
+ * times are reversed, in the future, or long ago. */
+void generate_repair(struct generate_players *players, struct rng *rng, int64_t now_ms,
+                     struct correction *ret_correction);
+
 /* Records a result. A player with high seqs continues from the seq that the result suggests. */
 void generate_learn(struct generate_players *players, const struct result *result);
 

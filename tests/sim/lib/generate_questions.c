@@ -60,7 +60,7 @@ static void draw_tips(struct rng *rng, struct definition *definition, struct tre
     treasure->tips = generate_array(definition, treasure->tip_count, sizeof *treasure->tips);
     for (uint16_t i = 0; i < treasure->tip_count; i++) {
         const uint32_t cost = (uint32_t)rng_between(rng, 0, treasure->points / 2);
-        treasure->tips[i] = (struct treasure_tip){"Look up", cost};
+        treasure->tips[i] = (struct treasure_tip){.text = "Look up", .cost = cost};
     }
 }
 

@@ -75,7 +75,7 @@ static void draw_late(struct rng *rng, const struct generate_hunt *hunt,
     definition->late_ms = (uint32_t)rng_between(rng, 1, length_ms / 3 + 1);
 }
 
-static void forget_requirement(struct definition *definition, uint16_t required)
+void generate_forget_requirement(struct definition *definition, uint16_t required)
 {
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
@@ -105,7 +105,7 @@ static void draw_group(struct rng *rng, struct definition *definition, uint32_t 
     (void)snprintf(name, sizeof name, "group-%u", (unsigned)number);
     for (uint16_t i = 0; count >= ONE_OF_MIN && i < count; i++) {
         definition->treasures[members[i]].one_of = keep_text(definition, name);
-        forget_requirement(definition, members[i]);
+        generate_forget_requirement(definition, members[i]);
     }
 }
 
@@ -117,7 +117,7 @@ static struct name station_of(const struct treasure *treasure)
     return name;
 }
 
-static bool lists(const struct hunt_route *route, const struct treasure *treasure)
+bool generate_is_station(const struct hunt_route *route, const struct treasure *treasure)
 {
     const struct name name = station_of(treasure);
     for (uint16_t i = 0; i < route->station_count; i++) {
@@ -135,7 +135,7 @@ static void draw_stations(struct rng *rng, const struct definition *definition,
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         if (route->station_count == STATIONS_MAX || treasure->supply != 0 ||
-            lists(route, treasure) || !rng_chance(rng, percent, 100))
+            generate_is_station(route, treasure) || !rng_chance(rng, percent, 100))
             continue;
         const uint64_t at = rng_below(rng, route->station_count + 1U);
         route->stations[route->station_count++] = route->stations[at];
@@ -184,7 +184,7 @@ static void draw_route(struct rng *rng, const struct generate_players *players,
     route.ahead = (uint32_t)rng_between(rng, 1, rng_chance(rng, 1, 8) ? STATIONS_MAX : 3);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
-        if (lists(&route, treasure))
+        if (generate_is_station(&route, treasure))
             clear_conditions(treasure);
         else if (treasure->one_of == NULL && rng_chance(rng, 1, 2))
             route.last = treasure->id;

@@ -14,6 +14,12 @@
 void generate_routes(struct rng *rng, const struct generate_hunt *hunt,
                      const struct generate_players *players, struct definition *definition);
 
+/* Returns true if the route lists the treasure or its group. */
+bool generate_is_station(const struct hunt_route *route, const struct treasure *treasure);
+
+/* Removes the treasure at this place from the `requires` of all others. */
+void generate_forget_requirement(struct definition *definition, uint16_t required);
+
 /* Aborts if the hunt is invalid. A cluster would reject it, and the test would go on without it. */
 void generate_check(const struct definition *definition);
 

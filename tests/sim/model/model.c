@@ -39,6 +39,7 @@ void model_record_fini(struct record *record)
 {
     for (uint32_t i = 0; i < record->pattern_count; i++)
         free(record->patterns[i].clicks_us);
+    free(record->divisions);
     free(record->called);
     free(record->notices);
     free(record->scores);
@@ -55,6 +56,7 @@ static void treasure_fini(struct treasure *treasure)
     free(treasure->answers);
     free(treasure->choices);
     free(treasure->tips);
+    free(treasure->requires);
 }
 
 static void version_fini(struct version *version)
@@ -201,6 +203,8 @@ static const char *copy_text(const char *text)
 static void detach_treasure(struct treasure *treasure, struct name *group)
 {
     treasure->hint = treasure->title = treasure->display = treasure->after = NULL;
+    treasure->requires =
+        copy_list(treasure->requires, treasure->requires_count, sizeof *treasure->requires);
     treasure->answers =
         copy_list(treasure->answers, treasure->answer_count, sizeof *treasure->answers);
     for (uint32_t i = 0; i < treasure->answer_count; i++)
@@ -338,6 +342,9 @@ void model_score_append(struct record *record, uint64_t epoch, bool banned)
     }
     if (state.score_hlc == 0)
         state.score_hlc = first_gift;
+    const struct judged *finish = model_finish_of(record);
+    if (finish != NULL && finish->times.seconds > 0)
+        state.score_hlc = finish->times.seconds;
     if (state.score == 0)
         state.score_hlc = 0;
     record->scores = model_list_grow(record->scores, record->score_count, sizeof *record->scores);
@@ -395,6 +402,8 @@ void model_settle_claim(struct model *model, const struct model_ruling *ruling)
     judged->outcome = ruling->won ? OUTCOME_WON : OUTCOME_LOST;
     judged->points = ruling->won ? judged->points : 0;
     judged->final_epoch = ruling->final_epoch;
+    model->paths.counts[MODEL_PATH_PRIZE_AFTER_FINISH] +=
+        ruling->won && model_finish_of(record) != NULL;
     if (ruling->won)
         model_score_append(record, ruling->applied_epoch, model_score_current(record)->banned);
 }

@@ -29,6 +29,8 @@
 #include "cluster/values/result.h"
 #include "tests/sim/model/model_paths.h"
 
+struct global_entry;
+struct global_hunt;
 struct model;
 struct player_page;
 
@@ -192,7 +194,8 @@ uint32_t model_misses(const struct model *model, uint16_t hunt, const struct pla
 
 /* Gives back the range's unused places, up to a quota of `places`. */
 void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places);
-/* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. */
+/* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. A zero
+ * byte and a division may follow the name. */
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes);
 
@@ -221,12 +224,14 @@ const char *model_name_at(const struct model *model, uint16_t hunt, const struct
 struct model_corrected {
     enum status status; /* NOT_FOUND includes a claim that is no longer kept */
     uint16_t returned;  /* the limited treasure whose award can be won again, or TREASURE_NONE */
-    uint32_t seq;       /* of the find that a grant has added or met; 0: none */
+    uint32_t seq;       /* of the find that a grant or a repair has added or met; 0: none */
     bool granted;       /* it has added one, or a pending claim */
     bool replaced;      /* and has voided a find for it */
+    bool repaired;      /* a repair has changed something */
 };
 
-/* `place` has the first of the correction's stamps. A grant with `as_of` takes two. */
+/* `place` has the first of the correction's stamps. A grant with `as_of` takes two, and a repair
+ * three. */
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
                                      const struct model_place *place);
 
@@ -245,7 +250,7 @@ struct model_set {
 struct model_page {
     bool banned;
     int64_t score;
-    uint64_t score_hlc; /* of the last claim that scored; 0: none */
+    uint64_t score_hlc; /* of the last claim that scored, or a finisher's seconds; 0: none */
     uint32_t range;
     uint32_t last_seq;
     uint64_t reactions; /* delivered */
@@ -264,8 +269,8 @@ struct model_reading {
     uint64_t epoch, t_us;
 };
 
-/* Returns true if the page's `open`, `locked`, `remaining` and `sold_out` are right; otherwise
- * `why` has both versions. The player may be unknown. */
+/* Returns true if the page is right about what is open, locked, upcoming, missed and left, and
+ * about the timer; otherwise `why` has both versions. The player may be unknown. */
 bool model_compare_view(const struct model *model, const struct model_reading *reading,
                         const struct player_page *actual, char *why, size_t size);
 
@@ -293,7 +298,8 @@ struct model_board_entry {
     uint32_t range;
     int64_t score;
     uint64_t hlc;
-    const char *name; /* at the end of the epoch; owned by the model */
+    const char *name, *division; /* at the end of the epoch; owned by the model */
+    uint32_t division_rank;      /* 0 without a division */
 };
 
 struct model_board {
@@ -306,12 +312,17 @@ struct model_board {
 void model_board(const struct model *model, uint16_t hunt, uint64_t epoch,
                  struct model_board *ret_board);
 
+/* Returns true if an entry of a node's board is the expected one in all its fields. */
+bool model_same_entry(const struct model_board_entry *expected, const struct global_hunt *hunt,
+                      const struct global_entry *actual);
+
 /* Gets the score of a record (model_record_at) on that board. Returns false if the board excludes
  * the player. */
 bool model_score_at(const struct model *model, uint32_t at, uint64_t epoch, int64_t *ret_score);
 
 /* Returns 1 + the number of players with a higher score or, if ties go to the first to reach a
- * score, the player's position. Returns 0 if the player had no record yet or was banned. */
+ * score, the player's position, which equal times share. Returns 0 if the player had no record yet
+ * or was banned. */
 uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
                     const struct player_id *player);
 

@@ -3,7 +3,9 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/epochs/global_hunt.h"
 #include "tests/sim/model/model_state.h"
+#include "tests/sim/model/model_timer.h"
 
 enum model_receipt model_receipt(const struct model *model, uint16_t hunt,
                                  const struct player_id *player, uint32_t seq,
@@ -132,6 +134,7 @@ static struct model_board_entry *board_entries(const struct model *model, uint16
             .score = state->score,
             .hlc = state->score_hlc,
             .name = model_called_at(record, epoch),
+            .division = model_division_at(record, epoch),
         };
     }
     return all;
@@ -151,6 +154,36 @@ static int board_order(const void *left, const void *right)
     return memcmp(a->player.bytes, b->player.bytes, sizeof a->player.bytes);
 }
 
+/* A stamp below this is a finisher's time in seconds. */
+#define REAL_STAMPS_FROM (UINT64_C(1) << 32)
+
+static bool is_ahead(const struct model_board_entry *a, const struct model_board_entry *b,
+                     bool shares_ties)
+{
+    const bool same_time = a->hlc == b->hlc && a->hlc < REAL_STAMPS_FROM;
+    return board_order(a, b) < 0 && !(a->score == b->score && (shares_ties || same_time));
+}
+
+void model_rank_entries(struct model_board_entry *all, uint32_t count, bool shares_ties,
+                        struct model_board *board)
+{
+    qsort(all, count, sizeof *all, board_order);
+    board->players = count;
+    for (board->count = 0; board->count < count && board->count < BOARD_TOP; board->count++) {
+        struct model_board_entry entry = all[board->count];
+        if (entry.score == 0)
+            return;
+        entry.rank = 1;
+        entry.division_rank = entry.division[0] != '\0';
+        for (uint32_t i = 0; i < board->count && is_ahead(&all[i], &entry, shares_ties); i++) {
+            entry.rank++;
+            entry.division_rank +=
+                entry.division_rank > 0 && strcmp(all[i].division, entry.division) == 0;
+        }
+        board->entries[board->count] = entry;
+    }
+}
+
 static bool first_is_ahead(const struct model *model, uint16_t hunt, uint64_t epoch)
 {
     for (uint32_t range = 0; range < model->ranges; range++) {
@@ -166,16 +199,44 @@ void model_board(const struct model *model, uint16_t hunt, uint64_t epoch,
 {
     uint32_t count;
     struct model_board_entry *all = board_entries(model, hunt, epoch, &count);
-    qsort(all, count, sizeof *all, board_order);
-
-    const bool first = first_is_ahead(model, hunt, epoch);
-    *ret_board = (struct model_board){.epoch = epoch, .players = count};
-    for (uint32_t i = 0; i < count && i < BOARD_TOP && all[i].score > 0; i++) {
-        const bool shares = !first && i > 0 && all[i].score == all[i - 1].score;
-        all[i].rank = shares ? all[i - 1].rank : i + UINT64_C(1);
-        ret_board->entries[ret_board->count++] = all[i];
-    }
+    *ret_board = (struct model_board){.epoch = epoch};
+    model_rank_entries(all, count, !first_is_ahead(model, hunt, epoch), ret_board);
     free(all);
+}
+
+static bool same_text(const char *expected, const char *actual)
+{
+    return strcmp(expected, actual != NULL ? actual : "") == 0;
+}
+
+bool model_same_entry(const struct model_board_entry *expected, const struct global_hunt *hunt,
+                      const struct global_entry *actual)
+{
+    return actual->rank == expected->rank && actual->entry.score == expected->score &&
+           actual->entry.hlc == expected->hlc && actual->entry.range == expected->range &&
+           player_id_equal(&actual->entry.player, &expected->player) &&
+           actual->division_rank == expected->division_rank &&
+           same_text(expected->name, global_entry_name(hunt, actual)) &&
+           same_text(expected->division, global_entry_division(hunt, actual));
+}
+
+uint32_t model_division_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
+                             const struct player_id *player)
+{
+    const char *division = model_division(model, hunt, player);
+    if (division[0] == '\0')
+        return 0;
+    struct model_board *board = malloc(sizeof *board);
+    CHECK(board != NULL);
+    model_board(model, hunt, epoch, board);
+    uint32_t rank = 0;
+    for (uint32_t i = 0; i < board->count; i++) {
+        const struct model_board_entry *entry = &board->entries[i];
+        if (player_id_equal(&entry->player, player) && strcmp(entry->division, division) == 0)
+            rank = entry->division_rank;
+    }
+    free(board);
+    return rank;
 }
 
 uint64_t model_rank_of_score(const struct model *model, uint16_t hunt, uint64_t epoch,
@@ -209,12 +270,14 @@ uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
 
     uint64_t rank = 0;
     if (own != NULL) {
-        uint64_t place = 1;
-        for (uint32_t i = 0; i < count; i++)
+        uint64_t place = 1, ahead = 0;
+        for (uint32_t i = 0; i < count; i++) {
             place += board_order(&all[i], own) < 0;
+            ahead += is_ahead(&all[i], own, false);
+        }
         const bool by_place =
             first_is_ahead(model, hunt, epoch) && own->score > 0 && place <= BOARD_TOP;
-        rank = by_place ? place : model_rank_of_score(model, hunt, epoch, own->score);
+        rank = by_place ? ahead + 1 : model_rank_of_score(model, hunt, epoch, own->score);
     }
     free(all);
     return rank;

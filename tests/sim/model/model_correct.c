@@ -1,4 +1,4 @@
-/* Corrections in the model: bans, adjustments, voids and grants. */
+/* Corrections in the model: bans, adjustments, voids, grants and repairs. */
 #include <string.h>
 
 #include "cluster/base/check.h"
@@ -36,6 +36,15 @@ static void withdraw(struct record *record, const struct correction *correction,
     model_notify(record, correction, NULL, hlc);
 }
 
+static bool starts_timer(const struct model *model, const struct record *record, uint16_t treasure,
+                         uint64_t hlc)
+{
+    const struct version *version = model_version_active(model, record->range, record->hunt,
+                                                         model_epoch_of(hlc, model->epoch_ms));
+    return version != NULL && strcmp(version->definition.timer.start.text,
+                                     model_treasure_name(model, record->hunt, treasure)) == 0;
+}
+
 static enum status void_claim(struct model *model, struct record *record,
                               const struct correction *correction, uint64_t hlc,
                               uint16_t *ret_returned)
@@ -47,6 +56,9 @@ static enum status void_claim(struct model *model, struct record *record,
     struct judged *judged = &record->judged[found - record->judged];
     if (judged->outcome != OUTCOME_FOUND && judged->outcome != OUTCOME_WON)
         return model_kept(record, seq) != NULL ? STATUS_CONFLICT : STATUS_NOT_FOUND;
+    if (!judged->voided && starts_timer(model, record, judged->treasure, hlc))
+        return STATUS_INVALID;
+    model->paths.counts[MODEL_PATH_FINISH_VOIDED] += judged == model_finish_of(record);
     if (!judged->voided && judged->outcome == OUTCOME_WON)
         *ret_returned = judged->treasure;
     if (!judged->voided)
@@ -197,7 +209,7 @@ static enum status grant(struct model *model, struct record *record,
     const struct viewer viewer = {hunt, &record->player, record};
     const struct treasure *treasure = find_grantable(&viewer, &correction->key);
     const bool joins = hunt->join.code.text[0] != '\0';
-    if (treasure == NULL ||
+    if (treasure == NULL || model_is_start(hunt, treasure) || model_is_finish(hunt, treasure) ||
         !(correction->as_of == 0 ? joins && treasure->supply == 0
                                  : (joins || has_ended(model, record, hunt, place->hlc)) &&
                                        names_attempt(record, treasure, correction->as_of)))
@@ -223,12 +235,84 @@ static enum status grant(struct model *model, struct record *record,
     return STATUS_OK;
 }
 
+/* Voids the old finish, and any other find of the finish treasure, and grants the new one. */
+static const struct judged *replace_finish(struct model *model, struct record *record,
+                                           const struct version *version,
+                                           const struct model_repair *plan,
+                                           const struct model_place *last)
+{
+    struct judged *const replaced[] = {model_finish_of(record),
+                                       find_held(record, plan->finish->number)};
+    for (size_t i = 0; i < sizeof replaced / sizeof replaced[0]; i++) {
+        if (replaced[i] == NULL)
+            continue;
+        replaced[i]->voided = true;
+        model_reject_photo(model, record, replaced[i], last->hlc);
+    }
+    model->paths
+        .counts[replaced[0] != NULL ? MODEL_PATH_REPAIR_REPLACES : MODEL_PATH_REPAIR_FINISHES]++;
+    model->paths.counts[MODEL_PATH_REPAIR_VOIDS_TWO] +=
+        replaced[0] != NULL && replaced[1] != NULL && replaced[0] != replaced[1];
+    struct judged find = take_seq(model, record, last);
+    find.outcome = OUTCOME_FOUND;
+    find.how = HOW_GRANTED;
+    find.treasure = plan->finish->number;
+    find.version = version->what.version;
+    find.points = plan->points;
+    find.role = ROLE_FINISH;
+    find.times = plan->times;
+    model_record_add(record, &find);
+    return model_finish_of(record);
+}
+
+static enum status repair(struct model *model, struct record *record,
+                          const struct correction *correction, const struct model_place *place,
+                          struct model_corrected *corrected)
+{
+    const struct version *version = model_version_active(
+        model, record->range, record->hunt, model_epoch_of(place->hlc, model->epoch_ms));
+    if (version == NULL || !model_has_timer(&version->definition))
+        return STATUS_INVALID;
+    const struct model_repair plan =
+        model_plan_repair(model, record, version, correction, place->hlc);
+    if (!plan.valid)
+        return STATUS_INVALID;
+    const uint32_t rows = model_timer_rows(record, true);
+    if (plan.changes && !model_rows_fit(model, record->range, record->hunt, rows))
+        return STATUS_FULL;
+    if (plan.changes) {
+        struct model_place last = *place;
+        last.hlc += 2; /* the first two stamps are for the voids */
+        corrected->repaired = true;
+        corrected->granted = plan.times.finish_ms != 0;
+        record->timer_rows += rows;
+        model_notify(record, correction,
+                     corrected->granted ? replace_finish(model, record, version, &plan, &last)
+                                        : NULL,
+                     last.hlc);
+        record->notices[record->notice_count - 1].times = plan.times;
+    }
+    if (plan.times.finish_ms != 0)
+        corrected->seq = model_finish_of(record)->action.seq;
+    return STATUS_OK;
+}
+
+static enum model_path repair_path(const struct model_corrected *corrected)
+{
+    if (corrected->status != STATUS_OK)
+        return corrected->status == STATUS_FULL ? MODEL_PATH_REPAIR_FULL
+                                                : MODEL_PATH_REPAIR_REFUSED;
+    return corrected->repaired ? MODEL_PATH_REPAIR : MODEL_PATH_REPAIR_REPEATED;
+}
+
 static void count_paths(struct model_paths *paths, const struct record *record,
                         const struct correction *correction,
                         const struct model_corrected *corrected)
 {
     const bool done = corrected->status == STATUS_OK;
-    if (correction->kind == CORRECTION_VOID && done)
+    if (correction->kind == CORRECTION_TIME)
+        paths->counts[repair_path(corrected)]++;
+    else if (correction->kind == CORRECTION_VOID && done)
         paths->counts[MODEL_PATH_GRANT_VOIDED] += model_judged_find(record, correction->seq)->grant;
     else if (corrected->granted)
         paths->counts[correction->skip ? MODEL_PATH_GRANTED_SKIP : MODEL_PATH_GRANTED]++;
@@ -266,6 +350,8 @@ struct model_corrected model_correct(struct model *model, const struct correctio
         withdraw(record, correction, place->hlc);
     else if (correction->kind == CORRECTION_GRANT)
         corrected.status = grant(model, record, correction, place, &corrected);
+    else if (correction->kind == CORRECTION_TIME)
+        corrected.status = repair(model, record, correction, place, &corrected);
     else
         corrected.status = void_claim(model, record, correction, place->hlc, &corrected.returned);
     if (corrected.status == STATUS_OK)

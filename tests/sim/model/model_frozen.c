@@ -77,16 +77,6 @@ static const struct score_state *state_at(const struct record *record, uint64_t 
     return state;
 }
 
-static int best_first(const void *left, const void *right)
-{
-    const struct model_board_entry *a = left, *b = right;
-    if (a->score != b->score)
-        return a->score > b->score ? -1 : 1;
-    if (a->hlc != b->hlc)
-        return a->hlc < b->hlc ? -1 : 1;
-    return (a->range > b->range) - (a->range < b->range);
-}
-
 static bool shares_ties(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t epoch)
 {
     for (uint32_t range = 0; range < model->ranges; range++) {
@@ -116,16 +106,11 @@ void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t range
             .score = then->score,
             .hlc = then->score_hlc,
             .name = model_called_at(record, epoch),
+            .division = model_division_at(record, epoch),
         };
     }
-    qsort(all, count, sizeof *all, best_first);
-    const bool shared = shares_ties(model, hunt, ranges, epoch);
-    *ret_board = (struct model_board){.epoch = last, .players = count};
-    for (uint32_t i = 0; i < count && i < BOARD_TOP && all[i].score > 0; i++) {
-        const bool shares = shared && i > 0 && all[i].score == all[i - 1].score;
-        all[i].rank = shares ? all[i - 1].rank : i + UINT64_C(1);
-        ret_board->entries[ret_board->count++] = all[i];
-    }
+    *ret_board = (struct model_board){.epoch = last};
+    model_rank_entries(all, count, shares_ties(model, hunt, ranges, epoch), ret_board);
     free(all);
 }
 

@@ -26,8 +26,8 @@ bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, u
 uint64_t model_frozen_ranges(const struct model *model, uint16_t hunt, uint64_t ranges,
                              uint64_t last, uint64_t epoch);
 
-/* Gets the board of `ranges` with the scores at the end of epoch `last`, and the bans, names, ids
- * and tie rule at the end of `epoch`. */
+/* Gets the board of `ranges` with the scores at the end of epoch `last`, and the bans, names,
+ * divisions, ids and tie rule at the end of `epoch`. */
 void model_frozen_board(const struct model *model, uint16_t hunt, uint64_t ranges, uint64_t last,
                         uint64_t epoch, struct model_board *ret_board);
 

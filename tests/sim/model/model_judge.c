@@ -50,7 +50,7 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
                : trial->paused                        ? WHY_PAUSED
                : trial->upload                        ? WHY_UPLOAD
                : trial->asked == MODEL_PATH_NO_NUMBER ? WHY_NOT_A_NUMBER
-                                                      : WHY_NONE,
+                                                      : trial->timed_out,
         .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
         .treasure_id = has_treasure ? trial->treasure->id.text : NULL,
         .final = trial->outcome != OUTCOME_PENDING && trial->outcome != OUTCOME_REACTED,
@@ -161,6 +161,8 @@ static void write_down(struct model *model, const struct trial *trial)
         record->tried = model_list_grow(record->tried, record->tried_count, sizeof *record->tried);
         record->tried[record->tried_count++] = trial->row;
     }
+    if (trial->made_us != 0)
+        record->timer_rows += model_timer_rows(record, trial->role == ROLE_FINISH);
     if (trial->row.is_photo)
         model_add_photo(model, trial);
     const bool is_photo = trial->action->request == REQUEST_PHOTO;
@@ -183,6 +185,9 @@ static void write_down(struct model *model, const struct trial *trial)
         .wraps = trial->wraps,
         .moves = moves,
         .how = trial->how,
+        .made_us = trial->made_us,
+        .role = trial->role,
+        .times = trial->times,
     };
     model_record_add(record, &judged);
     if (trial->outcome == OUTCOME_FOUND)

@@ -71,7 +71,7 @@ static enum outcome line_window(struct trial *trial)
     return OUTCOME_NONE;
 }
 
-/* Between rules 1 and 2: paused hunts, and then the time of an upload. */
+/* Between rules 1 and 2: paused hunts, the time of an upload, and then the player's timer. */
 
 static enum outcome line_pause(struct trial *trial)
 {
@@ -80,7 +80,9 @@ static enum outcome line_pause(struct trial *trial)
                                  hlc_us(place->hlc));
     if (trial->paused)
         return OUTCOME_NOT_OPEN;
-    return trial->action->request == REQUEST_PHOTO ? model_judge_upload(trial) : OUTCOME_NONE;
+    const enum outcome upload =
+        trial->action->request == REQUEST_PHOTO ? model_judge_upload(trial) : OUTCOME_NONE;
+    return upload != OUTCOME_NONE ? upload : model_judge_timer(trial);
 }
 
 /* 2. Opening times. */
@@ -280,11 +282,17 @@ bool model_holds_or_awaits(const struct record *record, uint16_t treasure)
 
 bool model_requires_met(const struct viewer *viewer, const struct treasure *treasure)
 {
-    for (uint32_t i = 0; i < treasure->requires_count; i++) {
-        if (!model_holds(viewer->record, viewer->hunt->treasures[treasure->requires[i]].number))
-            return false;
-    }
-    return true;
+    uint32_t held = 0;
+    for (uint32_t i = 0; i < treasure->requires_count; i++)
+        held += model_holds(viewer->record, viewer->hunt->treasures[treasure->requires[i]].number);
+    return held == treasure->requires_count ||
+           (treasure->requires_any > 0 && held >= treasure->requires_any);
+}
+
+bool model_window_ended(const struct treasure *treasure, uint64_t t_us)
+{
+    return treasure->has_window && treasure->window_to_ms != 0 &&
+           !before(t_us, treasure->window_to_ms);
 }
 
 bool model_unlocked(const struct record *record, const struct treasure *treasure)
@@ -333,8 +341,8 @@ static enum outcome class_of(const struct trial *trial, const struct treasure *t
 {
     if (model_holds_or_awaits(trial->record, treasure->number))
         return OUTCOME_ALREADY;
-    if (treasure->has_window && (before(trial->t_us, treasure->window_from_ms) ||
-                                 !before(trial->t_us, treasure->window_to_ms)))
+    if ((treasure->has_window && before(trial->t_us, treasure->window_from_ms)) ||
+        model_window_ended(treasure, trial->t_us) || model_timer_closes(trial, treasure))
         return OUTCOME_CLOSED;
     if (trial->late && treasure->supply != 0)
         return OUTCOME_CLOSED;
@@ -343,22 +351,21 @@ static enum outcome class_of(const struct trial *trial, const struct treasure *t
     return OUTCOME_NONE; /* continues with rule 8 */
 }
 
-/* Class (a) ranks highest. */
-static unsigned class_place(enum outcome class)
-{
-    const enum outcome best_first[] = {OUTCOME_NONE, OUTCOME_SOLD_OUT, OUTCOME_CLOSED,
-                                       OUTCOME_ALREADY};
-    unsigned place = 0;
-    while (best_first[place] != class)
-        place++;
-    return place;
-}
-
 struct candidate {
     const struct treasure *treasure;
     struct distance distance;
     enum outcome class;
 };
+
+/* Class (a) ranks highest. Within it, the start comes first and the finish last. */
+static unsigned class_place(const struct definition *hunt, const struct candidate *candidate)
+{
+    if (candidate->class == OUTCOME_NONE)
+        return model_is_start(hunt, candidate->treasure)    ? 0
+               : model_is_finish(hunt, candidate->treasure) ? 2
+                                                            : 1;
+    return candidate->class == OUTCOME_SOLD_OUT ? 3 : candidate->class == OUTCOME_CLOSED ? 4 : 5;
+}
 
 static bool nearer(struct trial *trial, const struct candidate *a, const struct candidate *b)
 {
@@ -477,9 +484,9 @@ static enum outcome line_candidates(struct trial *trial)
         if (!comes_to(trial, treasure, &next.distance) || !is_open(trial, treasure))
             continue;
         next.class = class_of(trial, treasure);
-        const unsigned place = class_place(next.class);
-        if (best.treasure == NULL || place < class_place(best.class) ||
-            (place == class_place(best.class) && nearer(trial, &next, &best)))
+        const unsigned place = class_place(hunt, &next);
+        if (best.treasure == NULL || place < class_place(hunt, &best) ||
+            (place == class_place(hunt, &best) && nearer(trial, &next, &best)))
             best = next;
     }
     trial->treasure = best.treasure;
@@ -524,19 +531,36 @@ static int64_t first_activation_us(const struct model *model, const struct model
     return (int64_t)(first * model->epoch_ms * 1000);
 }
 
-static uint32_t points_at(const struct model *model, const struct version *version,
-                          const struct treasure *treasure, uint64_t t_us)
+static int64_t decay_start_us(const struct model *model, const struct version *version,
+                              const struct treasure *treasure)
 {
     const struct definition *hunt = &version->definition;
-    if (treasure->decay_per_ms == 0)
-        return treasure->points;
     int64_t start_us = first_activation_us(model, &version->what, treasure->number);
     if (treasure->has_window)
         start_us = model_us_of_ms(treasure->window_from_ms);
     else if (hunt->has_opens_at)
         start_us = model_us_of_ms(hunt->opens_at_ms);
+    return start_us + model_us_of_ms(treasure->decay_delay_ms);
+}
 
-    start_us += model_us_of_ms(treasure->decay_delay_ms);
+int64_t model_next_decay_ms(const struct model *model, const struct version *version,
+                            const struct treasure *treasure, uint64_t t_us)
+{
+    if (treasure->decay_per_ms == 0)
+        return 0;
+    const int64_t step_us = INT64_C(1000) * treasure->decay_per_ms;
+    const int64_t first_us = decay_start_us(model, version, treasure) + step_us;
+    if ((int64_t)t_us < first_us)
+        return first_us / 1000;
+    return ((int64_t)t_us + step_us - ((int64_t)t_us - first_us) % step_us) / 1000;
+}
+
+static uint32_t points_at(const struct model *model, const struct version *version,
+                          const struct treasure *treasure, uint64_t t_us)
+{
+    if (treasure->decay_per_ms == 0)
+        return treasure->points;
+    const int64_t start_us = decay_start_us(model, version, treasure);
     if ((int64_t)t_us < start_us)
         return treasure->points;
     const uint64_t passed_us = (uint64_t)((int64_t)t_us - start_us);
@@ -564,6 +588,19 @@ static enum outcome line_points(struct trial *trial)
     return trial->treasure->supply == 0 ? OUTCOME_FOUND : OUTCOME_PENDING;
 }
 
+/* Discards what the rules have found, since nothing of it is stored. */
+static void refuse_as_full(struct trial *trial, enum model_path path)
+{
+    *trial = (struct trial){.model = trial->model,
+                            .place = trial->place,
+                            .action = trial->action,
+                            .record = trial->record,
+                            .version = trial->version,
+                            .line = 1,
+                            .outcome = OUTCOME_FULL,
+                            .asked = path};
+}
+
 void model_try_action(struct trial *trial)
 {
     enum outcome (*const lines[])(struct trial *) = {
@@ -577,11 +614,7 @@ void model_try_action(struct trial *trial)
         keep_if_late(trial);
     /* Only an action that would be stored needs capacity. */
     if (trial->line > 2 && !trial->paused && !trial->stranger && no_capacity(trial))
-        *trial = (struct trial){.model = trial->model,
-                                .place = trial->place,
-                                .action = trial->action,
-                                .record = trial->record,
-                                .version = trial->version,
-                                .line = 1,
-                                .outcome = OUTCOME_FULL};
+        refuse_as_full(trial, MODEL_PATH_NONE);
+    if (trial->stored == NULL && outcome_accepted(trial->outcome) && !model_time_claim(trial))
+        refuse_as_full(trial, MODEL_PATH_TIMER_FULL);
 }

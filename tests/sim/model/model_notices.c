@@ -38,7 +38,7 @@ static int64_t points_of(const struct correction *correction, const struct judge
 {
     if (correction->kind == CORRECTION_VOID)
         return -(int64_t)claim->points;
-    if (correction->kind == CORRECTION_GRANT)
+    if (correction->kind == CORRECTION_GRANT || correction->kind == CORRECTION_TIME)
         return claim->outcome == OUTCOME_LOST ? 0 : claim->points;
     return correction->points;
 }
@@ -52,7 +52,9 @@ static bool is_same(const struct record *record, uint32_t at, const struct engin
     return shown->kind == notice->correction.kind && shown->hlc == notice->hlc &&
            shown->points == points_of(&notice->correction, claim) &&
            shown->seq == claim->action.seq && shown->treasure == claim->treasure &&
-           shown->key.text[0] == '\0' && shown->reason.by[0] == '\0' &&
+           shown->start_ms == notice->times.start_ms &&
+           shown->finish_ms == notice->times.finish_ms && shown->key.text[0] == '\0' &&
+           shown->reason.by[0] == '\0' &&
            strcmp(shown->reason.text, reason->shown ? reason->text : "") == 0;
 }
 
@@ -69,6 +71,30 @@ bool model_same_notices(const struct record *record, const struct engine *engine
             return false;
     }
     return told == count;
+}
+
+/* The audit trail also has the voids that are part of a grant or a repair. */
+bool model_same_audit(const struct record *record, const struct engine *engine)
+{
+    static struct engine_audit shown[ENGINE_AUDIT_MAX];
+    uint32_t all, at = 0, voids = 0;
+    const uint32_t count = engine_audit(engine, record->hunt, &record->player, shown, &all);
+    if (count < all)
+        return true;
+    for (uint32_t i = 0; i < record->judged_count; i++)
+        voids += record->judged[i].voided;
+    for (uint32_t i = 0; i < count; i++)
+        voids -= shown[i].kind == CORRECTION_VOID;
+    for (uint32_t i = 0; i < record->notice_count; i++) {
+        const struct notice *notice = &record->notices[i];
+        while (at < count && shown[at].hlc != notice->hlc)
+            at++;
+        if (at == count || shown[at].kind != notice->correction.kind ||
+            shown[at].start_ms != notice->times.start_ms ||
+            shown[at].finish_ms != notice->times.finish_ms)
+            return false;
+    }
+    return voids == 0;
 }
 
 bool model_same_earned(const struct record *record, const struct engine *engine)

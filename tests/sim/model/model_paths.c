@@ -62,6 +62,33 @@ static const char *missed(const struct model_paths *paths, int from, int before,
         [MODEL_PATH_PHOTO_NO_TRIES] = "a photo without a try left",
         [MODEL_PATH_PHOTO_SKIPPED] = "a skip after a rejection",
         [MODEL_PATH_PHOTO_ERASED] = "an erased photo",
+        [MODEL_PATH_OPEN_ENDED] = "a find in an open-ended window",
+        [MODEL_PATH_ANY_REQUIRED] = "a find by `requires_any`",
+        [MODEL_PATH_TIP_EARLY] = "a tip before its delay",
+        [MODEL_PATH_TIP_DELAYED] = "a tip after its delay",
+        [MODEL_PATH_TIP_BEFORE_START] = "a tip before the start",
+        [MODEL_PATH_START_CLOSED] = "a closed start",
+        [MODEL_PATH_START_ARRIVES_LATE] = "a start that arrives after a later find",
+        [MODEL_PATH_FINISH_CLOSED] = "a closed finish",
+        [MODEL_PATH_FORGOTTEN_START] = "a finish without a start",
+        [MODEL_PATH_FINISH] = "a timed finish",
+        [MODEL_PATH_FINISH_OFFLINE] = "an offline finish",
+        [MODEL_PATH_FINISH_MOVED_UP] = "a finish that moves up to a later claim",
+        [MODEL_PATH_FINISH_WORTH_0] = "a timed finish worth 0",
+        [MODEL_PATH_PENALTY] = "a penalty",
+        [MODEL_PATH_PAUSE_SUBTRACTED] = "a time with a pause in it",
+        [MODEL_PATH_AFTER_FINISH] = "a claim after the finish",
+        [MODEL_PATH_BEFORE_FINISH] = "an earlier find that arrives after the finish",
+        [MODEL_PATH_CUT_OFF] = "a claim after the cut-off",
+        [MODEL_PATH_FINISH_VOIDED] = "a voided finish",
+        [MODEL_PATH_FINISHER_ERASED] = "an erased finisher",
+        [MODEL_PATH_REPAIR] = "a repair",
+        [MODEL_PATH_REPAIR_FINISHES] = "a repair that adds a finish",
+        [MODEL_PATH_REPAIR_REPLACES] = "a repair that replaces a finish",
+        [MODEL_PATH_REPAIR_REPEATED] = "a repair that changes nothing",
+        [MODEL_PATH_REPAIR_REFUSED] = "a refused repair",
+        [MODEL_PATH_DIVISION_JOINED] = "a join with a division",
+        [MODEL_PATH_DIVISION_SET] = "a changed division",
     };
     for (int i = from; i < before; i++) {
         if (paths->counts[i] < least)
@@ -83,6 +110,11 @@ const char *model_question_paths_missed(const struct model_paths *paths, uint64_
 const char *model_photo_paths_missed(const struct model_paths *paths, uint64_t least)
 {
     return missed(paths, MODEL_PATH_PHOTO, MODEL_PATH_PHOTO_EXPIRED, least);
+}
+
+const char *model_timer_paths_missed(const struct model_paths *paths, uint64_t least)
+{
+    return missed(paths, MODEL_PATH_OPEN_ENDED, MODEL_PATH_FINISH_ALONE, least);
 }
 
 const struct model_paths *model_paths_taken(const struct model *model)
@@ -116,6 +148,7 @@ void model_paths_count(struct model_paths *paths, const struct trial *trial)
     if (trial->version == NULL || trial->stored != NULL)
         return;
     count_questions(paths->counts, trial);
+    model_count_timer_paths(paths->counts, trial);
     const struct definition *hunt = &trial->version->definition;
     const struct treasure *treasure = trial->treasure;
     uint64_t *counts = paths->counts;
@@ -135,4 +168,9 @@ void model_paths_count(struct model_paths *paths, const struct trial *trial)
         treasure->answer_count > 0 &&
         strcmp(treasure->answers[0].code.text, trial->action->code.text) != 0;
     counts[MODEL_PATH_LATE_FIND] += trial->late;
+    counts[MODEL_PATH_OPEN_ENDED] += treasure->has_window && treasure->window_to_ms == 0;
+    bool holds_all = true;
+    for (uint32_t i = 0; i < treasure->requires_count; i++)
+        holds_all &= model_holds(trial->record, hunt->treasures[treasure->requires[i]].number);
+    counts[MODEL_PATH_ANY_REQUIRED] += !holds_all;
 }

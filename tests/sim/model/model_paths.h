@@ -1,6 +1,6 @@
 /* tests/sim/model/model_paths.h -- Counters of the paths that the model took through the rules for
- * answers, routes, late claims, questions, grants and photos. Their outcomes look like any others,
- * so tests assert on these counters that a random run was not vacuous. */
+ * answers, routes, late claims, questions, grants, photos and timers. Their outcomes look like any
+ * others, so tests assert on these counters that a random run was not vacuous. */
 #ifndef CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 #define CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 
@@ -71,6 +71,42 @@ enum model_path {
     MODEL_PATH_PHOTO_ERASED,
     MODEL_PATH_PHOTO_EXPIRED,
 
+    /* From here on, the paths are those of timed stations, timers and divisions. */
+    MODEL_PATH_OPEN_ENDED,   /* a find in a window without an end */
+    MODEL_PATH_ANY_REQUIRED, /* a find without all of `requires` */
+    MODEL_PATH_TIP_EARLY,
+    MODEL_PATH_TIP_DELAYED,
+    MODEL_PATH_TIP_BEFORE_START,
+    MODEL_PATH_START_CLOSED,
+    MODEL_PATH_START_ARRIVES_LATE, /* after a find that was made later */
+    MODEL_PATH_FINISH_CLOSED,
+    MODEL_PATH_FORGOTTEN_START,
+    MODEL_PATH_FINISH, /* with a time */
+    MODEL_PATH_FINISH_OFFLINE,
+    MODEL_PATH_FINISH_MOVED_UP,
+    MODEL_PATH_FINISH_WORTH_0,
+    MODEL_PATH_PENALTY,
+    MODEL_PATH_PAUSE_SUBTRACTED,
+    MODEL_PATH_AFTER_FINISH,
+    MODEL_PATH_BEFORE_FINISH, /* a find that arrived after it */
+    MODEL_PATH_CUT_OFF,
+    MODEL_PATH_FINISH_VOIDED,
+    MODEL_PATH_FINISHER_ERASED,
+    MODEL_PATH_REPAIR,
+    MODEL_PATH_REPAIR_FINISHES,
+    MODEL_PATH_REPAIR_REPLACES,
+    MODEL_PATH_REPAIR_REPEATED,
+    MODEL_PATH_REPAIR_REFUSED,
+    MODEL_PATH_DIVISION_JOINED,
+    MODEL_PATH_DIVISION_SET,
+
+    /* Each of these needs a special kind of run. */
+    MODEL_PATH_FINISH_ALONE, /* after a minute without another find */
+    MODEL_PATH_REPAIR_VOIDS_TWO,
+    MODEL_PATH_PRIZE_AFTER_FINISH,
+    MODEL_PATH_TIMER_FULL,
+    MODEL_PATH_REPAIR_FULL,
+
     MODEL_PATHS,
 };
 
@@ -81,10 +117,11 @@ struct model_paths {
 void model_paths_add(struct model_paths *sum, const struct model_paths *paths);
 
 /* Return the name of a path that was taken fewer than `least` times, or NULL if there is none. The
- * second checks the paths that need level 12, the third those of photos but for expiry, and the
- * first all others. */
+ * second checks the paths that need level 12, the third those of photos but for expiry, the fourth
+ * those of timers but for the special ones, and the first all others. */
 const char *model_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_photo_paths_missed(const struct model_paths *paths, uint64_t least);
+const char *model_timer_paths_missed(const struct model_paths *paths, uint64_t least);
 
 #endif

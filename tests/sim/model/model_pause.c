@@ -44,6 +44,13 @@ static int64_t paused_at_ms(const struct model *model, const struct model_versio
     return is_paused(model, at) ? since_ms : INT64_MAX;
 }
 
+int64_t model_paused_since_ms(const struct model *model, uint32_t range, uint16_t hunt,
+                              uint64_t epoch)
+{
+    return paused_at_ms(
+        model, &(struct model_version){.range = range, .hunt = hunt, .active_from_epoch = epoch});
+}
+
 /* Returns true if the hunt has ended under the version of the epoch `at`, and all later ones. */
 static bool is_over(const struct model *model, const struct model_version *at, uint64_t now_us)
 {
@@ -110,7 +117,7 @@ static void shift_times(struct definition *definition, int64_t paused_at_ms, int
         struct treasure *treasure = &definition->treasures[i];
         if (treasure->has_window) {
             treasure->window_from_ms += by_ms;
-            treasure->window_to_ms += by_ms;
+            treasure->window_to_ms += treasure->window_to_ms != 0 ? by_ms : 0;
         } else if (treasure->decay_per_ms > 0 && !definition->has_opens_at && !definition->lobby) {
             treasure->decay_delay_ms += by_ms;
         }

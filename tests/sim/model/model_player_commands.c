@@ -1,8 +1,9 @@
-/* Player commands in the model: set a name, join, replace a token, erase. */
+/* Player commands in the model: set a name or a division, join, replace a token, erase. */
 #include <string.h>
 
 #include "cluster/base/check.h"
 #include "tests/sim/model/model_state.h"
+#include "tests/sim/model/model_timer.h"
 
 static struct record *join(struct model *model, const struct model_player_command *command)
 {
@@ -21,15 +22,31 @@ static bool has_rules_7(const struct model *model, const struct model_player_com
     return model->logs[command->range].rules >= 7;
 }
 
+static void append_label(struct called **list, uint32_t *count, uint64_t epoch, const char *text,
+                         size_t bytes)
+{
+    *list = model_list_grow(*list, *count, sizeof **list);
+    struct called *called = &(*list)[(*count)++];
+    *called = (struct called){.epoch = epoch};
+    CHECK(bytes < sizeof called->name);
+    if (bytes > 0)
+        memcpy(called->name, text, bytes);
+}
+
 static void call(struct record *record, const struct model_player_command *command,
                  const char *name, size_t bytes)
 {
-    record->called = model_list_grow(record->called, record->called_count, sizeof *record->called);
-    struct called *called = &record->called[record->called_count++];
-    *called = (struct called){.epoch = command->epoch};
-    CHECK(bytes < sizeof called->name);
-    if (bytes > 0)
-        memcpy(called->name, name, bytes);
+    append_label(&record->called, &record->called_count, command->epoch, name, bytes);
+}
+
+void model_set_division(struct model *model, const struct model_player_command *command,
+                        const char *id, size_t bytes)
+{
+    struct record *record = model_record_find(model, command->hunt, &command->player);
+    if (record == NULL)
+        return;
+    append_label(&record->divisions, &record->division_count, command->epoch, id, bytes);
+    model->paths.counts[MODEL_PATH_DIVISION_SET]++;
 }
 
 void model_name(struct model *model, const struct model_player_command *command, const char *name,
@@ -120,9 +137,17 @@ void model_enter(struct model *model, const struct model_player_command *command
     if (record == NULL)
         record = join(model, command);
     record->generation = 1;
-    if (model_called_at(record, UINT64_MAX)[0] == '\0' && bytes > 0 &&
+    size_t name_bytes = 0;
+    while (name_bytes < bytes && name[name_bytes] != '\0')
+        name_bytes++;
+    if (generation == 0 && name_bytes < bytes) {
+        append_label(&record->divisions, &record->division_count, command->epoch,
+                     name + name_bytes + 1, bytes - name_bytes - 1);
+        model->paths.counts[MODEL_PATH_DIVISION_JOINED]++;
+    }
+    if (model_called_at(record, UINT64_MAX)[0] == '\0' && name_bytes > 0 &&
         (may_name_self(record) || !has_rules_7(model, command)))
-        call(record, command, name, bytes);
+        call(record, command, name, name_bytes);
 }
 
 void model_renew(struct model *model, const struct model_player_command *command,
@@ -170,20 +195,50 @@ void model_erase(struct model *model, const struct model_player_command *command
     for (uint32_t i = 0; i < record->tried_count; i++)
         record->tried[i].answer = (struct answer_text){0};
     model_erase_photos(model, record, command->hlc);
+    model->paths.counts[MODEL_PATH_FINISHER_ERASED] += model_finish_of(record) != NULL;
     record->key_revoked = has_rules_7(model, command);
     record->former = command->player;
     record->erased_in = command->epoch;
     record->player = *other;
 }
 
+static const char *label_at(const struct called *list, uint32_t count, uint64_t epoch)
+{
+    const char *text = "";
+    for (uint32_t i = 0; i < count; i++) {
+        if (list[i].epoch <= epoch)
+            text = list[i].name;
+    }
+    return text;
+}
+
 const char *model_called_at(const struct record *record, uint64_t epoch)
 {
-    const char *name = "";
-    for (uint32_t i = 0; i < record->called_count; i++) {
-        if (record->called[i].epoch <= epoch)
-            name = record->called[i].name;
+    return label_at(record->called, record->called_count, epoch);
+}
+
+const char *model_division_at(const struct record *record, uint64_t epoch)
+{
+    return label_at(record->divisions, record->division_count, epoch);
+}
+
+const char *model_division(const struct model *model, uint16_t hunt, const struct player_id *player)
+{
+    const struct record *record = model_record_find(model, hunt, player);
+    return record != NULL ? model_division_at(record, UINT64_MAX) : "";
+}
+
+bool model_was_in_division(const struct model *model, uint16_t hunt, const struct player_id *player,
+                           const char *id)
+{
+    for (uint32_t at = 0; at < model->record_count; at++) {
+        const struct record *record = &model->records[at];
+        for (uint32_t i = 0; is_player(record, hunt, player) && i < record->division_count; i++) {
+            if (strcmp(record->divisions[i].name, id) == 0)
+                return true;
+        }
     }
-    return name;
+    return false;
 }
 
 const char *model_called(const struct model *model, uint16_t hunt, const struct player_id *player)

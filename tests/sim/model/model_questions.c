@@ -2,6 +2,7 @@
  * that they leave behind. */
 #include "tests/sim/model/model_questions.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -38,29 +39,57 @@ static uint32_t tries_of(const struct treasure *treasure)
 
 /* --- Capacity --------------------------------------------------------------------------------- */
 
-/* Returns true if the hunt gets another row. `part` is 2 for one that is only kept for the list. */
-static bool has_space(const struct trial *trial, uint64_t part)
+/* The rows of a range, and the rows and players of one hunt in it. */
+struct occupancy {
+    uint64_t used, held, players;
+};
+
+static struct occupancy occupancy_of(const struct model *model, uint32_t range, uint16_t hunt)
 {
-    const struct model *model = trial->model;
-    /* An optional row is stored after its player, and the others are reserved before. */
-    uint64_t used = 0, held = 0, players = part == 2 && !trial->known;
+    struct occupancy all = {0};
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *record = &model->records[i];
-        if (record->range != trial->place->range)
+        if (record->range != range)
             continue;
-        used += record->tried_count;
-        held += record->hunt == trial->action->hunt ? record->tried_count : 0;
-        players += record->hunt == trial->action->hunt;
+        const uint64_t rows = record->tried_count + record->timer_rows;
+        all.used += rows;
+        all.held += record->hunt == hunt ? rows : 0;
+        all.players += record->hunt == hunt;
     }
-    const bool limited = model->logs[trial->place->range].rules >= 13;
-    if (limited && held >= (4096 + 128 * players) / part)
+    return all;
+}
+
+/* Returns true if the hunt gets another row. `part` is 2 for one that is only kept for the list. */
+static bool admits_row(const struct model *model, uint32_t range, struct occupancy now,
+                       uint64_t part)
+{
+    const bool limited = model->logs[range].rules >= 13;
+    if (limited && now.held >= (4096 + 128 * now.players) / part)
         return false;
     if (model->players_max == 0)
         return true;
-    const uint64_t table = 8 * model_range_capacity(model, trial->place->range) + 4096;
+    const uint64_t table = 8 * model_range_capacity(model, range) + 4096;
     if (limited && part == 2)
-        return used + held < table;
-    return used < table / part && held < 8 * (table / part - used);
+        return now.used + now.held < table;
+    return now.used < table / part && now.held < 8 * (table / part - now.used);
+}
+
+static bool has_space(const struct trial *trial, uint64_t part)
+{
+    struct occupancy now = occupancy_of(trial->model, trial->place->range, trial->action->hunt);
+    /* An optional row is stored after its player, and the others are reserved before. */
+    now.players += part == 2 && !trial->known;
+    return admits_row(trial->model, trial->place->range, now, part);
+}
+
+bool model_rows_fit(const struct model *model, uint32_t range, uint16_t hunt, uint32_t rows)
+{
+    struct occupancy now = occupancy_of(model, range, hunt);
+    for (; rows > 0 && admits_row(model, range, now, 1); rows--) {
+        now.used++;
+        now.held++;
+    }
+    return rows == 0;
 }
 
 static void add_row(struct trial *trial, const struct treasure *treasure, uint32_t cost)
@@ -84,19 +113,33 @@ static enum outcome decide(struct trial *trial, enum outcome outcome, enum model
     return outcome;
 }
 
+static bool is_early(const struct trial *trial, const struct treasure *treasure, uint32_t tip)
+{
+    const uint32_t delay_ms = treasure->tips[tip - 1].delay_ms;
+    return delay_ms > 0 &&
+           (int64_t)trial->t_us < model_us_of_ms(treasure->window_from_ms + delay_ms);
+}
+
 static enum outcome judge_tip(struct trial *trial, const struct treasure *treasure)
 {
     const uint32_t taken = model_spent(trial->record, treasure->number).tips;
     const uint32_t tip = trial->action->tip;
     if (tip > treasure->tip_count || tip > taken + 1)
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_TIP_OUT_OF_ORDER);
-    if (tip > taken && !has_space(trial, 1))
-        return OUTCOME_FULL;
     trial->treasure = treasure;
     if (tip <= taken)
         return decide(trial, OUTCOME_ALREADY, MODEL_PATH_TIP_AGAIN);
+    if (is_early(trial, treasure, tip))
+        return decide(trial, OUTCOME_CLOSED, MODEL_PATH_TIP_EARLY);
+    if (model_awaits_start(&trial->version->definition, trial->record, trial->t_us))
+        return decide(trial, OUTCOME_CLOSED, MODEL_PATH_TIP_BEFORE_START);
+    if (!has_space(trial, 1)) {
+        trial->treasure = NULL;
+        return OUTCOME_FULL;
+    }
     add_row(trial, treasure, treasure->tips[tip - 1].cost);
-    return decide(trial, OUTCOME_REVEALED, MODEL_PATH_TIP);
+    return decide(trial, OUTCOME_REVEALED,
+                  treasure->tips[tip - 1].delay_ms > 0 ? MODEL_PATH_TIP_DELAYED : MODEL_PATH_TIP);
 }
 
 static enum outcome give_up(struct trial *trial, const struct treasure *treasure, enum how how,
@@ -159,7 +202,8 @@ static enum outcome judge_wrong(struct trial *trial, const struct treasure *trea
 
 static enum outcome judge_answer(struct trial *trial, const struct treasure *treasure)
 {
-    if (would_count(trial, treasure) && !has_space(trial, 1))
+    trial->reserves_row = would_count(trial, treasure);
+    if (trial->reserves_row && !has_space(trial, 1))
         return OUTCOME_FULL;
     const enum model_verdict verdict =
         model_verdict(trial->version->definition.matcher, treasure, trial->action);
@@ -192,7 +236,8 @@ void model_keep_late(struct trial *trial, const struct treasure *treasure)
 static enum outcome judge_photo(struct trial *trial, const struct treasure *treasure)
 {
     const struct photo_tries tries = model_photo_tries(trial->model, trial->record, treasure);
-    if (tries.left > 0 && !has_space(trial, 1))
+    trial->reserves_row = tries.left > 0;
+    if (trial->reserves_row && !has_space(trial, 1))
         return OUTCOME_FULL;
     trial->treasure = treasure;
     if (tries.left == 0)
@@ -273,9 +318,17 @@ static struct engine_offer expected_offer(const struct model *model,
     const struct spent spent = model_spent(record, treasure->number);
     const uint32_t tries = tries_of(treasure);
     const struct photo_tries photos = model_photo_tries(model, record, treasure);
+    const uint32_t costs = spent.on_tips + spent.on_wrong;
+    const uint32_t points = model_value(model, version, treasure, reading->t_us, costs);
+    const uint64_t next_us =
+        1000 * (uint64_t)model_next_decay_ms(model, version, treasure, reading->t_us);
+    const uint32_t later = next_us == 0 || model_window_ended(treasure, next_us)
+                               ? points
+                               : model_value(model, version, treasure, next_us, costs);
     return (struct engine_offer){
-        .points =
-            model_value(model, version, treasure, reading->t_us, spent.on_tips + spent.on_wrong),
+        .points = points,
+        .drop_ms = later < points ? (int64_t)(next_us / 1000) : 0,
+        .drop_points = points - later,
         .tips = spent.tips,
         .tries_left = treasure->photo ? photos.left
                       : tries == 0    ? 0
@@ -321,13 +374,15 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
         const struct engine_offer shown = engine_offer(engine, reading->hunt, &reading->player,
                                                        page->open[i], hlc_from_us(reading->t_us));
         if (shown.points == right.points && shown.tips == right.tips &&
-            shown.tries_left == right.tries_left && shown.rejected == right.rejected)
+            shown.tries_left == right.tries_left && shown.rejected == right.rejected &&
+            shown.drop_ms == right.drop_ms && shown.drop_points == right.drop_points)
             continue;
         (void)snprintf(why, size,
-                       "treasure %u has %u points, %u tips taken, %u tries and rejected=%d; "
-                       "expected %u, %u, %u and %d",
+                       "treasure %u has %u points, %u tips taken, %u tries, rejected=%d and drops "
+                       "%u at %" PRId64 "; expected %u, %u, %u, %d and %u at %" PRId64,
                        page->open[i], shown.points, shown.tips, shown.tries_left, shown.rejected,
-                       right.points, right.tips, right.tries_left, right.rejected);
+                       shown.drop_points, shown.drop_ms, right.points, right.tips, right.tries_left,
+                       right.rejected, right.drop_points, right.drop_ms);
         return false;
     }
     const char *fault =
@@ -335,6 +390,7 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
         : !same_places(model, reading, record, page) ? "a step or the tips of a find differ"
         : !model_same_earned(record, engine)         ? "the points of the finds differ"
         : !model_same_notices(record, engine)        ? "the decisions differ"
+        : !model_same_audit(record, engine)          ? "the audit trail differs"
         : !same_answers(record, engine, false)       ? "the wrong answers differ"
         : !same_answers(record, engine, true)        ? "the late answers differ"
         : !model_same_photos(model, reading->hunt, &reading->player, engine) ? "the photos differ"

@@ -6,6 +6,21 @@
 #include "tests/sim/model/model_photos.h"
 #include "tests/sim/model/model_wide.h"
 
+/* What an accepted claim or a repair's find means for its player's timer. */
+enum model_role {
+    ROLE_NONE,
+    ROLE_START,
+    ROLE_MAY_START, /* the timer had no start treasure, and the player no finish */
+    ROLE_FINISH,
+};
+
+/* The times of a finish, or those that a repair has left. 0: none. */
+struct model_times {
+    int64_t start_ms, finish_ms, paused_ms;
+    uint32_t seconds, penalty;
+    uint32_t costs; /* of the attempts at the finish */
+};
+
 /* An action that took a slot in its player's window, with its result. */
 struct judged {
     struct action action;
@@ -21,6 +36,9 @@ struct judged {
     bool grant;     /* the organiser's; its action has only a seq */
     uint64_t as_of; /* a grant's tie-break stamp, if not 0 */
     enum how how;
+    uint64_t made_us; /* of a claim that was accepted under a timer; otherwise 0 */
+    enum model_role role;
+    struct model_times times; /* ROLE_FINISH */
 };
 
 /* A tip that was taken, a wrong or late answer that was stored, or a photo. */
@@ -40,11 +58,12 @@ struct adjustment {
     uint64_t hlc;
 };
 
-/* An adjustment, a withdrawal, a void or a grant that has changed something. */
+/* An adjustment, a withdrawal, a void, a grant or a repair that has changed something. */
 struct notice {
     struct correction correction;
     uint64_t hlc;
     uint32_t claim; /* that was voided or granted: its index in `judged` plus 1; 0: none */
+    struct model_times times; /* of a repair */
 };
 
 /* The score from an epoch on. The last entry of an epoch counts. */
@@ -64,7 +83,7 @@ struct pattern {
 };
 #define PATTERNS_MAX 4
 
-/* The player's name from an epoch on. The last entry counts. */
+/* The player's name or division from an epoch on. The last entry counts. */
 struct called {
     uint64_t epoch;
     char name[161];
@@ -87,6 +106,7 @@ struct record {
     uint32_t judged_count;
     struct tried *tried; /* likewise */
     uint32_t tried_count;
+    uint32_t timer_rows;        /* that the timer takes among the attempts */
     struct score_state *scores; /* in the order of the log */
     uint32_t score_count;
     struct adjustment adjustments[ADJUSTMENTS_MAX];
@@ -107,6 +127,8 @@ struct record {
 
     struct called *called;
     uint32_t called_count;
+    struct called *divisions;
+    uint32_t division_count;
 
     uint16_t generation; /* of the token; 0: none */
     uint64_t joined;     /* the stamp that created the record */
@@ -178,6 +200,7 @@ struct engine;
 void model_notify(struct record *record, const struct correction *correction,
                   const struct judged *claim, uint64_t hlc);
 bool model_same_notices(const struct record *record, const struct engine *engine);
+bool model_same_audit(const struct record *record, const struct engine *engine);
 bool model_same_earned(const struct record *record, const struct engine *engine);
 
 /* Appends a judged action or a grant. An accepted one clears its treasure's tap pattern. */
@@ -206,6 +229,11 @@ uint64_t model_first_epoch(const struct model *model, uint16_t hunt, uint16_t tr
 bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch,
                   uint64_t now_us);
 
+/* Returns the start of the last pause that the range has logged, if no version has ended it by that
+ * epoch. Otherwise INT64_MAX. */
+int64_t model_paused_since_ms(const struct model *model, uint32_t range, uint16_t hunt,
+                              uint64_t epoch);
+
 /* Returns the name of a treasure from any version of its hunt. */
 const char *model_treasure_name(const struct model *model, uint16_t hunt, uint16_t number);
 
@@ -213,8 +241,13 @@ const char *model_treasure_name(const struct model *model, uint16_t hunt, uint16
 const struct awarded *model_awarded_so_far(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint16_t treasure);
 
-/* Returns the name at the end of the epoch, or "" if there was none. */
+/* Return the name or the division at the end of the epoch, or "" if there was none. */
 const char *model_called_at(const struct record *record, uint64_t epoch);
+const char *model_division_at(const struct record *record, uint64_t epoch);
+
+/* Sorts the entries, and lists the best with their ranks. */
+void model_rank_entries(struct model_board_entry *all, uint32_t count, bool shares_ties,
+                        struct model_board *board);
 
 /* Get the current score, and append one that is recomputed from the record. */
 const struct score_state *model_score_current(const struct record *record);
@@ -236,6 +269,7 @@ bool model_holds(const struct record *record, uint16_t treasure);
 bool model_holds_or_awaits(const struct record *record, uint16_t treasure);
 
 bool model_requires_met(const struct viewer *viewer, const struct treasure *treasure);
+bool model_window_ended(const struct treasure *treasure, uint64_t t_us);
 bool model_unlocked(const struct record *record, const struct treasure *treasure);
 bool model_sold_out(const struct model *model, uint32_t range, uint16_t hunt,
                     const struct treasure *treasure);
@@ -266,6 +300,45 @@ struct spent model_spent(const struct record *record, uint16_t treasure);
 /* Returns the points after decay and costs, and at least 0. */
 uint32_t model_value(const struct model *model, const struct version *version,
                      const struct treasure *treasure, uint64_t t_us, uint32_t costs);
+
+/* Returns the first time after `t_us` at which the treasure decays, or 0 if it does not. */
+int64_t model_next_decay_ms(const struct model *model, const struct version *version,
+                            const struct treasure *treasure, uint64_t t_us);
+
+/* Returns true if the range has space for this many more rows that the hunt's rules need. */
+bool model_rows_fit(const struct model *model, uint32_t range, uint16_t hunt, uint32_t rows);
+
+/* ---- The timer (model_timer.c). */
+
+bool model_has_timer(const struct definition *hunt);
+bool model_is_start(const struct definition *hunt, const struct treasure *treasure);
+bool model_is_finish(const struct definition *hunt, const struct treasure *treasure);
+
+/* Returns the finish that counts, or NULL. */
+struct judged *model_finish_of(const struct record *record);
+
+/* Returns the number of rows that a claim or a repair adds for the timer: one for the player's
+ * first, and one if it has times to keep. */
+uint32_t model_timer_rows(const struct record *record, bool keeps_times);
+
+/* Returns true if the player has yet to find the start, and still can. */
+bool model_awaits_start(const struct definition *hunt, const struct record *record, uint64_t t_us);
+
+/* Returns true if the hunt has a timer, and the player has finished or run out of time. */
+bool model_play_is_over(const struct model *model, const struct model_reading *reading,
+                        const struct viewer *viewer);
+
+/* What a repair would leave. */
+struct model_repair {
+    bool valid, changes;
+    struct model_times times;
+    const struct treasure *finish;
+    uint32_t points; /* of the finish */
+};
+/* The version must have a timer. */
+struct model_repair model_plan_repair(const struct model *model, const struct record *record,
+                                      const struct version *version,
+                                      const struct correction *repair, uint64_t hlc);
 
 /* ---- Photos (model_photos.c). */
 

@@ -34,6 +34,7 @@ struct trial {
     bool wraps;                  /* the player's seqs wrap around here */
     bool banned;                 /* rejected because of a ban */
     bool upload;                 /* rejected because of the time of its photo's upload */
+    enum why timed_out;          /* rejected by the player's timer */
     bool stranger;               /* an unknown player after the end, who stays unknown */
     bool late;                   /* it arrived during the grace period of `late_ms` */
     bool made_in_time;           /* set by rule 2: it says that it precedes the closing time */
@@ -43,7 +44,11 @@ struct trial {
     enum how how;
     enum model_path asked; /* what became of a claim that names its treasure */
     bool adds_row;
+    bool reserves_row; /* it needs space for one, even if its answer is right */
     struct tried row;
+    uint64_t made_us; /* these three are as in struct judged */
+    enum model_role role;
+    struct model_times times;
 };
 
 /* Evaluates the rules in order; the first that applies decides. Fills in `line` and the fields
@@ -76,6 +81,16 @@ void model_keep_late(struct trial *trial, const struct treasure *treasure);
 /* Judges the time of a photo's upload. NONE: the claim continues with rule 2. */
 enum outcome model_judge_upload(struct trial *trial);
 
+/* The timer's part of rule 2. NONE: the claim continues with the hunt's opening times. */
+enum outcome model_judge_timer(struct trial *trial);
+
+/* Rule 7: returns true if the treasure is a start or a finish that the player cannot claim now. */
+bool model_timer_closes(const struct trial *trial, const struct treasure *treasure);
+
+/* Rule 9: times a claim that is being accepted, and takes a finish's penalty from its points.
+ * Returns false if there is no space for that. */
+bool model_time_claim(struct trial *trial);
+
 /* Returns true if two claims have the same position and picture, whenever it was uploaded. */
 bool model_same_photo_claim(const struct action *a, const struct action *b);
 
@@ -91,6 +106,7 @@ const char *model_form(const struct answer_text *answer);
 
 /* Counts the paths of a judged action. */
 void model_paths_count(struct model_paths *paths, const struct trial *trial);
+void model_count_timer_paths(uint64_t *counts, const struct trial *trial);
 
 /* Adds the remark that tells a client how to continue after its seq was not accepted. */
 void model_remark_fill(const struct trial *trial, struct result *result);
