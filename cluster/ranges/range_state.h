@@ -54,7 +54,7 @@ struct range_applied {
                                    arena, and the caller owns the references */
     uint32_t summary_count;
     uint64_t all_settled_next; /* last part of a SETTLE: first epoch not settled by all; else 0 */
-    const struct engine_corrected *corrected; /* BAN, ADJUST, VOID; in the arena; NULL if ignored */
+    const struct engine_corrected *corrected; /* of a correction; in the arena; NULL if ignored */
 };
 
 /* Applies the record at `index`. After STATUS_NO_MEMORY the state is unusable. */

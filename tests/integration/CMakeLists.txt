@@ -112,6 +112,7 @@ cairn_python_test(integration_busy_event integration 240 integration/test_busy_e
 cairn_python_test(integration_rescue_commands integration 240 integration/test_rescue_commands.py
     NEEDS cairnd cairnctl)
 cairn_python_test(integration_runbooks integration 240 integration/test_runbooks.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_kinds integration 240 integration/test_kinds.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_tokens integration 240 integration/test_tokens.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_stalled_log integration 240 integration/test_stalled_log.py NEEDS cairnd)
