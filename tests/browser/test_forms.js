@@ -51,6 +51,7 @@ async function placeholder(stage, id, max) {
 const AT = { lat: 45.78, lon: 4.85 };
 const station = (id, more) => ({ id, at: AT, radius: 30, points: 1, ...more });
 const coded = (id, more) => ({ id, code: `K7QXM2PL${id}`, points: 1, ...more });
+const DIVISIONS = ["sales", "depot"].map((id) => ({ id, title: id }));
 
 /** Between them, these provoke every fault of a hunt that has a translation. The first is published. */
 const FAULTY = [
@@ -128,6 +129,23 @@ const FAULTY = [
   {
     closes_at: "2030-01-01T00:00:00Z",
     treasures: [station("z", { window: { from: "2030-01-02T00:00:00Z", to: "2030-01-03T00:00:00Z" } })],
+  },
+  { divisions: DIVISIONS },
+  { divisions: DIVISIONS.slice(1) },
+  {
+    timer: { finish: "z", limit_ms: 2000, cutoff_ms: 1000 },
+    treasures: [station("y"), station("z", { skip: true, requires: ["y"], requires_any: 2 })],
+  },
+  {
+    join: { code: "A" },
+    divisions: DIVISIONS,
+    timer: { finish: "z", limit_ms: 2000, penalty: 5 },
+    treasures: [
+      station("z", {
+        window: { from: "2030-01-02T00:00:00Z", to: "2030-01-02T00:01:00Z" },
+        tips: [{ text: "Up", delay_ms: 60000 }],
+      }),
+    ],
   },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
 
