@@ -54,6 +54,7 @@ struct what_if *what_if_new(const struct what_if_config *config, const struct wh
     what_if->settings = *settings;
     what_if->hunt = config->hunt;
     what_if->first_version = config->first_version;
+    what_if->keeps_seqs = config->keeps_seqs;
     what_if->answered = config->answered;
     what_if->context = config->context;
     arena_init(&what_if->arena);

@@ -16,7 +16,7 @@
  *   adds none, because the player's later actions and the organiser's voids count on that. One with
  *   `as_of` adds none unless the attempt that it names is lost or wrong there too.
  * - A repair of a timer is repeated, with the same times, unless it was refused.
- * - An action whose seq is taken only there gets the next free one, and voids follow it.
+ * - With a timer, an action whose seq is taken only there gets the next one, and voids follow it.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.
  * Players might have acted differently under other rules, and such claims are in no log. The replay
  * therefore counts the claims that follow their player's first changed result.
@@ -56,6 +56,7 @@ struct what_if_config {
     uint32_t first_version; /* lower versions belong to an earlier hunt with the same number and are
                              * unchanged; 0: unknown */
     const struct definition *text; /* the new definition; has passed definition_check; copied */
+    bool keeps_seqs; /* for comparisons with a model: no action or void is renumbered */
     void (*answered)(void *context, const struct what_if_answer *answer); /* optional */
     void *context;
 };

@@ -86,8 +86,11 @@ static bool wait_for(struct what_if *what_if, struct what_if_lane *lane,
 }
 
 static bool note(struct what_if *what_if, struct what_if_lane *lane, const struct action *action,
-                 const struct result *played, const struct result *changed)
+                 const struct result *played, struct result judged)
 {
+    const struct result *changed = &judged;
+    if (!seqs_resend(what_if, lane, action, played, &judged))
+        return false;
     if (played->replayed && (changed->replayed || !outcome_accepted(changed->outcome)))
         return true;
     if (outcome_accepted(played->outcome) &&
@@ -127,7 +130,7 @@ bool answers_note(struct what_if *what_if, struct what_if_lane *lane,
         if (action.hunt != what_if->hunt)
             what_if->counts.others += !same_answer(answer.played, answer.changed);
         else if (lane->ours && !lane->over &&
-                 !note(what_if, lane, &action, answer.played, answer.changed))
+                 !note(what_if, lane, &action, answer.played, *answer.changed))
             return false;
     }
     return true;

@@ -92,6 +92,7 @@ static bool check_start(struct what_if *what_if, struct what_if_lane *lane)
     adopt_names(what_if, engine);
     what_if->text->matcher = version.definition->matcher;
     what_if->text->pauses = version.definition->pauses;
+    what_if->was_timed |= definition_has_timer(version.definition);
     lane->version_offset = 1;
     lane->ours = true;
     lane->begun_settled = range_state_settle_next(lane->played);

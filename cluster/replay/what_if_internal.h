@@ -79,6 +79,8 @@ struct what_if {
     uint16_t hunt;
     uint32_t first_version;
     struct definition *text;
+    bool keeps_seqs;
+    bool was_timed;                 /* a logged version has a timer */
     bool found;                     /* a log contains the hunt, and `text` has been numbered */
     struct definition_names *names; /* of treasures */
     enum what_if_end end;           /* why the replay stopped */
@@ -144,12 +146,10 @@ bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane);
 bool lane_retry_deferred(struct what_if *what_if, struct what_if_lane *lane);
 
 /* what_if_seqs.c */
-/* Returns the seq under which the changed state judges action `at` of an entry: its own, or the
- * next free one, with which the phone would have sent it again after a conflict. The earlier
- * `actions` have their chosen seqs, and `any_moved` if one is new. `played` has the entry's real
- * results. */
-uint32_t seqs_choose(const struct what_if_lane *lane, const struct action *actions, uint32_t at,
-                     const struct result *played, bool any_moved);
+/* If the action is a conflict only in the changed state, sends it again with the next seq, as the
+ * phone would have, and replaces *changed with that result. */
+bool seqs_resend(struct what_if *what_if, struct what_if_lane *lane, const struct action *action,
+                 const struct result *played, struct result *changed);
 /* Remembers the seq that an accepted claim has in the changed state, in case it is voided. */
 bool seqs_note(struct what_if *what_if, struct what_if_lane *lane, const struct result *played,
                uint32_t changed_seq);

@@ -44,11 +44,11 @@ bool lane_skip(struct what_if *what_if, struct what_if_lane *lane, bool changed)
     return lane_apply_record(what_if, lane, changed, &record, &applied);
 }
 
-/* Applies the actions that the played state has just judged to the changed one. Unless they are
- * `aligned`, its stamps are a little off. That must not decide whether a photo is claimed in time,
- * so each upload is then moved far from its limits. */
-static bool apply_actions(struct what_if *what_if, struct what_if_lane *lane, bool aligned,
-                          const struct result *played, struct range_applied *ret_applied)
+/* Applies the actions that the played state has just judged to the changed one, whose stamps are a
+ * little off. That must not decide whether a photo is claimed in time, so each upload is moved far
+ * from its limits. */
+static bool apply_restamped(struct what_if *what_if, struct what_if_lane *lane,
+                            struct range_applied *ret_applied)
 {
     struct record record = lane->record;
     const size_t capacity = (size_t)record.count * ACTION_BYTES_MAX;
@@ -56,20 +56,15 @@ static bool apply_actions(struct what_if *what_if, struct what_if_lane *lane, bo
     struct writer writer;
     reader_init(&reader, record.body, record.body_bytes);
     writer_init(&writer, arena_take(&what_if->arena, capacity), capacity);
-    struct action *actions = arena_take(&what_if->arena, record.count * sizeof *actions);
-    bool any_moved = false;
-    for (uint32_t at = 0; at < record.count; at++) {
-        const uint64_t hlc = range_state_last_hlc(lane->played) - (record.count - 1 - at);
-        struct action *action = &actions[at];
-        const bool read = action_decode(action, &reader);
+    for (uint32_t left = record.count; left-- > 0;) {
+        const uint64_t hlc = range_state_last_hlc(lane->played) - left;
+        struct action action;
+        const bool read = action_decode(&action, &reader);
         CHECK(read);
-        if (action->hunt == what_if->hunt && lane->ours)
-            action->seq = seqs_choose(lane, actions, at, played, any_moved);
-        any_moved |= action->seq != played[at].seq;
-        struct photo_id *id = &action->photo.id;
-        if (!aligned && action->request == REQUEST_PHOTO)
+        struct photo_id *id = &action.photo.id;
+        if (action.request == REQUEST_PHOTO)
             *id = photo_id_make(photo_claimable(id, hlc) ? hlc_us(hlc) / 1000 : 0, photo_hash(id));
-        action_encode(action, &writer);
+        action_encode(&action, &writer);
     }
     record.body = writer.data;
     record.body_bytes = writer.used;
@@ -84,8 +79,8 @@ static bool apply_both(struct what_if *what_if, struct what_if_lane *lane)
         return false;
     if (played.kind != RECORD_ACTIONS)
         return apply_entry(what_if, lane, true, &lane->entry, &changed);
-    return (played.ignored ? apply_entry(what_if, lane, true, &lane->entry, &changed)
-                           : apply_actions(what_if, lane, aligned, played.results, &changed)) &&
+    return (aligned || played.ignored ? apply_entry(what_if, lane, true, &lane->entry, &changed)
+                                      : apply_restamped(what_if, lane, &changed)) &&
            answers_note(what_if, lane, &played, &changed);
 }
 

@@ -6,10 +6,15 @@
 #include "cluster/base/array.h"
 #include "cluster/replay/what_if_internal.h"
 
+static bool may_move(const struct what_if *what_if)
+{
+    return !what_if->keeps_seqs && (what_if->was_timed || definition_has_timer(what_if->text));
+}
+
 bool seqs_note(struct what_if *what_if, struct what_if_lane *lane, const struct result *played,
                uint32_t changed_seq)
 {
-    if (played->seq == changed_seq)
+    if (played->seq == changed_seq || !may_move(what_if))
         return true;
     struct moved_seq *grown =
         array_reserve(lane->moved, sizeof *grown, lane->moved_count, &lane->moved_capacity, 64);
@@ -40,24 +45,29 @@ void seqs_follow_erasure(struct what_if_lane *lane)
     }
 }
 
-uint32_t seqs_choose(const struct what_if_lane *lane, const struct action *actions, uint32_t at,
-                     const struct result *played, bool any_moved)
+bool seqs_resend(struct what_if *what_if, struct what_if_lane *lane, const struct action *action,
+                 const struct result *played, struct result *changed)
 {
-    const struct action *action = &actions[at];
-    const enum outcome outcome = played[at].outcome;
-    if (played[at].replayed || outcome == OUTCOME_CONFLICT || outcome == OUTCOME_STALE)
-        return action->seq;
-    const struct engine *engine = range_state_engine(lane->changed);
-    struct result receipt;
-    uint32_t last = engine_last_seq(engine, action->hunt, &action->player);
-    bool taken =
-        engine_receipt(engine, action->hunt, &action->player, action->seq, &receipt) == STATUS_OK;
-    for (uint32_t i = 0; i < at && (taken || any_moved); i++) {
-        if (actions[i].hunt != action->hunt ||
-            !player_id_equal(&actions[i].player, &action->player))
-            continue;
-        taken |= actions[i].seq == action->seq && actions[i].seq != played[i].seq;
-        last = actions[i].seq > last ? actions[i].seq : last;
-    }
-    return taken ? last + 1 : action->seq;
+    if (!may_move(what_if) || changed->outcome != OUTCOME_CONFLICT || played->replayed ||
+        played->outcome == OUTCOME_CONFLICT || played->outcome == OUTCOME_STALE)
+        return true;
+    struct action resent = *action;
+    resent.seq =
+        engine_last_seq(range_state_engine(lane->changed), action->hunt, &action->player) + 1;
+    if (resent.seq < SEQ_MIN)
+        return true;
+    uint8_t body[ACTION_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    action_encode(&resent, &writer);
+    struct record record = lane->record;
+    record.count = 1;
+    record.body = body;
+    record.body_bytes = writer.used;
+    struct range_applied applied;
+    if (!lane_apply_record(what_if, lane, true, &record, &applied))
+        return false;
+    if (applied.count == 1)
+        *changed = applied.results[0];
+    return true;
 }

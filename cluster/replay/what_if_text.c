@@ -77,6 +77,7 @@ static bool may_replace(struct what_if *what_if, const struct what_if_lane *lane
         return what_if_fail(what_if, WHAT_IF_PLANE);
     if (definition_rules(what_if->text) > rules_of(lane))
         return what_if_fail(what_if, WHAT_IF_TOO_NEW);
+    what_if->was_timed |= definition_has_timer(logged);
     return what_if->found || inherit(what_if, logged);
 }
 

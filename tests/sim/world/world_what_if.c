@@ -192,6 +192,7 @@ static struct what_if *run_replay(struct replay *replay, const struct play *play
         .settings = &world->settings,
         .hunt = replay->hunt,
         .text = text,
+        .keeps_seqs = replay->list != NULL,
         .answered = check_answer,
         .context = replay,
     };
