@@ -1,5 +1,6 @@
 /** The latest finds, the prizes, and the banner for a prize that has just been won. */
 import { html } from "../vendor/preact.js";
+import { durationText } from "../shared/duration.js";
 import { TeamEmblem, teamStyle } from "../shared/emblem.js";
 import { Icon } from "../shared/icons.js";
 import { namesOf, stationTitle } from "../shared/names.js";
@@ -41,9 +42,12 @@ export function Finds({ view, finds }) {
       ${team ? html`<${TeamEmblem} ...${team} />` : html`<${Icon} name="flag" />`}
       <p>
         <bdi class=${nameClass(find.name ?? "")}>${find.name || somebody(view)}</bdi>
-        <small>${find.type === "won" ? w.hasWon(treasureName(view, find)) : treasureName(view, find)}</small>
+        <small>
+          ${find.elapsed_ms && `${durationText(find.elapsed_ms)} · `}
+          ${find.type === "won" ? w.hasWon(treasureName(view, find)) : treasureName(view, find)}
+        </small>
       </p>
-      ${find.points !== undefined && html`<span class="score">+${count(find.points)}</span>`}
+      ${find.points !== undefined && !(view.hunt?.timer && find.points === 0) && html`<span class="score">+${count(find.points)}</span>`}
     </li>`;
   return html`<section class="feed" aria-labelledby="finds">
     <h2 id="finds">${w.finds}</h2>

@@ -12,7 +12,7 @@ import { earliestStart, startKeys } from "../shared/start-rules.js";
 
 /**
  * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
- * @typedef {{ player: string, name?: string, seen_ms?: number, own_name?: true }} Team
+ * @typedef {{ player: string, name?: string, seen_ms?: number, own_name?: true, division?: string }} Team
  *
  * @typedef {object} Details The parts of the hunt file that a screen may show.
  * @property {string} activeFrom The `active_from_epoch` of the version that was read.
@@ -97,7 +97,7 @@ export async function readTeams(hunt) {
   if (!roster.complete || roster.epoch < Number(hunt.first_epoch)) return undefined;
   return withLastSeen(hunt, roster)
     .people.filter(({ banned, erased }) => !banned && !erased)
-    .map(({ player, name, seen_ms, own_name }) => ({ player, name, seen_ms, own_name }));
+    .map(({ player, name, seen_ms, own_name, division }) => ({ player, name, seen_ms, own_name, division }));
 }
 
 /**

@@ -1,11 +1,16 @@
-/** The podium of a final board. It reveals third, second and first place, and only then the other teams and the prizes. */
+/**
+ * The podium of a final board. It reveals third, second and first place, and only then the other teams and the prizes.
+ * The divisions' podiums come before the overall one, which would give their winners away.
+ */
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
+import { durationText } from "../shared/duration.js";
 import { TeamEmblem, teamStyle } from "../shared/emblem.js";
 import { podiumOf } from "../shared/hunt-model.js";
 import { namesOf } from "../shared/names.js";
 import { count } from "../shared/words.js";
 import { Awards } from "./news.js";
-import { LISTED_MAX, nameClass, teamOf, useHeight, useTurn, w } from "./parts.js";
+import { LISTED_MAX, nameClass, PAGE_MS, RankingButtons, teamOf, useHeight, useTurn, w } from "./parts.js";
+import { commonTime, rankingsOf, tieRulesOf } from "./rankings.js";
 import { play } from "./sound.js";
 
 /**
@@ -25,7 +30,7 @@ const CONFETTI = Array.from({ length: 90 }, (_, at) => ({
 }));
 /** More names than this on one step run on in lines. */
 const STEP_TEAMS_MAX = 4;
-/** One page of the strip below the podium has five teams, or three if a name is longer than this, and three prizes. */
+/** One page of the strip below the podium has five teams, or three with times or a name longer than this, and three prizes. */
 const STRIP_NAME = 9;
 /** Shares of the largest size of names, to be tried in turn. */
 const SCALES = [1, 0.88, 0.77, 0.68, 0.6, 0.52, 0.45];
@@ -43,9 +48,10 @@ function fit(/** @type {HTMLElement} */ names) {
 /**
  * How many steps are uncovered, and Infinity once the rest is too. From then on, so is a step that a correction adds.
  * @param {number} steps
+ * @param {boolean} known The audience has seen this podium.
  */
-function useCeremony(steps) {
-  const [shown, setShown] = useState(0);
+function useCeremony(steps, known) {
+  const [shown, setShown] = useState(known ? Infinity : 0);
   useEffect(() => {
     if (shown === Infinity) return undefined;
     const next = () => {
@@ -57,6 +63,8 @@ function useCeremony(steps) {
   }, [shown, steps]);
   return shown;
 }
+
+const timeSuffix = (/** @type {number | undefined} */ ms) => ms && ` · ${durationText(ms)}`;
 
 /** @param {{ rank: number }} props A cairn of four, three or two stones. */
 function Stones({ rank }) {
@@ -96,7 +104,7 @@ function Holders({ view, step, teams }) {
       ${teams.map((team) => html`<bdi class=${nameClass(team.label)} style=${teamStyle(teamOf(view, team))}>${team.label}</bdi>${" "}`)}
     </p>
     ${step.others > 0 && html`<p class="others">${step.others === Infinity ? w.manyMore : w.more(step.others)}</p>`}
-    <p class="points">${w.points(Number(step.entries[0].score))}</p>
+    <p class="points">${w.points(Number(step.entries[0].score))}${timeSuffix(commonTime(step.entries))}</p>
   </div>`;
 }
 
@@ -111,18 +119,26 @@ function usePage(items, size) {
   return items.slice(from, from + size);
 }
 
-/** @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"] }} props */
-export function Podium({ view, board, awards }) {
+/**
+ * @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"], known: boolean,
+ *   next?: () => void }} props `next` ends this podium's turn.
+ */
+function Ceremony({ view, board, awards, known, next }) {
   const steps = podiumOf(board);
-  const shown = useCeremony(steps.length);
+  const shown = useCeremony(steps.length, known);
   const podium = useHeight();
   const entries = namesOf(board.entries).map((label, at) => ({ ...board.entries[at], label }));
   const lower = entries.slice(0, LISTED_MAX).filter(({ rank }) => rank > 3);
-  const rest = usePage(shown === Infinity ? lower : [], lower.some(({ label }) => label.length > STRIP_NAME) ? 3 : 5);
+  const perPage = lower.some(({ label, elapsed_ms }) => label.length > STRIP_NAME || elapsed_ms) ? 3 : 5;
+  const rest = usePage(shown === Infinity ? lower : [], perPage);
   const prizes = usePage(shown === Infinity ? awards : [], 3);
-  const tieBroken = steps.some((step) =>
-    entries.some((one) => one.rank > step.rank && one.score === step.entries[0].score),
-  );
+  const tieRules = tieRulesOf(entries).map((rule) => w[rule]);
+  // While podiums are still to be revealed, the audience does not wait for all the pages of the strip.
+  const pages = known ? Math.ceil(Math.max(1, lower.length / perPage, awards.length / 3)) : 1;
+  useEffect(() => {
+    const timer = shown === Infinity && next ? setTimeout(next, pages * PAGE_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [shown, next === undefined]);
   const place = (/** @type {(typeof steps)[number]} */ step, /** @type {number} */ at) => {
     const teams = entries.filter(({ rank }) => rank === step.rank).slice(0, step.entries.length);
     const holders = teams.map(({ player }) => player).join();
@@ -135,11 +151,10 @@ export function Podium({ view, board, awards }) {
   const other = (/** @type {Entry} */ team) =>
     html`<li key=${team.player}>
       ${count(team.rank)}<${TeamEmblem} ...${teamOf(view, team)} />
-      <bdi class=${nameClass(team.label)}>${team.label}</bdi>${count(Number(team.score))}
+      <bdi class=${nameClass(team.label)}>${team.label}</bdi>${count(Number(team.score))}${timeSuffix(team.elapsed_ms)}
     </li>`;
-  if (steps.length === 0) return html`<main class="result"><p class="wait">${w.nobodyScored}</p></main>`;
-  return html`<main class="result">
-    <ol class="podium" role="list" aria-live="polite" ref=${podium}>
+  if (steps.length === 0) return html`<p class="wait">${w.nobodyScored}</p>`;
+  return html`<ol class="podium" role="list" aria-live="polite" ref=${podium}>
       ${steps.map(place)}
     </ol>
     <div class="strip">
@@ -150,11 +165,44 @@ export function Podium({ view, board, awards }) {
         </ol>`
       }
       ${awards.length > 0 && html`<${Awards} view=${view} awards=${prizes} />`}
-      ${tieBroken && html`<p class="tie-rule">${shown >= steps.length && w.tieRule}</p>`}
+      ${tieRules.length > 0 && html`<p class="tie-rule">${shown >= steps.length && tieRules.join(" ")}</p>`}
     </div>
     ${
       shown >= steps.length &&
+      !known &&
       html`<div class="confetti" aria-hidden="true">${CONFETTI.map((style) => html`<i style=${style}></i>`)}</div>`
+    }`;
+}
+
+/** @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"] }} props */
+export function Podium({ view, board, awards }) {
+  const [overall, ...divisions] = rankingsOf(board, view.hunt?.display?.divisions);
+  const rankings = [...divisions.filter((one) => podiumOf(one.board).length > 0), overall];
+  const [turn, setTurn] = useState({ id: rankings[0].id, held: false, seen: /** @type {string[]} */ ([]) });
+  const at = Math.max(
+    0,
+    rankings.findIndex(({ id }) => id === turn.id),
+  );
+  const { id } = rankings[at];
+  /** @type {(to: string, held: boolean) => void} */
+  const show = (to, held) => setTurn({ id: to, held, seen: to === id ? turn.seen : [...new Set([...turn.seen, id])] });
+  const hold = (/** @type {string=} */ to) => show(to ?? id, to !== undefined);
+  const next =
+    rankings.length > 1 && !turn.held ? () => show(rankings[(at + 1) % rankings.length].id, false) : undefined;
+  return html`<main class="result">
+    ${
+      rankings.length > 1 &&
+      html`<div class="heading">
+        <${RankingButtons} ...${{ view, rankings, hold }} current=${id} held=${turn.held ? id : undefined} />
+        <span class="unseen" aria-live="polite">${rankings[at].title || w.board}</span>
+      </div>`
     }
+    <${Ceremony}
+      key=${id}
+      ...${{ view, next }}
+      board=${rankings[at].board}
+      awards=${id ? [] : awards}
+      known=${turn.seen.includes(id)}
+    />
   </main>`;
 }

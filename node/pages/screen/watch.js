@@ -66,6 +66,8 @@ export const NOTHING = {
 
 /** More than any screen shows; who has risen to it was somewhere on it before. */
 const ENTRIES = 50;
+/** A division's best may be anywhere on the board. */
+const ENTRIES_MAX = 1000;
 const EVENTS = 20;
 /** Without events: how soon a pause or a message is seen. */
 const ASK_MS = 2000;
@@ -220,7 +222,8 @@ class Watcher {
   }
 
   async readBoard() {
-    const answer = await this.askAsEverybody(`leaderboard?limit=${ENTRIES}`);
+    const limit = this.view.hunt?.display?.divisions ? ENTRIES_MAX : ENTRIES;
+    const answer = await this.askAsEverybody(`leaderboard?limit=${limit}`);
     const { hunt, board: held } = this.view;
     if (hunt === undefined) return;
     const stale = answer.final === true && this.isStale(answer, Number(answer.epoch));

@@ -16,6 +16,7 @@ import { makeReader } from "./event-stream.js";
  * @property {string} [title]
  * @property {string} [seq]
  * @property {number} [points]
+ * @property {number} [elapsed_ms]
  * @property {string} [reason]
  * @property {string} [key]
  *

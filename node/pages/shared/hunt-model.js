@@ -26,13 +26,17 @@
  * @property {number} [frozen_at_ms]
  * @property {string} [frozen_epoch] Present until the reveal has taken effect.
  * @property {number} [late_ms]
- * @property {{ language?: unknown, look?: any }} [display] Not in the list.
+ * @property {{ limit_ms?: number, penalty?: number, cutoff_ms?: number, has_start?: true }} [timer] Not in the list.
+ * @property {{ language?: unknown, look?: any, divisions?: { id: string, title: string }[] }} [display] Likewise.
  *
  * @typedef {object} Entry
  * @property {string} player
  * @property {string} [name]
  * @property {string} score
  * @property {number} rank
+ * @property {number} [elapsed_ms]
+ * @property {string} [division]
+ * @property {number} [division_rank]
  *
  * @typedef {object} Board
  * @property {string} epoch

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 
 import { differences, toYaml } from "../../../node/pages/admin/yaml.js";
+import { commonTime, rankingsOf, tieRulesOf } from "../../../node/pages/screen/rankings.js";
 import { makeReader } from "../../../node/pages/shared/event-stream.js";
 import * as state from "../../../node/pages/shared/hunt-model.js";
 
@@ -209,3 +210,17 @@ for (const language of ["en", "de", "fr", "es"]) {
     ANIMALS.map(({ id }) => id),
   );
 }
+
+// The podium names only the tie rules that have decided one of its places.
+const entryOf = ([rank, score, elapsed_ms]) => ({ rank, score: String(score), elapsed_ms });
+const rulesFor = (...rows) => tieRulesOf(rows.map(entryOf));
+assert.deepEqual(rulesFor([1, 30, 1000], [1, 30, 1000], [3, 20, 1000], [4, 10], [5, 10]), []);
+assert.deepEqual(rulesFor([1, 30, 1000], [2, 30, 2000], [3, 30], [4, 30]), ["timeRule", "noTimeRule", "tieRule"]);
+assert.deepEqual(rulesFor([1, 30], [2, 20], [3, 10], [4, 10]), ["tieRule"]);
+assert.equal(commonTime([entryOf([1, 30, 1000]), entryOf([1, 30, 2000])]), undefined);
+assert.deepEqual(
+  rankingsOf({ entries: [{ rank: 7, division: "a", division_rank: 1 }] }, [{ id: "a" }, { id: "b" }]).map(({ board }) =>
+    board.entries.map(({ rank }) => rank),
+  ),
+  [[7], [1], []],
+);

@@ -1,6 +1,10 @@
 /** The texts of /screen in English. */
 import { count, counted, plural } from "../../shared/words.js";
 
+const ORDINALS = new Intl.PluralRules("en", { type: "ordinal" });
+/** @type {Record<string, string>} */
+const SUFFIXES = { one: "st", two: "nd", few: "rd" };
+
 export default {
   board: "Leaderboard",
   finds: "Latest finds",
@@ -41,6 +45,12 @@ export default {
   points: (/** @type {number} */ points) => counted(points, "point", "points"),
   manyMore: "and many more",
   tieRule: "On equal points, whoever reached them first ranks higher.",
+  timeRule: "On equal points, the shorter time wins.",
+  noTimeRule: "On equal points, those without a time rank lower.",
+  allTeams: "All teams",
+  allPlayers: "Everyone",
+  rankIn: (/** @type {number} */ rank, /** @type {string} */ division) =>
+    `${count(rank)}${SUFFIXES[ORDINALS.select(rank)] ?? "th"} in ${division}`,
   nobodyScored: "Nobody scored any points",
   missing: (/** @type {string} */ hunt) => `Hunt “${hunt}” not found`,
   others: "See all hunts",
