@@ -26,6 +26,9 @@ export const playLink = (hunt, key, secret = "") =>
  */
 export const joinLink = ({ hunt, join }) => (join.open ? playLink(hunt) : playLink(hunt, "j", join.code));
 
+/** The link for a device that visitors borrow in turn. It makes /play offer Next visitor. */
+export const lendLink = (/** @type {Tree} */ file) => `${joinLink(file)}${file.join.open ? "#" : "&"}lend=1`;
+
 /**
  * The link on a team's card. Its code (`e`) still works in a later run that has kept the team, and its token does not.
  *

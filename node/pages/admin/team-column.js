@@ -1,15 +1,15 @@
 /** The menu that chooses the column of names in a pasted table. */
 import { html, useState } from "../vendor/preact.js";
 import { readPastedRoster, writeRoster } from "./team-names.js";
-import { readTeamNames, t } from "./team-rules.js";
+import { divisionTitle, readTeamNames, t } from "./team-rules.js";
 
 /**
  * A choice replaces the text with the column's names, so the organiser sees exactly the teams. The table is remembered
  * for another choice until the text is edited.
  *
- * @param {{ text: string, setText: (text: string) => void }} props
+ * @param {{ text: string, setText: (text: string) => void, divisions?: import("./team-names.js").Division[] }} props
  */
-export function TeamColumn({ text, setText }) {
+export function TeamColumn({ text, setText, divisions }) {
   const [choice, setChoice] = useState({ table: "", column: 0, text: "", fault: "" });
   const isChosen = choice.table !== "" && choice.text === text;
   const table = isChosen ? choice.table : text;
@@ -17,8 +17,9 @@ export function TeamColumn({ text, setText }) {
   if (columns.length < 2) return null;
   const choose = (/** @type {any} */ event) => {
     const chosen = Number(event.target.value);
-    const { names, fault } = readTeamNames(table, chosen);
-    const next = fault ? table : writeRoster(names);
+    const { names, divisions: ids, fault } = readTeamNames(table, chosen, divisions);
+    const titles = ids.map((id) => divisionTitle({ divisions }, id) ?? "");
+    const next = fault ? table : writeRoster(names, titles);
     setChoice({ table, column: chosen, text: next, fault });
     setText(next);
   };

@@ -18,12 +18,15 @@
  *
  * @typedef {object} PastedRoster
  * @property {string[]} names Empty if it is refused.
+ * @property {string[]} divisions For each name, an id or "".
  * @property {string[]} columns The headings of a table, or else its first row. Empty for a list.
  * @property {number} [column] The one that was read, from 0.
  * @property {number} [headingLine]
  * @property {number} [repeated] Rows of a table that name the team of an earlier one.
  * @property {boolean} [joined] A name consists of several cells.
- * @property {{ line: number, why: "quote" | "columns" | "total" }} [refusal]
+ * @property {{ line: number, why: "quote" | "columns" | "total" | "division" | "twoDivisions", cell?: string }} [refusal]
+ *
+ * @typedef {{ id: string, title: string }} Division
  */
 
 /** A title may precede the heading. */
@@ -39,6 +42,8 @@ const HEADINGS = [
    equipe equipes nomdequipe nomdelequipe groupe groupes equipo equipos nombredelequipo grupo grupos`.split(/\s+/),
   "name names namen nom noms nombre nombres".split(" "),
 ];
+const DIVISION_HEADINGS = `division divisions category categories wertungsgruppe wertungsgruppen kategorie kategorien
+  categorie categoria categorias`.split(/\s+/);
 const TOTALS = "total totals sum summe gesamt somme suma".split(" ");
 
 export const collapseSpaces = (/** @type {string} */ text) => text.replace(/[\p{Z}\t\r\n]+/gu, " ").trim();
@@ -138,11 +143,23 @@ function chooseTable(lines) {
 }
 
 /**
+ * The id of the division that a cell names. Accents count: U18 is not Ü18.
+ *
+ * @param {Division[]} known
+ * @param {string} cell
+ */
+function findDivision(known, cell) {
+  const keyOf = (/** @type {string} */ text) => collapseSpaces(text).normalize().toLowerCase();
+  return (known.find(({ id }) => id === keyOf(cell)) ?? known.find(({ title }) => keyOf(title) === keyOf(cell)))?.id;
+}
+
+/**
  * @param {string} pasted
  * @param {number} [chosen] The column of names, from 0. By default, the headings decide.
+ * @param {Division[]} [known] The hunt's. Without any, a column of divisions is ignored.
  * @returns {PastedRoster}
  */
-export function readPastedRoster(pasted, chosen) {
+export function readPastedRoster(pasted, chosen, known = []) {
   // Excel may begin with a hint at its separator.
   const lines = pasted.replace(/^\ufeff?(sep=.$)?/m, "").split(/\r\n?|\n/);
   const { separator, rows, wide, heading } = chooseTable(lines);
@@ -150,7 +167,17 @@ export function readPastedRoster(pasted, chosen) {
   const isTable = column !== undefined;
   const first = rows.find((row) => (heading ? row.line === heading.line : row.filled > 1));
   const columns = wide ? (first?.cells ?? []).slice(0, COLUMNS_MAX).map(collapseSpaces) : [];
-  const refuse = (/** @type {PastedRoster["refusal"]} */ refusal) => ({ names: [], columns, column, refusal });
+  const refuse = (/** @type {PastedRoster["refusal"]} */ refusal) => ({
+    names: [],
+    divisions: [],
+    columns,
+    column,
+    refusal,
+  });
+  const headings = heading && known.length > 0 ? (first?.cells ?? []) : [];
+  const divisionColumn = headings.findIndex((cell, at) => at !== column && DIVISION_HEADINGS.includes(fold(cell)));
+  /** @type {Map<string, string>} */
+  const placed = new Map();
   const all = [];
   for (const { line, text, cells, filled } of rows.filter((row) => row.line > (heading?.line ?? 0))) {
     const name = collapseSpaces(!cells ? text : isTable ? (cells[column] ?? "") : cells.join(" "));
@@ -158,15 +185,30 @@ export function readPastedRoster(pasted, chosen) {
     if (!isTable && filled > 1 && separator !== "\t") return refuse({ line, why: "columns" });
     if (isTable && wide && TOTALS.includes(fold(name))) return refuse({ line, why: "total" });
     if (name) all.push(name);
+    const cell = name && collapseSpaces(cells?.[divisionColumn] ?? "");
+    if (!cell) continue;
+    const division = findDivision(known, cell);
+    if (!division) return refuse({ line, why: "division", cell });
+    if ((placed.get(name) ?? division) !== division) return refuse({ line, why: "twoDivisions" });
+    placed.set(name, division);
   }
   // A class list has a row for each member of a team.
   const names = isTable ? [...new Set(all)] : all;
   const repeated = all.length - names.length;
-  return { names, columns, column, headingLine: heading?.line, repeated, joined: !isTable && wide };
+  const divisions = names.map((name) => placed.get(name) ?? "");
+  return { names, divisions, columns, column, headingLine: heading?.line, repeated, joined: !isTable && wide };
 }
 
-/** A text from which `readPastedRoster` reads exactly these names. */
-export function writeRoster(/** @type {string[]} */ names) {
-  const text = names.map((name) => (/[",;]|^sep=/.test(name) ? `"${name.replaceAll('"', '""')}"` : name)).join("\n");
+/**
+ * A text from which `readPastedRoster` reads exactly these names.
+ *
+ * @param {string[]} names
+ * @param {string[]} [divisions] For each name, a title or "".
+ */
+export function writeRoster(names, divisions = []) {
+  const quote = (/** @type {string} */ cell) => (/[",;]|^sep=/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
+  if (divisions.some(Boolean))
+    return ["Team\tDivision", ...names.map((name, at) => `${quote(name)}\t${quote(divisions[at])}`)].join("\n");
+  const text = names.map(quote).join("\n");
   return readPastedRoster(text).headingLine ? `Team\n${text}` : text;
 }

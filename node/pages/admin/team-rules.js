@@ -23,16 +23,22 @@ export const nameKey = (/** @type {string} */ name) =>
  *
  * @param {string} text
  * @param {number} [column]
+ * @param {import("./team-names.js").Division[]} [known] The hunt's divisions.
  */
-export function readTeamNames(text, column) {
-  const { names, headingLine, repeated, joined, refusal } = readPastedRoster(text, column);
+export function readTeamNames(text, column, known = []) {
+  const { names, divisions, headingLine, repeated, joined, refusal } = readPastedRoster(text, column, known);
   const layout = headingLine ? t.roster.heading(headingLine) : joined ? t.roster.joined : "";
+  const titles = known.map(({ title }) => title).join(", ");
   return {
     names: names.filter(nameKey),
-    fault: refusal ? t.roster[refusal.why](refusal.line) : "",
+    divisions: divisions.filter((_, at) => nameKey(names[at])),
+    fault: refusal ? t.roster[refusal.why](refusal.line, refusal.cell ?? "", titles) : "",
     note: repeated ? `${layout} ${t.roster.repeated}`.trim() : layout,
   };
 }
+
+/** @type {(file: Tree, id: string | undefined) => string | undefined} Undefined unless the hunt lists the division. */
+export const divisionTitle = ({ divisions }, id) => divisions?.find((/** @type {Tree} */ one) => one.id === id)?.title;
 
 export const splitTeamNames = (/** @type {string} */ text) => readTeamNames(text).names;
 

@@ -6,13 +6,13 @@ import { useEffect, useState } from "../vendor/preact.js";
 import { send } from "./api.js";
 import { publish, read, readAtLeast } from "./publish.js";
 import { collapseSpaces } from "./team-names.js";
-import { checkTeamNames, nameKey, needingStart, spreadStarts, t } from "./team-rules.js";
+import { checkTeamNames, divisionTitle, nameKey, needingStart, spreadStarts, t } from "./team-rules.js";
 import { toYaml } from "./yaml.js";
 import { Silence, sleep } from "../shared/cluster.js";
 
 /**
  * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
- *             banned?: true, erased?: true, own_name?: true, joined_ms?: number }} Team
+ *             banned?: true, erased?: true, own_name?: true, joined_ms?: number, division?: string }} Team
  * @typedef {{ token: string, code?: string }} Card There is no `code` below level 13, or among more than 1000 players.
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  */
@@ -161,14 +161,15 @@ const newKey = () =>
  *
  * @param {string} id
  * @param {string} name
+ * @param {string} [division]
  * @returns {Promise<Team>}
  */
-async function createTeam(id, name) {
+async function createTeam(id, name, division) {
   for (let keys = 0; keys < KEYS_MAX; keys++) {
-    const request = { key: newKey(), name };
+    const request = { key: newKey(), name, division };
     try {
       const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, request));
-      return { player: value.player, name: value.name, found: [], won: [] };
+      return { player: value.player, name: value.name, division, found: [], won: [] };
     } catch (error) {
       const { code, message } = /** @type {Refusal} */ (error);
       if (code === "invalid_name") throw new Error(`${name}: ${message}`);
@@ -216,8 +217,9 @@ function findTeams(all, names) {
  * @param {string} id
  * @param {string[] | undefined} names Undefined: all players who have a name.
  * @param {(job: Job) => void} report
+ * @param {string[]} [divisions] For each name, an id or "".
  */
-async function run(id, names, report) {
+async function run(id, names, report, divisions = []) {
   report({ step: "listing" });
   const { hunt } = await persist(() => read(id));
   if (!hunt?.join) throw new Error(hunt ? t.needsJoin : t.noHunt);
@@ -229,7 +231,10 @@ async function run(id, names, report) {
   const teams = [];
   for (const [i, existing] of found.entries()) {
     if (!existing) report({ step: "creating", done: i, of: found.length });
-    teams.push(existing ?? (await createTeam(id, names?.[i] ?? "")));
+    const division = divisions[i] || undefined;
+    if (existing && division && division !== existing.division)
+      await persist(() => send("PUT", `/v1/hunts/${id}/players/${existing.player}/division`, { division }));
+    teams.push(existing ?? (await createTeam(id, names?.[i] ?? "", division)));
   }
   report({ step: "starting" });
   const created = teams.filter((_, i) => !found[i]);
@@ -242,7 +247,7 @@ async function run(id, names, report) {
  * Enters the teams of an earlier run with their old tokens, so that their codes work again. Idempotent.
  *
  * @param {string} id
- * @param {{ name: string, token: string }[]} kept
+ * @param {{ name: string, token: string, division?: string }[]} kept
  * @param {(job: Job) => void} report
  */
 export async function reenterTeams(id, kept, report) {
@@ -252,11 +257,12 @@ export async function reenterTeams(id, kept, report) {
   await awaitList(id, epochBefore(hunt));
   /** @type {Team[]} */
   const teams = [];
-  for (const { name, token } of kept) {
+  for (const { name, token, division: saved } of kept) {
+    const division = divisionTitle(hunt, saved) && saved;
     report({ step: "creating", done: teams.length, of: kept.length });
     try {
-      const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, { token, name }));
-      teams.push({ player: value.player, name, found: [], won: [] });
+      const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, { token, name, division }));
+      teams.push({ player: value.player, name, division, found: [], won: [] });
     } catch (error) {
       // It was removed after an earlier attempt had entered it.
       if (/** @type {Refusal} */ (error).code !== "unknown_player") throw error;
@@ -300,12 +306,13 @@ export function enqueue(id, work) {
  *
  * @param {string} id
  * @param {string[]} names
+ * @param {string[]} [divisions] For each name, an id, or "" to leave it. A team that exists is moved there.
  * @returns {Promise<Team[]>}
  */
-export async function addTeams(id, names) {
+export async function addTeams(id, names, divisions) {
   const fault = checkTeamNames(names);
   if (fault) throw new Error(fault);
-  return names.length === 0 ? [] : enqueue(id, (report) => run(id, names.map(collapseSpaces), report));
+  return names.length === 0 ? [] : enqueue(id, (report) => run(id, names.map(collapseSpaces), report, divisions));
 }
 
 /** Gives a start to every team that needs one, whoever created it. */

@@ -11,6 +11,12 @@ export const number = (/** @type {number | string} */ value) => count(Number(val
 /** To the second: two phones are told apart by it. */
 export const clock = (/** @type {number} */ time) => formatTime(time, { timeStyle: "medium" });
 
+/** The same, with its date unless that is today's. */
+export const datedClock = (/** @type {number} */ time) =>
+  new Date(time).toDateString() === new Date().toDateString()
+    ? clock(time)
+    : formatTime(time, { dateStyle: "medium", timeStyle: "medium" });
+
 /** A time of today needs no date. */
 export const moment = (/** @type {number | string} */ time) => timeOf(time);
 

@@ -11,6 +11,9 @@ const { checkTeamNames, firstStationOf, nameKey, needingStart, readTeamNames, sp
   await import(new URL("admin/team-rules.js", PAGES));
 const { readPastedRoster, writeRoster } = await import(new URL("admin/team-names.js", PAGES));
 const { isStuck, rowsOf, tallyOf } = await import(new URL("admin/day/progress-rules.js", PAGES));
+const { runningMs } = await import(new URL("admin/day/timer-rules.js", PAGES));
+const { startKeys } = await import(new URL("shared/start-rules.js", PAGES));
+const { toYaml } = await import(new URL("admin/yaml.js", PAGES));
 const { wordsOf } = await import(new URL("shared/words.js", PAGES));
 Object.assign(wordsOf("invite"), (await import(new URL("admin/words/invite-en.js", PAGES))).default);
 const { Adjustments } = await import(new URL("admin/day/adjustments.js", PAGES));
@@ -223,4 +226,55 @@ test("a bonus counts once although its event is repeated, and no longer once it 
     ].map(bonusAfter),
     [5, 5, 0, 0, 7],
   );
+});
+
+test("a running time leaves out past pauses and the one in force", () => {
+  const timer = { start_ms: 1000, paused_ms: 500 };
+  assert.equal(runningMs(timer, { play: "open" }, 9000), 7500);
+  assert.equal(runningMs(timer, { play: "paused", paused_since_ms: 4000 }, 9000), 2500);
+  assert.equal(runningMs(timer, { play: "open", closes_at_ms: 8000 }, 9000), undefined);
+  assert.equal(runningMs(timer, { play: "open" }, 1500 + 86_400_000), undefined);
+});
+
+test("with a timer, only a team between its start and its finish can be stuck", () => {
+  const file = { timer: { start: "go", finish: "home" }, treasures: [{ id: "go" }, { id: "hill" }, { id: "home" }] };
+  const now = 60 * 60_000;
+  const timers = [
+    { start_ms: 1 },
+    { start_ms: now - 60_000 },
+    { start_ms: 1, finish_ms: 2 },
+    { start_ms: 1, cut_off: true },
+  ];
+  const people = [...timers.map((timer) => ({ timer, found: ["go"] })), { found: [], joined_ms: 1 }];
+  const rows = rowsOf(file, people, [{ type: "found", player: "other", time_ms: 1 }]);
+  assert.deepEqual(
+    rows.map((row) => isStuck(row, now)),
+    [true, false, false, false, false],
+  );
+});
+
+test("an early start moves a window that has no end", () => {
+  const file = {
+    opens_at: "2030-12-01T06:00:00Z",
+    treasures: [{ id: "d2", window: { from: "2030-12-02T06:00:00Z" } }],
+  };
+  const moved = toYaml(startKeys(file, Date.parse("2030-12-01T05:00:00Z"), true));
+  assert.match(moved, /window: \{ ?from: "?2030-12-02T05:00:00.000Z"? ?\}/);
+});
+
+test("a pasted table's divisions are read as cairnctl reads them, also after choosing a column", () => {
+  const known = [
+    { id: "sales", title: "Sales" },
+    { id: "u18", title: "U18" },
+    { id: "over", title: "Ü18" },
+  ];
+  const cases = JSON.parse(readFileSync(new URL("../../unit/node/ctl/roster_divisions.json", import.meta.url), "utf8"));
+  for (const { about, text, divisions, refused } of cases) {
+    const read = readTeamNames(text, undefined, known);
+    if (refused) assert.match(read.fault, new RegExp(`^Line ${/\d+/.exec(refused)} .*division`), about);
+    else assert.deepEqual([read.divisions, read.fault], [divisions, ""], about);
+  }
+  const names = ['"A", B', "Team", "Owls"];
+  const again = readTeamNames(writeRoster(names, ["Ü18", "", "Sales"]), undefined, known);
+  assert.deepEqual([again.names, again.divisions], [names, ["over", "", "sales"]]);
 });

@@ -15,6 +15,7 @@ const { LANGUAGES, wordsOf } = await import(new URL("shared/words.js", PAGES));
 const tableOf = async (path) => (await import(new URL(`admin/${path}.js`, PAGES))).default;
 Object.assign(wordsOf("admin"), await tableOf("words/admin-en"));
 Object.assign(wordsOf("finale"), await tableOf("day/words/finale-en"));
+Object.assign(wordsOf("rescue"), await tableOf("day/words/rescue-en"));
 
 const roundTrip = async (sheets) => readWorkbook(Buffer.from(await xlsxFile(sheets).arrayBuffer()));
 

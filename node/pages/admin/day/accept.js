@@ -7,6 +7,7 @@ import { ANSWERS_MAX, canGrant, earliestOf, intervalOf, obstacleTo, otherAnswers
 import { rescueWords as w } from "./rescue-words.js";
 import { previewRight, replaceAnswers, takeBack } from "./solution.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
+import { roleOf } from "./timer-rules.js";
 import { awaitList, epochBefore } from "../teams.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { stationTitle } from "../../shared/names.js";
@@ -99,6 +100,7 @@ export function Accept(props) {
   };
 
   const label = w[remedy];
+  const isFinish = roleOf(file, station.id) === "finish";
   return html`<${Dialog} title=${label} ...${{ label, close, act }}>
     <p class="whom">
       <bdi>${stationTitle(station.id, station.title, file)}</bdi><br /><b><${Typed} group=${group} /></b>
@@ -107,7 +109,7 @@ export function Accept(props) {
     <${Remedies} remedies=${opened.remedies} ...${{ remedy, choose, old }} />
     ${remedy !== "count" && station.tolerance > 0 && html`<${Interval} tolerance=${station.tolerance} answer=${group.answer} />`}
     <p role="status">
-      ${credited.length > 0 && w.willGrant(credited.length)}
+      ${credited.length > 0 && w.willGrant(credited.length)} ${credited.length > 0 && isFinish && w.timer.finishesThen}
       ${remedy !== "count" && alsoRight.length > 0 && w.othersToo}
     </p>
     ${!canGrant(file, station) && html`<p>${station.supply ? w.prizeHelp : w.answerAgain}</p>`}
@@ -117,7 +119,9 @@ export function Accept(props) {
         <input type="checkbox" name="take-back" />
         <span>
           ${w.takeBack[file.look?.teams ? "team" : "player"](losers)}
-          <small class="quiet">${w.takeBackHelp} ${phaseOf(hunt, Date.now()) !== "over" && w.reopens}</small>
+          <small class="quiet"
+            >${w.takeBackHelp} ${phaseOf(hunt, Date.now()) !== "over" && w.reopens} ${isFinish && w.timer.runsOn}</small
+          >
         </span>
       </label>`
     }

@@ -1,7 +1,7 @@
 /** The answer sheet: each station with all that solves it. It is for the organiser, so it is in the page's language. */
 import { html } from "../../vendor/preact.js";
 import { photoWords } from "./photo-words.js";
-import { Sheet, codedOf, groupedCode } from "./sheets.js";
+import { Sheet, codedOf, groupedCode, withRole } from "./sheets.js";
 import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
 import { language } from "../../shared/words.js";
@@ -60,7 +60,8 @@ export function AnswerSheet(day) {
   const entry = (/** @type {Tree} */ station) =>
     html`<li key=${station.id}>
       <h4>
-        <bdi>${stationTitle(station.id, station.title, file)}</bdi><span>${t.answerSheet.points(station.points)}</span>
+        <bdi>${withRole(file, station.id, stationTitle(station.id, station.title, file))}</bdi
+        ><span>${t.answerSheet.points(station.points)}</span>
       </h4>
       <dl>
         ${factsOf(station, coded.indexOf(station) + 1).map(

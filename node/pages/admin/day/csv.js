@@ -3,14 +3,16 @@
  * (node/ctl/export_command.c, csv_file.c), and a browser test compares the two.
  */
 import { finalityOf } from "./finality.js";
-import { pagesOf, versionsOf } from "../lists.js";
+import { getWithRetries, pagesOf, versionsOf } from "../lists.js";
+import { divisionTitle } from "../team-rules.js";
 import { WORKBOOK_ROWS_MAX } from "./workbook.js";
 
 /**
  * @typedef {string | number | bigint} Cell Text is quoted; numbers are not.
  * @typedef {{ name: "players" | "finds" | "awards", head: string[], rows: Cell[][] }} Table
  * @typedef {import("./workbook.js").Lists} Lists
- * @typedef {{ tables: Table[], final: boolean, lists?: Lists }} Results Without `lists` if no workbook could hold them.
+ * @typedef {{ tables: Table[], final: boolean, file: Tree, lists?: Lists }} Results Without `lists` if no workbook
+ *   could hold them.
  */
 
 const HLC_COUNTER_BITS = 12n;
@@ -20,6 +22,8 @@ const HEADS = {
   finds: "treasure,player,name,outcome,voided,points,time (UTC),seq,range,log index,stamp".split(","),
   awards: "treasure,place,player,name,time (UTC),clock +- us,voided,banned,range,log index,stamp".split(","),
 };
+const DIVISION_HEAD = ["division", "division rank"];
+const TIMER_HEAD = ["start (UTC)", "finish (UTC)", "seconds", "penalty"];
 
 /** "2027-06-01 14:00:00.000250" */
 function timeText(/** @type {bigint} */ us) {
@@ -29,17 +33,29 @@ function timeText(/** @type {bigint} */ us) {
 
 const stampText = (/** @type {string} */ hlc) => timeText(BigInt(hlc) >> HLC_COUNTER_BITS);
 
+const msText = (ms = 0) => (ms > 0 ? timeText(BigInt(ms) * 1000n) : "");
+
+/** @type {(timer?: import("./timer-rules.js").Timer) => Cell[]} */
+const timerCells = ({ start_ms, finish_ms, elapsed_ms, penalty } = {}) => [
+  msText(start_ms),
+  msText(finish_ms),
+  elapsed_ms ? elapsed_ms / 1000 : "",
+  penalty ?? "",
+];
+
 /** @returns {Cell[]} */
-const playerRow = (/** @type {any} */ one) => [
+const playerRow = (/** @type {any} */ one, /** @type {Tree} */ file) => [
   one.rank,
   one.player,
   one.name ?? "",
   BigInt(one.score),
   one.found.join(", "),
   one.won.join(", "),
-  one.joined_ms > 0 ? timeText(BigInt(one.joined_ms) * 1000n) : "",
+  msText(one.joined_ms),
   one.misses ?? "",
   one.wrong_codes ?? "",
+  ...(file.divisions ? [divisionTitle(file, one.division) ?? one.division ?? "", one.division_rank ?? ""] : []),
+  ...(file.timer ? timerCells(one.timer) : []),
 ];
 
 /** @returns {Cell[]} */
@@ -92,12 +108,13 @@ export async function readResults(id, signal, progress) {
   const lists = { players: [], finds: [], wins: [], treasures: [] };
   /** @type {Set<string>} */
   const treasures = new Set();
+  const file = await getWithRetries(path);
   const isFinal = await finalityOf(id);
   let final = true;
   for await (const page of pagesOf(`${path}/players`, signal)) {
     final &&= await isFinal(page);
     for (const player of page.players) {
-      rows.players.push(playerRow(player));
+      rows.players.push(playerRow(player, file));
       collect(lists.players, player);
       for (const treasure of [...player.found, ...player.won]) treasures.add(treasure);
     }
@@ -130,13 +147,18 @@ export async function readResults(id, signal, progress) {
       }
     }
   }
+  const appended = {
+    players: [...(file.divisions ? DIVISION_HEAD : []), ...(file.timer ? TIMER_HEAD : [])],
+    finds: hasTitles ? ["title"] : [],
+    awards: hasTitles ? ["title"] : [],
+  };
   const tables = /** @type {const} */ (["players", "finds", "awards"]).map((name) => ({
     name,
-    head: hasTitles && name !== "players" ? [...HEADS[name], "title"] : HEADS[name],
+    head: [...HEADS[name], ...appended[name]],
     rows: rows[name],
   }));
   const fits = tables.every((table) => table.rows.length <= WORKBOOK_ROWS_MAX);
-  return { tables, final, lists: fits ? lists : undefined };
+  return { tables, final, file, lists: fits ? lists : undefined };
 }
 
 /** Such as 007, 3E5 or 1/2. A plain number of up to 15 digits survives. */
@@ -152,7 +174,7 @@ const becomesNumber = (/** @type {string} */ text) =>
  */
 function cellText(cell, column) {
   if (typeof cell !== "string") return String(cell);
-  const literal = /^[=+\-@\t\r]/.test(cell) || (["name", "title"].includes(column) && becomesNumber(cell));
+  const literal = /^[=+\-@\t\r]/.test(cell) || (["name", "title", "division"].includes(column) && becomesNumber(cell));
   return `"${literal ? "'" : ""}${cell.replaceAll('"', '""')}"`;
 }
 

@@ -65,7 +65,10 @@ function Pause({ hunt, again, doer, close }) {
   const path = `/v1/hunts/${hunt.hunt}/pause`;
   const undo = () => changeHunt("DELETE", `${path}?extend=true`).finally(again);
   const act = async () => doer.tell(t.isPaused, undo, await send("PUT", path, {}).finally(again));
-  return html`<${Dialog} title=${w.pauseTitle} label=${t.pause} ...${{ close, act }}><p>${w.pauseHelp}</p><//>`;
+  return html`<${Dialog} title=${w.pauseTitle} label=${t.pause} ...${{ close, act }}
+    ><p>${w.pauseHelp}</p>
+    ${hunt.timer && html`<p class="caution">${rescueWords.timer.pauseWarning}</p>`}<//
+  >`;
 }
 
 /** @param {Props & { close: () => void }} props */

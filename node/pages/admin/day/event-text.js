@@ -3,10 +3,14 @@ import { html } from "../../vendor/preact.js";
 import { isBonus } from "./adjustments.js";
 import { isHandover, keyOf } from "./handovers.js";
 import { Badge } from "../parts.js";
-import { treasureName, w, whatHappened } from "../words.js";
+import { rescueWords } from "./rescue-words.js";
+import { roleOf } from "./timer-rules.js";
+import { datedClock, treasureName, w, whatHappened } from "../words.js";
+import { durationText } from "../../shared/duration.js";
 import { wordsOf } from "../../shared/words.js";
 
-/** @typedef {Parameters<whatHappened>[0] & { key?: string, points?: number, show_reason?: boolean }} Line */
+/** @typedef {Parameters<whatHappened>[0] & { key?: string, points?: number, show_reason?: boolean,
+ *   start_ms?: number, finish_ms?: number, elapsed_ms?: number }} Line */
 
 /**
  * The reasons that the pages store by themselves, in the writer's language, by their table and key. They stay in the
@@ -29,10 +33,28 @@ function translate(/** @type {string} */ reason) {
   return path ? wordsOf(table)[key] : reason;
 }
 
+/** @type {(line: Line, file?: Tree) => string | undefined} For a start, a finish or a repair. */
+function describeTimer({ type, how, treasure, start_ms, finish_ms, elapsed_ms }, file) {
+  const { timer } = rescueWords;
+  if (type === "timed") {
+    const times = [
+      start_ms && `${timer.start} ${datedClock(start_ms)}`,
+      finish_ms && `${timer.finish} ${datedClock(finish_ms)}`,
+    ];
+    return timer.repaired(times.filter(Boolean).join(", "));
+  }
+  const role = roleOf(file, treasure);
+  if (type !== "found" || !(role || elapsed_ms)) return undefined;
+  if (!elapsed_ms) return role === "start" ? timer.started : timer.finishedUntimed;
+  return (how === "granted" ? timer.repaired : timer.finishedIn)(durationText(elapsed_ms));
+}
+
 /** @type {(line: Line, file?: Tree) => string} */
 export function describe(line, file) {
   const reason = line.show_reason ? line.reason : translate(line.reason ?? "");
   const [finale, photos] = [wordsOf("finale"), wordsOf("photos")];
+  const timed = describeTimer(line, file);
+  if (timed) return reason ? `${timed} (${reason})` : timed;
   // Only its reason tells a handover, which ends with a tag, from its withdrawal.
   if (isHandover(line) && (reason === finale.undoReason || / #\w+$/.test(reason))) {
     const prizes = [...(file?.treasures ?? []), ...(file?.retired ?? [])];

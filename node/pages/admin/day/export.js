@@ -6,6 +6,7 @@ import { Handovers } from "./handovers.js";
 import { Trouble } from "../parts.js";
 import { useHasPhotos } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
+import { readRanked } from "./roster.js";
 import { SavedFile } from "./saved-file.js";
 import { clock } from "../words.js";
 import { WORKBOOK_ROWS_MAX, sheetsOf } from "./workbook.js";
@@ -24,20 +25,24 @@ const w = wordsOf("finale");
 const usualSeparator = () => (count(0.5).includes(",") ? ";" : ",");
 
 /**
- * @param {Pick<Day, "hunt" | "file">} day
+ * @param {Pick<Day, "hunt" | "board">} day
  * @param {AbortSignal} signal
  * @param {(share: number) => void} progress
  * @returns {Promise<Results>}
  */
-async function prepareFiles({ hunt: { hunt: id }, file }, signal, progress) {
+async function prepareFiles({ hunt, board }, signal, progress) {
+  const id = hunt.hunt;
   const time = Date.now();
-  const { tables, final, lists } = await readResults(id, signal, progress);
+  const { tables, final, file, lists } = await readResults(id, signal, progress);
   if (!lists) return { tables, final, time };
   const handovers = new Handovers(id);
   await handovers.catchUp(signal);
   const wrong = await readWrongAnswers(id, { max: WORKBOOK_ROWS_MAX, signal });
   const adjustments = [...handovers.sums.values()];
-  const workbook = xlsxFile(sheetsOf(lists, { file, wrong, adjustments, handoverOf: (win) => handovers.of(win) }));
+  const listed = await readRanked({ hunt, board });
+  const workbook = xlsxFile(
+    sheetsOf(lists, { file, wrong, adjustments, listed, handoverOf: (win) => handovers.of(win) }),
+  );
   return { tables, final, time, workbook };
 }
 

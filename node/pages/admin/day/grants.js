@@ -1,7 +1,7 @@
 /** The requests that rescue a game: reading wrong answers, accepting one, and granting stations. All are idempotent. */
 import { correct, readLevel } from "../api.js";
 import { amend } from "./ending.js";
-import { pagesOf, withRetries } from "../lists.js";
+import { getWithRetries, pagesOf, withRetries } from "../lists.js";
 import { ANSWERS_MAX, groupsOf, obstacleTo } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { sleep } from "../../shared/cluster.js";
@@ -92,9 +92,43 @@ export function grant(hunt, player, station, body) {
 }
 
 /**
+ * @param {string} hunt
+ * @param {string} player
+ * @param {{ start_ms?: number, finish_ms?: number, reason?: unknown }} body An omitted time stays.
+ * @returns {Promise<{ timer: import("./timer-rules.js").Timer }>}
+ */
+export const repairTimer = (hunt, player, body) =>
+  withRetries(() => correct("PUT", `/v1/hunts/${hunt}/players/${player}/timer`, body)).then(
+    ({ value }) => value,
+    (/** @type {Refusal} */ refusal) => {
+      if (refusal.code === "out_of_range") refusal.message = w.timer.outOfRange;
+      throw refusal;
+    },
+  );
+
+/**
+ * Counts an answer as of the time that it was given. The finish cannot be granted, so the timer is repaired instead,
+ * unless it had stopped by then.
+ *
+ * @param {string} hunt
+ * @param {import("./rescue-rules.js").Group["players"][0]} answer
+ * @param {string} station
+ * @param {{ as_of?: string, reason: unknown }} body
+ */
+async function countAnswer(hunt, { player, time_ms }, station, body) {
+  try {
+    await grant(hunt, player, station, body);
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).code !== "timed") throw error;
+    const { timer } = await getWithRetries(`/v1/hunts/${hunt}/players/${player}?consistent=true`);
+    if (!(timer?.finish_ms <= time_ms)) await repairTimer(hunt, player, { finish_ms: time_ms, reason: body.reason });
+  }
+}
+
+/**
  * Counts the station as found for players whose answer was right after all, except those who have been erased or now
- * have another member of its group. Only the server replaces a find, and only by a better one. The reason never quotes
- * the answer, because corrections outlive an erasure.
+ * have another member of its group, or who started after answering the finish. A find is replaced only by a better one.
+ * The reason never quotes the answer, because corrections outlive an erasure.
  *
  * @param {string} hunt
  * @param {import("./rescue-rules.js").Group["players"]} players
@@ -111,11 +145,11 @@ export async function grantAll(hunt, players, station, settled, reason = w.accep
     for (let one; (one = waiting.shift());) {
       const { player, hlc } = one;
       try {
-        await grant(hunt, player, station.id, { as_of: backdates ? hlc : undefined, reason });
+        await countAnswer(hunt, one, station.id, { as_of: backdates ? hlc : undefined, reason });
         granted++;
       } catch (error) {
         const { code } = /** @type {Refusal} */ (error);
-        if (code !== "unknown_player" && code !== "not_assigned") {
+        if (code !== "unknown_player" && code !== "not_assigned" && code !== "out_of_range") {
           waiting.length = 0;
           throw error;
         }

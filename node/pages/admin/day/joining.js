@@ -1,7 +1,7 @@
 /** The Joining card: the link with which players join, or why they cannot and how to change that. */
 import { html, useState } from "../../vendor/preact.js";
 import { amend } from "./ending.js";
-import { SharedLink, TypedCode, joinLink, useEntersByCode } from "../links.js";
+import { SharedLink, TypedCode, joinLink, lendLink, useEntersByCode } from "../links.js";
 import { Dialog } from "../parts.js";
 import { rescueWords } from "./rescue-words.js";
 import { t } from "../team-rules.js";
@@ -91,6 +91,16 @@ export const ShowLobby = ({ file }) =>
     <a class="button" href=${screenOf(file)} target="_blank" rel="opener">${rescueWords.showLobby}</a>
   </p>`;
 
+/** @param {Pick<Day, "hunt" | "file">} props */
+function LentDevice({ hunt, file }) {
+  const [isOpen, setOpen] = useState(false);
+  return html`<details onToggle=${(/** @type {{ target: HTMLDetailsElement }} */ { target }) => setOpen(target.open)}>
+    <summary>${t.lend}</summary>
+    <p>${t.lendHelp}</p>
+    ${isOpen && html`<${SharedLink} link=${lendLink(file)} label=${t.lendLink} title=${hunt.title ?? hunt.hunt} />`}
+  </details>`;
+}
+
 /** @param {Day} day */
 function Link({ hunt, file }) {
   const { code, open } = file.join;
@@ -112,7 +122,7 @@ function Link({ hunt, file }) {
       <a href=${joinLink(file)} target="_blank" rel="noopener">${w.play}</a>
       ${!open && !isEarly && html`<a href=${screenOf(file)} target="_blank" rel="opener">${w.screenWithCode}</a>`}
     </p>
-    ${isEarly && html`<p>${early}</p>`}`;
+    ${isEarly && html`<p>${early}</p>`} ${(open || file.timer) && html`<${LentDevice} ...${{ hunt, file }} />`}`;
 }
 
 /** @param {Day} day */

@@ -15,7 +15,7 @@ import { storageName } from "../../shared/base.js";
  * @typedef {object} Kept
  * @property {number} run The first epoch of the run that had the teams.
  * @property {number} savedMs
- * @property {{ name: string, token: string }[]} teams
+ * @property {{ name: string, token: string, division?: string }[]} teams
  * @property {Setup} [setup] Until it is published.
  *
  * @typedef {{ lobby: boolean, starts: Record<string, string> }} Setup
@@ -61,7 +61,11 @@ export async function saveTeams({ hunt, file }, lobby) {
   const listed = named.filter((one) => !namesakes.includes(one));
   const players = listed.map((one) => one.player);
   const cards = await readCards(hunt.hunt, players);
-  const teams = listed.map(({ player, name = "" }) => ({ name, token: cards.get(player)?.token ?? "" }));
+  const teams = listed.map(({ player, name = "", division }) => ({
+    name,
+    division,
+    token: cards.get(player)?.token ?? "",
+  }));
   const starts = players.map((player) => [player, startOf(file.route?.starts, player)]).filter(([, start]) => start);
   const setup = { lobby, starts: Object.fromEntries(starts) };
   writeKept(hunt.hunt, { run: runOf(hunt), savedMs: Date.now(), teams, setup });

@@ -8,6 +8,7 @@ import { Badge, Dialog, Trouble } from "../parts.js";
 import { Typed } from "./quoted.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
+import { roleOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
@@ -51,7 +52,7 @@ function Count({ hunt, file, doer, answers, settle, close }) {
     ><br /><bdi>${stationTitle(first.treasure, undefined, file)}</bdi>: <${Typed} group=${first} />`;
   return html`<${Dialog} title=${w.count} label=${w.count} ...${{ close, act }}>
     <p class="whom">${answers.length === 1 ? one : w.rightAnswers(answers.length)}</p>
-    <p>${w.lateCountHelp}</p>
+    <p>${w.lateCountHelp} ${answers.some(({ treasure }) => roleOf(file, treasure)) && w.timer.finishesThen}</p>
     <${TeamMessage} />
   <//>`;
 }

@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from "../../vendor/preact.js";
 import { correct, readLevel, send } from "../api.js";
 import { Frame } from "./day.js";
+import { DivisionCard, describeDivision } from "./divisions.js";
 import { ShownToTeam, describe } from "./event-text.js";
 import { voidFind } from "./grants.js";
 import { LEVEL_EVENT_DAY } from "./level.js";
@@ -15,8 +16,11 @@ import { titlesOf } from "../publish.js";
 import { RemoveTeam } from "./remove-team.js";
 import { OtherStations, StationHelp, describeFinds, nounOf, useRescue } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
+import { useIsRanked } from "./roster.js";
 import { Card } from "./team-list.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
+import { TimerCard } from "./timer.js";
+import { roleOf, stationsOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
 import { clock, signed, treasureName, w } from "../words.js";
 import { wordsOf } from "../../shared/words.js";
@@ -25,7 +29,9 @@ import { wordsOf } from "../../shared/words.js";
  * @typedef {import("../parts.js").Doer} Doer
  * @typedef {{ player: string, name?: string, score: string, banned?: boolean, rank?: number, last_seq: string,
  *             found: string[], pending: string[], won: string[], lost: string[], open?: { id: string }[],
- *             how?: Record<string, string>, titles?: Map<string, string | undefined>, file?: Tree }} Player
+ *             how?: Record<string, string>, titles?: Map<string, string | undefined>, file?: Tree,
+ *             points?: Record<string, number>, timer?: import("./timer-rules.js").Timer, division?: string,
+ *             division_rank?: number }} Player
  * @typedef {import("./rescue.js").Rescue} Rescue
  * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[], pending?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number,
@@ -160,6 +166,7 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     <${Trouble} trouble=${trouble} />
     ${claim && html`<p>${w.claimedAt(clock(claim.time_ms), claim.points)}</p>`}
     <p><strong>${w.noWayBack}</strong> ${claim?.photo ? photoWords.rejectHelp : w.voidHelp}</p>
+    ${roleOf(player.file, treasure) && html`<p class="caution">${rescueWords.timer.runsOn}</p>`}
     ${claim?.photo && html`<p class="caution">${photoWords.deletes.photo}</p>`}
     <${TeamMessage} />
   <//>`;
@@ -258,6 +265,7 @@ function Finds({ player, rescue, ask }) {
               </div>
               ${
                 (list === "found" || list === "won") &&
+                roleOf(player.file, treasure) !== "start" &&
                 html`<button
                   onClick=${() => ask(`void ${treasure}`)}
                   aria-label=${w.voidTitle(nameFor(player, treasure))}
@@ -386,15 +394,18 @@ function Details({ day, page, again }) {
   const leave = () => (location.hash = `#/hunt/${hunt}`);
   const unban = () =>
     doer.run(() => liftBan(`/v1/hunts/${hunt}/players/${player.player}/ban`).then(again), w.isUnbanned(nameOf(player)));
-  const { total, held } = tallyOf(file.treasures);
+  const { total, held } = tallyOf(stationsOf(file));
+  const isRanked = useIsRanked(day, player.player);
   const facts = [
     w.hasPoints(Number(player.score)),
-    player.rank && Number(player.score) > 0 && w.hasRank(player.rank),
-    describeFinds(held(page), total, player.how, file),
+    isRanked && player.rank && Number(player.score) > 0 && w.hasRank(player.rank),
+    describeDivision(file, player),
+    total > 0 && describeFinds(held(page), total, player.how, file),
   ];
   return html`<p>${facts.filter(Boolean).join(" · ")}</p>
     <div class="columns">
       <div>
+        ${file.timer && html`<${TimerCard} ...${{ day, player, again }} />`}
         <${Open} ...${{ player, file, rescue }} />
         <${Finds} ...${{ player, rescue, ask }} />
         <${OtherStations} ...${rescue} />
@@ -403,6 +414,7 @@ function Details({ day, page, again }) {
       <div>
         <${Corrections} ...${all} />
         <${Name} key=${player.name} ...${all} />
+        ${file.divisions && html`<${DivisionCard} key=${`division ${player.division}`} ...${{ day, player, again }} />`}
         <section class="card" aria-labelledby="hand">
           <h2 id="hand">${w.hand}</h2>
           <p class="buttons">

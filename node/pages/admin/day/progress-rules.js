@@ -1,5 +1,6 @@
 /** How far a player has got, and since when they have been searching. No I/O. */
 import { isGivenUp } from "./rescue-rules.js";
+import { roleOf } from "./timer-rules.js";
 
 /**
  * @typedef {import("./roster.js").Person} Person
@@ -32,7 +33,8 @@ export function tallyOf(treasures) {
 
 /**
  * Whether a player has something left to find. Prizes may have gone to others, so they count only in a hunt that has
- * nothing else. A player without a name in a hunt with `join` has usually been erased.
+ * nothing else. A player without a name in a hunt with `join` has usually been erased. With a timer, a player
+ * searches from the start to the finish.
  *
  * @param {Tree} file
  * @returns {(person: Person) => boolean}
@@ -40,7 +42,13 @@ export function tallyOf(treasures) {
 function searchingIn(file) {
   const unlimited = file.treasures.filter((/** @type {Tree} */ one) => !one.supply);
   const { total, held } = tallyOf(unlimited.length > 0 ? unlimited : file.treasures);
-  return (one) => one.found !== undefined && !one.banned && !(file.join && !one.name) && held(one) < total;
+  const isUnderWay = (/** @type {Person} */ { timer }) =>
+    timer ? !timer.finish_ms && !timer.cut_off : !file.timer.start;
+  return (one) =>
+    one.found !== undefined &&
+    !one.banned &&
+    !(file.join && !one.name) &&
+    (file.timer ? isUnderWay(one) : held(one) < total);
 }
 
 /**
@@ -61,13 +69,14 @@ export function rowsOf(file, listed, events) {
   };
   // A station that was skipped or failed is no find, but a new search begins with it.
   const times = latestOf(finds);
-  const lastFinds = latestOf(finds.filter((one) => !isGivenUp(one.how)));
+  const lastFinds = latestOf(finds.filter((one) => !isGivenUp(one.how) && !roleOf(file, one.treasure)));
   const began = Math.min(NEVER, ...times.flatMap((time) => time ?? []), ...finds.map((one) => one.time_ms));
   const opens = file.opens_at ? Date.parse(file.opens_at) : 0;
   const isSearching = searchingIn(file);
   return people.map((one, i) => {
     const hasFound = (one.found?.length ?? 0) + (one.won?.length ?? 0) > 0;
-    const since = times[i] ?? (hasFound ? NEVER : Math.max(began, one.joined_ms ?? 0));
+    const since =
+      Math.max(times[i] ?? 0, one.timer?.start_ms ?? 0) || (hasFound ? NEVER : Math.max(began, one.joined_ms ?? 0));
     return { ...one, lastFind: lastFinds[i], since: isSearching(one) ? Math.max(since, opens) : NEVER };
   });
 }
@@ -79,7 +88,7 @@ export function rowsOf(file, listed, events) {
 export const isStuck = (row, now) => row.remaining !== 0 && now - row.since >= STUCK_MINUTES * 60_000;
 
 /**
- * Events or corrections, with one line for a grant and the find that it replaced. Its points are the difference.
+ * Events or corrections, with one line for a grant or a repair and the find that it replaced. Its points are the difference.
  *
  * @template {{ type: string, time_ms: number, player?: string, treasure?: string, how?: string, points?: number }} Line
  * @param {Line[]} lines
@@ -88,7 +97,7 @@ export const isStuck = (row, now) => row.remaining !== 0 && now - row.since >= S
 export function mergeCredits(lines) {
   /** @type {(grant: Line, voided: Line) => boolean} */
   const replaces = (grant, voided) =>
-    grant.how === "granted" &&
+    (grant.how === "granted" || grant.type === "timed") &&
     voided.type === "voided" &&
     grant.player === voided.player &&
     grant.treasure === voided.treasure &&

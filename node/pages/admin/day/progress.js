@@ -3,6 +3,7 @@ import { html, useState } from "../../vendor/preact.js";
 import { Activity, useEvents } from "./activity.js";
 import { isPlayerId } from "../api.js";
 import { ByStation } from "./by-station.js";
+import { describeDivision, useDivisionFilter } from "./divisions.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Misses } from "./misses.js";
 import { usePager } from "./pager.js";
@@ -11,6 +12,8 @@ import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./progress-rules.js";
 import { describeFinds, nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
 import { matching, search, usePages, useRoster } from "./roster.js";
+import { Time, TimerBadges, useClockAhead } from "./timer.js";
+import { roleOf, stationsOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
 import { epochBefore } from "../teams.js";
 import { age, number, w } from "../words.js";
@@ -28,6 +31,7 @@ import { phaseOf } from "../../shared/hunt-model.js";
 const FEW = 12;
 /** More open stations are only counted. */
 const NAMED = 3;
+const UNRANKED = Number.MAX_SAFE_INTEGER;
 
 /**
  * @param {Person} person
@@ -36,8 +40,11 @@ const NAMED = 3;
 function describeOpen({ open, remaining }, file) {
   if (open === undefined || remaining === 0) return "";
   if (open.length === 0) return t.nothingOpen;
-  if (open.length > NAMED) return t.manyOpen(open.length);
-  return t.lookingFor(open.map((one) => stationTitle(one.id, one.title, file)).join(" · "));
+  const stations = open.filter((one) => !roleOf(file, one.id));
+  if (stations.length > NAMED) return t.manyOpen(stations.length);
+  return t.lookingFor(
+    (stations.length > 0 ? stations : open).map((one) => stationTitle(one.id, one.title, file)).join(" · "),
+  );
 }
 
 const ago = (/** @type {number} */ time) => (Date.now() - time < 60_000 ? t.justNow : age(time));
@@ -52,31 +59,35 @@ function describeContact({ seen_ms, found, misses, wrong_codes }) {
 }
 
 /**
- * @param {{ hunt: string, file: Tree, row: Row, name: string, held: number, total: number, playing: boolean,
- *   tracked: boolean }} props `tracked`: the roster says when each player was last seen.
+ * @param {{ hunt: Day["hunt"], file: Tree, row: Row, name: string, held: number, total: number, playing: boolean,
+ *   tracked: boolean, ahead: number }} props `tracked`: the roster says when each player was last seen.
  */
-function Standing({ hunt, file, row, name, held, total, playing, tracked }) {
+function Standing({ hunt, file, row, name, held, total, playing, tracked, ahead }) {
   const stuck = playing && isStuck(row, Date.now());
   const lastTries = Object.values(row.how ?? {}).filter((how) => how === "failed").length;
   const wrong = (row.misses ?? 0) + (row.wrong_codes ?? 0) + lastTries;
   const facts = [
-    row.found && describeFinds(held, total, row.how, file),
+    describeDivision(file, row),
+    row.found && total > 0 && describeFinds(held, total, row.how, file),
     row.lastFind && t.lastFind(ago(row.lastFind)),
     wrong > 0 && t.wrongTries(wrong),
     tracked && !row.erased && describeContact(row),
   ];
+  const timer = row.found ? row.timer : row.elapsed_ms ? { elapsed_ms: row.elapsed_ms } : undefined;
   return html`<li class=${stuck ? "stuck" : ""}>
     <span class="rank"
       ><span class="unseen">${w.rank} </span>${row.rank && Number(row.score) > 0 ? number(row.rank) : "–"}</span
     >
     <p class="who">
       <${TeamEmblem} player=${row.player} name=${row.name} look=${file.look} />
-      <a href=${`#/hunt/${hunt}/${row.player}`}><bdi>${name}</bdi></a>
+      <a href=${`#/hunt/${hunt.hunt}/${row.player}`}><bdi>${name}</bdi></a>
       ${row.banned && html`<${Badge} kind="over">${w.banned}<//>`}
-      ${(held === total || row.remaining === 0) && html`<${Badge}>${t.finished}<//>`}
+      ${file.timer ? html`<${TimerBadges} timer=${timer} />` : (held === total || row.remaining === 0) && html`<${Badge}>${t.finished}<//>`}
       ${stuck && html`<${Badge} kind="over">${t.stuck}<//>`}
     </p>
-    <b>${w.hasPoints(Number(row.score))}</b>
+    <b
+      >${w.hasPoints(Number(row.score))}${file.timer && (row.found || timer) && html`<small class="time"><${Time} ...${{ hunt, timer, ahead }} /></small>`}</b
+    >
     <progress value=${held} max=${total} aria-hidden="true"></progress>
     <p class="quiet">${facts.filter(Boolean).join(" · ")}</p>
     <p class="open">${playing && !row.banned && describeOpen(row, file)}</p>
@@ -122,16 +133,19 @@ function Rows({ hunt, file, board, rows, events, selection, complete }) {
   const { first, inView, list, pager } = usePager(rows, selection);
   const playing = phaseOf(hunt, Date.now()) === "open";
   const active = Number(board?.epoch) >= epochBefore(hunt);
-  const stampOf = (/** @type {Row} */ { player, score, name }) =>
-    [score, name, hunt.version, active, playing, events.find((one) => one.player === player)?.id].join();
+  const stampOf = (/** @type {Row} */ { player, score, name, timer, division_rank, division }) => {
+    const event = events.find((one) => one.player === player)?.id;
+    return JSON.stringify([score, name, timer, division, division_rank, hunt.version, active, playing, event]);
+  };
   const pages = usePages(hunt.hunt, new Map(inView.map((row) => [row.player, stampOf(row)])));
-  const { total, held } = tallyOf(file.treasures);
+  const { total, held } = tallyOf(stationsOf(file));
+  const ahead = useClockAhead(hunt);
   const names = namesOf(rows.map((row) => (row.erased ? { ...row, name: w.erasedPlayer } : row)));
   return html`<ol class="standings" role="list" tabindex="-1" ref=${list}>
       ${inView.map((listed, i) => {
         const row = { ...listed, ...pages.get(listed.player), rank: listed.rank };
-        const view = { file, row, total, playing, tracked, name: names[first + i], held: held(row) };
-        return html`<${Standing} key=${row.player} hunt=${hunt.hunt} ...${view} />`;
+        const view = { file, row, total, playing, tracked, ahead, name: names[first + i], held: held(row) };
+        return html`<${Standing} key=${row.player} hunt=${hunt} ...${view} />`;
       })}
     </ol>
     ${pager}`;
@@ -142,9 +156,13 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
   const { hunt, file, events } = props;
   const { text, setText, found, look } = useSearch(hunt.hunt, complete);
   const [byWait, setByWait] = useState(false);
-  const all = rowsOf(file, found?.people ?? people, events);
+  const { division, menu, isIn } = useDivisionFilter(file);
+  // Below the leaderboard, a rank ignores the times.
+  const withKnownRank = (/** @type {Person} */ one) =>
+    file.timer ? { ...one, rank: people.find(({ player }) => player === one.player)?.rank } : one;
+  const all = rowsOf(file, found?.people.map(withKnownRank) ?? people, events).filter((row) => !complete || isIn(row));
   const rows = (complete ? all.filter(matching(text)) : all).sort(
-    (a, b) => (byWait && a.since - b.since) || (a.rank ?? 0) - (b.rank ?? 0),
+    (a, b) => (byWait && a.since - b.since) || (a.rank ?? UNRANKED) - (b.rank ?? UNRANKED),
   );
   const filter = (complete ? text : (found?.text ?? "")).trim();
   const isWatched = complete && !filter && phaseOf(hunt, Date.now()) === "open";
@@ -165,13 +183,13 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
         ${w.searchLabel}
         <input type="search" value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)} />
       </label>
-      ${!complete && html`<button>${w.search}</button>`}
+      ${complete ? menu : html`<button>${w.search}</button>`}
     </form>
     <${Trouble} trouble=${found?.trouble} />
     ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}`;
   return html`${searchable && controls}
     <p role="status" class=${stuck > 0 ? "trouble" : "quiet"}>${status()}</p>
-    <${Rows} ...${props} ...${{ rows, complete }} selection=${`${byWait} ${filter}`} />
+    <${Rows} ...${props} ...${{ rows, complete }} selection=${`${byWait} ${division} ${filter}`} />
     ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}`;
 }
 

@@ -11,7 +11,7 @@
  * @property {string} answer As the first of them typed it, or the whole choice.
  * @property {boolean} cut The log has only the beginning of `answer`.
  * @property {boolean} right The station accepts it by now.
- * @property {{ player: string, name?: string, hlc?: string }[]} players With the first time that each gave it.
+ * @property {{ player: string, name?: string, hlc?: string, time_ms: number }[]} players With the first time that each gave it.
  *
  * @typedef {"accepted" | "noQuestion" | "noChoice" | "cut" | "full"} Obstacle
  * @typedef {"replace" | "accept" | "count"} Remedy Also the key of its text.
@@ -54,8 +54,8 @@ export function groupsOf(station, wrongAnswers) {
     const key = `${cut} ${choice ?? wrong.form ?? keyOf(station, answer)}`;
     const group = groups.get(key) ?? { key, answer, cut, right: true, players: new Map() };
     group.right &&= wrong.right === true;
-    const { player, name, hlc } = wrong;
-    if (!group.players.has(player)) group.players.set(player, { player, name, hlc });
+    const { player, name, hlc, time_ms } = wrong;
+    if (!group.players.has(player)) group.players.set(player, { player, name, hlc, time_ms });
     groups.set(key, group);
   }
   return [...groups.values()]
@@ -181,6 +181,6 @@ export function creditedAmong(players, finders, backdates) {
 /** The page of release 0.4.0 imports this. */
 export const creditedAt = (/** @type {Tree} */ _station, /** @type {Finder[]} */ finders) => holdersOf(finders).found;
 
-/** A prize goes only to a claim, and a back end claims for its own players. */
+/** A prize goes only to a claim, a back end claims for its own players, and the start needs a time. */
 export const canGrant = (/** @type {Tree} */ file, /** @type {Tree} */ station) =>
-  file.join !== undefined && !station.supply && file.treasures.includes(station);
+  file.join !== undefined && !station.supply && station.id !== file.timer?.start && file.treasures.includes(station);

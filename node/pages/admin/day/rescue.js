@@ -7,6 +7,8 @@ import { Typed } from "./quoted.js";
 import { canGrant, groupsOf, isGivenUp } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
+import { Repair } from "./timer.js";
+import { roleOf, stationsOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
 
@@ -70,27 +72,33 @@ function Grant({ day: { hunt, file, doer }, player, again, station, kind, close 
 /** @param {Rescue & { id: string }} props `id` is a station's. */
 export function StationHelp({ id, ...rescue }) {
   const { day, player, wrongAnswers } = rescue;
-  const [asked, ask] = useState(/** @type {"count" | "skip" | undefined} */ (undefined));
+  const [asked, ask] = useState(/** @type {"count" | "skip" | "repair" | undefined} */ (undefined));
   const station = day.file.treasures.find((/** @type {Tree} */ one) => one.id === id) ?? { id };
   const groups = groupsOf(station, wrongAnswers ?? []);
   const isHeld = player.found.includes(id);
   const lacksPoints = !isHeld || isGivenUp(player.how?.[id]);
   const title = stationTitle(id, station.title, day.file);
-  const button = (/** @type {"count" | "skip"} */ kind, /** @type {string} */ label) =>
+  const button = (/** @type {NonNullable<typeof asked>} */ kind, /** @type {string} */ label) =>
     html`<button aria-label=${`${label}: ${title}`} onClick=${() => ask(kind)}>${label}</button>`;
+  const role = roleOf(day.file, id);
+  const answered = wrongAnswers?.filter((one) => one.treasure === id).map((one) => one.time_ms) ?? [];
+  const finishMs = role === "finish" && !isHeld && answered.length > 0 ? Math.max(...answered) : undefined;
+  const close = () => ask(undefined);
   return html`${
     groups.length > 0 &&
     html`<p class="tried">
       ${w.tried} ${groups.map((group, at) => html`${at > 0 && " · "}<b><${Typed} group=${group} /></b>`)}
     </p>`
   }
+  ${role && html`<div class="grants">${button("repair", finishMs ? w.count : w.timer.repair)}</div>`}
   ${
     wrongAnswers &&
+    !role &&
     lacksPoints &&
     canGrant(day.file, station) &&
     html`<div class="grants">${button("count", w.count)} ${!isHeld && button("skip", w.skip[nounOf(day.file)])}</div>`
   }
-  ${asked && html`<${Grant} ...${rescue} station=${station} kind=${asked} close=${() => ask(undefined)} />`}`;
+  ${asked && html`<${asked === "repair" ? Repair : Grant} ...${{ ...rescue, station, finishMs, close }} kind=${asked} />`}`;
 }
 
 /**
@@ -100,8 +108,7 @@ export function StationHelp({ id, ...rescue }) {
 export function OtherStations(rescue) {
   const { day, player, wrongAnswers } = rescue;
   const [isOpen, setOpen] = useState(false);
-  /** @type {Tree[]} */
-  const stations = day.file.treasures;
+  const stations = stationsOf(day.file);
   const listed = new Set([...player.found, ...(player.open ?? []).map((one) => one.id)]);
   const groups = new Set(stations.filter((one) => listed.has(one.id)).flatMap((one) => one.one_of ?? []));
   const others = stations.filter((one) => !listed.has(one.id) && !groups.has(one.one_of) && canGrant(day.file, one));

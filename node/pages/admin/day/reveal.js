@@ -14,7 +14,8 @@ import { photoWords } from "./photo-words.js";
 import { usePhotoList } from "./photos.js";
 import { hasPrizes } from "./progress-rules.js";
 import { Names } from "./quoted.js";
-import { useLiveTeams } from "./roster.js";
+import { rescueWords } from "./rescue-words.js";
+import { useLiveTeams, useRoster } from "./roster.js";
 import { moment } from "../words.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 import { wordsOf } from "../../shared/words.js";
@@ -55,10 +56,22 @@ function whyNotFinal({ hunt, file }, { value, trouble }, now) {
 }
 
 /**
+ * The players who have started and not finished. In a hunt that is too large to list, there may be some.
+ * @param {Pick<Day, "hunt" | "board">} day
+ */
+function StillRunning(day) {
+  const roster = useRoster(day).value;
+  const running = roster?.people.filter(({ timer, banned }) => timer && !timer.finish_ms && !timer.cut_off && !banned);
+  if (!running || (roster?.complete && running.length === 0)) return null;
+  const { stillRunning, endFinishesNobody } = rescueWords.timer;
+  return html`<p class="caution">${running.length > 0 && stillRunning(running.length)} ${endFinishesNobody}</p>`;
+}
+
+/**
  * A paused hunt ends only once it is resumed, so this resumes it, and undoing that pauses it again.
  * @param {Asked & { frozen: boolean }} props
  */
-function End({ hunt, frozen, level, amendNow, again, close, doer }) {
+function End({ hunt, board, frozen, level, amendNow, again, close, doer }) {
   const [wait, setWait] = useState(true);
   const canWait = level === 0 || level >= LEVEL_LATE_CLAIMS;
   const act = async (/** @type {FormData} */ fields) => {
@@ -78,6 +91,7 @@ function End({ hunt, frozen, level, amendNow, again, close, doer }) {
   };
   return html`<${Dialog} title=${w.endTitle} label=${w.end} danger ...${{ close, act }}>
     <p>${w.endHelp}</p>
+    ${hunt.timer && html`<${StillRunning} ...${{ hunt, board }} />`}
     ${
       canWait &&
       html`<label class="tick">

@@ -2,6 +2,7 @@
 import { useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { useFollowing } from "./day.js";
+import { getWithRetries } from "../lists.js";
 import { usePolled } from "../parts.js";
 import { currentTeams } from "../teams.js";
 import { namesOf } from "../../shared/names.js";
@@ -26,6 +27,10 @@ import { language } from "../../shared/words.js";
  * @property {{ id: string, title?: string }[]} [open] Only on the player's page.
  * @property {Record<string, string>} [how] Likewise: the finds that were skipped, failed or granted.
  * @property {number} [remaining]
+ * @property {import("./timer-rules.js").Timer} [timer] A leaderboard's entry has only `elapsed_ms`.
+ * @property {number} [elapsed_ms]
+ * @property {string} [division]
+ * @property {number} [division_rank]
  *
  * @typedef {Person & { name: string }} NamedPerson
  *
@@ -114,6 +119,25 @@ export function useLiveTeams(day) {
   const { compare } = new Intl.Collator(language, { numeric: true });
   const teams = listed.map((one, at) => ({ score: "0", ...one, name: names[at] }));
   return { teams: teams.sort((a, b) => compare(a.name, b.name)), trouble };
+}
+
+/**
+ * The players whose ranks are right; undefined if all are. Below the leaderboard, equal scores share a rank whatever
+ * their times.
+ *
+ * @param {Pick<Day, "hunt" | "board">} day
+ * @returns {Promise<Set<string> | undefined>}
+ */
+export async function readRanked({ hunt, board }) {
+  if (!hunt.timer || Number(board?.players) <= ROSTER_MAX) return undefined;
+  const { entries } = await getWithRetries(`/v1/hunts/${hunt.hunt}/leaderboard?limit=${ROSTER_MAX}`);
+  return new Set(entries.map((/** @type {Person} */ one) => one.player));
+}
+
+/** @type {(day: Pick<Day, "hunt" | "board">, player: string) => boolean | undefined} */
+export function useIsRanked(day, player) {
+  const read = async () => (await readRanked(day))?.has(player) ?? true;
+  return usePolled(read, PAGE_MS, [!day.hunt.timer, Number(day.board?.players) <= ROSTER_MAX]).value ?? !day.hunt.timer;
 }
 
 const plain = (/** @type {string} */ text) => text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().trim();

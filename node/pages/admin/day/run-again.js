@@ -49,6 +49,10 @@ async function readOffer({ hunt: id, join }) {
   return offer;
 }
 
+/** A new run keeps the stations' windows, so last year's calendar would be open, or closed, all at once. */
+const hasPastWindows = (/** @type {Tree} */ file) =>
+  file.treasures.some((/** @type {Tree} */ one) => Date.parse(one.window?.from) <= Date.now());
+
 /** It has no default: keeping the teams saves printing, and lets the last class in. */
 const TeamsChoice = () =>
   html`<fieldset class="keep-teams">
@@ -89,7 +93,7 @@ function Confirm({ hunt, file, board, again, doer, close }) {
       if (keep) restoreTeams(hunt.hunt, doer);
       else await setUpRun(hunt.hunt, { lobby, starts: {} });
       await again();
-      const needsTimes = !lobby && (over || isFrozen(hunt, now));
+      const needsTimes = hasPastWindows(file) || (!lobby && (over || isFrozen(hunt, now)));
       const started = keep ? w.restoringTeams : lobby ? rescueWords.isWaiting : w.started;
       doer.tell(needsTimes ? w.startedNeedsTimes : started, undefined, response);
       location.hash = needsTimes ? `#/edit/${hunt.hunt}/times` : `#/hunt/${hunt.hunt}/invite`;
@@ -133,6 +137,7 @@ export function RunAgain(day) {
       <li>${w.kept}</li>
       <li>${w.deleted}</li>
       ${hunt.closes_at_ms !== undefined && html`<li>${w.endStays(moment(hunt.closes_at_ms))}</li>`}
+      ${hasPastWindows(day.file) && html`<li>${w.windowsStay}</li>`}
       ${hunt.join_closed && html`<li>${w.staysClosed}</li>`}
     </ul>
     <p class="buttons"><button class="danger" onClick=${() => ask(true)}>${w.runAgain}…</button></p>

@@ -1,11 +1,14 @@
 /** The sheets to print: the poster, the teams' cards and the stations' cards, in the hunt's language and look. */
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
+import { useDivisionFilter } from "./divisions.js";
 import { Joining } from "./joining.js";
 import { OnlyThisMachine, cardLink, joinLink, playLink, typedAddress, useEntersByCode } from "../links.js";
 import { Trouble } from "../parts.js";
+import { rescueWords } from "./rescue-words.js";
 import { TeamStatus, firstTitleOf, useTeams } from "./team-list.js";
-import { t } from "../team-rules.js";
+import { roleOf } from "./timer-rules.js";
+import { divisionTitle, t } from "../team-rules.js";
 import { readCards } from "../teams.js";
 import { w } from "../words.js";
 import { paletteOf } from "../../shared/colour.js";
@@ -129,10 +132,11 @@ const TypedLink = ({ hunt, token }) =>
   </p>`;
 
 /**
- * @param {{ file: Tree, team: { player: string, name?: string }, card: import("../teams.js").Card,
+ * @param {{ file: Tree, team: { player: string, name?: string, division?: string }, card: import("../teams.js").Card,
  *           words: Words, head: () => unknown }} props
  */
-function TeamCard({ file, team: { player, name = player.slice(0, 4) }, card, words, head }) {
+function TeamCard({ file, team: { player, name = player.slice(0, 4), division }, card, words, head }) {
+  const title = divisionTitle(file, division);
   const first = firstTitleOf(file, player);
   const team = { player, name, look: file.look };
   return html`<article>
@@ -146,6 +150,7 @@ function TeamCard({ file, team: { player, name = player.slice(0, 4) }, card, wor
     <div class="scan">
       <${QrCode} text=${cardLink(file.hunt, card)} label=${words.qrCode} />
       <div>
+        ${title && html`<p class="first division">${words.division} <bdi>${title}</bdi></p>`}
         ${first && html`<p class="first">${words.firstStation} <bdi>${first}</bdi></p>`}
         <p>${words.scanTeam}</p>
       </div>
@@ -172,8 +177,9 @@ export function TeamCards(day) {
   const ready = only ? state.roster !== undefined && !state.waiting : state.ready;
   const readOne = async () => (await send("GET", `/v1/hunts/${id}/players/${encodeURIComponent(only ?? "")}`)).value;
   const one = useLoaded(async () => (only ? [await readOne()] : undefined), [only]);
+  const { menu, isIn } = useDivisionFilter(file);
   /** @type {{ player: string, name?: string }[]} */
-  const teams = only ? (one.value ?? []) : state.teams;
+  const teams = only ? (one.value ?? []) : state.teams.filter(isIn);
   const players = ready ? teams.map((team) => team.player) : [];
   const { value: cards, trouble } = useLoaded((isStale) => readCards(id, players, isStale), players);
   /** @type {Pages} */
@@ -187,6 +193,7 @@ export function TeamCards(day) {
   const failed = trouble ?? one.trouble;
   const none = ready && !only && teams.length === 0;
   return html`<${Sheet} ...${day} title=${t.teamCards} help=${t.teamSheetHelp} pages=${cards?.size ? pages : undefined}>
+    ${!only && menu}
     <${TeamStatus} hunt=${id} ...${state} trouble=${failed ?? state.trouble} />
     <p role="status" class="quiet">${none ? w.nobodyFound : ready && !cards && !failed && t.preparing}</p>
   <//>`;
@@ -202,6 +209,12 @@ export const codedOf = (file) => file.treasures.filter((/** @type {Tree} */ one)
 
 export const groupedCode = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
 
+/** @type {(file: Tree, id: string, title: string) => string} The title on the organiser's own sheets. */
+export function withRole(file, id, title) {
+  const role = roleOf(file, id);
+  return role && title !== rescueWords.timer[role] ? `${title} (${rescueWords.timer[role]})` : title;
+}
+
 /** @param {{ file: Tree }} props */
 const CardKey = ({ file }) =>
   html`<div class="paper key" lang=${language}>
@@ -211,38 +224,55 @@ const CardKey = ({ file }) =>
       ${codedOf(file).map(
         ({ id, title, hint, scan, code = scan }, i) =>
           html`<li>
-            <b>${i + 1}</b><bdi>${stationTitle(id, title ?? hint, file)}</bdi><code>${groupedCode(code)}</code>
+            <b>${i + 1}</b><bdi>${withRole(file, id, stationTitle(id, title ?? hint, file))}</bdi
+            ><code>${groupedCode(code)}</code>
           </li>`,
       )}
     </ol>
   </div>`;
 
+/** Any passer-by can read a card. */
+const titleOn = (/** @type {Tree} */ file, /** @type {Tree} */ one) =>
+  hasPublicTitle(file, one) ? one.title : undefined;
+
+/**
+ * With `finish=1` in its link, a phone asks before it ends the game.
+ *
+ * @param {{ file: Tree, station: Tree, number: number, large: boolean, words: Words, head: () => unknown }} props
+ */
+function CodeCard({ file, station, number, large, words, head }) {
+  const { id, scan, code = scan } = station;
+  const role = roleOf(file, id);
+  const link = playLink(file.hunt, scan ? "q" : "c", code) + (role === "finish" ? "&finish=1" : "");
+  return html`<article class=${large ? "coded poster" : "coded"}>
+    ${head()}
+    <h3 class=${role ? "" : "long"} dir="auto">
+      ${role ? words[role] : (titleOn(file, station) ?? words.numbered(number))}
+    </h3>
+    <${QrCode} text=${link} label=${words.qrCode} level="Q" />
+    <code class=${code.length > 16 ? "long" : ""}>${groupedCode(code)}</code>
+    <p>
+      ${scan ? words.scanQuestion : role ? words.scanTimer[role] : words.scanCode}
+      ${file.join?.open && html`<b class="address">${addressOf(file.hunt)}</b>`}
+    </p>
+  </article>`;
+}
+
 /** @param {Day} day */
 export function CodeCards(day) {
-  const { hunt, file } = day;
+  const { file } = day;
   const [large, setLarge] = useState(false);
   const coded = codedOf(file);
-  // Any passer-by can read a card.
-  const titleOn = (/** @type {Tree} */ one) => (hasPublicTitle(file, one) ? one.title : undefined);
   /** @type {Pages} */
   const pages = (words, head) => [
     paginate(
       coded.map(
-        ({ id, scan, code = scan }, i) =>
-          html`<article key=${id} class=${large ? "coded poster" : "coded"}>
-            ${head()}
-            <h3 class="long" dir="auto">${titleOn(coded[i]) ?? words.numbered(i + 1)}</h3>
-            <${QrCode} text=${playLink(hunt.hunt, scan ? "q" : "c", code)} label=${words.qrCode} level="Q" />
-            <code class=${code.length > 16 ? "long" : ""}>${groupedCode(code)}</code>
-            <p>
-              ${scan ? words.scanQuestion : words.scanCode}
-              ${file.join?.open && html`<b class="address">${addressOf(hunt.hunt)}</b>`}
-            </p>
-          </article>`,
+        (station, i) =>
+          html`<${CodeCard} key=${station.id} number=${i + 1} ...${{ file, station, large, words, head }} />`,
       ),
       large ? 1 : PAGE_CARDS,
     ),
-    !coded.every(titleOn) && html`<${CardKey} file=${file} />`,
+    !coded.every((one) => roleOf(file, one.id) || titleOn(file, one)) && html`<${CardKey} file=${file} />`,
   ];
   if (coded.length === 0) return html`<${Sheet} ...${day} title=${t.codeCards} help=${t.codeCardsHelp(0)} />`;
   return html`<${Sheet}

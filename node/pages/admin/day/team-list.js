@@ -1,6 +1,7 @@
 /** The Teams card: the teams with their starting stations, adding more, and each team's card. */
 import { html, useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
+import { useDivisionFilter } from "./divisions.js";
 import { Places, StillOpen } from "./joining.js";
 import { SharedLink, TypedCode, cardLink } from "../links.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
@@ -13,6 +14,7 @@ import {
   STARTS_MAX,
   TEAMS_MAX,
   checkTeamNames,
+  divisionTitle,
   firstStationOf,
   namesakesOf,
   needingStart,
@@ -77,10 +79,10 @@ export function useTeams(day) {
   return { roster, teams, namesakes, waiting, unspread, ready, trouble, failure: job.trouble };
 }
 
-/** @param {{ hunt: string, kept: string, keep: (text: string) => void, close: () => void }} props */
-function AddTeams({ hunt, kept, keep, close }) {
+/** @param {{ hunt: string, file: Tree, kept: string, keep: (text: string) => void, close: () => void }} props */
+function AddTeams({ hunt, file, kept, keep, close }) {
   const [fault, setFault] = useState("");
-  const { names, fault: refusal, note } = readTeamNames(kept);
+  const { names, divisions, fault: refusal, note } = readTeamNames(kept, undefined, file.divisions);
   const edit = (/** @type {string} */ text) => {
     keep(text);
     setFault("");
@@ -96,7 +98,7 @@ function AddTeams({ hunt, kept, keep, close }) {
     setFault(found);
     // The card shows the job's progress and failure. The names are kept for another try.
     if (!found)
-      addTeams(hunt, names).then(
+      addTeams(hunt, names, divisions).then(
         () => keep(""),
         () => {},
       );
@@ -114,8 +116,8 @@ function AddTeams({ hunt, kept, keep, close }) {
       ></textarea>
     </label>
     ${!kept && html`<button type="button" class="plain" onClick=${suggest}>${t.suggest}</button>`}
-    <${TeamColumn} text=${kept} setText=${edit} />
-    <p class="quiet">${t.addTeamsHelp}</p>
+    <${TeamColumn} text=${kept} setText=${edit} divisions=${file.divisions} />
+    <p class="quiet">${t.addTeamsHelp} ${file.divisions && t.divisions.columnHelp}</p>
     <div role="status">
       ${note && html`<p class="advice">${note} ${names.length > 0 && t.roster.first(names[0])}</p>`}
     </div>
@@ -180,18 +182,22 @@ export function firstTitleOf(file, player) {
 }
 
 /** @param {Day & { teams: Team[], usable: boolean }} props */
-function List({ hunt, file, again, doer, teams, usable }) {
+function List({ hunt, file, again, doer, teams: everyone, usable }) {
+  const { menu, isIn } = useDivisionFilter(file);
+  const isLong = everyone.length > SHOWN;
+  const teams = isLong ? everyone.filter(isIn) : everyone;
   const [all, setAll] = useState(false);
   const [shown, show] = useState(/** @type {Team | undefined} */ (undefined));
   const [unwanted, askToRemove] = useState(/** @type {Team | undefined} */ (undefined));
   const noun = nounOf(file);
   const row = (/** @type {Team} */ team) => {
     const first = firstTitleOf(file, team.player);
+    const division = divisionTitle(file, team.division);
     return html`<li key=${team.player}>
       <${TeamEmblem} ...${team} look=${file.look} />
       <p>
         <a href=${`#/hunt/${hunt.hunt}/${team.player}`}><bdi>${team.name}</bdi></a>
-        ${first && html`<small>${t.startsAt(first)}</small>`}
+        ${division && html`<small>${division}</small>`} ${first && html`<small>${t.startsAt(first)}</small>`}
       </p>
       <button
         class="plain"
@@ -203,7 +209,8 @@ function List({ hunt, file, again, doer, teams, usable }) {
       <button disabled=${!usable} aria-label=${t.cardOf(team.name ?? "")} onClick=${() => show(team)}>${t.card}</button>
     </li>`;
   };
-  return html`<ul class="teams" role="list">
+  return html`${isLong && menu}
+    <ul class="teams" role="list">
       ${(all ? teams : teams.slice(0, SHOWN)).map(row)}
     </ul>
     ${unwanted && html`<${RemoveTeam} hunt=${hunt.hunt} team=${unwanted} ...${{ file, noun, again, doer }} close=${() => askToRemove(undefined)} />`}
@@ -266,6 +273,6 @@ export function Teams(day) {
     </p>
     <${List} ...${day} teams=${teams} usable=${!waiting} />
     ${file.join.closed && html`<${Places} ...${day} />`}
-    ${adding && html`<${AddTeams} hunt=${hunt.hunt} close=${() => setAdding(false)} ...${{ kept, keep }} />`}
+    ${adding && html`<${AddTeams} hunt=${hunt.hunt} close=${() => setAdding(false)} ...${{ file, kept, keep }} />`}
   </section>`;
 }

@@ -2,6 +2,9 @@
 import { isBonus } from "./adjustments.js";
 import { hasPrizes } from "./progress-rules.js";
 import { isGivenUp } from "./rescue-rules.js";
+import { rescueWords } from "./rescue-words.js";
+import { roleOf, splitPoints } from "./timer-rules.js";
+import { divisionTitle, t } from "../team-rules.js";
 import { w as admin } from "../words.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
 import { wordsOf } from "../../shared/words.js";
@@ -22,6 +25,7 @@ import { wordsOf } from "../../shared/words.js";
  * @property {Tree} file
  * @property {import("./adjustments.js").Adjusted[]} adjustments The points that count, for each player and key.
  * @property {(win: Win) => import("./handovers.js").Handover | undefined} handoverOf
+ * @property {Set<string>} [listed] If present, only these players have a rank.
  * @property {{ list: import("./rescue-rules.js").WrongAnswer[], complete: boolean }} [wrong]
  *
  * @typedef {{ who: string, player: (id: string) => string, station: (id: string) => string }} Labels
@@ -42,24 +46,56 @@ const counts = (/** @type {Find} */ { outcome, voided }) => !voided && (outcome 
 /** @param {{ player: string, name?: string, erased?: true }} person */
 const withName = ({ player, erased, name = erased ? admin.erasedPlayer : admin.noName }) => ({ player, name });
 
-/** @type {(lists: Lists, labels: Labels) => Sheet} */
-function rankingSheet({ players, finds }, { who, player }) {
+const timeCell = (/** @type {number | undefined} */ ms) => (ms ? new Date(ms) : undefined);
+
+/**
+ * The columns that divisions and a timer add to the ranking.
+ * @type {(file: Tree, finds: Find[]) => { head: string[], cellsOf: (one: Lists["players"][0]) => Sheet["rows"][0] }}
+ */
+function ruleColumns(file, finds) {
+  const { start, finish, seconds, penalty, stationPoints, finishPoints } = rescueWords.timer;
+  /** @type {Map<string, [string, number][]>} */
+  const held = new Map();
+  for (const { player, treasure, points } of file.timer ? finds.filter(counts) : [])
+    if (!held.get(player)?.push([treasure, points])) held.set(player, [[treasure, points]]);
+  const timerCells = (/** @type {Lists["players"][0]} */ { player, timer = {} }) => {
+    const points = splitPoints(file, held.get(player) ?? [], timer);
+    const times = [timeCell(timer.start_ms), timeCell(timer.finish_ms), timer.elapsed_ms && timer.elapsed_ms / 1000];
+    return [...times, timer.penalty, points.stations, timer.finish_ms && points.finish];
+  };
+  return {
+    head: [
+      ...(file.divisions ? [t.divisions.division, t.divisions.rank] : []),
+      ...(file.timer ? [inZone(start), inZone(finish), seconds, penalty, stationPoints, finishPoints] : []),
+    ],
+    cellsOf: (one) => [
+      ...(file.divisions ? [divisionTitle(file, one.division) ?? one.division, one.division_rank] : []),
+      ...(file.timer ? timerCells(one) : []),
+    ],
+  };
+}
+
+/** @type {(lists: Lists, labels: Labels, file: Tree) => Sheet} */
+function rankingSheet({ players, finds }, { who, player }, file) {
+  const { head, cellsOf } = ruleColumns(file, finds);
   const found = new Map(players.map((one) => [one.player, 0]));
   for (const one of finds)
-    if (counts(one) && !isGivenUp(one.how)) found.set(one.player, 1 + (found.get(one.player) ?? 0));
+    if (counts(one) && !isGivenUp(one.how) && !roleOf(file, one.treasure))
+      found.set(one.player, 1 + (found.get(one.player) ?? 0));
   // The last try closes its station, so the server counts it as a find, and not as a miss.
   const failed = new Map(players.map((one) => [one.player, 0]));
   for (const one of finds) if (one.how === "failed") failed.set(one.player, 1 + (failed.get(one.player) ?? 0));
   return {
     name: w.sheets.ranking,
-    head: [who, admin.rank, w.columns.points, w.columns.found, w.columns.wrong, inZone(w.columns.joined)],
+    head: [who, admin.rank, w.columns.points, w.columns.found, w.columns.wrong, inZone(w.columns.joined), ...head],
     rows: players.map((one) => [
       player(one.player),
-      Number(one.score) > 0 ? one.rank : undefined,
+      (Number(one.score) > 0 && one.rank) || undefined,
       Number(one.score),
       found.get(one.player),
       (one.misses ?? 0) + (one.wrong_codes ?? 0) + (failed.get(one.player) ?? 0),
-      one.joined_ms ? new Date(one.joined_ms) : undefined,
+      timeCell(one.joined_ms),
+      ...cellsOf(one),
     ]),
   };
 }
@@ -87,6 +123,12 @@ function stationsSheet({ players, finds }, { who, player, station }, { file, adj
     else add(id, columns.get(treasure) ?? 0, points);
   }
   const head = [who, w.columns.total, ...ids.map(station)];
+  const late = players.filter((one) => file.timer && one.timer?.penalty);
+  for (const { player: id, timer: { penalty = 0 } = {} } of late) {
+    add(id, columns.get(file.timer.finish) ?? 0, penalty);
+    add(id, head.length, -penalty);
+  }
+  if (late.length > 0) head.push(rescueWords.timer.penalty);
   for (const heading of [w.columns.bonus, w.columns.adjustments]) {
     const some = adjustments.filter(
       (one) => one.points !== 0 && rows.has(one.player) && isBonus(one) === (heading === w.columns.bonus),
@@ -153,8 +195,14 @@ function wrongAnswersSheet({ list, complete }, { who, player, station }) {
  * @param {Extras} extras
  * @returns {Sheet[]}
  */
-export function sheetsOf(all, { file, adjustments, handoverOf, wrong }) {
-  const players = all.players.filter((one) => !one.banned).sort((a, b) => a.rank - b.rank);
+export function sheetsOf(all, { file, adjustments, handoverOf, wrong, listed }) {
+  const withRank = (/** @type {Lists["players"][0]} */ one) =>
+    listed?.has(one.player) === false ? { ...one, rank: 0 } : one;
+  const players = all.players
+    .filter((one) => !one.banned)
+    .sort((a, b) => a.rank - b.rank)
+    .map(withRank)
+    .sort((a, b) => Number(a.rank === 0) - Number(b.rank === 0));
   const ranked = new Set(players.map((one) => one.player));
   const lists = { ...all, players, finds: all.finds.filter((one) => ranked.has(one.player)) };
   const people = [...players, ...[...all.wins, ...(wrong?.list ?? [])].filter((one) => !ranked.has(one.player))];
@@ -169,7 +217,7 @@ export function sheetsOf(all, { file, adjustments, handoverOf, wrong }) {
   };
   const keepsAnswers = file.keep_answers && file.treasures.some((/** @type {Tree} */ one) => one.answers);
   return [
-    rankingSheet(lists, labels),
+    rankingSheet(lists, labels, file),
     stationsSheet(lists, labels, { file, adjustments }),
     findsSheet(lists, labels),
     ...(hasPrizes(file) || all.wins.length > 0 ? [winnersSheet(lists, labels, handoverOf)] : []),

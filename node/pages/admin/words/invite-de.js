@@ -60,6 +60,10 @@ export default {
   quota: (max) => `Dein Organisationslink erlaubt bis zu ${count(max)}.`,
   isRaised: "Höchstzahl erhöht.",
   withoutCamera: (address) => `Ohne Kamera: Öffne ${address} und gib diesen Code ein:`,
+  lend: "Telefon oder Tablet verleihen",
+  lendHelp:
+    "Auf einem Leihgerät geöffnet, bietet dieser Link „Nächster Gast“ für einen Neustart an. Jeder Gast belegt einen Platz.",
+  lendLink: "Link für ein Leihgerät",
   huntCode: "Code der Schatzsuche:",
   qrCodeOf: (link) => `QR-Code: ${link}`,
   share: "Teilen",
@@ -91,7 +95,21 @@ export default {
     quote: (line) => `Zeile ${line} hat ein Anführungszeichen, das seine Zelle nicht umschließt.`,
     columns: (line) =>
       `Zeile ${line} hat mehrere Spalten, aber keine hat eine Überschrift wie „Team“. Wähle eine Spalte, oder setze jeden Namen in gerade Anführungszeichen.`,
+    division: (line, cell, titles) =>
+      `Zeile ${line} nennt die unbekannte Wertungsgruppe „${cell}“. Es gibt: ${titles}.`,
+    twoDivisions: (line) => `Zeile ${line} gibt ihrem Team eine zweite Wertungsgruppe.`,
     total: (line) => `Zeile ${line} ist eine Summe, kein Team. Lösche sie.`,
+  },
+  divisions: {
+    division: "Wertungsgruppe",
+    rank: "Platz in der Wertungsgruppe",
+    rankIn: (division, rank) => `${division}: Platz ${count(rank)}`,
+    all: "Alle Wertungsgruppen",
+    none: "Keine Wertungsgruppe",
+    ranked: "Zusätzlich gewertet in",
+    change: "Wertungsgruppe ändern",
+    isChanged: "Wertungsgruppe geändert.",
+    columnHelp: "Eine Spalte „Wertungsgruppe“ ordnet die Teams zu.",
   },
   listing: "Die vorhandenen Teams werden geprüft. Das dauert einige Sekunden; lass diese Seite offen.",
   creating: (done, all) => `Teams werden angelegt: ${count(done)} von ${count(all)}. Lass diese Seite offen.`,

@@ -60,6 +60,10 @@ export default {
   quota: (/** @type {number} */ max) => `Your organiser link allows up to ${count(max)}.`,
   isRaised: "Limit raised.",
   withoutCamera: (/** @type {string} */ address) => `Without a camera, open ${address} and enter`,
+  lend: "Lend a phone or tablet",
+  lendHelp:
+    "Open this link on a device that visitors borrow. It then offers “Next visitor”, which starts afresh. Each visitor takes a place.",
+  lendLink: "Link for a lent device",
   huntCode: "Hunt code:",
   qrCodeOf: (/** @type {string} */ link) => `QR code: ${link}`,
   share: "Share",
@@ -92,7 +96,21 @@ export default {
     quote: (/** @type {number} */ line) => `Line ${line} has a quotation mark that does not enclose its cell.`,
     columns: (/** @type {number} */ line) =>
       `Line ${line} has several columns, but none has a heading such as Team. Choose a column, or put each name in double quotes.`,
+    division: (/** @type {number} */ line, /** @type {string} */ cell, /** @type {string} */ titles) =>
+      `Line ${line} has the unknown division “${cell}”. The hunt has: ${titles}.`,
+    twoDivisions: (/** @type {number} */ line) => `Line ${line} gives its team a second division.`,
     total: (/** @type {number} */ line) => `Line ${line} is a total, not a team. Delete it.`,
+  },
+  divisions: {
+    division: "Division",
+    rank: "Division rank",
+    rankIn: (/** @type {string} */ division, /** @type {number} */ rank) => `${division}: rank ${count(rank)}`,
+    all: "All divisions",
+    none: "No division",
+    ranked: "Also ranked in",
+    change: "Change division",
+    isChanged: "Division changed.",
+    columnHelp: "A column headed Division sets their divisions.",
   },
   listing: "Checking which teams exist. This takes a few seconds; keep this page open.",
   creating: (/** @type {number} */ done, /** @type {number} */ all) =>

@@ -58,6 +58,10 @@ export default {
   quota: (max) => `Tu enlace de organización permite hasta ${count(max)}.`,
   isRaised: "Límite aumentado.",
   withoutCamera: (address) => `Sin cámara, abre ${address} y escribe`,
+  lend: "Prestar un teléfono o una tableta",
+  lendHelp:
+    "Abre este enlace en un dispositivo de préstamo. Ofrecerá «Siguiente visitante» para empezar de nuevo. Cada visitante ocupa una plaza.",
+  lendLink: "Enlace para un dispositivo prestado",
   huntCode: "Código de la búsqueda:",
   qrCodeOf: (link) => `Código QR: ${link}`,
   share: "Compartir",
@@ -89,7 +93,21 @@ export default {
     quote: (line) => `La línea ${line} tiene unas comillas que no encierran su celda.`,
     columns: (line) =>
       `La línea ${line} tiene varias columnas, pero ninguna con un encabezado como «Equipo». Elige una columna, o pon cada nombre entre comillas rectas.`,
+    division: (line, cell, titles) =>
+      `La línea ${line} tiene la categoría desconocida «${cell}». Las que hay son: ${titles}.`,
+    twoDivisions: (line) => `La línea ${line} da una segunda categoría a su equipo.`,
     total: (line) => `La línea ${line} es un total, no un equipo. Bórrala.`,
+  },
+  divisions: {
+    division: "Categoría",
+    rank: "Puesto en la categoría",
+    rankIn: (division, rank) => `${division}: puesto ${count(rank)}`,
+    all: "Todas las categorías",
+    none: "Ninguna categoría",
+    ranked: "También se clasifica en",
+    change: "Cambiar de categoría",
+    isChanged: "Categoría cambiada.",
+    columnHelp: "Una columna «Categoría» asigna las categorías.",
   },
   listing: "Comprobando qué equipos existen. Tarda unos segundos; deja esta página abierta.",
   creating: (done, all) => `Creando equipos: ${count(done)} de ${count(all)}. Deja esta página abierta.`,

@@ -60,6 +60,10 @@ export default {
   quota: (max) => `Votre lien d’organisation en autorise jusqu’à ${count(max)}.`,
   isRaised: "Limite augmentée.",
   withoutCamera: (address) => `Sans caméra, ouvrez ${address} et saisissez`,
+  lend: "Prêter un téléphone ou une tablette",
+  lendHelp:
+    "Ouvrez ce lien sur un appareil prêté aux visiteurs. Il propose alors «\u202fVisiteur suivant\u202f» pour recommencer. Chaque visiteur occupe une place.",
+  lendLink: "Lien pour un appareil prêté",
   huntCode: "Code de la chasse\u00a0:",
   qrCodeOf: (link) => `QR code\u00a0: ${link}`,
   share: "Partager",
@@ -94,7 +98,21 @@ export default {
     quote: (line) => `La ligne ${line} contient un guillemet qui n’encadre pas sa cellule.`,
     columns: (line) =>
       `La ligne ${line} a plusieurs colonnes, mais aucune n’a d’en-tête comme «\u00a0Équipe\u00a0». Choisissez une colonne, ou mettez chaque nom entre guillemets droits.`,
+    division: (line, cell, titles) =>
+      `La ligne ${line} indique la catégorie inconnue «\u202f${cell}\u202f». La chasse propose\u202f: ${titles}.`,
+    twoDivisions: (line) => `La ligne ${line} donne une seconde catégorie à son équipe.`,
     total: (line) => `La ligne ${line} est un total, pas une équipe. Supprimez-la.`,
+  },
+  divisions: {
+    division: "Catégorie",
+    rank: "Rang dans la catégorie",
+    rankIn: (division, rank) => `${division}\u202f: rang ${count(rank)}`,
+    all: "Toutes les catégories",
+    none: "Aucune catégorie",
+    ranked: "Classement supplémentaire",
+    change: "Changer de catégorie",
+    isChanged: "Catégorie modifiée.",
+    columnHelp: "Une colonne «\u202fCatégorie\u202f» répartit les équipes.",
   },
   listing: "Vérification des équipes existantes. Cela prend quelques secondes\u00a0; gardez cette page ouverte.",
   creating: (done, all) => `Création des équipes\u00a0: ${count(done)} sur ${count(all)}. Gardez cette page ouverte.`,

@@ -8,6 +8,8 @@ export default {
   kept: "Stationen, Bilder, Links, der Code der Suche und gedruckte Stationskarten bleiben gleich.",
   deleted: "Alle Spieler und Punkte werden gelöscht, auch die Teams und ihre Karten, wenn du sie nicht behältst.",
   endStays: (time) => `Die Zeiten bleiben, bis du neue veröffentlichst. Eingestelltes Ende: ${time}.`,
+  windowsStay:
+    "Die Stationen behalten ihre Öffnungszeiten, auch die vergangenen. Für neue öffnet sich danach der Editor.",
   staysClosed: "Die Anmeldung bleibt geschlossen, bis du sie öffnest.",
   confirmTitle: "Ergebnisse löschen und neu starten?",
   confirmHelp: "Alle Spieler, Teams, Punkte und Gewinner werden gelöscht, und alle müssen sich neu anmelden.",

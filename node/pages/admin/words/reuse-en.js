@@ -7,6 +7,7 @@ export default {
   kept: "The stations, pictures, links, hunt code and printed station cards stay the same.",
   deleted: "All players and scores are deleted. Teams and their cards are deleted too, unless you choose to keep them.",
   endStays: (/** @type {string} */ time) => `The times stay until you publish new ones. The end is set to ${time}.`,
+  windowsStay: "The stations keep their opening times, some of which have passed. The editor opens next, for new ones.",
   staysClosed: "Joining stays closed until you open it.",
   confirmTitle: "Delete the results and run again?",
   confirmHelp: "All players, teams, scores and prize winners are deleted, and everyone has to join again.",

@@ -9,6 +9,8 @@ export default {
   deleted:
     "Se eliminan los jugadores y los puntos. También los equipos y sus tarjetas, salvo que decidas conservarlos.",
   endStays: (time) => `Los horarios se mantienen hasta que publiques otros. Fin fijado: ${time}.`,
+  windowsStay:
+    "Las estaciones conservan sus horas de apertura, también las pasadas. Después se abre el editor para poner otras.",
   staysClosed: "La inscripción sigue cerrada hasta que la abras.",
   confirmTitle: "¿Eliminar los resultados y repetir?",
   confirmHelp: "Se eliminan los jugadores, los equipos, los puntos y los ganadores, y todos deben unirse de nuevo.",

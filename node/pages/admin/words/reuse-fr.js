@@ -9,6 +9,8 @@ export default {
   deleted:
     "Les joueurs et les scores sont supprimés. Les équipes et leurs cartes aussi, sauf si vous choisissez de les garder.",
   endStays: (time) => `Les horaires restent jusqu’à ce que vous en publiiez d’autres. Fin prévue\u00a0: ${time}.`,
+  windowsStay:
+    "Les étapes gardent leurs heures d’ouverture, même passées. L’éditeur s’ouvre ensuite pour en choisir d’autres.",
   staysClosed: "Les inscriptions restent fermées jusqu’à ce que vous les ouvriez.",
   confirmTitle: "Supprimer les résultats et relancer\u00a0?",
   confirmHelp: "Les joueurs, les équipes, les scores et les gagnants sont supprimés, et chacun doit se réinscrire.",

@@ -14,5 +14,12 @@ export default {
   orType: "Keine Kamera? Tippt diese Adresse genau so ein:",
   scanCode: "Scanne die Karte oder gib den Code im Spiel ein. Bitte lass sie hier.",
   scanQuestion: "Scanne die Karte oder gib den Code im Spiel ein, um die Frage zu sehen. Bitte lass sie hier.",
+  division: "Wertungsgruppe:",
+  start: "Start",
+  finish: "Ziel",
+  scanTimer: {
+    start: "Scanne die Karte beim Loslaufen oder gib den Code im Spiel ein. Dann läuft deine Zeit.",
+    finish: "Scanne die Karte zuletzt oder gib den Code im Spiel ein. Das stoppt deine Zeit und beendet dein Spiel.",
+  },
   numbered: (number) => `Karte ${number}`,
 };

@@ -13,5 +13,12 @@ export default {
   orType: "No camera? Type this address, with its capitals:",
   scanCode: "Scan this, or enter the code in the game. Please leave the card here.",
   scanQuestion: "Scan this to see the question, or enter the code in the game. Please leave the card here.",
+  division: "Division:",
+  start: "Start",
+  finish: "Finish",
+  scanTimer: {
+    start: "Scan this as you set off, or enter the code in the game. It starts your time.",
+    finish: "Scan this last, or enter the code in the game. It stops your time and ends your hunt.",
+  },
   numbered: (/** @type {number} */ number) => `Card ${number}`,
 };

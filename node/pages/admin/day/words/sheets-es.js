@@ -14,5 +14,12 @@ export default {
   orType: "¿Sin cámara? Escribe esta dirección, con sus mayúsculas:",
   scanCode: "Escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
   scanQuestion: "Para ver la pregunta, escanea la tarjeta o escribe el código en el juego. Por favor, déjala aquí.",
+  division: "Categoría:",
+  start: "Salida",
+  finish: "Meta",
+  scanTimer: {
+    start: "Escanea la tarjeta al salir o escribe el código en el juego. Tu tiempo empieza a contar.",
+    finish: "Escanea la tarjeta al final o escribe el código en el juego. Detiene tu tiempo y termina tu partida.",
+  },
   numbered: (number) => `Tarjeta ${number}`,
 };

@@ -14,5 +14,12 @@ export default {
   orType: "Sans caméra, tapez cette adresse, majuscules comprises\u00a0:",
   scanCode: "Scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
   scanQuestion: "Pour voir la question, scannez la carte ou saisissez le code dans le jeu. Merci de la laisser ici.",
+  division: "Catégorie\u202f:",
+  start: "Départ",
+  finish: "Arrivée",
+  scanTimer: {
+    start: "Scannez au moment de partir, ou saisissez le code dans le jeu. Le chronomètre démarre.",
+    finish: "Scannez en dernier, ou saisissez le code dans le jeu. Le chronomètre s’arrête et la partie est finie.",
+  },
   numbered: (number) => `Carte ${number}`,
 };
