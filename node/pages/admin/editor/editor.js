@@ -143,7 +143,7 @@ function useFaults(id, section, verdict, { tree, teams = "" }) {
   const [tried, setTried] = useState(false);
   const [listed, list] = useState(/** @type {object | undefined} */ (undefined));
   const [reveal, setReveal] = useState(/** @type {Fault | undefined} */ (undefined));
-  const ofTeams = useMemo(() => teamFaults(tree, teams), [tree?.join, teams, language]);
+  const ofTeams = useMemo(() => teamFaults(tree, teams), [tree?.join, tree?.divisions, teams, language]);
   const faults = useMemo(
     () => [...verdict.faults.filter((one) => tried || !isToDo(one)), ...ofTeams, ...(verdict.checked?.notes ?? [])],
     [verdict, ofTeams, tried],
@@ -197,7 +197,7 @@ function Sections({ huntFile, draft, section, doer }) {
     if (busy) return;
     doer.clear();
     ask({ checking: true });
-    const checked = await validate(ofTeams);
+    const checked = await validate(ofTeams.filter((one) => !one.note));
     const consequences = checked && (await consequencesOf(checked, huntFile));
     if (consequences) return ask({ sure: { ...consequences, tree: checked.understood } });
     if (checked) await start(checked.understood).catch(doer.fail);

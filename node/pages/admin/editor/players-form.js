@@ -25,7 +25,7 @@ const PLAYERS_DEFAULT = 500;
  * @returns {Fault[]}
  */
 export function teamFaults(hunt, teams) {
-  const { names, fault, note } = readTeamNames(teams);
+  const { names, fault, note } = readTeamNames(teams, undefined, hunt?.divisions);
   if (!hunt || (names.length === 0 && !fault)) return [];
   const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
   const detail = hunt.join ? fault || checkTeamNames(names) || full : t.needsJoin;
@@ -96,10 +96,10 @@ function Teams({ form, teams, setTeams, published }) {
       faults=${form.faults}
       path=${["team_names"]}
       label=${e.labels.teamNames}
-      help=${e.help.teamNames}
+      help=${form.hunt.divisions ? `${e.help.teamNames} ${t.divisions.columnHelp}` : e.help.teamNames}
       control=${list}
     />
-    <${TeamColumn} text=${teams} setText=${set} />
+    <${TeamColumn} text=${teams} setText=${set} divisions=${form.hunt.divisions} />
     <${CheckField} ...${form} path=${["look", "teams"]} label=${e.labels.teams} write=${writeTeams} />
     ${form.hunt.join && html`<${CheckField} ...${form} path=${["join", "rename"]} on=${null} off=${false} label=${e.labels.rename} />`}
     <${Toggle}

@@ -9,7 +9,7 @@ import { e } from "./words.js";
 import { deleteUnused, uploadPictures } from "./pictures.js";
 import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
-import { splitTeamNames } from "../team-rules.js";
+import { readTeamNames } from "../team-rules.js";
 import { addTeams } from "../teams.js";
 import { moment } from "../words.js";
 import { toYaml } from "../yaml.js";
@@ -66,15 +66,16 @@ async function putHunt(tree, base, { id, stored, store }, allowMissing) {
  *
  * @param {Tree} tree
  * @param {Unfinished} unfinished
- * @param {string[]} teams
+ * @param {string} teams As pasted.
  * @param {(step: Step) => void} report
  * @returns {Promise<Unfinished | undefined>}
  */
 async function finish(tree, unfinished, teams, report) {
+  const { names, divisions } = readTeamNames(teams, undefined, tree.divisions);
   const steps = /** @type {const} */ ([
     ["pictures", () => uploadPictures(tree.hunt, tree)],
     ["cleaning", () => deleteUnused(tree.hunt, unfinished.before, tree)],
-    ["teams", () => addTeams(tree.hunt, teams)],
+    ["teams", () => addTeams(tree.hunt, names, divisions)],
   ]);
   for (const [step, act] of steps) {
     try {
@@ -155,7 +156,7 @@ export function usePublishing(huntFile, doer) {
     }
     const rest = async () => {
       const newest = (/** @type {Stored} */ found) => (found.hunt?.version >= done.version ? found : published);
-      const left = await finish(done.merged, unfinished, splitTeamNames(draft.teams ?? ""), setStep);
+      const left = await finish(done.merged, unfinished, draft.teams ?? "", setStep);
       const found = await read(done.hunt).then(newest, () => published);
       if (done.hunt === id) store(found);
       const isPrompt = movesEnd && (await readLevel().catch(() => 0)) >= LEVEL_PROMPT_CLOSING;
