@@ -1130,6 +1130,11 @@ class _Feed:
         return None
 
 
+def _with_division(body: Dict[str, str], division: str) -> Dict[str, str]:
+    """Nodes before release 0.6.0 reject even an empty division."""
+    return {**body, "division": division} if division else body
+
+
 class _Routes(_Client):
     """The methods that both clients share. Cairn borrows them, so they may use only what _Client has."""
 
@@ -1183,15 +1188,12 @@ class _Routes(_Client):
         means that the key is revoked: delete it, the name and the unsent claims. `division` is an id from the hunt's
         `display`, and counts only in a player's first join.
         """
-        return await self._register(hunt, {"key": key, "code": code, "name": name}, division)
+        body = _with_division({"key": key, "code": code, "name": name}, division)
+        return cast(Joined, await self._ask("POST", _path(hunt, "join"), "token", body))
 
     async def create_team(self, hunt: str, key: str, name: str, division: str = "") -> Joined:
         """Creates a player for several devices, even while joining is closed. Needs the admin or organiser token."""
-        return await self._register(hunt, {"key": key, "name": name}, division)
-
-    async def _register(self, hunt: str, body: Dict[str, str], division: str) -> Joined:
-        if division:  # nodes before release 0.6.0 reject even an empty one
-            body["division"] = division
+        body = _with_division({"key": key, "name": name}, division)
         return cast(Joined, await self._ask("POST", _path(hunt, "join"), "token", body))
 
     async def player_token(self, hunt: str, player: str, renew: bool = False) -> str:
