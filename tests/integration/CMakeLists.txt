@@ -98,6 +98,8 @@ foreach(name IN ITEMS access team_codes)
 endforeach()
 cairn_python_test(integration_decisions integration 240 integration/test_decisions.py
     NEEDS cairnd cairnctl cairn-replay)
+cairn_python_test(integration_timers integration 240 integration/test_timers.py NEEDS cairnd cairnctl cairn-replay)
+cairn_python_test(integration_timer_commands integration 240 integration/test_timer_commands.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_photo_store integration 240 integration/test_photo_store.py
     $<TARGET_FILE:unit_photo_store> NEEDS cairnd cairnctl unit_photo_store)
 cairn_python_test(integration_rerun integration 240 integration/test_rerun.py NEEDS ${all_programs})
@@ -325,6 +327,9 @@ else()
     cairn_python_test(integration_upgrade_decisions integration 240 integration/test_decisions.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_decisions PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_python_test(integration_upgrade_timers integration 240 integration/test_upgrade_timers.py
+        "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
+    set_tests_properties(integration_upgrade_timers PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_image integration 120 package/test_image.py "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
     set_tests_properties(integration_image PROPERTIES FIXTURES_REQUIRED latest_release)
 
