@@ -60,11 +60,15 @@ function(read_without_comments path ret_text)
     set(${ret_text} "${text}" PARENT_SCOPE)
 endfunction()
 
-# What else /play can do without: indentation and type casts.
+# What else /play can do without: indentation, type casts, and the layout of its style sheets.
 function(compact path text ret_text)
     if(path MATCHES "^(play|shared)/")
         string(REGEX REPLACE "/\\*\\* @type [^*\n]*\\*/ " "" text "${text}")
         string(REGEX REPLACE "\n +" "\n" text "${text}")
+    endif()
+    if(path MATCHES "^(play|shared)/.*\\.css$")
+        string(REGEX REPLACE "\n([-a-z0-9]+): " "\n\\1:" text "${text}")
+        string(REGEX REPLACE " ?([{};,])\n+" "\\1" text "${text}")
     endif()
     set(${ret_text} "${text}" PARENT_SCOPE)
 endfunction()

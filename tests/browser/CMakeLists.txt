@@ -1,6 +1,7 @@
 cairn_test(unit_play_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/play.js")
 cairn_test(unit_play_photos unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/photos.js")
 cairn_test(unit_play_itinerary unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/itinerary.js")
+cairn_test(unit_play_timing unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/play_timing.js")
 cairn_test(unit_page_emblems unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/emblems.js")
 cairn_test(unit_screen_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/screen.js")
 cairn_test(unit_station_rules unit 20 COMMAND "${nodejs}" "${CMAKE_CURRENT_SOURCE_DIR}/rules/stations.js")

@@ -6,6 +6,7 @@ import { inLobby, mainButton, rowOf, show, showResult, stationOf } from "./harne
 import { isCached } from "./harness/service_worker.js";
 import {
   eventually,
+  idOf,
   join,
   openTab,
   phoneIn,
@@ -16,6 +17,7 @@ import {
   scoreIs,
   storedMe,
   visit,
+  visitAdmin,
   waiting,
 } from "./harness/steps.js";
 import {
@@ -118,7 +120,7 @@ export const tests = {
     await openTab(page);
     assert.deepEqual(await page.locator(".treasure b").allTextContents(), ["Finish", "Pond"]);
     await check(stage, page, "timer-due");
-    await startedAgo(anna, 62 * MINUTE_MS);
+    await startedAgo(anna, 62 * MINUTE_MS + 1000);
     await eventually(page, text(page, "Past the time limit"));
     await press(page, "OK");
     await check(stage, page, "timer-over");
@@ -151,6 +153,18 @@ export const tests = {
     assert.deepEqual(await page.locator(".neighbours :is(.place, bdi)").allTextContents(), ["1", "Anna"]);
     await openDivision(page, "open");
     await page.locator(".neighbours li", { hasText: "Bea" }).waitFor();
+    const entry = (_, at) => ({
+      player: at === 59 ? anna.id : idOf(at),
+      score: "1",
+      division: "youth",
+      division_rank: at + 1,
+    });
+    await page.route("**/leaderboard?*", (route) =>
+      route.fulfill({ json: { entries: Array.from({ length: 70 }, entry) } }),
+    );
+    await openDivision(page, "youth");
+    await eventually(page, text(page, "Rank 60 in Youth"));
+    assert.deepEqual((await page.locator(".neighbours .place").allTextContents()).slice(48), ["49", "50", "60"]);
 
     await stage.cluster.play(huntOf("run", { divisions, closes_at: new Date().toISOString() }));
     const award = await showResult(page);
@@ -158,9 +172,7 @@ export const tests = {
     await check(stage, page, "timer-award");
   },
 
-  async "a finish without a signal keeps its time, although the phone's clock is wrong"(
-    stage,
-  ) {
+  async "a finish without a signal keeps its time, although the phone's clock is wrong"(stage) {
     await stage.cluster.play(huntOf("dark"));
     const context = await stage.profile({ reducedMotion: "reduce" });
     await context.clock.setSystemTime(Date.now() - 10 * MINUTE_MS);
@@ -215,8 +227,8 @@ export const tests = {
       .getByText(/^0:\d\d$/)
       .waitFor();
     const first = await storedMe(page, "trail");
-    await page.reload();
     await nextVisitor(page);
+    await page.reload();
     assert.equal(await page.getByLabel("Your name").inputValue(), "");
     const stored = await page.evaluate(() => JSON.stringify(localStorage));
     for (const trace of [first.player, first.key, "Anna", "home"]) assert.ok(!stored.includes(trace), stored);
@@ -238,6 +250,99 @@ export const tests = {
 };
 
 export const longTests = {
+  async "a find that waits on one phone counts although a team-mate has finished since"(stage) {
+    await stage.cluster.play(huntOf("mates"));
+    const { context, page } = await phoneIn(stage, "mates", "Owls");
+    await scanStart(page, "GO");
+    const mate = Object.assign(await asPlayer(stage, page, "mates"), { seq: 1000 });
+    await stopwatch(page).waitFor();
+    await context.setOffline(true);
+    await scanCard(page, "HILL");
+    await waiting(page, 1);
+    for (const code of ["POND", "HOME"]) assert.equal(await mate.claim({ code }), "found");
+    await context.setOffline(false);
+    await page.locator(".figures .score").getByText("1,150").waitFor();
+    assert.deepEqual(await scoreDetails(page), { Stations: "150", Finish: "+1,000", Penalty: "0" });
+
+    // Below the best 1000, the player's page has a rank that ignores times.
+    await text(page, "rank so far").waitFor();
+    const listed = await mate.node.ask("GET", `${mate.path}?info=true&neighbours=5`);
+    const neighbours = { ...listed.neighbours, rank: undefined, players: 1500, entries: [] };
+    await context.route(
+      (url) => url.pathname === mate.path,
+      (route) => route.fulfill({ json: { ...listed, neighbours } }),
+    );
+    await openTab(page, "Ranking");
+    await eventually(page, text(page, "Only the best 1,000 have a rank"));
+    await mainButton(page).click();
+    await resultTime(page).waitFor();
+    assert.deepEqual([listed.rank, await text(page, "rank so far").count()], [1, 0]);
+  },
+
+  async "a guest's link skips the form only if it names a division, and the next visitor is a guest too"(stage) {
+    const divisions = [
+      { id: "a", title: "Adults" },
+      { id: "c", title: "Children" },
+    ];
+    await stage.cluster.play(huntOf("guests", { divisions }));
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    const page = await visit(stage, context, "/play/guests#j=TENT&guest=1&division=gone");
+    assert.equal(await page.getByLabel("Division").inputValue(), "");
+    await page.goto(`${page.url()}#j=TENT&guest=1&division=c&lend=1`);
+    await stationOf(page, "Start").waitFor();
+    const first = await asPlayer(stage, page, "guests");
+    await openTab(page, "More");
+    await press(page, "Next visitor");
+    await press(page, "Forget player");
+    await stationOf(page, "Start").waitFor();
+    const second = await asPlayer(stage, page, "guests");
+    assert.notEqual(second.id, first.id);
+    for (const { node, path } of [first, second]) assert.equal((await node.ask("GET", path)).division, "c");
+  },
+
+  async "the editor's preview has the choice of a division, the clock, and stations that open"(stage) {
+    const divisions = [
+      { id: "a", title: "Adults" },
+      { id: "c", title: "Children" },
+    ];
+    const hunt = huntOf("draft", { divisions, opens_at: "2090-06-01T10:00:00Z" });
+    hunt.treasures[3].window = { from: "2090-06-01T10:20:00Z" };
+    await stage.cluster.play(hunt);
+    const page = await visitAdmin(stage, "/edit/draft/stations", { reducedMotion: "reduce" });
+    await press(page, "Preview");
+    const phone = page.frameLocator("iframe");
+    const scanAt = async (id) => {
+      await page.getByLabel("Pretend to stand at").selectOption(id);
+      await page.locator(".preview-place button").click();
+    };
+    await phone.getByLabel("Division").selectOption("c");
+    await press(phone, "Start");
+    await stationOf(phone, "Start").waitFor();
+    await scanAt("go");
+    await stopwatch(phone).getByText(/^0:/).waitFor();
+    await openTab(phone);
+    await phone.getByText(/^Opens in (19|20):/).waitFor();
+    await page.getByRole("button", { name: /^Skip to/ }).click();
+    await stopwatch(phone)
+      .getByText(/^(19|20):/)
+      .waitFor();
+    await rowOf(phone, "Pond").waitFor();
+    for (const [id, score] of [
+      ["hill", "100"],
+      ["pond", "150"],
+    ]) {
+      await scanAt(id);
+      await scoreIs(phone, score);
+    }
+    await scanAt("home");
+    await resultTime(phone)
+      .getByText(/^(19|20):/)
+      .waitFor();
+    await text(phone, "Rank 1 in Children").waitFor();
+    await openDivision(phone, "c");
+    await phone.locator(".standing", { hasText: "Rank 1 in Children" }).waitFor();
+  },
+
   async "the lobby queues no start, a pause holds the clock, and the cut-off ends the play"(stage) {
     await stage.cluster.play(huntOf("cut", { lobby: true }));
     const { context, page } = await phoneIn(stage, "cut", "Anna");
@@ -252,13 +357,13 @@ export const longTests = {
     assert.equal((await anna.node.ask("GET", anna.path)).timer, undefined);
 
     await scanStart(page, "GO");
-    await anna.node.ask("POST", "/v1/hunts/cut/pause");
+    await anna.node.ask("PUT", "/v1/hunts/cut/pause", {});
     await eventually(page, page.getByText("The hunt is paused."));
     const { paused_since_ms } = await anna.node.ask("GET", "/v1/hunts/cut/info");
     await anna.node.ask("PUT", `${anna.path}/timer`, { start_ms: paused_since_ms - 10 * MINUTE_MS });
     await waitUntil("two seconds of the pause", () => Date.now() > paused_since_ms + 2000);
     await eventually(page, stopwatch(page).getByText("10:00"));
-    await anna.node.ask("POST", "/v1/hunts/cut/resume");
+    await anna.node.ask("DELETE", "/v1/hunts/cut/pause");
     await eventually(page, stopwatch(page).getByText(/^10:(?!00)/));
 
     await startedAgo(anna, 1.6 * HOUR_MS);

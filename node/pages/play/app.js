@@ -37,7 +37,6 @@ function screenOfOutsider() {
 
 function headlineOfFinish() {
   if (phase() === "over") return words.huntOver;
-  if (game.page?.timer?.cut_off) return words.timeIsUp;
   if (game.page?.found.length || missedPrizes() === 0) return words.finished;
   return game.page?.won.length ? words.prizesGoneOrYours : words.prizesGone;
 }
@@ -48,7 +47,7 @@ function screenOfFinish() {
   if (result)
     return {
       key: "finish",
-      header: html`<${CoverHeader} headline=${headlineOfFinish()} />`,
+      header: html`<${CoverHeader} headline=${result.timeIsUp() || headlineOfFinish()} />`,
       body: html`<${result.Finish} />`,
     };
   const body = html`<${View} kind="task">

@@ -35,7 +35,7 @@ export function Header({ isAtFind }) {
   return html`<header>
     <${Hills} hunt=${hunt} />
     <div class="bar">
-      <${Logo} />${timing()?.runningClock() || html`<${Countdown} />`}
+      ${timing()?.runningClock(html`<${Logo} />`) || html`<${Logo} /><${Countdown} />`}
       <h1 ...${authored()}>${huntTitle()}</h1>
       <${TeamChip} />
     </div>

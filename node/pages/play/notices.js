@@ -25,6 +25,7 @@ import {
   words,
 } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
+import { isFinished } from "./treasures.js";
 
 /** @type {string | undefined} the announcement that the player has dismissed */
 let dismissed = readLocal(hunt, "dismissed");
@@ -147,7 +148,7 @@ function connection() {
   const lateMs = info && lateUntilMs(info);
   const untilMs = lateMs ?? info?.closes_at_ms ?? 0;
   const isUrgent = waiting > 0 && (!online || hasClosed()) && game.now() < untilMs && untilMs - game.now() < NEVER_MS;
-  const mayPlayOn = game.mayPlay() && phase() !== "over" && !game.awaitsStart();
+  const mayPlayOn = game.mayPlay() && phase() !== "over" && !game.awaitsStart() && !isFinished();
   const title = online ? undefined : mayPlayOn ? words.noSignalPlayOn : words.noSignal;
   const isVolatile = outbox?.isVolatile();
   return html`<div class="connection">

@@ -70,7 +70,7 @@ export const parts = {
   map: new Part("play-map-view.js", () => import("./map-view.js").then((one) => one.loadMap().then(() => one))),
   photos: new Part("play-photo-task.js", () => import("./photo-task.js").then(started)),
   result: new Part("play-result.js", () => import("./result.js").then(started)),
-  more: new Part("play-more.js", () => import("./more.js")),
+  more: new Part("play-more.js", () => import("./more.js").then(started)),
   timing: new Part("play-timing.js", () => import("./timing.js").then(started)),
 };
 

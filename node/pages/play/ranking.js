@@ -10,9 +10,12 @@ import { timeOf } from "./schedule.js";
 import { authored, divisionOf, game, isolated, look, wording, words } from "./session.js";
 import { isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
-import { count } from "../shared/words.js";
+import { count, wordsOf } from "../shared/words.js";
 
 /** @typedef {import("./game.js").Around} Around */
+
+/** @type {typeof import("./words/result-en.js").default} */
+const w = wordsOf("result");
 
 /** How long neighbours that were fetched on request are shown. Polls do not update them. */
 const FETCHED_MS = 60000;
@@ -51,7 +54,7 @@ function withOrderedRanks(around) {
 function describeRank(around) {
   const own = around?.entries.find(isMe);
   if (!Number(own?.score ?? game.page?.score)) return isBoardFrozen() ? "" : words.noRankYet;
-  if (isBelowTimes()) return words.unlisted(count(LISTED_MAX));
+  if (isBelowTimes()) return w.unlisted(count(LISTED_MAX));
   const rank = own?.rank ?? around?.rank ?? (game.info?.timer ? undefined : game.page?.rank);
   if (rank === undefined) return isBoardFrozen() ? "" : words.unranked;
   const standing = words.rank(count(rank), count(Math.max(rank, around?.players ?? 0)));
@@ -148,8 +151,8 @@ function Division({ id }) {
     .map((entry) => ({ ...entry, rank: entry.division_rank }));
   const rank = entries.find(isMe)?.rank;
   const standing = rank
-    ? words.rankIn(count(rank), isolated(divisionOf(id)?.title ?? ""))
-    : entries.length === 0 && words.noPoints;
+    ? w.rankIn(count(rank), isolated(divisionOf(id)?.title ?? ""))
+    : entries.length === 0 && w.noPoints;
   return html`<p class="standing ask">${standing}</p>
     <${Frozen} /><${List} around=${{ ...board, entries }} minimum=${1} />`;
 }
@@ -170,7 +173,7 @@ export function Ranking() {
   return html`${
     divisions &&
     html`<select aria-label=${words.division} onChange=${onChange}>
-      <option value="">${words.allDivisions}</option>
+      <option value="">${w.allDivisions}</option>
       ${divisions.map(option)}
     </select>`
   }
@@ -181,7 +184,7 @@ export function Ranking() {
 function describeDivision(around) {
   const { division = game.page?.division, division_rank: rank } = around?.entries.find(isMe) ?? {};
   const title = divisionOf(division)?.title;
-  return title && (rank ? words.rankIn(count(rank), isolated(title)) : isolated(title));
+  return title && (rank ? w.rankIn(count(rank), isolated(title)) : isolated(title));
 }
 
 function Overall() {

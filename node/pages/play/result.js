@@ -70,7 +70,7 @@ const ownEntry = () => game.around?.entries.find(({ player }) => player === game
 function divisionRank() {
   const { division, division_rank: rank } = ownEntry() ?? {};
   const title = divisionOf(division)?.title;
-  return rank && title ? { rank, text: words.rankIn(count(rank), isolated(title)) } : undefined;
+  return rank && title ? { rank, text: w.rankIn(count(rank), isolated(title)) } : undefined;
 }
 
 /** Each division has a podium of its own, so the medal is for the rank there. */
@@ -162,6 +162,8 @@ function Ending() {
     ${isReleased && html`<button onClick=${() => showSolutions(true)}>${w.solutions}</button>`}
   <//>`;
 }
+
+export const timeIsUp = () => phase() !== "over" && game.page?.timer?.cut_off && w.timeIsUp;
 
 export function Finish() {
   const { info } = game;

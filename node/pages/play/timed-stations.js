@@ -15,6 +15,8 @@ import { isFinished, worth } from "./treasures.js";
 
 /** Further openings are only counted, so that a calendar's list still reaches the stations that are done. */
 const COMING_MAX = 3;
+/** How far the phone's idea of the cluster's clock may be behind. */
+const CLOCK_DOUBT_MS = 2000;
 
 /**
  * A time, to end a sentence: "at 06:00", "tomorrow at 06:00" or "on Fri 3 Dec at 06:00".
@@ -84,7 +86,7 @@ export function nextOpening() {
 }
 
 /** @param {import("./timing-state.js").Known} [known] */
-const isMissed = (known) => Number(known?.closes_ms) <= game.now() && !game.holds(known?.id);
+const isMissed = (known) => Number(known?.closes_ms) <= game.now() + CLOCK_DOUBT_MS && !game.holds(known?.id);
 
 /** Only a station that this phone has seen open has a name. */
 export function missedRows() {
@@ -126,7 +128,7 @@ export function describeClosed({ action, result }) {
   // A tip that the queue has dropped names no treasure.
   if (action.tip) return result.treasure && !isMissed(known) ? w.tipClosed : undefined;
   const { missed, upcoming_ms } = game.page ?? {};
-  if (known?.closes_ms) return `${w.tooLate}. ${w.closed(dayAndTime(known.closes_ms))}.`;
+  if (known?.closes_ms && isMissed(known)) return `${w.tooLate}. ${w.closed(dayAndTime(known.closes_ms))}.`;
   if (missed && !upcoming_ms) return `${w.tooLate}. ${w.hasClosed}`;
   return upcoming_ms && !missed ? w.notYet : undefined;
 }

@@ -25,6 +25,9 @@ const BOARD_RETRY_MS = 2000;
 
 const rules = () => game.info?.timer ?? {};
 
+/** The time to be back by; 0 if there is none. */
+const limitMs = () => rules().limit_ms ?? rules().cutoff_ms ?? 0;
+
 /** @param {Role} role */
 const openAs = (role) => game.page?.open.find(({ timer }) => timer === role);
 
@@ -54,7 +57,7 @@ function timeMs() {
   return elapsedMs(timer, game.now(), phaseOf(info, game.now()) === "paused" ? info.paused_since_ms : undefined);
 }
 
-const urgency = () => (isFinished() || phase() === "over" ? "early" : urgencyOf(timeMs() ?? -Infinity, rules()));
+const urgency = () => (isFinished() || phase() === "over" ? "early" : urgencyOf(timeMs(), limitMs()));
 
 export const isFinishDue = () => urgency() !== "early";
 
@@ -97,21 +100,27 @@ export function withoutTimer({ done, solved, all }) {
 
 function Clock() {
   useNow();
-  const { cutoff_ms, limit_ms = cutoff_ms } = rules();
   return html`<p class="chip clock stopwatch number is-${urgency()}" role="timer">
     <${Icon}
       name=${phase() === "paused" ? "pause" : isFinished() ? "flag" : urgency() === "over" ? "warning" : "clock"}
     />
     <span
       ><span class="unseen">${w.yourTime} </span
-      ><b>${durationText(timeMs() ?? 0)}</b> ${limit_ms && html`<small>${w.of(durationText(limit_ms))}</small>`}</span
+      ><b>${durationText(timeMs() ?? 0)}</b>
+      ${limitMs() > 0 && html`<small>${w.of(durationText(limitMs()))}</small>`}</span
     >
   </p>`;
 }
 
-/** The header's clock. The end of the hunt finishes nobody, and a day is no time to beat. */
-export const runningClock = () =>
-  Number(timeMs()) < DAY_MS && (phase() !== "over" || isFinished()) && html`<${Clock} />`;
+/**
+ * The header's clock. The end of the hunt finishes nobody, and a day is no time to beat.
+ *
+ * @param {unknown} logo which leaves its room to a limit
+ */
+export function runningClock(logo) {
+  const isShown = Number(timeMs()) < DAY_MS && (phase() !== "over" || isFinished());
+  return isShown && html`${!limitMs() && logo}<${Clock} />`;
+}
 
 /** @param {{ route: import("./types").Route }} props */
 function LimitNotice({ route }) {
@@ -119,12 +128,12 @@ function LimitNotice({ route }) {
   const [finish, now] = [openAs("finish"), urgency()];
   const isThere = route.name === "code" || (route.name === "station" && route.id === finish?.id);
   if (now === "early" || !finish || isThere || isSeen(now)) return null;
-  const { cutoff_ms = 0, limit_ms = cutoff_ms, penalty } = rules();
+  const { penalty } = rules();
   const show = () => {
     markSeen(now);
     go({ name: "station", id: finish.id });
   };
-  const text = now === "due" ? w.left(countdownText(limit_ms - Number(timeMs()))) : penalty && w.costs(worth(penalty));
+  const text = now === "due" ? w.left(countdownText(limitMs() - Number(timeMs()))) : penalty && w.costs(worth(penalty));
   return html`<${Note} icon="flag" tone=${now === "due" ? "warm" : "alarm"} button=${button(show, words.scanOpen)}>
     <b role="alert">${now === "due" ? w.headForFinish : w.overLimit}</b> <span class="number">${text}</span>
   <//>`;
@@ -205,7 +214,7 @@ export function FinishQuestion({ draft: { action, ...context } }) {
   };
   // Before the start there is nothing to lose.
   const left = awaitsStart() && game.outbox?.waiting().length === 0 ? 0 : stationsLeft();
-  useEffect(() => void (game.page && left === 0 && !isSent.current && send()), [game.page, left]);
+  useEffect(() => void ((game.page || !game.online) && left === 0 && !isSent.current && send()));
   useLayoutEffect(() => () => void (isSent.current = false), []);
   const isBusy = isSent.current || left === 0;
   const side = html`<${SideButton} icon="cross" label=${w.keepPlaying} onClick=${() => goHome(true)} />`;
@@ -235,7 +244,7 @@ export function judgeTimer(id) {
 /** @param {import("./rules.js").Entry} entry */
 export function describeTimer({ action, finish, result: { outcome, why, treasure = "" } = { outcome: "" } }) {
   if (!game.info?.timer) return undefined;
-  if (why === "finished") return w.afterFinish;
+  if (why === "finished") return finish ? w.stopped : w.afterFinish;
   if (why === "cutoff") return w.afterCutoff;
   if (outcome === "not_open") return words.scanAgain;
   const known = knownStation(treasure);
@@ -251,13 +260,17 @@ export function describeTimer({ action, finish, result: { outcome, why, treasure
 
 function Time() {
   useNow();
-  const ms = isFinished() ? timeMs() : undefined;
+  const [ms, reason] = [isFinished() ? timeMs() : undefined, describeTime()];
   return html`<p class="time">
-    <strong class="number">${ms === undefined ? "–" : durationText(ms)}</strong> <small>${w.time}</small>
+    <strong class="number">${ms === undefined ? "–" : durationText(ms)}</strong> <small>${reason || w.time}</small>
   </p>`;
 }
 
-export const timeFigure = () => game.info?.timer && html`<${Time} />`;
+export function timeFigure() {
+  // The result says the same as the message about the finish.
+  if (view.said.unseen === heldAs("finish")) view.said.unseen = true;
+  return game.info?.timer && html`<${Time} />`;
+}
 
 /** Why there is no time, or none yet. */
 function describeTime() {
@@ -280,6 +293,5 @@ export function scoreDetails() {
     ${line(words.stations, count(Number(game.page?.score) - finish))}${line(String(words.roles.finish), signed(finish + penalty))}
     ${(penalty > 0 || rules().penalty) && line(w.penalty, penalty > 0 ? signed(-penalty) : count(0))}
   </dl>`;
-  const text = describeTime();
-  return html`${finish + penalty > 0 && lines}${text && html`<${Note} icon="flag" tone="warm">${text}<//>`}`;
+  return finish + penalty > 0 && lines;
 }

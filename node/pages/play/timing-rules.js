@@ -47,14 +47,13 @@ export function elapsedMs({ start_ms, finish_ms, elapsed_ms, paused_ms = 0 }, no
 }
 
 /**
- * How a time stands against the limit, or against the cut-off if there is no limit. Like the penalty, it goes by whole
- * seconds.
+ * How a time stands against the limit. Like the penalty, it goes by whole seconds.
  *
- * @param {number} ms
- * @param {{ limit_ms?: number, cutoff_ms?: number }} rules
+ * @param {number | undefined} ms undefined before the start
+ * @param {number} limitMs 0 for none
  * @returns {"early" | "due" | "over"}
  */
-export function urgencyOf(ms, { cutoff_ms = Infinity, limit_ms = cutoff_ms }) {
-  if (Math.floor(ms / 1000) * 1000 > limit_ms) return "over";
-  return limit_ms - ms <= DUE_MS ? "due" : "early";
+export function urgencyOf(ms, limitMs) {
+  if (ms === undefined || limitMs === 0 || limitMs - ms > DUE_MS) return "early";
+  return Math.floor(ms / 1000) * 1000 > limitMs ? "over" : "due";
 }

@@ -9,6 +9,7 @@ import { describeClosed, judgeMissed, StationTimes } from "./timed-stations.js";
 import { describeTimer, TimerNote, judgeTimer, purposeOf, timerMoments } from "./timer.js";
 import { nextPollMs } from "./timing-rules.js";
 import { remember, w } from "./timing-state.js";
+import { recallJoinCode } from "./visitor.js";
 
 export { comingRows, comingTip, missedRows, nextOpening } from "./timed-stations.js";
 export { asksFirst, awaitsFinish, FinishQuestion, hidesFinish, isFinishDue, runningClock } from "./timer.js";
@@ -22,6 +23,7 @@ export async function start() {
   await loadStyle("play-timing.css");
   if (w.tooLate === undefined) throw new Error("cannot load the timer's texts");
   view.describeTimed = (entry) => describeTimer(entry) ?? describeClosed(entry);
+  recallJoinCode();
 }
 
 /** @type {{ page?: unknown, timer?: ReturnType<typeof setTimeout>, polledMs: number }} */

@@ -6,6 +6,13 @@ import { readLocal } from "./store.js";
 import { w } from "./timing-state.js";
 import { isComplete } from "./treasures.js";
 
+const isLent = () => readLocal(hunt, "lent");
+
+/** After a reload, the link's join code is only in storage. */
+export function recallJoinCode() {
+  if (isLent()) view.joinCode ||= game.me.code ?? "";
+}
+
 /** Keeps only the join code. A guest's successor joins as a guest too. */
 async function forgetVisitor() {
   const { code = view.joinCode, guest } = game.me;
@@ -23,4 +30,4 @@ function NextVisitor() {
     ${isAsking && html`<${Confirmation} question=${question} label=${w.forget} confirm=${forgetVisitor} cancel=${() => setAsking(false)} />`}`;
 }
 
-export const nextVisitor = () => readLocal(hunt, "lent") && html`<${NextVisitor} />`;
+export const nextVisitor = () => isLent() && html`<${NextVisitor} />`;

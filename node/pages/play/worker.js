@@ -87,7 +87,10 @@ const PARTS = {
     words: [],
     files: ["map-canvas.js", "map.css", "map.js", "play-map-view.js", "vendor/leaflet.css", "vendor/leaflet.js"],
   },
-  more: { words: [], files: ["play-guest.js", "play-more.js", "play-neighbours.js", "play-transfer.js"] },
+  more: {
+    words: ["result"],
+    files: ["play-guest.js", "play-more.css", "play-more.js", "play-neighbours.js", "play-transfer.js"],
+  },
   qr: { words: [], files: ["qr.js", "vendor/qrcode.js"] },
   finale: { words: ["result"], files: ["play-finale.css", "play-result.js", "play-solutions.js"] },
   timing: {
@@ -175,7 +178,7 @@ async function renew({ language, ...asked }) {
   const parts = /** @type {(keyof typeof PARTS)[]} */ (Object.keys(PARTS))
     .filter((part) => takesAll || asked[part] || paths.includes(pathOf(PARTS[part].files[0])))
     .map((part) => PARTS[part]);
-  const tables = ["play", "map", ...parts.flatMap(({ words }) => words)];
+  const tables = [...new Set(["play", "map", ...parts.flatMap(({ words }) => words)])];
   const texts = [...languages].flatMap((one) => tables.map((table) => `${WORDS}${table}-${one}.js`));
   const files = [...FILES, ...parts.flatMap((part) => part.files)].map(pathOf);
   const missing = [...files, ...texts].filter((file) => before[0] !== name || !paths.includes(file));

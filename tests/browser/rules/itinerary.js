@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { metresTo, modeOf, suggest } from "../../../node/pages/play/itinerary.js";
+import { inOrder, metresTo, modeOf, suggest } from "../../../node/pages/play/itinerary.js";
 
 const HERE = { lat: 52.5, lon: 13.4 };
 const north = (metres) => ({ lat: HERE.lat + metres / 111195, lon: HERE.lon });
@@ -60,4 +60,38 @@ test("prizes with codes share one screen, even the last one, unless they are on 
   assert.equal(modeOf([prize("a")], "geo"), "prizes");
   assert.equal(modeOf([prize("a", { step: 5 })], "geo"), "station");
   assert.equal(modeOf([prize("a"), { id: "b", by_code: true }], "geo"), "choice");
+});
+
+const MINUTE_MS = 60000;
+const ids = (open) => open.map(({ id }) => id);
+
+test("a station that closes soon is listed first, and is suggested unless there is a route", () => {
+  const [later, soon, sooner, closed] = [16, 15, 2, 0].map((minutes) =>
+    shown(`m${minutes}`, 500, { closes_ms: minutes * MINUTE_MS }),
+  );
+  const [near, clock] = [shown("near", 5), { nowMs: 0 }];
+  assert.deepEqual(ids(inOrder([closed, later, near, soon, sooner], clock)), ["m2", "m15", "m16", "near", "m0"]);
+  assert.equal(suggest([near, soon, sooner], HERE, clock).id, "m2");
+  assert.equal(suggest([later, near], HERE, clock).id, "near");
+  assert.equal(suggest([closed, near, later], undefined, clock).id, "m16");
+  const step = question("step", { step: 3 });
+  assert.deepEqual(
+    [ids(inOrder([step, soon], clock)), suggest([soon, step], HERE, clock).id],
+    [["m15", "step"], "step"],
+  );
+});
+
+test("the finish comes last, and first once it is due", () => {
+  const open = [shown("home", 1, { timer: "finish" }), shown("far", 900), question("step", { step: 1 })];
+  assert.deepEqual([ids(inOrder(open)), suggest(open.slice(0, 2), HERE).id], [["step", "far", "home"], "far"]);
+  const due = { isFinishDue: true };
+  assert.deepEqual([ids(inOrder(open, due)), suggest(open, HERE, due).id], [["home", "step", "far"], "home"]);
+});
+
+test("the finish does not change how the stations are shown", () => {
+  const [finish, hidden] = [{ id: "home", by_code: true, timer: "finish" }, [{ id: "a" }, { id: "b" }]];
+  assert.equal(modeOf([finish, ...hidden], "geo"), "search");
+  assert.equal(modeOf([finish, hidden[0]], "geo"), "station");
+  assert.equal(modeOf([finish], "geo"), "station");
+  assert.equal(modeOf([finish, ...hidden], "geo", { isFinishDue: true }), "station");
 });

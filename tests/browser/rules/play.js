@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { awaitsStart, lobbyPauseMs, nextEnding } from "../../../node/pages/play/poll.js";
+import { awaitsStart, lobbyPauseMs, nextAheadMs, nextEnding } from "../../../node/pages/play/poll.js";
 import * as rules from "../../../node/pages/play/rules.js";
 
 const HERE = { x: 1, y: 2 };
@@ -375,4 +375,46 @@ test("the wait for the start ends with the first open station, or when none come
   assert.ok(!awaitsStart(info, { ...NO_FINDS, found: ["oak"] }, 61000));
   assert.ok(!awaitsStart(info, NO_FINDS, 70000));
   assert.ok(!awaitsStart({ play: "open" }, undefined, 0));
+});
+
+test("a claim's time is corrected once, and is that of the scan", () => {
+  for (const offset_ms of [600000, -600000]) {
+    const phone = new Phone({ timing: "player" });
+    const made_ms = phone.now - 5000;
+    const entry = phone.add(HERE, { offset_ms, made_ms });
+    const first = phone.exchange("unavailable");
+    const second = phone.exchange("found");
+    assert.deepEqual(
+      [first.time_ms, second.time_ms, second.seq],
+      [made_ms + offset_ms, made_ms + offset_ms, first.seq],
+    );
+    assert.equal(entry.lag_ms, 0);
+  }
+});
+
+test("a corrected claim waits for the rate limit as long as any other", () => {
+  const waits = [0, 600000, -600000].map((offset_ms) => {
+    const phone = new Phone({ timing: "player", rate: RATE });
+    const entry = phone.add(HERE, { offset_ms });
+    phone.exchange("rate_limited");
+    return [rules.heldMs(entry, phone.now), entry.time_ms - offset_ms - phone.now];
+  });
+  assert.deepEqual(waits, Array(3).fill([6000, 6000]));
+});
+
+test("a claim after the finish or the cut-off ends, and the next one is sent", () => {
+  for (const why of ["finished", "cutoff"]) {
+    const phone = new Phone();
+    const [late, next] = [phone.add(), phone.add()];
+    phone.exchange("ended", { why });
+    assert.deepEqual([late.result, phone.send().id], [{ outcome: "ended", why }, next.id]);
+  }
+});
+
+test("the clock's offset changes only as far as a response proves it wrong", () => {
+  const reading = { sentMs: 1000, clusterMs: 21100, receivedMs: 1400 };
+  assert.deepEqual(
+    [0, 19900, 60000].map((aheadMs) => nextAheadMs(aheadMs, reading)),
+    [19700, 19900, 20100],
+  );
 });

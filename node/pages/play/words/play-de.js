@@ -346,16 +346,11 @@ export default {
   },
   finished: "Geschafft!",
   huntOver: "Das war’s",
-  timeIsUp: "Die Zeit ist um",
   roles: { start: "Start", finish: "Ziel" },
   scanAgain: "Die Schatzsuche hat noch nicht begonnen. Scanne den Start dann noch einmal.",
 
   division: "Wertungsgruppe",
   choose: "Bitte wählen …",
-  allDivisions: "Alle Wertungsgruppen",
-  rankIn: (rank, division) => `Platz ${rank} in ${division}`,
-  noPoints: "Hier hat noch niemand Punkte.",
-  unlisted: (count) => `Nur die besten ${count} haben einen Platz`,
 
   howTo: ["Lies die Aufgabe", "Tippe auf den großen Knopf", "Sammle Punkte"],
   letsGo: "Los geht’s",

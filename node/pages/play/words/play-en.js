@@ -344,16 +344,11 @@ export default {
   },
   finished: "Finished!",
   huntOver: "The hunt is over",
-  timeIsUp: "Time is up",
   roles: /** @type {Record<string, string | undefined>} */ ({ start: "Start", finish: "Finish" }),
   scanAgain: "The hunt has not started yet. Scan the start again when it has.",
 
   division: "Division",
   choose: "Choose…",
-  allDivisions: "All divisions",
-  rankIn: (/** @type {string} */ rank, /** @type {string} */ division) => `Rank ${rank} in ${division}`,
-  noPoints: "Nobody has points here yet.",
-  unlisted: (/** @type {string} */ count) => `Only the best ${count} have a rank`,
 
   howTo: ["Read the task", "Tap the big button", "Collect points"],
   letsGo: "Let's go",

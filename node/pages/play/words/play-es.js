@@ -343,16 +343,11 @@ export default {
   },
   finished: "¡Terminado!",
   huntOver: "Se acabó",
-  timeIsUp: "Se acabó el tiempo",
   roles: { start: "Salida", finish: "Meta" },
   scanAgain: "La búsqueda aún no ha empezado. Vuelve a escanear la salida cuando empiece.",
 
   division: "Categoría",
   choose: "Elige…",
-  allDivisions: "Todas las categorías",
-  rankIn: (rank, division) => `Puesto ${rank} en ${division}`,
-  noPoints: "Aquí nadie tiene puntos todavía.",
-  unlisted: (count) => `Solo los ${count} primeros tienen puesto`,
 
   howTo: ["Lee la tarea", "Toca el botón grande", "Suma puntos"],
   letsGo: "¡Vamos!",

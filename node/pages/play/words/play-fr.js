@@ -352,16 +352,11 @@ export default {
   },
   finished: "Terminé\u202f!",
   huntOver: "C’est fini",
-  timeIsUp: "Le temps est écoulé",
   roles: { start: "Départ", finish: "Arrivée" },
   scanAgain: "La chasse n’a pas encore commencé. Scannez de nouveau le départ à ce moment-là.",
 
   division: "Catégorie",
   choose: "Choisir…",
-  allDivisions: "Toutes les catégories",
-  rankIn: (rank, division) => `Rang ${rank} en ${division}`,
-  noPoints: "Personne n’a encore de points ici.",
-  unlisted: (count) => `Seuls les ${count} premiers ont un rang`,
 
   howTo: ["Lisez la consigne", "Touchez le grand bouton", "Gagnez des points"],
   letsGo: "C’est parti",

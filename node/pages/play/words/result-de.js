@@ -1,4 +1,4 @@
-/** The texts of the result and the solutions in German. */
+/** The texts of the result, the ranking and the solutions in German. */
 import { count } from "../../shared/words.js";
 
 /** @type {typeof import("./result-en.js").default} */
@@ -24,4 +24,10 @@ export default {
   stationsSolved: "gelöst",
   rankSoFar: "Platz bisher",
   comesAtEnd: "Das Ergebnis kommt am Ende der Schatzsuche.",
+  timeIsUp: "Die Zeit ist um",
+
+  allDivisions: "Alle Wertungsgruppen",
+  rankIn: (rank, division) => `Platz ${rank} in „${division}“`,
+  noPoints: "Hier hat noch niemand Punkte.",
+  unlisted: (count) => `Nur die besten ${count} haben einen Platz`,
 };

@@ -1,4 +1,4 @@
-/** The texts of the result and the solutions in English. */
+/** The texts of the result, the ranking and the solutions in English. */
 import { count } from "../../shared/words.js";
 
 export default {
@@ -23,4 +23,10 @@ export default {
   stationsSolved: "solved",
   rankSoFar: "rank so far",
   comesAtEnd: "The result comes when the hunt ends.",
+  timeIsUp: "Time is up",
+
+  allDivisions: "All divisions",
+  rankIn: (/** @type {string} */ rank, /** @type {string} */ division) => `Rank ${rank} in ${division}`,
+  noPoints: "Nobody has points here yet.",
+  unlisted: (/** @type {string} */ count) => `Only the best ${count} have a rank`,
 };

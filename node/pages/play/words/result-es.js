@@ -1,4 +1,4 @@
-/** The texts of the result and the solutions in Spanish. */
+/** The texts of the result, the ranking and the solutions in Spanish. */
 import { count, counted } from "../../shared/words.js";
 
 /** @type {typeof import("./result-en.js").default} */
@@ -24,4 +24,10 @@ export default {
   stationsSolved: "resueltas",
   rankSoFar: "puesto por ahora",
   comesAtEnd: "El resultado llegará al final de la búsqueda.",
+  timeIsUp: "Se acabó el tiempo",
+
+  allDivisions: "Todas las categorías",
+  rankIn: (rank, division) => `Puesto ${rank} en «${division}»`,
+  noPoints: "Aquí nadie tiene puntos todavía.",
+  unlisted: (count) => `Solo los ${count} primeros tienen puesto`,
 };

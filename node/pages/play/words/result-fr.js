@@ -1,4 +1,4 @@
-/** The texts of the result and the solutions in French. */
+/** The texts of the result, the ranking and the solutions in French. */
 import { count, counted } from "../../shared/words.js";
 
 /** @type {typeof import("./result-en.js").default} */
@@ -24,4 +24,10 @@ export default {
   stationsSolved: "résolues",
   rankSoFar: "rang provisoire",
   comesAtEnd: "Le résultat viendra à la fin de la chasse.",
+  timeIsUp: "Le temps est écoulé",
+
+  allDivisions: "Toutes les catégories",
+  rankIn: (rank, division) => `Rang ${rank} en «\u00a0${division}\u00a0»`,
+  noPoints: "Personne n’a encore de points ici.",
+  unlisted: (count) => `Seuls les ${count} premiers ont un rang`,
 };
