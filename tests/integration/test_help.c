@@ -102,9 +102,11 @@ static bool is_accepted(const struct ctl_command_info *command, const struct arg
                         : option == &ctl_options[CTL_KEY]       ? "=any"
                         : option == &ctl_options[CTL_SEPARATOR] ? "=,"
                                                                 : "=1";
-    const int code =
-        run("cairnctl %s %.*s %s --%s%s", command->name, 2 * command->arguments_min, "- - - ",
-            command->run == ctl_export ? "--out=unused" : "", option->name, value);
+    const char *required = command->run == ctl_export  ? "--out=unused"
+                           : command->run == ctl_timer ? "--start=now"
+                                                       : "";
+    const int code = run("cairnctl %s %.*s %s --%s%s", command->name, 2 * command->arguments_min,
+                         "- - - ", required, option->name, value);
     if (strstr(output, "does not take --") != NULL) {
         assert_int_equal(code, 2);
         return false;
