@@ -109,6 +109,8 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
         if (player->hunt != hunt || player->banned || player->score == 0)
             continue;
         const struct board_change change = change_of(engine, player);
+        /* Times do not ascend with the slot as stamps do, so each may displace an entry. */
+        engine->work += board_stamp_seconds(change.hlc) != 0 ? WORK_COPY : 0;
         board_offer(board, &change);
     }
 }
