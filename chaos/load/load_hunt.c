@@ -162,9 +162,9 @@ static void take_window(struct treasure *treasure, const json_t *window)
 {
     const char *from = json_string_value(json_object_get(window, "from"));
     const char *to = json_string_value(json_object_get(window, "to"));
-    treasure->has_window = from != NULL && to != NULL &&
+    treasure->has_window = from != NULL &&
                            scalar_time(from, &treasure->window_from_ms) == STATUS_OK &&
-                           scalar_time(to, &treasure->window_to_ms) == STATUS_OK;
+                           (to == NULL || scalar_time(to, &treasure->window_to_ms) == STATUS_OK);
 }
 
 int32_t load_hunt_find(const struct load_hunt *hunt, const char *id, int32_t likely)
@@ -180,8 +180,9 @@ int32_t load_hunt_find(const struct load_hunt *hunt, const char *id, int32_t lik
 }
 
 static void take_requires(const struct load_hunt *hunt, struct treasure *treasure,
-                          const json_t *list)
+                          const json_t *item)
 {
+    const json_t *list = json_object_get(item, "requires");
     if (json_array_size(list) > 0)
         treasure->requires = definition_array(hunt->definition, REQUIRES_MAX, sizeof(uint16_t));
     for (size_t i = 0; treasure->requires != NULL && i < json_array_size(list); i++) {
@@ -190,12 +191,20 @@ static void take_requires(const struct load_hunt *hunt, struct treasure *treasur
         if (required >= 0 && treasure->requires_count < REQUIRES_MAX)
             treasure->requires[treasure->requires_count++] = (uint16_t)required;
     }
+    treasure->requires_any =
+        (uint32_t)whole_member(item, "requires_any", 0, treasure->requires_count);
+}
+
+static int32_t find_timed(const struct load_hunt *hunt, const json_t *page, const char *role)
+{
+    const char *id = json_string_value(json_object_get(json_object_get(page, "timer"), role));
+    return id != NULL ? load_hunt_find(hunt, id, -1) : -1;
 }
 
 /* Allocates a hunt with `treasures` treasures. */
 static enum status hunt_init(struct load_hunt *ret_hunt, size_t treasures)
 {
-    *ret_hunt = (struct load_hunt){0};
+    *ret_hunt = (struct load_hunt){.start = -1, .finish = -1};
     if (treasures == 0 || treasures > TREASURES_MAX)
         return STATUS_INVALID;
     ret_hunt->definition = definition_new((uint16_t)treasures);
@@ -259,8 +268,7 @@ static enum status take_treasures(struct load_hunt *hunt, const json_t *list)
         take_window(treasure, json_object_get(item, "window"));
     }
     for (size_t i = 0; i < definition->treasure_count; i++)
-        take_requires(hunt, &definition->treasures[i],
-                      json_object_get(json_array_get(list, i), "requires"));
+        take_requires(hunt, &definition->treasures[i], json_array_get(list, i));
     return STATUS_OK;
 }
 
@@ -289,6 +297,8 @@ enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *
         take_emoji(ret_hunt->definition, json_object_get(page, "reactions"));
         take_grace_period(ret_hunt->definition, page);
         status = take_treasures(ret_hunt, list);
+        ret_hunt->start = find_timed(ret_hunt, page, "start");
+        ret_hunt->finish = find_timed(ret_hunt, page, "finish");
     }
     if (status == STATUS_OK)
         status = take_route(ret_hunt->definition, json_object_get(page, "route"));

@@ -30,6 +30,7 @@ struct load_hunt {
     struct stations *stations;     /* NULL: no route and no groups */
     bool has_questions;            /* answers, tips or skips */
     bool needs_names;              /* some claims must name their treasure, and not only its code */
+    int32_t start, finish;         /* the timer's treasures; -1: none */
     struct places *places;
     bool *sold_out; /* per treasure */
     uint32_t empty_count;

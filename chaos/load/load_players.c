@@ -119,11 +119,10 @@ enum status load_players_resume(struct load_players *players, uint32_t player, c
 static bool has_required(const struct load_players *players, uint32_t player,
                          const struct treasure *treasure)
 {
-    for (uint16_t i = 0; i < treasure->requires_count; i++) {
-        if (!holds(players, player, treasure->requires[i]))
-            return false;
-    }
-    return true;
+    uint32_t held = 0;
+    for (uint16_t i = 0; i < treasure->requires_count; i++)
+        held += holds(players, player, treasure->requires[i]);
+    return held >= treasure_requires_needed(treasure);
 }
 
 static bool has_schedule(const struct load_players *players)
@@ -150,7 +149,24 @@ static struct load_itinerary itinerary_of(const struct load_players *players, ui
 static bool is_in_window(const struct treasure *treasure, int64_t time_ms)
 {
     return !treasure->has_window ||
-           (treasure->window_from_ms <= time_ms && time_ms < treasure->window_to_ms);
+           (treasure->window_from_ms <= time_ms && time_ms < treasure_closes_ms(treasure));
+}
+
+/* Returns true if the player is to find a treasure that opens only later, and so must not finish
+ * yet. */
+static bool awaits_treasure(const struct load_players *players, uint32_t player, int64_t time_ms)
+{
+    const struct definition *definition = players->hunt->definition;
+    if (!has_schedule(players) || load_pace_is_careless(player))
+        return false;
+    for (uint16_t at = 0; at < definition->treasure_count; at++) {
+        const struct treasure *treasure = &definition->treasures[at];
+        if ((treasure->has_window && time_ms < treasure->window_from_ms) ||
+            (player == LOAD_PACE_FAVOURITE &&
+             treasure->unlock_reactions > players->pace.players[player].reactions))
+            return true;
+    }
+    return false;
 }
 
 /* Returns a treasure that the player could find now, scanning from a random index, or
@@ -159,21 +175,27 @@ static int32_t find_open(struct load_players *players, uint32_t player, int64_t 
 {
     const struct definition *definition = players->hunt->definition;
     const uint16_t count = definition->treasure_count;
-    if (players->list[player].has_all)
+    const int32_t start = players->hunt->start, finish = players->hunt->finish;
+    if (players->list[player].has_all || (finish >= 0 && holds(players, player, (uint16_t)finish)))
         return LOAD_NO_TREASURE;
+    if (start >= 0 && !holds(players, player, (uint16_t)start) &&
+        time_ms < treasure_closes_ms(&definition->treasures[start]))
+        return is_in_window(&definition->treasures[start], time_ms) ? start : LOAD_NO_TREASURE;
     uint16_t at = (uint16_t)rng_below(&players->rng, count);
     struct load_itinerary itinerary = itinerary_of(players, player);
-    bool later = false;
+    bool later = false, may_finish = false;
     for (uint16_t i = 0; i < count; i++) {
         if (is_open(players, player, at) && load_itinerary_allows(&itinerary, at)) {
-            if (is_in_window(&definition->treasures[at], time_ms))
+            const bool now = is_in_window(&definition->treasures[at], time_ms);
+            if (now && at != finish)
                 return at;
+            may_finish |= now;
             later = true;
         }
         at = at + 1 < count ? (uint16_t)(at + 1) : 0;
     }
     players->list[player].has_all = !later;
-    return LOAD_NO_TREASURE;
+    return may_finish && !awaits_treasure(players, player, time_ms) ? finish : LOAD_NO_TREASURE;
 }
 
 /* Returns a treasure that the player has, scanning from a random index. */
@@ -494,6 +516,11 @@ void load_players_learn(struct load_players *players, const struct load_claim *c
     case OUTCOME_WON:
     case OUTCOME_ALREADY:
         give(players, claim->player, (uint16_t)treasure);
+        return;
+    case OUTCOME_CLOSED:
+        /* They have found something else first, by chance, and play on without a start. */
+        if (treasure == players->hunt->start && claim->treasure == treasure)
+            give(players, claim->player, (uint16_t)treasure);
         return;
     case OUTCOME_SOLD_OUT:
         players->hunt->sold_out[treasure] = true;

@@ -7,6 +7,8 @@
  * wrong answer, and tips and skips replace some more. After `closes_at` of a hunt with `late_ms`,
  * most claims carry an earlier time, as if the phone had been offline.
  *
+ * With a timer, a player seeks the start first, and the finish when nothing else is open to them.
+ *
  * With a schedule (load_pace.h), half of the claims go to the first player who is behind it, so
  * that some finish however many there are, and the rest go to all players in turn. Each such choice
  * scans the free players.

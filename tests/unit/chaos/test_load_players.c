@@ -46,18 +46,23 @@ static json_t *parse(const char *text)
     return value;
 }
 
-static struct world *new_world(uint32_t players, uint64_t seed)
+static struct world *new_world_of(const char *text, uint32_t players, uint64_t seed)
 {
     struct world *world = calloc(1, sizeof *world);
     struct rng rng;
     assert_non_null(world);
-    json_t *page = parse(hunt_page);
+    json_t *page = parse(text);
     assert_int_equal(load_hunt_from_definition(&world->hunt, page), STATUS_OK);
     json_decref(page);
     rng_init(&rng, seed);
     load_hunt_find_empty(&world->hunt, &rng);
     assert_int_equal(load_players_init(&world->players, &world->hunt, players, seed), STATUS_OK);
     return world;
+}
+
+static struct world *new_world(uint32_t players, uint64_t seed)
+{
+    return new_world_of(hunt_page, players, seed);
 }
 
 /* Like new_world, with all players free to claim. */
@@ -553,5 +558,46 @@ TEST(an_answer_is_respelled_only_within_the_limit)
         assert_string_equal(typed, spellings[variant]);
         load_spelling(typed, longest, variant);
         assert_string_equal(typed, longest);
+    }
+}
+
+/* The treasures' ids are single letters. Returns those that one player finds, in order, who makes
+ * a claim in each millisecond from `from_ms` on. */
+static const char *play_timed(bool scheduled, int64_t from_ms, uint64_t seed)
+{
+    static const char page[] =
+        "{'plane':'flat','timer':{'start':'s','finish':'f'},'treasures':["
+        "{'id':'f','code':'FINISH'},{'id':'b','code':'SECOND','requires':['a','n'],"
+        "'requires_any':1},{'id':'n','code':'LOCKED','unlock':{'reactions':1}},"
+        "{'id':'a','code':'FIRST1'},{'id':'s','code':'START1'},"
+        "{'id':'w','code':'WINDOW','requires':['b'],'window':{'from':'1970-01-01T00:00:01Z'}}]}";
+    static char found[8];
+    struct world *world = new_world_of(page, 1, seed);
+    if (scheduled)
+        assert_int_equal(load_pace_init(&world->players.pace, 1, 6, 100), STATUS_OK);
+    assert_int_equal(load_players_begin(&world->players, 1), STATUS_OK);
+    memset(found, 0, sizeof found);
+    for (int64_t time_ms = from_ms; time_ms < from_ms + 2000; time_ms++) {
+        struct load_claim claim;
+        assert_true(load_players_claim(&world->players, 0, &claim, 1, time_ms));
+        const char *id = claim.treasure != LOAD_NO_TREASURE
+                             ? world->hunt.definition->treasures[claim.treasure].id.text
+                             : "";
+        if (strchr(found, id[0]) == NULL) {
+            found[strlen(found)] = id[0];
+            load_players_learn(&world->players, &claim, OUTCOME_FOUND, claim.treasure);
+        }
+        load_players_release(&world->players, &claim, 1);
+    }
+    free_world(world);
+    return found;
+}
+
+TEST(a_timed_player_starts_first_and_finishes_last)
+{
+    for (uint64_t seed = 1; seed <= 8; seed++) {
+        assert_string_equal(play_timed(false, 5000, seed), "sabwf");
+        assert_string_equal(play_timed(false, 0, seed), "sabf");
+        assert_string_equal(play_timed(true, 0, seed), "sabwf");
     }
 }
