@@ -19,6 +19,8 @@
 
 #define T(field)         "treasures[0]." field
 #define WINDOW(from, to) "window: {from: " from ", to: " to "}"
+#define JOIN             "join: {code: K7QXM2PLRA9T}\n"
+#define DIVISION(id)     "{id: " id ", title: x}"
 
 /* An extra line for the hunt or for its treasure, and the field that the error must name. */
 static const struct {
@@ -63,7 +65,30 @@ static const struct {
     {"", "requires: [a]", T("requires[0]")},
     {"", "requires: a", T("requires")},
     {"", WINDOW("2026-12-01T18:00:00Z", "2026-12-01T17:00:00Z"), T("window.to")},
-    {"", "window: {from: 2026-12-01T18:00:00Z}", T("window.to")},
+    {"", "window: {to: 2026-12-01T18:00:00Z}", T("window.from")},
+    {"", "requires_any: 0", T("requires_any")},
+    {"", "requires_any: 1", T("requires_any")},
+    {"", "tips: [{text: x, delay_ms: 1}]", T("tips[0].delay_ms")},
+    {"", "window: {from: 2026-12-01T18:00:00Z}\n  tips: [{text: x, delay_ms: 604800001}]",
+     T("tips[0].delay_ms")},
+    {"timer: {finish: a}", "", "timer"},
+    {JOIN "timer: a", "", "timer"},
+    {JOIN "timer: {}", "", "timer.finish"},
+    {JOIN "timer: {finish: b}", "", "timer.finish"},
+    {JOIN "timer: {start: a, finish: a}", "", "timer.start"},
+    {JOIN "timer: {finish: a, limit_ms: 1000}", "", "timer.limit_ms"},
+    {JOIN "timer: {finish: a, penalty: 1}", "", "timer.penalty"},
+    {JOIN "timer: {finish: a, cutoff_ms: 999}", "", "timer.cutoff_ms"},
+    {JOIN "timer: {finish: a, cutoff_ms: 2592000001}", "", "timer.cutoff_ms"},
+    {JOIN "timer: {finish: a, limit_ms: 2000, penalty: 1, cutoff_ms: 1000}", "", "timer.cutoff_ms"},
+    {JOIN "timer: {finish: a}", "supply: 1", T("supply")},
+    {"divisions: [" DIVISION("a") ", " DIVISION("b") "]", "", "divisions"},
+    {JOIN "divisions: a", "", "divisions"},
+    {JOIN "divisions: [" DIVISION("a") "]", "", "divisions"},
+    {JOIN "divisions: [" DIVISION("a") ", " DIVISION("a") "]", "", "divisions[1].id"},
+    {JOIN "divisions: [" DIVISION("a") ", " DIVISION("B") "]", "", "divisions[1].id"},
+    {JOIN "divisions: [" DIVISION("a") ", {id: b}]", "", "divisions[1].title"},
+    {JOIN "divisions: [" DIVISION("a") ", {id: b, title: " X250 "}]", "", "divisions[1].title"},
     {"", "taps: {count: 1, within_ms: 5}", T("taps.count")},
     {"", "taps: {count: 17, within_ms: 5}", T("taps.count")},
     {"", "taps: {count: 2, within_ms: 0}", T("taps.within_ms")},
@@ -135,6 +160,9 @@ static const struct {
     {ONE("{id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
          "- {id: b, at: {x: 0, y: 0}, radius: 1, points: 1, requires: [a, a]}"),
      "treasures[1].requires[1]"},
+    {ONE("{id: a, at: {x: 0, y: 0}, radius: 1, points: 1}\n"
+         "- {id: b, at: {x: 0, y: 0}, radius: 1, points: 1, requires: [a], requires_any: 2}"),
+     "treasures[1].requires_any"},
     {ONE("{id: a, at: {x: 0, y: 0}, radius: 1, points: 1, requires: [b]}\n"
          "- {id: b, at: {x: 0, y: 0}, radius: 1, points: 1, requires: [a]}"),
      "treasures[1].requires[0]"},
@@ -196,7 +224,7 @@ static void add_many(struct bad_requests *requests)
     for (unsigned i = 0; i <= REQUIRES_MAX; i++)
         used += (size_t)sprintf(text + used, "%st%u", i > 0 ? ", " : "", i);
     (void)sprintf(text + used, "]}\n");
-    add_file(requests, YAML, text, "treasures[17].requires");
+    add_file(requests, YAML, text, "treasures[65].requires");
     free(text);
 }
 

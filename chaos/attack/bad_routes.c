@@ -1,4 +1,5 @@
-/* Invalid paths, queries, methods, content types and content encodings. */
+/* Invalid paths, queries, methods, content types and encodings, and changes to a player. */
+#include <string.h>
 
 #include "chaos/attack/bad_parts.h"
 
@@ -49,6 +50,8 @@ static const struct {
     {"GET", "/v1/epochs/never", {400, "malformed", "epoch"}},
     {"GET", "/hunt", {405, "method_not_allowed", NULL}},
     {"DELETE", HUNT "/leaderboard", {405, "method_not_allowed", NULL}},
+    {"GET", PLAYER "/timer", {405, "method_not_allowed", NULL}},
+    {"DELETE", PLAYER "/division", {405, "method_not_allowed", NULL}},
     {"DELETE", "/healthz", {405, "method_not_allowed", NULL}},
 };
 
@@ -95,6 +98,35 @@ static void add_puts(struct bad_requests *requests)
                  "Content-Type: application/json\r\n");
 }
 
+/* The hunt has neither a timer nor divisions. */
+static void add_player_changes(struct bad_requests *requests)
+{
+    static const struct {
+        const char *route, *body;
+        struct bad_answer answer;
+    } changes[] = {
+        {"timer", "{", {400, "malformed", NULL}},
+        {"timer", "{}", {400, "missing_field", "finish_ms"}},
+        {"timer", "{\"start\":1}", {400, "unknown_field", "start"}},
+        {"timer", "{\"start_ms\":true}", {400, "wrong_type", "start_ms"}},
+        {"timer", "{\"finish_ms\":1.5}", {400, "wrong_type", "finish_ms"}},
+        {"timer", "{\"start_ms\":0}", {422, "out_of_range", "start_ms"}},
+        {"timer", "{\"finish_ms\":-1}", {422, "out_of_range", "finish_ms"}},
+        {"timer", "{\"finish_ms\":9223372036854775807}", {422, "out_of_range", "finish_ms"}},
+        {"timer", "{\"start_ms\":1,\"reason\":7}", {400, "wrong_type", "reason"}},
+        {"division", "{}", {400, "missing_field", "division"}},
+        {"division", "{\"division\":7}", {400, "wrong_type", "division"}},
+        {"division", "{\"division\":\"a\",\"name\":\"b\"}", {400, "unknown_field", "name"}},
+        {"division", "{\"division\":\"a\"}", {422, "unknown_division", "division"}},
+        {"division", "{\"division\":\"\\u00e9 A\"}", {422, "unknown_division", "division"}},
+    };
+    for (size_t i = 0; i < sizeof changes / sizeof changes[0]; i++)
+        bad_add_text(requests, changes[i].body, &changes[i].answer,
+                     "PUT " PLAYER "/%s HTTP/1.1\r\nHost: localhost\r\n"
+                     "Content-Type: application/json\r\nContent-Length: %zu\r\n\r\n%s",
+                     changes[i].route, strlen(changes[i].body), changes[i].body);
+}
+
 void bad_add_routes(struct bad_requests *requests)
 {
     for (size_t i = 0; i < sizeof targets / sizeof targets[0]; i++)
@@ -103,4 +135,5 @@ void bad_add_routes(struct bad_requests *requests)
                      targets[i].target);
     add_posts(requests);
     add_puts(requests);
+    add_player_changes(requests);
 }
