@@ -2,10 +2,11 @@
 
 Each ratio is the median of nine pairs of runs, in alternating order. Protobuf claims go to any node. The rows:
 
-  one    throughput of one client in a closed loop
-  eight  the same with eight clients
-  cpu    CPU time of all nodes per claim, with single claims at 8000/s
-  batch  throughput with 100 claims per request
+  one     throughput of one client in a closed loop
+  eight   the same with eight clients
+  cpu     CPU time of all nodes per claim, with single claims at 8000/s
+  batch   throughput with 100 claims per request
+  memory  what a single node's resident memory grows by for each of 500 000 players with one find
 
 Each side of a pair is a new cluster, which is killed before the next starts, so that its flushes and compactions cannot
 slow the other. For throughput across many compactions, run `batch` with more --seconds.
@@ -32,6 +33,7 @@ from harness import Failure
 # Regression bounds, as ratios to the baseline. They leave room for the noise between two runs of one build.
 THROUGHPUT_BOUND = (">=", 0.85)
 CPU_BOUND = ("<=", 1.15)
+MEMORY_BOUND = ("<=", 1.03)
 
 EPOCH_MS = 1000
 SMOKE_RATE = 200
@@ -116,13 +118,37 @@ def measure(run: Run, names: Sequence[str]) -> None:
     run.notes.append(f"The baseline is {run.baseline}/cairnd.")
 
 
+def bytes_per_player(run: Run, build: str) -> float:
+    players = run.size(20000, 500000)
+    options = {"once": None, "rate": 0, "players": players, "batch": 100, "connections": 4, "seconds": 120,
+               "format": "protobuf"}
+    with BenchNode(build, str(run.out), EPOCH_MS) as node:
+        before_mb = node.memory_mb("VmRSS")
+        report = run_json(load_command(run.bin, [node], options), options["seconds"] + 60)
+        check_report(report)
+        if report["acknowledged"] != players:
+            raise Failure(f"{node.program} took {report['acknowledged']} of {players} players")
+        return 1e6 * (node.memory_mb("VmRSS") - before_mb) / players
+
+
+def measure_memory(run: Run) -> None:
+    builds = dict(zip(SIDES, (run.baseline, run.bin)))
+    used: dict[str, list[float]] = {side: [] for side in SIDES}
+    for side in run.turns(SIDES):
+        used[side].append(bytes_per_player(run, builds[side]))
+    run.add(Figure("memory per player", "bytes", list(zip(*used.values())), MEMORY_BOUND, digits=0))
+
+
 def main() -> int:
-    parser = paired.Parser("compare", __doc__, ROWS, pairs=9, seconds=2)
+    parser = paired.Parser("compare", __doc__, [*ROWS, "memory"], pairs=9, seconds=2)
     parser.add_argument("--baseline", required=True, type=paired.build_folder, metavar="DIR",
                         help="the folder of the other cairnd, which should be a release build")
     names, settings = parser.parse()
     run = Run(**settings)
-    return paired.measure_and_report("compare", run, [("compare", partial(measure, run, names))])
+    loads = [name for name in names if name in ROWS]
+    parts = [("compare", partial(measure, run, loads))] if loads else []
+    parts += [("memory", partial(measure_memory, run))] if "memory" in names else []
+    return paired.measure_and_report("compare", run, parts)
 
 
 if __name__ == "__main__":

@@ -9,6 +9,7 @@ import uuid
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 from typing import TypeVar
 
 from bench.running import BenchCluster
@@ -33,10 +34,11 @@ class Extent:
     players: int  # of the crowd
     readers: int  # at once
     pairs: int
+    runners: int  # of the hunt with a timer
 
 
-FULL = Extent(epoch_ms=1000, treasures=1024, claims=6000, players=200000, readers=48, pairs=7)
-SHORT = Extent(epoch_ms=100, treasures=80, claims=64, players=300, readers=3, pairs=1)
+FULL = Extent(epoch_ms=1000, treasures=1024, claims=6000, players=200000, readers=48, pairs=7, runners=1000000)
+SHORT = Extent(epoch_ms=100, treasures=80, claims=64, players=300, readers=3, pairs=1, runners=320)
 
 
 def encode(file: object) -> bytes:
@@ -283,6 +285,68 @@ def deletion(game: Game) -> Iterator[None]:
     game.await_epochs(6)
 
 
+DIVISIONS = [long_id("d", number) for number in range(16)]
+TIMES = 1000  # different ones
+
+
+def publish_race(game: Game, **keys: object) -> None:
+    game.publish("race", [at("start", 0, points=0), at("place", 10), at("finish", 20)], join={"code": "HARBOUR"},
+                 timer={"start": "start", "finish": "finish", "limit_ms": 3600000, "penalty": 1},
+                 divisions=[{"id": one, "title": one} for one in DIVISIONS], timing="player", claim_ttl_ms=86400000,
+                 **keys)
+
+
+def run_race(game: Game) -> None:
+    """All get the same score, and later players better times, so that each of them enters their range's top list,
+    which is sorted by its ties. Those who may be on the board get divisions."""
+    count, began_ms = game.extent.runners, int(time.time() * 1000) - 3600000
+
+    def send(seq: int, first: int) -> None:
+        game.claim("race", [
+            {"player": player_id(number), "seq": seq + 1, "x": 10 * seq, "y": 0,
+             "time_ms": began_ms + (0, 1000, 1000 * (TIMES + 60 - number * TIMES // count))[seq]}
+            for number in range(first, min(first + 1000, count))], "found")
+
+    if insist(game.nodes[0], "PATCH", "/v1/cluster/settings", {"players_max": 2000000}).status != 200:
+        raise Failure("the cluster does not raise its players_max")
+    publish_race(game)
+    for seq in range(3):
+        game.each(partial(send, seq), range(0, count, 1000))
+    game.each(lambda number: game.call("PUT", f"race/players/{player_id(count - 1 - number)}/division",
+                                       {"division": DIVISIONS[number % len(DIVISIONS)]}), range(game.extent.claims))
+    game.await_epochs(2)
+
+
+def timer(game: Game) -> Iterator[None]:
+    yield
+    run_race(game)
+    leader = game.call("GET", "race/leaderboard?limit=1").value["entries"][0]
+    if (leader["score"], leader["division_rank"]) != ("2", 1) or not 0 < leader["elapsed_ms"] < 70000:
+        raise Failure(f"the race is led by {leader}")
+
+
+def repairs(game: Game) -> Iterator[None]:
+    """A range that loses players from its top list fills it again from all its players. An erasure makes it compute
+    its frozen board again."""
+    def correct(leader: Member) -> None:
+        path = f"race/players/{leader['player']}"
+        game.call("PUT", f"{path}/actions/3/void")
+        game.call("PUT", f"{path}/timer", {"finish_ms": int(time.time() * 1000)})
+
+    if "race" not in game.published:
+        run_race(game)
+    yield
+    leaders = game.call("GET", "race/leaderboard?limit=1000").value["entries"]
+    count = min(256, len(leaders) // 4)
+    game.each(correct, leaders[:count])
+    game.each(lambda leader: game.call("DELETE", f"race/players/{leader['player']}"), leaders[count:2 * count])
+    game.await_epochs(2)
+    publish_race(game, frozen_at=time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime()))
+    game.await_epochs(2)
+    game.each(lambda leader: game.call("DELETE", f"race/players/{leader['player']}"), leaders[2 * count:3 * count])
+    game.await_epochs(2)
+
+
 @dataclass(frozen=True)
 class Case:
     run: Callable[[Game], Iterator[None]]
@@ -311,4 +375,6 @@ CASES = (
     Case(freeze, "freezing their board, and bans meanwhile"),
     Case(bans, "banning them all"),
     Case(deletion, "running another hunt again, and deleting theirs"),
+    Case(timer, "a million players who start, find and finish, with equal scores, 1000 times and divisions"),
+    Case(repairs, "voids, repairs and erasures of their leaders, and a freeze"),
 )

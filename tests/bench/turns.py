@@ -13,6 +13,7 @@ same time and rate, so that the machine's other work affects both alike."""
 
 import argparse
 import sys
+import threading
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -31,6 +32,7 @@ from bench.turn_cases import CASES, FULL, LONG_KEYS, SHORT, Case, Game, Member, 
 TURN_MS_MAX = 30
 QUIET_MS = 8  # a preparation's turns that are shorter may stay in the gauge
 GAUGE_S = 16
+WATCH_S = 4
 
 ROWS = {row.key: row for row in (
     *(Row(case.name, case.title, "ms", ("<=", TURN_MS_MAX), pick=max) for case in CASES),
@@ -49,14 +51,29 @@ def longest_turn_ms(nodes: Sequence[BenchNode]) -> float:
     return 1000 * float(max(node.metrics()["cairn_tick_cpu_max_seconds"] for node in nodes))
 
 
+def watch_turns_ms(nodes: Sequence[BenchNode], over: threading.Event) -> float:
+    """A long load outlasts the gauge's memory."""
+    longest_ms = 0.0
+    while not over.wait(WATCH_S):
+        longest_ms = max(longest_ms, longest_turn_ms(nodes))
+    return longest_ms
+
+
 def measure(game: Game, case: Case, short: bool) -> None:
-    for _ in case.run(game):
-        give_up = time.monotonic() + (0 if short else GAUGE_S)
-        while longest_turn_ms(game.nodes) > QUIET_MS and time.monotonic() < give_up:
-            time.sleep(0.5)
-        before = terms(game.nodes)
-    game.await_epochs(1)
-    ROWS[case.name].values.append(longest_turn_ms(game.nodes))
+    steps, over = case.run(game), threading.Event()
+    next(steps)
+    give_up = time.monotonic() + (0 if short else GAUGE_S)
+    while longest_turn_ms(game.nodes) > QUIET_MS and time.monotonic() < give_up:
+        time.sleep(0.5)
+    before = terms(game.nodes)
+    with ThreadPoolExecutor(1) as pool:
+        watched = pool.submit(watch_turns_ms, game.nodes[:-1] if case.restarts else game.nodes, over)
+        try:
+            next(steps, None)
+            game.await_epochs(1)
+        finally:
+            over.set()
+    ROWS[case.name].values.append(max(watched.result(), longest_turn_ms(game.nodes)))
     if not case.restarts:
         ROWS["elections"].values.append(terms(game.nodes) - before)
     bench.say(f"{case.name}: {ROWS[case.name].values[-1]:.1f} ms, {terms(game.nodes) - before} elections")
