@@ -230,7 +230,7 @@ class Run:
             raise Failure(f"only {', '.join(sorted(ALIKE))} can be injected into Redis, not "
                           f"{', '.join(sorted(strange))}")
         settings = {**self.scenario.settings, "nodes": 2 * DOORS, "reactions": 0, "organiser": 0, "aged": 0,
-                    "teams": 0, "editor": 0, "questions": 0, "contests": 0}
+                    "teams": 0, "editor": 0, "questions": 0, "contests": 0, "timers": 0}
         self._begin(f"a Redis Cluster of {settings['nodes']} nodes")
         programs = replace(self.options.programs, node=Path("redis-server"))
         with RedisCluster(self.options.folder, programs, settings["nodes"], settings) as cluster, Doors(

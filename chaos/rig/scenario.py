@@ -11,6 +11,7 @@ new). `joiners 3`: so many more nodes are there, and come in by the fault `join`
 `editor 1`: instead, somebody publishes new versions and pauses (play/editor.py).
 `routes 1`: the hunt has routes, groups, typed answers and late claims.
 `questions 1`: the hunt has every kind of question, tips and skips.
+`timers 1`: it has a timer, divisions and timed stations (play/timekeeper.py). It needs `organiser 1`.
 `zones 1`: the nodes are in three distant zones (stage/zones.py), each a target such as `zone-a`.
 `threads 3`: each node has so many HTTP worker threads.
 `teams 1`: short team hunts are created, played and deleted meanwhile (play/rally.py).
@@ -36,7 +37,7 @@ SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (1, 10000), "rate"
             "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1),
             "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "photos": (0, 1), "deletions": (0, 1),
-            "release": (1, 4)}
+            "timers": (0, 1), "release": (1, 4)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 REQUIRED = "required"
@@ -81,7 +82,7 @@ class Scenario:
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
         "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0,
-        "editor": 0, "questions": 0, "contests": 0, "photos": 0, "deletions": 0})
+        "editor": 0, "questions": 0, "contests": 0, "photos": 0, "deletions": 0, "timers": 0})
     lines: list[Line] = field(default_factory=list)
     after: str = ""
     prelude: "Scenario | None" = None
@@ -191,6 +192,8 @@ def read(path: Path, kinds: list[str], is_prelude: bool = False) -> Scenario:
         raise Failure(f"{path}: there are at most {NODES_MAX} nodes, joiners included")
     if scenario.settings["editor"] and (scenario.settings["organiser"] or scenario.settings["routes"]):
         raise Failure(f"{path}: 'editor 1' cannot be combined with 'organiser 1' or 'routes 1'")
+    if scenario.settings["timers"] and (scenario.settings["routes"] or not scenario.settings["organiser"]):
+        raise Failure(f"{path}: 'timers 1' needs 'organiser 1', and cannot be combined with 'routes 1'")
     for one in scenario.lines:
         if one.whom[1:].isdigit() and int(one.whom[1:]) > nodes:
             raise Failure(f"{path}:{one.number}: there is no node {one.whom}")

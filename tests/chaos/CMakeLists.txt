@@ -1,5 +1,5 @@
 foreach(name IN ITEMS availability checks containment fairness injector judge judge_everything judge_hand judge_routes
-        organiser photos promises report rules scenario script shortage versions volumes zones)
+        judge_timers organiser photos promises report rules scenario script shortage versions volumes zones)
     cairn_python_test(unit_chaos_${name} unit 120 chaos/test_${name}.py)
 endforeach()
 cairn_python_test(unit_chaos_output unit 120 chaos/test_output.py)

@@ -71,6 +71,13 @@ class Times(unittest.TestCase):
     def test_a_lobby_opens_when_the_run_begins(self) -> None:
         self.assertEqual(fitted(hunt_with(lobby=True)), hunt_with(opens_at="1970-01-01T00:00:00.000Z"))
 
+    def test_a_timer_s_limit_and_the_delays_of_tips_end_within_the_run(self) -> None:
+        door = {"window": {"from": "2031-06-01T12:00:00Z"}, "tips": [{"delay_ms": 1000}, {"delay_ms": 7200000}, {}]}
+        hunt = fitted(hunt_with(door, timer={"finish": "gate", "limit_ms": 3600000, "cutoff_ms": 5400000}))
+        self.assertEqual(hunt["timer"], {"finish": "gate", "limit_ms": 6000, "cutoff_ms": 5400000})
+        self.assertEqual(hunt["treasures"][0]["window"], {"from": "1970-01-01T00:00:08.500Z"})
+        self.assertEqual(hunt["treasures"][0]["tips"], [{"delay_ms": 1000}, {"delay_ms": 4250}, {}])
+
     def test_a_long_decay_ends_with_the_run(self) -> None:
         decay = {"per_ms": 60000, "points": 10, "floor": 10, "delay_ms": 60000}
         self.assertEqual(fitted(hunt_with({"decay": decay}))["treasures"][0]["decay"],
@@ -84,6 +91,9 @@ class Mistakes(unittest.TestCase):
                              (window("01T08:00", "01T18:00"), "try a longer one"),
                              ({"requires": ["well", "mill"]}, "it requires mill, which nobody found"),
                              ({"requires": ["well"], "unlock": {"reactions": 500}}, "has received 500 reactions"),
+                             ({"requires": ["well", "mill"], "requires_any": 2}, "requires 2 of its prerequisites"),
+                             ({"requires": ["well", "mill"], "requires_any": 1}, "try a longer one"),
+                             ({"window": {"from": "2031-06-01T10:00:00Z"}}, "try a longer one"),
                              ({"one_of": "trees"}, "only one treasure of the group trees")):
             hunt = fitted(hunt_with(keys, opens_at="2031-06-01T09:00:00Z", closes_at="2031-06-01T17:00:00Z"))
             self.assertIn(reason, why_unfound(hunt, hunt["treasures"][0], {"well"}))

@@ -229,6 +229,25 @@ def test_a_page_of_awards_that_is_cut_must_begin_with_the_earliest_claims(rehear
         assert ("not awarded to the earliest" not in found) == passes, (kept, more, found)
 
 
+@only_if(not LONG)
+def test_players_join_divisions_and_run_against_a_timer_to_a_final_board(folder):
+    codes = {"go": "K7QXM2PL", "hill": "T4KD7HNB", "pond": "W8ZC3FJE", "finale": "F3NA7E29", "home": "RA4T9WQM"}
+    cards = {name: {"id": name, "code": code, "points": 100 * (name != "go")} for name, code in codes.items()}
+    cards["pond"] |= {"window": {"from": "2031-06-01T10:00:00Z"}, "tips": [{"text": "Wet", "delay_ms": 3600000}]}
+    cards["finale"] |= {"requires": ["hill", "pond"], "requires_any": 1}
+    Path(folder, "race.json").write_text(json.dumps({
+        "hunt": "race", "plane": "flat", "join": {"code": "K7QXM2PLRA9T"}, "closes_at": "2031-06-01T17:00:00Z",
+        "timer": {"start": "go", "finish": "home", "limit_ms": 3600000, "penalty": 10},
+        "divisions": [{"id": one, "title": one} for one in ("open", "junior")], "treasures": list(cards.values())}))
+    _, record = play(folder, Path(folder, "race.json"))
+    assert not unfound(record) and not record.run["hunt_file"]["unjudged"], record.run["hunt_file"]
+    board = last_of(record, "board")["entries"]
+    assert {one["division"] for one in board} == {"open", "junior"} and "elapsed_ms" in board[0], board
+    assert any(page["body"]["timer"].get("penalty") for page in record.shown("player")), record.shown("player")
+    found = findings_after(record, lambda forged: forged.run["hunt_file"]["divisions"].clear())
+    assert "expected none" in found, found
+
+
 @only_if(LONG)
 def test_players_finish_the_sample_hunts(folder):
     for hunt in sorted((SOURCE / "configs/hunts").glob("*.yaml")):

@@ -60,7 +60,9 @@ class RandomHunts(unittest.TestCase):
                 paths.update((*ruling.paths, ruling.why))
         for path in (*PATHS, *QUESTION_PATHS, "group_held", "joined_late", "repeated", "tip_again", "lobby",
                      "granted", "grant_held", "grant_given_up", "grant_refused", "geo", "player_timing",
-                     "same_form", "no_number", *PHOTO_PATHS, UPLOAD):
+                     "same_form", "no_number", *PHOTO_PATHS, UPLOAD, "start", "start_closed", "finish", "finish_closed",
+                     "penalty", "no_start", "finished", "cutoff", "early_tip", "delayed_tip", "any_required",
+                     "open_window"):
             self.assertGreaterEqual(paths[path], 5, path)
         self.assertLess(paths["borderline"], paths["geo"] / 50)
 

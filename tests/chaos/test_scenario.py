@@ -62,6 +62,7 @@ class Scenarios(unittest.TestCase):
                 ("after made", "a prelude cannot have a prelude of its own"),
                 (f"nodes 3\nafter {SCENARIOS}/upgrade", "after takes the name of a scenario in the same folder"),
                 ("editor 1\norganiser 1", "'editor 1' cannot be combined"),
+                ("timers 1", "'timers 1' needs 'organiser 1'"),
                 ("slow-store all from 3", "slow-store needs the setting 'photos 1'"),
                 ("photos 1\nregion-down two from 3", "region-down cannot be combined"),
                 ("nodes 6\njoiners 4", "there are at most 9 nodes")):

@@ -19,6 +19,7 @@
 #include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
+#include "tests/sim/lib/generate_timer.h"
 
 #define START_MS  INT64_C(1790000000000)
 #define LENGTH_MS 60000
@@ -38,7 +39,7 @@ struct transcript {
     struct definition *versions[VERSIONS];
     struct definition_names names;
     uint32_t version_count, next_id;
-    bool questions, photos;
+    bool questions, photos, timers;
     enum matcher_edition matcher;
     struct moment moment;
     struct json_text text;
@@ -75,6 +76,8 @@ static void activate(struct transcript *game)
     }
     if (game->photos)
         generate_photos(&game->rng, hunt);
+    if (game->timers)
+        generate_timer(&game->rng, &game->spec, at > 0 ? game->versions[at - 1] : NULL, hunt);
     CHECK(definition_number(hunt, &game->names) == STATUS_OK);
     CHECK(engine_activate(game->engine, 0, at + 1, hunt, game->moment.epoch) == STATUS_OK);
     generate_change(game->players, hunt);
@@ -253,6 +256,7 @@ static void play(uint64_t seed)
     game->spec.treasures = (uint16_t)rng_between(&game->rng, 4, 16);
     game->questions = seed % 2 == 0;
     game->photos = seed % 16 >= 13;
+    game->timers = seed % 3 == 0;
     game->next_id = game->spec.treasures;
     game->moment.rules = RULES_NEWEST;
     (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);

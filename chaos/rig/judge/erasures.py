@@ -3,11 +3,13 @@ playing under the old id is a new player. This module checks that it did, and re
 that the rest of the judge sees two ordinary players: the alias, with all that came before the
 erasure, and the old id, with all that came after."""
 
+import math
 from dataclasses import dataclass
 
 from judge.evidence import Evidence, Json, is_held
 from judge.findings import Findings
 from judge.operations import Operation, showing
+from judge.timer import TOO_LATE
 
 # By so much a node's clock may be off before it leads nothing.
 OFF_US = 250000
@@ -25,6 +27,7 @@ class Erasure:
     asked_us: int
     told_us: int  # without an answer: when the organiser saw that it was done
     last_hlc: int  # of the last action that was judged before it
+    next_hlc: float = math.inf  # of the first that the new player has a receipt for
 
     @property
     def operation(self) -> Operation:
@@ -34,6 +37,8 @@ class Erasure:
         """Was this answer given to the record that is erased? Nobody bans the new player."""
         if result.get("why") == "banned":
             return int(result["hlc"]) >> 12 <= self.told_us + OFF_US
+        if result.get("why") in TOO_LATE:
+            return int(result["hlc"]) < self.next_hlc
         return "hlc" in result and int(result["hlc"]) <= self.last_hlc
 
 
@@ -41,7 +46,8 @@ def read(evidence: Evidence) -> list[Erasure]:
     """Those that were carried out."""
     bodies = [page["body"] for page in evidence.shown("erasure")]
     return [Erasure(body["player"], body["alias"], body["asked_us"], body["told_us"],
-                    max((int(one["hlc"]) for one in body["receipts"][body["alias"]]), default=0))
+                    max((int(one["hlc"]) for one in body["receipts"][body["alias"]]), default=0),
+                    min((int(one["hlc"]) for one in body["receipts"][body["player"]]), default=math.inf))
             for body in bodies if body["alias"] not in (None, body["player"])]
 
 

@@ -75,7 +75,7 @@ class Finals:
             self._add(page, f"does not count a claim that was accepted in epoch {claim.epoch}", claim.line)
 
     def _check_scores(self, page: Json) -> None:
-        """Bans, adjustments and erasures need the full model, which replay.py applies to the board of each epoch."""
+        """Corrections and times need the full model, which replay.py applies to the board of each epoch."""
         timeline, epoch = self.timeline, epoch_of(page)
         if "next_cursor" in page["body"] or not timeline.is_complete or any(
                 one.what in CORRECTIONS for one in timeline.requests):
@@ -88,7 +88,8 @@ class Finals:
                 scores[claim.player] += claim.points
                 stamps[claim.player] = max(stamps[claim.player], claim.as_of or claim.stamp[0])
         expected = {(player, score, stamps[player]) for player, score in scores.items()}
-        shown = {(one["player"], int(one["score"]), int(one["hlc"])) for one in page["body"]["entries"]}
+        shown = {(one["player"], int(one["score"]), stamps[one["player"]] if "elapsed_ms" in one else int(one["hlc"]))
+                 for one in page["body"]["entries"]}
         if wrong := sorted({player for player, *_ in expected ^ shown}):
             self._add(page, f"the score or stamp of player {wrong[0][:8]} disagrees with their receipts",
                       *(claim.line for claim in timeline.accepted if claim.player == wrong[0]))

@@ -1,6 +1,6 @@
 """The public board of a hunt with `frozen_at`. It shows no later epoch, and has the scores of the administrator's
-board of its epoch. While it is frozen, it follows bans, names and erasures. A partial one may lack the players of
-its `missing_ranges`, and no others."""
+board of its epoch. While it is frozen, it follows bans, names, divisions and erasures. A partial one may lack the
+players of its `missing_ranges`, and no others."""
 
 from judge.erasures import OFF_US
 from judge.evidence import Json
@@ -27,10 +27,11 @@ def ids_of(hand: Hand, record: str) -> set[str]:
 
 
 def changed_between(hand: Hand, from_us: int, until_us: int) -> set[str]:
-    """The ids of players who may have been banned, unbanned, named or erased in that time."""
+    """The ids of players who may have been banned, unbanned, named, moved to a division or erased in that time."""
     records = {one.player for one in hand.corrections
                if one.type in ("banned", "unbanned") and from_us <= one.at_us <= until_us + OFF_US}
     spans = [(player, one.asked_us, one.told_us) for player, one in hand.names.items()]
+    spans += [(one.body["player"], one.asked_us, one.told_us) for one in hand.done("division")]
     spans += [(alias, one.asked_us, one.told_us) for alias, one in hand.erased.items()]
     records |= {record for record, asked_us, told_us in spans
                 if asked_us - OFF_US <= until_us and from_us <= told_us + OFF_US}
@@ -39,7 +40,7 @@ def changed_between(hand: Hand, from_us: int, until_us: int) -> set[str]:
 
 def check_scores(hand: Hand, visit: Json, whole: Json, changed: set[str], findings: Findings) -> None:
     def unchanged(board: Json) -> list[Json]:
-        return [{**entry, "rank": None} if changed else entry for entry in board["entries"]
+        return [{**entry, "rank": None, "division_rank": None} if changed else entry for entry in board["entries"]
                 if entry["player"] not in changed]
 
     public = unchanged(visit["body"]["answer"])

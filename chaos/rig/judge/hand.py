@@ -3,7 +3,7 @@ that nobody ordered. versions.py checks the versions that publishing and resumin
 What follows for answers and boards is judged by replay.py, which
 knows from the lists of corrections where each of them stands in its range's log."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Iterable
 
 from judge import erasures
@@ -20,7 +20,8 @@ LATE_US = 30000000
 ORDERS = 10  # a run with fewer proves little
 
 TYPES = {"ban": "banned", "unban": "unbanned", "adjust": "adjusted", "withdraw": "adjusted",
-         "void": "voided"}
+         "void": "voided", "repair": "timed"}
+REPAIR_STAMPS = 3  # the last is its own, and those before it are for the finds that it voids
 REFUSED = {"void": 409, "erase": 409}  # what is pending
 
 
@@ -35,6 +36,9 @@ class Correction:
     key: str
     points: int
     seq: int
+    start_ms: int | None = None  # these two as a repair has left them
+    finish_ms: int | None = None
+    is_replaced: bool = False  # it is the void of a finish by a repair
 
     @property
     def at_us(self) -> int:
@@ -47,7 +51,7 @@ class Correction:
     @property
     def about(self) -> tuple[str, str, int]:
         """The next one about the same undoes it, or repeats it."""
-        return self.player, self.key or self.type.removeprefix("un"), self.seq
+        return self.player, self.key or self.type.removeprefix("un"), 0 if self.type == "timed" else self.seq
 
 
 @dataclass(frozen=True)
@@ -73,7 +77,9 @@ class Order:
         """It is what was ordered."""
         points = {"adjust": 1, "withdraw": -1}.get(self.what, 0) * self.body.get("points", 0)
         return (TYPES.get(self.what) == one.type and self.body["player"] == one.player
-                and self.body.get("key", "") == one.key and self.body.get("seq", 0) == one.seq
+                and self.body.get("key", "") == one.key and self.body.get("seq", 0) == one.about[2]
+                and self.body.get("start_ms", one.start_ms) == one.start_ms
+                and self.body.get("finish_ms", one.finish_ms) == one.finish_ms
                 and (one.type != "adjusted" or one.points == points))
 
     def made(self, one: Correction) -> bool:
@@ -96,6 +102,15 @@ class Pause:
     missing: frozenset[int]  # ranges that had not taken it when it was answered
 
 
+def read_corrections(page: Json) -> list[Correction]:
+    listed = [Correction(page["player"], one["range"], int(one["hlc"]), one["type"], one.get("key", ""),
+                         one.get("points", 0), int(one.get("seq", 0)), one.get("start_ms"), one.get("finish_ms"))
+              for one in page["corrections"]]
+    repairs = [one.hlc for one in listed if one.type == "timed"]
+    return [replace(one, is_replaced=one.type == "voided" and any(0 < hlc - one.hlc < REPAIR_STAMPS for hlc in repairs))
+            for one in listed]
+
+
 class Hand:
     def __init__(self, evidence: Evidence, findings: Findings) -> None:
         self.evidence, self.findings = evidence, findings
@@ -103,14 +118,14 @@ class Hand:
         self.epoch_ms: int = evidence.run["epoch_ms"]
         self.orders = [Order(page["body"]["what"], page["asked_us"], page["at_us"], page["body"], page)
                        for page in evidence.shown("hand")]
-        self.corrections = [
-            Correction(page["body"]["player"], one["range"], int(one["hlc"]), one["type"],
-                       one.get("key", ""), one.get("points", 0), int(one.get("seq", 0)))
-            for page in evidence.shown("corrections") for one in page["body"]["corrections"]]
+        self.corrections = [one for page in evidence.shown("corrections") for one in read_corrections(page["body"])]
         self.listings = {page["body"]["player"]: page for page in evidence.shown("corrections")}
         self.pauses = self._pauses()
         self.erased = {one.alias: one for one in erasures.read(evidence)}
         self.names = {one.body["player"]: one for one in self.orders if one.what == "name" and one.done}
+        self.divisions: dict[str, list[Order]] = {}  # by player
+        for order in self.done("division"):
+            self.divisions.setdefault(order.body["player"], []).append(order)
         self.versions = Versions(evidence, findings)
         self.ended_us = max((order.told_us for order in self.orders), default=0)
 
@@ -139,7 +154,7 @@ class Hand:
                 self.findings.add("exact", f"{order.what} was rejected with status {order.body['status']}",
                                   at=[order.page], order=order.body)
         for one in self.corrections:
-            if not any(order.made(one) for order in self.orders):
+            if not one.is_replaced and not any(order.made(one) for order in self.orders):
                 self.findings.add("exact", f"a player was {one.type} without a request from the organiser",
                                   at=[one.operation, self.listings.get(one.player)], done=one.__dict__)
         last = {one.about: one for one in sorted(self.corrections, key=lambda one: one.hlc)}
@@ -236,7 +251,7 @@ class Hand:
     def _known(self, done: Correction, at_us: int) -> bool:
         return any(order.done and order.made(done) and order.told_us < at_us for order in self.orders)
 
-    # --- Names ------------------------------------------------------------------------------------
+    # --- Names and divisions ----------------------------------------------------------------------
 
     def check_name(self, player: str, told: str | None, until_us: int, page: Json | None) -> None:
         """until_us: what was said by then holds. page: the one that shows the name."""
@@ -247,6 +262,17 @@ class Hand:
         if told not in may:
             self.findings.add("exact", f"player {player[:8]} is named {told}, expected {given}",
                               at=[order and order.page, page])
+
+    def check_division(self, player: str, told: str, until_us: int, page: Json | None) -> None:
+        """Like check_name. The orders for one player follow each other."""
+        may = {self.evidence.run.get("hunt_file", {}).get("divisions", {}).get(player, "")}
+        orders = [one for one in self.divisions.get(player, ()) if one.asked_us - OFF_US < until_us]
+        for order in orders:
+            may = {order.body["division"], *(() if order.told_us + OFF_US < until_us else may)}
+        if told not in may:
+            self.findings.add("exact", f"player {player[:8]} is in the division {told or 'none'}, expected "
+                              f"{' or '.join(sorted(one or 'none' for one in may))}",
+                              at=[page, *(order.page for order in orders)])
 
     def check_erased(self, alias: str, identified: bool, name: str | None, until_us: int, page: Json | None) -> None:
         """identified: the record is shown under the id that it had before."""

@@ -43,6 +43,7 @@ class Question:
     wrong_cost: int = 0
     tip_costs: tuple[int, ...] = ()
     skip: bool = False
+    tip_delays_us: tuple[int, ...] = ()
 
     @staticmethod
     def read(page: Json) -> "Question":
@@ -50,7 +51,8 @@ class Question:
             tuple(page.get("answers", ())), page.get("match", "text"),
             int(Decimal(str(page.get("tolerance", 0))) * MILLION), tuple(page.get("choices", ())),
             page.get("tries", int("choices" in page and "wrong_cost" not in page)), page.get("wrong_cost", 0),
-            tuple(tip.get("cost", 0) for tip in page.get("tips", ())), page.get("skip", False))
+            tuple(tip.get("cost", 0) for tip in page.get("tips", ())), page.get("skip", False),
+            tuple(1000 * tip.get("delay_ms", 0) for tip in page.get("tips", ())))
 
     @property
     def needs_name(self) -> bool:

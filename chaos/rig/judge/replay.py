@@ -15,11 +15,13 @@ from typing import Any
 from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, may_be_judged_late
 from judge.findings import Findings
-from judge.hand import LATE_US, Correction, Hand
+from judge.hand import LATE_US, REPAIR_STAMPS, Correction, Hand
 from judge.operations import differences, showing
+from judge.ranks import division_ranks_of, ranks_of, stamp_of
 from judge.rules import (UPLOAD, Claim, Player, Ruling, View, brings, bucket_units, is_upload_expired, judge,
-                         place_reached, write_down)
+                         place_reached, repair, why_too_late, write_down)
 from judge.timeline import Stamp
+from judge.timer import CUTOFF, TOO_LATE
 from judge.versions import STRANGER
 from judge.views import showing_winners
 
@@ -57,7 +59,9 @@ class Replay:
             for line in action.held:
                 self.enter(int(line["result"]["hlc"]), line)
         for one in hand.corrections:
-            self.enter(one.hlc, one)
+            if not one.is_replaced:
+                self.enter(one.hlc, one)
+        self.division_ranks: dict[int, dict[str, int]] = {}  # by epoch and player, of complete boards
         self.first = min(self.epochs, default=0)
         self.last = max(self.epochs, default=0)
         # Players of whom no more can be said: one wrong answer is told once, not for ever after, and
@@ -117,7 +121,7 @@ class Replay:
             ruling.outcome,)
         treasure = ruling.treasure.id if ruling.treasure else None
         if answer["outcome"] not in outcomes or answer.get("treasure") != treasure:
-            return f"{ruling.outcome} {treasure or ''}".rstrip()
+            return f"{ruling.outcome} {treasure or ruling.why}".rstrip()
         if answer.get("how", "") != ruling.how:
             return f"how: {ruling.how or 'none'}"
         if not answer["replayed"] and answer.get("why", "") != ruling.why:
@@ -207,8 +211,19 @@ class Replay:
             if not is_upload_expired(line, int(line["result"]["hlc"]) >> 12):
                 self.findings.add("exact", f"player {line['player'][:8]} was told that a recent upload had expired",
                                   answer=line)
+        elif line["result"]["why"] in TOO_LATE:
+            self.check_too_late(player, line)
         elif line["result"]["why"] != STRANGER and (player is None or not player.banned):
             self.findings.add("exact", f"player {line['player'][:8]} was wrongly rejected as banned", answer=line)
+
+    def check_too_late(self, player: Player | None, line: Json) -> None:
+        result = line["result"]
+        right = {why_too_late(hunt, player, line, int(result["hlc"]) >> 12) if player else ""
+                 for hunt in self.hand.versions.judging(result)}
+        self.paths[result["why"]] += 1
+        if line["player"] not in self.wrong and (result["why"] not in right or result["outcome"] != "ended"):
+            self.findings.add("exact", f"player {line['player'][:8]} got {result['outcome']} {result['why']}; expected "
+                              f"{max(right) or 'the claim to be judged'}", answer=line)
 
     def correct(self, epoch: int, one: Correction) -> None:
         """Once more, as the range did it; the same is never done twice."""
@@ -218,7 +233,7 @@ class Replay:
                               at=[self.hand.source_of(one)])
             return
         done = {"banned": self.ban, "unbanned": self.ban, "adjusted": self.adjust,
-                "voided": self.void}[one.type](player, one, epoch)
+                "voided": self.void, "timed": self.repair}[one.type](player, one, epoch)
         if not done:
             self.findings.add("once", f"player {player.id[:8]} was {one.type} twice, or with the wrong points",
                               done=one.__dict__, at=[self.hand.source_of(one), one.operation])
@@ -253,7 +268,29 @@ class Replay:
             self.returned.setdefault(claim.treasure, []).append(epoch)
         good = brings(claim, epoch) and claim.points == -one.points
         claim.voided = True
+        self.paths["finish_voided"] += claim.finish is not None
         return good
+
+    def repair(self, player: Player, one: Correction, _: int) -> bool:
+        """The times come from the request. All pauses count, because one in force does too."""
+        order, hunt = self.hand.order_of(one), self.hand.versions.hunts[-1]
+        if order is None or hunt.timer is None or player.id in self.wrong:
+            return True  # hand.py reports a repair that nobody asked for
+        held = [claim.seq for claim in player.claims if claim.finish and not claim.voided]
+        if not repair(hunt, player, order.body.get("start_ms"), order.body.get("finish_ms"), one.hlc):
+            return False
+        self.paths["repair"] += 1
+        finish, shown = player.finish, player.own_clock().shown(hunt.pauses_ms, player.finish)
+        right: Json = {"start_ms": shown.get("start_ms"), "finish_ms": shown.get("finish_ms"), "voided": held,
+                       "points": finish.points if finish else 0, "seq": player.claims[-1].seq if finish else 0}
+        told: Json = {**one.__dict__, "voided": [
+            other.seq for other in self.hand.corrections
+            if other.is_replaced and other.player == one.player and 0 < one.hlc - other.hlc < REPAIR_STAMPS]}
+        if finish and order.done and order.body["tries"] == 1:
+            told["timer"], right["timer"] = order.answer.get("timer"), shown
+        if wrong := [f"{key} {told[key]}, not {value}" for key, value in right.items() if told[key] != value]:
+            self.findings.add("exact", f"the repair of player {player.id[:8]} has {'; '.join(wrong)}", at=[order.page])
+        return True
 
     # --- The end of an epoch ----------------------------------------------------------------------
 
@@ -295,7 +332,7 @@ class Replay:
 
     def position_of(self, entry: Json) -> tuple[int, int, int, str]:
         """The key by which a board is sorted."""
-        return -int(entry["score"]), int(entry["hlc"]), self.players[self.record_of(entry)].range, entry["player"]
+        return -int(entry["score"]), stamp_of(entry), self.players[self.record_of(entry)].range, entry["player"]
 
     def check_name(self, id: str, told: str | None, until_us: int, page: Json | None) -> None:
         if id not in self.joined:
@@ -307,14 +344,18 @@ class Replay:
         """An erased player's old id stands for the alias, unless the entry is the new player's."""
         id: str = entry["player"]
         if id not in self.erased or (id in self.players and any(
-                claim.hlc == int(entry["hlc"]) for claim in self.players[id].claims)):
+                "elapsed_ms" in entry or claim.hlc == int(entry["hlc"]) for claim in self.players[id].claims)):
             return id
         return self.erased[id].alias
 
     def shown(self, epoch: int, entry: Json, page: Json | None) -> Player | None:
-        """The player of a board's entry, whose id and name are checked."""
+        """The player of a board's entry, whose id, name and division are checked."""
         ends_us = (epoch + 1) * self.epoch_ms * 1000
         id = self.record_of(entry)
+        self.hand.check_division(id, entry.get("division", ""), ends_us, page)
+        if "elapsed_ms" in entry and ("hlc" in entry or entry["elapsed_ms"] % 1000):
+            self.findings.add("exact", f"the board of epoch {epoch} has a time with a stamp, or with a fraction",
+                              entry=entry, at=[page])
         if id in self.hand.erased:
             self.hand.check_erased(id, id != entry["player"], entry.get("name"), ends_us, page)
         else:
@@ -331,7 +372,7 @@ class Replay:
                                   entry=entry, at=[page])
                 return
             if player.id not in self.wrong:
-                shown[player.range][player.id] = (int(entry["score"]), int(entry["hlc"]))
+                shown[player.range][player.id] = (int(entry["score"]), stamp_of(entry))
         last = max(map(self.position_of, board["entries"])) if len(board["entries"]) >= BOARD_MAX else None
         for number, low in self.settled.items():
             if number in board["missing_ranges"]:
@@ -356,14 +397,20 @@ class Replay:
             self.findings.add("exact", f"the board of epoch {epoch} counts {board['players']} players, "
                               f"not {count}", at=[self.evidence.page_of(board)])
         order = sorted(board["entries"], key=self.position_of)
-        rank = 0
-        for at, entry in enumerate(order):
-            if self.hunt.ties_first or at == 0 or entry["score"] != order[at - 1]["score"]:
-                rank = at + 1
+        in_division = self.division_ranks[epoch] = division_ranks_of(order, self.hunt.ties_first)
+        for at, (entry, rank) in enumerate(zip(order, ranks_of(order, self.hunt.ties_first))):
             if entry != board["entries"][at] or entry["rank"] != rank:
                 self.findings.add("exact", f"the board of epoch {epoch} has a wrong order or rank",
                                   entry=board["entries"][at], right=rank, at=[self.evidence.page_of(board)])
                 return
+            if entry.get("division_rank") != in_division.get(entry["player"]):
+                self.findings.add("exact", f"the board of epoch {epoch} has a wrong rank in a division", entry=entry,
+                                  right=in_division.get(entry["player"]), at=[self.evidence.page_of(board)])
+                return
+            if "elapsed_ms" in entry and rank <= at:
+                self.paths["equal_times"] += 1
+            if 1 < entry.get("division_rank", 0) < rank:
+                self.paths["division_rank"] += 1
 
     # --- What stands at the end -------------------------------------------------------------------
 
@@ -432,6 +479,26 @@ class Replay:
                               at=[showing(read, differences(told, right)),
                                   *self.claim_lines(player, gone, int(right["score"]) - int(told["score"]))])
         self.reactions(player, page, settled, read)
+        self.hand.check_division(player.id, page.get("division", ""), 1 << 62, read)
+        if read and player.id not in self.wrong:
+            self.times(player, page, read)
+
+    def times(self, player: Player, page: Json, read: Json) -> None:
+        """The player's `timer` and `division_rank`. The time may run out during the request."""
+        hunt, clock = self.hand.versions.hunts[-1], player.clock
+        right: Json = {"timer": clock and clock.shown(hunt.pauses_ms, player.finish)}
+        told: Json = {"timer": dict(page["timer"]) if "timer" in page else None}
+        cut_off = (told["timer"] or {}).pop("cut_off", False)
+        if clock and hunt.timer:
+            ends = {not player.finish and clock.why_ended(hunt.timer, hunt.pauses_ms, None, at_us // 1000) == CUTOFF
+                    for at_us in (read["asked_us"] - OFF_US, read["at_us"] + OFF_US)}
+            if len(ends) == 1:
+                told["cut_off"], right["cut_off"] = cut_off, ends.pop()
+        if (ranks := self.division_ranks.get(int(page.get("rank_epoch", -1)))) is not None:
+            told["division_rank"], right["division_rank"] = page.get("division_rank"), ranks.get(player.id)
+        if told != right:
+            self.findings.add("exact", f"player {player.id[:8]} has a wrong timer, or rank in their division",
+                              told=told, right=right, at=[showing(read, differences(told, right))])
 
     @staticmethod
     def state(claim: Claim, settled: int) -> str:

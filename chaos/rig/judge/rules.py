@@ -6,6 +6,7 @@ get wrong together nobody would notice. Pure: the caller knows what has been set
 
 import base64
 import datetime
+import math
 import re
 from dataclasses import dataclass, field, replace
 from functools import cache
@@ -14,6 +15,7 @@ from typing import Any, Callable
 from judge.distance import ZERO, Distance, between, place_of, within
 from judge.questions import Attempt, Question
 from judge.routes import Route, by_key
+from judge.timer import EMPTY_RUN_S, TOO_LATE, Clock, Finish, Timer, elapsed_s
 from judge.typed import answer_code
 
 PATTERNS = 4  # unfinished click patterns of a player
@@ -22,6 +24,8 @@ ACCEPTED = frozenset(("found", "pending", "won", "lost"))
 PHOTO_ID = re.compile(r"\d{13}-[0-9a-f]{64}")
 PHOTO_TRIES = 3
 PHOTO_CLAIM_MS, PHOTO_EARLY_MS = 180000, 10000  # a claim's stamp may be this long after and before the upload
+# Rule 7 prefers these in order. A position that hits several free treasures finds the start first and the finish last.
+CLASSES = ("start", "", "finish", "sold_out", "closed", "already")
 UPLOAD = "upload"  # the `why` of a claim outside that time
 
 # Paths through the rules for routes, answers and late claims. Outcomes do not show them, so a ruling names
@@ -68,7 +72,7 @@ class Treasure:
     code: str = ""
     supply: int = 0  # 0: unlimited
     requires: tuple[str, ...] = ()
-    window_us: tuple[int, int] | None = None
+    window_us: tuple[int, float] | None = None
     taps: tuple[int, int] | None = None  # count, within_us
     unlock: int = 0
     decay: tuple[int, int, int, int] | None = None  # per_us, points, floor, delay_us
@@ -76,6 +80,7 @@ class Treasure:
     one_of: str = ""
     question: Question = Question()
     photos: int = 0  # that a player may send; 0: it is no photo treasure
+    requires_any: int = 0  # 0: all
 
     @staticmethod
     def read(page: dict[str, Any]) -> "Treasure":
@@ -86,14 +91,16 @@ class Treasure:
             code=plain(page.get("code", "")),
             supply=page.get("supply", 0),
             requires=tuple(page.get("requires", ())),
-            window_us=(time_us(window["from"]), time_us(window["to"])) if window else None,
+            window_us=(time_us(window["from"]), time_us(window["to"]) if "to" in window else math.inf)
+            if window else None,
             taps=(taps["count"], taps["within_ms"] * 1000) if taps else None,
             unlock=page["unlock"]["reactions"] if page.get("unlock") else 0,
             decay=(decay["per_ms"] * 1000, decay["points"], decay["floor"], decay.get("delay_ms", 0) * 1000)
             if decay else None,
             answers=frozenset(answer_code(page["id"], answer) for answer in page.get("answers", ())),
             one_of=page.get("one_of", ""), question=Question.read(page),
-            photos=page.get("tries", PHOTO_TRIES) if page.get("photo") else 0)
+            photos=page.get("tries", PHOTO_TRIES) if page.get("photo") else 0,
+            requires_any=page.get("requires_any", 0))
 
     @property
     def station(self) -> str:
@@ -127,6 +134,8 @@ class Hunt:
     geo: bool = False
     player_timing: bool = False
     edition: int = field(default=1, compare=False)  # of the matcher, which the API does not show
+    timer: Timer | None = None
+    pauses_ms: tuple[tuple[int, int], ...] = field(default=(), compare=False)  # the API does not show them either
 
     @staticmethod
     def read(page: dict[str, Any], epoch_ms: int, begun_us: int | None = None) -> "Hunt":
@@ -150,7 +159,8 @@ class Hunt:
             late_us=page.get("late_ms", 0) * 1000,
             version=int(page.get("version", 1)),
             keep_answers=page.get("keep_answers", False), lobby=page.get("lobby", False), has_join="join" in page,
-            geo=page["plane"] == "geo", player_timing=page.get("timing") == "player")
+            geo=page["plane"] == "geo", player_timing=page.get("timing") == "player",
+            timer=Timer(**page["timer"]) if "timer" in page else None)
 
     def has_closed(self, t_us: int) -> bool:
         return self.closes_us is not None and t_us >= self.closes_us
@@ -170,6 +180,8 @@ class Claim:
     voided: bool = False  # by hand: it is not his, and brings nothing
     how: str = ""
     has_photo: bool = False
+    finish: Finish | None = None
+    is_granted: bool = False
 
 
 @dataclass
@@ -188,6 +200,15 @@ class Player:
     former_id: str = ""  # of an erased player: the id under which they played, and which chose their route
     joined_us: int | None = None  # of a player who joined for a token
     attempts: dict[str, list[Attempt]] = field(default_factory=dict)  # by treasure
+    clock: Clock | None = None  # once a claim or a repair has set it
+
+    @property
+    def finish(self) -> Finish | None:
+        return next((claim.finish for claim in self.claims if claim.finish and not claim.voided), None)
+
+    def own_clock(self) -> Clock:
+        """A player with claims from before the hunt had a timer has no start."""
+        return self.clock or Clock(is_fixed=any(not claim.is_granted for claim in self.claims))
 
     def score(self, settled: int, more: int = 0) -> int:
         """more: what a claim brings that is being judged. The sum may be below 0, and stays so."""
@@ -195,9 +216,12 @@ class Player:
                    + sum(points for points, _ in self.adjustments.values()))
 
     def score_hlc(self, settled: int) -> int:
-        """Of the latest claim that brought points; with none, of the earliest adjustment that did."""
+        """Of the latest claim that brought points; with none, of the earliest adjustment that did. The seconds of
+        a timed finish take its place."""
         if self.score(settled) == 0:
             return 0
+        if self.finish and self.finish.seconds:
+            return self.finish.seconds
         claims = [claim.hlc for claim in self.claims if brings(claim, settled) and claim.points]
         return max(claims) if claims else min(hlc for points, hlc in self.adjustments.values() if points > 0)
 
@@ -226,10 +250,12 @@ class Ruling:
     how: str = ""
     attempt: Attempt | None = None  # at the treasure that the action names
     why: str = ""
+    clock: Clock | None = None  # the player's afterwards, if it changes
+    finish: Finish | None = None
 
 
 def pace_us(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> int:
-    """Returns the time by which `rate` and `max_speed` judge the action."""
+    """Returns the time by which the timer, `rate` and `max_speed` judge the action."""
     if not hunt.player_timing or "time_ms" not in action:
         return t_us
     return min(t_us, max(int(action["time_ms"]) * 1000, t_us - hunt.life_us, player.joined_us or 0))
@@ -255,7 +281,8 @@ def state_of(claim: Claim, settled: int) -> str:
 
 def is_open(player: Player, treasure: Treasure, view: View) -> bool:
     has = {claim.treasure for claim in player.claims if brings(claim, view.settled)}
-    return has.issuperset(treasure.requires) and view.received >= treasure.unlock
+    needed = treasure.requires_any or len(treasure.requires)
+    return len(has.intersection(treasure.requires)) >= needed and view.received >= treasure.unlock
 
 
 def bar_of(hunt: Hunt, player: Player, treasure: Treasure, view: View) -> str:
@@ -288,6 +315,29 @@ def class_of(hunt: Hunt, player: Player, treasure: Treasure, t_us: int, view: Vi
     if treasure.supply and view.awarded(treasure.id) >= treasure.supply:
         return "sold_out"
     return ""
+
+
+def timed_class_of(hunt: Hunt, player: Player, treasure: Treasure, at_ms: int, view: View) -> str:
+    """Of a treasure that would be free without the timer."""
+    timer, clock = hunt.timer, player.own_clock()
+    if timer is None or treasure.id not in (timer.start, timer.finish):
+        return ""
+    if treasure.id == timer.start:
+        return "start" if clock.may_start(player.finish, at_ms) else "closed"
+    holds_more = any(claim.treasure != timer.start and not claim.voided and state_of(claim, view.settled) != "lost"
+                     for claim in player.claims)
+    has_run = clock.start_ms is not None and elapsed_s(hunt.pauses_ms, clock.start_ms, at_ms) >= EMPTY_RUN_S
+    return "finish" if (holds_more or has_run) and not player.finish else "closed"
+
+
+def is_tip_open(hunt: Hunt, player: Player, treasure: Treasure, tip: int, t_us: int) -> bool:
+    """A tip waits for its delay, and for a start that the player can still find."""
+    if treasure.window_us and t_us < treasure.window_us[0] + treasure.question.tip_delays_us[tip - 1]:
+        return False
+    start = next((one for one in hunt.treasures if hunt.timer and one.id == hunt.timer.start), None)
+    return (start is None or not player.own_clock().may_start(player.finish, math.inf)
+            or (start.window_us is not None and t_us >= start.window_us[1])
+            or any(claim.treasure == start.id and not claim.voided for claim in player.claims))
 
 
 def points_at(hunt: Hunt, treasure: Treasure, t_us: int) -> int:
@@ -362,7 +412,7 @@ def judge_named(hunt: Hunt, player: Player, action: dict[str, Any], treasure: Tr
 
 def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> list[Ruling]:
     """Rule 7: the possible rulings. Without an outcome, the claim goes on to rule 8."""
-    order = ["", "sold_out", "closed", "already"]
+    at_ms = pace_us(hunt, player, action, t_us) // 1000
     asks_for_help = "tip" in action or "skip" in action
     candidates, bars, place = [], [], place_of(action)
     for at, treasure in enumerate(hunt.treasures):
@@ -372,22 +422,34 @@ def what_is_there(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int,
         if bar := bar_of(hunt, player, treasure, view):
             bars.append(bar)
         else:
-            candidates.append((order.index(class_of(hunt, player, treasure, t_us, view)), apart, at, treasure))
-    return [judge_pick(hunt, player, action, t_us, order[pick[0]], pick[1]) if pick
+            its = class_of(hunt, player, treasure, t_us, view) or timed_class_of(hunt, player, treasure, at_ms, view)
+            candidates.append((CLASSES.index(its), apart, at, treasure))
+    return [judge_pick(hunt, player, action, t_us, CLASSES[pick[0]], pick[1]) if pick
             else Ruling("nothing", rule=7, paths=tuple(bars)) for pick in possible_picks(candidates)]
 
 
 def judge_pick(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, outcome: str,
                treasure: Treasure) -> Ruling:
-    late_prize = outcome == "closed" and is_in_window(treasure, t_us)
-    there = Ruling(outcome, treasure, rule=7, paths=("late_prize",) if late_prize else ())
-    return judge_named(hunt, player, action, treasure, there) if "treasure" in action else there
+    paths: tuple[str, ...] = ()
+    if outcome == "closed" and is_in_window(treasure, t_us):
+        is_start = hunt.timer is not None and treasure.id == hunt.timer.start
+        paths = ("late_prize" if treasure.supply else "start_closed" if is_start else "finish_closed",)
+    there = Ruling("" if outcome in ("start", "finish") else outcome, treasure, rule=7, paths=paths)
+    ruling = judge_named(hunt, player, action, treasure, there) if "treasure" in action else there
+    if ruling.outcome != "revealed":
+        return ruling
+    if not is_tip_open(hunt, player, treasure, action["tip"], t_us):
+        return Ruling("closed", treasure, rule=7, paths=("early_tip",))
+    is_delayed = treasure.question.tip_delays_us[action["tip"] - 1] > 0
+    return replace(ruling, paths=(*ruling.paths, "delayed_tip")) if is_delayed else ruling
 
 
-def paths_of_find(hunt: Hunt, treasure: Treasure, t_us: int) -> tuple[str, ...]:
+def paths_of_find(hunt: Hunt, player: Player, treasure: Treasure, t_us: int) -> tuple[str, ...]:
     taken = {"station": hunt.route and treasure.station in hunt.route.stations,
              "last": hunt.route and treasure.id == hunt.route.last,
-             "answer": treasure.answers, "late_find": hunt.has_closed(t_us)}
+             "answer": treasure.answers, "late_find": hunt.has_closed(t_us),
+             "open_window": treasure.window_us and treasure.window_us[1] == math.inf,
+             "any_required": not {claim.treasure for claim in player.claims}.issuperset(treasure.requires)}
     return tuple(path for path, happened in taken.items() if happened)
 
 
@@ -449,16 +511,44 @@ def judge_any_action(hunt: Hunt, player: Player, action: dict[str, Any], t_us: i
     return None
 
 
+def why_too_late(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int) -> str:
+    """Rule 2 for the player's timer."""
+    if hunt.timer is None or "emoji" in action:
+        return ""
+    return player.own_clock().why_ended(hunt.timer, hunt.pauses_ms, player.finish,
+                                        pace_us(hunt, player, action, t_us) // 1000)
+
+
+def with_times(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, ruling: Ruling) -> Ruling:
+    """Rule 9 for the player's timer."""
+    if hunt.timer is None or ruling.treasure is None or ruling.outcome not in ACCEPTED:
+        return ruling
+    name, made_us, before = ruling.treasure.id, pace_us(hunt, player, action, t_us), player.own_clock()
+    clock = before.accepting(hunt.timer, player.finish, name, made_us // 1000, (t_us - made_us) // 1000)
+    taken: dict[str, object] = {"start": name == hunt.timer.start, "find_before_finish": player.finish,
+                                "start_after_find": name == hunt.timer.start and before.times_ms}
+    if name == hunt.timer.finish:
+        finish = hunt.timer.result(hunt.pauses_ms, clock.start_ms, max(*clock.times_ms, clock.start_ms or 0),
+                                   ruling.points)
+        ruling = replace(ruling, points=finish.points, finish=finish)
+        taken = {"finish": finish.seconds, "no_start": not finish.seconds, "penalty": finish.penalty,
+                 "paused": finish.paused_ms, "finish_moved": finish.finish_ms > made_us // 1000,
+                 "offline_finish": t_us - made_us > 10 ** 7}
+    return replace(ruling, clock=clock, paths=(*ruling.paths, *(path for path, happened in taken.items() if happened)))
+
+
 def judge(hunt: Hunt, player: Player, action: dict[str, Any], t_us: int, view: View) -> list[Ruling]:
     """Of an action with a seq that is new. Changes nothing. There are several rulings only if a distance on a geo
     hunt is too close to a limit, or to another distance, to tell."""
     if is_upload_expired(action, t_us):
         return [Ruling("expired", rule=1, why=UPLOAD)]
+    if why := why_too_late(hunt, player, action, t_us):
+        return [Ruling("ended", rule=2, why=why)]
     if ruling := judge_any_action(hunt, player, action, t_us):
         return [ruling]
     too_fast = is_too_fast(hunt, player, place_reached(action), pace_us(hunt, player, action, t_us))
     picks = what_is_there(hunt, player, action, t_us, view) if False in too_fast else []
-    rulings = [judge_find(hunt, player, t_us, there) for there in picks]
+    rulings = [with_times(hunt, player, action, t_us, judge_find(hunt, player, t_us, there)) for there in picks]
     return [*rulings, Ruling("too_fast", rule=6)] if True in too_fast else rulings
 
 
@@ -474,7 +564,7 @@ def judge_find(hunt: Hunt, player: Player, t_us: int, there: Ruling) -> Ruling:
         if len(clicks) + 1 < count:
             return Ruling("tap", treasure, rule=8)
     costs = sum(one.cost for one in player.attempts.get(treasure.id, ()))
-    paths = (*there.paths, *paths_of_find(hunt, treasure, t_us), *(["costly_find"] if costs else []))
+    paths = (*there.paths, *paths_of_find(hunt, player, treasure, t_us), *(["costly_find"] if costs else []))
     return Ruling("pending" if treasure.supply else "found", treasure,
                   max(0, points_at(hunt, treasure, t_us) - costs), rule=9, paths=paths)
 
@@ -483,6 +573,7 @@ def grant(hunt: Hunt, player: Player, name: str, skip: bool, hlc: int, view: Vie
     """Returns the find that the player then has, which may be an earlier one, or None if the hunt does not allow it."""
     treasure = next((one for one in hunt.treasures if one.id == name), None)
     if treasure is None or treasure.supply or not hunt.has_join or (
+            hunt.timer and name in (hunt.timer.start, hunt.timer.finish)) or (
             bar_of(hunt, player, treasure, view) in ("other_member", "group_held")):
         return None
     if held := next((claim for claim in player.claims if claim.treasure == name and not claim.voided), None):
@@ -491,14 +582,37 @@ def grant(hunt: Hunt, player: Player, name: str, skip: bool, hlc: int, view: Vie
     points = 0 if skip else max(0, points_at(hunt, treasure, hlc >> 12) - tips)
     write_down(hunt, player, {"seq": max(player.seqs, default=0) + 1}, hlc, 0,
                Ruling("found", treasure, points, how="skipped" if skip else "granted"))
+    player.claims[-1].is_granted = True
     return player.claims[-1]
+
+
+def repair(hunt: Hunt, player: Player, start_ms: int | None, finish_ms: int | None, hlc: int) -> bool:
+    """Returns False if the times and the finish's value would stay. Wrong answers at the finish are not modelled."""
+    assert hunt.timer is not None
+    before, old = player.own_clock(), player.finish
+    clock = replace(before, start_ms=start_ms, is_fixed=True) if start_ms else before
+    treasure = next(one for one in hunt.treasures if one.id == hunt.timer.finish)
+    value = max(0, treasure.points - sum(one.cost for one in player.attempts.get(treasure.id, ())))
+    finish_ms = finish_ms or (old.finish_ms if old else None)
+    finish = hunt.timer.result(hunt.pauses_ms, clock.start_ms, finish_ms, value) if finish_ms else None
+    if (clock.start_ms, finish) == (before.start_ms, old):
+        return False
+    player.clock = clock
+    if finish:
+        for claim in player.claims:
+            claim.voided |= claim.finish is not None or claim.treasure == treasure.id
+        write_down(hunt, player, {"seq": max(player.seqs, default=0) + 1}, hlc, 0,
+                   Ruling("found", treasure, finish.points, how="granted", finish=finish))
+        player.claims[-1].is_granted = True
+    return True
 
 
 def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epoch: int,
                ruling: Ruling) -> None:
     """What the action leaves behind."""
-    if ruling.why == UPLOAD:
+    if ruling.why in (UPLOAD, *TOO_LATE):
         return
+    player.clock = ruling.clock or player.clock
     player.seqs.append(action["seq"])
     now_us = pace_us(hunt, player, action, hlc >> 12)  # may lie before that of an earlier action
     if ruling.rule > 3 and hunt.rate:
@@ -519,4 +633,4 @@ def write_down(hunt: Hunt, player: Player, action: dict[str, Any], hlc: int, epo
     if ruling.outcome in ACCEPTED:
         player.clicks.pop(treasure.id, None)
         player.claims.append(Claim(action["seq"], treasure.id, epoch, hlc, ruling.points, treasure.supply > 0,
-                                   how=ruling.how, has_photo="photo" in action))
+                                   how=ruling.how, has_photo="photo" in action, finish=ruling.finish))

@@ -14,7 +14,7 @@ LATE_PAUSES_LEVEL = 14  # from which a pause holds nothing in a range where the 
 RISE_US = 5000000  # for the ranges to follow the system group to a new level
 NEVER = math.inf
 
-CORRECTIONS = ("ban", "unban", "adjust", "withdraw", "name", "erase")
+CORRECTIONS = ("ban", "unban", "adjust", "withdraw", "name", "erase", "repair", "division")
 IRREVERSIBLE = ("void", "grant")  # once one is acknowledged, a delayed attempt changes nothing
 
 Stamp = tuple[int, int]  # hlc and range, which identify a claim and decide its order

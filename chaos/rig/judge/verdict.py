@@ -13,6 +13,7 @@ from judge.headline import headline
 from judge.questions import QUESTION_PATHS
 from judge.replay import Replay
 from judge.rules import PATHS
+from judge.timer import TIMER_PATHS
 from judge.unfound import why_unfound
 
 # What a run has to have seen at least; else nobody should take comfort in it.
@@ -73,7 +74,8 @@ def thin_workload(evidence: Evidence, replay: Replay) -> list[str]:
     """The rig's scripted players provoke all of this. A user's hunt need not have prizes or reactions, and on a
     target the user decides how long play lasts; the report then says what was not exercised."""
     reasons = []
-    wanted = (*(PATHS if replay.hunt.route else ()), *(QUESTION_PATHS if evidence.run.get("questions") else ()))
+    wanted = (*(PATHS if replay.hunt.route else ()), *(QUESTION_PATHS if evidence.run.get("questions") else ()),
+              *(TIMER_PATHS if evidence.run.get("timers") else ()))
     if missed := [path for path in wanted if not replay.paths[path]]:
         reasons.append(f"no claim took these paths through the rules: {', '.join(missed)}")
     won = sum(len(winners) for winners in replay.winners.values())

@@ -16,6 +16,7 @@ from judge.matcher import SECOND_EDITION_LEVEL
 from judge.operations import Operation, event
 from judge.rules import Hunt, Player, Treasure, with_closing_of
 from judge.timeline import RESULTS_LEVEL, level_since, read_versions
+from judge.timer import PAUSES_KEPT
 
 FROZEN_EPOCH_LEVEL = 7  # earlier releases omit the member
 VERSIONS_LEVEL = 12
@@ -97,7 +98,10 @@ class Versions:
                 self.findings.add("exact", f"version {page['version']} is not what the organiser asked for",
                                   at=[creator and creator[0], self.evidence.page_of(page)],
                                   actual=str(actual), expected=str(expected))
-            self.hunts.append(replace(actual, edition=self.edition))
+            pauses = self.hunts[-1].pauses_ms
+            if actual.timer and creator and creator[0]["body"]["what"] == "resume":
+                pauses = (*pauses, (creator[1] // 1000, actual.active_us // 1000))[-PAUSES_KEPT:]
+            self.hunts.append(replace(actual, edition=self.edition, pauses_ms=pauses))
             self.rollouts[actual.version] = self._rollout(creator[0] if creator else None, actual)
         for version in creators.keys() - {self.hunts[0].version}:
             self.findings.add("kept", f"version {version} was acknowledged but does not exist",

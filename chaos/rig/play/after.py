@@ -90,7 +90,8 @@ class After:
             return answer if answer is not None and answer.status not in RETRIED else None
 
         answer = wait_until("a receipt", known, max(WAIT_S, self.patience_s))
-        if answer is not None and answer.status == 200:
+        # A repair may have taken the seq that the action left free.
+        if answer is not None and answer.status == 200 and answer.value.get("how") != "granted":
             self.lines.append({**line, "node": answer.host, "returned_us": now_us(), "phase": "receipt",
                                "result": {**answer.value, "replayed": True}})
 

@@ -15,13 +15,14 @@ from play.after import ANSWERS_S, After
 from play.ageing import Facts, level_of
 from play.contest import Contests
 from play.editor import Editor
-from play.hunt import QUESTIONS_LEVEL, ROUTES_LEVEL, make, with_questions, with_routes
+from play.hunt import QUESTIONS_LEVEL, ROUTES_LEVEL, TIMERS_LEVEL, make, with_questions, with_routes, with_timer
 from play.hunt_file import HuntFile
 from play.load import Load
 from play.organiser import Organiser
 from play.rally import RALLY_LEVEL, Rallies
 from play.rehearsal import ROSTER, Rehearsal
 from play.script import Script
+from play.timekeeper import Timekeeper
 from play.watch import Watch
 from stage.server import Server
 
@@ -58,7 +59,7 @@ class Game:
         self.rehearsal: Rehearsal | None = None  # of the hunt file
         self.script: Script | None = None  # of the built-in hunt, on the rig's own cluster
         self.level = 0  # of the cluster, when the hunt was published
-        self.organiser = Editor if rules.settings["editor"] else Organiser
+        self.organiser = Editor if rules.settings["editor"] else Timekeeper if rules.settings["timers"] else Organiser
         self.by_hand = rules.settings["organiser"] + rules.settings["editor"] > 0  # somebody corrects what happens
         self.orders_unknown = False  # the effects of the organiser's operations could not be read back
         self.begun_us = self.healed_us = 0
@@ -82,6 +83,10 @@ class Game:
             if self.level < QUESTIONS_LEVEL:
                 raise Failure(f"'questions 1' needs level {QUESTIONS_LEVEL}, but the cluster is at level {self.level}")
             hunt = with_questions(hunt)
+        if played and self.rules.settings["timers"]:
+            if self.level < TIMERS_LEVEL:
+                raise Failure(f"'timers 1' needs level {TIMERS_LEVEL}, but the cluster is at level {self.level}")
+            hunt = with_timer(hunt, begins_ms)
         if self.rules.settings["teams"] and self.level < RALLY_LEVEL:
             raise Failure(f"'teams 1' needs level {RALLY_LEVEL}, but the cluster is at level {self.level}")
         if self.rules.settings["editor"] and self.level < VERSIONS_LEVEL:
@@ -172,6 +177,7 @@ class Game:
                 rallies.over.set()
                 contests.over.set()
                 healed = healed and self.attempt(organiser.finish)
+                self.history += organiser.lines
                 self._end_script(late, healed)
                 healed = healed and self.ask_again(set(organiser.erased), watch.orders)
                 watch.stop()

@@ -9,6 +9,7 @@ CODES_LEVEL = 4
 MISSES_LEVEL = 7
 ROUTES_LEVEL = 10
 QUESTIONS_LEVEL = 12
+TIMERS_LEVEL = 14
 SPACING = 1000
 RUSH_MS = 1200  # a limited treasure opens each so many ms
 RUSHES_MAX = 900  # in a long run they open more rarely, because a hunt has at most 1024 treasures
@@ -117,3 +118,23 @@ def with_questions(hunt: dict[str, Any]) -> dict[str, Any]:
     gate, *others = hunt["treasures"]
     return {**hunt, "keep_answers": True, "rate": {"claims": 12, "per_ms": 2000},
             "treasures": [gate, *QUESTIONS, *others]}
+
+
+CODES = {"go": "G7QXM2PL", "hill": "T4KD7HNB", "pond": "W8ZC3FJE", "finale": "F3NA7E29", "home": "RA4T9WQM"}
+DIVISIONS = ("open", "junior", "senior")
+DOOR = "door"
+
+
+def with_timer(hunt: dict[str, Any], begins_ms: int) -> dict[str, Any]:
+    """Adds a timer, divisions and timed stations. The door's last tip never comes."""
+    points = {"go": 0, "hill": 100, "pond": 50, "finale": 70, "home": 1000}
+    cards: dict[str, dict[str, Any]] = {name: {"id": name, "code": code, "points": points[name]}
+                                        for name, code in CODES.items()}
+    cards["finale"] |= {"requires": ["hill", "pond", DOOR], "requires_any": 2}
+    door = {"id": DOOR, "answers": [DOOR], "points": 20, "window": {"from": moment(begins_ms)},
+            "tips": [{"text": "Push", "cost": 3, "delay_ms": delay_ms} for delay_ms in (1, 15000, 86400000)]}
+    gate, *others = hunt["treasures"]
+    return {**hunt, "join": {"code": "K7QXM2PLRA9T"}, "timing": "player", "claim_ttl_ms": 900000,
+            "timer": {"start": "go", "finish": "home", "limit_ms": 8000, "penalty": 30, "cutoff_ms": 180000},
+            "divisions": [{"id": one, "title": one.title()} for one in DIVISIONS],
+            "rate": {"claims": 12, "per_ms": 2000}, "treasures": [gate, *cards.values(), door, *others]}

@@ -14,6 +14,7 @@ Json = dict[str, Any]
 
 CLOSES_PERCENT = 85  # of the run
 LATE_PERCENT = 7
+LIMIT_PERCENT = 30
 ATTEMPTS = 6  # a player has time and tokens for this many per claim that they need
 SPEED_MAX = 1000000
 
@@ -26,7 +27,7 @@ def claims_needed(hunt: Json) -> int:
 def map_times(hunt: Json, begins_ms: int, run_ms: int) -> list[str]:
     """Keeps only the order of the times, so that a short window in a long hunt stays long enough to be played."""
     times = [(hunt, key) for key in ("opens_at", "frozen_at", "closes_at") if key in hunt]
-    times += [(one["window"], key) for one in hunt["treasures"] if "window" in one for key in ("from", "to")]
+    times += [(one["window"], key) for one in hunt["treasures"] if "window" in one for key in one["window"]]
     ranks = {at_us: rank for rank, at_us in enumerate(sorted({time_us(owner[key]) for owner, key in times}))}
     first = ranks[time_us(hunt["opens_at"])] if "opens_at" in hunt else -1
     last = ranks[time_us(hunt["closes_at"])] if "closes_at" in hunt else len(ranks)
@@ -34,6 +35,9 @@ def map_times(hunt: Json, begins_ms: int, run_ms: int) -> list[str]:
     for owner, key in times:
         owner[key] = moment(begins_ms + (ranks[time_us(owner[key])] - first) * step_ms)
     hunt["opens_at"] = moment(begins_ms)
+    delayed = [tip for one in hunt["treasures"] for tip in one.get("tips", ()) if tip.get("delay_ms", 0) > step_ms // 2]
+    for tip in delayed:
+        tip["delay_ms"] = step_ms // 2
     hunt.pop("lobby", None)
     if not times:
         return []
@@ -44,7 +48,7 @@ def map_times(hunt: Json, begins_ms: int, run_ms: int) -> list[str]:
     if any("window" in one for one in hunt["treasures"]):
         changes.append("Each `window` is rescheduled. The file's times keep their order, but each comes "
                        f"{duration(1000 * step_ms)} after the one before, so that short windows can be played too.")
-    return changes
+    return changes + ["Tips have shorter delays, so that they come within the run."] * bool(delayed)
 
 
 def change(owner: Json, key: str, value: int, name: str, purpose: str) -> list[str]:
@@ -83,6 +87,9 @@ def relax_limits(hunt: Json, players: int, run_ms: int) -> list[str]:
     if "late_ms" in hunt:
         late_ms = min(hunt["late_ms"], run_ms * LATE_PERCENT // 100)
         changes += change(hunt, "late_ms", late_ms, "late_ms", "it ends within the run")
+    if "limit_ms" in hunt.get("timer", {}):
+        limit_ms = min(hunt["timer"]["limit_ms"], run_ms * LIMIT_PERCENT // 100)
+        changes += change(hunt["timer"], "limit_ms", limit_ms, "timer.limit_ms", "some players get a penalty")
     if "max" in hunt.get("join", {}):
         changes += change(hunt["join"], "max", max(hunt["join"]["max"], players), "join.max", "all players can join")
     return changes

@@ -9,17 +9,19 @@ Json = dict[str, Any]
 
 JUDGED = frozenset("""
     hunt plane opens_at closes_at late_ms frozen_at ties claim_ttl_ms clock_tolerance_ms max_speed max_speed_misses
-    timing rate rate.claims rate.per_ms join join.code reactions
+    timing rate rate.claims rate.per_ms join join.code reactions divisions divisions.id
+    timer timer.start timer.finish timer.limit_ms timer.penalty timer.cutoff_ms
     route route.order route.ahead route.stations route.last route.starts treasures""".split()) | frozenset(
     f"treasures.{key}" for key in """
     id one_of at radius code choices answers match tolerance tries wrong_cost points tips tips.cost skip supply requires
-    photo window window.from window.to taps taps.count taps.within_ms unlock unlock.reactions
+    requires_any tips.delay_ms photo window window.from window.to taps taps.count taps.within_ms unlock unlock.reactions
     decay decay.per_ms decay.points decay.floor decay.delay_ms""".split())
 
 # These affect no result.
 DISPLAYED = frozenset("""
     title language look look.colour look.logo look.welcome look.farewell look.teams look.emblems look.privacy
-    map map.picture map.bounds map.tiles solutions retired retired.id retired.title""".split()) | frozenset(
+    map map.picture map.bounds map.tiles divisions.title solutions
+    retired retired.id retired.title""".split()) | frozenset(
     f"treasures.{key}" for key in """
     title question picture alt scan area area.at area.radius hint link tips.text after shown""".split())
 

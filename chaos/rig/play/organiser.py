@@ -62,6 +62,7 @@ class Organiser:
         self.erased: dict[str, Json] = {}  # by player: erasures that were done, or may have been
         self.aliases: dict[str, str] = {}  # by player: the id that the erased record has now
         self.undone: list[Json] = []  # asked for, and nobody has said whether it is done
+        self.lines: list[Json] = []  # for the history: the actions of players whom the organiser sends out
         self.over = threading.Event()
         self.thread: threading.Thread | None = None
 

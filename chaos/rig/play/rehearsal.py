@@ -54,6 +54,9 @@ class Rehearsal:
         body = {"key": secrets.token_urlsafe(24), "name": f"Bot {number + 1}"}
         if not entrance.get("closed"):
             body["code"] = entrance["code"]
+        divisions = self.hunt.get("divisions")
+        chosen = {"division": divisions[number % len(divisions)]["id"]} if divisions else {}
+        body |= chosen
 
         def attempt() -> Json:
             server = random.choice(self.servers)
@@ -63,7 +66,7 @@ class Rehearsal:
                 return {}
             if answer.status != 200:
                 raise Failure(f"player {number + 1} cannot join: {answer.value.get('detail')}")
-            return {"player": answer.value["player"], "token": answer.value["token"], "name": body["name"]}
+            return {"player": answer.value["player"], "token": answer.value["token"], "name": body["name"], **chosen}
 
         return wait_until(f"player {number + 1} to join", attempt, pause_s=0.2)
 
@@ -109,4 +112,5 @@ class Rehearsal:
         """Returns the member `hunt_file` of run.json."""
         return {"name": self.file.path.name, "warnings": self.file.warnings, "changes": self.changes,
                 "unjudged": [{"key": key, "why": why} for key, why in self.file.unjudged.items()],
-                "joined": {one["player"]: one["name"] for one in self.roster if "name" in one}}
+                "joined": {one["player"]: one["name"] for one in self.roster if "name" in one},
+                "divisions": {one["player"]: one["division"] for one in self.roster if "division" in one}}

@@ -32,24 +32,24 @@ PATIENCE_S = 240.0  # for a pause that an outage prolongs
 
 
 class Script:
-    def __init__(self, nodes: Callable[[], list[Server]], hunt: Json, seed: int) -> None:
-        """nodes: those that run. hunt: as they show it."""
+    def __init__(self, nodes: Callable[[], list[Server]], hunt: Json, seed: int, name: str = "script") -> None:
+        """nodes: those that run. hunt: as they show it. Scripts with different names have different players."""
         self.nodes, self.hunt = nodes, hunt
         self.treasures: dict[str, Json] = {one["id"]: one for one in hunt["treasures"]}
-        self.chance = random.Random(f"script {seed}")
+        self.chance = random.Random(f"{name} {seed}")
         self.lines: list[Json] = []  # for the history
         self.cancelled = Event()
 
     def play_opening(self) -> None:
-        self._play(self._rivals() | (self._walkers() if "route" in self.hunt else {})
-                   | (self._guessers() if self.hunt.get("keep_answers") else {}))
+        self.play(self._rivals() | (self._walkers() if "route" in self.hunt else {})
+                  | (self._guessers() if self.hunt.get("keep_answers") else {}))
 
     def play_late(self, seconds: int) -> None:
         """Returns once the hunt has closed, which pauses may postpone beyond the `seconds` of play."""
         if "route" in self.hunt:
             wait_until("late claims", lambda: self.cancelled.is_set() or self._try_late(), seconds + PATIENCE_S, POLL_S)
 
-    def _player(self) -> str:
+    def player(self) -> str:
         return str(uuid.UUID(int=self.chance.getrandbits(128), version=4))
 
     def _claim(self, name: str, answer: str = "") -> Json:
@@ -63,14 +63,14 @@ class Script:
         return by_key(player, (name for name, one in self.treasures.items() if one.get("one_of", name) == station))
 
     def _rivals(self) -> Parts:
-        rivals = [self._player() for _ in range(RIVALS)]
+        rivals = [self.player() for _ in range(RIVALS)]
         return {player: [self._claim(SCRAMBLE), {"to": rivals[at - 1], "emoji": self.hunt["reactions"][0]}]
                 for at, player in enumerate(rivals)}
 
     def _walkers(self) -> Parts:
         """One follows their route to its end, and the others stray from theirs."""
         route = Route.read(self.hunt["route"])
-        walker, hasty, lost, envious = (self._player() for _ in range(4))
+        walker, hasty, lost, envious = (self.player() for _ in range(4))
         names = {walker: [*(self._members(walker, station)[0] for station in route.of(walker)), route.last],
                  hasty: [route.last],
                  lost: self._members(lost, route.of(lost)[-1])[:1],
@@ -78,7 +78,7 @@ class Script:
         return {player: [self._claim(name) for name in own] for player, own in names.items()}
 
     def _guessers(self) -> Parts:
-        return {self._player(): actions for actions in (
+        return {self.player(): actions for actions in (
             [{"treasure": "height", "tip": 1}, self._claim("height", "3.141")],
             [self._claim("river", "Seine"), self._claim("river")],
             [self._claim("note", "D"), self._claim("river", "Rhein")],
@@ -91,8 +91,8 @@ class Script:
         if hunt is None or now_us() < time_us(hunt["closes_at"]) + OFF_US:
             return False
         made_ms = time_us(hunt["closes_at"]) // 1000 - 1
-        results = self._play({self._player(): [{**self._claim(name), "time_ms": made_ms}]
-                              for name in ("gate", "encore")})
+        results = self.play({self.player(): [{**self._claim(name), "time_ms": made_ms}]
+                             for name in ("gate", "encore")})
         return all(result.get("definition_version", 0) <= hunt["version"] for result in results)
 
     def _send(self, actions: list[Json]) -> Iterator[Json]:
@@ -103,14 +103,14 @@ class Script:
         self.lines += sender.lines
         return (line for line in sender.lines if "result" in line)
 
-    def _play(self, parts: Parts) -> list[Json]:
+    def play(self, parts: Parts, last_seq: int = 0) -> list[Json]:
         """Sends the next action of all players together, until none is left. Returns the results."""
-        results, seq = [], 0
+        results, seq = [], last_seq
         until = time.monotonic() + PATIENCE_S
         while any(parts.values()) and not self.cancelled.is_set():
             if time.monotonic() > until:
                 raise Failure(f"the scripted players could not finish within {PATIENCE_S:.0f} s")
-            time.sleep(RETRY_S if seq else 0)
+            time.sleep(RETRY_S if seq > last_seq else 0)
             seq += 1
             for line in self._send([{"player": player, "seq": seq, "time_ms": now_us() // 1000, **actions[0]}
                                     for player, actions in parts.items() if actions]):
