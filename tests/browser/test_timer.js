@@ -226,6 +226,7 @@ export const tests = {
     await resultTime(page)
       .getByText(/^0:\d\d$/)
       .waitFor();
+    assert.equal(await page.locator("main").count(), 1);
     const first = await storedMe(page, "trail");
     await nextVisitor(page);
     await page.reload();

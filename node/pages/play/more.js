@@ -3,14 +3,12 @@ import { Languages } from "../shared/languages.js";
 import { html } from "../vendor/preact.js";
 import { ChangeName } from "./guest.js";
 import { Greeting } from "./lobby.js";
-import { loadStyle, timing } from "./on-demand.js";
+import { timing } from "./on-demand.js";
 import { game, hasPhotos, hunt, look, say, words } from "./session.js";
 import { Link } from "./station.js";
 import { Transfer } from "./transfer.js";
 
-export { Ranking } from "./ranking.js";
-
-export const start = () => loadStyle("play-more.css");
+export { Ranking, start } from "./ranking.js";
 
 async function saveProof() {
   const link = document.createElement("a");

@@ -5,6 +5,7 @@ import { TeamEmblem } from "../shared/emblem.js";
 import { namesOf } from "../shared/names.js";
 import { react } from "./actions.js";
 import { Note } from "./dock.js";
+import { loadStyle } from "./on-demand.js";
 import { fetchNeighbours } from "./poll.js";
 import { timeOf } from "./schedule.js";
 import { authored, divisionOf, game, isolated, look, wording, words } from "./session.js";
@@ -24,6 +25,12 @@ const FETCHED_MS = 60000;
 const LISTED_MAX = 1000;
 /** Of a division's ranking, besides the player's own. */
 const DIVISION_ROWS = 50;
+
+/** Rejects if the style sheet or the texts are unavailable. */
+export async function start() {
+  await loadStyle("play-more.css");
+  if (w.rankIn === undefined) throw new Error("cannot load the ranking's texts");
+}
 
 /** @param {{ player: string }} entry */
 const isMe = ({ player }) => player === game.me.player;

@@ -204,6 +204,8 @@ export function FinishQuestion({ draft: { action, ...context } }) {
   const isSent = useRef(false);
   const send = async () => {
     isSent.current = true;
+    // An effect can run within a render, which must end before the claim draws the page.
+    await Promise.resolve();
     const [open, known] = [openAs("finish"), { ...context, finish: /** @type {const} */ (true) }];
     await (action.code ? claimCode(action.code, open, known) : claim({ action, ...known }));
     // A finish that has not counted leaves this view too, but keeps its message.
