@@ -167,7 +167,8 @@ export const tests = {
 
   async "an answer at the finish counts as of its time, and an earlier finish stays"(stage) {
     const [home] = stage.cluster.nodes;
-    await stage.cluster.play(courseOf("asked", { question: "Which tree?", answers: ["oak"] }));
+    const hunt = courseOf("asked", { question: "Which tree?", answers: ["oak"] });
+    await stage.cluster.play(hunt);
     const add = (name) => addTeam(home, "asked", name, { finds: ["go", "hill"], startedMin: 30 });
     const [foxes, owls, hares, bees] = await Promise.all(["Foxes", "Owls", "Hares", "Bees"].map(add));
     for (const team of [foxes, owls, hares]) await team.claim({ treasure: "home", answer: "oaks" });
@@ -178,7 +179,7 @@ export const tests = {
     const page = await phoneAt(stage, await inviteOrganiser(stage, "asked"), "/hunt/asked/stations", PHONE);
     await page.getByText("2 found").waitFor();
     await press(page, "Accept this answer: oaks");
-    await dialogOf(page).getByText("the timer stops at the time of the answer").waitFor();
+    await dialogOf(page).getByText("the timer stops at the time that the answer arrived").waitFor();
     await press(dialogOf(page), "Accept this answer");
     await said(page, "2 finds counted.");
     await reads(page.locator(".events"), /Foxes time corrected: 30:\d\d \+1,000/);
@@ -191,6 +192,17 @@ export const tests = {
     const answered = (team) => wrong_answers.find(({ player }) => player === team.id).time_ms;
     const finishes = await Promise.all([foxes, owls, bees, hares].map(async (team) => (await timerOf(team)).finish_ms));
     assert.deepEqual(finishes, [answered(foxes), answered(owls), answered(bees), earlier]);
+
+    const frogs = await add("Frogs");
+    const time_ms = Date.now();
+    await stage.cluster.play({ ...hunt, closes_at: new Date(time_ms + 1).toISOString() });
+    assert.equal(await frogs.claim({ treasure: "home", answer: "oak", time_ms }), "ended");
+    await goTo(page, "/hunt/asked/stations");
+    await press(page, "Count as found: Frogs, Hut");
+    await press(dialogOf(page), "Count as found");
+    await said(page, "1 find counted.");
+    const [late] = (await home.ask("GET", "/v1/hunts/asked/wrong-answers?late=true")).wrong_answers;
+    assert.equal((await timerOf(frogs)).finish_ms, late.time_ms);
   },
 
   async "pasted divisions reach the cards and the next run, and start and finish have their own cards"(stage) {

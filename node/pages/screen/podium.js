@@ -64,7 +64,7 @@ function useCeremony(steps, known) {
   return shown;
 }
 
-const timeSuffix = (/** @type {number | undefined} */ ms) => ms && ` · ${durationText(ms)}`;
+const timeSuffix = (/** @type {number | undefined} */ ms) => ms && `\u00a0·\u00a0${durationText(ms)}`;
 
 /** @param {{ rank: number }} props A cairn of four, three or two stones. */
 function Stones({ rank }) {

@@ -116,7 +116,7 @@ export default {
       "Ein Fund kam lange nach der Zeit an, die das Telefon dafür angab. Es hatte kein Netz, oder seine Uhr ging falsch.",
     repair: "Zeiten korrigieren",
     repairHelp: (zone) => `Aus diesen Zeiten (${zone}) ergeben sich Zielpunkte und Strafpunkte.`,
-    answerTime: "Als Ziel ist die Zeit der letzten Antwort eingetragen.",
+    answerTime: "Als Ziel ist die Zeit eingetragen, zu der die letzte Antwort ankam.",
     now: "Jetzt",
     between: (time) => `Zeit: ${time}, abzüglich etwaiger Pausen.`,
     outOfRange: "Das Ziel muss nach dem Start liegen, und beides nicht in der Zukunft.",
@@ -127,7 +127,7 @@ export default {
     finishedIn: (time) => `ist nach ${time} im Ziel`,
     finishedUntimed: "ist ohne Start im Ziel",
     repaired: (times) => `Zeit korrigiert: ${times}`,
-    finishesThen: "Im Ziel gilt die Zeit der Antwort.",
+    finishesThen: "Im Ziel gilt die Zeit, zu der die Antwort ankam.",
     runsOn: "Ohne das Ziel läuft die Zeit seit dem Start weiter.",
     pauseWarning:
       "Alle Zeiten werden angehalten. Wer weiterläuft, gewinnt also Zeit. Alle sollten bleiben, wo sie sind.",

@@ -116,7 +116,7 @@ export default {
     repair: "Correct the times",
     repairHelp: (/** @type {string} */ zone) =>
       `The finish's points and the penalty follow from these times (${zone}).`,
-    answerTime: "The finish is set to the time of their last answer.",
+    answerTime: "The finish is set to the time that their last answer arrived.",
     now: "Now",
     between: (/** @type {string} */ time) => `Time: ${time}, less any pauses.`,
     outOfRange: "The finish must come after the start, and neither can be in the future.",
@@ -127,7 +127,7 @@ export default {
     finishedIn: (/** @type {string} */ time) => `finished in ${time}`,
     finishedUntimed: "finished without a start",
     repaired: (/** @type {string} */ times) => `time corrected: ${times}`,
-    finishesThen: "At the finish, the timer stops at the time of the answer.",
+    finishesThen: "At the finish, the timer stops at the time that the answer arrived.",
     runsOn: "Without the finish, their timer runs on from their start.",
     pauseWarning: "All timers stop, so a team that keeps walking gains time. Tell everyone to stay where they are.",
     stillRunning: (/** @type {number} */ players) => `Not yet at the finish: ${count(players)}.`,

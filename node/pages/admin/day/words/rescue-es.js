@@ -115,7 +115,7 @@ export default {
       "Un hallazgo llegó mucho después de la hora que indicó el teléfono. No tenía cobertura, o su reloj iba mal.",
     repair: "Corregir las horas",
     repairHelp: (zone) => `Los puntos de meta y la penalización se calculan con estas horas (${zone}).`,
-    answerTime: "La meta propuesta es la hora de la última respuesta.",
+    answerTime: "La meta propuesta es la hora en que llegó la última respuesta.",
     now: "Ahora",
     between: (time) => `Tiempo: ${time}, menos las pausas que haya.`,
     outOfRange: "La meta debe ser posterior a la salida, y ninguna puede estar en el futuro.",
@@ -126,7 +126,7 @@ export default {
     finishedIn: (time) => `ha terminado en ${time}`,
     finishedUntimed: "ha terminado sin salida",
     repaired: (times) => `tiempo corregido: ${times}`,
-    finishesThen: "En la meta, el cronómetro se detiene a la hora de la respuesta.",
+    finishesThen: "En la meta, el cronómetro se detiene a la hora en que llegó la respuesta.",
     runsOn: "Sin la meta, el cronómetro sigue corriendo desde la salida.",
     pauseWarning:
       "Todos los cronómetros se detienen, así que un equipo que siga andando gana tiempo. Todos deberían quedarse donde están.",

@@ -116,7 +116,7 @@ export default {
       "Une trouvaille est arrivée bien après l’heure indiquée par le téléphone. Il n’avait pas de réseau, ou son horloge était fausse.",
     repair: "Corriger les heures",
     repairHelp: (zone) => `Les points d’arrivée et la pénalité découlent de ces heures (${zone}).`,
-    answerTime: "L’arrivée proposée est l’heure de la dernière réponse.",
+    answerTime: "L’arrivée proposée est l’heure de réception de la dernière réponse.",
     now: "Maintenant",
     between: (time) => `Temps\u202f: ${time}, moins les pauses éventuelles.`,
     outOfRange: "L’arrivée doit suivre le départ, et aucune heure ne peut être dans le futur.",
@@ -127,7 +127,7 @@ export default {
     finishedIn: (time) => `a terminé en ${time}`,
     finishedUntimed: "a terminé sans départ",
     repaired: (times) => `temps corrigé\u202f: ${times}`,
-    finishesThen: "À l’arrivée, le chronomètre s’arrête à l’heure de la réponse.",
+    finishesThen: "À l’arrivée, le chronomètre s’arrête à l’heure de réception de la réponse.",
     runsOn: "Sans l’arrivée, le chronomètre continue depuis le départ.",
     pauseWarning:
       "Tous les chronomètres s’arrêtent\u202f: une équipe qui continue d’avancer gagne du temps. Demandez à tous de rester sur place.",
