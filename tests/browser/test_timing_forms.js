@@ -1,8 +1,10 @@
 /** The editor's forms for the timer, timed stations and divisions, and their preview. */
 import assert from "node:assert/strict";
 
-import { goTo, press, said, visitAdmin } from "./harness/steps.js";
+import { answer, stationOf, takeTip } from "./harness/play_steps.js";
+import { goTo, press, said, scoreIs, visitAdmin } from "./harness/steps.js";
 import { publishNew } from "./harness/template_steps.js";
+import { confirmFinish, resultTime, scoreDetails, stopwatch } from "./harness/timing_steps.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 }, reducedMotion: "reduce" };
 
@@ -10,6 +12,18 @@ const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
 const openCard = (page, name) => page.locator(".station-name", { hasText: name }).click();
 const names = (page) => page.locator(".station-name").allInnerTexts();
+
+async function openPreview(page) {
+  await press(page, "Preview");
+  const phone = page.frameLocator("iframe");
+  await phone.locator(".lobby + .dock .main").click();
+  return phone;
+}
+
+async function scanInPreview(page, label) {
+  await field(page, "Pretend to stand at").selectOption({ label });
+  await press(page, "Scan its code");
+}
 
 async function publishAgain(stage, page, id, version) {
   await press(page, "Publish");
@@ -112,9 +126,34 @@ export const tests = {
     await page.getByText("Help and story").click();
     await press(page, "Add a tip");
     await field(page, "Tip 1").fill("It glides.");
+    await field(page, "Cost of tip 1 in points").fill("2");
     await field(page, "Wait for tip 1 after the opening").fill("90");
     await stage.accessible(page);
     await stage.picture(page, "timing-station", { fullPage: true });
+
+    const phone = await openPreview(page);
+    const skipTo = (time) => page.getByRole("button", { name: `Skip to ${time}` }).click();
+    await phone.getByText("Next station opens").waitFor();
+    for (const [day, text, score] of [
+      [29, "candle", "10"],
+      [30, "snowman", "20"],
+    ]) {
+      await skipTo(`${day} Mar 2030, 07:00`);
+      await answer(stationOf(phone, `Door ${day - 28}`), text);
+      await scoreIs(phone, score);
+      await skipTo(`${day} Mar 2030, 20:00`);
+    }
+    for (const time of ["31 Mar 2030, 07:00", "31 Mar 2030, 20:00", "1 Apr 2030, 07:00"]) await skipTo(time);
+    await page.getByText("own clock: 1 Apr 2030, 07:00").waitFor();
+    await skipTo("the next fall in points");
+    await page.getByText("own clock: 1 Apr 2030, 08:00").waitFor();
+    await skipTo("1 Apr 2030, 08:30");
+    await takeTip(stationOf(phone, "Station 4"));
+    await phone.getByText("It glides.").waitFor();
+    await answer(stationOf(phone, "Station 4"), "sleigh");
+    await scoreIs(phone, "27");
+    await press(page.getByRole("dialog"), "Close");
+
     const { treasures } = await publishNew(stage, page);
     const { window, requires, requires_any, decay, tips } = treasures[3];
     assert.deepEqual(treasures[2].window, { from: "2030-03-31T05:00:00Z", to: "2030-03-31T18:00:00Z" });
@@ -126,6 +165,55 @@ export const tests = {
 };
 
 export const longTests = {
+  async "the preview skips past the time limit and the cut-off"(stage) {
+    const page = await visitAdmin(stage, "/new", LAPTOP);
+    await page.getByRole("button", { name: "Score orienteering" }).click();
+    const phone = await openPreview(page);
+    await scanInPreview(page, "1. Start");
+    await phone.getByText("Go!").waitFor();
+    await scanInPreview(page, "3. Control 32");
+    await scoreIs(phone, "20");
+    await press(page, "Skip past the time limit");
+    await stopwatch(phone)
+      .getByText(/^1:00:/)
+      .waitFor();
+    await stage.picture(page, "timing-preview");
+    await scanInPreview(page, "5. Finish");
+    await confirmFinish(phone);
+    await scoreIs(phone, "1,010");
+    assert.match(await resultTime(phone).textContent(), /^1:00:/);
+    assert.deepEqual(await scoreDetails(phone), { Stations: "20", Finish: "+1,000", Penalty: "−10" });
+    assert.equal(await page.getByRole("button", { name: "Skip past" }).count(), 0);
+
+    await press(page, "Start again");
+    await phone.locator(".lobby + .dock .main").click();
+    await scanInPreview(page, "1. Start");
+    await press(page, "Skip past the cut-off");
+    await phone.getByText("You did not reach the finish before the cut-off.").waitFor();
+  },
+
+  async "the timer's forms fit a small phone in German"(stage) {
+    const page = await visitAdmin(stage, "/new", { viewport: { width: 360, height: 640 }, locale: "de-DE" });
+    const check = async (name) => {
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, name);
+      await stage.accessible(page);
+      await stage.picture(page, `timing-de-${name}`, { fullPage: true });
+    };
+    const template = page.getByRole("button", { name: "Score-Orientierungslauf" });
+    await template.waitFor();
+    await check("templates");
+    await template.click();
+    await openCard(page, "Posten 31");
+    for (const fold of ["Zeiten, Preis und Reihenfolge", "Öffnungszeiten"]) await page.getByText(fold).click();
+    await field(page, "Öffnet").fill("2090-01-01T10:00");
+    await field(page, "Die Punkte sinken mit der Zeit").check();
+    await check("station");
+    await section(page, "Zeiten und Regeln");
+    await field(page, "Auch nach Wertungsgruppen werten").check();
+    await press(page, "Wertungsgruppe hinzufügen");
+    await check("timer");
+  },
+
   async "a station can wait for 64 others, and no more"(stage) {
     const treasures = Array.from({ length: 66 }, (_, at) => ({ id: `s${at}`, code: `LONGCODE${at}`, points: 1 }));
     Object.assign(treasures[0], { title: "Finale", requires: ["s1"] });

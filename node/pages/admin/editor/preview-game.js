@@ -145,7 +145,8 @@ export class PreviewGame {
   /** The player's page with the hunt's description. A lone player is in the lead. */
   async page() {
     const { played } = this;
-    const { player, info } = played && this.now() - played.now_ms < FRESH_MS ? played : await this.play();
+    const isFresh = played && this.now() < Math.min(played.now_ms + FRESH_MS, played.next_ms ?? Infinity);
+    const { player, info } = isFresh ? played : await this.play();
     const neighbours = { players: 1, entries: [], final: true, epoch: info.active_from_epoch };
     return { ...player, name: this.name, rank: 1, neighbours, info: { title: titleOf(this.id), ...info } };
   }

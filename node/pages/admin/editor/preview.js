@@ -78,7 +78,7 @@ function Whereabouts({ game, hunt, choice, choose }) {
   const answer = answers?.[0];
   const facts = [(code ?? scan) && words.code(code ?? scan), answer !== undefined && words.answer(answer)];
   const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
-  const claim = () => game.phone?.claim({ ...place, code });
+  const claim = () => game.phone?.claim({ ...place, code }, choice === hunt.timer?.finish);
   return html`<div class="preview-place">
     <label for="preview-place">${words.standAt}</label>
     <select id="preview-place" value=${choice} onChange=${onChange}>

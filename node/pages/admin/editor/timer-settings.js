@@ -114,7 +114,8 @@ export function TimerForm({ form }) {
     <${Messages} faults=${faults} path=${["timer"]} exact />
     ${
       hunt.timer &&
-      html`<${RoleField} role="start" ...${{ form, choose }} />
+      html`<${Messages} faults=${faults} path=${["timing"]} />
+        <${RoleField} role="start" ...${{ form, choose }} />
         <${RoleField} role="finish" ...${{ form, choose }} />
         <${Limits} ...${form} />`
     }
