@@ -9,7 +9,7 @@ import { waitUntil } from "./harness/nodes.js";
 import { takePhoto } from "./harness/photo_steps.js";
 import { answer, choose, mainButton, stationOf } from "./harness/play_steps.js";
 import { eventually, join, press, visit, visitAdmin } from "./harness/steps.js";
-import { publishTemplate, TEMPLATE_NAMES } from "./harness/template_steps.js";
+import { publishTemplate, TEMPLATE_NAMES, TIMED_TEMPLATE_NAMES } from "./harness/template_steps.js";
 
 const SAFARI = readFileSync(new URL("../../configs/hunts/safari.yaml", import.meta.url), "utf8");
 const PHOTO = { name: "photo.webp", mimeType: "image/webp", buffer: pictureOf("beach").bytes };
@@ -17,12 +17,13 @@ const PHONES = [SMALL, LARGE].flatMap((viewport) =>
   ["light", "dark"].map((colorScheme) => ({ viewport, colorScheme })),
 );
 
-/** Resolves to the six templates and the two samples that players can join, as the cluster has them. */
+/** Resolves to the templates and the two samples that players can join, as the cluster has them. */
 async function publishAll(stage) {
   const [node] = stage.cluster.nodes;
   const admin = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   const hunts = [];
-  for (const name of TEMPLATE_NAMES) hunts.push(await publishTemplate(stage, admin, name));
+  for (const name of [...TEMPLATE_NAMES, ...TIMED_TEMPLATE_NAMES])
+    hunts.push(await publishTemplate(stage, admin, name));
   await admin.close();
   // This stands for Start now. The samples are published later, so they are the last to take effect.
   const started = { lobby: undefined, version: undefined, active_from_epoch: undefined };
@@ -64,8 +65,13 @@ async function playToTheEnd(stage, hunt, phone, check) {
   const page = await visit(stage, context, `/play/${hunt.hunt}#j=${hunt.join.code}`);
   await join(page, `Owls ${phone.viewport.width} ${phone.colorScheme}`, undefined, { name: /name/i, start: "Start" });
   await eventually(page, page.locator(".task:not(.waiting), .overview"));
+  const today = hunt.treasures.filter(({ window }) => !window || Date.parse(window.from) <= Date.now());
   const done = [];
-  for (let view = await settledView(page); !view.includes("finish"); view = await settledView(page)) {
+  for (
+    let view = await settledView(page);
+    !view.includes("finish") && done.length < today.length;
+    view = await settledView(page)
+  ) {
     await check(page);
     const isPrizes = view.includes("prizes");
     if (view.includes("overview")) await mainButton(page).click();
@@ -77,17 +83,21 @@ async function playToTheEnd(stage, hunt, phone, check) {
       const treasure = hunt.treasures.find(({ title }) => title === heading.replace(/^\d+\. /, ""));
       assert.ok(treasure && !done.includes(treasure), `${hunt.title} shows "${heading}" after ${done.length} stations`);
       await complete(page, hunt, treasure);
-      await page.locator(".verdict :is(.right, .print, .voucher, .skipped)").waitFor();
+      await page.locator(".verdict :is(.right, .print, .voucher, .skipped), main.finish").first().waitFor();
       done.push(treasure);
+      if (await page.locator("main.finish").isVisible()) break;
       await check(page);
       await mainButton(page).click();
     }
   }
+  await (
+    today.length < hunt.treasures.length ? page.getByText("Next station opens") : page.locator("main.finish")
+  ).waitFor();
   await check(page);
   const variants = hunt.treasures.filter(({ one_of }) => one_of).length;
   const soldOut = hunt.treasures.filter((one) => !done.includes(one) && one.supply === 1).length;
-  assert.equal(done.length + soldOut, hunt.treasures.length - Math.max(0, variants - 1), hunt.title);
-  const points = String(done.reduce((sum, one) => sum + one.points, 0));
+  assert.equal(done.length + soldOut, today.length - Math.max(0, variants - 1), hunt.title);
+  const points = done.reduce((sum, one) => sum + one.points, 0).toLocaleString("en-GB");
   await waitUntil(
     `${points} points in ${hunt.title}`,
     async () => (await page.locator(".score strong").textContent()) === points,
@@ -109,6 +119,8 @@ export const longTests = {
     const hunts = await publishAll(stage);
     for (const phone of PHONES) {
       for (const hunt of hunts) {
+        // These have the stations of other templates, so each size gets one scheme.
+        if (hunt.timer && (phone.viewport === SMALL) !== (phone.colorScheme === "light")) continue;
         const seen = new Set();
         await playToTheEnd(stage, hunt, phone, async (page) => {
           await assertTaskVisible(page);
