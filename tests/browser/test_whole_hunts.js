@@ -67,11 +67,7 @@ async function playToTheEnd(stage, hunt, phone, check) {
   await eventually(page, page.locator(".task:not(.waiting), .overview"));
   const today = hunt.treasures.filter(({ window }) => !window || Date.parse(window.from) <= Date.now());
   const done = [];
-  for (
-    let view = await settledView(page);
-    !view.includes("finish") && done.length < today.length;
-    view = await settledView(page)
-  ) {
+  for (let view = await settledView(page); !view.includes("finish"); view = await settledView(page)) {
     await check(page);
     const isPrizes = view.includes("prizes");
     if (view.includes("overview")) await mainButton(page).click();
@@ -88,6 +84,7 @@ async function playToTheEnd(stage, hunt, phone, check) {
       if (await page.locator("main.finish").isVisible()) break;
       await check(page);
       await mainButton(page).click();
+      if (done.length === today.length) break;
     }
   }
   await (
