@@ -1,5 +1,5 @@
-/* Fuzzes the JSON bodies of a ban, an adjustment, a void, a grant and a bulk ban. Whatever is
- * accepted must survive the encoding of its log record. */
+/* Fuzzes the JSON bodies of a ban, an adjustment, a void, a grant, a repair and a bulk ban.
+ * Whatever is accepted must survive the encoding of its log record. */
 #include "cluster/hunt/definition.h"
 #include "cluster/values/record.h"
 #include "node/routes/codec/json_correction.h"
@@ -33,6 +33,7 @@ static void read_correction(enum correction_kind kind, const uint8_t *data, size
     record.rules = RULES_NEWEST;
     CHECK(correction_read(&again, &record));
     CHECK(again.as_of == correction.as_of);
+    CHECK(again.start_ms == correction.start_ms && again.finish_ms == correction.finish_ms);
     CHECK(again.points == correction.points && again.skip == correction.skip);
     check_same(&again.reason, &correction.reason);
 }
@@ -57,6 +58,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     read_correction(CORRECTION_ADJUST, data, size);
     read_correction(CORRECTION_VOID, data, size);
     read_correction(CORRECTION_GRANT, data, size);
+    read_correction(CORRECTION_TIME, data, size);
     read_period(data, size);
     return 0;
 }

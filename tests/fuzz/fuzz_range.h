@@ -7,6 +7,7 @@
 
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/values/correction.h"
 #include "cluster/values/settings.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/lib/sample_photos.h"
@@ -187,6 +188,60 @@ static inline void fuzz_add_photos(struct definition *definition, uint8_t how)
         definition->treasures[i].taps_count = definition->treasures[i].taps_within_ms = 0;
         definition->treasures[i].tries = how / 4 % 4;
     }
+}
+
+/* Adds the keys of level 14 that the bits of `how` select. The finish is t1, the start t3, and t2
+ * is a timed station. */
+static inline void fuzz_add_timer(struct definition *definition, uint8_t how)
+{
+    static struct treasure_tip tips[] = {{.text = "a"}, {.text = "b", .cost = 1, .delay_ms = 1500}};
+    static uint16_t required[] = {0, 4};
+    struct treasure *treasures = definition->treasures;
+    const uint16_t count = definition->treasure_count;
+    for (uint16_t i = 1; i < count && i <= 4; i++) {
+        fuzz_free_station(&treasures[i]);
+        treasures[i].decay_per_ms = treasures[i].decay_points = 0;
+    }
+    if (count > 4 && (how & 16) != 0) {
+        treasures[2].requires = required;
+        treasures[2].requires_count = 2;
+        treasures[2].requires_any = 1;
+        treasures[2].has_window = true;
+        treasures[2].window_from_ms = (int64_t)(hlc_us(fuzz_start()) / 1000) + 1000;
+        treasures[2].tips = tips;
+        treasures[2].tip_count = 2;
+    }
+    if (count < 2)
+        return;
+    CHECK(code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
+    definition->timer = (struct hunt_timer){.finish = treasures[1].id,
+                                            .limit_ms = (how & 2) != 0 ? 1000 : 0,
+                                            .penalty = (how & 2) != 0 ? 7 : 0,
+                                            .cutoff_ms = (how & 4) != 0 ? 5000 : 0};
+    if (count > 3 && (how & 1) != 0) {
+        definition->timer.start = treasures[3].id;
+        treasures[3].points = 0;
+    }
+    definition->player_timing = (how & 8) != 0;
+    definition->claim_ttl_ms = (how & 8) != 0 ? 60000 : definition->claim_ttl_ms;
+    const int64_t paused_ms = (int64_t)(hlc_us(fuzz_start()) / 1000) + 500;
+    if ((how & 32) != 0)
+        definition->pauses = (struct past_pauses){1, {{paused_ms, paused_ms + 300}}};
+    struct definition_faults faults = {0};
+    definition_check(definition, &faults);
+    CHECK(faults.count == 0);
+}
+
+/* A repair whose times are each omitted, or in tenths of a second from 2 s before the range's
+ * first stamp. */
+static inline struct correction fuzz_repair(uint8_t who, uint8_t start, uint8_t finish)
+{
+    const int64_t first_ms = (int64_t)(hlc_us(fuzz_start()) / 1000) - 2000;
+    return (struct correction){.kind = CORRECTION_TIME,
+                               .hunt = who / 16 % FUZZ_HUNTS,
+                               .player = fuzz_player(who),
+                               .start_ms = start > 0 || finish == 0 ? first_ms + 100 * start : 0,
+                               .finish_ms = finish > 0 ? first_ms + 100 * finish : 0};
 }
 
 /* A photo or a skip, for the treasure at the claim's position. The upload is up to 204 s old, or

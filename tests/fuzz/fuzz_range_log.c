@@ -162,13 +162,15 @@ static void step_close(struct lab *lab, struct fuzz_input *input)
         lab, &(struct record){.kind = RECORD_CLOSE, .stamp = stamp_after(lab, 0), .epoch = epoch});
 }
 
-/* `rules` selects the keys: those of routes, those of photos, or with 0 neither. */
+/* `rules` selects the keys: those of routes, of photos or of timers, or with 0 none of them. */
 static void step_learn(struct lab *lab, struct fuzz_input *input, uint32_t rules)
 {
     const uint16_t hunt = fuzz_u8(input) % FUZZ_HUNTS;
     struct definition *definition = fuzz_definition(input);
     if (rules != 0)
-        (rules == LEVEL_PHOTOS ? fuzz_add_photos : fuzz_add_routes)(definition, fuzz_u8(input));
+        (rules == LEVEL_TIMERS   ? fuzz_add_timer
+         : rules == LEVEL_PHOTOS ? fuzz_add_photos
+                                 : fuzz_add_routes)(definition, fuzz_u8(input));
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
     struct writer writer;
@@ -303,7 +305,8 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
     struct correction correction = {
-        .kind = (enum correction_kind)(1 + how % (CORRECTION_KINDS - 1)),
+        .kind =
+            (enum correction_kind)(1 + how % CORRECTION_GRANT), /* repairs have their own step */
         .hunt = how / 8 % FUZZ_HUNTS,
         .player = fuzz_player(fuzz_u8(input) % 4),
         .key.text = {'k', (char)('0' + how % 4)},
@@ -379,6 +382,38 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
+/* The body is either raw or valid. */
+static void step_repair(struct lab *lab, struct fuzz_input *input)
+{
+    const uint8_t who = fuzz_u8(input), start = fuzz_u8(input);
+    const struct correction repair = fuzz_repair(who, start, fuzz_u8(input));
+    uint8_t body[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&repair, body, &record);
+    uint8_t *raw = who >= 192 ? fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes) : NULL;
+    if (raw != NULL)
+        record.body = raw;
+    record.rules = LEVEL_TIMERS;
+    record.stamp = stamp_after(lab, 1);
+    apply_record(lab, &record);
+    free(raw);
+}
+
+/* A DIVISION, or an ENTER that may have one. The body is raw. */
+static void step_division(struct lab *lab, struct fuzz_input *input)
+{
+    const uint8_t who = fuzz_u8(input);
+    struct record record = {.kind = who >= 128 ? RECORD_ENTER : RECORD_DIVISION,
+                            .rules = LEVEL_DIVISIONS,
+                            .stamp = stamp_after(lab, 1),
+                            .hunt = who / 16 % (FUZZ_HUNTS + 1),
+                            .player = fuzz_player(who)};
+    uint8_t *body = fuzz_bytes(input, fuzz_u8(input), &record.body_bytes);
+    record.body = body;
+    apply_record(lab, &record);
+    free(body);
+}
+
 /* The body is a small value, which players can reach, or raw. */
 static void step_capacity(struct lab *lab, struct fuzz_input *input)
 {
@@ -417,7 +452,8 @@ static void step_version(struct lab *lab, struct fuzz_input *input, uint8_t form
         const struct amendment amendment = {.base = record.version - 1,
                                             .ends = (how & 4) != 0,
                                             .resumes = resumed,
-                                            .paused_at_ms = (how & 8) != 0};
+                                            .paused_at_ms = (how & 8) != 0,
+                                            .keeps_times = (how & 16) != 0};
         version_body_encode_amended(resumed, &amendment, amended);
         record.body = amended;
         record.body_bytes = sizeof amended;
@@ -449,8 +485,10 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         step_version(lab, input, step % 4);
         return;
     }
-    if (step == 0xe3) {
-        step_grant(lab, input);
+    if (step > 0xe0) {
+        static void (*const commands[])(struct lab *, struct fuzz_input *) = {
+            step_division, step_repair, step_grant};
+        commands[step - 0xe1](lab, input);
         return;
     }
     switch (step % 8) {
@@ -464,7 +502,11 @@ static void take_step(struct lab *lab, struct fuzz_input *input)
         step_close(lab, input);
         return;
     case 3:
-        step_learn(lab, input, step >= 0xc0 ? LEVEL_PHOTOS : step >= 0x80 ? LEVEL_ROUTES : 0);
+        step_learn(lab, input,
+                   step >= 0xc0   ? LEVEL_PHOTOS
+                   : step >= 0x80 ? LEVEL_ROUTES
+                   : step >= 0x40 ? LEVEL_TIMERS
+                                  : 0);
         return;
     case 4:
         step_resolve(lab, input);
@@ -489,6 +531,9 @@ static void read_player(const struct engine *engine, uint16_t hunt, uint8_t who)
     const struct moment moment = {.hlc = fuzz_start()};
     engine_player(engine, hunt, &player, &moment, &page);
     CHECK(page.score >= 0);
+    const struct timer_result *times = &page.timer.times;
+    CHECK(times->finish_ms == 0 || times->start_ms <= times->finish_ms);
+    CHECK(page.score == 0 || board_stamp_seconds(page.score_hlc) == times->elapsed_s);
     CHECK(engine_reactions(engine, hunt, &player, received) <= RECEIVED_KINDS_MAX);
     for (uint32_t seq = 1; seq <= 20; seq++) {
         if (engine_receipt(engine, hunt, &player, seq, &receipt) == STATUS_OK)

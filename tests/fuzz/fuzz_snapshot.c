@@ -1,7 +1,9 @@
 /* Fuzzes snapshot restore. The input mutates the items of a small range's snapshot, bypassing the
  * digests. An accepted state must survive a round trip and keep applying records. The rest of the
- * input is read as raw chunks. An input of odd length gets a range of level 13, with photos. */
+ * input is read as raw chunks. An input of odd length gets a range of level 13, with photos, and
+ * one whose length is twice an odd number a range of level 14, with a timer and divisions. */
 #include "cluster/epochs/settle.h"
+#include "cluster/hunt/engine_audit.h"
 #include "cluster/hunt/engine_photos.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_state.h"
@@ -42,12 +44,14 @@ static void apply(struct range_state *state, uint64_t index, struct record *reco
     arena_fini(&arena);
 }
 
-static void learn(struct range_state *state, uint64_t index, uint16_t hunt, bool photos)
+static void learn(struct range_state *state, uint64_t index, uint16_t hunt, uint32_t rules)
 {
-    struct fuzz_input treasures = {(const uint8_t[]){photos}, 1};
+    struct fuzz_input treasures = {(const uint8_t[]){rules == LEVEL_TIMERS ? 4 : rules != 0}, 1};
     struct definition *definition = fuzz_definition(&treasures);
-    if (photos)
+    if (rules == LEVEL_PHOTOS)
         fuzz_add_photos(definition, 0);
+    if (rules == LEVEL_TIMERS)
+        fuzz_add_timer(definition, 0x3f);
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
     CHECK(body != NULL);
@@ -55,7 +59,7 @@ static void learn(struct range_state *state, uint64_t index, uint16_t hunt, bool
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
     struct record record = {.kind = RECORD_LEARN,
-                            .rules = photos ? LEVEL_PHOTOS : 0,
+                            .rules = rules,
                             .hunt = hunt,
                             .version = 1,
                             .body = body,
@@ -121,22 +125,52 @@ static void send_photos(struct range_state *state, uint64_t index)
     CHECK(usage.count == 1 && usage.removed == 2);
 }
 
+/* Leaves a finish that a repair has replaced, a start alone, and a division. */
+static void run_timers(struct range_state *state, uint64_t index)
+{
+    static const uint8_t claims[] = {0, 0, 0, 3, 0, 0, 1, 0, 0, 0, 2, 1, 0, 1, 0, 3};
+    uint8_t body[4 * ACTION_BYTES_MAX + CORRECTION_BODY_BYTES_MAX];
+    struct fuzz_input input = {claims, sizeof claims};
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    while (input.left > 0) {
+        const struct action action = fuzz_action(&input, range_state_last_hlc(state));
+        action_encode(&action, &writer);
+    }
+    struct record record = {
+        .kind = RECORD_ACTIONS, .count = 4, .body = body, .body_bytes = writer.used};
+    apply(state, index, &record);
+    const struct correction repair = fuzz_repair(0, 1, 0);
+    correction_write(&repair, body, &record);
+    record.rules = LEVEL_TIMERS;
+    apply(state, index + 1, &record);
+    record = (struct record){.kind = RECORD_DIVISION,
+                             .rules = LEVEL_DIVISIONS,
+                             .player = repair.player,
+                             .body = (const uint8_t *)"sales",
+                             .body_bytes = 5};
+    apply(state, index + 2, &record);
+    struct board_entry entry;
+    CHECK(engine_place(range_state_engine(state), 0, &repair.player, &entry) &&
+          board_stamp_seconds(entry.hlc) > 1 && engine_has_divisions(range_state_engine(state)));
+}
+
 /* Hunt 0 has been played; hunt 1 is only learned. */
-static struct range_state *played(const struct settings *settings, bool photos)
+static struct range_state *played(const struct settings *settings, uint32_t rules)
 {
     struct range_state *state = range_state_new(settings, 0, 1);
     CHECK(state != NULL);
-    learn(state, 1, 0, photos);
+    learn(state, 1, 0, rules);
     struct record resolve = {
         .kind = RECORD_RESOLVE, .version = 1, .epoch = range_state_promise(state) + 1};
     apply(state, 2, &resolve);
     close_one(state, 3);
     close_one(state, 4);
-    if (photos)
-        send_photos(state, 5);
+    if (rules != 0)
+        (rules == LEVEL_PHOTOS ? send_photos : run_timers)(state, 5);
     for (uint8_t i = 0; i < 6; i++)
         act(state, 8U + i, i);
-    learn(state, 20, 1, photos);
+    learn(state, 20, 1, rules);
     return state;
 }
 
@@ -211,6 +245,24 @@ static void change_items(struct items *items, struct fuzz_input *input)
     }
 }
 
+static void repair_and_read(struct range_state *state, uint64_t index)
+{
+    static struct player_page page;
+    static struct engine_audit audit[ENGINE_AUDIT_MAX];
+    uint8_t body[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    const struct correction repair = fuzz_repair(0, 2, 0);
+    correction_write(&repair, body, &record);
+    record.rules = LEVEL_TIMERS;
+    apply(state, index, &record);
+    for (uint8_t who = 0; who < 2; who++) {
+        const struct player_id player = fuzz_player(who);
+        const struct moment moment = {.hlc = range_state_last_hlc(state)};
+        engine_player(range_state_engine(state), 0, &player, &moment, &page);
+        (void)engine_audit(range_state_engine(state), 0, &player, audit, &(uint32_t){0});
+    }
+}
+
 /* An accepted state must be fully usable. */
 static void use(struct range_state *state, const struct settings *settings)
 {
@@ -225,7 +277,9 @@ static void use(struct range_state *state, const struct settings *settings)
     range_state_free(again);
     items_clear(&items);
     act(state, 31, 7);
-    close_one(state, 32);
+    if (range_state_rules(state) >= LEVEL_TIMERS)
+        repair_and_read(state, 32);
+    close_one(state, 33);
 }
 
 static void read_chunks(struct fuzz_input *input)
@@ -247,7 +301,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
     const struct settings settings = fuzz_settings();
-    struct range_state *state = played(&settings, size % 2 == 1);
+    struct range_state *state = played(&settings, size % 2 == 1   ? LEVEL_PHOTOS
+                                                  : size % 4 == 2 ? LEVEL_TIMERS
+                                                                  : 0);
     struct items items = {0};
     write_items(state, &settings, &items);
     change_items(&items, &input);

@@ -65,6 +65,9 @@ static void check_board(struct merge *merge, uint64_t epoch)
         for (uint32_t k = 0; k < hunt->entry_count; k++) {
             CHECK(hunt->entries[k].rank >= rank && hunt->entries[k].rank <= hunt->players);
             rank = hunt->entries[k].rank;
+            CHECK(hunt->entries[k].division_rank <= rank);
+            CHECK((hunt->entries[k].division_rank > 0) ==
+                  (global_entry_division(hunt, &hunt->entries[k]) != NULL));
             CHECK(global_hunt_entry(hunt, &hunt->entries[k].entry.player) != NULL);
         }
     }

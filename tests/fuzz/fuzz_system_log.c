@@ -144,6 +144,8 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     }
     if (how == 0x79) /* a DEFINE */
         record.rules = LEVEL_ROUTES;
+    if (how == 0x6d) /* likewise */
+        record.rules = LEVEL_TIMERS;
     if (how == 0x7d) {
         record.kind = RECORD_SETTINGS;
         record.rules = LEVEL_SETTINGS;

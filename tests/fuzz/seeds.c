@@ -265,6 +265,38 @@ static void write_photo_script(void)
     end("range_log", "photos_expired");
 }
 
+/* The same with a timer: three players start, find a treasure and finish, seconds apart. They get
+ * divisions and repairs, and then a finish is voided and a finisher erased. */
+static void write_timer_script(uint8_t keys)
+{
+    static const uint8_t places[] = {3, 0, 4, 2, 1};
+    char name[24];
+    begin();
+    put_bytes(&out, (const uint8_t[]){0x43, 0, 4, 0, 0, 0, 0, 0, keys, 4, 0, 1, 2, 0}, 14);
+    put_bytes(&out, (const uint8_t[]){0xe1, 0x90, 8, 9, 0, 0, 0, 'A', 0, 'x', 'y'}, 11);
+    for (uint8_t seq = 0; seq < sizeof places; seq++) {
+        put_bytes(&out, (const uint8_t[]){6, 2, 0, 0x60}, 4);
+        for (uint8_t player = 0; player < 3; player++)
+            put_bytes(&out, (const uint8_t[]){0, player, seq, places[seq]}, 4);
+    }
+    put_bytes(&out, (const uint8_t[]){0xe1, 1, 2, 'x', 'y', 0xe1, 2, 1, 'z', 2, 0, 5}, 12);
+    put_bytes(&out, (const uint8_t[]){0xe2, 0, 1, 0, 0xe2, 0, 1, 0, 0xe2, 1, 20, 45}, 12);
+    put_bytes(&out, (const uint8_t[]){0xf2, 4, 2, 4, 0, 1, 0, 0xf1, 1, 9, 0, 2, 0, 5}, 14);
+    (void)snprintf(name, sizeof name, "timer_%02x", keys);
+    end("range_log", name);
+}
+
+/* fuzz_snapshot.c goes by the length. The second seed changes a byte of its last items. */
+static void write_timer_snapshots(void)
+{
+    begin();
+    put_u16(&out, 0);
+    end("snapshot", "timers");
+    begin();
+    put_bytes(&out, (const uint8_t[]){9, 40, 0, 1, 0, 0}, 6);
+    end("snapshot", "timers_changed");
+}
+
 struct sample {
     struct range_state *state;
     struct arena arena;
@@ -334,8 +366,19 @@ static void sample_claim(struct sample *sample, uint8_t from)
                                                 .body_bytes = writer.used});
 }
 
-/* Returns the first epoch's summary of a range with one hunt and three players. The hunt is frozen
- * if the rules allow it. */
+static void sample_divisions(struct sample *sample, uint8_t from)
+{
+    for (uint8_t i = 0; i < 2; i++)
+        (void)sample_apply(sample, &(struct record){.kind = RECORD_DIVISION,
+                                                    .rules = LEVEL_DIVISIONS,
+                                                    .stamp = fuzz_start() + 50,
+                                                    .player = fuzz_player((uint8_t)(from + i)),
+                                                    .body = (const uint8_t *)"sales",
+                                                    .body_bytes = 4U + i});
+}
+
+/* Returns the first epoch's summary of a range with one hunt and three players. The hunt is frozen,
+ * and two of them have divisions, if the rules allow it. */
 static struct summary *sample_summary(uint32_t range, uint32_t rules)
 {
     struct settings settings = fuzz_settings();
@@ -346,6 +389,8 @@ static struct summary *sample_summary(uint32_t range, uint32_t rules)
     arena_init(&sample.arena);
     sample_learn(&sample, rules);
     sample_claim(&sample, (uint8_t)(3 * range));
+    if (rules >= LEVEL_DIVISIONS)
+        sample_divisions(&sample, (uint8_t)(3 * range));
     struct summary *summary =
         sample_apply(&sample, &(struct record){.kind = RECORD_CLOSE,
                                                .stamp = fuzz_start() + 100,
@@ -463,14 +508,17 @@ static void write_peer_lists(void)
                     .to = fuzz_player(2),
                     .emoji = {.length = 1, .text = "a"}}},
     };
-    const struct forwarded_result results[2] = {
+    const struct forwarded_result results[3] = {
         {.number = 1, .leader = {.node = 2, .term = 3}},
         {.number = 2, .judged = true, .result = {.outcome = OUTCOME_FOUND, .treasure = 1}},
+        {.number = 3,
+         .judged = true,
+         .result = {.outcome = OUTCOME_ENDED, .why = WHY_CUTOFF, .treasure = TREASURE_NONE}},
     };
     const struct message forward = {.kind = MESSAGE_FORWARD,
                                     .forward = {.list = actions, .count = 2}};
     const struct message answer = {.kind = MESSAGE_RESULTS,
-                                   .results = {.list = results, .count = 2}};
+                                   .results = {.list = results, .count = 3}};
     const struct forwarded_remark remark = {
         .number = 2, .remark = {.last_seq = 3, .first = {.outcome = OUTCOME_FOUND, .final = true}}};
     const struct message remarks = {.kind = MESSAGE_REMARKS,
@@ -555,25 +603,29 @@ static void write_peer_queries(void)
     static const struct neighbour neighbours[2] = {{.counted = true, .score = 1},
                                                    {.score = 2, .name = {"Anna"}}};
     static const uint16_t treasures[2] = {1, 2};
-    static const struct list_line lines[2] = {{.place = {.hlc = 1},
-                                               .outcome = OUTCOME_LOST,
-                                               .found = 1,
-                                               .won = 1,
-                                               .treasures = treasures},
-                                              {.place = {.hlc = 2},
-                                               .outcome = OUTCOME_FOUND,
-                                               .how = HOW_FAILED,
-                                               .counted = true,
-                                               .answer = {.length = 3, .text = "5.0"}}};
+    static const struct list_line lines[2] = {
+        {.place = {.hlc = 1},
+         .outcome = OUTCOME_LOST,
+         .found = 1,
+         .won = 1,
+         .division = {"sales"},
+         .timer = {.known = true, .times = {1, 5001, 1000, 4, 7}},
+         .treasures = treasures},
+        {.place = {.hlc = 2},
+         .outcome = OUTCOME_FOUND,
+         .how = HOW_FAILED,
+         .counted = true,
+         .answer = {.length = 3, .text = "5.0"}}};
     static const struct event_positions positions = {.through = {5}};
     static const struct hunt_event_texts texts = {.key = {"dog"}};
-    static const struct hunt_event events[3] = {
+    static const struct hunt_event events[4] = {
         {.type = HUNT_EVENT_WON, .hlc = 1, .banned = true},
         {.type = HUNT_EVENT_ADJUSTED, .hlc = 2, .texts = &texts},
-        {.type = HUNT_EVENT_ERASED, .hlc = 3, .texts = &texts}};
+        {.type = HUNT_EVENT_ERASED, .hlc = 3, .texts = &texts},
+        {.type = HUNT_EVENT_FOUND, .hlc = 4, .elapsed_s = 61}};
     const struct query_reply_message told = {
         .ranges = {{1}},
-        .event_count = 3,
+        .event_count = 4,
         .events = events,
         .reached = &positions,
         .line_count = 2,
@@ -804,6 +856,28 @@ static void write_organiser(void)
     end("system_log", "organiser_photos");
 }
 
+/* Steps of fuzz_system_log.c: found, and define and activate a hunt with a timer. */
+static void write_timer_system(void)
+{
+    static uint8_t found[FOUND_BYTES_MAX];
+    struct fuzz_input input = {(const uint8_t[]){4}, 1};
+    const size_t found_bytes = write_found(found, sizeof found);
+    struct definition *definition = fuzz_definition(&input);
+    fuzz_add_timer(definition, 0x1f);
+    size_t bytes;
+    uint8_t *text = definition_encoded(definition, &bytes);
+    CHECK(text != NULL);
+    begin();
+    put_bytes(&out, (const uint8_t[]){1, 0, 0, 0, 0}, 5);
+    put_part(found, found_bytes);
+    put_bytes(&out, (const uint8_t[]){1, 0x6d, 0, 0, 0}, 5);
+    put_part(text, bytes);
+    put_bytes(&out, (const uint8_t[]){1, 2, 0, 1, 0}, 5);
+    end("system_log", "timer");
+    free(text);
+    definition_free(definition);
+}
+
 int main(int argc, char **argv)
 {
     if (argc != 2) {
@@ -831,6 +905,10 @@ int main(int argc, char **argv)
     write_peer_rest();
     write_peer_queries();
     write_photo_script();
+    write_timer_script(0x00);
+    write_timer_script(0x3f);
+    write_timer_snapshots();
+    write_timer_system();
     write_rpc();
     return 0;
 }
