@@ -20,6 +20,8 @@
 
 /* The place of a treasure that lasts for a few versions, and loses a point per millisecond. */
 #define ICE 3
+/* The place of a timed hunt's finish. */
+#define HOME 4
 
 #define AWAIT(history, condition)                                                                  \
     for (uint32_t waited_ms = 0; !(condition); waited_ms++) {                                      \
@@ -288,6 +290,89 @@ void history_check_decay(struct history *history, const struct history_hunt *hun
     }
 }
 
+/* --- Timers ----------------------------------------------------------------------------------- */
+
+static int64_t now_ms(const struct history *history)
+{
+    return (int64_t)((RIG_START_US + history->rig.now_us) / 1000);
+}
+
+static void await_reply(struct history *history, uint32_t range, const struct cluster_event *event)
+{
+    rig_event(&history->rig, leader_of(history, range), event);
+    AWAIT(history, history->rig.answer_token == history->token);
+    HISTORY_EXPECT(history, history->rig.answer.status == STATUS_OK);
+}
+
+static struct timer_result repair(struct history *history, const struct history_claim *claim,
+                                  int64_t start_ms, int64_t finish_ms)
+{
+    const struct correction correction = {.kind = CORRECTION_TIME,
+                                          .hunt = claim->hunt,
+                                          .player = claim->player,
+                                          .start_ms = start_ms,
+                                          .finish_ms = finish_ms};
+    await_reply(
+        history, claim->range,
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++history->token, .correction = &correction}});
+    HISTORY_EXPECT(history, history->rig.answer.corrected.status == STATUS_OK);
+    return history->rig.answer.corrected.timer.times;
+}
+
+/* The player of the last claim gets a division and finishes, and their start is repaired. */
+static void finish(struct history *history)
+{
+    struct rig *rig = &history->rig;
+    struct history_claim *claim = &history->claims[history->claim_count - 1];
+    const struct player_command command = {.kind = RECORD_DIVISION,
+                                           .hunt = claim->hunt,
+                                           .player = claim->player,
+                                           .body = "sales",
+                                           .bytes = 5};
+    await_reply(history, claim->range,
+                &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
+                                        .command = {.token = ++history->token, .what = &command}});
+    const struct action action = {.kind = ACTION_CLAIM,
+                                  .hunt = claim->hunt,
+                                  .seq = 2,
+                                  .player = claim->player,
+                                  .x = 100 * HOME};
+    rig_send(rig, leader_of(history, claim->range), ++history->token, &action, 1);
+    AWAIT(history, rig_result(rig, history->token, 0) != NULL);
+    HISTORY_EXPECT(history, rig_result(rig, history->token, 0)->outcome == OUTCOME_FOUND);
+    claim->seconds = repair(history, claim, now_ms(history) - 60000, 0).elapsed_s;
+    HISTORY_EXPECT(history, claim->seconds > 1);
+}
+
+bool history_has_time(const struct history *history, const struct history_claim *claim)
+{
+    const struct engine *engine = history_engine(history, claim->range);
+    struct board_entry entry;
+    return engine_place(engine, claim->hunt, &claim->player, &entry) &&
+           entry.hlc == claim->seconds &&
+           strcmp(engine_division(engine, claim->hunt, &claim->player).text, "sales") == 0;
+}
+
+void history_check_pauses(struct history *history, const struct history_hunt *hunt)
+{
+    const struct past_pauses pauses =
+        hunt_newest_active(system_state_hunt(system_of(history), hunt->number))->definition->pauses;
+    const uint32_t kept = hunt->resumes < TIMER_PAUSES_MAX ? hunt->resumes : TIMER_PAUSES_MAX;
+    HISTORY_EXPECT(history, pauses.count == (hunt->timed ? kept : 0));
+    int64_t paused_ms = 0;
+    for (uint32_t i = 0; i < pauses.count; i++)
+        paused_ms += pauses.list[i].to_ms - pauses.list[i].from_ms;
+    for (uint32_t range = 0; range < history->rig.settings.ranges && hunt->timed && !hunt->paused;
+         range++) {
+        (void)claim(history, hunt, range, HISTORY_COIN);
+        const struct timer_result times =
+            repair(history, &history->claims[history->claim_count - 1], 1, now_ms(history) - 1);
+        HISTORY_EXPECT(history, times.paused_ms == paused_ms);
+        history->surviving_pauses += pauses.count;
+    }
+}
+
 /* --- The public ------------------------------------------------------------------------------- */
 
 static void check_frozen_board(struct history *history, const struct history_hunt *hunt,
@@ -370,12 +455,11 @@ static void send_definition(struct history *history, const char *id,
     char ice[32];
     (void)snprintf(ice, sizeof ice, "ice%u", (unsigned)(hunt->version / 3));
     const char *const names[] = {
-        [HISTORY_PRIZE] = "prize", [HISTORY_COIN] = "coin", third, [ICE] = ice};
-    struct definition *definition = definition_new(ICE + 1);
+        [HISTORY_PRIZE] = "prize", [HISTORY_COIN] = "coin", third, [ICE] = ice, [HOME] = "home"};
+    struct definition *definition = definition_new(hunt->timed ? HOME + 1 : ICE + 1);
     CHECK(definition != NULL);
     CHECK(name_set(&definition->hunt, id, strlen(id)) == STATUS_OK);
-    definition->treasure_count = ICE + 1;
-    for (int32_t i = 0; i <= ICE; i++) {
+    for (int32_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
         CHECK(name_set(&treasure->id, names[i], strlen(names[i])) == STATUS_OK);
         treasure->x = 100 * i;
@@ -389,7 +473,10 @@ static void send_definition(struct history *history, const char *id,
     definition->has_frozen_at = hunt->frozen_at_ms != 0;
     definition->frozen_at_ms = hunt->frozen_at_ms;
     definition->join.max = hunt->join_max;
-    CHECK(hunt->join_max == 0 || code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
+    if (hunt->timed)
+        definition->timer.finish = definition->treasures[HOME].id;
+    if (hunt->join_max > 0 || hunt->timed)
+        CHECK(code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
     rig_define(&history->rig, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
     definition_free(definition);
 }
@@ -433,6 +520,8 @@ static void upload(struct history *history, uint32_t id)
         *hunt = (struct history_hunt){.serial = ++history->serials};
         hunt->supply = (uint32_t)rng_between(&history->rng, 1, 2);
         hunt->join_max = can_join && rng_chance(&history->rng, 1, 2) ? 5 : 0;
+        hunt->timed = system_state_level(system_of(history)) >= LEVEL_TIMERS &&
+                      rng_chance(&history->timers, 3, 4);
     }
     if (hunt->version != 0 || rng_chance(&history->freezes, 1, 2))
         freeze_or_reveal(history, hunt);
@@ -453,6 +542,7 @@ static void pause_or_resume(struct history *history, struct history_hunt *hunt)
         hunt->version = await_version(history);
     else
         await_answer(history);
+    hunt->resumes += hunt->paused;
     hunt->paused = !hunt->paused;
 }
 
@@ -574,6 +664,8 @@ void history_step(struct history *history)
     }
     if (history->now.hunts[id].serial != 0)
         claim_everywhere(history, &history->now.hunts[id], HISTORY_COIN);
+    if (history->now.hunts[id].timed && !history->now.hunts[id].paused)
+        finish(history);
     history_run(history, SPREAD_MS);
     history_check_frozen(history);
     HISTORY_EXPECT(history, history->rig.error_count == 0);
@@ -610,6 +702,7 @@ struct history *history_new(uint64_t seed)
     history->seed = seed;
     rng_init(rng, seed);
     rng_init(&history->freezes, ~seed);
+    rng_init(&history->timers, seed + UINT64_C(0x9e3779b97f4a7c15));
     const uint32_t nodes = (uint32_t)rng_between(rng, 4, 5);
     rig_init_empty(rig, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
     rig->settings.replicas = REPLICAS;

@@ -27,6 +27,8 @@ struct history_hunt {
     uint32_t supply;      /* of the prize */
     uint32_t join_max;    /* 0: players cannot join by themselves */
     int64_t frozen_at_ms; /* 0: not frozen */
+    bool timed;           /* it has a timer */
+    uint32_t resumes;     /* so far */
     uint32_t excess;      /* winners beyond the supply, as reported by a recovery */
 };
 
@@ -41,12 +43,14 @@ struct history_claim {
     uint32_t step, serial, range;
     uint16_t hunt, treasure;
     bool voided;
+    uint32_t seconds; /* of a player who finished in the same step, in a division; otherwise 0 */
 };
 
 struct history {
     struct rig rig;
     struct rng rng;
-    struct rng freezes; /* a stream of its own, so that a seed's other draws are unaffected */
+    struct rng freezes,
+        timers; /* streams of their own, so that a seed's other draws are unaffected */
     uint64_t seed;
     uint64_t token;
     uint32_t serials, players;
@@ -56,6 +60,7 @@ struct history {
     uint32_t bursts, burst_hunt; /* versions of one hunt that the next steps upload */
     struct history_claim claims[HISTORY_CLAIMS_MAX];
     uint32_t claim_count;
+    uint32_t surviving_times, surviving_pauses;   /* checked after a recovery */
     uint32_t frozen_boards;                       /* checked so far */
     uint32_t prize_claims[HISTORY_STEPS_MAX + 1]; /* ever accepted, by serial */
     void (*each_ms)(void *context);               /* may be NULL */
@@ -85,6 +90,12 @@ void history_step(struct history *history);
 /* Checks that every running node's public board of a frozen hunt has all coins that were found in
  * the epochs before the freeze, and nothing later. */
 void history_check_frozen(struct history *history);
+
+/* Checks that a timed hunt remembers its pauses, and that every range subtracts the same ones. */
+void history_check_pauses(struct history *history, const struct history_hunt *hunt);
+
+/* Returns true if the claim's player has their time and their division. */
+bool history_has_time(const struct history *history, const struct history_claim *claim);
 
 /* Returns the system group's hunt for one of the ids, or NULL if it has no active version. */
 const struct hunt *history_find(const struct history *history, uint32_t id);

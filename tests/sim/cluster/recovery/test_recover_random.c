@@ -243,7 +243,8 @@ static bool must_survive(const struct disaster *disaster, const struct history_c
     return false;
 }
 
-/* No claim that a disk had is lost, and none of a deleted hunt is back. */
+/* No claim that a disk had is lost, nor a time or a division, and none of a deleted hunt is back.
+ */
 static void check_claims(const struct disaster *disaster)
 {
     struct history *history = disaster->history;
@@ -256,8 +257,15 @@ static void check_claims(const struct disaster *disaster)
         const bool live = is_live(history, claim->serial);
         const bool due = live && must_survive(disaster, claim);
         HISTORY_EXPECT(history, found ? live && (due || disaster->backed_up == 0) : !due);
+        if (due && claim->seconds != 0) {
+            HISTORY_EXPECT(history, history_has_time(history, claim));
+            history->surviving_times++;
+        }
         if (found)
             history->claims[kept++] = *claim;
+        /* The finish may have been lost with the rest of its step. */
+        if (found && !due)
+            history->claims[kept - 1].seconds = 0;
     }
     history->claim_count = kept;
 }
@@ -341,6 +349,7 @@ static void survive_disaster(struct history *history)
         check_winners(history, recovery, &history->now.hunts[id]);
         if (recovery_level(recovery) >= LEVEL_VERSIONS)
             history_check_decay(history, &history->now.hunts[id]);
+        history_check_pauses(history, &history->now.hunts[id]);
     }
     check_freezes(history, recovery);
     recovery_free(recovery);
@@ -355,7 +364,7 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
 {
     const uint64_t first = environment_number("CAIRN_SEED", FIRST_SEED);
     const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
-    uint32_t frozen_boards = 0;
+    uint32_t frozen_boards = 0, times = 0, pauses = 0;
     for (uint64_t seed = first; seed - first < count; seed++) {
         print_message("seed %" PRIu64 "\n", seed);
         struct history *history = history_new(seed);
@@ -366,9 +375,12 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
         if (history->now.hunts[0].serial != 0 && seed % 2 == 0)
             history_check_erasure(history, &history->now.hunts[0]);
         frozen_boards += history->frozen_boards;
+        times += history->surviving_times;
+        pauses += history->surviving_pauses;
         history_free(history);
     }
     assert_true(frozen_boards > 0 || count < SEEDS);
+    assert_true((times > 0 && pauses > 0) || count < SEEDS);
 }
 
 /* In the second disaster, a claim that had lost takes the place of a voided one that is gone. */
