@@ -26,7 +26,7 @@ struct options {
     bool json, trace, plain, routes, questions, noisy, promises, strict;
     uint32_t level;
     enum world_outage outage;
-    enum world_photo_choice photos;
+    enum world_feature photos, timers;
 };
 
 /* A process that runs one seed. No two seeds share one, because the memory that a world is measured
@@ -65,6 +65,11 @@ static const struct argp_option choices[] = {
      "photos alone, in a quarter of the seeds)",
      0},
     {"no-photos", 'F', NULL, 0, "Generate no photo treasures", 0},
+    {"timers", 'm', NULL, 0,
+     "Also generate timers, their repairs, timed stations and divisions (default: in two fifths of "
+     "the seeds)",
+     0},
+    {"no-timers", 'M', NULL, 0, "Generate none of those", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
@@ -128,10 +133,14 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case 'f':
         options->routes = options->questions = true;
-        options->photos = PHOTOS_ALWAYS;
+        options->photos = FEATURE_ALWAYS;
         return 0;
     case 'F':
-        options->photos = PHOTOS_NEVER;
+        options->photos = FEATURE_NEVER;
+        return 0;
+    case 'm':
+    case 'M':
+        options->timers = key == 'm' ? FEATURE_ALWAYS : FEATURE_NEVER;
         return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
@@ -209,6 +218,9 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->frozen += report->frozen;
     total->photos += report->photos;
     total->photo_listings += report->photo_listings;
+    total->shared_times += report->shared_times;
+    total->division_ranks += report->division_ranks;
+    model_paths_add(&total->paths, &report->paths);
     total->forgotten += report->forgotten;
     total->restored += report->restored;
     total->adopted += report->adopted;
@@ -258,6 +270,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .level = options->level,
         .outage = options->outage,
         .photos = options->photos,
+        .timers = options->timers,
     };
     world_run(&world, ret_report);
     if (ret_report->failed) {
@@ -390,6 +403,21 @@ static void print_outcomes(const struct world_report *total)
         (unsigned long long)(total->waited_us / 1000));
 }
 
+static void print_timers(const struct world_report *total)
+{
+    const uint64_t *paths = total->paths.counts;
+    (void)printf(
+        "  timed finishes %llu (offline %llu, with a penalty %llu, across a pause %llu), "
+        "claims cut off %llu, repairs %llu\n  ranks shared by time %llu, ranks in a "
+        "division %llu\n",
+        (unsigned long long)paths[MODEL_PATH_FINISH],
+        (unsigned long long)paths[MODEL_PATH_FINISH_OFFLINE],
+        (unsigned long long)paths[MODEL_PATH_PENALTY],
+        (unsigned long long)paths[MODEL_PATH_PAUSE_SUBTRACTED],
+        (unsigned long long)paths[MODEL_PATH_CUT_OFF], (unsigned long long)paths[MODEL_PATH_REPAIR],
+        (unsigned long long)total->shared_times, (unsigned long long)total->division_ranks);
+}
+
 static void print_lasting(const struct world_report *total)
 {
     (void)printf("  lasting outages:");
@@ -507,7 +535,8 @@ int main(int argc, char **argv)
         .nodes = 1,
         .seconds = 30,
         .outage = OUTAGE_ANY,
-        .photos = PHOTOS_ANY,
+        .photos = FEATURE_ANY,
+        .timers = FEATURE_ANY,
     };
     const struct argp argp = {
         .options = choices,
@@ -530,6 +559,7 @@ int main(int argc, char **argv)
         if (batch.failed.count < options.seeds) {
             print_text(&options, &batch.total);
             print_outcomes(&batch.total);
+            print_timers(&batch.total);
             print_lasting(&batch.total);
             print_promises(&batch.total);
             print_tenants(&batch.total);

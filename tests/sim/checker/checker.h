@@ -43,7 +43,7 @@ enum checker_outcome {
     CHECKER_LOST,
     CHECKER_VOIDED,
     CHECKER_SOLD_OUT,
-    CHECKER_ENDED, /* but not for a ban */
+    CHECKER_ENDED, /* but not for a ban, or by the player's timer */
 };
 
 /* What a response or an event said of a claim, which `hlc` and `range` identify. */
@@ -76,7 +76,8 @@ struct checker_history {
     /* The cluster was left alone until it had settled this epoch, and all events were then read. */
     uint64_t last_epoch;
     const struct checker_change *changes; /* in the order of their sending */
-    const struct checker_write *writes;   /* corrections, erasures, names and teams */
+    const struct checker_write
+        *writes; /* corrections, repairs, erasures, names, divisions and teams */
     const struct checker_receipt *receipts;
     const struct checker_board *boards;
     uint32_t change_count, write_count, receipt_count, board_count;

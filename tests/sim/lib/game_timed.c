@@ -350,6 +350,8 @@ void timed_games_play(struct timed_games *games, uint64_t seed)
     struct game *game = &timed.game;
     game_init(game);
     game_raise_rules(game, RULES_NEWEST);
+    if (seed % 20 == 2)
+        game->spec.treasures = 90;
     const uint64_t actions = rng_between(&game->rng, 400, 1500), entries = actions / 7;
     const uint64_t gap_us = (uint64_t)game->spec.length_ms * 1000 / entries;
     /* Some players have claims from before the timer. */

@@ -539,7 +539,9 @@ void generate_action(struct generate_players *players, struct rng *rng, int64_t 
     ret_action->seq = draw_seq(player, rng);
     ret_action->time_ms = draw_time(rng, now_ms);
     if (players->length_ms != 0 && players->definition->player_timing && rng_chance(rng, 1, 3))
-        ret_action->time_ms = now_ms - number(rng, 0, players->definition->claim_ttl_ms);
+        ret_action->time_ms = now_ms - number(rng, 0,
+                                              smaller(players->definition->claim_ttl_ms,
+                                                      (uint32_t)players->length_ms / 6));
     backdate(players->definition, rng, ret_action);
     draw_content(players, player, rng, ret_action);
     player->sent[player->sent_count++ % SENT_KEPT] = *ret_action;

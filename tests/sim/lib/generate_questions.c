@@ -74,6 +74,8 @@ void generate_questions(struct rng *rng, struct definition *definition)
         struct treasure *treasure = &definition->treasures[i];
         if (rng_chance(rng, 2, 3))
             draw_question(rng, definition, treasure);
+        else if (treasure->answer_count > 0) /* a later version may ask a question here */
+            generate_answers(definition, treasure, i, 2);
         if (rng_chance(rng, 1, 2))
             draw_tips(rng, definition, treasure);
         treasure->skip = treasure->supply == 0 && rng_chance(rng, 1, 3);

@@ -105,7 +105,7 @@ static void draw_limits(struct rng *rng, const struct generate_hunt *hunt,
     }
     if (rng_chance(rng, 2, 3)) {
         definition->player_timing = true;
-        definition->claim_ttl_ms = draw_duration(rng, hunt, 6);
+        definition->claim_ttl_ms = draw_duration(rng, hunt, rng_chance(rng, 1, 2) ? 1 : 6);
     }
 }
 
@@ -176,7 +176,7 @@ static void draw_stations(struct rng *rng, const struct generate_hunt *hunt,
                           struct definition *definition)
 {
     /* In a large calendar, more stations are upcoming than a page lists. */
-    const bool calendar = rng_chance(rng, 1, 8);
+    const bool calendar = rng_chance(rng, definition->treasure_count > UPCOMING_MAX ? 4 : 1, 8);
     const uint64_t spread_ms = (uint64_t)hunt->length_ms / (calendar ? 1 : 2);
     for (uint16_t i = 1; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];

@@ -235,7 +235,7 @@ struct model_corrected {
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
                                      const struct model_place *place);
 
-/* Uses up the seq that a grant would take, without a find. For what-if replay. */
+/* Uses up the seq that a grant or a repair would take, without a find. For what-if replay. */
 void model_reserve_seq(struct model *model, const struct correction *grant,
                        const struct model_place *place);
 

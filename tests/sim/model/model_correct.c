@@ -89,7 +89,8 @@ void model_reserve_seq(struct model *model, const struct correction *grant,
     struct record *record = model_record_find(model, grant->hunt, &grant->player);
     if (record == NULL)
         return;
-    const struct judged judged = take_seq(model, record, place);
+    struct judged judged = take_seq(model, record, place);
+    judged.place.hlc = model_last_hlc(model, record->range);
     model_record_add(record, &judged);
 }
 

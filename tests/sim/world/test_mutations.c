@@ -91,7 +91,7 @@ TEST(a_photo_that_a_listing_lacks_is_noticed)
         world_run(&(struct world_options){.seed = seed,
                                           .nodes = 1,
                                           .seconds = 8,
-                                          .photos = PHOTOS_ALWAYS,
+                                          .photos = FEATURE_ALWAYS,
                                           .mutation = WORLD_OMIT_PHOTO},
                   &report);
     }

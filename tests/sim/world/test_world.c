@@ -176,7 +176,7 @@ TEST(photos_and_their_listings_match_the_model_under_faults)
                                               .nodes = seed % 2 == 0 ? 1 : 3,
                                               .seconds = 15,
                                               .routes = seed % 3 == 0,
-                                              .photos = PHOTOS_ALWAYS};
+                                              .photos = FEATURE_ALWAYS};
         struct world_report report;
         world_run(&options, &report);
         if (report.failed)
@@ -191,6 +191,52 @@ TEST(photos_and_their_listings_match_the_model_under_faults)
                  : sum.forgotten == 0 ? "a deletion"
                  : sum.reruns == 0    ? "a rerun"
                                       : model_photo_paths_missed(&sum.paths, 1);
+    }
+}
+
+/* Returns what no world with timed finishes has had yet, or NULL. */
+static const char *missed_with_timers(const struct world_report *sum)
+{
+    const struct {
+        uint64_t count;
+        const char *name;
+    } wanted[] = {
+        {sum->restored, "a restart from a snapshot"},
+        {sum->forgotten, "a deletion"},
+        {sum->timed_reruns, "a rerun after a pause"},
+        {sum->frozen_times, "a frozen board with times"},
+        {sum->shared_times, "equal times"},
+        {sum->division_ranks, "a rank in a division"},
+        {sum->paths.counts[MODEL_PATH_PRIZE_AFTER_FINISH], "a prize that is won after the finish"},
+    };
+    for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
+        if (wanted[i].count == 0)
+            return wanted[i].name;
+    }
+    return model_timer_paths_missed(&sum->paths, 1);
+}
+
+TEST(timers_and_divisions_match_the_model_under_faults)
+{
+    struct world_report sum = {0};
+    for (uint64_t seed = 1; missed_with_timers(&sum) != NULL; seed++) {
+        if (seed > 200)
+            fail_msg("never played: %s", missed_with_timers(&sum));
+        const struct world_options options = {
+            .seed = seed, .nodes = seed % 3 == 0 ? 3 : 1, .seconds = 15, .timers = FEATURE_ALWAYS};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&sum.paths, &report.paths);
+        if (report.paths.counts[MODEL_PATH_FINISH] == 0)
+            continue;
+        sum.restored += report.restored;
+        sum.forgotten += report.forgotten;
+        sum.timed_reruns += report.timed_reruns;
+        sum.frozen_times += report.frozen_times;
+        sum.shared_times += report.shared_times;
+        sum.division_ranks += report.division_ranks;
     }
 }
 

@@ -137,6 +137,7 @@ static void start(struct world *world)
 {
     draw_climate(world);
     noisy_draw(world);
+    timers_draw(world);
     lasting_draw(world);
     found_members(world);
     faults_draw(world);
@@ -210,6 +211,7 @@ static uint64_t next_moment(const struct world *world)
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
         next = earliest(next, earliest(world->files.next_us, world->runs.next_us));
+        next = earliest(next, world->timers.next_us);
     }
     if (!world->quiet)
         next = earliest(next, earliest(directories_next_us(world), world->regions.next_us));
@@ -261,8 +263,10 @@ static void advance(struct world *world)
     photos_wake(world);
     frozen_wake(world);
     system_reads_wake(world);
-    if (!world->draining && !world->report->failed)
+    if (!world->draining && !world->report->failed) {
         corrections_wake(world);
+        timers_wake(world);
+    }
     for (uint32_t i = 0; i < world->options.nodes; i++)
         node_wake(world, &world->nodes[i]);
     if (!world->report->failed)

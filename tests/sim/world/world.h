@@ -73,8 +73,8 @@ enum world_outage {
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };
 
-/* Whether a world has photo treasures (world_photos.c). */
-enum world_photo_choice { PHOTOS_NEVER, PHOTOS_ALWAYS, PHOTOS_ANY /* drawn from the seed */ };
+/* Whether a world has photo treasures (world_photos.c), or timers (world_timers.c). */
+enum world_feature { FEATURE_NEVER, FEATURE_ALWAYS, FEATURE_ANY /* drawn from the seed */ };
 
 struct world_options {
     uint64_t seed;
@@ -95,7 +95,7 @@ struct world_options {
     bool strict;      /* fail at a missed deadline, without overtime */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
-    enum world_photo_choice photos;
+    enum world_feature photos, timers;
     enum world_mutation mutation;
 };
 
@@ -167,9 +167,13 @@ struct world_report {
     uint64_t files;                     /* acknowledged ones at the end, per node */
     uint64_t photos;                    /* found */
     uint64_t photo_listings;            /* of more than one page */
+    uint64_t shared_times;              /* entries of checked boards that shared a rank by time */
+    uint64_t division_ranks;            /* entries of checked boards that had one */
+    uint64_t frozen_times;              /* entries of checked frozen boards that had a time */
+    uint64_t timed_reruns;              /* of a hunt whose timer had been paused */
     uint64_t changed_answers;           /* in the what-if replay */
-    struct model_paths paths;         /* through the rules of `routes`, `questions` and `photos` */
-    struct model_paths changed_paths; /* the same in the what-if replay */
+    struct model_paths paths;           /* through the rules that the options add */
+    struct model_paths changed_paths;   /* the same in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action
      * for a reply. */
     uint64_t leaderless_us, waited_us;

@@ -17,6 +17,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
 #include "tests/sim/model/model_questions.h"
+#include "tests/sim/model/model_timer.h"
 #include "tests/sim/world/world_internal.h"
 #include "tests/sim/world/world_once.h"
 #include "tests/sim/world/world_play.h"
@@ -271,12 +272,24 @@ static void check_view(const struct verdict *verdict, struct node *leader,
     const uint64_t now_us = node_now(verdict->world, leader).physical_us;
     const uint64_t last_us = model_last_hlc(verdict->model, reading.range) >> 12;
     reading.t_us = now_us > last_us ? now_us : last_us;
-    char why[200];
+    char why[400];
     const struct engine *engine =
         range_state_engine(cluster_range_state(leader->core, reading.range));
     if (!model_compare_view(verdict->model, &reading, shown, why, sizeof why) ||
         !model_compare_attempts(verdict->model, &reading, engine, shown, why, sizeof why))
         world_fail(verdict->world, "a player's page is wrong: %s", why);
+}
+
+static void check_division(const struct verdict *verdict, uint16_t hunt,
+                           const struct player_id *player, const struct player_answer *shown)
+{
+    const char *division = model_division(verdict->model, hunt, player);
+    const uint32_t rank = shown->rank_epoch > 0
+                              ? model_division_rank(verdict->model, hunt, shown->rank_epoch, player)
+                              : 0;
+    if (strcmp(shown->division.text, division) != 0 || shown->division_rank != rank)
+        world_fail(verdict->world, "a player has rank %u in division '%s', not %u in '%s'",
+                   shown->division_rank, shown->division.text, rank, division);
 }
 
 static void check_page(struct verdict *verdict, uint16_t hunt, const struct player_id *player)
@@ -313,14 +326,17 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
     const struct model_reading reading = {
         .range = range, .hunt = hunt, .player = *player, .epoch = reply->player.epoch};
     check_view(verdict, leader, reading, shown);
+    check_division(verdict, hunt, player, &reply->player);
     if (shown->banned != page.banned)
         world_fail(world, "a player is wrongly shown as %s",
                    shown->banned ? "banned" : "not banned");
     if (shown->score != page.score || shown->last_seq != page.last_seq ||
         shown->score_hlc != page.score_hlc || shown->found_count != page.found.count)
         world_fail(world,
-                   "a player's page has score %" PRId64 " and %u finds, not %" PRId64 " and %u",
-                   shown->score, shown->found_count, page.score, page.found.count);
+                   "a player's page has score %" PRId64 ", stamp %" PRIu64
+                   " and %u finds, not %" PRId64 ", %" PRIu64 " and %u",
+                   shown->score, shown->score_hlc, shown->found_count, page.score, page.score_hlc,
+                   page.found.count);
     if (shown->last_seq > SEQ_FREE_MAX && !world->options.high)
         world_fail(world, "a player has run out of seqs: the last one is %u", shown->last_seq);
     const char *name = model_called(verdict->model, hunt, player);
@@ -358,11 +374,6 @@ static void check_receipts(struct verdict *verdict, uint16_t hunt, const struct 
     }
 }
 
-static bool same_name(const char *shown, const char *right)
-{
-    return strcmp(shown != NULL ? shown : "", right) == 0;
-}
-
 static void check_board(struct verdict *verdict, struct node *node, uint16_t hunt, uint64_t epoch,
                         uint64_t *digest)
 {
@@ -383,14 +394,11 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
                    expected->count);
     } else {
         for (uint32_t i = 0; i < expected->count; i++) {
-            const struct model_board_entry *right = &expected->entries[i];
-            const struct global_entry *place = &shown->entries[i];
-            const bool mutated = node->number == 0 && world_mutate(world, WORLD_ALTER_PLACE);
-            if (place->rank + (mutated ? 1 : 0) != right->rank ||
-                place->entry.score != right->score || place->entry.hlc != right->hlc ||
-                place->entry.range != right->range ||
-                !player_id_equal(&place->entry.player, &right->player) ||
-                !same_name(global_entry_name(shown, place), right->name))
+            struct global_entry place = shown->entries[i];
+            world->report->shared_times += shown->ties == TIES_FIRST && place.rank <= i;
+            world->report->division_ranks += place.division_rank > 0;
+            place.rank += node->number == 0 && world_mutate(world, WORLD_ALTER_PLACE);
+            if (!model_same_entry(&expected->entries[i], shown, &place))
                 world_fail(world, "G6: place %u of hunt %u in epoch %" PRIu64 " is wrong", i, hunt,
                            epoch);
         }

@@ -60,6 +60,7 @@ static struct definition *new_version(struct world *world, struct played_hunt *h
     if (world->options.questions && has_level(world, LEVEL_QUESTIONS))
         generate_questions(&world->rng, definition);
     photos_choose(world, definition);
+    timers_choose(world, hunt->definition, definition);
     return definition;
 }
 
@@ -71,6 +72,7 @@ static struct definition *same_version(const struct played_hunt *hunt)
     definition->instance = 0;
     definition->resumes = 0;
     definition->keeps_freeze = false;
+    definition->pauses.count = 0;
     return definition;
 }
 
@@ -446,6 +448,7 @@ static void adopt_active(struct world *world, struct played_hunt *hunt)
             generate_high_seqs(hunt->players);
         if (world->options.questions)
             generate_named_claims(hunt->players);
+        timers_adopt(world, hunt);
         definition_free(hunt->definition);
         hunt->definition = copy;
         hunt->number = known->number;

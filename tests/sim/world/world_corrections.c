@@ -1,5 +1,5 @@
 /* Random corrections: bans, unbans, score adjustments, voids and grants. Every result that the
- * organiser receives must match the log.
+ * organiser receives, also for a repair (world_timers.c), must match the log.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <stdlib.h>
@@ -101,7 +101,7 @@ bool corrections_answered(struct world *world, const struct effect *effect)
         *(reply->corrected.receipt.final ? &world->report->accepted : &world->report->passed_on) +=
             1;
     ordered->score = reply->corrected.score;
-    if (ordered->correction.kind == CORRECTION_GRANT)
+    if (ordered->correction.kind == CORRECTION_GRANT || ordered->correction.kind == CORRECTION_TIME)
         ordered->seq = reply->corrected.receipt.seq;
     for (uint32_t i = 0; i < world->hunt_count && ordered->seq != 0; i++) {
         if (world->hunts[i].known && world->hunts[i].number == ordered->correction.hunt)
@@ -115,9 +115,9 @@ static bool is_same(const struct correction *a, const struct correction *b)
 {
     return a->kind == b->kind && a->hunt == b->hunt && player_id_equal(&a->player, &b->player) &&
            a->seq == b->seq && a->skip == b->skip && a->as_of == b->as_of &&
-           a->points == b->points && a->reason.shown == b->reason.shown &&
-           strcmp(a->key.text, b->key.text) == 0 && strcmp(a->reason.text, b->reason.text) == 0 &&
-           strcmp(a->reason.by, b->reason.by) == 0;
+           a->start_ms == b->start_ms && a->finish_ms == b->finish_ms && a->points == b->points &&
+           a->reason.shown == b->reason.shown && strcmp(a->key.text, b->key.text) == 0 &&
+           strcmp(a->reason.text, b->reason.text) == 0 && strcmp(a->reason.by, b->reason.by) == 0;
 }
 
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)

@@ -13,7 +13,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
-#include "tests/sim/model/model.h"
+#include "tests/sim/model/model_timer.h"
 #include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_play.h"
 
@@ -106,7 +106,8 @@ static uint64_t digest_of(const struct hunt_event *event)
         event->treasure,  event->version,
         event->place,     event->uncertainty_us,
         event->claim_hlc, (uint64_t)event->points,
-        event->how,       event->texts != NULL && event->texts->reason.shown};
+        event->how,       event->texts != NULL && event->texts->reason.shown,
+        event->elapsed_s};
     uint64_t digest = hash_chain(0, numbers, sizeof numbers);
     if (event->texts == NULL)
         return digest;
@@ -152,7 +153,8 @@ static void take(struct world *world, const struct hunt_event *event)
                              .player = event->player,
                              .hunt = world->hunts[events->hunt].number,
                              .type = event->type,
-                             .points = event->points};
+                             .points = event->points,
+                             .elapsed_s = event->elapsed_s};
     if (events->last)
         observer_event(world, one.hunt, event);
     if (!events->last && !events->mutated && world_mutate(world, WORLD_FORGET_EVENT)) {
@@ -323,6 +325,9 @@ static void check_players(struct world *world, const struct play *play,
 {
     for (uint32_t i = 0; i < count; i++) {
         const struct seen_event *event = &list[i];
+        if (!model_agrees_on_seconds(play_model(play), event->hunt, &event->player, event->hlc,
+                                     event->elapsed_s))
+            world_fail(world, "event %" PRIu64 " wrongly has %u s", event->hlc, event->elapsed_s);
         if (player_id_equal(&event->first_player, &event->player))
             continue;
         world->report->outdated_events++;

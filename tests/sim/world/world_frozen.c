@@ -4,7 +4,7 @@
  *
  * Each answer is recorded with the latest moment of play that it can depend on. At the end the
  * model must allow that moment, and a frozen board must equal the model's: the scores from before
- * the freeze, with the bans, names and erasures that have reached it.
+ * the freeze, with the bans, names, divisions and erasures that have reached it.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <inttypes.h>
@@ -123,9 +123,11 @@ static uint64_t latest_epoch(const struct world *world, const struct node *node)
 
 static uint64_t digest_entry(uint64_t digest, const struct model_board_entry *entry)
 {
-    const uint64_t numbers[] = {entry->rank, (uint64_t)entry->score, entry->hlc};
+    const uint64_t numbers[] = {entry->rank, (uint64_t)entry->score, entry->hlc,
+                                entry->division_rank};
     digest = hash_chain(digest, numbers, sizeof numbers);
     digest = hash_chain(digest, entry->player.bytes, sizeof entry->player.bytes);
+    digest = hash_chain(digest, entry->division, strlen(entry->division));
     return hash_chain(digest, entry->name, strlen(entry->name));
 }
 
@@ -135,11 +137,15 @@ static uint64_t digest_shown(const struct global_hunt *shown)
     for (uint32_t i = 0; shown != NULL && i < shown->entry_count; i++) {
         const struct global_entry *place = &shown->entries[i];
         const char *name = global_entry_name(shown, place);
-        digest = digest_entry(digest, &(struct model_board_entry){.rank = place->rank,
-                                                                  .player = place->entry.player,
-                                                                  .score = place->entry.score,
-                                                                  .hlc = place->entry.hlc,
-                                                                  .name = name ? name : ""});
+        const char *division = global_entry_division(shown, place);
+        const struct model_board_entry entry = {.rank = place->rank,
+                                                .player = place->entry.player,
+                                                .score = place->entry.score,
+                                                .hlc = place->entry.hlc,
+                                                .name = name != NULL ? name : "",
+                                                .division = division != NULL ? division : "",
+                                                .division_rank = place->division_rank};
+        digest = digest_entry(digest, &entry);
     }
     return digest;
 }
@@ -393,8 +399,10 @@ static void check_board(struct world *world, const struct model *model, const st
     model_frozen_board(model, sight->hunt->number, sight->ranges, sight->last, sight->moderated,
                        right);
     uint64_t digest = right->players;
-    for (uint32_t i = 0; i < right->count; i++)
+    for (uint32_t i = 0; i < right->count; i++) {
         digest = digest_entry(digest, &right->entries[i]);
+        world->report->frozen_times += board_stamp_seconds(right->entries[i].hlc) != 0;
+    }
     if (right->count > 0 && world_mutate(world, WORLD_ALTER_FROZEN))
         digest++;
     if (digest != sight->digest)

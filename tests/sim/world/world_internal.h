@@ -40,6 +40,7 @@
  *   world_corrections.c      bans, adjustments, voids and grants
  *   world_events.c           an event feed consumer
  *   world_photos.c           photo treasures, and the listings of their collector
+ *   world_timers.c           timers and their repairs, timed stations, and divisions
  *   world_system_reads.c     confirmed reads of the system state, and delays that test them
  *   world_check.c            the invariants
  *   world_snapshot.c         the invariants of snapshots
@@ -320,7 +321,7 @@ struct ordered_correction {
     bool answered;
     enum status status;
     int64_t score;
-    uint32_t seq; /* of a grant's find */
+    uint32_t seq; /* of the find of a grant or a repair */
 };
 
 struct world_corrections {
@@ -338,6 +339,7 @@ struct seen_events {
         uint16_t hunt;
         enum hunt_event_type type;
         int32_t points;
+        uint32_t elapsed_s;
     } *list;
     uint32_t count, capacity;
     uint64_t through; /* the list is complete up to this stamp */
@@ -371,6 +373,12 @@ struct world_photos {
     uint32_t count, capacity;
     bool open;
     struct list_place beyond; /* of the open one's next page */
+};
+
+struct world_timers {
+    struct rng rng;
+    bool happen;
+    uint64_t next_us;
 };
 
 /* The state of the organiser's operations on whole hunts. */
@@ -583,6 +591,7 @@ struct world {
     struct world_corrections corrections;
     struct world_events events;
     struct world_photos photos;
+    struct world_timers timers;
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
@@ -1003,6 +1012,18 @@ bool photos_answered(struct world *world, const struct effect *effect);
  * open listing that cannot. */
 bool photos_listed(struct world *world, uint64_t epoch);
 void photos_check(struct world *world, const struct model *model);
+
+/* world_timers.c */
+/* May turn on the options `codes`, `routes` and `questions`. */
+void timers_draw(struct world *world);
+/* May add a timer and timed stations to a new version. `before` may be NULL. */
+void timers_choose(struct world *world, const struct definition *before,
+                   struct definition *definition);
+/* Call when the hunt has its players. */
+void timers_adopt(const struct world *world, struct played_hunt *hunt);
+/* May add a division to a join, or turn another command into a change of division. */
+void timers_choose_command(struct world *world, struct player_command *command);
+void timers_wake(struct world *world);
 
 /* world_hunts.c */
 void hunts_draw(struct world *world);

@@ -9,6 +9,7 @@
 #include "cluster/epochs/settle.h"
 #include "cluster/raft/group.h"
 #include "cluster/values/record.h"
+#include "tests/sim/model/model_timer.h"
 #include "tests/sim/model/model_versions.h"
 #include "tests/sim/world/world_versions.h"
 
@@ -42,11 +43,13 @@ struct learned_version {
     uint64_t promise;
 };
 
-/* An entry that settled epochs, erased a player, voided a claim or granted a find. */
+/* An entry that settled epochs, erased a player, voided a claim or granted a find, or a repair
+ * that was not refused. */
 struct effective {
     uint32_t range;
     uint64_t index;
     uint64_t through; /* SETTLE: the last settled epoch; 0: more parts follow */
+    bool granted;     /* a correction has added a find */
 };
 
 /* A correction or erasure that is postponed: its claim was decided in the original run but is
@@ -118,12 +121,14 @@ static void *grow(void *list, size_t count, size_t *capacity, size_t size)
 
 /* ---- Entries that took effect. */
 
-static void note_effective(struct play *play, const struct reading *reading, uint64_t through)
+static struct effective *note_effective(struct play *play, const struct reading *reading,
+                                        uint64_t through)
 {
     play->effective = grow(play->effective, play->effective_count, &play->effective_capacity,
                            sizeof *play->effective);
-    play->effective[play->effective_count++] =
+    play->effective[play->effective_count] =
         (struct effective){.range = reading->range, .index = reading->index, .through = through};
+    return &play->effective[play->effective_count++];
 }
 
 /* Returns NULL if the entry had no effect in the original run. */
@@ -173,7 +178,7 @@ static uint64_t promise_of(const struct play *play, uint32_t range, uint64_t sta
 }
 
 /* Returns the definition that a version stands for: its own or the changed one, with its times
- * shifted by a pause, and ending every pause that an earlier version has ended. */
+ * shifted by a pause, and ending and remembering every pause that an earlier version has ended. */
 static struct definition *definition_for(const struct play *play,
                                          const struct known_hunt_version *known,
                                          const struct definition *before)
@@ -193,8 +198,11 @@ static struct definition *definition_for(const struct play *play,
     definition->paused_at_ms = own->paused_at_ms;
     if (!known->amends)
         model_resume(definition, known->from, epoch_ms);
-    else if (own->paused_at_ms != 0)
+    else if (own->paused_at_ms != 0 && !own->keeps_times)
         model_extend(definition, own->paused_at_ms, (int64_t)(known->from * epoch_ms));
+    definition->pauses = before != NULL ? before->pauses : (struct past_pauses){0};
+    if (known->paused_at_ms != 0)
+        model_remember_pause(definition, known->paused_at_ms, (int64_t)(known->from * epoch_ms));
     return definition;
 }
 
@@ -210,6 +218,11 @@ static void open_versions(struct play *play)
             continue;
         play->definitions[i] = definition_for(play, known, newest[known->hunt]);
         newest[known->hunt] = play->definitions[i];
+        if (play->change == NULL &&
+            !model_same_pauses(&known->pauses, &newest[known->hunt]->pauses))
+            world_fail(play->world, "version %u of hunt %u remembers other pauses: %u, not %u",
+                       known->version, known->hunt, known->pauses.count,
+                       newest[known->hunt]->pauses.count);
         if (known->dates_treasures)
             model_date_treasures(play->model, known->hunt, play->definitions[i], known->from);
     }
@@ -469,22 +482,26 @@ static bool is_pending(const struct play *play, const struct correction *correct
            receipt.outcome == OUTCOME_PENDING;
 }
 
-/* With a changed definition, a grant takes a seq exactly if it did in the original run. */
+/* With a changed definition, a grant or a repair is repeated only if it succeeded in the original
+ * run, and takes a seq if it did there. */
 static struct model_corrected correct(struct play *play, const struct reading *reading,
                                       const struct correction *correction, uint64_t hlc)
 {
     const struct model_place place = {
         .range = reading->range, .log_index = reading->index, .hlc = hlc};
+    const bool repairs = correction->kind == CORRECTION_TIME;
     const bool follows = play->change != NULL && play->change->hunt == correction->hunt &&
-                         correction->kind == CORRECTION_GRANT;
-    if (follows && find_effective(play, reading) == NULL)
+                         (repairs || correction->kind == CORRECTION_GRANT);
+    const struct effective *original = follows ? find_effective(play, reading) : NULL;
+    if (follows && original == NULL)
         return (struct model_corrected){.returned = TREASURE_NONE};
     const struct model_corrected corrected = model_correct(play->model, correction, &place);
-    if (follows && !corrected.granted)
+    if (follows && original->granted && !corrected.granted)
         model_reserve_seq(play->model, correction, &place);
-    const bool voided = correction->kind == CORRECTION_VOID && corrected.status == STATUS_OK;
-    if (play->change == NULL && (voided || corrected.granted))
-        note_effective(play, reading, 0);
+    const bool done =
+        (repairs || correction->kind == CORRECTION_VOID) && corrected.status == STATUS_OK;
+    if (play->change == NULL && (done || corrected.granted))
+        note_effective(play, reading, 0)->granted = corrected.granted;
     struct result receipt;
     if (corrected.granted && model_receipt(play->model, correction->hunt, &correction->player,
                                            corrected.seq, &receipt) == MODEL_RECEIPT_KEPT) {
@@ -502,7 +519,9 @@ static void play_correction(struct play *play, struct reading *reading, const st
     const uint64_t last = model_last_hlc(play->model, reading->range);
     struct ordered_correction played = {.answered = true};
     CHECK(correction_read(&played.correction, record));
-    const uint32_t stamps = played.correction.as_of != 0 ? 2 : 1;
+    const uint32_t stamps = played.correction.kind == CORRECTION_TIME ? 3
+                            : played.correction.as_of != 0            ? 2
+                                                                      : 1;
     const uint64_t hlc = model_base(record->stamp, last, stamps, epoch_ms);
     if (model_epoch_of(hlc, epoch_ms) > lowest_promise(reading))
         return;
@@ -562,7 +581,7 @@ static void erase(struct play *play, const struct reading *reading, const struct
             postpone(play, reading, record);
         return;
     }
-    note_effective(play, reading, 0);
+    (void)note_effective(play, reading, 0);
     play->erasures =
         grow(play->erasures, play->erasure_count, &play->erasure_capacity, sizeof *play->erasures);
     play->erasures[play->erasure_count++] = (struct erasure){
@@ -621,6 +640,8 @@ static void play_player_command(struct play *play, const struct reading *reading
     else if (record->kind == RECORD_ENTER || record->kind == RECORD_OWN_ENTER)
         model_enter(play->model, &command, take_u32(&reader),
                     (const char *)record->body + ENTER_NAME_AT, record->body_bytes - ENTER_NAME_AT);
+    else if (record->kind == RECORD_DIVISION)
+        model_set_division(play->model, &command, (const char *)record->body, record->body_bytes);
     else if (record->kind == RECORD_OWN_NAME)
         model_name_self(play->model, &command, (const char *)record->body, record->body_bytes);
     else
@@ -858,7 +879,7 @@ static bool play_settle(struct play *play, struct reading *reading, uint64_t ter
         reading->parts = part->part;
         reading->parts_term = term;
         reading->parts_through = through;
-        note_effective(play, reading, whole ? through : 0);
+        (void)note_effective(play, reading, whole ? through : 0);
         if (whole) {
             settle(play, reading, through);
             reading->parts = 0;
@@ -906,6 +927,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_ADJUST:
     case RECORD_VOID:
     case RECORD_GRANT:
+    case RECORD_TIME:
         play_correction(play, reading, record);
         raise_open_epoch(play, reading);
         return true;
@@ -923,6 +945,7 @@ static bool play_record(struct play *play, struct reading *reading, uint64_t ter
     case RECORD_RENEW:
     case RECORD_OWN_NAME:
     case RECORD_BAN_JOINED:
+    case RECORD_DIVISION:
         play_player_command(play, reading, record);
         raise_open_epoch(play, reading);
         return true;

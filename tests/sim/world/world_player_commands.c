@@ -7,6 +7,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "tests/sim/model/model_timer.h"
 #include "tests/sim/world/world_internal.h"
 #include "tests/sim/world/world_play.h"
 
@@ -123,6 +124,7 @@ static bool begin(struct world *world)
         draw_ban_joined(world);
     else
         draw_naming(commands);
+    timers_choose_command(world, &commands->command);
     commands->open = true;
     return true;
 }
@@ -226,6 +228,8 @@ static bool was_done(const struct model *model, const struct player_command *com
     if (command->kind == RECORD_ERASE)
         return model_player(model, command->hunt, (const struct player_id *)command->body, &page);
     CHECK(player_name_set(&name, command->body, command->bytes) == STATUS_OK);
+    if (command->kind == RECORD_DIVISION)
+        return model_was_in_division(model, command->hunt, &command->player, name.text);
     return model_was_called(model, command->hunt, &command->player, name.text);
 }
 

@@ -236,6 +236,7 @@ static uint8_t *encode_inherited(const struct definition *definition, bool reset
     copy->matcher = MATCHER_FIRST;
     copy->resumes = 0;
     copy->keeps_freeze = false;
+    copy->pauses.count = 0;
     copy->route.start_count = 0;
     copy->route.hashed = false;
     for (uint16_t i = 0; i < copy->treasure_count; i++)
@@ -278,7 +279,7 @@ static const char *fault_of(const struct world *world, const struct node *node,
     if (next == NULL || hunt_newest_active(next) == NULL || base == NULL)
         return "is missing, although the previous one has ended";
     const struct definition *definition = hunt_newest_active(next)->definition;
-    if (!inherits(world, definition, base))
+    if (!inherits(world, definition, base) || definition->pauses.count > 0)
         return "has another definition, or the delays of a pause";
     if (definition->instance == base->instance || !definition->binds_tokens ||
         definition->route.start_count > 0)
@@ -325,4 +326,5 @@ void runs_look(struct world *world, const struct node *node)
         world_fail(world, "n%u: the next run of %s %s", node->number + 1, runs->hunt->name, fault);
     runs->hunt = clients_succeed(world, runs->hunt);
     world->report->reruns++;
+    world->report->timed_reruns += runs->base != NULL && runs->base->pauses.count > 0;
 }

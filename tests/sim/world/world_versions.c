@@ -85,6 +85,19 @@ static struct known_hunt_version *add(struct world_versions *versions, uint16_t 
     return known;
 }
 
+/* Returns the newest pause that a decided version before this one has ended, or 0. */
+static uint32_t last_resumed(const struct world_versions *versions,
+                             const struct known_hunt_version *known)
+{
+    uint32_t number = 0;
+    for (const struct known_hunt_version *each = versions->list; each < known; each++) {
+        if (each->hunt == known->hunt && each->from != RECORD_NO_EPOCH &&
+            each->definition->resumes > number)
+            number = each->definition->resumes;
+    }
+    return number;
+}
+
 /* Times that lie in the past decide few claims, so compare them directly. */
 static void check_extended(struct world *world, const struct known_hunt_version *known,
                            const struct hunt_version *version)
@@ -92,8 +105,9 @@ static void check_extended(struct world *world, const struct known_hunt_version 
     struct definition *expected = definition_copy(known->definition);
     const struct definition *actual = version->definition;
     CHECK(expected != NULL);
-    model_extend(expected, expected->paused_at_ms,
-                 (int64_t)(version->active_from_epoch * world->settings.epoch_ms));
+    if (!expected->keeps_times)
+        model_extend(expected, expected->paused_at_ms,
+                     (int64_t)(version->active_from_epoch * world->settings.epoch_ms));
     if (actual->opens_at_ms != expected->opens_at_ms ||
         actual->closes_at_ms != expected->closes_at_ms ||
         actual->frozen_at_ms != expected->frozen_at_ms || actual->late_ms != expected->late_ms)
@@ -108,8 +122,11 @@ static void note_version(struct world *world, uint32_t level, const struct hunt 
     struct known_hunt_version *known = find(world->versions, hunt->number, version->version);
     if (version->state == VERSION_CANCELLED)
         return;
-    if (known == NULL)
+    if (known == NULL) {
         known = add(world->versions, hunt->number, version);
+        if (known->amends && version->definition->resumes > last_resumed(world->versions, known))
+            known->paused_at_ms = (int64_t)(hunt->pause.since_us / 1000);
+    }
     if (version->state != VERSION_ACTIVE)
         return;
     if (known->from != RECORD_NO_EPOCH && known->from != version->active_from_epoch)
@@ -120,6 +137,8 @@ static void note_version(struct world *world, uint32_t level, const struct hunt 
     if (known->from == RECORD_NO_EPOCH && version->resumed != 0 &&
         version->resumed == world->versions->lapsed[hunt->number])
         known->lapsed = version->resumed;
+    if (known->from == RECORD_NO_EPOCH && version->definition != NULL)
+        known->pauses = version->definition->pauses;
     known->from = version->active_from_epoch;
     known->dates_treasures |= level >= LEVEL_VERSIONS && version->definition != NULL;
     if (hunt_version_confirmed(version))

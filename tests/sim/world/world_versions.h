@@ -13,6 +13,8 @@ struct known_hunt_version {
     uint32_t version;
     struct definition *definition; /* as defined: a pause has yet to shift its times */
     bool amends;
+    int64_t paused_at_ms;      /* the start of the pause that it resumes from; 0: none */
+    struct past_pauses pauses; /* those that it remembers once it is decided */
     uint32_t
         lapsed; /* a pause that had lapsed before it, and that it ends in the ranges; 0: none */
     /* The system group still had it at LEVEL_VERSIONS, so its treasures count as active from `from`

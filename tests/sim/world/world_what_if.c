@@ -14,6 +14,7 @@
 #include "tests/sim/lib/generate_photos.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
+#include "tests/sim/lib/generate_timer.h"
 #include "tests/sim/model/model.h"
 #include "tests/sim/world/world_internal.h"
 #include "tests/sim/world/world_play.h"
@@ -42,15 +43,27 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
 struct replay {
     struct world *world;
     uint16_t hunt;
-    bool ends;                     /* the hunt is deleted during the log */
-    bool late;                     /* starts after the hunt is known, before the first claim */
+    bool ends; /* the hunt is deleted during the log */
+    bool late; /* starts after the hunt is known, before the first claim */
+    const struct definition *text;
     const struct occurrence *list; /* under the changed definition; NULL: nothing may change */
     size_t count;
 };
 
-/* If the definition was injected again, versions count from there and stamps are a few counts
- * later. */
-static bool same_result(const struct replay *replay, const struct result *expected,
+/* Returns the number that the model gives a treasure of the changed definition. */
+static uint16_t model_number(const struct replay *replay, const char *id, uint16_t number)
+{
+    for (uint16_t i = 0; id != NULL && number != TREASURE_NONE && i < replay->text->treasure_count;
+         i++) {
+        if (strcmp(replay->text->treasures[i].id.text, id) == 0)
+            return replay->text->treasures[i].number;
+    }
+    return number;
+}
+
+/* If the definition was injected again, versions count from there, stamps are a few counts later,
+ * and new treasures are numbered after those that the real versions had by then. */
+static bool same_result(const struct replay *replay, uint16_t hunt, const struct result *expected,
                         const struct result *actual, char *why, size_t size)
 {
     struct result reported = *actual;
@@ -58,6 +71,12 @@ static bool same_result(const struct replay *replay, const struct result *expect
     if (replay->late) {
         reported.hlc = expected->hlc;
         reported.definition_version = expected->definition_version;
+    }
+    if (replay->late && hunt == replay->hunt) {
+        reported.treasure = model_number(replay, actual->treasure_id, actual->treasure);
+        if (actual->outcome == OUTCOME_CONFLICT)
+            reported.remark.first.treasure =
+                model_number(replay, actual->treasure_id, actual->remark.first.treasure);
     }
     return model_compare_result(expected, &reported, why, size);
 }
@@ -91,7 +110,7 @@ static void check_answer(void *context, const struct what_if_answer *answer)
             expected->definition_version == 0)
             return; /* it was deleted by then */
         if (replay->list[low].voided ? answer->changed->outcome == OUTCOME_UNAVAILABLE
-                                     : same_result(replay, &replay->list[low].expected,
+                                     : same_result(replay, wanted.hunt, &replay->list[low].expected,
                                                    answer->changed, why, sizeof why))
             return;
     }
@@ -108,7 +127,7 @@ static void range_new(const struct world *world, uint32_t range, struct what_if_
     CHECK(ret_begin->played != NULL && ret_begin->changed != NULL);
 }
 
-/* The definition decides a claim, and also whether a player can still join. */
+/* The definition decides a claim, a grant and a repair, and whether a player can still join. */
 static bool has_play(const struct log_entry *entry, uint16_t hunt)
 {
     struct record record;
@@ -116,7 +135,8 @@ static bool has_play(const struct log_entry *entry, uint16_t hunt)
         record_decode(&record, entry->data, entry->bytes) != STATUS_OK)
         return false;
     if (record.kind != RECORD_ACTIONS)
-        return record.kind == RECORD_OWN_ENTER && record.hunt == hunt;
+        return record.hunt == hunt && (record.kind == RECORD_OWN_ENTER ||
+                                       record.kind == RECORD_GRANT || record.kind == RECORD_TIME);
     struct reader reader;
     reader_init(&reader, record.body, record.body_bytes);
     for (uint32_t i = 0; i < record.count; i++) {
@@ -311,8 +331,9 @@ static uint64_t rank_by(const struct model *model, uint16_t hunt, enum ties ties
         model_record_at(model, i, &theirs, &id);
         if (theirs != hunt || !model_player(model, hunt, &id, &other) || other.banned)
             continue;
-        const bool before = other.score_hlc == own.score_hlc ? other.range < own.range
-                                                             : other.score_hlc < own.score_hlc;
+        const bool before = other.score_hlc == own.score_hlc
+                                ? other.range < own.range && board_stamp_seconds(own.score_hlc) == 0
+                                : other.score_hlc < own.score_hlc;
         rank += other.score > own.score ||
                 (before && own.score > 0 && ties == TIES_FIRST && other.score == own.score);
     }
@@ -344,7 +365,8 @@ static void check_receipts(struct replay *replay, const struct what_if *what_if,
     struct board_entry place = {0};
     CHECK(model_player(model, replay->hunt, player, &page));
     if (engine_place(engine, replay->hunt, player, &place) == page.banned ||
-        (!page.banned && place.score != page.score))
+        (!page.banned && (place.score != page.score ||
+                          board_stamp_seconds(place.hlc) != board_stamp_seconds(page.score_hlc))))
         world_fail(replay->world, "what if: score %" PRId64 " is reported as %" PRId64, page.score,
                    place.score);
     for (uint32_t seq = 1; seq <= RECEIPTS_CHECKED; seq++) {
@@ -354,7 +376,7 @@ static void check_receipts(struct replay *replay, const struct what_if *what_if,
             continue;
         if (engine_receipt(engine, replay->hunt, player, seq, &actual) != STATUS_OK)
             world_fail(replay->world, "what if: receipt %u is missing", seq);
-        else if (!same_result(replay, &expected, &actual, why, sizeof why))
+        else if (!same_result(replay, replay->hunt, &expected, &actual, why, sizeof why))
             world_fail(replay->world, "what if: receipt %u: %s", seq, why);
     }
 }
@@ -365,7 +387,8 @@ static void check_changed(struct world *world, const struct play *played, uint16
     const struct play_change change = {.played = played, .hunt = hunt, .text = text};
     struct play *play = play_new_changed(world, &change);
     const struct model *model = play_model(play);
-    struct replay replay = {.world = world, .hunt = hunt, .late = world->options.seed % 2 == 0};
+    struct replay replay = {
+        .world = world, .hunt = hunt, .text = text, .late = world->options.seed % 2 == 0};
     replay.ends = hunts_ending(world, hunt);
     replay.list = play_occurrences(play, &replay.count);
     if (world->report->failed) {
@@ -488,6 +511,10 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         generate_questions(rng, text);
     if (world->photos.happen && rules >= LEVEL_PHOTOS)
         generate_photos(rng, text);
+    if (world->timers.happen && rules >= LEVEL_TIMERS) {
+        keep_places(text, first);
+        generate_timer(rng, &spec, first, text);
+    }
     CHECK(definition_number(text, names) == STATUS_OK);
     free(names);
     return text;
