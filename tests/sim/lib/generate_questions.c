@@ -74,8 +74,6 @@ void generate_questions(struct rng *rng, struct definition *definition)
         struct treasure *treasure = &definition->treasures[i];
         if (rng_chance(rng, 2, 3))
             draw_question(rng, definition, treasure);
-        else if (treasure->answer_count > 0) /* a later version may ask a question here */
-            generate_answers(definition, treasure, i, 2);
         if (rng_chance(rng, 1, 2))
             draw_tips(rng, definition, treasure);
         treasure->skip = treasure->supply == 0 && rng_chance(rng, 1, 3);
@@ -87,6 +85,17 @@ void generate_questions(struct rng *rng, struct definition *definition)
 
 /* --- Claims ----------------------------------------------------------------------------------- */
 
+/* Another version may judge the text by another key, and the model knows only its table. */
+static const char *if_known(const char *text)
+{
+    for (uint32_t i = 0; i < MODEL_KEYS * MODEL_TYPED; i++) {
+        if (strcmp(MODEL_KEY_TABLE[i / MODEL_TYPED].typed[i % MODEL_TYPED].text, text) == 0)
+            return text;
+    }
+    return NULL;
+}
+
+/* Returns NULL if the claim is to have only its code. */
 static const char *draw_text(const struct treasure *treasure, struct rng *rng)
 {
     if (treasure->choice_count > 0 && rng_chance(rng, 3, 4))
@@ -101,7 +110,7 @@ static const char *draw_text(const struct treasure *treasure, struct rng *rng)
         while (key < MODEL_KEY_TABLE + MODEL_KEYS && strcmp(key->text, accepted) != 0)
             key++;
         if (key == MODEL_KEY_TABLE + MODEL_KEYS)
-            return accepted; /* from generate_routes */
+            return if_known(accepted); /* from generate_routes */
     }
     return key->typed[rng_below(rng, MODEL_TYPED)].text;
 }
@@ -129,12 +138,15 @@ void generate_request(const struct definition *definition, const struct treasure
 {
     const uint64_t dice = rng_below(rng, 100);
     const uint64_t in_vain = definition->keep_answers ? 2 : 0;
+    const char *text = NULL;
     if (dice < (treasure->tip_count > 0 ? 30 : in_vain))
         ask_for_help(treasure, (uint8_t)rng_between(rng, 1, dice % 2 == 0 ? 1 : TIPS_MAX), action);
     else if (dice >= 100 - (treasure->skip ? 10 : in_vain))
         ask_for_help(treasure, 0, action);
     else if (rng_chance(rng, treasure->answer_count > 0 ? 19 : 1, 20))
-        generate_answer(&treasure->id, draw_text(treasure, rng), action);
+        text = draw_text(treasure, rng);
+    if (text != NULL)
+        generate_answer(&treasure->id, text, action);
 }
 
 static bool was_typed(const struct name *id, const char *text, const struct action *action)
