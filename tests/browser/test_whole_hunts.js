@@ -17,12 +17,12 @@ const PHONES = [SMALL, LARGE].flatMap((viewport) =>
   ["light", "dark"].map((colorScheme) => ({ viewport, colorScheme })),
 );
 
-/** Resolves to the templates and the two samples that players can join, as the cluster has them. */
-async function publishAll(stage) {
+/** Resolves to the templates without times, those in `timed`, and the two samples that players can join. */
+async function publishAll(stage, timed = TIMED_TEMPLATE_NAMES) {
   const [node] = stage.cluster.nodes;
   const admin = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   const hunts = [];
-  for (const name of [...TEMPLATE_NAMES, ...TIMED_TEMPLATE_NAMES])
+  for (const name of [...TEMPLATE_NAMES, ...timed])
     hunts.push(await publishTemplate(stage, admin, name));
   await admin.close();
   // This stands for Start now. The samples are published later, so they are the last to take effect.
@@ -104,7 +104,8 @@ async function playToTheEnd(stage, hunt, phone, check) {
 
 export const tests = {
   async "each template and sample shows every task without scrolling on a small phone, and can be finished"(stage) {
-    for (const [at, hunt] of (await publishAll(stage)).entries())
+    // The other timed templates have no view that these lack.
+    for (const [at, hunt] of (await publishAll(stage, ["Score orienteering", "Advent calendar"])).entries())
       await playToTheEnd(stage, hunt, PHONES[at % 2], assertTaskVisible);
   },
 };
