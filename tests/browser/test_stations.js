@@ -544,19 +544,24 @@ export const longTests = {
     await told(other, "This picture is not in this browser");
   },
 
-  async "a station takes at most 16 requirements, and a group 16 members"(stage) {
-    const some = (prefix, more) =>
-      Array.from({ length: 16 }, (_, i) => ({ id: prefix + i, code: `${prefix}${i}XXXXXXXXXX`, points: 1, ...more }));
-    const requires = some("r").map(({ id }) => id);
-    const treasures = [...some("g", { one_of: "group" }), ...some("r"), CELLAR, { ...some("x")[0], requires }];
+  async "a station takes at most 64 requirements, and a group 16 members"(stage) {
+    const some = (prefix, length, more) =>
+      Array.from({ length }, (_, i) => ({ id: prefix + i, code: `${prefix}${i}XXXXXXXXXX`, points: 1, ...more }));
+    const requires = some("r", 64).map(({ id }) => id);
+    const treasures = [
+      ...some("g", 16, { one_of: "group" }),
+      ...some("r", 64),
+      CELLAR,
+      { ...some("x", 1)[0], requires },
+    ];
     const page = await edit(stage, "caps", { treasures });
     await openCard(page, "Station 1");
     assert.equal(await page.getByLabel("Alternatives").locator("option").innerText(), "No station to add");
-    await openCard(page, "Station 34");
+    await openCard(page, "Station 82");
     await page.getByText("Prize and order").click();
     assert.equal(await page.getByLabel("Opens only after").locator("option").innerText(), "No station to add");
     await press(page, "Take “Station 17” off this list");
-    await link(page, "Opens only after", "33. Cellar");
+    await link(page, "Opens only after", "81. Cellar");
     assert.equal((await publish(stage, page, "caps")).treasures.at(-1).requires.at(-1), "cellar");
   },
 

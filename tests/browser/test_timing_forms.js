@@ -214,7 +214,7 @@ export const longTests = {
     await check("timer");
   },
 
-  async "a station can wait for 64 others, and no more"(stage) {
+  async "adding all other stations at once stops at 64 requirements"(stage) {
     const treasures = Array.from({ length: 66 }, (_, at) => ({ id: `s${at}`, code: `LONGCODE${at}`, points: 1 }));
     Object.assign(treasures[0], { title: "Finale", requires: ["s1"] });
     await stage.cluster.nodes[0].ask("PUT", "/v1/hunts/many", { hunt: "many", plane: "geo", treasures });

@@ -22,8 +22,7 @@ async function publishAll(stage, timed = TIMED_TEMPLATE_NAMES) {
   const [node] = stage.cluster.nodes;
   const admin = await visitAdmin(stage, "/new", { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" });
   const hunts = [];
-  for (const name of [...TEMPLATE_NAMES, ...timed])
-    hunts.push(await publishTemplate(stage, admin, name));
+  for (const name of [...TEMPLATE_NAMES, ...timed]) hunts.push(await publishTemplate(stage, admin, name));
   await admin.close();
   // This stands for Start now. The samples are published later, so they are the last to take effect.
   const started = { lobby: undefined, version: undefined, active_from_epoch: undefined };
