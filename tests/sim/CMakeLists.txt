@@ -52,13 +52,14 @@ cairn_sim_run(sim_system_outage --seed 1 --seeds 6 --nodes 5 --seconds 4 --outag
 cairn_sim_run(sim_noisy --seed 1 --nodes 3 --noisy)
 cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
 
-# Seeds that once failed. Each line has the arguments of cairn-sim, then # and the bug that it showed.
+# Seeds that once failed. Each line has the arguments of cairn-sim, then # and the bug that it showed. A seed
+# whose world has timers needs --timers.
 file(STRINGS seeds.txt seeds REGEX "^--")
 foreach(line IN LISTS seeds)
     string(REGEX REPLACE " *#.*" "" line "${line}")
     string(MAKE_C_IDENTIFIER "sim${line}" test)
     separate_arguments(line)
-    cairn_sim_run(${test} ${line})
+    cairn_sim_run(${test} --no-timers ${line})
 endforeach()
 
 # cairn_sim_tests(FOLDER NAMES... [LINKS libraries...]): each FOLDER/test_NAME.c runs in simulated time.

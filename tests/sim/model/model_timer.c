@@ -344,7 +344,7 @@ static uint32_t costs_until(const struct record *record, const struct treasure *
     for (uint32_t i = 0; i < record->tried_count; i++) {
         const struct tried *row = &record->tried[i];
         if (row->treasure == finish->number &&
-            (row->is_tip || (int64_t)(row->hlc >> 12) < ms * 1000))
+            (row->is_tip || (int64_t)(row->hlc >> 12) / 1000 < ms))
             costs += row->cost;
     }
     return costs < finish->points ? costs : finish->points;

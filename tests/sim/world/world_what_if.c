@@ -127,7 +127,8 @@ static void range_new(const struct world *world, uint32_t range, struct what_if_
     CHECK(ret_begin->played != NULL && ret_begin->changed != NULL);
 }
 
-/* The definition decides a claim, a grant and a repair, and whether a player can still join. */
+/* The definition decides a claim, a grant and a repair, and whether a player can still join. A
+ * resume moves its times. */
 static bool has_play(const struct log_entry *entry, uint16_t hunt)
 {
     struct record record;
@@ -135,8 +136,9 @@ static bool has_play(const struct log_entry *entry, uint16_t hunt)
         record_decode(&record, entry->data, entry->bytes) != STATUS_OK)
         return false;
     if (record.kind != RECORD_ACTIONS)
-        return record.hunt == hunt && (record.kind == RECORD_OWN_ENTER ||
-                                       record.kind == RECORD_GRANT || record.kind == RECORD_TIME);
+        return record.hunt == hunt &&
+               (record.kind == RECORD_OWN_ENTER || record.kind == RECORD_GRANT ||
+                record.kind == RECORD_TIME || record.kind == RECORD_PAUSED);
     struct reader reader;
     reader_init(&reader, record.body, record.body_bytes);
     for (uint32_t i = 0; i < record.count; i++) {
