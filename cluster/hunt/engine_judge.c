@@ -624,6 +624,12 @@ static void prefetch_ahead(struct prefetch *prefetch, int64_t first)
     }
 }
 
+/* Returns the size of the indexes that a claim can double. */
+static uint64_t index_cells(const struct engine *engine)
+{
+    return (uint64_t)engine->players.index.mask + engine->attempts.index.mask;
+}
+
 void engine_judge_all(struct engine *engine, const struct action *actions, uint32_t count,
                       const struct moment *moment, struct result *results)
 {
@@ -636,6 +642,7 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
         .count = count,
         .misses = moment->rules >= LEVEL_FAIR_PLAY,
     };
+    const uint64_t cells = index_cells(engine);
     for (int64_t first = -PREFETCH_BLOCKS * BLOCK; first < count; first += BLOCK) {
         prefetch_ahead(&prefetch, first);
         for (int64_t i = first; i >= 0 && i < first + BLOCK && i < count; i++) {
@@ -647,6 +654,8 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
             judge(engine, player, &actions[i], &at, &results[i]);
         }
     }
+    /* The ranges fill evenly, so they would otherwise all double their indexes in one turn. */
+    engine->work += WORK_INDEX_CELL * (index_cells(engine) - cells);
 }
 
 enum status engine_receipt(const struct engine *engine, uint16_t hunt,

@@ -20,6 +20,8 @@
 #define WORK_VISIT 4
 /* Copying a record to another table, or ranking a player anew. */
 #define WORK_COPY 64
+/* Each cell by which an index grows, with the page faults of its new memory. */
+#define WORK_INDEX_CELL 4
 /* Learning or activating one treasure of a version. */
 #define WORK_TREASURE 128
 

@@ -93,6 +93,31 @@ TEST(a_claim_costs_by_the_finds_of_a_player_beyond_the_bits_of_their_record)
     stage_fini(stage);
 }
 
+TEST(a_new_player_costs_only_if_an_index_doubles)
+{
+    enum { PLAYERS = 50000 };
+    stage_init(stage, 1);
+    engine_free(stage->engine);
+    stage->engine = engine_new(&(struct engine_config){
+        .players_max = PLAYERS, .receipts_max = PLAYERS, .epoch_ms = STAGE_EPOCH_MS});
+    stage_activate(stage);
+    (void)engine_take_work(stage->engine);
+    uint64_t costly = 0, highest = 0;
+    for (uint32_t i = 0; i < PLAYERS; i++) {
+        struct action claim = stage_claim(stage, 1, 1, 0, 0);
+        struct result result;
+        const struct moment moment = stage_next(stage);
+        memcpy(claim.player.bytes + 4, &i, sizeof i);
+        engine_judge_all(stage->engine, &claim, 1, &moment, &result);
+        const uint64_t work = engine_take_work(stage->engine);
+        costly += work > 0;
+        highest = work > highest ? work : highest;
+    }
+    assert_in_range(costly, 1, 16);
+    assert_in_range(highest, WORK_MAX / 4, WORK_MAX);
+    stage_fini(stage);
+}
+
 int main(void)
 {
     return test_run();
