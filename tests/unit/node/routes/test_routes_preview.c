@@ -238,7 +238,8 @@ TEST(windows_and_decay_follow_the_clock_but_rate_and_speed_do_not_apply)
     assert_says("\"rate\":{\"claims\":1,");
 
     set("now_ms", json_integer(YEAR2090 + HOUR_MS));
-    assert_plays(stage, "\"open\":[{\"id\":\"a\",\"points\":7},{\"id\":\"b\"");
+    assert_plays(stage, "\"open\":[{\"id\":\"a\",\"points\":7,\"drop_ms\":3786919200000,"
+                        "\"drop_points\":2},{\"id\":\"b\"");
     add("claims", PLAYER, "{\"x\":9000,\"y\":0}", YEAR2090 + HOUR_MS);
     add("claims", PLAYER, "{\"x\":0,\"y\":0}", YEAR2090 + HOUR_MS);
     assert_plays(stage, "\"score\":\"107\",\"found\":[\"a\",\"b\"]");
