@@ -192,6 +192,7 @@ export const tests = {
     hunt.divisions.pop();
     await stage.cluster.play(hunt);
     const screen = await visitAdmin(stage, "/hunt/timed/lobby", { reducedMotion: "reduce" });
+    await screen.locator(".board").waitFor();
     await shows(screen, ".heading button", ["All teams", "Class 6A", "<b>6B</b>"]);
     await screen.locator("[aria-current=true]", { hasText: "Class 6A" }).waitFor();
     await shows(screen, ".board :is(.rank, .name, .time)", ["1", "Hares", "40:00", "2", "Foxes", "50:00"]);
