@@ -101,7 +101,7 @@ function JoinView({ before, children }) {
       // With a key, the name may be the player's own, from a join whose response was lost.
       const mustWarn = name !== taken && game.me.key === undefined && (await isNameTaken(name, code));
       if (mustWarn) setTrouble(`${words.nameTaken(isolated(name))} ${wording().playingAlready}`);
-      else await game.join(name, code, { division: form.get("division")?.toString() });
+      else await game.join(name, code, undefined, form.get("division")?.toString());
       setTaken(mustWarn ? name : "");
     } catch (error) {
       const failure = describeFailure(error);

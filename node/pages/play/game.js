@@ -214,9 +214,10 @@ export class Game {
    *
    * @param {string} name
    * @param {string} code
-   * @param {{ guest?: true, division?: string }} how
+   * @param {true} [guest]
+   * @param {string} [division]
    */
-  async join(name, code, { guest, division }) {
+  async join(name, code, guest, division) {
     if (this.followOtherTabs() && this.isIn()) return;
     const told = await this.identity.register(name, code, division).catch(async (error) => {
       if (!isRejectedToken(error)) throw error;

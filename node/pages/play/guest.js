@@ -1,10 +1,14 @@
-/** Guests on /play: joining without a form, under a generated name that the player can change afterwards. */
+/**
+ * Guests on /play: joining without a form, under a generated name that the player can change afterwards. A page of
+ * 0.5.0 loads this module too, so it may use only what that release exports.
+ */
 import { ask } from "../shared/cluster.js";
 import { describeFailure } from "./entrance.js";
-import { divisionOf, game, hunt, phase, view, wording, words } from "./session.js";
+import { game, hunt, phase, view, wording, words } from "./session.js";
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 
 const isNewBrowser = () => !game.isIn() && !game.me.gone;
+const linkedDivision = () => game.info?.display?.divisions?.find(({ id }) => id === view.division)?.id;
 
 /** A name that cannot be changed must be the player's own choice, and so must a division that the link leaves open. */
 function admitsGuests() {
@@ -14,7 +18,7 @@ function admitsGuests() {
     !info.join_closed &&
     info.join_rename !== false &&
     phase() !== "over" &&
-    (!info.display?.divisions || divisionOf(view.division))
+    (!info.display?.divisions || linkedDivision())
   );
 }
 
@@ -26,8 +30,7 @@ export async function joinAsGuest() {
     game.followOtherTabs();
     const code = game.info?.join_code ?? view.joinCode;
     const name = words.guest(1000 + Math.floor(9000 * Math.random()));
-    if (code !== "" && isNewBrowser() && admitsGuests())
-      await game.join(name, code, { guest: true, division: divisionOf(view.division)?.id });
+    if (code !== "" && isNewBrowser() && admitsGuests()) await game.join(name, code, true, linkedDivision());
   };
   try {
     // Tabs that open together would each store a key. Without HTTPS there are no locks.
