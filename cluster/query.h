@@ -81,6 +81,7 @@ struct query {
      * uses the board of `epoch` while it is retained, and otherwise the newest. */
     struct list_place beyond;
     uint16_t treasure;        /* FINDERS */
+    bool sold_out;            /* FINDERS, from LEVEL_GIFTS: the sold-out claims instead */
     enum players_order order; /* PLAYERS */
     bool current;    /* PLAYERS: who plays now, not as of a board; without scores or finds */
     bool one_player; /* WRONG_ANSWERS, PHOTOS: only those of `player` */

@@ -70,6 +70,7 @@ struct query_message {
     uint64_t before;          /* the first stamp not included in the sender's board */
     struct list_place beyond; /* the lists: continue after this position */
     uint16_t treasure;        /* FINDERS */
+    bool sold_out;            /* FINDERS */
     enum players_order order; /* PLAYERS */
     bool one_player;          /* WRONG_ANSWERS, PHOTOS */
     bool late;                /* WRONG_ANSWERS */

@@ -10,6 +10,7 @@
  *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
  *            PLAYERS, from LEVEL_TEAM_CODES: the cutoff 0 lists the current players;
  *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
+ *            FINDERS, from LEVEL_GIFTS: optionally u8 1, for the sold-out claims;
  *            WRONG_ANSWERS: optionally 16 bytes player; from LEVEL_LATE_ANSWERS, optionally u8 1
  *            PHOTOS: u8 whether of every hunt; optionally 16 bytes player
  *    EVENTS: the cutoff, then see peer_events.h
@@ -220,7 +221,8 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
             put_u8(writer, query->every_hunt);
         if (query->kind >= ASK_WRONG_ANSWERS && query->one_player)
             peer_player_write(&query->player, writer);
-        if (query->kind == ASK_WRONG_ANSWERS && query->late)
+        if ((query->kind == ASK_WRONG_ANSWERS && query->late) ||
+            (query->kind == ASK_FINDERS && query->sold_out))
             put_u8(writer, 1);
     } else if (query->kind == ASK_EVENTS) {
         put_u64(writer, query->before);
@@ -245,7 +247,8 @@ static void read_list_query(struct query_message *query, struct reader *reader)
     if (query->one_player)
         peer_player_read(&query->player, reader);
     query->late = kind == ASK_WRONG_ANSWERS && reader_left(reader) > 0;
-    if (every_hunt > 1 || (query->late && take_u8(reader) != 1))
+    query->sold_out = kind == ASK_FINDERS && reader_left(reader) > 0;
+    if (every_hunt > 1 || ((query->late || query->sold_out) && take_u8(reader) != 1))
         reader->failed = true;
 }
 
@@ -531,8 +534,9 @@ static bool read_finder_line(struct list_line *line, struct reader *reader)
     line->log_index = take_u64(reader);
     line->as_of = flags >= 128 ? take_u64(reader) : 0;
     return (line->as_of != 0) == (flags >= 128) &&
-           line->how < (outcome == OUTCOME_FOUND ? HOW_COUNT : 1) && outcome < OUTCOME_COUNT &&
-           outcome_accepted(line->outcome);
+           (line->how < (outcome == OUTCOME_FOUND ? HOW_COUNT : 1) || line->how == HOW_GRANTED) &&
+           outcome < OUTCOME_COUNT &&
+           (outcome_accepted(line->outcome) || outcome == OUTCOME_SOLD_OUT);
 }
 
 static void write_wrong_line(const struct list_line *line, struct writer *writer)

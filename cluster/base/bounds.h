@@ -73,6 +73,9 @@
 #define DIVISIONS_MIN    2
 #define DIVISIONS_MAX    16
 
+/* The players whose `sold_out` claim on one prize a range keeps. */
+#define SOLD_OUT_KEPT_MAX 16
+
 /* Pictures. */
 #define FILE_BYTES_MAX          (UINT32_C(512) << 10)
 #define HUNT_FILES_MAX          256

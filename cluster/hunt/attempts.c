@@ -48,9 +48,20 @@ uint32_t attempts_hunt_max(const struct attempts *attempts)
     return attempts->capacity - attempts->capacity / (SHARE_RATIO + 1);
 }
 
-static uint64_t index_hash(uint32_t player, uint16_t treasure)
+/* No player has such a slot. */
+static uint32_t hunt_as_owner(uint16_t hunt)
 {
-    const uint64_t key = (uint64_t)player << 16 | treasure;
+    return UINT32_MAX - hunt;
+}
+
+static uint32_t owner_of(const struct attempt *row)
+{
+    return row->kind == ATTEMPT_SOLD_OUT ? hunt_as_owner(row->hunt) : row->player;
+}
+
+static uint64_t index_hash(uint32_t owner, uint16_t treasure)
+{
+    const uint64_t key = (uint64_t)owner << 16 | treasure;
     return hash_bytes(&key, sizeof key);
 }
 
@@ -59,10 +70,13 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
     CHECK(attempts->count < attempts->capacity);
     attempts->list = list_reserve(attempts->list, sizeof attempts->list[0], attempts->count + 1,
                                   &attempts->allocated, &attempts->cut);
-    if (attempt->kind != ATTEMPT_TIMES)
-        table_insert(&attempts->index, index_hash(attempt->player, attempt->treasure),
-                     attempts->count);
-    attempts->list[attempts->count++] = *attempt;
+    struct attempt *row = &attempts->list[attempts->count];
+    *row = *attempt;
+    if (row->kind == ATTEMPT_SOLD_OUT)
+        row->hunt = hunt;
+    if (row->kind != ATTEMPT_TIMES)
+        table_insert(&attempts->index, index_hash(owner_of(row), row->treasure), attempts->count);
+    attempts->count++;
     share_add(&attempts->by_hunt, hunt, 1);
     if (attempt_has_photo(attempt)) {
         attempts->photo_count++;
@@ -79,19 +93,43 @@ struct attempts_walk attempts_of_player(const struct attempts *attempts, uint32_
     return (struct attempts_walk){
         .attempts = attempts,
         .probe = table_probe(&attempts->index, index_hash(player, treasure)),
-        .player = player,
+        .owner = player,
         .treasure = treasure,
     };
+}
+
+struct attempts_walk attempts_of_prize(const struct attempts *attempts, uint16_t hunt,
+                                       uint16_t treasure)
+{
+    return attempts_of_player(attempts, hunt_as_owner(hunt), treasure);
 }
 
 const struct attempt *attempts_next(struct attempts_walk *walk)
 {
     for (uint32_t at; (at = table_next(&walk->attempts->index, &walk->probe)) != TABLE_NONE;) {
         const struct attempt *row = &walk->attempts->list[at];
-        if (row->player == walk->player && row->treasure == walk->treasure)
+        if (owner_of(row) == walk->owner && row->treasure == walk->treasure)
             return row;
     }
     return NULL;
+}
+
+const struct attempt *attempts_find_sold_out(struct attempts_walk walk, uint32_t player)
+{
+    const struct attempt *row = attempts_next(&walk);
+    while (row != NULL && row->player != player)
+        row = attempts_next(&walk);
+    return row;
+}
+
+bool attempts_lack_sold_out(struct attempts_walk walk, uint32_t player)
+{
+    uint32_t count = 0;
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL; count++) {
+        if (row->player == player)
+            return false;
+    }
+    return count < SOLD_OUT_KEPT_MAX;
 }
 
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,

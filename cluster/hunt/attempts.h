@@ -1,5 +1,5 @@
-/* cluster/hunt/attempts.h -- The tips, wrong or late answers, photos and timers of a range's
- * players.
+/* cluster/hunt/attempts.h -- The tips, wrong or late answers, photos, timers and sold-out
+ * claims of a range's players.
  *
  * A growing array (list.h) in log order, with an index by player and treasure. A player's record
  * holds only a flag, so a hunt without attempts costs nothing. Rows last as long as their hunt. */
@@ -29,6 +29,9 @@ enum attempt_kind {
     ATTEMPT_TIMER = 5, /* at most one per player, which claims update */
     ATTEMPT_TIMES =
         6, /* one for each finish and each repair; found by its stamp, not by the index */
+    /* From LEVEL_GIFTS: a player's first claim on a prize that was sold out, for the first
+     * SOLD_OUT_KEPT_MAX players. Indexed by the prize, so no reader of answers meets them. */
+    ATTEMPT_SOLD_OUT = 7,
 };
 
 /* An emptied row names no photo, but still counts as a try. */
@@ -49,6 +52,7 @@ struct attempt {
         struct answer_text answer; /* WRONG and LATE; empty after an erasure */
         struct taken_photo taken;  /* PHOTO */
         struct timer_state timer;  /* TIMER */
+        uint16_t hunt;             /* SOLD_OUT; set by attempts_add() */
         /* TIMES; its `cost` is that of the attempts at the finish. */
         struct TIMER_PACKED {
             struct timer_result times;
@@ -96,12 +100,20 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
 struct attempts_walk {
     const struct attempts *attempts;
     struct table_probe probe;
-    uint32_t player;
+    uint32_t owner; /* a player's slot, or a number that stands for a hunt */
     uint16_t treasure;
 };
 struct attempts_walk attempts_of_player(const struct attempts *attempts, uint32_t player,
                                         uint16_t treasure);
+/* The same for the SOLD_OUT rows of a prize. */
+struct attempts_walk attempts_of_prize(const struct attempts *attempts, uint16_t hunt,
+                                       uint16_t treasure);
 const struct attempt *attempts_next(struct attempts_walk *walk);
+
+/* Returns the player's SOLD_OUT row, or NULL. `walk` is that of a prize. */
+const struct attempt *attempts_find_sold_out(struct attempts_walk walk, uint32_t player);
+/* Returns true if the prize may get a SOLD_OUT row for the player. */
+bool attempts_lack_sold_out(struct attempts_walk walk, uint32_t player);
 
 /* The sum of a player's rows for one treasure. */
 struct attempts_made {

@@ -141,9 +141,10 @@ enum grant_refusal {
     GRANT_ALLOWED,
     GRANT_NO_JOIN,          /* a back end owns its players' seqs, and can claim for them */
     GRANT_UNKNOWN_TREASURE, /* in the active version */
-    GRANT_LIMITED,          /* a prize needs `as_of` */
+    GRANT_LIMITED,          /* a prize needs `as_of` or `award` */
+    GRANT_UNLIMITED,        /* `award` needs a prize */
     GRANT_NOT_ASSIGNED,     /* the player has, or was assigned, another member of its group */
-    GRANT_UNKNOWN_ATTEMPT,  /* `as_of` is no lost claim or, if it is unlimited, stored answer */
+    GRANT_UNKNOWN_ATTEMPT,  /* `as_of` names nothing to which this grant can be backdated */
     GRANT_BANNED,           /* a prize does not go to a banned or erased player */
     GRANT_SOLD_OUT,         /* no unit is free, as far as this range has settled */
     GRANT_TIMED,            /* a grant of the start or the finish, or a void of the start */

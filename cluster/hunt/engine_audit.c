@@ -150,6 +150,16 @@ static void link_to_photo(const struct engine *engine, const struct player *play
     adjustment->treasure = receipt->treasure;
 }
 
+/* A grant of a prize is only a claim, so the player is not told of its points before it has won. */
+static bool is_prize_not_won(const struct engine *engine, uint32_t reference)
+{
+    const struct corrected *grant = corrections_at(&engine->corrections, reference);
+    if (grant->kind != CORRECTION_GRANT)
+        return false;
+    const uint8_t outcome = receipts_at(&engine->receipts, grant->of)->outcome;
+    return outcome == OUTCOME_PENDING || outcome == OUTCOME_LOST;
+}
+
 uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                         struct engine_audit list[ENGINE_NOTICES_MAX])
 {
@@ -158,9 +168,12 @@ uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct
         return 0;
     struct newest_corrections newest = {.filter = is_notice, .capacity = ENGINE_NOTICES_MAX};
     find_newest(engine, known, &newest);
-    for (uint32_t i = 0; i < newest.count; i++) {
-        struct engine_audit *notice = &list[i];
-        fill(engine, newest.list[newest.count - 1 - i], notice);
+    uint32_t count = 0;
+    for (uint32_t i = newest.count; i-- > 0;) {
+        if (is_prize_not_won(engine, newest.list[i]))
+            continue;
+        struct engine_audit *notice = &list[count++];
+        fill(engine, newest.list[i], notice);
         if (notice->kind == CORRECTION_ADJUST)
             link_to_photo(engine, known, notice);
         const struct reason given = notice->reason;
@@ -168,7 +181,7 @@ uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct
         CHECK(status == STATUS_OK);
         notice->key = (struct name){""};
     }
-    return newest.count;
+    return count;
 }
 
 uint32_t engine_audit_count(const struct engine *engine, uint16_t hunt,

@@ -2,9 +2,10 @@
  * ordinary receipt under the player's next seq, with an entry in the audit trail. It ignores the
  * route, `requires`, the place, all times and a pause.
  *
- * A grant with `as_of` is backdated to one of the player's lost claims or stored answers: it has
- * the points and the tie-break stamp that this attempt would have had. On a limited treasure it is
- * a pending claim with a fresh stamp, because only settlement awards a unit. */
+ * A grant with `as_of` is backdated to one of the player's lost or sold-out claims or stored
+ * answers: it has the points and the tie-break stamp that this attempt would have had. A limited
+ * treasure needs that, or `award`, which makes it a gift to any player. Either is a pending claim
+ * with a fresh stamp, because only settlement awards a unit. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"
@@ -80,6 +81,20 @@ static const struct attempt *find_answer(const struct grant_target *target)
     return row;
 }
 
+/* Returns the player's sold-out claim, whatever its stamp, or NULL. */
+static const struct attempt *find_sold_out(const struct grant_target *target)
+{
+    return attempts_find_sold_out(
+        attempts_of_prize(&target->engine->attempts, target->grant->hunt, target->treasure->number),
+        target->slot);
+}
+
+static bool names_sold_out(const struct grant_target *target)
+{
+    const struct attempt *row = find_sold_out(target);
+    return row != NULL && row->hlc == target->grant->as_of;
+}
+
 static uint32_t value_as_of(const struct grant_target *target)
 {
     const uint64_t as_of = target->grant->as_of;
@@ -139,10 +154,16 @@ bool engine_holds_granted(const struct engine *engine, const struct correction *
     return held != NULL && !replaces(&target, held);
 }
 
+static bool may_be_prize(const struct correction *grant)
+{
+    return grant->as_of != 0 || grant->award;
+}
+
 bool engine_grant_needs_settling(const struct engine *engine, const struct correction *grant)
 {
     struct grant_target target;
-    return grant->as_of != 0 && find_target(engine, grant, &target) && target.treasure->supply > 0;
+    return may_be_prize(grant) && find_target(engine, grant, &target) &&
+           target.treasure->supply > 0;
 }
 
 /* A back end numbers its players' actions, so a seq is free only once the hunt has ended. */
@@ -150,7 +171,7 @@ static bool may_take_seq(const struct grant_target *target, const struct moment 
 {
     const struct definition *definition = target->hunt->definition;
     return code_given(&definition->join.code) ||
-           (target->grant->as_of != 0 && !moment_pauses(moment, target->grant->hunt) &&
+           (may_be_prize(target->grant) && !moment_pauses(moment, target->grant->hunt) &&
             hunt_phase(definition, NOT_PAUSED, (int64_t)(hlc_us(moment->hlc) / 1000)) ==
                 PHASE_ENDED);
 }
@@ -177,9 +198,12 @@ static enum grant_refusal find_refusal(const struct grant_target *target,
         return GRANT_NO_JOIN;
     if (timer_role(target->hunt->definition, target->treasure) != TIMER_NONE)
         return GRANT_TIMED;
-    if (limited && !backdated)
+    if (limited && !may_be_prize(target->grant))
         return GRANT_LIMITED;
-    if (backdated && find_lost_claim(target) == NULL && (limited || find_answer(target) == NULL))
+    if (!limited && target->grant->award)
+        return GRANT_UNLIMITED;
+    if (backdated && find_lost_claim(target) == NULL && !names_sold_out(target) &&
+        (limited || find_answer(target) == NULL))
         return GRANT_UNKNOWN_ATTEMPT;
     if (held == NULL && !is_assigned(target))
         return GRANT_NOT_ASSIGNED;
@@ -221,6 +245,7 @@ static const struct receipt *add_find(struct engine *engine, struct player *play
     engine_add_granted(engine, player, &find, &last);
     struct receipt *added = receipts_modify(&engine->receipts, corrected.of);
     added->backdated = grant->as_of != 0;
+    added->gift = grant->award;
     if (added->backdated && added->outcome == OUTCOME_FOUND)
         engine_rescore(engine, player, last.hlc); /* for the tie-break stamp */
     return added;
@@ -261,7 +286,9 @@ uint64_t engine_translate_as_of(const struct engine *from, const struct engine *
         claim = receipts_find(&to->receipts, target.player->receipts, claim->seq);
         return claim != NULL ? claim->hlc : grant->as_of;
     }
-    const struct attempt *given = find_answer(&source), *row;
+    const struct attempt *given = find_answer(&source), *row = find_sold_out(&target);
+    if (names_sold_out(&source) && row != NULL)
+        return row->hlc;
     if (given == NULL || find_answer(&target) != NULL)
         return grant->as_of;
     struct attempts_walk walk =

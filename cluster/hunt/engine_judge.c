@@ -249,6 +249,13 @@ static void add_attempt(struct engine *engine, struct player *player,
         .treasure = verdict->tried,
         .kind = verdict->attempt,
     };
+    if (attempt.kind == ATTEMPT_SOLD_OUT) {
+        if (attempts_lack_sold_out(
+                attempts_of_prize(&engine->attempts, player->hunt, attempt.treasure),
+                attempt.player))
+            attempts_add(&engine->attempts, &attempt, player->hunt);
+        return;
+    }
     if (attempt.kind == ATTEMPT_PHOTO)
         attempt.taken = (struct taken_photo){
             .photo = judgement->action->photo,

@@ -387,6 +387,11 @@ static bool may_attempt(const struct engine *engine, const struct player *player
     const struct attempts_made made = engine_attempts_made(engine, player, attempt->treasure);
     if (hunt_state_treasure_id(engine_hunt(engine, player->hunt), attempt->treasure) == NULL)
         return false;
+    if (attempt->kind == ATTEMPT_SOLD_OUT)
+        return engine->rules >= LEVEL_GIFTS && attempt->cost == 0 &&
+               attempts_lack_sold_out(
+                   attempts_of_prize(&engine->attempts, player->hunt, attempt->treasure),
+                   attempt->player);
     if (attempt->kind == ATTEMPT_LATE)
         return engine->rules >= LEVEL_LATE_ANSWERS && !made.late && attempt->cost == 0;
     if (attempt->kind == ATTEMPT_PHOTO)
@@ -469,12 +474,13 @@ static bool take_attempt(struct engine_restore *restore, struct reader *reader)
         if (!take_timer_row(engine, &attempt, reader))
             return false;
     } else {
-        const bool valid = attempt.kind == ATTEMPT_PHOTO
-                               ? take_photo(&attempt.taken, reader)
-                               : answer_text_decode(&attempt.answer, reader);
+        const bool valid =
+            attempt.kind == ATTEMPT_PHOTO
+                ? take_photo(&attempt.taken, reader)
+                : attempt.kind == ATTEMPT_SOLD_OUT || answer_text_decode(&attempt.answer, reader);
         if (!valid || attempt.hlc == last || !may_attempt(engine, player, &attempt))
             return false;
-        player->attempted = true;
+        player->attempted |= attempt.kind != ATTEMPT_SOLD_OUT;
     }
     attempts_add(attempts, &attempt, player->hunt);
     return true;

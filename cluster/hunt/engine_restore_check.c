@@ -6,15 +6,17 @@
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* A backdated grant and its receipt share their stamp, so no two have the same receipt. */
+/* A backdated grant or a gift and its receipt share their stamp, so no two have the same receipt.
+ */
 static bool marks_grant(struct engine *engine, const struct corrected *grant)
 {
     if (grant->of == 0 || grant->of > engine->receipts.count)
         return false;
     struct receipt *receipt = receipts_modify(&engine->receipts, grant->of);
-    if (grant->as_of == 0)
+    if (grant->as_of == 0 && (receipt->outcome == OUTCOME_FOUND || engine->rules < LEVEL_GIFTS))
         return receipt_by_grant(receipt) && !receipt->backdated;
-    receipt->backdated = true;
+    receipt->backdated = grant->as_of != 0;
+    receipt->gift = grant->as_of == 0;
     return receipt->hlc == grant->hlc;
 }
 

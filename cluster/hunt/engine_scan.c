@@ -71,6 +71,8 @@ static void insert(struct engine_scan *scan, uint64_t key, uint32_t at)
 {
     struct engine_scan_entry *entries = scan->entries;
     const uint32_t place = engine_seek(&entries->hlc, sizeof entries[0], scan->count, key);
+    if (place == scan->capacity)
+        return;
     scan->count += scan->count < scan->capacity;
     memmove(entries + place + 1, entries + place, (scan->count - 1 - place) * sizeof entries[0]);
     entries[place] = (struct engine_scan_entry){.hlc = key, .at = at};
@@ -118,6 +120,19 @@ void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t tre
     }
     if (at < receipts->count)
         scan->through = list[at - 1].hlc;
+}
+
+void engine_scan_sold_out(const struct engine *engine, uint16_t hunt, uint16_t treasure,
+                          struct engine_scan *scan)
+{
+    struct attempts_walk walk = attempts_of_prize(&engine->attempts, hunt, treasure);
+    begin(scan);
+    for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
+        if (row->hlc >= scan->from && row->hlc < scan->before)
+            insert(scan, row->hlc, (uint32_t)(row - engine->attempts.list));
+    }
+    if (scan->count == scan->capacity)
+        scan->through = scan->entries[scan->count - 1].hlc;
 }
 
 void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool late,
@@ -237,7 +252,7 @@ void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_
         .seq = receipt->seq,
         .points = receipt->voided != 0 ? 0 : receipt->points,
         .outcome = (enum outcome)receipt->outcome,
-        .how = receipt_how(receipt),
+        .how = receipt->gift ? HOW_GRANTED : receipt_how(receipt),
         .voided = receipt->voided != 0,
         .banned = player->banned,
         .erased = player->erased,
@@ -245,6 +260,19 @@ void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_
         .log_index = receipt->log_index,
     };
     (void)engine_name_at(engine, receipt->player, &ret_finder->name);
+}
+
+void engine_read_sold_out(const struct engine *engine, uint32_t at,
+                          struct engine_finder *ret_finder)
+{
+    CHECK(at < engine->attempts.count);
+    const uint32_t slot = engine->attempts.list[at].player;
+    const struct player *player = &engine->players.records[slot];
+    *ret_finder = (struct engine_finder){.player = player->id,
+                                         .outcome = OUTCOME_SOLD_OUT,
+                                         .banned = player->banned,
+                                         .erased = player->erased};
+    (void)engine_name_at(engine, slot, &ret_finder->name);
 }
 
 void engine_read_wrong_answer(const struct engine *engine, uint32_t at,

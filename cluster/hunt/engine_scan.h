@@ -36,6 +36,10 @@ void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_co
 void engine_scan_claims(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                         struct engine_scan *scan);
 
+/* The claims that were kept although the treasure was sold out. */
+void engine_scan_sold_out(const struct engine *engine, uint16_t hunt, uint16_t treasure,
+                          struct engine_scan *scan);
+
 /* The stored wrong answers, or else the late ones, of players who are neither banned nor erased, or
  * of `player` alone unless that is NULL. */
 void engine_scan_wrong_answers(const struct engine *engine, uint16_t hunt, bool late,
@@ -81,6 +85,9 @@ struct engine_finder {
     uint64_t log_index;
 };
 void engine_read_finder(const struct engine *engine, uint32_t at, struct engine_finder *ret_finder);
+/* The same for a sold-out claim, which has no seq, points or log index. */
+void engine_read_sold_out(const struct engine *engine, uint32_t at,
+                          struct engine_finder *ret_finder);
 
 struct engine_wrong_answer {
     struct player_id player;

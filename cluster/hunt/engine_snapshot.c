@@ -378,7 +378,7 @@ static void put_attempt(struct writer *writer, const void *element)
     } else if (attempt->kind == ATTEMPT_TIMES) {
         timer_result_encode(&attempt->times, writer);
         put_u64(writer, attempt->log_index);
-    } else {
+    } else if (attempt->kind != ATTEMPT_SOLD_OUT) {
         answer_text_encode(&attempt->answer, writer);
     }
 }

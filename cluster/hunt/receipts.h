@@ -30,6 +30,7 @@ struct receipt {
     /* A snapshot derives these from the corrections and the attempts. */
     bool voided : 1;    /* found, won: voided by a correction */
     bool backdated : 1; /* by a grant with `as_of`, which is its tie-break stamp */
+    bool gift : 1;      /* the claim on a prize that a grant with `award` has made */
     bool finish : 1;    /* it stopped the player's timer: an ATTEMPT_TIMES has its stamp */
     uint32_t player;    /* the owner's slot */
 };
@@ -45,7 +46,7 @@ static inline enum how receipt_how(const struct receipt *receipt)
 
 static inline bool receipt_by_grant(const struct receipt *receipt)
 {
-    return receipt->backdated ||
+    return receipt->backdated || receipt->gift ||
            (receipt->outcome == OUTCOME_FOUND && (receipt->final_after & RECEIPT_BY_GRANT) != 0);
 }
 

@@ -471,6 +471,21 @@ static struct attempts_made attempts_of(const struct trial *trial, const struct 
                          treasure->number, answer);
 }
 
+/* Keeps a claim that would have competed for the prize, so that the organiser can tell who came
+ * next. The outcome does not say whether an answer was right. */
+__attribute__((noinline)) static void
+judge_sold_out(const struct trial *trial, const struct treasure *treasure, struct verdict *verdict)
+{
+    const struct action *claim = trial->action;
+    verdict->outcome = OUTCOME_SOLD_OUT;
+    if (trial->rules < LEVEL_GIFTS || action_asks_for_help(claim) ||
+        (claim->request == REQUEST_ANSWER && question_needs_name(treasure) &&
+         question_judge(trial->hunt->definition->matcher, treasure, claim) != ANSWER_RIGHT))
+        return;
+    verdict->attempt = ATTEMPT_SOLD_OUT;
+    verdict->tried = treasure->number;
+}
+
 /* The rest of rule 7, and rules 8 and 9. Inlined by force, since every claim takes this path. */
 __attribute__((always_inline)) static inline void
 judge_candidate(const struct trial *trial, const struct rules_candidate *best,
@@ -487,7 +502,7 @@ judge_candidate(const struct trial *trial, const struct rules_candidate *best,
     else if (best->class == CLASS_CLOSED)
         verdict->outcome = OUTCOME_CLOSED;
     else if (best->class == CLASS_SOLD_OUT)
-        verdict->outcome = OUTCOME_SOLD_OUT;
+        judge_sold_out(trial, treasure, verdict);
     else if (is_tap(trial, treasure))
         verdict->outcome = OUTCOME_TAP;
     else {

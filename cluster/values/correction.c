@@ -27,16 +27,16 @@ const char *author_role_name(enum author_role role)
 }
 
 #define SHOWN_BIT 8
+#define AWARD_BIT 16
 
 /* A flag shares its byte with the author's role and SHOWN_BIT. */
-static void put_flag(struct writer *writer, bool flag, const struct reason *reason)
+static uint8_t flag_byte(bool flag, const struct reason *reason)
 {
-    put_u8(writer, (uint8_t)((reason->shown ? SHOWN_BIT : 0) | reason->role << 1 | flag));
+    return (uint8_t)((reason->shown ? SHOWN_BIT : 0) | reason->role << 1 | flag);
 }
 
-static bool take_flag(struct reader *reader, bool *ret_flag, struct reason *reason)
+static bool read_flag_byte(uint8_t byte, bool *ret_flag, struct reason *reason)
 {
-    const uint8_t byte = take_u8(reader);
     *ret_flag = (byte & 1) != 0;
     reason->shown = (byte & SHOWN_BIT) != 0;
     reason->role = (uint8_t)((byte & ~SHOWN_BIT) >> 1);
@@ -58,6 +58,8 @@ uint32_t correction_level(const struct correction *correction)
 {
     if (correction->kind == CORRECTION_TIME)
         return LEVEL_TIMERS;
+    if (correction->award)
+        return LEVEL_GIFTS;
     if (correction->reason.shown)
         return LEVEL_SHOW_REASON;
     if (correction->kind != CORRECTION_GRANT)
@@ -100,7 +102,8 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     const bool undone = kind == CORRECTION_UNBAN || kind == CORRECTION_WITHDRAW;
     struct writer writer;
     writer_init(&writer, body, CORRECTION_BODY_BYTES_MAX);
-    put_flag(&writer, kind == CORRECTION_GRANT ? correction->skip : undone, &correction->reason);
+    const bool flag = kind == CORRECTION_GRANT ? correction->skip : undone;
+    put_u8(&writer, flag_byte(flag, &correction->reason) | (correction->award ? AWARD_BIT : 0));
     if (kind == CORRECTION_ADJUST || kind == CORRECTION_WITHDRAW || kind == CORRECTION_GRANT)
         put_string(&writer, correction->key.text);
     if (kind == CORRECTION_ADJUST)
@@ -137,7 +140,9 @@ bool reason_decode(struct reason *reason, struct reader *reader)
 static bool take_change(struct reader *reader, enum record_kind kind, struct correction *correction)
 {
     bool undone;
-    if (!take_flag(reader, &undone, &correction->reason))
+    const uint8_t byte = take_u8(reader);
+    correction->award = (byte & AWARD_BIT) != 0;
+    if (!read_flag_byte(byte & (uint8_t)~AWARD_BIT, &undone, &correction->reason))
         return false;
     switch (kind) {
     case RECORD_BAN:
@@ -180,12 +185,16 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     if (correction.reason.shown &&
         (record->rules < LEVEL_SHOW_REASON || !correction_reaches_player(correction.kind)))
         return false;
+    if (correction.award &&
+        (record->rules < LEVEL_GIFTS || correction.kind != CORRECTION_GRANT || correction.skip))
+        return false;
     correction.limited = correction.kind == CORRECTION_UNBAN &&
                          record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
     if (correction.limited)
         correction.places = take_u32(&reader);
     const bool backdated = correction.kind == CORRECTION_GRANT && !correction.skip &&
-                           record->rules >= LEVEL_AS_OF && reader_left(&reader) > 0;
+                           !correction.award && record->rules >= LEVEL_AS_OF &&
+                           reader_left(&reader) > 0;
     if (backdated)
         correction.as_of = take_u64(&reader);
     if (!reader_done(&reader) || (backdated && correction.as_of == 0))
@@ -200,7 +209,7 @@ uint32_t ban_joined_write(const struct ban_joined *ban, uint8_t body[BAN_JOINED_
     writer_init(&writer, body, BAN_JOINED_BYTES_MAX);
     put_u64(&writer, ban->from);
     put_u64(&writer, ban->before);
-    put_flag(&writer, ban->dry_run, &ban->reason);
+    put_u8(&writer, flag_byte(ban->dry_run, &ban->reason));
     put_counted(&writer, ban->reason.text, ban->reason.text_bytes);
     put_counted(&writer, ban->reason.by, ban->reason.by_bytes);
     CHECK(writer_ok(&writer));
@@ -213,8 +222,8 @@ bool ban_joined_read(struct ban_joined *ret_ban, const uint8_t *body, size_t byt
     reader_init(&reader, body, bytes);
     struct ban_joined ban = {.from = take_u64(&reader)};
     ban.before = take_u64(&reader);
-    if (!take_flag(&reader, &ban.dry_run, &ban.reason) || !reason_decode(&ban.reason, &reader) ||
-        ban.reason.shown || !reader_done(&reader))
+    if (!read_flag_byte(take_u8(&reader), &ban.dry_run, &ban.reason) ||
+        !reason_decode(&ban.reason, &reader) || ban.reason.shown || !reader_done(&reader))
         return false;
     *ret_ban = ban;
     return true;

@@ -5,7 +5,8 @@
  * The body of the record (little-endian):
  *
  *   u8 undo flag (GRANT: skip), 0 or 1; from LEVEL_ROLES, plus twice the author's role;
- *      from LEVEL_SHOW_REASON, plus 8 if the reason is shown (ADJUST, VOID, GRANT and TIME only)
+ *      from LEVEL_SHOW_REASON, plus 8 if the reason is shown (ADJUST, VOID, GRANT and TIME only);
+ *      from LEVEL_GIFTS, plus 16 for `award` (GRANT only, without skip and as_of)
  *   ADJUST: u8 length, key; then i32 points, unless the undo flag is set
  *   VOID: u32 seq
  *   GRANT: u8 length, the treasure's id
@@ -77,7 +78,8 @@ struct correction {
     int32_t points;  /* ADJUST: -ADJUSTMENT_MAX to ADJUSTMENT_MAX */
     struct name key; /* ADJUST, WITHDRAW; GRANT: the treasure's id */
     bool skip;       /* GRANT: as skipped, for no points */
-    uint64_t as_of;  /* GRANT: the stamp of the player's lost claim or wrong answer; 0: none */
+    bool award;      /* GRANT: a gift of a prize, which needs no earlier claim */
+    uint64_t as_of;  /* GRANT: the stamp of the player's lost or sold-out claim or stored answer */
     int64_t start_ms, finish_ms; /* TIME; 0: it stays */
     struct reason reason;
     bool limited;    /* UNBAN: the player needs a place; set by the range's leader */

@@ -119,5 +119,6 @@
     14                     /* open-ended windows, delayed tips, `requires_any`, 64 `requires` */
 #define LEVEL_TIMERS    14 /* `timer`, and its repair */
 #define LEVEL_DIVISIONS 14 /* `divisions`; players and summaries have their ids */
+#define LEVEL_GIFTS     14 /* a grant with `award`; the first `sold_out` claims are kept */
 
 #endif

@@ -132,7 +132,7 @@ static const struct http_route table[] = {
               .needs_cluster = true, .parameters = {"dry_run"}}},
     {"/v1/hunts/{hunt}/treasures/{treasure}/finders",
      .get = {routes_get_finders, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
-             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor"},
+             .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor", "sold_out"},
              .share = SHARE_QUERIES}},
     {"/v1/hunts/{hunt}/wrong-answers",
      .get = {routes_get_wrong_answers, .access = ACCESS_ORGANISER, .owner = OWNER_ALL_RANGES,

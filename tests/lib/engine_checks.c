@@ -159,7 +159,8 @@ static void put_receipt(struct writer *writer, const struct receipt *receipt)
     put_u32(writer, receipt->final_after);
     put_u16(writer, receipt->treasure);
     put_u8(writer, receipt->outcome);
-    put_u8(writer, (uint8_t)(receipt->voided | receipt->backdated << 1 | receipt->finish << 2));
+    put_u8(writer, (uint8_t)(receipt->voided | receipt->backdated << 1 | receipt->finish << 2 |
+                             receipt->gift << 3));
 }
 
 static uint64_t digest_chains(const struct engine *engine, uint64_t seed,
@@ -306,7 +307,7 @@ static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
         } else if (attempt->kind == ATTEMPT_TIMES) {
             timer_result_encode(&attempt->times, &chunk.writer);
             put_u64(&chunk.writer, attempt->log_index);
-        } else {
+        } else if (attempt->kind != ATTEMPT_SOLD_OUT) {
             answer_text_encode(&attempt->answer, &chunk.writer);
         }
         digest = chunk_digest(digest, &chunk);

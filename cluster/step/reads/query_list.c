@@ -127,6 +127,8 @@ static void scan_range(const struct cluster *cluster, const struct query_message
         engine_scan_misses(engine, ask->hunt, ask->order == PLAYERS_WRONG_CODES, scan);
     else if (ask->kind == ASK_PLAYERS)
         engine_scan_players(engine, ask->hunt, scan);
+    else if (ask->sold_out)
+        engine_scan_sold_out(engine, ask->hunt, ask->treasure, scan);
     else if (ask->kind == ASK_FINDERS)
         engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
     else if (ask->kind == ASK_PHOTOS)
@@ -235,13 +237,17 @@ static void read_players(struct cluster *cluster, const struct query_message *as
     }
 }
 
-static void read_finders(const struct cluster *cluster, struct lines *lines)
+static void read_finders(const struct cluster *cluster, bool sold_out, struct lines *lines)
 {
     const bool marks_players = cluster_level(cluster) >= LEVEL_AS_OF; /* older peers reject it */
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_finder finder;
-        engine_read_finder(engine_of(cluster, line->place.range), line->seq, &finder);
+        const struct engine *engine = engine_of(cluster, line->place.range);
+        if (sold_out)
+            engine_read_sold_out(engine, line->seq, &finder);
+        else
+            engine_read_finder(engine, line->seq, &finder);
         line->player = finder.player;
         line->name = finder.name;
         line->seq = finder.seq;
@@ -335,7 +341,7 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
     if (ask->kind == ASK_PLAYERS)
         read_players(cluster, ask, &lines);
     else if (ask->kind == ASK_FINDERS)
-        read_finders(cluster, &lines);
+        read_finders(cluster, ask->sold_out, &lines);
     else if (ask->kind == ASK_PHOTOS)
         read_photos(cluster, &lines);
     else

@@ -392,6 +392,7 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
                                               .order = query->order,
                                               .one_player = query->one_player,
                                               .late = query->late,
+                                              .sold_out = query->sold_out,
                                               .types = query->types,
                                               .newest = query->newest,
                                               .until = query->before};

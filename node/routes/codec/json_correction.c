@@ -85,9 +85,17 @@ static bool take_as_of(const struct request_reading *reading, const json_t *root
         return request_refuse_type(reading, "as_of", "an `hlc`, as a quoted decimal string");
     grant->as_of = strtoull(text, NULL, 10);
     if (grant->as_of == 0 || grant->as_of == UINT64_MAX)
-        return request_refuse_range(reading, "as_of",
-                                    "the `hlc` of a lost claim or a wrong answer");
+        return request_refuse_range(reading, "as_of", "the `hlc` of a claim or a wrong answer");
     return !grant->skip || request_refuse_range(reading, "as_of", "absent with `skip`");
+}
+
+static bool take_award(const struct request_reading *reading, const json_t *root,
+                       struct correction *grant)
+{
+    if (!take_flag(reading, root, "award", &grant->award))
+        return false;
+    return !grant->award || (!grant->skip && grant->as_of == 0) ||
+           request_refuse_range(reading, "award", "absent with `skip` or `as_of`");
 }
 
 static bool take_period(const struct request_reading *reading, const json_t *root,
@@ -121,7 +129,7 @@ static bool read_root(const struct request_reading *reading, json_t *root,
     static const char *const adjustment[] = {"points", "reason", "by", "show_reason"};
     static const char *const voiding[] = {"reason", "by", "show_reason"};
     static const char *const period[] = {"joined_from_ms", "joined_to_ms", "reason", "by"};
-    static const char *const grant[] = {"skip", "as_of", "reason", "by", "show_reason"};
+    static const char *const grant[] = {"skip", "award", "as_of", "reason", "by", "show_reason"};
     static const char *const repair[] = {"start_ms", "finish_ms", "reason", "by", "show_reason"};
     struct reason *reason = &correction->reason;
     if (ret_period != NULL)
@@ -132,9 +140,9 @@ static bool read_root(const struct request_reading *reading, json_t *root,
                take_reason(reading, root, reason) &&
                take_points(reading, root, &correction->points);
     if (correction->kind == CORRECTION_GRANT)
-        return json_object_check(reading, root, grant, 5) && take_reason(reading, root, reason) &&
+        return json_object_check(reading, root, grant, 6) && take_reason(reading, root, reason) &&
                take_flag(reading, root, "skip", &correction->skip) &&
-               take_as_of(reading, root, correction);
+               take_as_of(reading, root, correction) && take_award(reading, root, correction);
     if (correction->kind == CORRECTION_TIME)
         return json_object_check(reading, root, repair, 5) && take_reason(reading, root, reason) &&
                take_times(reading, root, correction);

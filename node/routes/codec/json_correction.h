@@ -13,10 +13,10 @@ struct joined_period {
     int64_t from_ms, to_ms;
 };
 
-/* Parses `{"reason":"...","by":"..."}`, plus `"points"` for an adjustment, `"skip"` and `"as_of"`
- * for a grant, `"start_ms"` and `"finish_ms"` for a repair, `"show_reason"` for those and a void,
- * or `"joined_from_ms"` and `"joined_to_ms"` if `ret_period` is not NULL. An empty body counts as
- * an empty object. Returns STATUS_INVALID with *ret_fault set, or STATUS_NO_MEMORY. */
+/* Parses `{"reason":"...","by":"..."}`, plus `"points"` for an adjustment, `"skip"`, `"award"` and
+ * `"as_of"` for a grant, `"start_ms"` and `"finish_ms"` for a repair, `"show_reason"` for those and
+ * a void, or `"joined_from_ms"` and `"joined_to_ms"` if `ret_period` is not NULL. An empty body
+ * counts as an empty object. Returns STATUS_INVALID with *ret_fault set, or STATUS_NO_MEMORY. */
 MUST_USE enum status json_correction_read(struct correction *correction,
                                           struct joined_period *ret_period, const void *body,
                                           size_t bytes, struct request_fault *ret_fault);

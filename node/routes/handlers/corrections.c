@@ -46,26 +46,29 @@ static void refuse_held(struct http_request *request, const struct result *held)
 static void refuse_grant(struct http_request *request, const struct engine_corrected *corrected)
 {
     static const struct http_problem refusals[] = {
-        [GRANT_NO_JOIN] = {403, "no_join",
-                           .detail =
-                               "this hunt has no `join`, so its back end numbers the actions; "
-                               "send a claim for the player instead, or use `as_of` after the end"},
+        [GRANT_NO_JOIN] =
+            {403, "no_join",
+             .detail =
+                 "this hunt has no `join`, so its back end numbers the actions; "
+                 "send a claim for the player instead, or use `award` or `as_of` after the end"},
         [GRANT_UNKNOWN_TREASURE] = {404, "unknown_treasure",
                                     "the hunt's active version does not have this treasure",
                                     .field = "treasure"},
         [GRANT_LIMITED] = {422, "limited",
-                           "a treasure with a supply can be won only by a claim; to pass it on, "
-                           "name the player's lost claim in `as_of`",
+                           "a treasure with a supply cannot be counted as found; give a free unit "
+                           "with `award`, or name the player's lost claim in `as_of`",
                            .field = "treasure"},
+        [GRANT_UNLIMITED] = {422, "out_of_range", "must be absent for a treasure without a supply",
+                             .field = "award"},
         [GRANT_NOT_ASSIGNED] = {422, "not_assigned",
                                 "the player has, or was assigned, another treasure of this group",
                                 .field = "treasure"},
-        [GRANT_UNKNOWN_ATTEMPT] = {422, "unknown_attempt",
-                                   "must be the `hlc` of the player's lost claim on this treasure "
-                                   "or, if it has no supply, of their stored wrong answer",
-                                   .field = "as_of"},
-        [GRANT_BANNED] = {409, "banned",
-                          "a prize cannot be passed on to a player who is banned or erased",
+        [GRANT_UNKNOWN_ATTEMPT] =
+            {422, "unknown_attempt",
+             "must be the `hlc` of the player's lost or sold-out claim on this treasure "
+             "or, if it has no supply, of their stored wrong answer",
+             .field = "as_of"},
+        [GRANT_BANNED] = {409, "banned", "a prize cannot go to a player who is banned or erased",
                           .field = "player"},
         [GRANT_SOLD_OUT] =
             {409, "sold_out",
@@ -284,8 +287,10 @@ static void command(const struct call *call, struct correction *correction)
         !routes_admit_growth(call))
         return;
     correction->hunt = hunt->number;
-    struct pending_correction pending = {
-        correction->as_of != 0 ? "a grant with `as_of`" : call->method->level.feature, *correction};
+    const char *feature = correction->award        ? "a grant with `award`"
+                          : correction->as_of != 0 ? "a grant with `as_of`"
+                                                   : call->method->level.feature;
+    struct pending_correction pending = {feature, *correction};
     const struct query audit = {.kind = QUERY_AUDIT,
                                 .hunt = hunt->number,
                                 .player = correction->player,

@@ -49,7 +49,9 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     json_text_object(text);
     json_text_add_player(text, "player", &line->player);
     routes_write_text(text, "name", line->name.text);
-    json_text_add_quoted(text, "seq", line->seq);
+    const bool accepted = outcome_accepted(line->outcome);
+    if (accepted)
+        json_text_add_quoted(text, "seq", line->seq);
     json_text_add_string(text, "outcome", outcome_name(line->outcome));
     routes_write_text(text, "how", how_name((enum how)line->how));
     routes_write_flag(text, "voided", line->voided);
@@ -57,11 +59,13 @@ static void write_finder(struct json_text *text, const struct list_line *line)
     routes_write_flag(text, "erased", line->erased);
     if (line->as_of != 0)
         json_text_add_quoted(text, "as_of", line->as_of);
-    json_text_add_number(text, "points", line->points);
+    if (accepted)
+        json_text_add_number(text, "points", line->points);
     json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
     json_text_add_quoted(text, "hlc", line->place.hlc);
     json_text_add_number(text, "range", line->place.range);
-    json_text_add_quoted(text, "log_index", line->log_index);
+    if (accepted)
+        json_text_add_quoted(text, "log_index", line->log_index);
     json_text_object_end(text);
 }
 
@@ -291,11 +295,24 @@ static bool find_treasure(const struct call *call, const struct hunt *hunt, uint
     return false;
 }
 
+/* Parses an optional flag that selects another list, which needs `level`. */
+static bool take_variant(const struct call *call, const char *name, const char *feature,
+                         uint32_t level, bool *ret_set)
+{
+    if (!routes_flag_parameter(call, name, ret_set))
+        return false;
+    if (!*ret_set || cluster_level(node_cluster(call->routes->node)) >= level)
+        return true;
+    routes_refuse_level(call, name, feature, level);
+    return false;
+}
+
 void routes_get_finders(const struct call *call)
 {
     struct query query = {.kind = QUERY_FINDERS};
     const struct hunt *hunt = take_request(call, &query);
-    if (hunt == NULL || !find_treasure(call, hunt, &query.treasure))
+    if (hunt == NULL || !find_treasure(call, hunt, &query.treasure) ||
+        !take_variant(call, "sold_out", "listing sold-out claims", LEVEL_GIFTS, &query.sold_out))
         return;
     query.hunt = hunt->number;
     ask(call, &query, query.treasure);
@@ -313,22 +330,12 @@ static bool take_player(const struct call *call, struct query *query)
     return false;
 }
 
-/* Parses the optional `late`. */
-static bool take_late(const struct call *call, struct query *query)
-{
-    if (!routes_flag_parameter(call, "late", &query->late))
-        return false;
-    if (!query->late || cluster_level(node_cluster(call->routes->node)) >= LEVEL_LATE_ANSWERS)
-        return true;
-    routes_refuse_level(call, "late", "listing late answers", LEVEL_LATE_ANSWERS);
-    return false;
-}
-
 void routes_get_wrong_answers(const struct call *call)
 {
     struct query query = {.kind = QUERY_WRONG_ANSWERS};
     const struct hunt *hunt = take_request(call, &query);
-    if (hunt == NULL || !take_player(call, &query) || !take_late(call, &query))
+    if (hunt == NULL || !take_player(call, &query) ||
+        !take_variant(call, "late", "listing late answers", LEVEL_LATE_ANSWERS, &query.late))
         return;
     query.hunt = hunt->number;
     ask(call, &query, LIST_CURSOR_WRONG_ANSWERS);

@@ -206,6 +206,16 @@ TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
     }
 }
 
+TEST(a_query_for_finders_may_ask_for_the_sold_out_claims)
+{
+    struct query_message ask = {.kind = ASK_FINDERS, .limit = 1};
+    const size_t plain = pass_query(&ask, NULL);
+    assert_false(ask.sold_out);
+    ask.sold_out = true;
+    assert_int_equal(pass_query(&ask, NULL), plain + 1);
+    assert_true(ask.sold_out);
+}
+
 TEST(a_player_has_counts_only_if_they_were_requested)
 {
     for (unsigned flags = 0; flags < 64; flags++) {
@@ -237,7 +247,7 @@ TEST(a_player_has_counts_only_if_they_were_requested)
     }
 }
 
-TEST(only_a_find_has_a_how)
+TEST(only_a_find_or_a_gift_has_a_how)
 {
     for (unsigned i = 0; i < 4 * HOW_COUNT; i++) {
         const struct list_line line = {.how = (uint8_t)(i / 4),
@@ -250,7 +260,8 @@ TEST(only_a_find_has_a_how)
         struct writer written = write_answer(&reply);
         struct arena arena;
         arena_init(&arena);
-        const bool valid = line.outcome == OUTCOME_FOUND || line.how == HOW_CLAIMED;
+        const bool valid =
+            line.outcome == OUTCOME_FOUND || line.how == HOW_CLAIMED || line.how == HOW_GRANTED;
         assert_int_equal(read_answer(&written, &reply, &arena), valid);
         assert_true(!valid || (reply.lines->how == line.how && reply.lines->voided == line.voided));
         assert_true(!valid ||

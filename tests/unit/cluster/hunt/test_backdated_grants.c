@@ -1,9 +1,10 @@
-/* tests/unit/cluster/hunt/test_backdated_grants.c -- Grants with `as_of`: accepting a wrong answer,
- * and passing a prize on. */
+/* tests/unit/cluster/hunt/test_backdated_grants.c -- Grants with `as_of` or `award`: accepting a
+ * wrong answer, and passing on or giving a prize. */
 #include "cluster/hunt/engine_audit.h"
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_delete_hunt.h"
 #include "cluster/hunt/engine_frozen.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/hunt/engine_snapshot.h"
 #include "tests/unit/cluster/hunt/quiz.h"
 
@@ -388,6 +389,139 @@ TEST(a_back_ends_player_gets_a_prize_only_after_the_end)
     engine_correct(quiz.stage.engine, &held_back, &paused, &corrected);
     assert_int_equal(corrected.refusal, GRANT_NO_JOIN);
     assert_int_equal(granted(PRIZE, &claims[SECOND]).outcome, OUTCOME_PENDING);
+    stage_fini(&quiz.stage);
+}
+
+/* --- Gifts, and who came next ----------------------------------------------------------------- */
+
+static void prepare_gifts(void)
+{
+    prepare();
+    quiz.stage.rules = LEVEL_GIFTS;
+    (void)engine_raise(quiz.stage.engine, LEVEL_GIFTS, 0, 0);
+}
+
+static struct engine_corrected give(uint8_t player, uint16_t place)
+{
+    const struct correction gift = {
+        .kind = CORRECTION_GRANT, .key = quiz.stage.treasures[place].id, .award = true};
+    const struct engine_corrected corrected = quiz_correct(&quiz, player, gift);
+    if (corrected.receipt.seq > quiz.seqs[player])
+        quiz.seqs[player] = corrected.receipt.seq;
+    return corrected;
+}
+
+static uint32_t count_notices(uint8_t player)
+{
+    static struct engine_audit notices[ENGINE_NOTICES_MAX];
+    const struct player_id id = stage_player(player);
+    return engine_notices(quiz.stage.engine, STAGE_HUNT, &id, notices);
+}
+
+/* Returns the players of the prize's sold-out claims as letters, from A, read in pages of three. */
+static const char *list_sold_out(void)
+{
+    static char text[QUIZ_PLAYERS + 1];
+    struct engine_scan_entry entries[3];
+    struct engine_scan scan = {.before = UINT64_MAX, .looks = 1, .capacity = 3, .entries = entries};
+    char *end = text;
+    for (; scan.through != UINT64_MAX; scan.from = scan.through + 1) {
+        engine_scan_sold_out(quiz.stage.engine, STAGE_HUNT, PRIZE, &scan);
+        for (uint32_t i = 0; i < scan.count; i++) {
+            struct engine_finder finder;
+            engine_read_sold_out(quiz.stage.engine, entries[i].at, &finder);
+            *end++ = (char)((finder.banned ? 'a' : 'A') + finder.player.bytes[1] - 1);
+        }
+    }
+    *end = '\0';
+    return text;
+}
+
+static struct result sell_out(void)
+{
+    stage_activate(&quiz.stage);
+    const struct result won = answer_at(1, WINNER, PRIZE, "50");
+    settle(&won);
+    return won;
+}
+
+TEST(a_free_unit_can_be_given_to_a_player_who_never_claimed_it)
+{
+    prepare_gifts();
+    const struct result won = sell_out();
+    (void)quiz_answer(&quiz, SECOND, OTHER, "50");
+    (void)quiz_answer(&quiz, THIRD, OTHER, "50");
+    assert_true(give(WINNER, PRIZE).receipt.replayed);
+    assert_int_equal(give(SECOND, PRIZE).refusal, GRANT_SOLD_OUT);
+    assert_int_equal(give(SECOND, QUESTION).refusal, GRANT_UNLIMITED);
+    quiz_void(&quiz, WINNER, won.seq);
+    assert_int_equal(give(SECOND, PRIZE).refusal, GRANT_SOLD_OUT);
+    free_the_unit();
+
+    const struct result first = give(SECOND, PRIZE).receipt, later = give(THIRD, PRIZE).receipt;
+    assert_int_equal(first.outcome, OUTCOME_PENDING);
+    assert_true(give(SECOND, PRIZE).receipt.replayed);
+    assert_int_equal(count_notices(SECOND), 0);
+    restore_into(quiz_engine());
+    settle(&first);
+    restore_into(quiz_engine());
+    assert_standing(SECOND, 10 + 79, first.hlc); /* as in second 21 */
+    assert_int_equal(stage_receipt(&quiz.stage, THIRD, later.seq).outcome, OUTCOME_LOST);
+    assert_int_equal(count_notices(SECOND), 1);
+    assert_int_equal(count_notices(THIRD), 0);
+
+    struct engine_finder finder;
+    engine_read_finder(quiz.stage.engine, 3, &finder);
+    assert_int_equal(finder.outcome, OUTCOME_WON);
+    assert_int_equal(finder.how, HOW_GRANTED);
+    assert_int_equal(finder.as_of, 0);
+    quiz.seqs[SECOND] = first.seq - 1; /* the phone has not heard of the gift */
+    assert_int_equal(quiz_answer(&quiz, SECOND, QUESTION, "50").outcome, OUTCOME_CONFLICT);
+    stage_fini(&quiz.stage);
+}
+
+TEST(only_a_players_first_right_answer_to_a_sold_out_prize_is_kept)
+{
+    prepare_gifts();
+    const struct result won = sell_out();
+    assert_int_equal(answer_at(12, THIRD, PRIZE, "49").outcome, OUTCOME_SOLD_OUT);
+    assert_int_equal(quiz_tip(&quiz, THIRD, PRIZE, 1).outcome, OUTCOME_SOLD_OUT);
+    const struct result next = answer_at(13, SECOND, PRIZE, "50");
+    assert_int_equal(next.outcome, OUTCOME_SOLD_OUT);
+    const struct result again = answer_at(14, SECOND, PRIZE, "50");
+    assert_string_equal(list_sold_out(), "B");
+    restore_into(quiz_engine());
+
+    quiz_void(&quiz, WINNER, won.seq);
+    free_the_unit();
+    assert_int_equal(grant(PRIZE, &again).refusal, GRANT_UNKNOWN_ATTEMPT);
+    const struct result heir = granted(PRIZE, &next);
+    settle(&heir);
+    assert_standing(SECOND, 87, next.hlc);
+    restore_into(quiz_engine());
+    stage_fini(&quiz.stage);
+}
+
+TEST(a_range_keeps_the_first_16_sold_out_claims_of_a_prize)
+{
+    prepare_gifts();
+    (void)sell_out();
+    for (uint8_t player = QUIZ_PLAYERS - 1; player > WINNER; player--)
+        assert_int_equal(quiz_answer(&quiz, player, PRIZE, "50").outcome, OUTCOME_SOLD_OUT);
+    (void)quiz_correct(&quiz, QUIZ_PLAYERS - 2, (struct correction){.kind = CORRECTION_BAN});
+    assert_string_equal(list_sold_out(), "SrQPONMLKJIHGFED");
+    restore_into(quiz_engine());
+    (void)quiz_answer(&quiz, SECOND, PRIZE, "50");
+    assert_string_equal(list_sold_out(), "SrQPONMLKJIHGFED");
+    stage_fini(&quiz.stage);
+}
+
+TEST(below_level_14_no_sold_out_claim_is_kept)
+{
+    prepare();
+    (void)sell_out();
+    assert_int_equal(quiz_answer(&quiz, SECOND, PRIZE, "50").outcome, OUTCOME_SOLD_OUT);
+    assert_string_equal(list_sold_out(), "");
     stage_fini(&quiz.stage);
 }
 

@@ -225,6 +225,28 @@ TEST(an_unban_carries_its_quota_only_from_level_7)
     assert_false(read.limited);
 }
 
+TEST(only_a_plain_grant_carries_award_and_only_from_level_14)
+{
+    const struct correction gift = {.kind = CORRECTION_GRANT, .key = {"cup"}, .award = true};
+    struct correction read, invalid[] = {gift, gift, gift};
+    uint8_t data[CORRECTION_BODY_BYTES_MAX];
+    struct record record;
+    correction_write(&gift, data, &record);
+    record.rules = LEVEL_GIFTS - 1;
+    assert_false(correction_read(&read, &record));
+    record.rules = correction_level(&gift);
+    assert_true(correction_read(&read, &record));
+    assert_true(read.award);
+    invalid[0].skip = true;
+    invalid[1].as_of = 1;
+    invalid[2].kind = CORRECTION_BAN;
+    for (size_t i = 0; i < 3; i++) {
+        correction_write(&invalid[i], data, &record);
+        record.rules = LEVEL_GIFTS;
+        assert_false(correction_read(&read, &record));
+    }
+}
+
 TEST(a_grant_carries_as_of_only_from_level_13)
 {
     struct correction grant = {.kind = CORRECTION_GRANT, .key = {"cup"}, .as_of = 1}, read;
