@@ -33,4 +33,5 @@ cairn_sources(cairn_node
     settings.c
     site.c
     solutions.c
-    usage.c)
+    usage.c
+    zip.c)

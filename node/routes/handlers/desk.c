@@ -50,3 +50,8 @@ void routes_post_desk(const struct call *call)
     json_text_object_end(&text);
     routes_reply(call->request, &text);
 }
+
+void routes_delete_desk(const struct call *call)
+{
+    routes_refuse_memory(call->request);
+}
