@@ -10,7 +10,7 @@ import { Hunts } from "./hunts.js";
 import { UnconfirmedEnds } from "./day/closing.js";
 import { Outage } from "./outage.js";
 import { Dialog, Told, useDoer } from "./parts.js";
-import { discardAllKeptTeams } from "./day/kept-teams.js";
+import { dropAllWork } from "./unfinished.js";
 import { PlayerPage } from "./day/player.js";
 import { Run } from "./day/run.js";
 import {
@@ -166,7 +166,7 @@ function Admin() {
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
     const role = roleOf();
-    if (role !== "desk") await discardAllDrafts().then(discardAllKeptTeams);
+    if (role !== "desk") await discardAllDrafts().then(() => dropAllWork());
     signOut();
     again();
     if (role !== "administrator") setSignedOut(role);

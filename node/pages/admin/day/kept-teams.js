@@ -33,10 +33,6 @@ const writeKept = (id, kept) => privateStorage().setItem(PREFIX + id, JSON.strin
 
 export const discardKeptTeams = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
 
-export function discardAllKeptTeams() {
-  for (const key of Object.keys(privateStorage())) if (key.startsWith(PREFIX)) privateStorage().removeItem(key);
-}
-
 const runOf = (/** @type {Day["hunt"]} */ hunt) => Number(hunt.first_epoch ?? 0);
 
 /**

@@ -29,6 +29,8 @@ export default {
   discardTeams: "Verwerfen",
   teamsDiscarded: "Gesicherte Teams verworfen.",
   restoreFirst: "Stelle zuerst die Teams des letzten Durchgangs wieder her oder verwirf sie.",
+  notStored:
+    "Der Speicher dieses Browsers ist voll, daher wurde nichts geändert. Veröffentliche oder verwirf einen Entwurf und versuche es noch einmal.",
   notOver: "Die Suche ist nicht beendet. Vielleicht sind noch Spieler unterwegs.",
   stillLate: "Die Suche wartet noch auf Telefone ohne Empfang. Ihre Antworten gingen verloren.",
   exported: "Ich habe die Ergebnisse heruntergeladen oder brauche sie nicht",

@@ -27,6 +27,7 @@ export default {
   discardTeams: "Discard",
   teamsDiscarded: "Saved teams discarded.",
   restoreFirst: "First restore or discard the teams of the last run.",
+  notStored: "This browser's storage is full, so nothing was changed. Publish or discard a draft, then try again.",
   notOver: "The hunt has not ended. Players may still be out looking.",
   stillLate: "The hunt is still waiting for phones without a signal. Their answers would be lost.",
   exported: "I have downloaded the results, or do not need them",

@@ -30,6 +30,8 @@ export default {
   discardTeams: "Descartar",
   teamsDiscarded: "Equipos guardados descartados.",
   restoreFirst: "Primero restaura o descarta los equipos de la última partida.",
+  notStored:
+    "El almacenamiento de este navegador está lleno, así que no se ha cambiado nada. Publica o descarta un borrador e inténtalo de nuevo.",
   notOver: "La búsqueda no ha terminado. Puede que aún haya jugadores buscando.",
   stillLate: "La búsqueda aún espera a los teléfonos sin cobertura. Sus respuestas se perderían.",
   exported: "Ya tengo los resultados o no los necesito",

@@ -30,6 +30,8 @@ export default {
   discardTeams: "Abandonner",
   teamsDiscarded: "Équipes sauvegardées abandonnées.",
   restoreFirst: "Rétablissez ou abandonnez d’abord les équipes de la dernière partie.",
+  notStored:
+    "Le stockage de ce navigateur est plein\u00a0: rien n’a été modifié. Publiez ou abandonnez un brouillon, puis réessayez.",
   notOver: "La chasse n’est pas terminée. Des joueurs cherchent peut-être encore.",
   stillLate: "La chasse attend encore les téléphones sans réseau. Leurs réponses seraient perdues.",
   exported: "J’ai téléchargé les résultats, ou je n’en ai pas besoin",
