@@ -3,6 +3,7 @@
 #include "cluster/hunt/attempts.h"
 #include "node/routes/cache/usage.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/views/cluster_limits.h"
 #include "node/routes/views/hunt_info.h"
 
 static void write_hunt(struct json_text *text, const struct cluster *cluster,
@@ -37,6 +38,19 @@ static void write_hunt(struct json_text *text, const struct cluster *cluster,
     json_text_object_end(text);
 }
 
+static void write_limits(struct json_text *text, const struct system_state *system)
+{
+    const struct cluster_limits limits = cluster_limits(system);
+    json_text_add_object(text, "limits");
+    for (size_t i = 0; i < CLUSTER_LIMITS; i++) {
+        json_text_add_object(text, limits.list[i].resource);
+        json_text_add_number(text, "used", limits.list[i].used);
+        json_text_add_number(text, "max", limits.list[i].max);
+        json_text_object_end(text);
+    }
+    json_text_object_end(text);
+}
+
 static void on_usage(const struct call *call, void *state, const struct query_reply *reply)
 {
     (void)state;
@@ -53,6 +67,7 @@ static void on_usage(const struct call *call, void *state, const struct query_re
                        report);
     }
     json_text_array_end(&text);
+    write_limits(&text, system);
     routes_write_numbers(&text, "missing_ranges", missing,
                          usage_missing_ranges(report, system_state_settings(system), missing));
     routes_write_behind(&text, report->behind_since_ms);

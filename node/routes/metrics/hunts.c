@@ -3,6 +3,7 @@
 #include "node/routes/metrics/page.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/frozen.h"
+#include "node/routes/views/cluster_limits.h"
 #include "node/routes/views/hunt_info.h"
 
 enum hunt_metric {
@@ -73,12 +74,26 @@ static bool find_value(enum hunt_metric metric, const struct hunt *hunt,
     return values[metric].known;
 }
 
+static void write_limits(const struct metrics_page *page, const struct system_state *system)
+{
+    const struct cluster_limits limits = cluster_limits(system);
+    metrics_text_family(page->text, "cairn_cluster_used", METRICS_GAUGE,
+                        "Use of each resource that a hunt holds until it is deleted.");
+    for (size_t i = 0; i < CLUSTER_LIMITS; i++)
+        labelled(page, "resource", limits.list[i].resource, limits.list[i].used);
+    metrics_text_family(page->text, "cairn_cluster_capacity", METRICS_GAUGE,
+                        "The cluster's fixed limit on the same resource.");
+    for (size_t i = 0; i < CLUSTER_LIMITS; i++)
+        labelled(page, "resource", limits.list[i].resource, limits.list[i].max);
+}
+
 void metrics_page_hunts(const struct metrics_page *page)
 {
     const struct system_state *system = cluster_system(node_cluster(page->node));
     const struct settings *settings = system_state_settings(system);
     if (settings == NULL)
         return;
+    write_limits(page, system);
     const struct usage_report *report = usage_cache_report(page->call->routes->usage);
     uint32_t missing[RANGES_MAX];
     gauge(page, "cairn_hunt_missing_ranges", usage_missing_ranges(report, settings, missing),

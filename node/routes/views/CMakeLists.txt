@@ -1,6 +1,7 @@
 cairn_sources(cairn_node
     board.c
     cluster_health.c
+    cluster_limits.c
     hunt_feed.c
     hunt_info.c
     json_preview.c
