@@ -62,9 +62,8 @@ static int64_t without_delay(int64_t ms, int64_t added_ms)
     return added_ms <= ms ? ms - added_ms : ms;
 }
 
-/* Returns a copy without what belongs to the previous run. */
-static struct definition *next_definition(const struct definition *previous,
-                                          const struct pause_delays *delays)
+struct definition *hunt_rerun_definition(const struct definition *previous,
+                                         const struct pause_delays *delays)
 {
     struct definition view = *previous;
     view.resumes = 0;
@@ -75,8 +74,8 @@ static struct definition *next_definition(const struct definition *previous,
     view.route.hashed = false;
     view.retired_count = 0;
     struct definition *definition = definition_copy(&view);
-    /* A replica that cannot apply the log must stop. It retries after a restart. */
-    CHECK(definition != NULL);
+    if (definition == NULL)
+        return NULL;
     definition->late_ms = (uint32_t)without_delay(definition->late_ms, delays->late_ms);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];
@@ -99,7 +98,9 @@ enum status hunt_rerun_apply(struct system_state *state, const struct record *re
     if (record->epoch <= base->active_from_epoch || record->epoch == RECORD_NO_EPOCH)
         return STATUS_INVALID;
 
-    struct definition *definition = next_definition(base->definition, &previous->delays);
+    struct definition *definition = hunt_rerun_definition(base->definition, &previous->delays);
+    /* A replica that cannot apply the log must stop. It retries after a restart. */
+    CHECK(definition != NULL);
     struct hunt *next = system_state_enter_hunt(state, &previous->name);
     next->files = previous->files;
     next->organiser = previous->organiser;

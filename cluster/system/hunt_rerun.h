@@ -36,4 +36,8 @@ bool hunt_rerun_awaits_free(const struct system_state *state, const struct hunt 
 enum status hunt_rerun_check(const struct system_state *state, const struct hunt *hunt,
                              uint32_t base, uint8_t spare);
 
+/* Returns a copy without what belongs to the previous run, or NULL if out of memory. Any thread. */
+struct definition *hunt_rerun_definition(const struct definition *previous,
+                                         const struct pause_delays *delays);
+
 #endif

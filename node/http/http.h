@@ -99,10 +99,11 @@ MUST_USE enum status http_server_start(struct http_server **ret_server,
 
 /* The conditions on which a request is served. */
 struct http_terms {
-    size_t body_bytes_max; /* 413 beyond; preset to that of the settings, and may only be lowered */
-    bool privileged;       /* its connection is evicted last and gets more turns; preset to false */
-    bool essential;        /* it is served in the reserve too, instead of a 503; preset to false */
-    bool upload;           /* see http_request_read_body; preset to false */
+    size_t
+        body_bytes_max; /* 413 beyond; preset to that of the settings; only an upload raises it */
+    bool privileged;    /* its connection is evicted last and gets more turns; preset to false */
+    bool essential;     /* it is served in the reserve too, instead of a 503; preset to false */
+    bool upload;        /* see http_request_read_body; preset to false */
 };
 
 /* Called once for each valid head from a socket, before the body is read or 100 Continue is sent.

@@ -1,8 +1,8 @@
 /* node/http/http_amendment.h -- Amendment of a forwarded request: the forwarding node takes the
  * upstream node's response, for instance to cache it, and replies itself.
  *
- * The request may be forwarded with another query. It loses its conditions and accepted codings, so
- * that a successful response is a 200 with a plain body. */
+ * The request may be forwarded with another path or query. It loses its conditions and accepted
+ * codings, so that a successful response is a 200 with a plain body. */
 #ifndef CAIRN_NODE_HTTP_HTTP_AMENDMENT_H
 #define CAIRN_NODE_HTTP_HTTP_AMENDMENT_H
 
@@ -10,11 +10,14 @@
 
 /* Copied by value. A zeroed struct changes nothing. */
 struct http_amendment {
+    const char *path;  /* borrowed for the call that forwards, or NULL for the request's own */
     const char *query; /* a string literal, or NULL for the request's own */
-    /* Replies in place of the upstream node's 200. Other responses are passed on. */
+    /* Replies in place of the upstream node's 200. Other responses are passed on, unless
+     * `takes_errors`. */
     void (*reply)(struct http_request *request, const struct http_answer *answer,
                   const struct http_amendment *amendment);
     const void *context; /* must outlive the request */
+    bool takes_errors;
 };
 
 /* Return the query, and a header's value or NULL, to forward. */

@@ -599,7 +599,9 @@ static bool upload_goes_on(const struct http_connection *connection)
     const struct http_server *server = connection->server;
     const uint64_t bytes = connection->body_bytes + connection->dropped_bytes;
     const uint64_t earned_us = bytes * 1000000 / HTTP_UPLOAD_BYTES_PER_S;
-    return connection->upload_us != 0 && bytes <= server->settings.body_bytes_max &&
+    return connection->upload_us != 0 &&
+           (bytes <= server->settings.body_bytes_max ||
+            bytes <= connection->request.terms.body_bytes_max) &&
            connection->upload_us + earned_us >= server->now_us &&
            connection->arrived_us + server->waits[HTTP_WAIT_REQUEST].after_us > server->now_us;
 }

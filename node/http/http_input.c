@@ -181,7 +181,7 @@ static bool screen(struct http_connection *connection)
     connection->screening = true;
     front->screen(&connection->request, terms, front->screen_context);
     connection->screening = false;
-    CHECK(terms->body_bytes_max <= server->settings.body_bytes_max);
+    CHECK(terms->upload || terms->body_bytes_max <= server->settings.body_bytes_max);
     if (connection->state != HTTP_HEAD_STATE)
         return false;
     if (terms->privileged)

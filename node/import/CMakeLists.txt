@@ -40,6 +40,8 @@ cairn_sources(cairn_node
     quantity.c
     quiz_heading.c
     review.c
+    saved_hunt_read.c
+    saved_hunt_write.c
     shown_number.c
     slug.c
     summary.c

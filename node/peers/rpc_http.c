@@ -49,10 +49,10 @@ static void put_text(struct writer *writer, const char *text)
     put_bytes(writer, text, strlen(text));
 }
 
-static size_t head_capacity(const struct http_request *request, const char *query,
+static size_t head_capacity(const struct http_request *request, const char *path, const char *query,
                             const char *token)
 {
-    size_t bytes = HEAD_BYTES_FIXED + strlen(http_request_path(request)) + strlen(query);
+    size_t bytes = HEAD_BYTES_FIXED + strlen(path) + strlen(query);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_request_header(request, passed_on[i]);
         bytes += value != NULL ? strlen(passed_on[i]) + strlen(value) + 4 : 0;
@@ -62,13 +62,13 @@ static size_t head_capacity(const struct http_request *request, const char *quer
 }
 
 static void put_request_line(struct writer *writer, const struct http_request *request,
-                             const char *query)
+                             const char *path, const char *query)
 {
     /* For HEAD, this node omits the body when it replies. */
     const bool head = http_request_verb(request) == HTTP_VERB_HEAD;
     put_text(writer, head ? "GET" : http_request_method(request));
     put_text(writer, " ");
-    put_text(writer, http_request_path(request));
+    put_text(writer, path);
     put_text(writer, query[0] != '\0' ? "?" : "");
     put_text(writer, query);
     put_text(writer, " HTTP/1.1\r\nHost: cairn\r\n");
@@ -78,15 +78,16 @@ char *rpc_write_head(const struct http_request *request, const struct http_amend
                      struct rpc_marks marks, size_t *ret_bytes)
 {
     char length[48];
+    const char *path = amendment->path != NULL ? amendment->path : http_request_path(request);
     const char *query = http_amendment_query(amendment, request);
     const char *token = forwarded_token(request, marks.sees_all);
-    const size_t buffer = head_capacity(request, query, token);
+    const size_t buffer = head_capacity(request, path, query, token);
     char *text = malloc(buffer);
     if (text == NULL)
         return NULL;
     struct writer writer;
     writer_init(&writer, text, buffer);
-    put_request_line(&writer, request, query);
+    put_request_line(&writer, request, path, query);
     for (size_t i = 0; i < PASSED_ON_COUNT; i++) {
         const char *value = http_amendment_header(amendment, request, passed_on[i]);
         if (value == NULL)

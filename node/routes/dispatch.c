@@ -244,8 +244,9 @@ static void limit_body(struct http_terms *terms, const struct route_method *meth
 {
     const size_t bytes_max =
         method->body_bytes_max != 0 ? method->body_bytes_max : ROUTE_BODY_BYTES;
-    if (bytes_max < terms->body_bytes_max)
+    if (bytes_max < terms->body_bytes_max || method->large_upload)
         terms->body_bytes_max = bytes_max;
+    terms->upload |= method->large_upload;
 }
 
 /* Claims have no query, and are spared the search for their route. */
@@ -271,9 +272,9 @@ void routes_screen_head(struct http_request *request, struct http_terms *terms, 
     terms->essential = http_request_is_in_reserve(request) && is_essential(&call);
     terms->upload = is_upload(request);
     /* Every route takes a small body. */
-    if (bytes <= ROUTE_BODY_BYTES)
+    if (bytes <= ROUTE_BODY_BYTES && bytes <= terms->body_bytes_max)
         return;
-    /* The server rejects a body that no route takes, and names this route's limit. */
+    /* Unless it is a large upload, the server rejects it, and names this route's limit. */
     if (bytes > terms->body_bytes_max && bytes != UINT64_MAX) {
         const struct route_method *method = peek_method(request, &path);
         if (method != NULL)

@@ -4,6 +4,7 @@
 
 #include "cluster/values/levels.h"
 #include "node/import/import.h"
+#include "node/import/saved_hunt.h"
 #include "node/routes/handlers/handlers.h"
 
 /* clang-format off */
@@ -109,7 +110,8 @@ static const struct http_route table[] = {
               .parameters = {"position", "columns", "key", "header", "sheet"}, .body_bytes_max = IMPORT_TEXT_BYTES_MAX}},
     {"/v1/hunts/{hunt}/zip",
      .get = {routes_get_zip, .access = ACCESS_ORGANISER, .sheds = true},
-     .post = {routes_post_zip, .access = ACCESS_ORGANISER, .sheds = true}},
+     .post = {routes_post_zip, .access = ACCESS_ORGANISER, .sheds = true, .large_upload = true,
+              .body_bytes_max = SAVED_HUNT_BYTES_MAX, .retry_ms = 1000}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .desk = true,

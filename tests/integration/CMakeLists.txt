@@ -124,6 +124,7 @@ cairn_python_test(integration_rescue integration 240 integration/test_rescue.py 
 cairn_python_test(integration_event_end integration 240 integration/test_event_end.py NEEDS cairnd)
 cairn_python_test(integration_photo_routes integration 240 integration/test_photo_routes.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_files integration 240 integration/test_files.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_saved_hunts integration 240 integration/test_saved_hunts.py NEEDS cairnd)
 cairn_python_test(integration_import_route integration 240 integration/test_import_route.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)
 cairn_python_test(integration_outage_restarts integration 240 integration/test_outage_restarts.py NEEDS cairnd cairnctl)
@@ -321,6 +322,9 @@ else()
     cairn_python_test(chaos_target_long chaos 600 chaos/test_target_long.py "${level_11}/bin/cairnd"
         NEEDS cairnd cairn-load)
     set_tests_properties(chaos_target_long PROPERTIES FIXTURES_REQUIRED level_11_release)
+    cairn_python_test(integration_saved_hunts_upgrade integration 240 integration/test_saved_hunts.py
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_saved_hunts_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_poll_upgrade integration 240 integration/test_poll.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_poll_upgrade PROPERTIES FIXTURES_REQUIRED latest_release)

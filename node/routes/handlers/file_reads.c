@@ -1,13 +1,13 @@
 /* Downloading and listing a hunt's files.
  *
- * A replica of the system group serves a file from its state. Any other node fetches it from a
- * replica, and caches it. Anyone may download, so fetches are limited for each client and for the
- * node (SHARE_FILES), and responses share one content however many clients are slow to read it. */
+ * Anyone may download, so fetches from other nodes are limited for each client and for the node
+ * (SHARE_FILES), and responses share one content however many clients are slow to read it. */
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/hunt_numbers.h"
 #include "node/routes/cache/file_cache.h"
 #include "node/routes/handlers/handlers.h"
+#include "node/routes/request/file_contents.h"
 
 /* Not longer, so that a deleted file does not stay in shared caches. */
 #define CACHE_CONTROL "max-age=86400, immutable"
@@ -29,21 +29,6 @@ void routes_get_files(const struct call *call)
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-static void share_content(void *context)
-{
-    blob_lend(context);
-}
-
-static void release_content(void *context)
-{
-    blob_return(context);
-}
-
-static size_t orphan_bytes(void *context)
-{
-    return blob_is_orphan(context) ? blob_size(context) : 0;
-}
-
 /* `blob` holds `data`. If it is NULL, the connection copies what it cannot send at once. */
 static void reply_file(struct http_request *request, const struct file_info *info, const void *data,
                        struct blob *blob)
@@ -53,7 +38,7 @@ static void reply_file(struct http_request *request, const struct file_info *inf
         {"X-Content-Type-Options", "nosniff"},
         {"Content-Security-Policy", "sandbox"},
     };
-    const struct http_shared shared = {share_content, release_content, orphan_bytes, blob};
+    const struct http_shared shared = file_content_shared(blob);
     routes_reply_body(request, &(struct routes_body){
                                    .type = file_type_name(info->type),
                                    .cache_control = CACHE_CONTROL,
@@ -77,17 +62,6 @@ static void refuse_unknown(struct http_request *request)
                                         .field = "file", .headers = &no_store, .headers_count = 1});
 }
 
-/* Returns NULL if neither the cache nor the local replica has the file. */
-static struct blob *find_content(const struct call *call, const struct name *name,
-                                 const struct file_hash *hash)
-{
-    const struct system_state *behind = cluster_system_behind(node_cluster(call->routes->node));
-    const struct hunt *hunt = behind != NULL ? system_state_find_hunt(behind, name->text) : NULL;
-    const struct stored_file *file = hunt != NULL ? hunt_files_find(&hunt->files, hash) : NULL;
-    return file != NULL && file->content != NULL ? file->content
-                                                 : file_cache_find(call->routes->files, hash);
-}
-
 /* Returns false if this node cannot answer by itself. */
 static bool reply_locally(const struct call *call, const struct name *name,
                           const struct file_hash *hash)
@@ -97,10 +71,8 @@ static bool reply_locally(const struct call *call, const struct name *name,
     if (hunt == NULL || hunt_cancelled(hunt) || cluster_hunt_outdated(cluster, hunt))
         return false;
     const struct stored_file *file = hunt_files_find(&hunt->files, hash);
-    if (file == NULL)
-        return false;
-    struct blob *content = file->content != NULL ? file->content : find_content(call, name, hash);
-    if (content == NULL || blob_size(content) != file->info.bytes)
+    struct blob *content = file != NULL ? file_content_find(call, hunt, file) : NULL;
+    if (content == NULL)
         return false;
     reply_file(call->request, &file->info, blob_data(content), content);
     return true;
@@ -130,41 +102,12 @@ static void fetched(struct http_request *request, const struct http_answer *answ
         reply_file(request, &info, answer->body, NULL);
 }
 
-static bool is_alive(const struct cluster_member *members, uint32_t count, uint64_t node)
-{
-    for (uint32_t i = 0; i < count; i++) {
-        if (members[i].id == node)
-            return members[i].liveness == LIVENESS_ALIVE;
-    }
-    return false;
-}
-
-/* Any replica will do, even without a quorum. They take turns, which also sends a retry elsewhere.
- */
-static bool fetch_from_replica(const struct call *call)
-{
-    const struct cluster *cluster = node_cluster(call->routes->node);
-    const struct system_state *system = cluster_system(cluster);
-    const struct placed *placed =
-        &system_state_placement(system)->groups[system_state_settings(system)->ranges];
-    struct cluster_member members[NODES_MAX];
-    const uint32_t count = cluster_members(cluster, members);
-    for (uint32_t i = 0; i < placed->count; i++) {
-        const uint64_t turn = call->routes->files->fetches + i;
-        const uint64_t node = placed->list[turn % placed->count].node;
-        if (node != node_id(call->routes->node) && is_alive(members, count, node) &&
-            routes_forward(call, node))
-            return true;
-    }
-    return false;
-}
-
 /* A file that is unknown here may just have been uploaded, so only the leader can deny it. */
 static void fetch(const struct call *call, const struct hunt *hunt, const struct file_hash *hash)
 {
     const uint64_t leader = routes_system_node(call);
     const bool known = hunt_files_find(&hunt->files, hash) != NULL;
-    if ((known && fetch_from_replica(call)) || routes_forward(call, leader))
+    if ((known && file_content_fetch(call)) || routes_forward(call, leader))
         call->routes->files->fetches++;
     else if (known || leader != 0)
         routes_refuse_leaderless(call->request);

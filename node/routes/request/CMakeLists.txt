@@ -6,6 +6,7 @@ cairn_sources(cairn_node
     call.c
     caller.c
     desk.c
+    file_contents.c
     forward.c
     forwarder.c
     frozen.c

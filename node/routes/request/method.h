@@ -79,7 +79,7 @@ enum route_owner {
 
 /* The default limit on a body. The longest valid one, with every character escaped, is 4 KiB. */
 #define ROUTE_BODY_BYTES ((size_t)8 << 10)
-/* Only limits.body_bytes applies, which also caps every other limit. */
+/* Only limits.body_bytes applies, which also caps every other limit but a `large_upload`'s. */
 #define ROUTE_BODY_LARGE SIZE_MAX
 
 /* The cluster level that a method needs. */
@@ -101,6 +101,7 @@ struct route_method {
     bool sheds;            /* rejected under overload; for requests that load the core */
     bool desk;             /* a desk token opens it, as far as the handler allows (desk.h) */
     bool upload;           /* with a query, it is handled before its body too (http.h) */
+    bool large_upload;     /* likewise with a large body, which limits.body_bytes does not cap */
     bool needs_cluster;    /* rejected until this node knows the cluster's settings */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */
     const char *early_flag; /* a boolean parameter that is validated before access, or NULL */
