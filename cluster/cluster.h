@@ -176,6 +176,7 @@ enum hunt_command_kind {
      * with INVALID if it has no active version. */
     HUNT_SET_ORGANISER,
     HUNT_REVOKE_ORGANISER, /* succeeds also if there is none */
+    HUNT_END_DESKS,        /* ends all desk tokens issued so far */
     /* Replaces the hunt by its next run, whose first version is in the reply. Fails as
      * hunt_rerun_check() says (system/hunt_rerun.h). */
     HUNT_RERUN,

@@ -17,14 +17,16 @@ _Static_assert(PREFIX_LENGTH + RAW_BYTES * 4 / 3 + 1 == DESK_TOKEN_BYTES,
 void desk_token_write(char text[DESK_TOKEN_BYTES], const struct player_keys *keys,
                       const struct desk_scope *scope, uint64_t expires_ms)
 {
-    uint8_t data[8 + 8 + ORGANISER_HASH_BYTES], raw[RAW_BYTES];
+    uint8_t data[8 + 8 + ORGANISER_HASH_BYTES + 8], raw[RAW_BYTES];
     struct writer writer;
     writer_init(&writer, data, sizeof data);
     put_u64(&writer, expires_ms);
     put_u64(&writer, scope->instance);
     put_bytes(&writer, scope->organiser->token_hash, ORGANISER_HASH_BYTES);
+    if (scope->ended != 0)
+        put_u64(&writer, scope->ended);
     memcpy(raw, data, 8);
-    player_keys_mac(raw + 8, keys->desks, scope->hunt, data, sizeof data);
+    player_keys_mac(raw + 8, keys->desks, scope->hunt, data, writer.used);
     memcpy(text, DESK_TOKEN_PREFIX, PREFIX_LENGTH);
     (void)sodium_bin2base64(text + PREFIX_LENGTH, DESK_TOKEN_BYTES - PREFIX_LENGTH, raw, sizeof raw,
                             VARIANT);

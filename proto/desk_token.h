@@ -2,8 +2,8 @@
  *
  *    "d1." and 24 bytes in unpadded base64url: u64 expiry, 16 MAC
  *
- * Nothing is stored. The MAC also covers the hunt's name, its instance and its organiser's token,
- * so a new run or another organiser token revokes it. */
+ * Nothing is stored. The MAC also covers the hunt's name, its instance, its organiser's token
+ * and the time at which its desk tokens were last ended, so a change of any revokes it. */
 #ifndef CAIRN_PROTO_DESK_TOKEN_H
 #define CAIRN_PROTO_DESK_TOKEN_H
 
@@ -18,6 +18,7 @@ struct desk_scope {
     const struct name *hunt;
     uint64_t instance;
     const struct organiser *organiser;
+    uint64_t ended; /* 0: never, and the MAC is that of earlier levels */
 };
 
 void desk_token_write(char text[DESK_TOKEN_BYTES], const struct player_keys *keys,

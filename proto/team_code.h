@@ -2,8 +2,8 @@
  *
  * It is 60 bits in Crockford's base32. The first 10 are a MAC of the hunt's name, and select the
  * hunts to search. The other 50 are a MAC of that name, the player's id and the token's generation.
- * So a new token revokes the code, but a new run does not. Nothing stores it, so it must never
- * change. */
+ * So a new token revokes the code, and a team that is kept for a new run keeps it. Nothing stores
+ * it, so it must never change. */
 #ifndef CAIRN_PROTO_TEAM_CODE_H
 #define CAIRN_PROTO_TEAM_CODE_H
 

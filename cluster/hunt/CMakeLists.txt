@@ -27,6 +27,7 @@ cairn_sources(cairn_cluster
     engine_capacity.c
     engine_correct.c
     engine_delete_hunt.c
+    engine_desk.c
     engine_erase.c
     engine_events.c
     engine_frozen.c
@@ -68,6 +69,7 @@ cairn_sources(cairn_cluster
     route_starts.c
     rules.c
     score_tree.c
+    solutions.c
     stations.c
     stations_check.c
     tap_pool.c

@@ -7,6 +7,7 @@
 #include "cluster/hunt/itinerary.h"
 #include "cluster/hunt/phase.h"
 #include "cluster/hunt/question.h"
+#include "cluster/hunt/solutions.h"
 #include "cluster/values/levels.h"
 
 /* Client times and the times in a hunt file can overflow when converted to microseconds, so the
@@ -682,14 +683,16 @@ static void judge_claim(const struct trial *trial, struct verdict *verdict)
 }
 
 /* After rule 2 has ended an action: keeps the first answer that was made in time to each question
- * that is open to the player, so that the organiser can credit it. Prizes cannot be credited. */
+ * that is open to the player, so that the organiser can credit it. Prizes cannot be credited.
+ * The player chooses the time, so none is kept once they could have read the solution. */
 __attribute__((noinline)) static void keep_late_answer(const struct trial *trial,
                                                        struct verdict *verdict)
 {
     const struct definition *definition = trial->hunt->definition;
     const struct action *claim = trial->action;
     if (trial->rules < LEVEL_LATE_ANSWERS || !definition->keep_answers || !trial->known ||
-        !is_made_in_time(trial, closing_version(trial)) || claim->request != REQUEST_ANSWER)
+        !is_made_in_time(trial, closing_version(trial)) || claim->request != REQUEST_ANSWER ||
+        (trial->rules >= LEVEL_LATE_CUTOFF && hunt_releases_solutions(closing_version(trial))))
         return;
     const struct spot spot = geo_spot(definition->plane, claim->x, claim->y);
     const struct rules_candidate named = named_candidate(trial, claim->placeless ? NULL : &spot);

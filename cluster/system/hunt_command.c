@@ -167,7 +167,9 @@ static enum status apply_command(struct system_state *state, struct hunt *hunt,
     if (record->kind == RECORD_FILE || record->kind == RECORD_FILE_DELETE)
         return hunt_files_apply(state, hunt, record);
     if (record->kind == RECORD_ORGANISER)
-        return hunt_organiser_apply(hunt, record);
+        return hunt_organiser_apply(state, hunt, record);
+    if (record->kind == RECORD_END_DESKS)
+        return hunt_end_desks(hunt, record);
     if (record->kind == RECORD_PAUSE)
         return pause_hunt(state, hunt, record);
     if (record->kind == RECORD_RESUME)

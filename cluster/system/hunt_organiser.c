@@ -98,7 +98,13 @@ void hunt_organiser_check(const struct hunt *hunt, const struct organiser *organ
         check_version(hunt_undecided(hunt), organiser, faults);
 }
 
-enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record)
+enum status hunt_end_desks(struct hunt *hunt, const struct record *record)
+{
+    hunt->desks_ended = record->stamp > hunt->desks_ended ? record->stamp : hunt->desks_ended + 1;
+    return STATUS_OK;
+}
+
+static enum status set_organiser(struct hunt *hunt, const struct record *record)
 {
     if (record->body_bytes == 0) {
         hunt->organiser = (struct organiser){0};
@@ -117,4 +123,15 @@ enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record)
         return STATUS_CONFLICT;
     hunt->organiser = organiser;
     return STATUS_OK;
+}
+
+/* Desk tokens are bound to the organiser's hash too, but revoking makes that empty again. */
+enum status hunt_organiser_apply(const struct system_state *state, struct hunt *hunt,
+                                 const struct record *record)
+{
+    const struct organiser before = hunt->organiser;
+    const enum status status = set_organiser(hunt, record);
+    const bool changed =
+        memcmp(before.token_hash, hunt->organiser.token_hash, ORGANISER_HASH_BYTES) != 0;
+    return changed && state->rules >= LEVEL_DESK_ENDS ? hunt_end_desks(hunt, record) : status;
 }

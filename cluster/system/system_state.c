@@ -368,6 +368,7 @@ static enum status apply_record(struct system_state *state, const struct record 
     case RECORD_FILE:
     case RECORD_FILE_DELETE:
     case RECORD_ORGANISER:
+    case RECORD_END_DESKS:
         return hunt_command_apply(state, record, change);
     case RECORD_ACTIVATE:
     case RECORD_CANCEL:

@@ -89,8 +89,10 @@ enum status hunt_files_apply(const struct system_state *state, struct hunt *hunt
 uint64_t hunt_files_digest(uint64_t digest, const struct record *record);
 void hunt_files_clear(struct hunt_files *files);
 
-/* Applies ORGANISER. */
-enum status hunt_organiser_apply(struct hunt *hunt, const struct record *record);
+/* Apply ORGANISER and END_DESKS. */
+enum status hunt_organiser_apply(const struct system_state *state, struct hunt *hunt,
+                                 const struct record *record);
+enum status hunt_end_desks(struct hunt *hunt, const struct record *record);
 /* Report violations of an organiser's limits (hunt_organiser.h). Only a definition that has passed
  * definition_check() has a size. */
 void hunt_organiser_check_quotas(const struct definition *definition,

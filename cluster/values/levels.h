@@ -116,12 +116,15 @@
 #define LEVEL_LINK_PROBES 14 /* of peers only: bulk connections are probed */
 #define LEVEL_SHOW_REASON 14 /* a correction's reason can be shown to its player */
 #define LEVEL_TIMED_STATIONS                                                                       \
-    14                         /* open-ended windows, delayed tips, `requires_any`, 64 `requires` */
-#define LEVEL_TIMERS        14 /* `timer`, and its repair */
-#define LEVEL_DIVISIONS     14 /* `divisions`; players and summaries have their ids */
-#define LEVEL_GIFTS         14 /* a grant with `award`; the first `sold_out` claims are kept */
-#define LEVEL_DESK_ENDS     14 /* a hunt's desk tokens can be ended for good */
-#define LEVEL_MATCHER_THIRD 14 /* new hunts and runs get the third edition of the answer matcher   \
-                                */
+    14                        /* open-ended windows, delayed tips, `requires_any`, 64 `requires` */
+#define LEVEL_TIMERS       14 /* `timer`, and its repair */
+#define LEVEL_DIVISIONS    14 /* `divisions`; players and summaries have their ids */
+#define LEVEL_GIFTS        14 /* a grant with `award`; the first `sold_out` claims are kept */
+#define LEVEL_DESK_ENDS    14 /* a hunt's desk tokens can be ended for good */
+#define LEVEL_KEYS_PER_RUN 14 /* in new hunts and runs, a join key gives a new player */
+#define LEVEL_LATE_CUTOFF  14 /* no late answer is kept once the solutions are released */
+#define LEVEL_MATCHER_THIRD                                                                        \
+    14 /* new hunts and runs get the third edition of the answer matcher                           \
+        */
 
 #endif

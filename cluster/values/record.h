@@ -104,6 +104,7 @@ enum record_kind {
     /* LEVEL_LATE_PAUSES; every range had ended `hunt` under `version` before it logged a pause,
      * which therefore ends (system/hunt_command.c); body: u32 the pause's number. */
     RECORD_LAPSE = 54,
+    RECORD_END_DESKS = 57, /* LEVEL_DESK_ENDS; hunt. Ends its desk tokens */
 };
 
 struct record {

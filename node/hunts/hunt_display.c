@@ -1,6 +1,5 @@
 #include "node/hunts/hunt_display.h"
 
-#include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -212,14 +211,6 @@ const struct hunt_key *hunt_display_above(const struct definition *definition, u
     for (uint16_t i = 0; key == NULL && i < definition->treasure_count; i++)
         key = key_above(treasure_keys, definition->treasures[i].display, level);
     return key;
-}
-
-bool hunt_releases_solutions(const struct definition *definition)
-{
-    char member[48];
-    (void)snprintf(member, sizeof member, "\"solutions\":\"%016" PRIx64 "\"", definition->instance);
-    return definition->instance != 0 && definition->display != NULL &&
-           strstr(definition->display, member) != NULL;
 }
 
 bool treasure_locate(struct hunt_point *ret_point, enum plane plane,

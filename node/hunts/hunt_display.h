@@ -60,9 +60,6 @@ MUST_USE enum status hunt_find_division(const struct definition *definition, con
  * NULL. The core's own check (definition_rules) covers only those of LEVEL_DISPLAY. */
 const struct hunt_key *hunt_display_above(const struct definition *definition, uint32_t level);
 
-/* Returns true if `solutions` names the definition's own run. */
-bool hunt_releases_solutions(const struct definition *definition);
-
 /* Finds the treasure's place, or else the centre of its area. Returns false if it has neither. */
 bool treasure_locate(struct hunt_point *ret_point, enum plane plane,
                      const struct treasure *treasure);

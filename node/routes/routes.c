@@ -69,6 +69,7 @@ static bool make_parts(struct routes *routes, struct node *node, struct photos *
     routes->token_budget = token_budget_new();
     routes->team_codes = team_codes_new();
     routes->player_writes = calloc(1, sizeof *routes->player_writes);
+    routes->desk_logs = calloc(HUNTS_MAX, sizeof *routes->desk_logs);
     routes->photo_rates = photo_rates_new();
     routes->shares = shares_new(node);
     routes->body_reader = body_reader_new(node_base(node));
@@ -86,7 +87,7 @@ static bool make_parts(struct routes *routes, struct node *node, struct photos *
         routes->shares == NULL || routes->origins == NULL || routes->files == NULL ||
         routes->file_uploads == NULL || routes->imports == NULL || routes->drafts == NULL ||
         routes->usage == NULL || routes->token_budget == NULL || routes->team_codes == NULL ||
-        routes->photo_rates == NULL)
+        routes->photo_rates == NULL || routes->desk_logs == NULL)
         return false;
     /* Compress the description once. If that fails, it is compressed for each request. */
     if (gzip_encode(&routes->description_gzip, &routes->description_gzip_bytes, description,
@@ -207,6 +208,7 @@ void routes_free(struct routes *routes)
     token_budget_free(routes->token_budget);
     free(routes->player_writes);
     free(routes->photo_rates);
+    free(routes->desk_logs);
     shares_free(routes->shares);
     free(routes);
 }

@@ -190,7 +190,7 @@ static const struct http_route table[] = {
               .level = {LEVEL_DESK, "a desk token", .deferred = false}, .needs_cluster = true},
      .remove = {routes_delete_desk, .access = ACCESS_ORGANISER, .owner = OWNER_SYSTEM,
                 .level = {LEVEL_DESK_ENDS, "ending desk links", .deferred = false},
-                .needs_cluster = true}},
+                .needs_cluster = true, .share = SHARE_CHANGES}},
     {"/v1/hunts",
      .get = {routes_get_hunts, .access = ACCESS_PUBLIC, .needs_cluster = true}},
     {"/v1/usage",

@@ -158,6 +158,10 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
         record.kind = RECORD_LAPSE;
         record.rules = LEVEL_LATE_PAUSES;
     }
+    if (how == 0x72) {
+        record.kind = RECORD_END_DESKS;
+        record.rules = LEVEL_DESK_ENDS;
+    }
     if (how == 0x75) {
         record.kind = RECORD_HASH_START;
         record.rules = LEVEL_HASHED_STARTS;

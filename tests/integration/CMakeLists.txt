@@ -93,7 +93,7 @@ endforeach()
 cairn_python_test(integration_backup_command_long integration 240 integration/test_backup_command.py --long
     NEEDS cairnctl)
 cairn_python_test(integration_stored_data_long integration 240 integration/test_stored_data.py --long NEEDS cairnd)
-foreach(name IN ITEMS access team_codes)
+foreach(name IN ITEMS access desk team_codes)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS cairnd)
 endforeach()
 cairn_python_test(integration_decisions integration 240 integration/test_decisions.py
@@ -331,6 +331,9 @@ else()
     cairn_python_test(integration_upgrade_decisions integration 240 integration/test_decisions.py
         "${latest}/bin/cairnd" NEEDS cairnd)
     set_tests_properties(integration_upgrade_decisions PROPERTIES FIXTURES_REQUIRED latest_release)
+    cairn_python_test(integration_upgrade_desk integration 240 integration/test_upgrade_desk.py
+        "${latest}/bin/cairnd" NEEDS cairnd)
+    set_tests_properties(integration_upgrade_desk PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_python_test(integration_upgrade_timers integration 240 integration/test_upgrade_timers.py
         "${latest}/bin/cairnd" NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_timers PROPERTIES FIXTURES_REQUIRED latest_release)

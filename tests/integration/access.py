@@ -87,3 +87,10 @@ class Hunt:
     def voucher(self, player: str) -> str:
         page = wait_until("a voucher", lambda: self.admin("GET", "/players/" + player).get("vouchers"))
         return str(page[0]["code"])
+
+
+def await_desk(hunt: Hunt, token: str, status: int) -> None:
+    """Waits until every node answers the desk token with this status."""
+    for node in hunt.nodes:
+        wait_until(f"{status} for the desk token", lambda: status == ask(
+            node, token, "GET", hunt.path + "/awards?voucher=00000000", status=None).status)

@@ -7,15 +7,18 @@ import time
 import uuid
 from collections import Counter
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
-from harness import Node, head_of, metric, receive
+from harness import Node, head_of, metric, receive, wait_until
 from harness.cases import main, unshared_fixture
 from integration.access import ADMIN, Hunt, ask, enter
 
 PLAYERS_MAX = 1000
+SEARCH_MARGIN = 64
 PAUSE_S = 0.2
 WRONG_BURST = 300
+DELAYED_PER_S = 250
 GENERATED = "CDFG-HJKM-3467"
 UNLIMITED = {"code": "HAFEN"}
 
@@ -74,15 +77,68 @@ def test_concurrent_guesses_share_lists_and_cannot_overdraw_the_budget(stack: Ex
     statuses = Counter(guesses)
     assert set(statuses) == {403, 429} and of_hunt == 200, (statuses, of_hunt)
     assert WRONG_BURST <= statuses[403] <= WRONG_BURST + 1 + time.monotonic() - began, statuses
-
-    def is_right_code_throttled() -> bool:
-        while ask(node, None, "POST", "/v1/enter", {"code": "X"}, None).status != 429:
-            pass
-        return ask(node, None, "POST", "/v1/enter", {"code": team.code}, None).status == 429
-
-    assert any(is_right_code_throttled() for _ in range(5))  # a second may pass between the two requests
     assert enter(node, GENERATED) == {"hunts": ["park"]}
     ask(node, team.token, "GET", "/v1/hunts/park/players/" + team.player)
+
+
+def test_one_player_cannot_lock_out_the_others_at_their_address(node: Node) -> None:
+    hunt = Hunt([node], "park").publish(join=UNLIMITED)
+    teams = [hunt.add("Owls") for _ in range(30)]
+    guess = teams[0].code[:2] + 10 * "0"
+
+    def status(code: str) -> int:
+        return ask(node, None, "POST", "/v1/enter", {"code": code}, None).status
+
+    assert {status("x") for _ in range(WRONG_BURST + 20)} == {403}
+    assert status(guess) == 403
+    with ThreadPoolExecutor(60) as pool:
+        wait_until("the limit", lambda: 429 in list(pool.map(status, 60 * [guess])), pause_s=0)
+        statuses = list(pool.map(status, [code for team in teams for code in (guess, team.code)]))
+    assert statuses[1::2] == 30 * [200] and 429 in statuses[::2], statuses
+    assert status("x") == 403
+
+
+def test_throttled_addresses_take_turns_at_one_rate(stack: ExitStack) -> None:
+    """The flood is larger than what passes in the second for which a request may wait."""
+    node = stack.enter_context(Node(token=ADMIN, config={"http.trusted_proxies": ["127.0.0.1"]}))
+    team = Hunt([node], "park").publish().add("Owls")
+    guess, flooder, neighbour = team.code[:2] + 10 * "0", "192.0.2.1", "192.0.2.2"
+
+    def statuses(attempts: list[tuple[str, str]]) -> list[int]:
+        with ExitStack() as opened:
+            connections = [opened.enter_context(node.connect()) for _ in attempts]
+            for connection, (address, code) in zip(connections, attempts):
+                body = json.dumps({"code": code}).encode()
+                connection.sendall(head_of("POST", "/v1/enter", [
+                    ("X-Forwarded-For", address), ("Content-Type", "application/json"),
+                    ("Content-Length", len(body))]) + body)
+            return [receive(connection, "POST").status for connection in connections]
+
+    for address in (neighbour, flooder):
+        wait_until("the limit", lambda: 429 in statuses(80 * [(address, guess)]), pause_s=0)
+    before, began = metric(node, "cairn_join_wrong_code_total"), time.monotonic()
+    *flood, right = statuses(700 * [(flooder, guess)] + 5 * [(neighbour, guess)] + [(neighbour, team.code)])
+    compared, seconds = metric(node, "cairn_join_wrong_code_total") - before, time.monotonic() - began
+    assert right == 200 and set(flood) <= {403, 429}, (right, Counter(flood))
+    assert flood.count(403) < compared <= DELAYED_PER_S * seconds + 20 + flood.count(403), (compared, seconds)
+    assert compared < 700 and metric(node, 'cairn_http_throttled_total{reason="code"}') > 600, compared
+
+
+def test_every_code_that_is_issued_works(node: Node) -> None:
+    """The teams are created faster than the node renews its figures of usage."""
+    hunt = Hunt([node], "park").publish(join=UNLIMITED)
+
+    def add(_: int) -> dict[str, str]:
+        player = hunt.admin("POST", "/join", {"key": str(uuid.uuid4())})["player"]
+        return dict(hunt.admin("PUT", f"/players/{player}/token?keep=true"))
+
+    hunt.win(new_ids(PLAYERS_MAX - 50))
+    with ThreadPoolExecutor(8) as pool:
+        cards = [card for card in pool.map(add, range(150)) if "code" in card]
+    assert 50 - 8 <= len(cards) <= 50, len(cards)
+    with ThreadPoolExecutor(len(cards)) as pool:
+        tokens = list(pool.map(lambda card: enter(node, card["code"])["token"], cards))
+    assert tokens == [card["token"] for card in cards]
 
 
 def test_the_first_1000_players_have_codes_and_any_winner_is_found(node: Node) -> None:
@@ -91,19 +147,18 @@ def test_the_first_1000_players_have_codes_and_any_winner_is_found(node: Node) -
     hunt.rerun()
     crowd = new_ids(PLAYERS_MAX - 1)
     hunt.win(crowd)
-    ask(node, ADMIN, "GET", "/v1/usage")
     last = hunt.add("Last")
+    hunt.win(new_ids(SEARCH_MARGIN))
     hunt.admin("POST", "/join", {"token": late.token})
     assert enter(node, last.code)["token"] == last.token
     enter(node, late.code, 403)
-    ask(node, ADMIN, "GET", "/v1/usage")
     assert "code" not in hunt.admin("PUT", f"/players/{late.player}/token?keep=true")
     hunt.admin("PUT", f"/players/{crowd[0]}/ban")
     assert enter(node, late.code)["hunt"] == "park"
 
     for team in (last, late):
         hunt.win([team.player])
-    for place, team in enumerate((last, late), PLAYERS_MAX):
+    for place, team in enumerate((last, late), PLAYERS_MAX + SEARCH_MARGIN):
         page = ask(node, hunt.desk(), "GET", f"{hunt.path}/awards?limit=1&voucher={hunt.voucher(team.player)}").value
         winners = [(one["player"], one["place"]) for award in page["awards"] for one in award["winners"]]
         assert winners == [(team.player, place)] and "next_cursor" not in page, page

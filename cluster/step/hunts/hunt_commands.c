@@ -49,6 +49,8 @@ static uint32_t level_needed(enum hunt_command_kind kind)
 {
     if (kind == HUNT_RERUN)
         return LEVEL_RERUN;
+    if (kind == HUNT_END_DESKS)
+        return LEVEL_DESK_ENDS;
     if (kind == HUNT_SET_ORGANISER || kind == HUNT_REVOKE_ORGANISER)
         return LEVEL_ORGANISERS;
     return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
@@ -174,6 +176,9 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
         break;
     case HUNT_REVOKE_ORGANISER:
         record.kind = RECORD_ORGANISER;
+        break;
+    case HUNT_END_DESKS:
+        record.kind = RECORD_END_DESKS;
         break;
     case HUNT_RERUN:
         propose_rerun(cluster, caller, hunt, command);

@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/hunt/engine_desk.h"
 #include "cluster/base/status.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_state.h"
@@ -47,6 +48,7 @@ struct range_replica {
     uint64_t pauses_due_ms;   /* when to resend pause reports */
     uint32_t pauses_next;     /* the hunt with which an unfinished round of them continues */
     struct range_joins joins;
+    struct desk_tally desks; /* updated before a leader admits a correction */
     /* What this node has proposed in one term. Reset in each term, as the proposals may be lost. */
     struct range_term {
         uint64_t term;

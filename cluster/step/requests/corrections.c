@@ -99,7 +99,13 @@ static struct corrections_queue survey(const struct range_replica *local,
             continue;
         queue.hunt_count++;
         queue.hunt_cost += cost;
-        queue.player_count += player_id_equal(&other->player, &correction->player);
+        const bool by_desk = reason_is_desks(&other->reason);
+        queue.desk_cost += by_desk ? cost : 0;
+        if (!player_id_equal(&other->player, &correction->player))
+            continue;
+        queue.player_count++;
+        queue.desk_undos += by_desk && other->kind == CORRECTION_WITHDRAW &&
+                            name_equal(&other->key, &correction->key);
     }
     return queue;
 }
@@ -142,6 +148,8 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
+    if (event->correct.correction->reason.role == AUTHOR_ORGANISER)
+        engine_tally_desks(range_state_engine(local->state), &local->desks);
     bool exempt;
     const enum status status = admit(cluster, local, event->correct.correction, &exempt);
     struct waiting_correction *waiting = status == STATUS_OK ? malloc(sizeof *waiting) : NULL;

@@ -81,9 +81,19 @@ bool hunt_shares_admit_correction(const struct range_replica *local,
     const struct usage usage = engine_usage(engine, RESOURCE_CORRECTIONS);
     const uint64_t held =
         (uint64_t)engine_hunt_usage(engine, hunt, RESOURCE_CORRECTIONS) + queue->hunt_cost;
+    const uint64_t used = (uint64_t)usage.used + queue->cost;
+    const uint64_t desks = (uint64_t)share_held(&local->desks.costs, hunt) + queue->desk_cost;
     const uint64_t players = engine_hunt_usage(engine, hunt, RESOURCE_PLAYERS);
-    return held < ORGANISER_CORRECTIONS_BASE + ORGANISER_CORRECTIONS_PER_PLAYER * players &&
-           share_admits(held, (uint64_t)usage.used + queue->cost, usage.capacity) &&
-           engine_audit_count(engine, hunt, &correction->player) + queue->player_count <
-               ORGANISER_CORRECTIONS_OF_ONE_MAX;
+    const uint64_t allowance =
+        ORGANISER_CORRECTIONS_BASE + ORGANISER_CORRECTIONS_PER_PLAYER * players;
+    const uint32_t of_one =
+        engine_audit_count(engine, hunt, &correction->player) + queue->player_count;
+    if (!reason_is_desks(&correction->reason))
+        return held - desks < allowance && share_admits(held, used, usage.capacity) &&
+               of_one < ORGANISER_CORRECTIONS_OF_ONE_MAX;
+    /* In the share rule the desks' corrections count twice, which leaves as many for others. */
+    return desks < allowance && share_admits(held + desks, used + desks, usage.capacity) &&
+           of_one < DESK_CORRECTIONS_OF_ONE_MAX &&
+           (correction->kind != CORRECTION_WITHDRAW ||
+            engine_desk_undos(engine, correction) + queue->desk_undos < DESK_UNDOS_MAX);
 }

@@ -5,7 +5,8 @@
  *
  *   finds        the share rule (base/share.h) in hunts with `join`, whose players are not trusted.
  *                With an organiser, also a number for each of the hunt's players in the range
- *   corrections  likewise, for those made with an organiser's token. Bans always pass
+ *   corrections  likewise, for those made with an organiser's token. Bans always pass. Desks have
+ *                as many again, and reach every shared bound before the organiser does
  *   reactions    the share rule on the open epoch's GIVEN_MAX
  *
  * Finds and corrections stay until their hunt is deleted, so a hunt with an organiser leaves space
@@ -30,6 +31,10 @@ struct range_replica;
 
 /* Restoring a range, or deleting any hunt from it, takes time quadratic in this number. */
 #define ORGANISER_CORRECTIONS_OF_ONE_MAX 1024
+#define DESK_CORRECTIONS_OF_ONE_MAX      (ORGANISER_CORRECTIONS_OF_ONE_MAX / 2)
+
+/* For one handover. */
+#define DESK_UNDOS_MAX 3
 
 /* Returns true if a hunt other than this one exists. */
 bool hunt_shares_contended(const struct cluster *cluster, uint16_t hunt);
@@ -50,10 +55,12 @@ enum outcome hunt_shares_check_action(const struct cluster *cluster,
 struct corrections_queue {
     uint32_t count, cost;
     uint32_t hunt_count, hunt_cost; /* of the same hunt */
+    uint32_t desk_cost;             /* the part of `hunt_cost` that is from desks */
     uint32_t player_count;          /* of the same player */
+    uint32_t desk_undos;            /* those of them by which a desk withdraws the same key */
 };
 
-/* Returns true if the hunt's organiser may make the correction after the waiting ones. */
+/* Returns true if the hunt's organiser or desk may make the correction after the waiting ones. */
 bool hunt_shares_admit_correction(const struct range_replica *local,
                                   const struct correction *correction,
                                   const struct corrections_queue *queue);

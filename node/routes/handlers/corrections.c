@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/engine_desk.h"
 #include "node/routes/codec/json_results.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/desk.h"
@@ -124,14 +125,20 @@ static void refuse(struct http_request *request, const struct correction *correc
         routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
 }
 
-static void refuse_organiser(struct http_request *request)
+static void refuse_at_limit(struct http_request *request, const struct reason *reason)
 {
+    const bool by_desk = reason_is_desks(reason);
+    const char *why = by_desk ? "desk_limit" : "organiser_limit";
     const char *detail =
-        "the hunt has no space for more corrections of this player, and a retry will not help. "
-        "You can still ban and erase players; ask the administrator for other corrections";
+        by_desk
+            ? "the desk has undone this handover three times, or has used up its allowance of "
+              "corrections, and a retry will not help. Ask the organiser"
+            : "the hunt has no space for more corrections of this player, and a retry will not "
+              "help. "
+              "You can still ban and erase players; ask the administrator for other corrections";
     routes_refuse_problem(
-        request, &(struct http_problem){409, "full", detail,
-                                        .members = json_pack("{s:s}", "why", "organiser_limit")});
+        request,
+        &(struct http_problem){409, "full", detail, .members = json_pack("{s:s}", "why", why)});
 }
 
 static void write_ban(struct json_text *text, const struct engine_corrected *corrected)
@@ -214,7 +221,7 @@ static void decided(const struct call *call, void *state, const struct query_rep
             call->request, 503, "overloaded", NULL,
             "too many corrections or claims are pending in this player's range; retry shortly");
     else if (answer->status == STATUS_TOO_LARGE)
-        refuse_organiser(call->request);
+        refuse_at_limit(call->request, &pending->correction.reason);
     else if (answer->status != STATUS_OK)
         routes_refuse_leaderless(call->request);
     else if (answer->corrected.status != STATUS_OK)

@@ -96,20 +96,44 @@ static void reply_team(const struct call *call, const struct hunt *hunt,
     routes_reply(call->request, &text);
 }
 
-/* A request that waits for a list starts again, so the budget admits it and is charged in the same
- * turn as its code is compared. Concurrent guesses therefore cannot overdraw it. */
-static void enter_team(const struct call *call, const struct join_attempt *attempt,
-                       const struct code *typed)
+/* A 503 also tells a wrong code from a right one, so it is charged too. */
+static void refuse_code(const struct call *call, const struct join_attempt *attempt, bool certain)
+{
+    join_budget_note_wrong(call->routes->join_budget, attempt);
+    if (!certain || !cluster_system_current(node_cluster(call->routes->node)))
+        routes_refuse(call->request, 503, "unavailable", NULL,
+                      "this node cannot check the code at the moment; it is safe to retry");
+    else if (attempt->delayed)
+        routes_refuse_wrong_codes(call->request);
+    else
+        routes_refuse(call->request, 403, "wrong_code", "code", "no hunt or team has this code");
+}
+
+static bool admit(const struct call *call, struct join_attempt *attempt)
+{
+    attempt->delayed = join_budget_slot_spent(call->routes->join_budget, attempt);
+    return routes_admit_join(call, attempt) &&
+           (!attempt->delayed || shares_take(call->routes->shares, call->request,
+                                             &(struct share_need){.kind = SHARE_CODES}));
+}
+
+/* A request that waits for its turn or for a list starts again, so the budget admits it and is
+ * charged in the same turn as its code is compared. Concurrent guesses therefore cannot overdraw
+ * it. Text that fits no hunt is no guess at a team's code, and is not charged. */
+static void enter_team(const struct call *call, const struct code *typed)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     uint64_t code = 0;
     const struct hunt_matches matches =
         team_code_read(&code, typed) ? match_team_code(call, code) : (struct hunt_matches){0};
+    struct join_attempt attempt = routes_join_attempt(call, "", matches.count > 0);
+    if (matches.count > 0 && !admit(call, &attempt))
+        return;
     for (uint32_t i = 0; i < matches.count; i++) {
         if (!team_codes_await(call, matches.list[i]))
             return;
     }
-    bool certain = cluster_system_current(cluster);
+    bool certain = true;
     for (uint32_t i = 0; i < matches.count; i++) {
         const struct hunt *hunt = matches.list[i];
         struct player_token team;
@@ -122,13 +146,7 @@ static void enter_team(const struct call *call, const struct join_attempt *attem
         }
         certain &= status == STATUS_NOT_FOUND;
     }
-    /* A 503 also tells a wrong code from a right one. */
-    join_budget_note_wrong(call->routes->join_budget, attempt);
-    if (certain)
-        routes_refuse(call->request, 403, "wrong_code", "code", "no hunt or team has this code");
-    else
-        routes_refuse(call->request, 503, "unavailable", NULL,
-                      "this node cannot check the code at the moment; it is safe to retry");
+    refuse_code(call, &attempt, certain);
 }
 
 void routes_enter(const struct call *call)
@@ -137,9 +155,8 @@ void routes_enter(const struct call *call)
     if (!take_code(call, &code))
         return;
     const struct hunt_matches hunts = match_join_code(call, &code);
-    const struct join_attempt attempt = routes_join_attempt(call, "", true);
     if (hunts.count > 0)
         reply_hunts(call, &hunts);
-    else if (routes_admit_join(call, &attempt))
-        enter_team(call, &attempt, &code);
+    else
+        enter_team(call, &code);
 }

@@ -9,6 +9,7 @@
 #include "cluster/hunt_numbers.h"
 #include "cluster/system/hunt_versions.h"
 #include "node/hunts/hunt_file_notes.h"
+#include "node/routes/cache/usage.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/player_tokens.h"
 #include "node/routes/request/team_codes.h"
@@ -147,6 +148,8 @@ struct token_grant {
     struct player_id player;
     bool below_level;    /* by the administrator, whom older nodes stop at a closed entrance */
     uint16_t generation; /* of the token of an earlier run; 0: none */
+    bool keep;           /* the current token is wanted, and not a new one */
+    bool has_code;
 };
 
 static void write_token(struct json_text *text, const struct call *call,
@@ -332,13 +335,15 @@ static bool is_by_admin(const struct call *call, const struct join_request *requ
            (routes_has_token(call) && routes_is_admin(call));
 }
 
-/* An earlier token may have any hunt number and instance. */
+/* A key gives another player in each run, or their replaced codes would work again. An earlier
+ * token may have any hunt number and instance. */
 static bool identify(const struct call *call, const struct hunt *hunt, struct join_request *request,
                      struct player_id *ret_player)
 {
     const struct player_keys *keys = routes_player_keys(call);
     if (request->earlier.generation == 0) {
-        *ret_player = player_of_key(keys, &hunt->name, request->key);
+        const uint64_t instance = hunt->binds_keys ? routes_token_instance(hunt) : 0;
+        *ret_player = player_of_key(keys, &hunt->name, instance, request->key);
         sodium_memzero(request->key, sizeof request->key);
         return true;
     }
@@ -368,7 +373,8 @@ void routes_join_hunt(const struct call *call)
         return;
     player_command_set_entry(&command, &wanted.name, &division);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
-                                      by_admin && !supported, wanted.earlier.generation};
+                                      by_admin && !supported,
+                                      .generation = wanted.earlier.generation};
     routes_command_player(call, &command, grant.generation != 0 ? entered_again : entered, &grant,
                           sizeof grant);
 }
@@ -440,7 +446,7 @@ static void renewed(const struct call *call, void *state, const struct query_rep
     struct json_text text = {0};
     json_text_object(&text);
     write_token(&text, call, grant, generation);
-    if (team_codes_offered(call, hunt)) {
+    if (grant->has_code) {
         char code[TEAM_CODE_BYTES];
         team_code_write(
             code, team_code(routes_player_keys(call), &hunt->name, &grant->player, generation));
@@ -450,12 +456,30 @@ static void renewed(const struct call *call, void *state, const struct query_rep
     routes_reply(call->request, &text);
 }
 
+static void renew_token(const struct call *call, void *state)
+{
+    const struct token_grant *grant = state;
+    renew(call, grant, grant->keep ? 1 : 0, renewed);
+}
+
+/* The player has joined before this count began, so their code is searched if it is low enough. */
+static void counted(const struct call *call, void *state, const struct query_reply *reply)
+{
+    struct token_grant *grant = state;
+    if (reply->status != STATUS_OK) {
+        routes_refuse(call->request, 503, "unavailable", NULL,
+                      "this node cannot count the players at the moment; it is safe to retry");
+        return;
+    }
+    grant->has_code = reply->usage.hunts[grant->hunt].players <= TEAM_CODES_PLAYERS_MAX;
+    routes_await_turn(call, renew_token, grant, sizeof *grant);
+}
+
 void routes_renew_token(const struct call *call)
 {
     struct token_grant grant = {0};
-    bool keep;
     if (!routes_path_player(call, 4, &grant.player) ||
-        !routes_flag_parameter(call, "keep", &keep) || routes_settings(call) == NULL)
+        !routes_flag_parameter(call, "keep", &grant.keep) || routes_settings(call) == NULL)
         return;
     if (routes_player_keys(call) == NULL) {
         if (routes_admit_level(call))
@@ -467,5 +491,11 @@ void routes_renew_token(const struct call *call)
     if (hunt == NULL || !routes_admit_growth(call) || !routes_admit_write(call, &grant.player))
         return;
     grant.hunt = hunt->number;
-    renew(call, &grant, keep ? 1 : 0, renewed);
+    if (!team_codes_offered(call, hunt)) {
+        renew_token(call, &grant);
+        return;
+    }
+    struct waiting *waiting = routes_await_answer(call, counted, &grant, sizeof grant);
+    if (waiting != NULL)
+        usage_query(call->routes->node, routes_on_answer, waiting);
 }

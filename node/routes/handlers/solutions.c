@@ -1,8 +1,8 @@
 /* The solutions of a player's questions, once the hunt is over and the organiser has released them.
  */
+#include "cluster/hunt/solutions.h"
 #include "cluster/hunt_numbers.h"
 #include "node/hunts/display_json.h"
-#include "node/hunts/hunt_display.h"
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/request/frozen.h"
 #include "node/routes/request/player_tokens.h"

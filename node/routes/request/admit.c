@@ -64,11 +64,11 @@ struct join_attempt routes_join_attempt(const struct call *call, const char *hun
 bool routes_admit_join(const struct call *call, const struct join_attempt *attempt)
 {
     const enum join_verdict verdict = join_budget_admit(call->routes->join_budget, attempt);
-    if (verdict != JOIN_ADMITTED)
+    if (verdict == JOIN_TOO_MANY_WRONG)
+        routes_refuse_wrong_codes(call->request);
+    else if (verdict != JOIN_ADMITTED)
         routes_refuse(call->request, 429, "too_many_joins", NULL,
-                      verdict == JOIN_TOO_MANY_WRONG
-                          ? "too many wrong join codes were tried; retry shortly"
-                          : "too many players are joining on this node; retry shortly");
+                      "too many players are joining on this node; retry shortly");
     return verdict == JOIN_ADMITTED;
 }
 

@@ -156,7 +156,7 @@ static void challenge_desk(struct http_request *request)
 {
     routes_challenge_why(request,
                          "the desk token is not valid here: it is incomplete, is for another hunt "
-                         "or run, or the organiser token has changed; ask for a new one",
+                         "or run, was ended, or the organiser token has changed; ask for a new one",
                          "revoked");
 }
 

@@ -1,3 +1,4 @@
+#include "cluster/hunt/engine_desk.h"
 #include "node/routes/request/body.h"
 
 #include <stdio.h>
@@ -55,7 +56,7 @@ bool routes_take_correction(const struct call *call, struct correction *correcti
     correction->reason.role = (uint8_t)routes_author_role(call);
     if (routes_has_desk_token(call))
         correction->reason.by_bytes =
-            (uint8_t)snprintf(correction->reason.by, sizeof correction->reason.by, "desk");
+            (uint8_t)snprintf(correction->reason.by, sizeof correction->reason.by, DESK_AUTHOR);
     if (correction->reason.role == AUTHOR_ORGANISER) {
         organiser_text_sanitise(correction->reason.text);
         organiser_text_sanitise(correction->reason.by);

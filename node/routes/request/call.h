@@ -37,6 +37,7 @@ struct routes {
     struct file_uploads *file_uploads;
     struct player_write_rates *player_writes;
     struct photo_rates *photo_rates;
+    struct log_limit *desk_logs; /* by hunt number */
     struct hunt_queue *imports;
     struct hunt_queue *drafts; /* hunt files, previews and pictures */
     struct usage_cache *usage;

@@ -11,7 +11,8 @@
 
 struct desk_scope desk_scope_of(const struct hunt *hunt)
 {
-    return (struct desk_scope){&hunt->name, display_definition(hunt)->instance, &hunt->organiser};
+    return (struct desk_scope){&hunt->name, display_definition(hunt)->instance, &hunt->organiser,
+                               hunt->desks_ended};
 }
 
 bool desk_was_issued(const struct call *call, const char *token)

@@ -54,13 +54,19 @@ struct join_budget *join_budget_new(void)
     return calloc(1, sizeof(struct join_budget));
 }
 
+bool join_budget_slot_spent(const struct join_budget *budget, const struct join_attempt *attempt)
+{
+    return !attempt->privileged &&
+           is_empty(budget->slots[attempt->caller.slot].wrong_full_us, &slot_rule, attempt->now_us);
+}
+
 static enum join_verdict decide(struct join_budget *budget, const struct join_attempt *attempt)
 {
     struct join_slot *slot = &budget->slots[attempt->caller.slot];
     const uint64_t now_us = attempt->now_us;
     if (attempt->privileged)
         return JOIN_ADMITTED;
-    if (attempt->guessable && (is_empty(slot->wrong_full_us, &slot_rule, now_us) ||
+    if (attempt->guessable && ((!attempt->delayed && join_budget_slot_spent(budget, attempt)) ||
                                is_empty(budget->wrong_full_us, &node_rule, now_us)))
         return JOIN_TOO_MANY_WRONG;
     if (*joins_now(&budget->accepted, now_us) >= JOIN_ACCEPTED_NODE_PER_S &&

@@ -6,6 +6,10 @@
  * otherwise still learn which code is right. A code of JOIN_CODE_SAFE_LENGTH or more cannot be
  * guessed, so its hunt neither charges nor obeys these buckets.
  *
+ * Typed team codes are long enough to be delayed instead: beyond the slot's bucket, they are
+ * compared at a rate that all slots share (SHARE_CODES), so one player cannot lock out their
+ * neighbours.
+ *
  * Accepted joins are limited only once the node is busy, and then only for the slots that have
  * contributed most. Event loop only; times are monotonic. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_JOIN_BUDGET_H
@@ -31,6 +35,7 @@ struct join_attempt {
     struct http_caller caller;
     bool privileged; /* it is neither limited nor charged */
     bool guessable;  /* the hunt's code is short */
+    bool delayed;    /* it takes SHARE_CODES, and so obeys only the node's bucket */
     const char *hunt;
     uint64_t now_us;
 };
@@ -43,6 +48,9 @@ enum join_verdict {
 
 /* Returns NULL if out of memory. Release it with free(). */
 struct join_budget *join_budget_new(void);
+
+/* Returns true if the attempt is beyond its slot's bucket. */
+bool join_budget_slot_spent(const struct join_budget *budget, const struct join_attempt *attempt);
 
 /* Decides whether the attempt's code may be compared. Counts and logs a rejection. */
 enum join_verdict join_budget_admit(struct join_budget *budget, const struct join_attempt *attempt);

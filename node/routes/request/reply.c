@@ -350,6 +350,12 @@ void routes_refuse_memory(struct http_request *request)
     routes_refuse(request, 503, "no_memory", NULL, "this node is out of memory");
 }
 
+void routes_refuse_wrong_codes(struct http_request *request)
+{
+    routes_refuse(request, 429, "too_many_joins", NULL,
+                  "too many wrong join codes were tried; retry shortly");
+}
+
 void routes_refuse_stale(struct http_request *request)
 {
     routes_refuse(request, 503, "unavailable", NULL,

@@ -38,6 +38,8 @@ void routes_refuse_stale(struct http_request *request);
 /* 503: node_player_command() failed with this status. */
 void routes_refuse_player_command(struct http_request *request, enum status status);
 void routes_refuse_memory(struct http_request *request);
+/* 429: the address or the node is beyond its budget of wrong codes. */
+void routes_refuse_wrong_codes(struct http_request *request);
 /* 503: there is no board to show yet. */
 void routes_refuse_boardless(struct http_request *request);
 /* 404: the hunt is known not to exist. See also routes_refuse_unknown_hunt(). */

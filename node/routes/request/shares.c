@@ -4,6 +4,7 @@
 #include <sys/queue.h>
 
 #include "cluster/base/check.h"
+#include "cluster/base/rate.h"
 #include "node/base/clock.h"
 #include "node/base/loop.h"
 #include "node/routes/request/reply.h"
@@ -31,7 +32,12 @@ static const struct share_rule rules[SHARE_KINDS] = {
     [SHARE_FILES] = {"file", SHARE_FILES_MAX, 0, SHARE_FILES_NODE_MAX},
     [SHARE_CHANGES] = {"change", SHARE_CHANGES_MAX, 0, 0},
     [SHARE_BARRIERS] = {"consistent", SHARE_BARRIERS_MAX, 0, 0},
+    [SHARE_CODES] = {"code", 0, 0, 0},
 };
+
+/* The burst covers two periods of the timer that serves the queues. */
+static const struct rate codes_rate = {SHARE_CODES_NODE_PER_S * 2 * SHARE_RECENT_MS / 1000,
+                                       SHARE_CODES_NODE_PER_S};
 
 enum use_state { USE_NONE, USE_WAITING, USE_RECENT, USE_RUNNING };
 
@@ -63,6 +69,7 @@ struct shares {
     TAILQ_HEAD(, share) queues;
     uint32_t queue_count;
     uint32_t units[SHARE_KINDS]; /* of all slots */
+    uint64_t codes_full_us;      /* cluster/base/rate.h */
     uint64_t throttled[SHARE_KINDS];
     struct log_limit logs[SHARE_KINDS];
     struct share *slots[HTTP_SLOTS]; /* SHARE_KINDS each, allocated on first use */
@@ -82,8 +89,15 @@ static uint32_t *node_units(const struct share *share)
     return &share->shares->units[share->rule - rules];
 }
 
+static bool is_for_codes(const struct share *share)
+{
+    return share->rule == &rules[SHARE_CODES];
+}
+
 static bool has_room(struct share *share, uint64_t now_us)
 {
+    if (is_for_codes(share))
+        return rate_wait_us(&codes_rate, share->shares->codes_full_us, now_us) == 0;
     const struct share_rule *rule = share->rule;
     const uint32_t units_max =
         rule->units_max != 0 ? rule->units_max
@@ -98,6 +112,8 @@ static bool has_room(struct share *share, uint64_t now_us)
 static void start(struct share_use *use, uint64_t now_us)
 {
     struct share *share = use->share;
+    if (is_for_codes(share))
+        rate_charge(&codes_rate, &share->shares->codes_full_us, 1, now_us);
     share->units += use->need.units;
     *node_units(share) += use->need.units;
     use->since_us = now_us;
@@ -150,10 +166,13 @@ static void dequeue(struct share_use *use)
     }
 }
 
-static void refuse(struct http_request *request)
+static void refuse(const struct share *share, struct http_request *request)
 {
-    routes_refuse(request, 503, "overloaded", NULL,
-                  "too many requests from this address are in progress; retry shortly");
+    if (is_for_codes(share))
+        routes_refuse_wrong_codes(request);
+    else
+        routes_refuse(request, 503, "overloaded", NULL,
+                      "too many requests from this address are in progress; retry shortly");
 }
 
 /* Resumes or rejects the first waiting request. Returns false if it has to wait on. An overdue
@@ -166,7 +185,7 @@ static bool advance(struct share *share, uint64_t now_us)
         return false;
     dequeue(use);
     if (full) {
-        refuse(use->request);
+        refuse(share, use->request);
         return true;
     }
     start(use, now_us);
@@ -289,7 +308,7 @@ bool shares_take(struct shares *shares, struct http_request *request, const stru
     if (share->waiting_bytes < SHARES_WAITING_BYTES_MAX)
         enqueue(use, now_us);
     else
-        refuse(request);
+        refuse(share, request);
     return false;
 }
 

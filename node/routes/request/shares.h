@@ -32,6 +32,7 @@ enum share_kind {
     SHARE_FILES,      /* files being fetched from other nodes, SHARE_FILES_NODE_MAX at a time */
     SHARE_CHANGES,    /* an organiser's proposals to the system group, which takes 4 at a time */
     SHARE_BARRIERS,   /* consistent reads, each one of a range's 4096 uncommitted log entries */
+    SHARE_CODES,      /* typed codes from addresses that have sent too many wrong ones */
     SHARE_KINDS,
 };
 
@@ -53,6 +54,10 @@ enum share_kind {
  * waiting for the network: with distant nodes a slot can still start 640 a second. */
 #define SHARE_RECENT_QUERIES_MAX 16
 #define SHARE_RECENT_MS          25
+
+/* The one rate, for all slots together, which take turns. It is half of the node's budget for wrong
+ * codes (join_budget.h). A request that has waited in vain gets 429. */
+#define SHARE_CODES_NODE_PER_S 250
 
 #define SHARES_WAIT_MS 1000
 /* Bodies that may wait in one queue. The HTTP server cannot evict them to free memory. */

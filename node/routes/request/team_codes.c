@@ -10,8 +10,6 @@
 #include "node/routes/request/waiting.h"
 #include "proto/team_code.h"
 
-_Static_assert(TEAM_CODES_PLAYERS_MAX <= QUERY_LIMIT_MAX, "one query can ask for all");
-
 struct coded_team {
     uint64_t code, name_hash;
     struct player_id player;
@@ -31,7 +29,7 @@ struct coded_teams {
 
 struct team_codes {
     struct coded_teams hunts[HUNTS_MAX]; /* by number */
-    struct coded_team lists[HUNTS_MAX][TEAM_CODES_PLAYERS_MAX];
+    struct coded_team lists[HUNTS_MAX][TEAM_CODES_SEARCHED_MAX];
 };
 
 struct team_codes *team_codes_new(void)
@@ -51,7 +49,7 @@ static void add_page(const struct call *call, const struct hunt *hunt,
 {
     struct coded_teams *teams = &call->routes->team_codes->hunts[hunt->number];
     const struct player_keys *keys = routes_player_keys(call);
-    CHECK(page->count <= TEAM_CODES_PLAYERS_MAX - teams->rows);
+    CHECK(page->count <= TEAM_CODES_SEARCHED_MAX - teams->rows);
     for (uint32_t i = 0; i < page->count; i++) {
         const struct list_line *line = &page->lines[i];
         if (!line->erased)
@@ -61,7 +59,7 @@ static void add_page(const struct call *call, const struct hunt *hunt,
     }
     teams->rows += page->count;
     teams->next = page->next;
-    if (page->more && teams->rows < TEAM_CODES_PLAYERS_MAX)
+    if (page->more && teams->rows < TEAM_CODES_SEARCHED_MAX)
         teams->state = TEAMS_BETWEEN_PAGES;
 }
 
@@ -79,10 +77,11 @@ static void on_page(const struct call *call, void *state, const struct query_rep
 
 static void ask_page(const struct call *call, uint16_t number, struct coded_teams *teams)
 {
+    const uint32_t left = TEAM_CODES_SEARCHED_MAX - teams->rows;
     const struct query query = {.kind = QUERY_PLAYERS,
                                 .hunt = number,
                                 .current = true,
-                                .limit = TEAM_CODES_PLAYERS_MAX - teams->rows,
+                                .limit = left < QUERY_LIMIT_MAX ? left : QUERY_LIMIT_MAX,
                                 .beyond = teams->next};
     struct waiting *waiting = routes_await_answer(call, on_page, &number, sizeof number);
     if (waiting == NULL)

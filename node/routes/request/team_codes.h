@@ -10,15 +10,18 @@
 
 #include "node/routes/request/call.h"
 
-/* The players who are searched: those who joined first, of those who are not banned. */
+/* Codes are issued while a hunt has at most this many players, including banned and erased ones. */
 #define TEAM_CODES_PLAYERS_MAX 1000
+/* The players who are searched: those who joined first, of those who are not banned. The margin is
+ * for joins that were stamped, but not yet committed, when the players were counted. */
+#define TEAM_CODES_SEARCHED_MAX (TEAM_CODES_PLAYERS_MAX + 64)
 /* The pause between two lists of one hunt. */
 #define TEAM_CODES_PAUSE_MS 200
 
 /* Returns NULL if out of memory. Release it with free(). */
 struct team_codes *team_codes_new(void);
 
-/* Returns true if the hunt is small enough for all of its teams' codes to work. */
+/* Returns true if the hunt was small enough for codes some seconds ago (cache/usage.h). */
 bool team_codes_offered(const struct call *call, const struct hunt *hunt);
 
 /* Returns true if the hunt's list is recent enough for this call. Otherwise the call has been

@@ -98,6 +98,8 @@ def wrong_codes_are_limited(contract):
 
     with Node(ranges=1) as node:
         contract.put(SIMPLE % ("cup", "join: { code: HAFEN }\n"), node)
-        expect(guess("/v1/enter"), "wrong_code")
-        wait_until("the limit", lambda: guess("/v1/enter") == "too_many_joins", pause_s=0)
+        contract.put(FILE, node)
+        fitting = card_of(contract, join(contract, "desks", 200, node=node), node)["code"][:2] + 10 * "0"
+        expect(guess("/v1/enter", code=fitting), "wrong_code")
         wait_until("the limit", lambda: guess("/v1/hunts/cup/name-check", name="Owls") == "too_many_joins", pause_s=0)
+        wait_until("the limit", lambda: guess("/v1/enter", code=fitting) == "too_many_joins", pause_s=0)

@@ -222,10 +222,11 @@ def late_answers_and_solutions_are_described(contract):
     expect((own["tips"], own["open"][0]["display"]),
            ({"b": [{"cost": 0, "text": "T"}]}, {"question": "Q", "alt": "P", "scan": "S1"}))
     contract.refused("GET", target, 403, "not_released")
-    contract.put(f"closes_at: 2020-01-01T00:00:00Z\nsolutions: '{own['info']['instance']}'\n{text}")
+    contract.put(f"closes_at: 2020-01-01T00:00:00Z\n{text}")
     expect(contract.outcome("solved", {**answered(1, 3, treasure="a", answer="x"), "time_ms": 0}), "ended")
     late, = contract.get(base + "wrong-answers?late=true").value["wrong_answers"]
     expect((late["answer"], late["right"]), ("x", True))
+    contract.put(f"closes_at: 2020-01-01T00:00:00Z\nsolutions: '{own['info']['instance']}'\n{text}")
     wait_until("the result", lambda: contract.get(base + "leaderboard").value.get("final"))
     expect([one["answer"] for one in contract.get(target, headers=[GZIP]).value["solutions"]], ["x", "y"])
     contract.ask("PUT", f"{base}players/{player(1)}/finds/a", 200, [JSON], json.dumps({"as_of": late["hlc"]}).encode())

@@ -512,6 +512,22 @@ TEST(only_the_first_late_answer_of_a_known_player_to_an_open_question_is_kept)
     stage_fini(&quiz.stage);
 }
 
+TEST(no_late_answer_is_kept_after_the_release_of_this_runs_solutions)
+{
+    play_a_little();
+    quiz.stage.definition.instance = 0xab;
+    quiz.stage.definition.display = "{\"solutions\":\"00000000000000ab\"}";
+    end_quiz(LEVEL_LATE_CUTOFF - 1);
+    answer_late(1, 0, "level");
+    end_quiz(LEVEL_LATE_CUTOFF);
+    answer_late(2, 0, "released");
+    quiz.stage.definition.display = "{\"solutions\":\"00000000000000ac\"}";
+    stage_activate(&quiz.stage);
+    answer_late(2, 0, "earlier");
+    assert_string_equal(scanned(quiz.stage.engine, true, NULL), "level earlier ");
+    stage_fini(&quiz.stage);
+}
+
 TEST(late_answers_need_their_level_and_keep_answers_and_space)
 {
     play_a_little();

@@ -338,6 +338,32 @@ static void raise_to(uint32_t rules)
     assert_int_equal(system_state_level(replica), rules);
 }
 
+TEST(desks_end_with_each_change_of_the_token_from_their_level_on)
+{
+    raise_to(LEVEL_DESK_ENDS - 1);
+    assert_int_equal(set(0, 2, QUOTA), STATUS_OK);
+    raise_to(LEVEL_DESK_ENDS);
+    assert_int_equal(set(0, 2, QUOTA), STATUS_OK);
+    assert_int_equal(set(0, 3, 1), STATUS_CONFLICT);
+    assert_int_equal(hunt_at(0)->desks_ended, 0);
+    assert_int_equal(set(0, 3, QUOTA), STATUS_OK);
+    for (int time = 0; time < 2; time++)
+        command(RECORD_ORGANISER, 0);
+    assert_int_equal(hunt_at(0)->desks_ended, 2);
+}
+
+TEST(a_snapshot_keeps_the_end_of_desks_and_which_hunts_bind_keys)
+{
+    raise_to(LEVEL_DESK_ENDS);
+    const uint16_t newer = publish_named("c", QUOTA);
+    assert_int_equal(apply((struct record){.kind = RECORD_END_DESKS, .stamp = 900}), STATUS_OK);
+    assert_int_equal(apply((struct record){.kind = RECORD_END_DESKS, .stamp = 800}), STATUS_OK);
+    (void)restore_at(LEVEL_DESK_ENDS);
+    assert_int_equal(hunt_at(0)->desks_ended, 901);
+    assert_int_equal(hunt_at(newer)->desks_ended, 0);
+    assert_true(hunt_at(newer)->binds_keys && !hunt_at(0)->binds_keys);
+}
+
 static enum status set_photos(uint16_t hunt, uint32_t photos_mib)
 {
     return appoint(hunt, (struct organiser){.players_max = QUOTA, .photos_mib = photos_mib});

@@ -78,6 +78,7 @@ static const struct record samples[] = {
     {.kind = RECORD_RERUN, .rules = 12, .hunt = 6, .epoch = 8, .body = body, .body_bytes = 1},
     {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
     {.kind = RECORD_LAPSE, .rules = 14, .hunt = 6, .version = 7, .body = body, .body_bytes = 4},
+    {.kind = RECORD_END_DESKS, .rules = 14, .hunt = 6},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/values/levels.h"
+#include "cluster/hunt/solutions.h"
 #include "node/hunts/hunt_display.h"
 #include "tests/unit/node/hunts/hunt_text.h"
 

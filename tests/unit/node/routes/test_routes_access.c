@@ -502,13 +502,14 @@ TEST(a_back_ends_joins_do_not_make_the_node_busy_for_its_address)
 
 TEST(a_back_ends_wrong_codes_are_not_charged_to_its_address)
 {
+    static const char guess[] = "{\"key\":\"0000000000000000000002\",\"code\":\"X\"}";
     stage.routes->backend = stage_token("poppy");
     for (unsigned i = 0; i < 2 * JOIN_WRONG_SLOT_BURST; i++) {
-        ask("POST", "/v1/enter", BEARER("poppy"), "{\"code\":\"X\"}");
+        ask("POST", PATH "/join", BEARER("poppy"), guess);
         assert_problem(403, "wrong_code", "code");
     }
     for (unsigned i = 0; i < 10; i++) {
-        ask("POST", "/v1/enter", PUBLICLY, "{\"code\":\"X\"}");
+        ask("POST", PATH "/join", PUBLICLY, guess);
         assert_problem(403, "wrong_code", "code");
     }
 }

@@ -110,8 +110,25 @@ TEST(a_failed_or_stale_list_calls_no_code_wrong)
     deliver_page();
     finish_request(fd);
     assert_problem(503, "unavailable", "");
+    /* A 503 tells a wrong code from a right one, so both were charged. */
+    assert_int_equal(join_budget_measure(stage.routes->join_budget).wrong_codes, 2);
     enter(team.code);
     assert_problem(403, "wrong_code", "code");
+}
+
+TEST(a_card_is_not_replaced_if_the_players_cannot_be_counted)
+{
+    stage.node.deaf = true;
+    const int fd = begin_request("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
+    stage.node.deaf = false;
+    struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
+    const struct asked count = *asked;
+    *asked = (struct asked){0};
+    count.on_answer(count.context, &(struct query_reply){.status = STATUS_FULL});
+    finish_request(fd);
+    assert_problem(503, "unavailable", "");
+    enter(team.code);
+    assert_string_equal(take_caller().token, team.token);
 }
 
 TEST(a_page_after_the_deadline_is_the_requests_last)
@@ -168,9 +185,12 @@ static void assert_guesses_are_limited(const char *path, const char *body)
     assert_in_range(guesses, JOIN_WRONG_SLOT_BURST, JOIN_WRONG_SLOT_BURST + refills + 1);
 }
 
-TEST(a_node_that_may_be_behind_limits_guesses_at_team_codes)
+/* It may be the code of a hunt that the node has missed. */
+TEST(a_node_that_may_be_behind_calls_no_code_wrong)
 {
-    assert_guesses_are_limited("/v1/enter", "{\"code\":\"0000-0000-0000\"}");
+    wake_after_s(4);
+    enter("0000-0000-0000");
+    assert_problem(503, "unavailable", "");
 }
 
 TEST(a_node_that_may_be_behind_limits_guesses_at_join_codes)

@@ -367,6 +367,88 @@ TEST(corrections_in_flight_count_towards_the_bound_for_one_player)
     play_fini(&play);
 }
 
+static struct correction handover(enum correction_kind kind, uint32_t player, uint32_t prize)
+{
+    struct correction correction = correction_of(kind, GREEDY, AUTHOR_ORGANISER);
+    correction.player = play.players[0][player];
+    (void)snprintf(correction.key.text, sizeof correction.key.text, "handed-%u", (unsigned)prize);
+    assert_int_equal(reason_set(&correction.reason, "", DESK_AUTHOR), STATUS_OK);
+    return correction;
+}
+
+/* The desk records and undoes handovers to these players in turn, until it is at a limit. */
+static void exhaust_desk(uint32_t players)
+{
+    enum status status = STATUS_OK;
+    for (uint32_t i = 0; status == STATUS_OK && i < 10000; i++)
+        status = await_correction(
+            handover(i % 2 == 0 ? CORRECTION_ADJUST : CORRECTION_WITHDRAW, i / 2 % players, i / 2));
+    assert_int_equal(status, STATUS_TOO_LARGE);
+}
+
+/* The deletion removes a correction, and so shifts those that were counted. */
+TEST(a_desk_and_the_organiser_have_an_allowance_each_also_after_a_deletion_and_a_restart)
+{
+    begin(&(struct setup){0});
+    add_players(GREEDY, 1);
+    add_players(HONEST, 1);
+    assert_int_equal(await_correction(correction_of(CORRECTION_ADJUST, HONEST, AUTHOR_ADMIN)),
+                     STATUS_OK);
+    assert_int_equal(await_correction(handover(CORRECTION_ADJUST, 0, 9999)), STATUS_OK);
+    assert_int_equal(await_correction(handover(CORRECTION_WITHDRAW, 0, 9999)), STATUS_OK);
+    const struct hunt_command deletion = {.kind = HUNT_DELETE, .hunt = HONEST};
+    assert_int_equal(play_ordered(&play, &deletion)->status, STATUS_OK);
+    RIG_AWAIT(rig, usage(HONEST, RESOURCE_CORRECTIONS) == 0, 20000);
+    exhaust_desk(1);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 128 + 32);
+    restart();
+    assert_int_equal(ban_and_unban(AUTHOR_ORGANISER, false), STATUS_TOO_LARGE);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 2 * (128 + 32) + 1);
+    play_fini(&play);
+}
+
+TEST(a_desk_leaves_the_organiser_half_of_one_players_corrections)
+{
+    begin(&(struct setup){0});
+    add_players(GREEDY, PLAY_EACH);
+    exhaust_desk(1);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 512);
+    assert_int_equal(await_correction(correction_of(CORRECTION_ADJUST, GREEDY, AUTHOR_ORGANISER)),
+                     STATUS_OK);
+    play_fini(&play);
+}
+
+TEST(a_desk_leaves_the_organiser_half_of_the_hunts_share)
+{
+    begin(&(struct setup){.players_max = 100});
+    add_players(GREEDY, PLAY_EACH);
+    exhaust_desk(PLAY_EACH);
+    assert_share(2 * (uint64_t)usage(GREEDY, RESOURCE_CORRECTIONS),
+                 engine_usage(play_leading(&play, 0), RESOURCE_CORRECTIONS).capacity, 2);
+    assert_int_equal(await_correction(correction_of(CORRECTION_ADJUST, GREEDY, AUTHOR_ORGANISER)),
+                     STATUS_OK);
+    play_fini(&play);
+}
+
+TEST(a_desks_corrections_in_flight_count_towards_its_bounds)
+{
+    begin(&(struct setup){0});
+    add_players(GREEDY, 1);
+    for (uint32_t i = 0; i < 10; i++) {
+        send_correction(handover(CORRECTION_ADJUST, 0, 0));
+        send_correction(handover(CORRECTION_WITHDRAW, 0, 0));
+    }
+    rig_run(rig, 500);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 2 * 3 + 1);
+    for (uint32_t i = 1; i < 300; i++) {
+        send_correction(handover(CORRECTION_ADJUST, 0, i));
+        send_correction(handover(CORRECTION_WITHDRAW, 0, i));
+    }
+    rig_run(rig, 500);
+    assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 128 + 32);
+    play_fini(&play);
+}
+
 TEST(a_full_range_takes_a_ban_and_an_erasure_of_every_player)
 {
     enum { PLAYERS = PLAY_EACH / 2 };
