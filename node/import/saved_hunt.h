@@ -2,6 +2,7 @@
  *
  *   hunt.json                        the hunt file
  *   files/SHA256.{jpg,png,webp}      each picture, named by its content
+ *   draft.json                       only from the editor: its own state, which is opaque here
  *
  * People unpack, edit and repack it. So the reader goes by the last part of each name, in any case
  * and any folder, and ignores all other entries. It unpacks no more than a hunt may hold, whatever
@@ -15,9 +16,11 @@
 /* The largest hunt file and pictures, with room for the archive's own records. */
 #define SAVED_HUNT_BYTES_MAX ((size_t)10 << 20)
 
-/* It owns the definition, and a reference to each content. A zeroed struct is empty. */
+/* It owns the definition or the draft, and a reference to each content.  A zeroed struct is empty.
+ */
 struct saved_hunt {
     struct definition *definition;
+    struct json_t *draft;    /* a string; if set, there is no definition */
     struct hunt_files files; /* in any order */
 };
 
@@ -34,9 +37,10 @@ struct saved_hunt_fault {
     struct hunt_faults errors; /* of an invalid hunt file; the caller frees them */
 };
 
-/* Both outputs must be zeroed, and be freed in any case. Returns STATUS_INVALID, which fills
+/* Both outputs must be zeroed, and be freed in any case. With `wants_draft`, a draft.json is read
+ * instead of the hunt file, which may be unfinished. Returns STATUS_INVALID, which fills
  * *ret_fault, or STATUS_NO_MEMORY. */
 MUST_USE enum status saved_hunt_read(struct saved_hunt *ret_hunt, const char *bytes, size_t size,
-                                     struct saved_hunt_fault *ret_fault);
+                                     bool wants_draft, struct saved_hunt_fault *ret_fault);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include <jansson.h>
 #include <sodium.h>
 #include <zip.h>
 
@@ -15,6 +16,7 @@ struct unpacking {
     struct import_archive archive;
     size_t packed_left; /* bytes of the archive that no unpacked entry has taken yet */
     const char *entry;  /* the name of the one that is being read, or "" */
+    bool reads_draft;
     struct saved_hunt *hunt;
     struct saved_hunt_fault *fault;
 };
@@ -57,14 +59,25 @@ static enum status unpack(struct unpacking *from, size_t entry, size_t bytes_max
                                                              : reject(from, "damaged", DAMAGED);
 }
 
+static enum status take_draft(struct unpacking *from)
+{
+    const char *text = from->archive.bytes;
+    const size_t mark = from->archive.size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+    from->hunt->draft = json_stringn(text + mark, from->archive.size - mark);
+    return from->hunt->draft != NULL ? STATUS_OK
+                                     : reject(from, "damaged", "it must be saved as UTF-8");
+}
+
 static enum status read_hunt(struct unpacking *from, size_t entry)
 {
-    if (from->hunt->definition != NULL)
-        return reject(from, "duplicate", "the archive has more than one hunt.json: keep only one");
+    if (from->hunt->definition != NULL || from->hunt->draft != NULL)
+        return reject(from, "duplicate", "the archive has more than one hunt: keep only one");
     enum status status =
         unpack(from, entry, HUNT_FILE_BYTES_MAX, "a hunt file must not exceed 1 MiB");
     if (status != STATUS_OK)
         return status;
+    if (from->reads_draft)
+        return take_draft(from);
     const struct hunt_file file = {
         .text = from->archive.bytes, .size = from->archive.size, .format = HUNT_FILE_JSON};
     status = hunt_file_read(&from->hunt->definition, &file, &from->fault->errors);
@@ -102,12 +115,19 @@ static enum status read_picture(struct unpacking *from, size_t entry, const stru
     return STATUS_OK;
 }
 
-static enum status read_entry(struct unpacking *from, size_t entry)
+static const char *base_name(const struct unpacking *from, size_t entry)
 {
-    const char *name = from->entry = import_archive_name(&from->archive, entry);
+    const char *name = import_archive_name(&from->archive, entry);
     for (const char *slash; (slash = strpbrk(name, "/\\")) != NULL;)
         name = slash + 1;
-    if (strcasecmp(name, "hunt.json") == 0)
+    return name;
+}
+
+static enum status read_entry(struct unpacking *from, size_t entry)
+{
+    const char *name = base_name(from, entry);
+    from->entry = import_archive_name(&from->archive, entry);
+    if (strcasecmp(name, from->reads_draft ? "draft.json" : "hunt.json") == 0)
         return read_hunt(from, entry);
     char stem[FILE_HASH_TEXT_BYTES] = "";
     struct file_hash hash;
@@ -133,18 +153,20 @@ static enum status open_archive(struct unpacking *from, const char *bytes, size_
 }
 
 enum status saved_hunt_read(struct saved_hunt *ret_hunt, const char *bytes, size_t size,
-                            struct saved_hunt_fault *ret_fault)
+                            bool wants_draft, struct saved_hunt_fault *ret_fault)
 {
     struct unpacking from = {
         .packed_left = size, .entry = "", .hunt = ret_hunt, .fault = ret_fault};
     enum status status = open_archive(&from, bytes, size);
     if (status != STATUS_OK)
         return status;
+    for (size_t i = 0; wants_draft && i < from.archive.count; i++)
+        from.reads_draft |= strcasecmp(base_name(&from, i), "draft.json") == 0;
     for (size_t i = 0; status == STATUS_OK && i < from.archive.count; i++)
         status = read_entry(&from, i);
     import_archive_close(&from.archive);
     from.entry = "";
-    if (status == STATUS_OK && ret_hunt->definition == NULL)
+    if (status == STATUS_OK && ret_hunt->definition == NULL && ret_hunt->draft == NULL)
         return reject(&from, "no_hunt",
                       "the archive has no hunt.json, so it is not a saved hunt; if it contains "
                       "another zip archive, open that one");

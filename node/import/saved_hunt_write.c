@@ -11,6 +11,7 @@
 void saved_hunt_fini(struct saved_hunt *hunt)
 {
     definition_free(hunt->definition);
+    json_decref(hunt->draft);
     for (uint32_t i = 0; i < hunt->files.count; i++)
         blob_release(hunt->files.list[i].content);
     *hunt = (struct saved_hunt){0};

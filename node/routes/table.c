@@ -111,7 +111,7 @@ static const struct http_route table[] = {
     {"/v1/hunts/{hunt}/zip",
      .get = {routes_get_zip, .access = ACCESS_ORGANISER, .sheds = true},
      .post = {routes_post_zip, .access = ACCESS_ORGANISER, .sheds = true, .large_upload = true,
-              .body_bytes_max = SAVED_HUNT_BYTES_MAX, .retry_ms = 1000}},
+              .parameters = {"draft"}, .body_bytes_max = SAVED_HUNT_BYTES_MAX, .retry_ms = 1000}},
     {"/v1/hunts/{hunt}/awards",
      .get = {routes_get_awards, .access = ACCESS_UNTIL_FROZEN, .owner = OWNER_ALL_RANGES,
              .sheds = true, .share = SHARE_QUERIES, .desk = true,

@@ -30,8 +30,8 @@ static void check_round_trip(const struct saved_hunt *hunt)
     struct saved_hunt_fault fault = {0};
     struct blob *archive = saved_hunt_write(hunt);
     CHECK(archive != NULL);
-    const enum status status =
-        saved_hunt_read(&again, (const char *)blob_data(archive), blob_size(archive), &fault);
+    const enum status status = saved_hunt_read(&again, (const char *)blob_data(archive),
+                                               blob_size(archive), false, &fault);
     CHECK(status == STATUS_OK);
     CHECK(again.files.count == hunt->files.count && again.files.bytes == hunt->files.bytes);
     json_t *before = hunt_json(hunt->definition), *after = hunt_json(again.definition);
@@ -47,11 +47,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct saved_hunt hunt = {0};
     struct saved_hunt_fault fault = {0};
-    const enum status status = saved_hunt_read(&hunt, (const char *)data, size, &fault);
+    const enum status status = saved_hunt_read(&hunt, (const char *)data, size, true, &fault);
     CHECK(status == (fault.why != NULL ? STATUS_INVALID : STATUS_OK));
     if (status == STATUS_OK) {
         check_files(&hunt.files);
-        check_round_trip(&hunt);
+        CHECK((hunt.draft == NULL) != (hunt.definition == NULL));
+        if (hunt.definition != NULL)
+            check_round_trip(&hunt);
     } else {
         CHECK(fault.detail[0] != '\0' && strlen(fault.detail) < sizeof fault.detail - 1);
         for (const char *at = fault.detail; *at != '\0'; at++)

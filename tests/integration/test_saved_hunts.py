@@ -180,13 +180,29 @@ def test_archives_open_as_windows_and_macos_pack_them(elsewhere):
         "Finder": [("Park/", b""), ("__MACOSX/Park/._hunt.json", b"\0\5\26\7"), ("Park/.DS_Store", b"\0"),
                    ("Park/hunt.json", text), ("Park/" + name, content),
                    ("__MACOSX/Park/" + name.replace("/", "/._"), b"\0\5\26\7")],
-        "PowerShell": [("Größe (1)\\Hunt.JSON", text.encode("utf-16")), ("Größe (1)\\" + name.upper().replace("/", "\\"),
-                                                                       content)],
+        "PowerShell": [("Größe (1)\\Hunt.JSON", text.encode("utf-16")),
+                       ("Größe (1)\\" + name.upper().replace("/", "\\"), content)],
         "Notepad": [(name, content), (name + ":Zone.Identifier", b"[ZoneTransfer]"), ("files/Thumbs.db", b"\0"),
                     ("hunt.json", text.encode("utf-8-sig")), ("hunt.json.bak", b"{"), ("film.mp4", bytes(20 << 20))]}
     for origin, entries in archives.items():
         hunt, contents = open_saved(elsewhere, pack(*entries), ADMIN)
         assert hunt["title"] == "Größe" and contents == [content], (origin, hunt)
+
+
+@only_if(not ARGUMENTS)
+def test_the_editor_gets_its_draft_instead_of_an_unfinished_hunt(elsewhere):
+    def post(query, *entries):
+        return request(elsewhere, "POST", "/v1/hunts/any/zip" + query, pack(*entries), ADMIN).value
+
+    text = '{"title": "Größe"}'
+    entries = [("Park/hunt.json", b"{}"), LOGO, ("Park/Draft.json", text.encode("utf-8-sig"))]
+    opened = post("?draft=true", *entries)
+    assert set(opened) == {"draft", "files"} and (opened["draft"], len(opened["files"])) == (text, 1), opened
+    assert post("", *entries)["why"] == "invalid_hunt"
+    assert post("?draft=true", HUNT)["hunt"]["hunt"] == "park"
+    for why, content in [("damaged", text.encode("cp1252")), ("too_large", text.ljust(1 << 20))]:
+        assert post("?draft=true", HUNT, ("draft.json", content))["why"] == why
+    assert post("?draft=true", *entries, ("draft.json", text))["why"] == "duplicate"
 
 
 def rejected_archives():
@@ -204,7 +220,7 @@ def rejected_archives():
     yield "Deflate64", patched(both, "method", 9), "unsupported", "compression"
     yield "a workbook", pack(("xl/workbook.xml", b"")), "no_hunt", "no hunt.json"
     yield "nested", pack(("park.zip", both)), "no_hunt", "another zip"
-    yield "one name twice", pack(HUNT, HUNT), "duplicate", "more than one hunt.json"
+    yield "one name twice", pack(HUNT, HUNT), "duplicate", "more than one hunt"
     yield "a hunt in a subfolder", pack(HUNT, ("ält/hunt.json", HUNT[1])), "duplicate", "??lt/hunt.json"
     yield "a picture twice", pack(HUNT, LOGO, ("old/" + LOGO[0], LOGO[1])), "duplicate", "old/files"
     yield "a bomb", bomb, "too_large", "1 MiB"

@@ -30,6 +30,7 @@ struct zip_job {
     /* To open. */
     const char *body;
     size_t body_bytes;
+    bool wants_draft;
     struct saved_hunt_fault fault;
 };
 
@@ -185,12 +186,13 @@ void routes_get_zip(const struct call *call)
 
 static struct blob *print_opened(const struct saved_hunt *hunt)
 {
-    json_t *object = hunt_json(hunt->definition);
-    char *printed = json_dumps(object, JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
+    json_t *object = hunt->draft != NULL ? json_incref(hunt->draft) : hunt_json(hunt->definition);
+    char *printed =
+        json_dumps(object, JSON_ENCODE_ANY | JSON_COMPACT | JSON_REAL_PRECISION(HUNT_JSON_DIGITS));
     char *base64 = malloc(BASE64_BYTES);
     struct json_text text = {.failed = printed == NULL || base64 == NULL};
     json_text_object(&text);
-    json_text_key(&text, "hunt");
+    json_text_key(&text, hunt->draft != NULL ? "draft" : "hunt");
     json_text_json(&text, printed != NULL ? printed : "");
     json_text_add_array(&text, "files");
     for (uint32_t i = 0; base64 != NULL && i < hunt->files.count; i++) {
@@ -217,7 +219,8 @@ static struct blob *print_opened(const struct saved_hunt *hunt)
 static void unpack(struct reading *reading)
 {
     struct zip_job *job = (struct zip_job *)reading;
-    if (saved_hunt_read(&job->hunt, job->body, job->body_bytes, &job->fault) == STATUS_OK)
+    if (saved_hunt_read(&job->hunt, job->body, job->body_bytes, job->wants_draft, &job->fault) ==
+        STATUS_OK)
         job->response = print_opened(&job->hunt);
 }
 
@@ -240,8 +243,9 @@ static void reply_unpacked(const struct call *call, struct reading *reading)
 void routes_post_zip(const struct call *call)
 {
     struct name hunt;
-    if (!routes_hunt_name(call, &hunt) || !routes_body_is_plain(call) ||
-        !admit_direct(call->request))
+    bool wants_draft = false;
+    if (!routes_hunt_name(call, &hunt) || !routes_flag_parameter(call, "draft", &wants_draft) ||
+        !routes_body_is_plain(call) || !admit_direct(call->request))
         return;
     if (http_request_awaits_body(call->request)) {
         http_request_read_body(call->request);
@@ -253,6 +257,7 @@ void routes_post_zip(const struct call *call)
         return;
     }
     job->reading = (struct reading){.read = unpack, .take = reply_unpacked, .free = free_job};
+    job->wants_draft = wants_draft;
     job->body = http_request_body(call->request);
     job->body_bytes = http_request_body_bytes(call->request);
     hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
