@@ -2,6 +2,7 @@
 
 A case is a generator. It prepares its hunt, yields once, and then runs the load that is measured."""
 
+import hashlib
 import itertools
 import json
 import time
@@ -226,6 +227,15 @@ def largest_file(game: Game) -> Iterator[None]:
     publish_keys(game, "large-file", game.extent.treasures)
 
 
+def saving(game: Game) -> Iterator[None]:
+    publish_keys(game, "saved", game.extent.treasures)
+    for number in range(game.extent.treasures // 64):
+        picture = (b"\x89PNG\r\n\x1a\n%d" % number).ljust(512 << 10)
+        game.call("PUT", "saved/files/" + hashlib.sha256(picture).hexdigest(), picture)
+    yield
+    game.each(lambda _: game.call("POST", "saved/zip", game.call("GET", "saved/zip").body), range(6), lanes=2)
+
+
 def gather_crowd(game: Game, **keys: object) -> None:
     """The cases that follow share this hunt, whose players all have a find, and some a prize."""
     known = "crowd" in game.published
@@ -368,6 +378,7 @@ CASES = (
     Case(attempts, "a page with 1024 open questions, and the list of 4096 wrong answers"),
     Case(organiser_file, "checking, publishing, reading, pausing and resuming 128 KiB of keys"),
     Case(largest_file, "the same with 1 MiB"),
+    Case(saving, "saving and opening such a hunt with 8 MiB of pictures"),
     Case(history, "players with 4096 finds: voids, retries, lists and erasures"),
     Case(batches, "200 000 new players, 1000 per request, and 6000 prizes"),
     Case(names, "names for their board"),

@@ -149,6 +149,8 @@ if(NOT CAIRN_SANITIZE)
     cairn_python_test(integration_year_off_long integration 240 integration/test_year_off.py
         $<TARGET_FILE:kernel_clock> --long NEEDS cairnd kernel_clock)
     cairn_python_test(integration_scale_scheme integration 240 integration/test_scale_scheme.py NEEDS cairnd cairnctl)
+    cairn_python_test(integration_many_hunts integration 400 integration/test_many_hunts.py NEEDS cairnd)
+    cairn_python_test(integration_many_hunts_long integration 900 integration/test_many_hunts.py --long NEEDS cairnd)
     cairn_python_test(integration_memory_limit integration 240 integration/test_memory_limit.py NEEDS cairnd cairnctl)
     cairn_python_test(integration_photo_collector integration 400 integration/test_photo_collector.py
         NEEDS cairnd cairnctl)

@@ -346,6 +346,29 @@ tests:
           - { labels: '{alertname="CairnCapacityFull", resource="players", severity="critical"}', value: 1 }
       - { expr: 'ALERTS', eval_time: 19m }
 
+  - name: hunts and pictures warn from 80%, once for the cluster, until some are deleted
+    interval: 1m
+    input_series:
+      - *up
+      - { series: 'cairn_cluster_used{job="cairn", instance="n1", resource="hunts"}', values: "51+0x19 52+0x19 64+0x4 40+0x4" }
+      - { series: 'cairn_cluster_used{job="cairn", instance="n2", resource="hunts"}', values: "51+0x19 52+0x19 64+0x4 40+0x4" }
+      - { series: 'cairn_cluster_capacity{job="cairn", instance="n1", resource="hunts"}', values: "64+0x49" }
+      - { series: 'cairn_cluster_capacity{job="cairn", instance="n2", resource="hunts"}', values: "64+0x49" }
+      - { series: 'cairn_cluster_used{job="cairn", instance="n1", resource="picture_bytes"}', values: "799+0x24 800+0x19 0+0x4" }
+      - { series: 'cairn_cluster_capacity{job="cairn", instance="n1", resource="picture_bytes"}', values: "1000+0x49" }
+    promql_expr_test:
+      - { expr: 'ALERTS', eval_time: 19m }
+      - expr: count by (alertname, resource, severity) (ALERTS{alertstate="firing"})
+        eval_time: 39m
+        exp_samples:
+          - { labels: '{alertname="CairnHuntSpaceLow", resource="hunts", severity="warning"}', value: 1 }
+      - expr: count by (alertname, resource) (ALERTS{alertstate="firing"})
+        eval_time: 44m
+        exp_samples:
+          - { labels: '{alertname="CairnHuntSpaceLow", resource="hunts"}', value: 1 }
+          - { labels: '{alertname="CairnHuntSpaceLow", resource="picture_bytes"}', value: 1 }
+      - { expr: 'ALERTS', eval_time: 49m }
+
   - name: a stall is reported with its cause, unless it is transient
     interval: 15s
     input_series:

@@ -26,7 +26,7 @@ static void refuse_full(const struct call *call, const struct hunt *hunt)
 {
     const struct system_state *system = routes_system_state(call->routes);
     const uint32_t base = hunt_newest_active(hunt)->version;
-    const char *remedy = "delete a hunt that is no longer needed, and retry in a few minutes";
+    const char *remedy = "save and delete a hunt that is over, and retry in a few minutes";
     if (routes_has_organiser_token(call))
         remedy = hunt_rerun_check(system, hunt, base, RERUN_SPARE) == STATUS_OK
                      ? "retry once this run is an hour old, or ask the administrator"

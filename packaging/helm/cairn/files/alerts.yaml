@@ -173,6 +173,15 @@ groups:
           description: Raise the limit with cairnctl settings set players_max, or delete a hunt.
           runbook: docs/troubleshoot.md#the-cluster-is-full
 
+      - alert: CairnHuntSpaceLow
+        expr: max by (job, resource) (cairn_cluster_used / cairn_cluster_capacity) >= 0.8
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The cluster has used {{ $value | humanizePercentage }} of its limit on {{ $labels.resource }}
+          description: Save the hunts that are over with cairnctl hunts save, and delete them.
+          runbook: docs/troubleshoot.md#no-room-for-hunts-or-pictures
+
       # --- Memory ---
       - alert: CairnMemoryHigh
         expr: cairn_resident_bytes / cairn_memory_limit_bytes > 0.85
