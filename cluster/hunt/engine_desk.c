@@ -4,9 +4,11 @@
 
 #include "cluster/hunt/engine_internal.h"
 
-bool reason_is_desks(const struct reason *reason)
+bool correction_is_desks(const struct correction *correction)
 {
-    return reason->role == AUTHOR_ORGANISER && strcmp(reason->by, DESK_AUTHOR) == 0;
+    const struct reason *reason = &correction->reason;
+    return reason->role == AUTHOR_ORGANISER && strcmp(reason->by, DESK_AUTHOR) == 0 &&
+           strncmp(correction->key.text, HANDOVER_PREFIX, strlen(HANDOVER_PREFIX)) == 0;
 }
 
 /* Returns true, with its key and reason, if a desk has made the correction. */
@@ -16,7 +18,7 @@ static bool read_desks(const struct engine *engine, const struct corrected *corr
     if (corrected->role != AUTHOR_ORGANISER)
         return false;
     corrections_texts(&engine->corrections, corrected, &ret_texts->key, &ret_texts->reason);
-    return reason_is_desks(&ret_texts->reason);
+    return correction_is_desks(ret_texts);
 }
 
 /* Stamps are unique, so a deletion has shifted the list if the last one counted has moved. */

@@ -1,6 +1,6 @@
 /* cluster/hunt/engine_desk.h -- The part of a range's corrections that prize desks have made.
  *
- * A desk's corrections are stored with the organiser's role and the author DESK_AUTHOR, at every
+ * A desk's corrections are handovers with the organiser's role and the author DESK_AUTHOR, at every
  * level. Only a range's leader needs them counted, so applying a record does not do it. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_DESK_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_DESK_H
@@ -8,11 +8,12 @@
 #include "cluster/base/share.h"
 #include "cluster/values/correction.h"
 
-#define DESK_AUTHOR "desk"
+#define DESK_AUTHOR     "desk"
+#define HANDOVER_PREFIX "handed-" /* of its key */
 
 struct engine;
 
-bool reason_is_desks(const struct reason *reason);
+bool correction_is_desks(const struct correction *correction);
 
 /* All zeros: nothing is counted yet. */
 struct desk_tally {

@@ -91,7 +91,7 @@ def test_a_desk_at_its_limits_leaves_the_organiser_every_correction(nodes: Seque
         assert allowance - 20 <= accepted <= allowance, accepted
 
         def correct(page: str) -> None:
-            ask(node, organiser, "PUT", page + "/adjustments/bonus", {"points": 3})
+            ask(node, organiser, "PUT", page + "/adjustments/bonus", {"points": 3, "by": "desk"})
             found = ask(node, organiser, "PUT", page + "/finds/sum", {}).value
             ask(node, organiser, "PUT", f"{page}/actions/{found['seq']}/void")
             ask(node, organiser, "DELETE", page + "/adjustments/handed-cup")

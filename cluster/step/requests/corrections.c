@@ -99,7 +99,7 @@ static struct corrections_queue survey(const struct range_replica *local,
             continue;
         queue.hunt_count++;
         queue.hunt_cost += cost;
-        const bool by_desk = reason_is_desks(&other->reason);
+        const bool by_desk = correction_is_desks(other);
         queue.desk_cost += by_desk ? cost : 0;
         if (!player_id_equal(&other->player, &correction->player))
             continue;

@@ -88,7 +88,7 @@ bool hunt_shares_admit_correction(const struct range_replica *local,
         ORGANISER_CORRECTIONS_BASE + ORGANISER_CORRECTIONS_PER_PLAYER * players;
     const uint32_t of_one =
         engine_audit_count(engine, hunt, &correction->player) + queue->player_count;
-    if (!reason_is_desks(&correction->reason))
+    if (!correction_is_desks(correction))
         return held - desks < allowance && share_admits(held, used, usage.capacity) &&
                of_one < ORGANISER_CORRECTIONS_OF_ONE_MAX;
     /* In the share rule the desks' corrections count twice, which leaves as many for others. */

@@ -125,9 +125,9 @@ static void refuse(struct http_request *request, const struct correction *correc
         routes_refuse(request, 409, "full", NULL, ROUTES_CORRECTIONS_FULL);
 }
 
-static void refuse_at_limit(struct http_request *request, const struct reason *reason)
+static void refuse_at_limit(struct http_request *request, const struct correction *correction)
 {
-    const bool by_desk = reason_is_desks(reason);
+    const bool by_desk = correction_is_desks(correction);
     const char *why = by_desk ? "desk_limit" : "organiser_limit";
     const char *detail =
         by_desk
@@ -221,7 +221,7 @@ static void decided(const struct call *call, void *state, const struct query_rep
             call->request, 503, "overloaded", NULL,
             "too many corrections or claims are pending in this player's range; retry shortly");
     else if (answer->status == STATUS_TOO_LARGE)
-        refuse_at_limit(call->request, &pending->correction.reason);
+        refuse_at_limit(call->request, &pending->correction);
     else if (answer->status != STATUS_OK)
         routes_refuse_leaderless(call->request);
     else if (answer->corrected.status != STATUS_OK)

@@ -2,12 +2,12 @@
 
 #include <string.h>
 
+#include "cluster/hunt/engine_desk.h"
 #include "node/hunts/display_json.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/reply.h"
 
-#define KEY_PREFIX        "handed-"
-#define KEY_PREFIX_LENGTH (sizeof KEY_PREFIX - 1)
+#define KEY_PREFIX_LENGTH (sizeof HANDOVER_PREFIX - 1)
 
 struct desk_scope desk_scope_of(const struct hunt *hunt)
 {
@@ -29,7 +29,7 @@ bool desk_was_issued(const struct call *call, const char *token)
 bool desk_is_handover(const struct hunt *hunt, const struct name *key)
 {
     const struct definition *definition = display_definition(hunt);
-    if (definition == NULL || strncmp(key->text, KEY_PREFIX, KEY_PREFIX_LENGTH) != 0)
+    if (definition == NULL || strncmp(key->text, HANDOVER_PREFIX, KEY_PREFIX_LENGTH) != 0)
         return false;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];

@@ -905,7 +905,8 @@ TEST(a_ticket_does_not_outlive_its_hunt)
     assert_true(body_has("found"));
     call(&stage, "DELETE", PATH);
     play_harbour(&stage, WITH_PHOTO);
-    team = add_team(1);
+    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
+    team = take_caller();
     ask("POST", PATH "/claims", team.headers, claim);
     assert_problem(422, "invalid_ticket", "claims[0].photo");
 }

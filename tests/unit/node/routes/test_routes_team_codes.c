@@ -86,8 +86,9 @@ TEST(a_list_that_began_before_a_card_was_replaced_judges_no_later_request)
 {
     const int earlier = begin_slow_list(team.code);
     const struct caller next = replace_card();
+    const uint64_t asked = stage.node.last_token;
     const int replaced = begin_entering(team.code), current = begin_entering(next.code);
-    assert_int_equal(stage.node.kept.token, page.asked.token); /* they wait, and ask nothing */
+    assert_int_equal(stage.node.last_token, asked); /* they wait, and ask nothing */
     deliver_page();
     finish_request(earlier);
     assert_status(200);

@@ -1,6 +1,7 @@
 /* tests/sim/cluster/step/requests/test_hunt_shares.c -- One hunt takes all that it can of a range's
  * tables and a node's queues, and another hunt is unaffected. */
 #include "cluster/hunt/engine_capacity.h"
+#include "cluster/hunt/engine_desk.h"
 #include "cluster/hunt/given.h"
 #include "cluster/step/requests/corrections.h"
 #include "tests/lib/sample_organiser.h"
