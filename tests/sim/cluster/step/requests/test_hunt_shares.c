@@ -374,6 +374,7 @@ static struct correction handover(enum correction_kind kind, uint32_t player, ui
     correction.player = play.players[0][player];
     (void)snprintf(correction.key.text, sizeof correction.key.text, "handed-%u", (unsigned)prize);
     assert_int_equal(reason_set(&correction.reason, "", DESK_AUTHOR), STATUS_OK);
+    correction.reason.role = AUTHOR_ORGANISER;
     return correction;
 }
 
