@@ -29,7 +29,8 @@ enum export_table { PLAYERS, FINDS, AWARDS, TABLES };
 
 static const char *const names[TABLES] = {"players.csv", "finds.csv", "awards.csv"};
 
-/* Both tables of treasures have this many columns, and a title only if the hunt has any. */
+/* Both tables of treasures have this many columns, and a title only if the hunt has any.
+ * That of finds then ends with `banned`. */
 #define TITLE_COLUMN 11
 
 static const char *const heads[TABLES][TITLE_COLUMN + 2] = {
@@ -175,7 +176,9 @@ static bool take_finders(void *context, const json_t *page)
         csv_name(csv, print_text(finder, "name"));
         csv_text(csv, print_outcome(finder, "outcome"));
         csv_text(csv, json_is_true(json_object_get(finder, "voided")) ? "voided" : "");
-        put_number(csv, finder, "points");
+        /* The totals are those of players.csv, which has no banned players. */
+        const bool banned = json_is_true(json_object_get(finder, "banned"));
+        csv_number(csv, banned ? 0 : print_integer(finder, "points"));
         put_time(csv, finder);
         csv_text(csv, print_text(finder, "seq"));
         put_number(csv, finder, "range");
@@ -183,6 +186,7 @@ static bool take_finders(void *context, const json_t *page)
         csv_text(csv, print_text(finder, "hlc"));
         if (tables->has_titles)
             csv_name(csv, print_text(page, "title"));
+        csv_text(csv, banned ? "banned" : "");
         csv_end_row(csv);
         tables->lines[FINDS]++;
     }
@@ -351,9 +355,11 @@ static void note_versions(struct tables *tables)
 
 static void begin_treasure_table(struct tables *tables, enum export_table table)
 {
-    const char *columns[TITLE_COLUMN + 2] = {0};
-    for (size_t i = 0; i < TITLE_COLUMN + (size_t)tables->has_titles; i++)
+    const char *columns[TITLE_COLUMN + 3] = {0};
+    const size_t count = TITLE_COLUMN + (size_t)tables->has_titles;
+    for (size_t i = 0; i < count; i++)
         columns[i] = heads[table][i];
+    columns[count] = table == FINDS ? "banned" : NULL;
     csv_begin(&tables->csv[table], tables->streams[table], tables->separator, columns);
 }
 

@@ -105,7 +105,7 @@ def test_the_tables_have_what_was_answered(node: Node, folder: str, both: list[d
     assert [(one["player"], one["outcome"], one["points"], one["stamp"], one["log index"]) for one in finds[-2:]] == [
         (player(7), "won", "100", both[0]["hlc"], both[0]["log_index"]),
         (player(9), "lost", "0", both[1]["hlc"], both[1]["log_index"])]
-    assert list(finds[0])[-1] == list(awards[0])[-1] == "stamp", "a hunt without titles has no title column"
+    assert list(finds[0])[10:] == ["stamp", "banned"] and list(awards[0])[10:] == ["stamp"], "no titles, no column"
     assert [(one["treasure"], one["place"], one["player"], one["stamp"]) for one in awards] == [
         ("prize", "1", player(7), both[0]["hlc"])]
     seconds = int(both[0]["hlc"]) / 4096 / 1e6
@@ -153,6 +153,18 @@ def test_what_was_voided_is_marked(node: Node, both: object) -> None:
     finders = json.loads(send(node, "GET", "/v1/hunts/fair/treasures/gate/finders?limit=2").body)["finders"]
     assert [(one["player"], one.get("voided"), one["points"]) for one in finders] == [
         (player(1), True, 0), (finders[1]["player"], None, 10)], finders
+
+
+def test_the_finds_of_a_banned_player_are_marked_and_add_no_points(node: Node, folder: str, both: object) -> None:
+    assert run(node, "ban", "fair", player(7), "--yes").returncode == 0
+    wait_until("the ban", lambda: all(
+        one["player"] != player(7) for one in node.get("/v1/hunts/fair/leaderboard")[1]["entries"]))
+    export(node, folder)
+    players, finds, _ = [read(folder, name) for name in FILES]
+    totals = sum(int(one["score"]) for one in players), sum(int(one["points"]) for one in finds)
+    assert totals[0] == totals[1], totals
+    marked = [(one["player"], one["outcome"], one["points"], one["banned"]) for one in finds if one["banned"]]
+    assert marked == [(player(7), "found", "0", "banned"), (player(7), "won", "0", "banned")], marked
 
 
 @fixture
