@@ -1,5 +1,6 @@
 #include "node/ctl/client.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -28,7 +29,7 @@ enum status ctl_open(struct ctl *ctl)
                                                   .url = &ctl->url,
                                                   .answer_ms = ANSWER_MS,
                                                   .body_bytes_max = CTL_BYTES_MAX,
-                                                  .waits_while_receiving = true};
+                                                  .waits_while_moving = true};
     ctl->client = http_client_new(&settings);
     if (ctl->client != NULL)
         return STATUS_OK;
@@ -59,6 +60,15 @@ struct ctl_answer ctl_problem_from(json_t *detail)
         ctl_problem(detail != NULL ? json_string_value(detail) : "out of memory");
     json_decref(detail);
     return answer;
+}
+
+struct ctl_answer ctl_file_problem(const char *name, const char *why)
+{
+    char detail[PATH_MAX + 256];
+    (void)snprintf(detail, sizeof detail, "%s: %s", name, why);
+    struct ctl_answer answer = ctl_problem(detail);
+    /* JSON cannot hold a name that is not UTF-8. */
+    return answer.json != NULL ? answer : ctl_problem(why);
 }
 
 static void put(struct ctl *ctl, const struct ctl_request *request,

@@ -60,6 +60,8 @@ struct ctl_answer ctl_get_bytes(struct ctl *ctl, const char *target, const char 
 struct ctl_answer ctl_problem(const char *detail);
 /* The same with a string from json_sprintf(), which it releases. */
 struct ctl_answer ctl_problem_from(json_t *detail);
+/* The same for an error that concerns a file. */
+struct ctl_answer ctl_file_problem(const char *name, const char *why);
 
 /* Prints the error on stderr, and with --json also the error object on stdout. `file` is the file
  * that its validation errors refer to, or NULL. */

@@ -181,6 +181,11 @@ static bool handshake_failed(struct http_client *client)
     return true;
 }
 
+static void set_deadline(struct http_client *client)
+{
+    client->deadline_us = clock_monotonic_us() + (uint64_t)client->settings.answer_ms * 1000;
+}
+
 /* A failed send is not final: a response may be on its way, and the read will tell. Returns false
  * if the handshake failed. */
 static bool flush_output(struct http_client *client)
@@ -198,6 +203,8 @@ static bool flush_output(struct http_client *client)
             return true;
         }
         client->output_sent += (size_t)sent;
+        if (client->settings.waits_while_moving)
+            set_deadline(client);
     }
     return true;
 }
@@ -284,14 +291,9 @@ static void finish(struct http_client *client)
     deliver(client, &response);
 }
 
-static void set_deadline(struct http_client *client)
-{
-    client->deadline_us = clock_monotonic_us() + (uint64_t)client->settings.answer_ms * 1000;
-}
-
 static void take_bytes(struct http_client *client, const char *bytes, size_t count)
 {
-    if (client->settings.waits_while_receiving)
+    if (client->settings.waits_while_moving)
         set_deadline(client);
     const enum http_failure failure = http_response_reader_take(&client->reader, bytes, count);
     if (failure == HTTP_FAILURE_TOO_LARGE)

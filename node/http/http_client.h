@@ -30,7 +30,7 @@ struct http_client_settings {
     const struct http_url *url; /* both outlive the client */
     uint32_t answer_ms;         /* timeout for connecting, sending and the whole response */
     size_t body_bytes_max;      /* of a response */
-    bool waits_while_receiving; /* received bytes restart answer_ms */
+    bool waits_while_moving;    /* received or sent bytes restart answer_ms */
 };
 
 /* Connects at the first call. Returns NULL if out of memory. */

@@ -26,6 +26,7 @@ struct script {
     uint32_t pause_us; /* between those bytes */
     bool closes;       /* after the reply */
     bool takes_any;    /* any bytes count as a request */
+    size_t slow_bytes; /* the request has at least so many, and is read at 20 MiB a second */
 };
 
 struct world {
@@ -38,6 +39,7 @@ struct world {
     struct http_url url;
     struct http_client *client;
     uint32_t answers;
+    size_t slowly_read;
 };
 
 static void close_stream(struct world *world, struct bufferevent *stream)
@@ -85,11 +87,38 @@ static void send_reply(struct world *world, struct bufferevent *stream)
     send_byte(-1, 0, drip);
 }
 
+static void resume_reading(evutil_socket_t fd, short what, void *context)
+{
+    (void)fd;
+    (void)what;
+    assert_int_equal(bufferevent_enable(context, EV_READ), 0);
+}
+
+/* Pauses after each MiB. */
+static void read_slowly(struct world *world, struct bufferevent *stream, size_t bytes)
+{
+    const size_t before = world->slowly_read;
+    const struct timeval pause = {.tv_usec = 50000};
+    (void)evbuffer_drain(bufferevent_get_input(stream), bytes);
+    world->slowly_read += bytes;
+    if (world->slowly_read >= world->script.slow_bytes) {
+        send_reply(world, stream);
+    } else if (world->slowly_read >> 20 != before >> 20) {
+        assert_int_equal(bufferevent_disable(stream, EV_READ), 0);
+        assert_int_equal(
+            event_base_once(world->base, -1, EV_TIMEOUT, resume_reading, stream, &pause), 0);
+    }
+}
+
 static void on_request(struct bufferevent *stream, void *context)
 {
     struct world *world = context;
     struct evbuffer *input = bufferevent_get_input(stream);
     const size_t bytes = evbuffer_get_length(input);
+    if (world->script.slow_bytes > 0) {
+        read_slowly(world, stream, bytes);
+        return;
+    }
     assert_true(bytes < sizeof world->received);
     (void)evbuffer_copyout(input, world->received, bytes);
     world->received[bytes] = '\0';
@@ -412,12 +441,34 @@ TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline)
                                                                    .url = &world->url,
                                                                    .answer_ms = 1000,
                                                                    .body_bytes_max = 1000,
-                                                                   .waits_while_receiving = true});
+                                                                   .waits_while_moving = true});
     world->script = (struct script){
         .reply = OK_HELLO, .byte_by_byte = true, .pause_us = 1200000 / strlen(OK_HELLO)};
     const struct http_response response = get(world);
     assert_int_equal(response.failure, HTTP_FAILURE_NONE);
     assert_string_equal(response.body, "hello");
+}
+
+TEST(a_request_that_keeps_leaving_may_outlast_the_deadline)
+{
+    struct world *world = *state;
+    static char body[(42 << 20) + 4096]; /* the sockets' buffers hold far less */
+    struct http_response response;
+    http_client_free(world->client);
+    world->client = http_client_new(&(struct http_client_settings){.base = world->base,
+                                                                   .url = &world->url,
+                                                                   .answer_ms = 2000,
+                                                                   .body_bytes_max = 1000,
+                                                                   .waits_while_moving = true});
+    world->script = (struct script){.reply = OK_HELLO, .slow_bytes = sizeof body};
+    http_client_wait(world->client,
+                     &(struct http_call){.method = "POST",
+                                         .target = "/",
+                                         .content_type = "application/zip",
+                                         .body = body,
+                                         .body_bytes = sizeof body},
+                     &response);
+    assert_int_equal(response.failure, HTTP_FAILURE_NONE);
 }
 
 TEST(a_deadline_is_that_of_its_own_call)
