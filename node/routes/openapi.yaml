@@ -553,7 +553,8 @@ paths:
         same key returns the same player and token, even if an earlier response was lost. The token
         (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
         that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
-        With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`.
+        With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`. In a run
+        that began at level 14, a key gives another player than in earlier runs.
 
         An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
         that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player
@@ -724,8 +725,9 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "429":
           description: |
-            Too many attempts (`too_many_joins`), so the code was not compared with those of teams. The limits are those
-            of joining with a short code, and are shared with it. They never stop a hunt's right code.
+            Too many attempts (`too_many_joins`). The limits are those of joining with a short code, and are shared with
+            it. Beyond its address's limit, an attempt waits for its turn, and gets this status if it is wrong or has
+            waited a second. The limits never stop a hunt's right code, and text that fits no hunt does not count.
           headers: { Retry-After: { $ref: "#/components/headers/retry_after" }, Vary: { $ref: "#/components/headers/vary_origin" } }
           content:
             application/problem+json: { schema: { $ref: "#/components/schemas/ThrottledProblem" } }
@@ -1105,7 +1107,7 @@ paths:
     put:
       operationId: grantFind
       tags: [players]
-      summary: Count a treasure as found by a player, skip it for them, or pass a prize on to them
+      summary: Count a treasure as found by a player, skip it for them, or give them a prize
       description: |
         Adds a find under the player's next unused `seq`, whatever the route, `requires`, the place, the times and a
         pause say. It earns what the treasure is worth now, less the tips that the player took but not their wrong
@@ -1119,14 +1121,19 @@ paths:
         - **A wrong or late answer** on a treasure without a `supply`. If the player has found it since, that find is
           voided and replaced in one step, but only for more points, or equal points and an earlier time. A skip or a
           failure is always replaced. The events are then `voided` and `found`.
-        - **A lost claim** on a treasure with a `supply`. The result is a new `pending` claim, which wins at settlement
-          unless an earlier one takes the unit. It gets the usual `won` or `lost` event, voucher and proof, and the lost
-          claim stays `lost`. A player who has a pending claim or an award gets that receipt, with `replayed`.
+        - **A lost or sold-out claim** on a prize, which is a treasure with a `supply`. That claim keeps its outcome.
 
-        **To pass a prize on**, as `cairnctl pass-on` does, find the first `lost` claim in the treasure's `finders`
-        whose player has not won it, and is not `banned` or `erased`. Void the award, and send the grant with that
-        claim's `hlc` as `as_of`. Retry while it gets 409 `sold_out`, which lasts until the void's epoch is settled.
-        Stop if `finders` shows that the unit is taken.
+        With `award` (level 14), a free unit of a prize goes to any player, valued now. It needs no earlier claim.
+
+        A grant of a prize is a new `pending` claim, which wins at settlement unless an earlier one takes the unit. It
+        gets the usual `won` or `lost` event, voucher and proof. A player who has a pending claim or an award gets that
+        receipt, with `replayed`.
+
+        **To pass a prize on**, as `cairnctl pass-on` does, find the runner-up in the treasure's `finders`: the first
+        `lost` claim, or else the first with `sold_out=true`. Leave out grants, past winners, and players who are
+        `banned` or `erased`. Void the award, and send the grant with that claim's `hlc` as `as_of`. Retry while it
+        gets 409 `sold_out`, which lasts until the void's epoch is settled. After `replayed`, or if the grant loses,
+        read `finders` again, and stop if no unit is free.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -1149,7 +1156,7 @@ paths:
         "403":
           description: |
             The hunt has no `join`, so its back end numbers the actions, and can claim for the player (`no_join`). Such
-            a hunt accepts only grants with `as_of`, once it has ended. The codes of `Forbidden` can also occur.
+            a hunt accepts only grants with `as_of` or `award`, once it has ended. The codes of `Forbidden` can also occur.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1178,10 +1185,10 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422":
           description: |
-            The treasure has a `supply`, and needs `as_of` (`limited`); `as_of` names no such attempt of the player
-            (`unknown_attempt`); the player has, or was assigned, another treasure of its group (`not_assigned`); it is
-            the timer's start or finish, so set the player's `timer` instead (`timed`); or a text is too long, or `as_of`
-            comes with `skip` (`out_of_range`).
+            The treasure has a `supply`, and needs `as_of` or `award` (`limited`); `as_of` names no such attempt of the
+            player (`unknown_attempt`); the player has, or was assigned, another treasure of its group (`not_assigned`); it is
+            the timer's start or finish, so set the player's `timer` instead (`timed`); or a text is too long, `award`
+            names a treasure without a `supply`, or two of `skip`, `as_of` and `award` are given (`out_of_range`).
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
@@ -1533,12 +1540,16 @@ paths:
         current state, including pending and lost ones. The treasure may be one that only earlier versions of the hunt
         had. Claims made during paging may be missing. A page may hold fewer than `limit` claims: continue while there
         is a `next_cursor`.
+
+        `sold_out=true` lists who came too late for a treasure with a `supply`: each player's first `sold_out` claim that
+        would otherwise have competed. Each range keeps its first 16, from level 14 on and while it has room for attempts.
       security: [{ backend: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
         - { $ref: "#/components/parameters/treasure" }
         - { $ref: "#/components/parameters/limit" }
         - { $ref: "#/components/parameters/cursor" }
+        - { name: sold_out, in: query, description: List the claims that were `sold_out` instead. Requires level 14., schema: { type: boolean, default: false } }
         - { $ref: "#/components/parameters/accept_encoding" }
         - { $ref: "#/components/parameters/if_none_match" }
       responses:
@@ -1568,11 +1579,12 @@ paths:
         "422": { $ref: "#/components/responses/Unprocessable" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501":
-          description: The cluster's level is below 3 (`not_supported`). It rises once all nodes run this version.
+          description: The cluster's level is below 3, or below 14 with `sold_out` (`not_supported`). It rises once all nodes run this version.
           headers:
             Vary: { $ref: "#/components/headers/vary_origin" }
           content:
-            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+            application/problem+json:
+              schema: { anyOf: [{ $ref: "#/components/schemas/LevelProblem" }, { $ref: "#/components/schemas/Problem" }] }
         "503": { $ref: "#/components/responses/RangesSilent" }
   /v1/hunts/{hunt}/wrong-answers:
     get:
@@ -1585,7 +1597,8 @@ paths:
         fewer than `limit` answers, or none: continue while there is a `next_cursor`. Requires level 12.
 
         With `keep_answers`, an answer that was `ended` although its `time_ms` precedes `closes_at` is stored too, right
-        or wrong: the first per player and open question without a `supply`. Only `late=true` lists those.
+        or wrong: the first per player and open question without a `supply`. Only `late=true` lists those. From level
+        14, none is stored once the solutions are released.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2288,6 +2301,91 @@ paths:
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }
 
+  /v1/hunts/{hunt}/zip:
+    get:
+      operationId: saveHunt
+      tags: [hunts]
+      summary: Save a hunt and its pictures as one file
+      description: |
+        The archive has `hunt.json`, and `files/SHA256.jpg`, `.png` or `.webp` for each picture. `hunt.json` is the
+        newest version without `route.starts`, `retired`, `solutions` and the time that pauses added. It has no players
+        or results, but **every code and answer**. If a picture cannot be fetched within 10 seconds, the response is
+        503, never a partial file; a retry continues from there.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      responses:
+        "200":
+          description: The saved hunt, of at most 10 MiB.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+            Content-Disposition: { description: Names the file after the hunt., required: true, schema: { type: string } }
+          content:
+            application/zip: { schema: { type: string, description: The bytes of the archive. } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "409":
+          description: The hunt's first version is still being published (`conflict`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+    post:
+      operationId: openSavedHunt
+      tags: [hunts]
+      summary: Unpack a saved hunt
+      description: |
+        Returns the hunt and the pictures of a file that `GET` has made, and stores nothing. To load it, `PUT` the hunt
+        and then each picture, which also checks them against the cluster's level and quotas. The hunt in the path need
+        not exist, or be that of the file. The file may have 10 MiB, whatever `limits.body_bytes` is. `Content-Type` and
+        other entries of the archive are ignored. Both methods share the queue of imports.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      requestBody:
+        required: true
+        content:
+          application/zip: { schema: { type: string, description: The bytes of the archive. } }
+      responses:
+        "200":
+          description: The content of the file.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/SavedHunt" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "411": { $ref: "#/components/responses/LengthRequired" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/UnsupportedMediaType" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: The file is not a valid saved hunt (`invalid_import`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/SavedHuntProblem" } }
+        "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+
   /v1/hunts/{hunt}/files:
     get:
       operationId: getFiles
@@ -2690,7 +2788,7 @@ paths:
       summary: Issue a token for a prize desk
       description: |
         The desk's link is `/admin#hunt=HUNT&d=TOKEN`. Nothing is stored, so earlier tokens stay valid. A token ends when
-        it expires, when the hunt is run again, or when the hunt's organiser token changes. Requires level 13.
+        it expires, with `DELETE`, when the hunt is run again, or when its organiser token changes. Requires level 13.
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
@@ -2722,6 +2820,41 @@ paths:
         "417": { $ref: "#/components/responses/ExpectationFailed" }
         "422": { $ref: "#/components/responses/Unprocessable" }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
+        "431": { $ref: "#/components/responses/HeadersTooLarge" }
+        "501": { $ref: "#/components/responses/LevelNeeded" }
+        "503": { $ref: "#/components/responses/Unavailable" }
+        "504": { $ref: "#/components/responses/NotKnown" }
+    delete:
+      operationId: deleteDesk
+      tags: [hunts]
+      summary: End all of a hunt's desk tokens
+      description: |
+        They then get 401, normally within a second at every node. Only a restore or a recovery can revive them. A retry
+        also ends tokens that were issued in between. Requires level 14.
+      security: [{ organiser: [] }, { admin: [] }, {}]
+      parameters:
+        - { $ref: "#/components/parameters/hunt" }
+      responses:
+        "200":
+          description: The tokens have ended.
+          headers:
+            Cache-Control: { $ref: "#/components/headers/no_store" }
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/json: { schema: { $ref: "#/components/schemas/DesksEnded" } }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404":
+          description: The hunt does not exist (`unknown_hunt`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
+        "408": { $ref: "#/components/responses/Timeout" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "429": { $ref: "#/components/responses/TooManyChanges" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "501": { $ref: "#/components/responses/LevelNeeded" }
         "503": { $ref: "#/components/responses/Unavailable" }
@@ -3913,8 +4046,8 @@ components:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       properties:
         why:
-          description: With `full`, the limit is that of the organiser's token. The admin token is not subject to it.
-          enum: [organiser_limit]
+          description: With `full`, the limit is that of the organiser's token or of a desk's, which are separate. A desk may also undo one handover only three times. The admin token is not subject to them.
+          enum: [organiser_limit, desk_limit]
         seq: { $ref: "#/components/schemas/Quoted", description: "With the `conflict` of a grant: the action that skipped or failed the treasure." }
       unevaluatedProperties: false
     HuntProblem:
@@ -4335,6 +4468,12 @@ components:
       additionalProperties: false
       properties:
         hours: { type: [integer, "null"], description: How long the token is valid., minimum: 1, maximum: 720, default: 24 }
+    DesksEnded:
+      type: object
+      additionalProperties: false
+      required: [hunt]
+      properties:
+        hunt: { $ref: "#/components/schemas/Id" }
     DeskToken:
       type: object
       additionalProperties: false
@@ -4520,7 +4659,8 @@ components:
       additionalProperties: false
       properties:
         skip: { type: [boolean, "null"], default: false, description: "Count the treasure as skipped, for no points." }
-        as_of: { type: [string, "null"], pattern: "^[0-9]+$", description: "The `hlc` of the player's lost claim in `finders`, or of their entry in `wrong-answers`." }
+        award: { type: [boolean, "null"], default: false, description: "Give a free unit of a treasure with a `supply`. Requires level 14." }
+        as_of: { type: [string, "null"], pattern: "^[0-9]+$", description: "The `hlc` of the player's lost or sold-out claim in `finders`, or of their entry in `wrong-answers`." }
         reason: { type: [string, "null"], description: At most 200 bytes of UTF-8., maxLength: 200 }
         show_reason: { type: [boolean, "null"], default: false, description: "Show `reason` to the player, in their `decisions`. Requires level 14. A repeated request changes neither the reason nor this." }
         by: { type: [string, "null"], description: Who makes the correction., maxLength: 40 }
@@ -4952,12 +5092,14 @@ components:
           items:
             type: object
             additionalProperties: false
-            required: [player, seq, outcome, points, time_ms, hlc, range, log_index]
+            required: [player, outcome, time_ms, hlc, range]
+            if: { properties: { outcome: { const: sold_out } } }
+            else: { required: [seq, points, log_index] }
             properties:
               player: { $ref: "#/components/schemas/Player16" }
               name: { $ref: "#/components/schemas/PlayerName" }
               seq: { $ref: "#/components/schemas/Quoted" }
-              outcome: { enum: [found, pending, won, lost] }
+              outcome: { enum: [found, pending, won, lost, sold_out], description: "`sold_out` only with that parameter. Only such a claim lacks `seq`, `points` and `log_index`." }
               how: { $ref: "#/components/schemas/How" }
               voided: { const: true, description: "An organiser has voided the claim, so it earns no points." }
               banned: { const: true, description: The player is banned. From level 13. }
@@ -5550,6 +5692,36 @@ components:
               name: { type: string, minLength: 1 }
               description: { type: string, minLength: 1 }
       unevaluatedProperties: false
+    SavedHunt:
+      type: object
+      additionalProperties: false
+      required: [hunt, files]
+      properties:
+        hunt: { $ref: "#/components/schemas/HuntFile", description: With the ID that it has in the file. }
+        files:
+          type: array
+          maxItems: 256
+          items:
+            type: object
+            additionalProperties: false
+            required: [file, type, content]
+            properties:
+              file: { type: string, pattern: "^[0-9a-f]{64}$", description: The SHA-256 of the picture. }
+              type: { enum: [image/jpeg, image/png, image/webp] }
+              content: { type: string, pattern: "^[A-Za-z0-9+/]+={0,2}$", description: The picture in base64. }
+    SavedHuntProblem:
+      allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
+      required: [why]
+      properties:
+        why:
+          description: |
+            `unsupported`: a password, or a method other than store and deflate. `no_hunt`: it lacks `hunt.json`.
+            `duplicate`: it has an entry twice. `too_large`: it unpacks to more than a hunt may hold. `wrong_picture`: a
+            picture does not have the hash in its name, or is no JPEG, PNG or WebP.
+          enum: [not_zip, damaged, unsupported, no_hunt, duplicate, too_large, wrong_picture, invalid_hunt]
+        entry: { type: string, minLength: 1, description: "The name of the entry, if one is at fault." }
+        errors: { type: array, minItems: 1, items: { $ref: "#/components/schemas/Fault" }, description: "With `invalid_hunt`: those of `hunt.json`." }
+      unevaluatedProperties: false
     ImportProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }, { $ref: "#/components/schemas/ImportReport" }]
       properties:
@@ -5830,11 +6002,27 @@ components:
     Usage:
       type: object
       additionalProperties: false
-      required: [hunts, missing_ranges]
+      required: [hunts, limits, missing_ranges]
       properties:
         hunts: { type: array, maxItems: 64, items: { $ref: "#/components/schemas/HuntUsage" } }
+        limits:
+          description: The limits that all hunts share. Releases up to 0.5.0 omit it.
+          type: object
+          additionalProperties: false
+          required: [hunts, picture_bytes, organiser_picture_bytes]
+          properties:
+            hunts: { $ref: "#/components/schemas/SharedLimit", description: "A deleted hunt does not count, although its place is free only a little later." }
+            picture_bytes: { $ref: "#/components/schemas/SharedLimit" }
+            organiser_picture_bytes: { $ref: "#/components/schemas/SharedLimit", description: "The pictures of the hunts that have an organiser." }
         missing_ranges: { $ref: "#/components/schemas/MissingRanges", description: "The ranges that `players`, `finds` and `corrections` leave out." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
+    SharedLimit:
+      type: object
+      additionalProperties: false
+      required: [used, max]
+      properties:
+        used: { $ref: "#/components/schemas/Count" }
+        max: { $ref: "#/components/schemas/Count" }
     HuntUsage:
       type: object
       description: "`players`, `finds` and `corrections` are absent if no range could be asked."

@@ -138,7 +138,7 @@ class Description:
             schema = {"$ref": "#/components/schemas/HuntReply"}
         elif media.endswith("json"):
             value = read_json(body)
-        elif media == "application/octet-stream" or media.startswith("image/"):
+        elif media in ("application/octet-stream", "application/zip") or media.startswith("image/"):
             value = body.decode("latin-1")
         else:
             value = body.decode()

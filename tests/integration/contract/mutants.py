@@ -39,7 +39,9 @@ OPTIONAL_IN = {"putAdjustment": {"score"}, "withdrawAdjustment": {"score"}, "ren
                "importPlaces": {"shown", "requires", "name", "description", "lines"},
                "getHuntInfo": {"reactions", "timing", "max_speed"}, "previewHunt": {"next_ms"},
                "grantFind": {"how"}, "getWrongAnswers": {"cut"}, "getCluster": {"state_since_ms"},
-               "repairTimer": {"start_ms", "cut_off"}}
+               "repairTimer": {"start_ms", "cut_off"},
+               "openSavedHunt": {"ties", "claim_ttl_ms", "clock_tolerance_ms", "max_speed", "timing", "reactions",
+                                 "shown", "requires"}}
 
 # Whose members have names of the players' or the organiser's choice.
 FREE = {"reactions", "titles", "places", "points", "starts"}

@@ -76,6 +76,15 @@ def bad_requests_get_no_desk_token(contract):
         contract.refused("POST", path, 415, "unsupported_type", body=b"{}")
 
 
+def desk_tokens_are_ended(contract):
+    target, desk = HUNT + "/desk", [bearer(post(contract, HUNT + "/desk", 200)["token"])]
+    contract.refused("DELETE", target, 403, "admin_only", desk)
+    expect(contract.ask("DELETE", target, 200).value, {"hunt": "desks"})
+    expect(contract.get(HUNT + "/awards", 401, desk).value["why"], "revoked")
+    contract.refused("DELETE", "/v1/hunts/none/desk", 404, "unknown_hunt")
+    contract.refused("DELETE", target, 401, "unauthorized", [PUBLIC], node=contract.small)
+
+
 def level_12_has_only_the_codes_of_hunts(contract):
     desk = [bearer(post(contract, HUNT + "/desk", 200)["token"])]
     with Node(ranges=1, level=12) as node:
@@ -85,6 +94,7 @@ def level_12_has_only_the_codes_of_hunts(contract):
         expect(post(contract, "/v1/enter", 200, node, code=JOIN_CODE), {"hunts": ["desks"]})
         expect(post(contract, HUNT + "/name-check", 200, node, code=JOIN_CODE, name="Owls"), {"taken": False})
         post(contract, HUNT + "/desk", 501, node)
+        contract.refused("DELETE", HUNT + "/desk", 501, "not_supported", node=node)
         post(contract, HUNT + "/join", 501, node, token=card["token"])
         contract.get(HUNT + "/awards?voucher=00000000", 501, node=node)
         contract.get(f"{HUNT}/players/{card['player']}/corrections", 401, desk, node)

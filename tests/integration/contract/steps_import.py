@@ -1,8 +1,13 @@
-"""Converting a file of places. test_import_route.py tests the limits."""
+"""Converting a file of places, and saved hunts. test_import_route.py tests the limits."""
 
+import base64
 import gzip
+import io
+import zipfile
 
-from integration.contract.asking import BACKEND, TOKEN, expect
+from integration.contract.asking import BACKEND, SIMPLE, TOKEN, expect
+from integration.contract.steps_files import PNG, sha
+from integration.contract.steps_teams import bearer
 
 TARGET = "/v1/hunts/none/import"
 TABLE = b"""Name,Lat,Lon,Description,Photo
@@ -47,3 +52,24 @@ def places_are_imported(contract):
     contract.refused("POST", TARGET, 401, "unauthorized", body=TABLE, node=node)
     contract.refused("POST", TARGET, 403, "admin_only", [("Authorization", "Bearer " + BACKEND)], TABLE, node)
     contract.ask("POST", TARGET, 200, [("Authorization", "Bearer " + TOKEN)], TABLE, node)
+
+
+def a_hunt_is_saved_and_unpacked(contract):
+    target = "/v1/hunts/kept/zip"
+    contract.refused("GET", target, 404, "unknown_hunt")
+    contract.put(SIMPLE % ("kept", ""))
+    contract.ask("PUT", "/v1/hunts/kept/files/" + sha(PNG), 200, [("Content-Type", "image/png")], PNG)
+    saved = contract.get(target).body
+    result = contract.ask("POST", "/v1/hunts/none/zip", 200, body=saved).value
+    expect(result["hunt"]["hunt"], "kept")
+    expect(result["files"], [{"file": sha(PNG), "type": "image/png", "content": base64.b64encode(PNG).decode()}])
+    expect(contract.refused("POST", target, 422, "invalid_import", body=TABLE).value["why"], "not_zip")
+    with zipfile.ZipFile(invalid := io.BytesIO(), "w") as archive:
+        archive.writestr("hunt.json", '{"hunt": "kept"}')
+    refusal = contract.refused("POST", target, 422, "invalid_import", body=invalid.getvalue()).value
+    expect(refusal["why"], "invalid_hunt")
+    contract.refused("POST", target, 415, "unsupported_coding", [("Content-Encoding", "gzip")], gzip.compress(saved))
+    for method, body in (("GET", None), ("POST", saved)):
+        contract.refused(method, target, 401, "unauthorized", body=body, node=contract.small)
+        contract.refused(method, target, 403, "admin_only", [bearer(BACKEND)], body, contract.small)
+    contract.ask("DELETE", "/v1/hunts/kept", 200)

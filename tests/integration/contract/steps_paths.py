@@ -35,7 +35,7 @@ def broken_requests_are_refused_on_every_path(contract):
         method, target = operation.method.upper(), target_of(operation)
         length = [("Content-Length", "0")] if has_body(operation) else []
         contract.refused(method, target, 400, "malformed_host", [*length, ("Host", "twice")])
-        contract.refused(method, target, 413, "body_too_large", [("Content-Length", "9999999")])
+        contract.refused(method, target, 413, "body_too_large", [("Content-Length", "99999999")])
         contract.refused(method, target, 417, "expectation_failed", [*length, ("Expect", "much")])
         contract.refused(method, target, 431, "headers_too_large", [*length, ("X", "x" * 17000)])
         if target not in ("/healthz", "/readyz", "/metrics"):

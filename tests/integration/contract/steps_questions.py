@@ -3,7 +3,7 @@
 import json
 import uuid
 
-from harness import insist, wait_until
+from harness import Node, insist, wait_until
 from integration.contract.asking import (BACKEND, GZIP, JSON, PROTOBUF, SIMPLE, YAML, claim, expect, now_ms, player,
                                          tag_of)
 from integration.contract.steps_answers import answered
@@ -193,6 +193,21 @@ def a_voided_prize_and_its_voucher_are_passed_on(contract):
     voucher, = contract.get(f"{base}players/{heir['player']}").value["vouchers"]
     wait_until("the voucher", lambda: [None, voucher["code"]] == [
         one.get("voucher") for one in contract.get(base + "awards").value["awards"][0]["winners"]])
+
+
+def a_prize_is_given_to_a_player_who_came_late(contract):
+    base, gift = "/v1/hunts/heirs/", b'{"award":true}'
+    sold_out, target = base + "treasures/cup/finders?sold_out=true", f"{base}players/{player(5)}/finds/cup"
+    expect(contract.outcome("heirs", answered(5, 1, code="K7QXM2PLRA")), "sold_out")
+    expect([one["player"] for one in contract.get(sold_out).value["finders"]], [player(5)])
+    contract.refused("PUT", target, 409, "sold_out", [JSON], gift)
+    contract.put(EXAM.replace("hunt: exam", "hunt: heirs"))
+    expect(contract.ask("PUT", target, 200, [JSON], gift).value["outcome"], "pending")
+    expect(contract.get(base + "treasures/cup/finders").value["finders"][-1]["how"], "granted")
+    with Node(ranges=1, level=13) as node:
+        contract.put(EXAM.replace("hunt: exam", "hunt: heirs"), node)
+        contract.refused("GET", sold_out, 501, "not_supported", node=node)
+        contract.refused("PUT", target, 501, "not_supported", [JSON], gift, node)
 
 
 def a_question_asks_for_a_number_in_both_encodings(contract):

@@ -33,11 +33,13 @@ STATUSES_NOT_PROVOKED |= {(name, "504", *media) for name in ("pauseHunt", "resum
                                                         "deleteMessage", "deleteHunt", "changeSettings",
                                                         "putOrganiser", "deleteOrganiser", "postRun", "postDesk",
                                                         "putFile", "deleteFile", "drainNode", "keepNode",
-                                                        "removeNode", "noteBackup")
+                                                        "removeNode", "noteBackup", "deleteDesk")
                           for media in ((), ("application/problem+json",))}
 # These are served even by a crowded node: tests/unit/node/http/test_http_limits.c has `overloaded`.
 STATUSES_NOT_PROVOKED |= {(name, "503", *media) for name in ("getHealth", "getReady", "getMetrics")
                           for media in ((), ("application/problem+json",))}
+# A version that is being published lasts only a moment.
+STATUSES_NOT_PROVOKED |= {("saveHunt", "409"), ("saveHunt", "409", "application/problem+json")}
 # Of `list_too_long`.
 STATUSES_NOT_PROVOKED |= {("getProof", "422"), ("getProof", "422", "application/problem+json")}
 

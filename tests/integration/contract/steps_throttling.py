@@ -78,6 +78,7 @@ def changes_to_the_hunt_have_a_rate(contract):
             return "PUT", HUNT, [YAML, *own], (SIMPLE % ("club", f"{JOIN}title: t{next(serial)}\n")).encode()
 
         for prepare in (resume, upload, clear, publish, lambda: ("DELETE", new_picture()[0], own, None),
+                        lambda: ("DELETE", HUNT + "/desk", own, None),
                         lambda: ("PUT", HUNT + "/message", [JSON, *own], new_message())):
             assert_throttled(contract, node, "changes", use_up, prepare)
         for attempt in itertools.count():
