@@ -29,6 +29,7 @@ cairn_library(cairn_ctl SYSTEM
         level_command.c
         node_commands.c
         organiser_commands.c
+        output.c
         pages.c
         pass_on_command.c
         pause_commands.c

@@ -20,6 +20,7 @@ const struct argp_option ctl_options[] = {
     LONG(DRY_RUN, "dry-run", NULL, "Check and show what would change, but change nothing"),
     LONG(ALLOW_MISSING, "allow-missing", NULL,
          "Publish although ranges are unavailable; they get the version once they are back"),
+    LONG(AS, "as", "ID", "The id to publish it under (default: the one in the file)"),
     LONG(HUNT, "hunt", "ID", "The hunt's id (default: the file's name)"),
     LONG(RADIUS, "radius", "M", "Radius in metres for places without one (default: 30)"),
     LONG(POINTS, "points", "N", "Points for places without any (default: 10)"),
@@ -54,6 +55,7 @@ const struct argp_option ctl_options[] = {
          "With verify, the public key that the organiser published (required). With hunts import, "
          "how the right choice is given: text, letter, number1, number0, marks or any"),
     LONG(SKIP, "skip", NULL, "Skip the treasure instead, for no points"),
+    LONG(AWARD, "award", NULL, "Give a free unit of a limited treasure instead (needs level 14)"),
     LONG(START, "start", "TIME", "When the player started"),
     LONG(FINISH, "finish", "TIME", "When the player finished"),
     LONG(REASON, "reason", "TEXT", "The reason, for the log"),
@@ -87,7 +89,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"status", "", ctl_status, 0, 0, .summary = "Show the cluster's health and an overview",
      .details =
          "The verdict and the next step are those of the Cluster page, as this node sees the "
-         "cluster. Exits with 1 if the node is not ready.",
+         "cluster. With the admin token, it also warns once hunts or pictures take 80% of their "
+         "limit. Exits with 1 if the node is not ready.",
      .heading = "Cluster"},
     {"watch", "", ctl_watch, 0, 0, "Show the status live, with claim rate and latency",
      .options = TAKES(COUNT)},
@@ -150,10 +153,12 @@ const struct ctl_command_info ctl_commands[] = {
          "Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML), and "
          "prints the hunt for review. Works "
          "offline. A table needs the columns lat and lon, a column of coordinates, map "
-         "links or plus codes, or a column of codes or answers. A place that cannot be read is "
+         "links or plus codes, or a column of codes, answers or photo tasks. A place that cannot "
+         "be read is "
          "reported with its line and left out, and the exit code is then 1. "
          "Standard error lists each column's role and each row as it was understood. For an "
-         "unclear table, it lists the options to choose from. "
+         "unclear table, it lists the options to choose from. It ends with questions about unused "
+         "columns and unplayable stations, which do not change the exit code. "
          "Names become titles, except with --neutral-ids. "
          "Neutral ids follow the order of the file, with each place's name in a comment. "
          "To keep them when you import again, add new places at the end and delete none."},
@@ -165,6 +170,15 @@ const struct ctl_command_info ctl_commands[] = {
      "Copy a hunt and its pictures to a new id",
      .details = "The copy has no players and no organiser, and gets a new join code. Treasure "
                 "codes and answers stay the same, but printed QR codes open only the original."},
+    {"hunts save", "HUNT FILE", ctl_save_hunt, 2, 2,
+     "Save a hunt and its pictures to a new zip file",
+     .details = "The file has every code and answer, but no players or results: see `export`. A "
+                "FILE of - is standard output."},
+    {"hunts load", "FILE", ctl_load_hunt, 1, 1, "Publish a saved hunt with its pictures", TAKES(AS),
+     .details = "Under the same id and address, posters and station cards work again, but team "
+                "cards do not. Another id gets a new join code. An existing hunt is refused unless "
+                "it differs only in its join code, which then stays, so repeating the command "
+                "finishes an interrupted load. A FILE of - is standard input."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
      .options = TAKES(YES)},
     {"organiser issue", "HUNT PLAYERS", ctl_issue_organiser, 2, 2,
@@ -174,6 +188,8 @@ const struct ctl_command_info ctl_commands[] = {
     {"organiser show", "HUNT", ctl_show_organiser, 1, 1, .summary = "Show the organiser's quotas"},
     {"organiser revoke", "HUNT", ctl_revoke_organiser, 1, 1,
      .summary = "Revoke the organiser's link"},
+    {"desk revoke", "HUNT", ctl_revoke_desks, 1, 1, "End all of a hunt's desk links",
+     .details = "Links that are issued afterwards work. Requires level 14."},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
      "Upload pictures, and print their hashes", TAKES(DRY_RUN),
      .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "
@@ -208,7 +224,8 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "The default limit is 50 events."},
     {"first", "HUNT TREASURE [PLAYER PLAYER]", ctl_first, 2, 4, "Show who claimed a treasure first",
      .details = "Compares the first two claims, or those of the given players, and reports how "
-                "certain their order is."},
+                "certain their order is. Without players, it also lists the first ten claims that "
+                "found a prize sold out."},
     {"export", "HUNT", ctl_export, 1, 1, "Export players, finds and awards as CSV files",
      TAKES(OUT) | TAKES(SEPARATOR), .details = "Existing files are never overwritten."},
     {"proof", "HUNT", ctl_proof, 1, 1, "Print the signed list of winners",
@@ -269,11 +286,13 @@ const struct ctl_command_info ctl_commands[] = {
                 "as +02:00. Shows the number of players before asking for confirmation."},
     {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
     {"grant", "HUNT PLAYER TREASURE", ctl_grant, 3, 3, "Count a treasure as found",
-     TAKES(SKIP) | LOGGED | TAKES(SHOW_REASON),
+     TAKES(SKIP) | TAKES(AWARD) | LOGGED | TAKES(SHOW_REASON),
      .details =
          "The player gets its points and moves on, wherever they are on the route. Repeating "
-         "it changes nothing, and `void` undoes it. For a limited treasure, see `pass-on`, and for "
-         "a start or a finish, `timer`."},
+         "it changes nothing, and `void` undoes it. A limited treasure needs --award, which makes "
+         "a claim for the player, valued now. It wins at settlement unless an earlier one takes "
+         "the unit. For "
+         "a start or a finish, see `timer`."},
     {"timer", "HUNT PLAYER", ctl_timer, 2, 2, "Set a player's start time, finish time or both",
      TAKES(START) | TAKES(FINISH) | LOGGED | TAKES(SHOW_REASON),
      .details = "Each TIME is `now`, or is written as for `ban-joined`. An omitted one stays. A "
@@ -288,12 +307,14 @@ const struct ctl_command_info ctl_commands[] = {
      .options = LOGGED | TAKES(SHOW_REASON) | TAKES(YES)},
     {"pass-on", "HUNT PLAYER TREASURE", ctl_pass_on, 3, 3,
      "Void an award, and give it to the runner-up", LOGGED | TAKES(YES),
-     .details = "PLAYER is the winner. The runner-up has the earliest lost claim, is neither "
-                "banned nor erased, and has never won the treasure. They get the points and the "
-                "tie-break of that claim. Nothing is voided if there is none. During play, a new "
-                "claim can take the prize first, so pause the hunt. A hunt without `join` must "
-                "have ended. It waits about two epochs, and is safe to repeat: a prize is passed "
-                "on at most once for each of its voided awards. Requires level 13."},
+     .details =
+         "PLAYER is the winner. The runner-up has the earliest lost claim or else, from level 14, "
+         "the earliest that found the prize sold out. They are neither "
+         "banned nor erased, have never won the treasure, and get the points and the "
+         "tie-break of that claim. Nothing is voided if there is none. During play, a new "
+         "claim can take the prize first, so pause the hunt. A hunt without `join` must "
+         "have ended. It waits about two epochs. Repeating it gives away another unit only if one "
+         "is still free, and otherwise reports who has the prize. Requires level 13."},
     {"corrections", "HUNT PLAYER", ctl_corrections, 2, 2,
      .summary = "List a player's corrections, with who and why"},
     {0},

@@ -19,6 +19,7 @@ enum ctl_option {
     CTL_HELP,
     CTL_DRY_RUN, /* the first that is not global */
     CTL_ALLOW_MISSING,
+    CTL_AS,
     CTL_HUNT,
     CTL_RADIUS,
     CTL_POINTS,
@@ -41,6 +42,7 @@ enum ctl_option {
     CTL_SEPARATOR,
     CTL_KEY,
     CTL_SKIP,
+    CTL_AWARD,
     CTL_START,
     CTL_FINISH,
     CTL_REASON,

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 
 #include "cluster/base/ids.h"
 #include "node/ctl/client.h"
@@ -16,6 +17,7 @@ struct ctl_arguments {
     const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
     bool allow_missing;   /* hunts put */
+    const char *as;       /* hunts load: the new id, or NULL */
     bool wait, force;     /* drain, scale */
     const char *without;  /* level raise: comma-separated nodes, or NULL */
     uint32_t limit;       /* 0 for the default */
@@ -47,7 +49,7 @@ struct ctl_arguments {
     /* Manual changes to hunts and players. */
     bool yes;                   /* skip the confirmation */
     bool extend;                /* resume */
-    bool skip;                  /* grant */
+    bool skip, award;           /* grant */
     bool show_reason;           /* adjust, void, grant, timer */
     const char *start, *finish; /* timer: as in typed_time.h; one may be NULL */
     const char *reason, *by;    /* for the log; optional */
@@ -62,9 +64,9 @@ ctl_command ctl_settings, ctl_set_setting;
 ctl_command ctl_level, ctl_raise_level, ctl_hold_level, ctl_release_level;
 ctl_command ctl_hunts, ctl_hunts_usage, ctl_put_hunt, ctl_get_hunt, ctl_import_hunt;
 ctl_command ctl_pause, ctl_resume, ctl_message, ctl_delete_hunt;
-ctl_command ctl_rerun_hunt, ctl_duplicate_hunt;
+ctl_command ctl_rerun_hunt, ctl_duplicate_hunt, ctl_save_hunt, ctl_load_hunt;
 ctl_command ctl_close_joining, ctl_reopen_joining;
-ctl_command ctl_issue_organiser, ctl_show_organiser, ctl_revoke_organiser;
+ctl_command ctl_issue_organiser, ctl_show_organiser, ctl_revoke_organiser, ctl_revoke_desks;
 ctl_command ctl_codes;
 ctl_command ctl_teams, ctl_add_teams, ctl_team_cards, ctl_remove_team;
 ctl_command ctl_put_files, ctl_list_files, ctl_get_file, ctl_delete_file;
@@ -114,5 +116,8 @@ void ctl_print_level(const json_t *level);
 
 /* Prints the table of `hunts usage` after an empty line, or nothing if it cannot be read. */
 void ctl_append_usage(struct ctl *ctl);
+
+/* Prints a line for each of the `limits` of /v1/usage that is nearly reached. */
+void ctl_warn_of_limits(FILE *file, const char *prefix, const json_t *limits);
 
 #endif

@@ -167,15 +167,32 @@ static void show_granted(const json_t *result)
     (void)fputc('\n', stdout);
 }
 
+static void show_given(const json_t *result)
+{
+    show_granted(result);
+    if (strcmp(print_text(result, "outcome"), "pending") == 0)
+        (void)puts(
+            "Settlement decides in about two epochs whether it wins; see `cairnctl awards`.");
+}
+
 int ctl_grant(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     json_t *body = new_body(arguments);
     if (arguments->skip)
         (void)json_object_set_new(body, "skip", json_true());
+    if (arguments->award)
+        (void)json_object_set_new(body, "award", json_true());
     struct ctl_answer answer =
         ctl_send_json(ctl, "PUT", "/v1/hunts/{}/players/{}/finds/{}", arguments->words, body);
     const unsigned long long closed_by = strtoull(print_text(answer.json, "seq"), NULL, 10);
-    const int code = finish_untimed(ctl, arguments, &answer, show_granted);
+    const bool limited = strcmp(print_text(answer.json, "code"), "limited") == 0;
+    if (arguments->award && strcmp(print_text(answer.json, "code"), "unknown_field") == 0)
+        (void)json_object_set_new(answer.json, "detail",
+                                  json_string("needs cluster level 14; see `cairnctl level`"));
+    const int code =
+        finish_untimed(ctl, arguments, &answer, arguments->award ? show_given : show_granted);
+    if (limited)
+        (void)fputs("Add --award to give a free unit, or see `cairnctl help pass-on`.\n", stderr);
     if (answer.status == 409 && closed_by > 0)
         (void)fprintf(stderr, "Run `cairnctl void %s %s %llu`, and then repeat this command.\n",
                       arguments->words[0], arguments->words[1], closed_by);

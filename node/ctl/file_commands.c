@@ -8,22 +8,13 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/values/file.h"
-#include "node/base/unfinished.h"
 #include "node/ctl/commands.h"
 #include "node/base/exif.h"
 #include "node/ctl/input.h"
+#include "node/ctl/output.h"
 #include "node/ctl/print.h"
 
 #define FILE_TARGET "/v1/hunts/{}/files/{}"
-
-static struct ctl_answer file_problem(const char *name, const char *why)
-{
-    char detail[PATH_MAX + 256];
-    (void)snprintf(detail, sizeof detail, "%s: %s", name, why);
-    struct ctl_answer answer = ctl_problem(detail);
-    /* JSON cannot hold a name that is not UTF-8. */
-    return answer.json != NULL ? answer : ctl_problem(why);
-}
 
 static struct file_hash hash_of(const char *content, size_t bytes)
 {
@@ -132,7 +123,7 @@ int ctl_put_files(struct ctl *ctl, const struct ctl_arguments *arguments)
     size_t count = 0;
     for (; why == NULL && paths[count] != NULL; count++)
         why = read_picture(&pictures[count], paths[count]);
-    struct ctl_answer answer = why != NULL ? file_problem(pictures[count - 1].name, why)
+    struct ctl_answer answer = why != NULL ? ctl_file_problem(pictures[count - 1].name, why)
                                            : upload_all(ctl, arguments, pictures, count);
     for (size_t i = 0; i < count; i++)
         free(pictures[i].content);
@@ -167,26 +158,6 @@ int ctl_list_files(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 /* --- Get -------------------------------------------------------------------------------------- */
 
-static bool write_all(FILE *stream, const char *content, size_t bytes)
-{
-    return fwrite(content, 1, bytes, stream) == bytes && fflush(stream) == 0;
-}
-
-/* Returns false and sets errno on failure. */
-static bool save(const char *path, const char *content, size_t bytes)
-{
-    struct unfinished file = {0};
-    if (input_is_standard(path))
-        return write_all(stdout, content, bytes);
-    FILE *stream = unfinished_open(&file, path, 0666) ? unfinished_stream(&file) : NULL;
-    bool saved = stream != NULL && write_all(stream, content, bytes);
-    saved = (stream == NULL || fclose(stream) == 0) && saved && unfinished_publish(&file);
-    const int error = errno;
-    unfinished_close(&file);
-    errno = error;
-    return saved;
-}
-
 static struct ctl_answer download(struct ctl *ctl, const char *const *words)
 {
     char target[CTL_TARGET_BYTES], hash[FILE_HASH_TEXT_BYTES];
@@ -204,8 +175,8 @@ static struct ctl_answer download(struct ctl *ctl, const char *const *words)
     const struct file_hash actual = hash_of(content, bytes);
     if (!file_hash_parse(&wanted, words[1]) || file_hash_compare(&wanted, &actual) != 0)
         return ctl_problem("the response does not have this hash; a proxy may have changed it");
-    if (!save(words[2], content, bytes))
-        return file_problem(words[2], strerror(errno));
+    if (!output_write(words[2], content, bytes, 0666))
+        return ctl_file_problem(words[2], strerror(errno));
     return (struct ctl_answer){.ok = true,
                                .json =
                                    json_pack("{s:s, s:I}", "file", file_hash_format(&actual, hash),

@@ -15,11 +15,14 @@
  * case between two leaders. */
 #define CLOCKS_APART_US UINT64_C(500000)
 
+#define SOLD_OUT_SHOWN 10
+
 struct first_pair {
     const char *wanted[2]; /* players; NULL for the first two */
     json_t *claims[2];     /* each player's earliest */
     json_t *uncertain[2];  /* clock uncertainty; NULL if not recorded */
     json_t *title;         /* the treasure's; NULL if it has none */
+    json_t *sold_out;      /* the earliest such claims; NULL if there are none */
 };
 
 static uint64_t number_of(const json_t *object, const char *key)
@@ -53,6 +56,23 @@ static bool take_finders(void *context, const json_t *page)
             pair->claims[place] = json_incref(claim);
     }
     return pair->claims[0] == NULL || pair->claims[1] == NULL;
+}
+
+/* Two named players are compared by any claim, but the first two are those that competed. */
+static bool take_sold_out(void *context, const json_t *page)
+{
+    struct first_pair *pair = context;
+    const json_t *finders = json_object_get(page, "finders");
+    if (pair->wanted[0] != NULL)
+        return take_finders(context, page);
+    for (size_t i = 0; i < json_array_size(finders); i++) {
+        if (pair->sold_out == NULL)
+            pair->sold_out = json_array();
+        if (json_array_size(pair->sold_out) == SOLD_OUT_SHOWN)
+            return false;
+        (void)json_array_append(pair->sold_out, json_array_get(finders, i));
+    }
+    return true;
 }
 
 static bool is_same(const json_t *winner, const json_t *claim)
@@ -99,9 +119,12 @@ static void show_claim(const json_t *claim)
     print_clean(stdout, print_text(claim, "outcome"));
     if (json_is_true(json_object_get(claim, "voided")))
         (void)fputs(", voided", stdout);
-    (void)printf("\n    stamp %s, range %lld, log index %s", print_text(claim, "hlc"),
-                 json_integer_value(json_object_get(claim, "range")),
-                 print_text(claim, "log_index"));
+    if (json_is_true(json_object_get(claim, "banned")))
+        (void)fputs(", banned", stdout);
+    (void)printf("\n    stamp %s, range %lld", print_text(claim, "hlc"),
+                 print_integer(claim, "range"));
+    if (json_object_get(claim, "log_index") != NULL)
+        (void)printf(", log index %s", print_text(claim, "log_index"));
     const json_t *uncertain = json_object_get(claim, "uncertainty_us");
     if (uncertain != NULL)
         (void)printf(", clock accurate to %.3f ms", (double)json_integer_value(uncertain) / 1000);
@@ -160,6 +183,7 @@ static void show_first(const json_t *about)
 {
     const json_t *first = json_object_get(about, "first"),
                  *second = json_object_get(about, "second");
+    const json_t *sold_out = json_object_get(about, "sold_out");
     print_treasure(stdout, about);
     (void)fputs(first == NULL ? ": nobody has claimed it\n" : "\n\n", stdout);
     if (first != NULL)
@@ -167,9 +191,13 @@ static void show_first(const json_t *about)
     if (second != NULL) {
         show_claim(second);
         show_order(about);
-    } else if (first != NULL) {
+    } else if (first != NULL && sold_out == NULL) {
         (void)puts("\nNobody else has claimed it.");
     }
+    if (sold_out != NULL)
+        (void)puts("\nThe earliest claims that found it sold out:\n");
+    for (size_t i = 0; i < json_array_size(sold_out); i++)
+        show_claim(json_array_get(sold_out, i));
 }
 
 /* --- Requests --------------------------------------------------------------------------------- */
@@ -196,6 +224,8 @@ static struct ctl_answer describe(struct first_pair *pair, const char *const *wo
     answer.json = json_pack("{s:s, s:s}", "hunt", words[0], "treasure", words[1]);
     if (pair->title != NULL)
         (void)json_object_set(answer.json, "title", pair->title);
+    if (pair->sold_out != NULL)
+        (void)json_object_set(answer.json, "sold_out", pair->sold_out);
     if (pair->claims[0] != NULL && pair->claims[1] != NULL)
         put_in_order(pair);
     for (size_t i = 0; i < 2; i++) {
@@ -211,9 +241,13 @@ static struct ctl_answer describe(struct first_pair *pair, const char *const *wo
 static struct ctl_answer read_pair(struct ctl *ctl, struct first_pair *pair,
                                    const char *const *words)
 {
+    const char *const path[] = {words[0], words[1], NULL};
     struct ctl_answer answer =
-        ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders",
-                       (const char *const[]){words[0], words[1], NULL}, take_finders, pair);
+        ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders", path, take_finders, pair);
+    if (answer.ok) {
+        json_decref(answer.json);
+        answer = ctl_read_sold_out(ctl, path, take_sold_out, pair);
+    }
     if (!answer.ok)
         return answer;
     json_decref(answer.json);
@@ -249,5 +283,6 @@ int ctl_first(struct ctl *ctl, const struct ctl_arguments *arguments)
         json_decref(pair.uncertain[i]);
     }
     json_decref(pair.title);
+    json_decref(pair.sold_out);
     return code;
 }

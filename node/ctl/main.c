@@ -70,6 +70,8 @@ static void check_options(const struct options *options, struct argp_state *stat
         argp_error(state, "--columns %s", plan_check_columns(arguments->plan.columns));
     if (command->run == ctl_import_hunt && plan_check_key(arguments->key) != NULL)
         argp_error(state, "--key %s", plan_check_key(arguments->key));
+    if (arguments->skip && arguments->award)
+        argp_error(state, "--award cannot be combined with --skip");
     if (arguments->show_reason && arguments->reason == NULL)
         argp_error(state, "--show-reason requires --reason TEXT");
     check_text(arguments->reason, "--reason", state);
@@ -124,6 +126,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_EXTEND] = &arguments->extend,
         [CTL_FOLLOW] = &arguments->follow,
         [CTL_SKIP] = &arguments->skip,
+        [CTL_AWARD] = &arguments->award,
         [CTL_SHOW_REASON] = &arguments->show_reason,
         [CTL_YES] = &arguments->yes,
         [CTL_WAIT] = &arguments->wait,
@@ -135,21 +138,14 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_WRONG_CODES] = &arguments->wrong_codes,
     };
     const char **const texts[CTL_OPTIONS] = {
-        [CTL_NODE] = &options->node,
-        [CTL_TOKEN_FILE] = &options->token_file,
-        [CTL_PHOTOS] = &arguments->photos,
-        [CTL_CA] = &options->ca_file,
-        [CTL_URL] = &arguments->url,
-        [CTL_OUT] = &arguments->out,
-        [CTL_KEY] = &arguments->key,
-        [CTL_REASON] = &arguments->reason,
-        [CTL_BY] = &arguments->by,
-        [CTL_WITHOUT] = &arguments->without,
-        [CTL_CONNECT_TO] = &options->connect_to,
-        [CTL_COLUMN] = &arguments->column,
-        [CTL_COLUMNS] = &arguments->plan.columns,
-        [CTL_DIVISION] = &arguments->division,
-        [CTL_START] = &arguments->start,
+        [CTL_NODE] = &options->node,           [CTL_TOKEN_FILE] = &options->token_file,
+        [CTL_PHOTOS] = &arguments->photos,     [CTL_CA] = &options->ca_file,
+        [CTL_URL] = &arguments->url,           [CTL_AS] = &arguments->as,
+        [CTL_OUT] = &arguments->out,           [CTL_KEY] = &arguments->key,
+        [CTL_REASON] = &arguments->reason,     [CTL_BY] = &arguments->by,
+        [CTL_WITHOUT] = &arguments->without,   [CTL_CONNECT_TO] = &options->connect_to,
+        [CTL_COLUMN] = &arguments->column,     [CTL_COLUMNS] = &arguments->plan.columns,
+        [CTL_DIVISION] = &arguments->division, [CTL_START] = &arguments->start,
         [CTL_FINISH] = &arguments->finish,
     };
     const struct {

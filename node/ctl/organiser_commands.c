@@ -1,4 +1,4 @@
-/* The `organiser` commands: issue, show and revoke a hunt's organiser link. */
+/* The commands for a hunt's links: `organiser issue`, `show` and `revoke`, and `desk revoke`. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -108,4 +108,24 @@ int ctl_revoke_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     struct ctl_answer answer = ask(ctl, "DELETE", arguments->words[0], NULL);
     return ctl_finish(ctl, &answer, show_revoked);
+}
+
+static void show_desks_ended(const json_t *answer)
+{
+    print_clean(stdout, print_text(answer, "hunt"));
+    (void)puts(": all desk links have ended");
+}
+
+int ctl_revoke_desks(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    char target[CTL_TARGET_BYTES];
+    struct ctl_answer answer =
+        ctl_target(target, "/v1/hunts/{}/desk", arguments->words)
+            ? ctl_send(ctl, &(struct ctl_request){.method = "DELETE", .target = target})
+            : ctl_problem("the hunt's id is too long");
+    if (answer.status == 405)
+        (void)json_object_set_new(
+            answer.json, "detail",
+            json_string("ending desk links needs cluster level 14; see `cairnctl level`"));
+    return ctl_finish(ctl, &answer, show_desks_ended);
 }

@@ -15,4 +15,9 @@ typedef bool ctl_take_page(void *context, const json_t *page);
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
                                  ctl_take_page *take, void *context);
 
+/* The same for a prize's sold-out claims; `words` are the hunt and the treasure. A cluster that
+ * keeps none succeeds without a page. */
+struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_take_page *take,
+                                    void *context);
+
 #endif

@@ -1,9 +1,8 @@
-/* The `pass-on` command: voids an award, and grants its unit to the runner-up. Each step follows
+/* The `pass-on` command: voids an award, and gives a free unit to the runner-up. Each step follows
  * from the treasure's finders, so the command can be repeated after an interruption.
  *
- * Units are interchangeable, so no grant is tied to one void: a prize is passed on while it has a
- * free unit, and more voided awards than grants. node/pages/admin/day/runner-up.js does the same.
- */
+ * Only a claim that this command has created counts as its success. If another caller has reached
+ * the same runner-up first, it goes on to the next. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -16,23 +15,22 @@
 
 #define POLL_NS 500000000L
 
-/* A treasure's claims at one moment. It owns the rows, which are those of `finders` or NULL. */
-struct prize_claims {
-    const char *player;
-    json_t *awards;    /* each winner's latest, by player */
-    json_t *award;     /* the player's, in `awards` */
-    json_t *latest;    /* the latest award that stands, if it follows the player's */
-    json_t *heir;      /* the latest claim that was passed on and has not lost */
-    json_t *runner_up; /* pending if an earlier claim may yet lose */
-    long long standing, voided, passed;
-};
-
 struct passing {
     struct ctl *ctl;
     const struct ctl_arguments *arguments;
     long long supply;
-    json_t *chosen; /* the runner-up for whom this command has sent a grant; owned */
-    bool confirmed, waiting;
+    json_t *confirmed; /* the runner-up to whom the user has agreed; owned */
+    json_t *gift;      /* the receipt of this command's latest claim; owned */
+    bool waiting;
+};
+
+/* A treasure's claims at one moment. It owns the rows, which are those of `finders` or NULL. */
+struct prize_claims {
+    const struct passing *passing;
+    json_t *awards; /* each winner's latest, by player */
+    json_t *latest; /* the latest award that stands, if it follows the player's */
+    json_t *gift, *runner_up;
+    long long standing, pending;
 };
 
 static bool has(const json_t *row, const char *member)
@@ -43,6 +41,11 @@ static bool has(const json_t *row, const char *member)
 static bool is(const json_t *row, const char *member, const char *text)
 {
     return strcmp(print_text(row, member), text) == 0;
+}
+
+static bool is_granted(const json_t *row)
+{
+    return has(row, "as_of") || is(row, "how", "granted");
 }
 
 static void keep(json_t **kept, json_t *row)
@@ -59,18 +62,18 @@ static const char *name_of(const json_t *row)
 static bool take_awards(void *context, const json_t *page)
 {
     struct prize_claims *claims = context;
-    const json_t *rows = json_object_get(page, "finders");
+    const json_t *rows = json_object_get(page, "finders"), *gift = claims->passing->gift;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         json_t *row = json_array_get(rows, i);
-        if (has(row, "as_of") && !is(row, "outcome", "lost")) {
-            claims->passed++;
-            keep(&claims->heir, row);
-        }
+        if (is(row, "hlc", print_text(gift, "hlc")) &&
+            print_integer(row, "range") == print_integer(gift, "range"))
+            keep(&claims->gift, row);
+        claims->pending += is(row, "outcome", "pending");
         if (!is(row, "outcome", "won"))
             continue;
         (void)json_object_set(claims->awards, print_text(row, "player"), row);
-        ++*(has(row, "voided") ? &claims->voided : &claims->standing);
-        if (is(row, "player", claims->player))
+        claims->standing += !has(row, "voided");
+        if (is(row, "player", claims->passing->arguments->words[1]))
             keep(&claims->latest, NULL);
         else if (!has(row, "voided"))
             keep(&claims->latest, row);
@@ -85,11 +88,20 @@ static bool take_runner_up(void *context, const json_t *page)
     const json_t *rows = json_object_get(page, "finders");
     for (size_t i = 0; i < json_array_size(rows) && claims->runner_up == NULL; i++) {
         json_t *row = json_array_get(rows, i);
-        if (!has(row, "banned") && !has(row, "erased") &&
+        if ((is(row, "outcome", "lost") || is(row, "outcome", "sold_out")) && !is_granted(row) &&
+            !has(row, "banned") && !has(row, "erased") &&
             !has(claims->awards, print_text(row, "player")))
             keep(&claims->runner_up, row);
     }
     return claims->runner_up == NULL;
+}
+
+/* This and the following functions succeed without `json` if the command must go on. */
+static struct ctl_answer go_on_after(struct ctl_answer answer)
+{
+    if (answer.ok)
+        keep(&answer.json, NULL);
+    return answer;
 }
 
 /* The list is read twice, because a rush can leave more lost claims than fit into memory. */
@@ -97,28 +109,30 @@ static struct ctl_answer prize_claims_read(struct prize_claims *claims,
                                            const struct passing *passing)
 {
     static const char pattern[] = "/v1/hunts/{}/treasures/{}/finders";
+    struct ctl *ctl = passing->ctl;
     const char *const *words = passing->arguments->words;
     const char *const path[] = {words[0], words[2], NULL};
-    *claims = (struct prize_claims){.player = words[1], .awards = json_object()};
-    struct ctl_answer answer = ctl_read_pages(passing->ctl, pattern, path, take_awards, claims);
-    claims->award = json_object_get(claims->awards, claims->player);
-    if (!answer.ok)
-        return answer;
-    json_decref(answer.json);
-    return ctl_read_pages(passing->ctl, pattern, path, take_runner_up, claims);
+    *claims = (struct prize_claims){.passing = passing, .awards = json_object()};
+    struct ctl_answer answer = go_on_after(ctl_read_pages(ctl, pattern, path, take_awards, claims));
+    if (answer.ok && claims->pending == 0)
+        answer = go_on_after(ctl_read_pages(ctl, pattern, path, take_runner_up, claims));
+    if (answer.ok && claims->pending == 0 && claims->runner_up == NULL)
+        answer = go_on_after(ctl_read_sold_out(ctl, path, take_runner_up, claims));
+    return answer;
 }
 
 static void prize_claims_fini(struct prize_claims *claims)
 {
     json_decref(claims->awards);
     json_decref(claims->latest);
-    json_decref(claims->heir);
+    json_decref(claims->gift);
     json_decref(claims->runner_up);
 }
 
-static bool confirm(struct passing *passing, const json_t *award, const json_t *runner_up)
+static bool confirm(struct passing *passing, const json_t *award, json_t *runner_up)
 {
-    if (passing->confirmed)
+    if (passing->arguments->yes ||
+        is(passing->confirmed, "player", print_text(runner_up, "player")))
         return true;
     (void)fputs(has(award, "voided") ? "The award of " : "This permanently voids the award of ",
                 stderr);
@@ -129,26 +143,13 @@ static bool confirm(struct passing *passing, const json_t *award, const json_t *
     (void)fputs(".\nUnless the hunt is paused or has ended, a new claim can take the prize first."
                 "\nPass it on? [y/N] ",
                 stderr);
-    passing->confirmed = input_agrees();
-    return passing->confirmed;
-}
-
-/* This and the following functions succeed without `json` if the command must go on. */
-static struct ctl_answer void_award(struct passing *passing, const json_t *award)
-{
-    if (has(award, "voided"))
-        return (struct ctl_answer){.ok = true};
-    const char *const *words = passing->arguments->words;
-    struct ctl_answer answer = ctl_put_correction(
-        passing->ctl, passing->arguments, "/v1/hunts/{}/players/{}/actions/{}/void",
-        (const char *const[]){words[0], words[1], print_text(award, "seq"), NULL}, NULL);
-    if (answer.ok)
-        keep(&answer.json, NULL);
-    return answer;
+    keep(&passing->confirmed, runner_up);
+    return input_agrees();
 }
 
 /* The first grant precedes the void, so that nothing is voided if no grant can succeed. */
-static struct ctl_answer pass_to(struct passing *passing, const json_t *award, json_t *runner_up)
+static struct ctl_answer pass_to(struct passing *passing, const json_t *award,
+                                 const json_t *runner_up)
 {
     const char *const *words = passing->arguments->words;
     struct ctl_answer answer = ctl_put_correction(
@@ -159,42 +160,52 @@ static struct ctl_answer pass_to(struct passing *passing, const json_t *award, j
     const bool running = is(answer.json, "code", "no_join");
     if (!answer.ok && !too_old && !running && !is(answer.json, "code", "sold_out"))
         return answer;
+    if (answer.ok && !json_is_true(json_object_get(answer.json, "replayed")))
+        keep(&passing->gift, answer.json);
     json_decref(answer.json);
     if (too_old)
         return ctl_problem("passing a prize on needs cluster level 13; see `cairnctl level`");
     if (running)
         return ctl_problem("a hunt without `join` can pass a prize on only once it has ended");
-    keep(&passing->chosen, runner_up);
-    return void_award(passing, award);
+    if (has(award, "voided"))
+        return (struct ctl_answer){.ok = true};
+    return go_on_after(ctl_put_correction(
+        passing->ctl, passing->arguments, "/v1/hunts/{}/players/{}/actions/{}/void",
+        (const char *const[]){words[0], words[1], print_text(award, "seq"), NULL}, NULL));
+}
+
+/* The result if no unit is free. `holder` has the latest, if the player's award is void. */
+static struct ctl_answer report(json_t *holder)
+{
+    if (holder == NULL)
+        return ctl_problem(
+            "no unit would be free, because the supply was lowered or the treasure removed");
+    if (is_granted(holder))
+        return (struct ctl_answer){.ok = true, .json = json_incref(holder)};
+    return ctl_problem_from(json_sprintf(
+        "the award is void, but a new claim by %s has taken the prize", name_of(holder)));
 }
 
 static struct ctl_answer step(struct passing *passing, const struct prize_claims *claims)
 {
-    const json_t *award = claims->award;
+    const json_t *award = json_object_get(claims->awards, passing->arguments->words[1]);
     if (award == NULL)
         return ctl_problem("the player has not won this treasure; see `cairnctl awards`");
     const bool stands = !has(award, "voided");
-    json_t *won = json_object_get(claims->awards, print_text(passing->chosen, "player"));
-    const bool is_passed = won != NULL || claims->passed >= claims->voided + stands;
-    const bool is_free = claims->standing - stands < passing->supply;
-    if (is(claims->heir, "outcome", "pending") || is(claims->runner_up, "outcome", "pending"))
+    if (is(claims->gift, "outcome", "won"))
+        return report(claims->gift);
+    if (claims->pending > 0 || (passing->gift != NULL && claims->gift == NULL))
         return (struct ctl_answer){.ok = true};
-    json_t *heir = won != NULL ? won : is_passed ? claims->heir : claims->latest;
-    if (!stands && (is_passed || (!is_free && has(heir, "as_of"))))
-        return (struct ctl_answer){.ok = true, .json = json_incref(heir)};
-    if (!is_passed && !is_free && !stands && heir != NULL)
+    if (claims->standing - stands >= passing->supply)
+        return report(stands ? NULL : claims->latest);
+    if (claims->runner_up == NULL)
         return ctl_problem_from(json_sprintf(
-            "the award is void, but a new claim by %s has taken the prize", name_of(heir)));
-    if (!is_passed && !is_free)
-        return ctl_problem(
-            "no unit would be free, because the supply was lowered or the treasure removed");
-    if (!is_passed && claims->runner_up == NULL)
-        return ctl_problem_from(json_sprintf(
-            "there is no runner-up: no eligible player has a lost claim on this treasure%s",
-            stands ? ". The award stands; `cairnctl void` frees it for new claims" : ""));
-    if (!confirm(passing, award, is_passed ? heir : claims->runner_up))
-        return ctl_problem("nothing was changed");
-    return is_passed ? void_award(passing, award) : pass_to(passing, award, claims->runner_up);
+            "there is no runner-up: no eligible player has claimed this treasure in vain. "
+            "%s`cairnctl grant --award` gives a free unit to any player",
+            stands ? "The award stands; `cairnctl void` frees it, and " : ""));
+    if (!confirm(passing, award, claims->runner_up))
+        return ctl_problem(stands ? "nothing was changed" : "the prize was not passed on");
+    return pass_to(passing, award, claims->runner_up);
 }
 
 /* Sets the supply in the hunt's newest version, which is 0 if that lacks the treasure. */
@@ -208,9 +219,7 @@ static struct ctl_answer read_supply(struct passing *passing)
         if (is(json_array_get(treasures, i), "id", words[2]))
             passing->supply = print_integer(json_array_get(treasures, i), "supply");
     }
-    if (answer.ok)
-        keep(&answer.json, NULL);
-    return answer;
+    return go_on_after(answer);
 }
 
 static void wait_for_settlement(struct passing *passing)
@@ -232,19 +241,18 @@ static void show_heir(const json_t *row)
 
 int ctl_pass_on(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct passing passing = {.ctl = ctl, .arguments = arguments, .confirmed = arguments->yes};
+    struct passing passing = {.ctl = ctl, .arguments = arguments};
     struct ctl_answer answer = read_supply(&passing);
     while (answer.ok && answer.json == NULL) {
         struct prize_claims claims;
         answer = prize_claims_read(&claims, &passing);
-        if (answer.ok) {
-            json_decref(answer.json);
+        if (answer.ok)
             answer = step(&passing, &claims);
-        }
         prize_claims_fini(&claims);
         if (answer.ok && answer.json == NULL)
             wait_for_settlement(&passing);
     }
-    json_decref(passing.chosen);
+    json_decref(passing.confirmed);
+    json_decref(passing.gift);
     return ctl_finish(ctl, &answer, show_heir);
 }

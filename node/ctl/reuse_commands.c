@@ -1,14 +1,25 @@
-/* The `hunts rerun` and `hunts duplicate` commands, which reuse a hunt for other players. */
+/* The commands that reuse a hunt for other players: `hunts rerun`, `hunts duplicate`, `hunts save`
+ * and `hunts load`. */
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+
+#include <sodium.h>
 
 #include "node/base/plural.h"
 #include "node/ctl/code_sheet.h"
 #include "node/ctl/commands.h"
+#include "node/ctl/input.h"
+#include "node/ctl/output.h"
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_file_notes.h"
 #include "node/hunts/hunt_json.h"
+#include "node/import/saved_hunt.h"
+
+#define ZIP_TARGET "/v1/hunts/{}/zip"
+#define SAVE_TRIES 5
 
 /* Lists the settings that may keep new players out, if the hunt has any. */
 static void advise(const json_t *hunt)
@@ -75,7 +86,7 @@ int ctl_rerun_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 
 /* --- Duplicating ------------------------------------------------------------------------------ */
 
-static void show_duplicate(const json_t *object)
+static void show_published(const json_t *object)
 {
     print_clean(stdout, print_text(object, "hunt"));
     (void)printf(": published with %lld picture%s", print_integer(object, "files"),
@@ -83,7 +94,13 @@ static void show_duplicate(const json_t *object)
     if (json_object_get(object, "join_code") != NULL)
         (void)fputs(" and the join code ", stdout);
     print_clean(stdout, print_text(object, "join_code"));
-    (void)puts("\nTreasure codes and answers are those of the original, but its printed QR codes "
+    (void)fputc('\n', stdout);
+}
+
+static void show_duplicate(const json_t *object)
+{
+    show_published(object);
+    (void)puts("Treasure codes and answers are those of the original, but its printed QR codes "
                "open only the original.");
 }
 
@@ -126,14 +143,27 @@ static struct ctl_answer create(struct ctl *ctl, const json_t *hunt, const char 
     return answer;
 }
 
+static struct ctl_answer put_file(struct ctl *ctl, const char *id, const json_t *file,
+                                  const void *content, size_t bytes)
+{
+    char target[CTL_TARGET_BYTES];
+    if (!ctl_target(target, "/v1/hunts/{}/files/{}",
+                    (const char *const[]){id, print_text(file, "file"), NULL}))
+        return ctl_problem("a file's hash is too long");
+    return ctl_send(ctl, &(struct ctl_request){.method = "PUT",
+                                               .target = target,
+                                               .content_type = print_text(file, "type"),
+                                               .body = content,
+                                               .body_bytes = bytes});
+}
+
 /* `ids` are those of the original and the duplicate. */
 static struct ctl_answer copy_file(struct ctl *ctl, const char *const *ids, const json_t *file)
 {
-    char from[CTL_TARGET_BYTES], to[CTL_TARGET_BYTES];
+    char from[CTL_TARGET_BYTES];
     const char *hash = print_text(file, "file"), *received = "";
     size_t bytes = 0;
-    if (!ctl_target(from, "/v1/hunts/{}/files/{}", (const char *const[]){ids[0], hash, NULL}) ||
-        !ctl_target(to, "/v1/hunts/{}/files/{}", (const char *const[]){ids[1], hash, NULL}))
+    if (!ctl_target(from, "/v1/hunts/{}/files/{}", (const char *const[]){ids[0], hash, NULL}))
         return ctl_problem("a file's hash is too long");
     struct ctl_answer answer = ctl_get_bytes(ctl, from, &received, &bytes);
     if (!answer.ok)
@@ -143,31 +173,49 @@ static struct ctl_answer copy_file(struct ctl *ctl, const char *const *ids, cons
     if (content == NULL)
         return ctl_problem("out of memory");
     memcpy(content, received, bytes);
-    answer = ctl_send(ctl, &(struct ctl_request){.method = "PUT",
-                                                 .target = to,
-                                                 .content_type = print_text(file, "type"),
-                                                 .body = content,
-                                                 .body_bytes = bytes});
+    answer = put_file(ctl, ids[1], file, content, bytes);
     free(content);
     return answer;
 }
 
-static struct ctl_answer copy_files(struct ctl *ctl, const char *const *ids, const json_t *files)
+static struct ctl_answer unpack_file(struct ctl *ctl, const char *id, const json_t *file)
 {
+    static unsigned char content[FILE_BYTES_MAX];
+    const char *text = print_text(file, "content");
+    size_t bytes;
+    if (sodium_base642bin(content, sizeof content, text, strlen(text), NULL, &bytes, NULL,
+                          sodium_base64_VARIANT_ORIGINAL) != 0)
+        return ctl_problem("the node returned a picture that is not base64");
+    return put_file(ctl, id, file, content, bytes);
+}
+
+/* Gives a published hunt its pictures, and returns the command's result. They are those of the hunt
+ * `original`, or have their `content` if that is NULL. */
+static struct ctl_answer add_files(struct ctl *ctl, const json_t *hunt, const json_t *files,
+                                   const char *original)
+{
+    const char *const ids[] = {original, print_text(hunt, "hunt")};
     for (size_t i = 0; i < json_array_size(files); i++) {
-        const struct ctl_answer answer = copy_file(ctl, ids, json_array_get(files, i));
+        const json_t *file = json_array_get(files, i);
+        const struct ctl_answer answer =
+            original != NULL ? copy_file(ctl, ids, file) : unpack_file(ctl, ids[1], file);
         if (!answer.ok) {
             (void)json_object_set_new(
                 answer.json, "detail",
-                json_sprintf("%s is published, but has only %zu of %zu picture%s, so delete it "
-                             "before you retry: %s",
+                json_sprintf("%s is published, but has only %zu of %zu picture%s, so %s: %s",
                              ids[1], i, COUNTED(json_array_size(files)),
+                             original != NULL ? "delete it before you retry"
+                                              : "repeat the command to finish it",
                              print_text(answer.json, "detail")));
             return answer;
         }
         json_decref(answer.json);
     }
-    return (struct ctl_answer){.ok = true};
+    return (struct ctl_answer){
+        .ok = true,
+        .json = json_pack("{s:s, s:I, s:O*}", "hunt", ids[1], "files",
+                          (json_int_t)json_array_size(files), "join_code",
+                          json_object_get(json_object_get(hunt, "join"), "code"))};
 }
 
 static struct ctl_answer duplicate(struct ctl *ctl, const char *const *ids, json_t *hunt)
@@ -183,12 +231,8 @@ static struct ctl_answer duplicate(struct ctl *ctl, const char *const *ids, json
     struct ctl_answer answer = create(ctl, hunt, ids[1]);
     if (answer.ok) {
         json_decref(answer.json);
-        answer = copy_files(ctl, ids, files);
+        answer = add_files(ctl, hunt, files, ids[0]);
     }
-    if (answer.ok)
-        answer.json = json_pack("{s:s, s:I, s:O*}", "hunt", ids[1], "files",
-                                (json_int_t)json_array_size(files), "join_code",
-                                json_object_get(json_object_get(hunt, "join"), "code"));
     json_decref(list.json);
     return answer;
 }
@@ -201,4 +245,126 @@ int ctl_duplicate_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
         return ctl_finish(ctl, &hunt, show_duplicate);
     struct ctl_answer answer = duplicate(ctl, arguments->words, hunt.json);
     return finish(ctl, &answer, show_duplicate, hunt.json);
+}
+
+/* --- Saving and loading ----------------------------------------------------------------------- */
+
+static struct ctl_answer explain_zip(struct ctl_answer answer)
+{
+    if (strcmp(print_text(answer.json, "code"), "unknown_path") == 0)
+        (void)json_object_set_new(answer.json, "detail",
+                                  json_string("saved hunts need a node of release 0.6.0 or later"));
+    return answer;
+}
+
+static void show_saved(const json_t *object)
+{
+    print_clean(stderr, print_text(object, "hunt"));
+    (void)fprintf(stderr,
+                  ": saved without its players, in %lld KiB. Keep the file private: it has every "
+                  "code and answer.\n",
+                  (print_integer(object, "bytes") + 1023) / 1024);
+}
+
+static struct ctl_answer save(struct ctl *ctl, const char *id, const char *path)
+{
+    char target[CTL_TARGET_BYTES];
+    const char *content = "";
+    size_t bytes = 0;
+    if (ctl->json && input_is_standard(path))
+        return ctl_problem("with --json, FILE cannot be standard output");
+    if (!ctl_target(target, ZIP_TARGET, (const char *const[]){id, NULL}))
+        return ctl_problem("the hunt's id is too long");
+    struct ctl_answer answer = ctl_get_bytes(ctl, target, &content, &bytes);
+    /* A node that has to fetch the pictures may need several requests. */
+    for (int tries = 1; answer.status == 503 && tries < SAVE_TRIES; tries++) {
+        json_decref(answer.json);
+        (void)sleep(1);
+        answer = ctl_get_bytes(ctl, target, &content, &bytes);
+    }
+    if (!answer.ok)
+        return explain_zip(answer);
+    if (!output_write(path, content, bytes, 0600))
+        return ctl_file_problem(path, strerror(errno));
+    answer.json = json_pack("{s:s, s:I}", "hunt", id, "bytes", (json_int_t)bytes);
+    return answer;
+}
+
+int ctl_save_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct ctl_answer answer = save(ctl, arguments->words[0], arguments->words[1]);
+    return ctl_finish(ctl, &answer, show_saved);
+}
+
+/* The id in the request matters only to an organiser's token. */
+static struct ctl_answer unpack(struct ctl *ctl, const char *path, const char *id)
+{
+    char target[CTL_TARGET_BYTES], *content;
+    size_t bytes;
+    if (!ctl_target(target, ZIP_TARGET, (const char *const[]){id != NULL ? id : "saved", NULL}))
+        return ctl_problem("the new id is too long");
+    if (!input_read(path, SAVED_HUNT_BYTES_MAX, &content, &bytes))
+        return ctl_file_problem(input_name(path), strerror(errno));
+    const struct ctl_answer answer =
+        bytes > SAVED_HUNT_BYTES_MAX
+            ? ctl_file_problem(input_name(path), "a saved hunt has at most 10 MiB")
+            : ctl_send(ctl, &(struct ctl_request){.method = "POST",
+                                                  .target = target,
+                                                  .content_type = "application/zip",
+                                                  .body = content,
+                                                  .body_bytes = bytes});
+    free(content);
+    if (answer.status == 401 && id == NULL && ctl->token != NULL)
+        (void)json_object_set_new(answer.json, "detail",
+                                  json_string("the token is not the administrator's; with an "
+                                              "organiser's, name the hunt with --as"));
+    return explain_zip(answer);
+}
+
+/* Returns true if `stored` is what an earlier load of `hunt` has published. Copies its join code.
+ */
+static bool adopt(json_t *hunt, json_t *stored)
+{
+    static const char *const state[] = {"version", "active_from_epoch", "play", "paused_since_ms",
+                                        "message"};
+    for (size_t i = 0; i < sizeof state / sizeof state[0]; i++)
+        (void)json_object_del(stored, state[i]);
+    (void)json_object_set(json_object_get(hunt, "join"), "code",
+                          json_object_get(json_object_get(stored, "join"), "code"));
+    return json_equal(hunt, stored);
+}
+
+static struct ctl_answer load(struct ctl *ctl, json_t *hunt, const json_t *files, const char *as)
+{
+    if (as != NULL && !make_duplicate(hunt, as))
+        return ctl_problem("the new id is not valid");
+    const char *id = print_text(hunt, "hunt");
+    struct ctl_answer answer = ctl_get_at(ctl, "/v1/hunts/{}", (const char *const[]){id, NULL});
+    if (answer.status == 404) {
+        json_decref(answer.json);
+        answer = create(ctl, hunt, id);
+    } else if (answer.ok && !adopt(hunt, answer.json)) {
+        json_decref(answer.json);
+        answer = ctl_problem_from(json_sprintf(
+            "the hunt %s exists already, and differs from the file; choose another id with --as",
+            id));
+    }
+    if (!answer.ok)
+        return answer;
+    json_decref(answer.json);
+    return add_files(ctl, hunt, files, NULL);
+}
+
+int ctl_load_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
+{
+    struct ctl_answer saved = unpack(ctl, arguments->words[0], arguments->as);
+    if (!saved.ok)
+        return ctl_finish(ctl, &saved, show_published);
+    json_t *hunt = json_incref(json_object_get(saved.json, "hunt"));
+    const bool renamed =
+        arguments->as != NULL && strcmp(arguments->as, print_text(hunt, "hunt")) != 0;
+    struct ctl_answer answer =
+        load(ctl, hunt, json_object_get(saved.json, "files"), renamed ? arguments->as : NULL);
+    json_decref(saved.json);
+    return finish(ctl, &answer, renamed ? show_duplicate : show_published, hunt);
 }

@@ -391,6 +391,7 @@ void ctl_show_status(const json_t *status)
     show_health(status);
     show_certificate(status);
     show_warnings(status);
+    ctl_warn_of_limits(stdout, "warning  ", json_object_get(status, "limits"));
     if (in_cluster) {
         show_line("cluster", print_text(status, "cluster_id"), "");
         (void)fputc('\n', stdout);
@@ -421,12 +422,25 @@ void ctl_show_status(const json_t *status)
     show_boards(status);
 }
 
+/* The request queries every range, so it would delay the status while one has no leader. */
+static void add_limits(struct ctl *ctl, json_t *status)
+{
+    if (print_integer(status, "ranges_with_leader") < print_integer(status, "ranges"))
+        return;
+    const struct ctl_answer usage = ctl_get(ctl, "/v1/usage");
+    if (usage.ok)
+        copy(status, "limits", usage.json);
+    json_decref(usage.json);
+}
+
 /* Scripts use the exit code as a readiness check. */
 int ctl_status(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     (void)arguments;
     struct ctl_answer answer = ctl_get_status(ctl);
     const bool ready = json_is_true(json_object_get(answer.json, "ready"));
+    if (ready)
+        add_limits(ctl, answer.json);
     const int code = ctl_finish(ctl, &answer, ctl_show_status);
     return ready ? code : 1;
 }

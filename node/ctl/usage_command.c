@@ -25,6 +25,25 @@ static void warn_incomplete(const json_t *object)
     }
 }
 
+void ctl_warn_of_limits(FILE *file, const char *prefix, const json_t *limits)
+{
+    static const struct {
+        const char *key, *text;
+        long long unit;
+    } known[] = {{"hunts", "hunts", 1},
+                 {"picture_bytes", "MiB for pictures", 1 << 20},
+                 {"organiser_picture_bytes", "MiB for organisers' pictures", 1 << 20}};
+    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
+        const json_t *limit = json_object_get(limits, known[i].key);
+        const long long used = print_integer(limit, "used"), max = print_integer(limit, "max");
+        if (max > 0 && (double)used * 5 >= (double)max * 4)
+            (void)fprintf(file,
+                          "%s%lld of %lld %s are in use; make room with `cairnctl hunts save` and "
+                          "`hunts delete`\n",
+                          prefix, used / known[i].unit, max / known[i].unit, known[i].text);
+    }
+}
+
 static void show_usage(const json_t *object)
 {
     static const char *const heads[] = {"HUNT",         ">PLAYERS",  ">QUOTA",         ">FINDS",
@@ -37,6 +56,7 @@ static void show_usage(const json_t *object)
     print_table(hunts, heads, keys);
     if (json_array_size(hunts) > 0)
         warn_incomplete(object);
+    ctl_warn_of_limits(stderr, "cairnctl: warning: ", json_object_get(object, "limits"));
 }
 
 int ctl_hunts_usage(struct ctl *ctl, const struct ctl_arguments *arguments)

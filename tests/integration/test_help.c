@@ -176,7 +176,7 @@ static void assert_completes(const char *words, const char *expected)
 
 TEST(the_completion_understands_the_help)
 {
-    assert_completes("hunts", "delete duplicate get import list put rerun usage\n");
+    assert_completes("hunts", "delete duplicate get import list load put rerun save usage\n");
     assert_completes("drain", "NODE\n");
     assert_completes("verify", "FILE\n");
     assert_completes("corrections", "HUNT\n");

@@ -7,12 +7,14 @@ table. The nodes differ: with and without tokens of their own, HTTP worker threa
 import contextlib
 import hashlib
 import http.client
+import io
 import json
 import random
 import re
 import tempfile
 import time
 import uuid
+import zipfile
 from concurrent.futures import ThreadPoolExecutor
 
 import yaml
@@ -61,6 +63,9 @@ class Hunts:
         self.operations = [(method.upper(), path, about) for path, item in described["paths"].items()
                            for method, about in item.items()]
         self.files, self.players, self.tokens = {}, {}, {}
+        with zipfile.ZipFile(saved := io.BytesIO(), "w") as archive:
+            archive.writestr("hunt.json", json.dumps(hunt_file("saved")))
+        self.saved = saved.getvalue()
 
     def admin(self, method, target, body=None):
         return ask(self.first, ADMIN, method, target, body, 200).value
@@ -113,7 +118,7 @@ class Hunts:
                   "bans": {"joined_from_ms": 1, "joined_to_ms": 2}, "message": {"text": "Lunch"},
                   "organiser": {"players_max": 1000}, "settings": {"players_max": 2000},
                   "preview": {"draft": json.dumps(self.files[name]), "player": STRANGER},
-                  "import": b"name,lat,lon\nGate,45.78,4.85\n"}
+                  "zip": self.saved, "import": b"name,lat,lon\nGate,45.78,4.85\n"}
         body = bodies.get(path, bodies.get(path.split("/")[-1], b"")) if method in ("POST", "PUT", "PATCH") else None
         return method, path.format(**words), body
 
@@ -196,6 +201,24 @@ def test_a_token_acts_as_the_administrators_in_its_hunt(cluster):
                 ask(node, token, *request, 428)
             else:
                 ask(node, token, *request, 200)
+
+
+def test_saved_hunts_prizes_and_desk_links_answer_each_kind_of_caller(cluster):
+    """Only the first node has a back-end token. Ending the desk links comes last, and the desk is asked before that."""
+    hunt, player = "/v1/hunts/park", cluster.players["park"]
+    requests = [("GET", hunt + "/treasures/chest/finders?sold_out=true", None), ("GET", hunt + "/zip", None),
+                ("POST", hunt + "/zip", cluster.saved),
+                ("PUT", f"{hunt}/players/{player}/finds/chest", {"award": True}), ("DELETE", hunt + "/desk", None)]
+    callers = [("anonymous", None, 401), ("another organiser", cluster.tokens["zoo"], 401),
+               ("player", cluster.admin("PUT", f"{hunt}/players/{player}/token?keep=true", b"")["token"], 403),
+               ("desk", cluster.admin("POST", hunt + "/desk", b"")["token"], 403), ("back end", BACKEND, 403),
+               ("organiser", cluster.tokens["park"], 200), ("administrator", ADMIN, 200)]
+    for request in requests:
+        for caller, token, status in callers:
+            expected = {"back end": 200, "player": 401}.get(caller, status) if "finders" in request[1] else status
+            for node in [cluster.first] if caller == "back end" else [cluster.first, cluster.last]:
+                answer = ask(node, token, *request)
+                assert answer.status == expected, (caller, node.name, request[:2], answer.status, answer.body[:200])
 
 
 def test_the_quota_cannot_be_exceeded(cluster):
@@ -348,11 +371,18 @@ def test_cairnctl_issues_a_link_whose_token_runs_the_hunt(cluster):
         ctl(token, "files", "get", "park", SHA, folder + "/logo.png")
         ctl(token, "files", "delete", "park", SHA)
         ctl(token, "files", "put", "park", folder + "/logo.png")
+        ctl(token, "hunts", "save", "park", folder + "/park.zip")
+        assert "--as" in ctl(token, "hunts", "load", folder + "/park.zip", code=1)
+        assert "with 1 picture" in ctl(token, "hunts", "load", folder + "/park.zip", "--as", "park")
         ctl(token, "export", "park", "--out", folder + "/out")
         with open(folder + "/out/awards.csv") as file:
             assert cluster.players["park"] in file.read()
     for words in (["board"], ["events"], ["misses"], ["first", "gate"], ["message", "Lunch"], ["close-joining"]):
         ctl(token, words[0], "park", *words[1:])
+    desk = cluster.admin("POST", "/v1/hunts/park/desk", b"")["token"]
+    ask(cluster.last, desk, "GET", "/v1/hunts/park/awards", status=200)
+    assert ctl(token, "desk", "revoke", "park") == "park: all desk links have ended\n"
+    wait_until("the desk link to end", lambda: ask(cluster.last, desk, "GET", "/v1/hunts/park/awards").status == 401)
     ctl(ADMIN, "organiser", "revoke", "park")
     assert "not valid here" in ctl(token, "message", "park", code=1)
 
