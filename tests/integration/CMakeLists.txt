@@ -93,9 +93,10 @@ endforeach()
 cairn_python_test(integration_backup_command_long integration 240 integration/test_backup_command.py --long
     NEEDS cairnctl)
 cairn_python_test(integration_stored_data_long integration 240 integration/test_stored_data.py --long NEEDS cairnd)
-foreach(name IN ITEMS access desk team_codes)
+foreach(name IN ITEMS access team_codes)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS cairnd)
 endforeach()
+cairn_python_test(integration_desk integration 240 integration/test_desk.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_decisions integration 240 integration/test_decisions.py
     NEEDS cairnd cairnctl cairn-replay)
 cairn_python_test(integration_timers integration 240 integration/test_timers.py NEEDS cairnd cairnctl cairn-replay)

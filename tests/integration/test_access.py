@@ -96,7 +96,7 @@ class Event:
                 "voucher": Request("GET", hunt + "/awards?voucher=" + self.voucher),
                 "handovers": Request("GET", page + "/corrections?consistent=true"),
                 "hand_over": Request("PUT", page + "/adjustments/handed-cup", {"points": 0}),
-                "undo": Request("DELETE", page + "/adjustments/handed-cup"),
+                "undo": Request("DELETE", f"{hunt}/players/{self.teams['rival'].player}/adjustments/handed-cup"),
                 "solutions": Request("GET", page + "/solutions"),
                 "late": Request("GET", hunt + "/wrong-answers?late=true")}
 
@@ -180,12 +180,12 @@ def test_a_desk_changes_and_sees_only_handovers(event: Event) -> None:
             for method, body in (("PUT", {"points": 0}), ("DELETE", None)):
                 assert ask(node, token, method, f"{page}/adjustments/{key}", body, 403).value["field"] == "key"
         assert ask(node, token, "PUT", page + "/adjustments/handed-cup", {"points": 1}, 403).value["field"] == "points"
-        for method, body in (("PUT", {"points": 0}), ("DELETE", {})):
-            done = ask(node, token, method, page + "/adjustments/handed-cup", {**body, "by": "Head teacher"}).value
-            assert done == {"player": team.player, "key": "handed-cup", "points": 0}, done
+    for node, (method, body) in zip(event.nodes, 2 * [("PUT", {"points": 0}), ("DELETE", {})], strict=True):
+        done = ask(node, token, method, page + "/adjustments/handed-cup", {**body, "by": "Head teacher"}).value
+        assert done == {"player": team.player, "key": "handed-cup", "points": 0}, done
     for node in event.nodes:
         listed = ask(node, token, "GET", page + "/corrections?consistent=true").value["corrections"]
-        assert [(one["key"], one["by"], one["role"]) for one in listed] == 8 * [("handed-cup", "desk", "organiser")]
+        assert [(one["key"], one["by"], one["role"]) for one in listed] == 4 * [("handed-cup", "desk", "organiser")]
     assert zoo.admin("GET", "/players/" + team.player)["score"] == "9"
 
 

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
-from harness import Cluster, Node, insist, wait_until
+from harness import Cluster, Node, cairnctl, insist, wait_until
 from harness.cases import fixture, main
 from integration.access import ADMIN, Hunt, Team, ask, await_desk, enter, now_text
 
@@ -61,6 +61,19 @@ def test_revoking_an_organiser_revives_no_desk_link(nodes: Sequence[Node]) -> No
     hunt.admin("DELETE", "/organiser")
     await_desk(hunt, hunt.desk(), 200)
     await_desk(hunt, lost, 401)
+
+
+def test_a_backup_keeps_ended_links_ended_and_keys_bound(stack: ExitStack) -> None:
+    node = stack.enter_context(Node(token=ADMIN, ranges=1))
+    hunt, key = Hunt([node], "park").publish(), {"key": str(uuid.uuid4())}
+    ended, player = hunt.desk(), hunt.admin("POST", "/join", key)["player"]
+    hunt.admin("DELETE", "/desk")
+    current, backup = hunt.desk(), node.folder + "/backup.cairn"
+    cairnctl(node, "backup", backup, token=ADMIN)
+    node.restore(backup)
+    await_desk(hunt, current, 200)
+    await_desk(hunt, ended, 401)
+    assert hunt.admin("POST", "/join", key)["player"] == player
 
 
 def test_a_desk_at_its_limits_leaves_the_organiser_every_correction(nodes: Sequence[Node]) -> None:
