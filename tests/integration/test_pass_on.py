@@ -218,6 +218,22 @@ def test_a_gift_takes_a_free_unit_once_and_is_otherwise_refused(nodes):
     assert race.holders() == [chosen, other], race.finders()
 
 
+def test_the_later_of_two_gifts_loses_and_makes_no_runner_up(nodes):
+    race = Race(nodes[0], "rivals", 1)
+    [holder], [heir], seq = race.players, race.come_late(), "1"
+    for _ in range(10):  # the first gift may be settled before the second arrives
+        first, second = race.come_late(2)
+        race.ctl("void", holder, seq, "--yes")
+        holder, seq = first, race.give_once_free(first)["seq"]
+        later = race.give(second, None)
+        race.await_settlement()
+        if later.get("code") != "sold_out":
+            break
+    row = race.finders()[-1]
+    assert (row["player"], row["outcome"], race.holders()) == (second, "lost", [first]), race.finders()
+    assert race.pass_on(first) == f"passed on to {heir} for 50 points\n"
+
+
 def test_without_join_a_gift_needs_the_end_and_a_pause_after_it_does_not_count(nodes):
     race = Race(nodes[2], "numbered", 1, joins=False)
     [winner], [heir] = race.players, race.come_late()
@@ -289,6 +305,9 @@ def test_during_an_upgrade_only_lost_claims_inherit_and_afterwards_the_old_verif
             assert statuses <= {400, 501} and (501 in statuses or race.node not in nodes[:count]), (count, statuses)
             assert count == 0 or "there is no runner-up" in race.pass_on(race.players[2], code=1)
             assert "level 14" in (done := race.ctl("grant", late, "cup", "--award", code=1)).stderr, done
+        for words, message in ((("hunts", "save", "mixed", folder + "/mixed.zip"), "release 0.6.0"),
+                               (("hunts", "load", "-"), "release 0.6.0"), (("desk", "revoke", "mixed"), "level 14")):
+            assert message in (done := cairnctl(node, *words, code=1)).stderr, done
         upgrade(node)
     wait_until("the level",
                lambda: insist(nodes[0], "POST", "/v1/cluster/level/raise", b"") and all(map(has_risen, nodes)))

@@ -124,7 +124,7 @@ def test_a_wrong_file_or_id_is_named_and_leaves_nothing(node: Node, saved: str, 
     expect((os.listdir(folder), ctl(node, "hunts", "list")), ([], before))
 
 
-def test_the_status_warns_from_the_52nd_hunt_and_stays_healthy(stack: ExitStack) -> None:
+def test_the_status_warns_from_80_percent_of_the_hunts_or_the_pictures(stack: ExitStack) -> None:
     def warnings() -> list[str]:
         return [line for line in ctl(node, "status").splitlines() if "hunts save" in line]
 
@@ -142,6 +142,12 @@ def test_the_status_warns_from_the_52nd_hunt_and_stays_healthy(stack: ExitStack)
     expect(json.loads(ctl(node, "status", "--json"))["limits"]["hunts"], {"used": 52, "max": 64})
     assert "52 of 64 hunts" in (done := cairnctl(node, "hunts", "list", token=ADMIN)).stderr, done
     assert "52 of 64" not in (done := cairnctl(node, "status")).stdout, done
+
+    for number in range(104):
+        picture = (b"\x89PNG\r\n\x1a\n%d" % number).ljust(512 << 10)
+        Hunt([node], f"h{number // 16}").admin("PUT", "/files/" + hashlib.sha256(picture).hexdigest(), picture)
+    expect([line.split(" are ")[0] for line in warnings()],
+           ["warning  52 of 64 hunts", "warning  52 of 64 MiB for pictures"])
 
 
 if __name__ == "__main__":
