@@ -695,7 +695,7 @@ paths:
         A hunt's join code gives the IDs of the hunts that have it, listed or not. Only a generated one is found: 12 of
         the characters `CDFGHJKMNPRTWXY34679`.
 
-        From level 13, a team's code gives its hunt and its current token. The node searches each hunt's first 1000
+        From level 13, a team's code gives its hunt and its current token. The node searches each hunt's first 1064
         players who are not banned. Case, spaces and dashes are ignored; O counts as 0, and I and L as 1.
       requestBody:
         required: true
@@ -956,7 +956,8 @@ paths:
         have at most 64 adjustments.
 
         A handover is an adjustment of 0 points whose key is `handed-` and the ID of a treasure with `voucher`. A desk
-        token can make and withdraw only those. Its `by` is always `desk`, and it is not told the `score`.
+        token can make and withdraw only those. Its `by` is always `desk`, and it is not told the `score`. Once a desk
+        has undone one handover three times, or has used up its allowance, it gets 409 `full` with `why: desk_limit`.
       security: [{ desk: [] }, { organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }

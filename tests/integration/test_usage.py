@@ -7,6 +7,7 @@ import re
 import subprocess
 import time
 import uuid
+from unittest.mock import ANY
 
 from harness import BIN, Cluster, Node, insist, metric, request, wait_until
 from harness.cases import fixture, main, needs
@@ -94,7 +95,8 @@ def test_every_node_reports_the_whole_cluster(nodes, used):
     hunts = [used | {"attempts": 2, "attempts_max": 4 * 4096 + 128 * PLAYERS, "photos_mib": 1024,
                      "photos": 0, "photo_bytes": 0, "photos_removed": 0}]
     for node in nodes:
-        wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {"hunts": hunts, "missing_ranges": []})
+        wait_until("the usage", lambda: call(node, "GET", "/v1/usage") == {
+            "hunts": hunts, "limits": ANY, "missing_ranges": []})
 
 
 @needs(test_every_node_reports_the_whole_cluster)
@@ -154,7 +156,7 @@ def test_below_level_12_only_the_system_groups_figures_are_known():
     with Node(token=ADMIN, level=11) as node:
         publish(node, "park")
         known = {"hunt": "park", "pictures": 0, "picture_bytes": 0}
-        assert call(node, "GET", "/v1/usage") == {"hunts": [known], "missing_ranges": [0, 1, 2, 3]}
+        assert call(node, "GET", "/v1/usage") == {"hunts": [known], "limits": ANY, "missing_ranges": [0, 1, 2, 3]}
         assert series(node) == {"park": known}
         assert "need cluster level 12" in ctl(node, "hunts", "usage").stderr
 

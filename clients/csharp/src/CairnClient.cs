@@ -165,7 +165,7 @@ namespace Cairn.Client
             return SendAsync(request.Expect("awards", JsonKind.Array), json => new AwardPage(json), cancellationToken);
         }
 
-        /// <summary>Registers a player. The same key always gives the same player and token.</summary>
+        /// <summary>Registers a player. Within a run, the same key gives the same player and token.</summary>
         /// <param name="hunt">The id of a hunt that has <c>join</c>.</param>
         /// <param name="key">A secret such as <c>Guid.NewGuid().ToString()</c>. Store it before you send it.</param>
         /// <param name="code">The hunt's join code.</param>

@@ -1083,7 +1083,7 @@ export class Cairn {
 
   /**
    * Registers a player in a hunt that has `join`. Generate the key with `crypto.randomUUID()`, and store it before it
-   * is sent. The same key always gives the same player and token. `division` is an id from the hunt's
+   * is sent. Within a run, the same key gives the same player and token. `division` is an id from the hunt's
    * `display.divisions`, and counts only in a player's first join.
    *
    * A Problem has a code such as `wrong_code`, `join_closed`, `full` or `unauthorized`. The last means that the player

@@ -1182,7 +1182,7 @@ class _Routes(_Client):
         return cast(Awards, await self._ask("GET", path, "awards"))
 
     async def join(self, hunt: str, key: str, code: str, name: str = "", division: str = "") -> Joined:
-        """Registers a player in a hunt that has `join`. The same key always gives the same player and token.
+        """Registers a player in a hunt that has `join`. Within a run, the same key gives the same player and token.
 
         Generate the key with secrets.token_urlsafe(16), and store it first. A Problem with the code `unauthorized`
         means that the key is revoked: delete it, the name and the unsent claims. `division` is an id from the hunt's

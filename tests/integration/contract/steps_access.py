@@ -44,6 +44,10 @@ def a_team_enters_wins_and_collects(contract):
     expect(contract.get(page, 200, desk).value["won"], ["cup"])
     contract.ask("PUT", page + "/adjustments/handed-cup", 200, [JSON, *desk], b'{"points":0}')
     expect(len(contract.get(page + "/corrections", 200, desk).value["corrections"]), 1)
+    for status in (200, 200, 200, 409):
+        undone = contract.ask("DELETE", page + "/adjustments/handed-cup", status, desk).value
+        contract.ask("PUT", page + "/adjustments/handed-cup", 200, [JSON, *desk], b'{"points":0}')
+    expect(undone["why"], "desk_limit")
     for target in (page, page + "/corrections", HUNT + "/awards"):
         expect(contract.get(target, 401, [bearer("d1.")]).value["why"], "revoked")
     contract.refused("GET", HUNT + "/awards?voucher=00000000", 401, "unauthorized", [PUBLIC])
