@@ -22,11 +22,11 @@ static uint64_t log_index_of(const struct decisions *decisions, uint64_t hlc)
                : 0;
 }
 
-typedef bool corrections_filter(const struct corrections *corrections, uint32_t reference);
+typedef bool corrections_filter(const struct engine *engine, uint32_t reference);
 
-static bool is_audited(const struct corrections *corrections, uint32_t reference)
+static bool is_audited(const struct engine *engine, uint32_t reference)
 {
-    return corrections_at(corrections, reference)->kind != CORRECTED_ERASURE;
+    return corrections_at(&engine->corrections, reference)->kind != CORRECTED_ERASURE;
 }
 
 /* A grant with `as_of` or a repair has the last of its stamps, so only its own voids can have the
@@ -44,14 +44,18 @@ static bool is_part_of_grant(const struct corrections *corrections, uint32_t ref
     return false;
 }
 
-static bool is_notice(const struct corrections *corrections, uint32_t reference)
+static bool is_notice(const struct engine *engine, uint32_t reference)
 {
-    const struct corrected *corrected = corrections_at(corrections, reference);
+    const struct corrected *corrected = corrections_at(&engine->corrections, reference);
     if (corrected->kind == CORRECTION_ADJUST)
         return corrected->undone == 0 && corrected->points != 0;
     if (corrected->kind == CORRECTION_VOID)
-        return !is_part_of_grant(corrections, reference);
-    return correction_may_add_find(corrected->kind);
+        return !is_part_of_grant(&engine->corrections, reference);
+    if (corrected->kind != CORRECTION_GRANT)
+        return corrected->kind == CORRECTION_TIME;
+    /* A grant of a prize is only a claim, so the player is not told before it has won. */
+    const uint8_t outcome = receipts_at(&engine->receipts, corrected->of)->outcome;
+    return outcome == OUTCOME_FOUND || outcome == OUTCOME_WON;
 }
 
 /* The newest `capacity` references that pass a filter, ascending. */
@@ -70,7 +74,7 @@ static void find_newest(const struct engine *engine, const struct player *player
         corrections_of(&engine->corrections, players_slot(&engine->players, player));
     uint32_t *list = newest->list;
     while (corrections_next(&walk) != NULL) {
-        if (!newest->filter(&engine->corrections, walk.reference))
+        if (!newest->filter(engine, walk.reference))
             continue;
         newest->all++;
         if (newest->count == newest->capacity && walk.reference < list[0])
@@ -150,16 +154,6 @@ static void link_to_photo(const struct engine *engine, const struct player *play
     adjustment->treasure = receipt->treasure;
 }
 
-/* A grant of a prize is only a claim, so the player is not told of its points before it has won. */
-static bool is_prize_not_won(const struct engine *engine, uint32_t reference)
-{
-    const struct corrected *grant = corrections_at(&engine->corrections, reference);
-    if (grant->kind != CORRECTION_GRANT)
-        return false;
-    const uint8_t outcome = receipts_at(&engine->receipts, grant->of)->outcome;
-    return outcome == OUTCOME_PENDING || outcome == OUTCOME_LOST;
-}
-
 uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                         struct engine_audit list[ENGINE_NOTICES_MAX])
 {
@@ -168,12 +162,9 @@ uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct
         return 0;
     struct newest_corrections newest = {.filter = is_notice, .capacity = ENGINE_NOTICES_MAX};
     find_newest(engine, known, &newest);
-    uint32_t count = 0;
-    for (uint32_t i = newest.count; i-- > 0;) {
-        if (is_prize_not_won(engine, newest.list[i]))
-            continue;
-        struct engine_audit *notice = &list[count++];
-        fill(engine, newest.list[i], notice);
+    for (uint32_t i = 0; i < newest.count; i++) {
+        struct engine_audit *notice = &list[i];
+        fill(engine, newest.list[newest.count - 1 - i], notice);
         if (notice->kind == CORRECTION_ADJUST)
             link_to_photo(engine, known, notice);
         const struct reason given = notice->reason;
@@ -181,7 +172,7 @@ uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct
         CHECK(status == STATUS_OK);
         notice->key = (struct name){""};
     }
-    return count;
+    return newest.count;
 }
 
 uint32_t engine_audit_count(const struct engine *engine, uint16_t hunt,

@@ -480,6 +480,22 @@ TEST(a_free_unit_can_be_given_to_a_player_who_never_claimed_it)
     stage_fini(&quiz.stage);
 }
 
+TEST(a_gift_that_has_not_won_displaces_none_of_a_players_16_decisions)
+{
+    prepare_gifts();
+    stage_activate(&quiz.stage);
+    (void)quiz_answer(&quiz, SECOND, OTHER, "50");
+    for (char key = 'a'; key < 'a' + ENGINE_NOTICES_MAX; key++)
+        (void)quiz_correct(
+            &quiz, SECOND,
+            (struct correction){.kind = CORRECTION_ADJUST, .key = {{key}}, .points = 1});
+    assert_int_equal(give(SECOND, PRIZE).receipt.outcome, OUTCOME_PENDING);
+    assert_int_equal(count_notices(SECOND), ENGINE_NOTICES_MAX);
+    settle(NULL);
+    assert_int_equal(count_notices(SECOND), ENGINE_NOTICES_MAX);
+    stage_fini(&quiz.stage);
+}
+
 TEST(only_a_players_first_right_answer_to_a_sold_out_prize_is_kept)
 {
     prepare_gifts();
