@@ -404,6 +404,8 @@ void model_settle_claim(struct model *model, const struct model_ruling *ruling)
     judged->final_epoch = ruling->final_epoch;
     model->paths.counts[MODEL_PATH_PRIZE_AFTER_FINISH] +=
         ruling->won && model_finish_of(record) != NULL;
+    if (judged->grant && judged->as_of == 0)
+        model->paths.counts[ruling->won ? MODEL_PATH_GIFT_WON : MODEL_PATH_GIFT_LOST]++;
     if (ruling->won)
         model_score_append(record, ruling->applied_epoch, model_score_current(record)->banned);
 }

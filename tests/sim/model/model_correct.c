@@ -59,8 +59,10 @@ static enum status void_claim(struct model *model, struct record *record,
     if (!judged->voided && starts_timer(model, record, judged->treasure, hlc))
         return STATUS_INVALID;
     model->paths.counts[MODEL_PATH_FINISH_VOIDED] += judged == model_finish_of(record);
-    if (!judged->voided && judged->outcome == OUTCOME_WON)
+    if (!judged->voided && judged->outcome == OUTCOME_WON) {
         *ret_returned = judged->treasure;
+        model->paths.counts[MODEL_PATH_GIFT_VOIDED] += judged->grant && judged->as_of == 0;
+    }
     if (!judged->voided)
         model_notify(record, correction, judged, hlc);
     judged->voided = true;
@@ -122,11 +124,12 @@ static const struct treasure *find_grantable(const struct viewer *viewer, const 
     return NULL;
 }
 
-/* Returns true if the stamp is that of a lost claim or, without a supply, of a stored answer. */
+/* Returns true if the stamp is that of a lost claim, of a sold-out claim that is kept or, without a
+ * supply, of a stored answer. */
 static bool names_attempt(const struct record *record, const struct treasure *treasure,
                           uint64_t hlc)
 {
-    bool named = false;
+    bool named = model_sold_out_at(record, treasure->number) == hlc;
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *claim = &record->judged[i];
         named |= claim->outcome == OUTCOME_LOST && claim->treasure == treasure->number &&
@@ -150,13 +153,60 @@ static uint32_t costs_before(const struct record *record, uint16_t treasure, uin
     return costs;
 }
 
+static bool is_paused(const struct model *model, const struct record *record, uint64_t hlc)
+{
+    return model_paused(model, record->range, record->hunt, model_epoch_of(hlc, model->epoch_ms),
+                        hlc >> 12);
+}
+
 static bool has_ended(const struct model *model, const struct record *record,
                       const struct definition *hunt, uint64_t hlc)
 {
     return hunt->has_closes_at &&
            (int64_t)(hlc >> 12) >= model_us_of_ms(hunt->closes_at_ms + hunt->late_ms) &&
-           !model_paused(model, record->range, record->hunt, model_epoch_of(hlc, model->epoch_ms),
-                         hlc >> 12);
+           !is_paused(model, record, hlc);
+}
+
+static bool has_join(const struct definition *hunt)
+{
+    return hunt->join.code.text[0] != '\0';
+}
+
+/* Returns true if this form of grant suits the treasure and the hunt at this time. */
+static bool is_allowed(const struct model *model, const struct viewer *viewer,
+                       const struct treasure *treasure, const struct correction *grant,
+                       uint64_t hlc)
+{
+    if (grant->as_of == 0 && !grant->award)
+        return has_join(viewer->hunt) && treasure->supply == 0;
+    return (has_join(viewer->hunt) || has_ended(model, viewer->record, viewer->hunt, hlc)) &&
+           (grant->award ? treasure->supply > 0
+                         : names_attempt(viewer->record, treasure, grant->as_of));
+}
+
+static bool is_barred(const struct record *record)
+{
+    return model_score_current(record)->banned || record->erased_in > 0;
+}
+
+/* Call it before the gift has changed anything. */
+static enum model_path gift_path(const struct model *model, const struct viewer *viewer,
+                                 const struct treasure *treasure, uint64_t hlc)
+{
+    const struct record *record = viewer->record;
+    if (!has_join(viewer->hunt) && !has_ended(model, record, viewer->hunt, hlc))
+        return MODEL_PATH_GIFT_NO_JOIN;
+    if (treasure->supply == 0)
+        return MODEL_PATH_GIFT_UNLIMITED;
+    if (model_holds_or_awaits(record, treasure->number))
+        return MODEL_PATH_GIFT_HELD;
+    if (is_barred(record))
+        return MODEL_PATH_GIFT_BARRED;
+    if (model_sold_out(model, record->range, record->hunt, treasure))
+        return MODEL_PATH_GIFT_SOLD_OUT;
+    if (!has_join(viewer->hunt))
+        return MODEL_PATH_GIFT_AFTER_END;
+    return is_paused(model, record, hlc) ? MODEL_PATH_GIFT_IN_PAUSE : MODEL_PATH_NONE;
 }
 
 static bool is_given_up(const struct judged *held)
@@ -209,11 +259,11 @@ static enum status grant(struct model *model, struct record *record,
     const struct definition *hunt = &version->definition;
     const struct viewer viewer = {hunt, &record->player, record};
     const struct treasure *treasure = find_grantable(&viewer, &correction->key);
-    const bool joins = hunt->join.code.text[0] != '\0';
-    if (treasure == NULL || model_is_start(hunt, treasure) || model_is_finish(hunt, treasure) ||
-        !(correction->as_of == 0 ? joins && treasure->supply == 0
-                                 : (joins || has_ended(model, record, hunt, place->hlc)) &&
-                                       names_attempt(record, treasure, correction->as_of)))
+    if (treasure == NULL || model_is_start(hunt, treasure) || model_is_finish(hunt, treasure))
+        return STATUS_INVALID;
+    if (correction->award)
+        model->paths.counts[gift_path(model, &viewer, treasure, place->hlc)]++;
+    if (!is_allowed(model, &viewer, treasure, correction, place->hlc))
         return STATUS_INVALID;
     const struct judged find = make_find(model, record, version, treasure, correction, place);
     struct judged *held = find_held(record, treasure->number);
@@ -221,13 +271,15 @@ static enum status grant(struct model *model, struct record *record,
         corrected->seq = held->action.seq;
         return is_given_up(held) && !correction->skip ? STATUS_CONFLICT : STATUS_OK;
     }
-    if (treasure->supply > 0 && (model_score_current(record)->banned || record->erased_in > 0 ||
-                                 model_sold_out(model, record->range, record->hunt, treasure)))
+    if (treasure->supply > 0 &&
+        (is_barred(record) || model_sold_out(model, record->range, record->hunt, treasure)))
         return STATUS_INVALID;
     if (held != NULL) {
         held->voided = true;
         model_reject_photo(model, record, held, place->hlc);
     }
+    model->paths.counts[MODEL_PATH_SOLD_OUT_GRANTED] +=
+        find.as_of != 0 && find.as_of == model_sold_out_at(record, treasure->number);
     model_record_add(record, &find);
     model_notify(record, correction, &record->judged[record->judged_count - 1], find.place.hlc);
     corrected->seq = find.action.seq;

@@ -184,11 +184,14 @@ static void write_down(struct model *model, const struct trial *trial)
         .version = trial->version->what.version,
         .wraps = trial->wraps,
         .moves = moves,
+        .kept_sold_out = trial->sold_out == MODEL_PATH_SOLD_OUT_KEPT ||
+                         trial->sold_out == MODEL_PATH_SOLD_OUT_ANSWER,
         .how = trial->how,
         .made_us = trial->made_us,
         .role = trial->role,
         .times = trial->times,
     };
+    record->sold_out_rows += judged.kept_sold_out;
     model_record_add(record, &judged);
     if (trial->outcome == OUTCOME_FOUND)
         model_score_append(record, trial->epoch, false);

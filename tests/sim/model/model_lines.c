@@ -612,6 +612,8 @@ void model_try_action(struct trial *trial)
         trial->outcome = lines[trial->line](trial);
     if (trial->outcome == OUTCOME_ENDED)
         keep_if_late(trial);
+    if (trial->stored == NULL && trial->outcome == OUTCOME_SOLD_OUT)
+        trial->sold_out = model_sold_out_path(trial);
     /* Only an action that would be stored needs capacity. */
     if (trial->line > 2 && !trial->paused && !trial->stranger && no_capacity(trial))
         refuse_as_full(trial, MODEL_PATH_NONE);

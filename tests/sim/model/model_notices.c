@@ -31,6 +31,10 @@ static bool is_told(const struct record *record, uint32_t at)
     const struct notice *notice = &record->notices[at];
     if (notice->correction.kind == CORRECTION_ADJUST)
         return notice->correction.points != 0 && !is_withdrawn(record, at);
+    if (notice->correction.kind == CORRECTION_GRANT) {
+        const enum outcome outcome = record->judged[notice->claim - 1].outcome;
+        return outcome == OUTCOME_FOUND || outcome == OUTCOME_WON;
+    }
     return notice->correction.kind != CORRECTION_WITHDRAW;
 }
 
@@ -39,7 +43,7 @@ static int64_t points_of(const struct correction *correction, const struct judge
     if (correction->kind == CORRECTION_VOID)
         return -(int64_t)claim->points;
     if (correction->kind == CORRECTION_GRANT || correction->kind == CORRECTION_TIME)
-        return claim->outcome == OUTCOME_LOST ? 0 : claim->points;
+        return claim->points;
     return correction->points;
 }
 

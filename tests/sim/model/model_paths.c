@@ -87,6 +87,24 @@ static const char *const names[MODEL_PATHS] = {
     [MODEL_PATH_REPAIR_REFUSED] = "a refused repair",
     [MODEL_PATH_DIVISION_JOINED] = "a join with a division",
     [MODEL_PATH_DIVISION_SET] = "a changed division",
+    [MODEL_PATH_SOLD_OUT_KEPT] = "a sold-out claim that is kept",
+    [MODEL_PATH_SOLD_OUT_ANSWER] = "a right answer for a sold-out prize",
+    [MODEL_PATH_SOLD_OUT_WRONG] = "a wrong answer for a sold-out prize",
+    [MODEL_PATH_SOLD_OUT_HELP] = "a tip or a skip for a sold-out prize",
+    [MODEL_PATH_SOLD_OUT_AGAIN] = "a player's second sold-out claim",
+    [MODEL_PATH_SOLD_OUT_BEYOND] = "a sold-out claim after the first 16",
+    [MODEL_PATH_SOLD_OUT_OLD_LEVEL] = "a sold-out claim below level 14",
+    [MODEL_PATH_SOLD_OUT_GRANTED] = "a grant as of a sold-out claim",
+    [MODEL_PATH_GIFT_WON] = "a gift that wins",
+    [MODEL_PATH_GIFT_LOST] = "a gift that loses",
+    [MODEL_PATH_GIFT_VOIDED] = "a voided gift",
+    [MODEL_PATH_GIFT_HELD] = "a gift to a player with an award or a pending claim",
+    [MODEL_PATH_GIFT_SOLD_OUT] = "a gift without a free unit",
+    [MODEL_PATH_GIFT_BARRED] = "a gift to a banned or erased player",
+    [MODEL_PATH_GIFT_UNLIMITED] = "a gift of an unlimited treasure",
+    [MODEL_PATH_GIFT_NO_JOIN] = "a gift without `join`, before the end",
+    [MODEL_PATH_GIFT_AFTER_END] = "a gift without `join`, after the end",
+    [MODEL_PATH_GIFT_IN_PAUSE] = "a gift during a pause",
 };
 
 static const char *missed(const struct model_paths *paths, int from, int before, uint64_t least)
@@ -118,6 +136,11 @@ const char *model_timer_paths_missed(const struct model_paths *paths, uint64_t l
     return missed(paths, MODEL_PATH_OPEN_ENDED, MODEL_PATH_FINISH_ALONE, least);
 }
 
+const char *model_gift_paths_missed(const struct model_paths *paths, uint64_t least)
+{
+    return missed(paths, MODEL_PATH_SOLD_OUT_KEPT, MODEL_PATHS, least);
+}
+
 const struct model_paths *model_paths_taken(const struct model *model)
 {
     return &model->paths;
@@ -127,6 +150,7 @@ static void count_questions(uint64_t *counts, const struct trial *trial)
 {
     const struct action *action = trial->action;
     counts[trial->asked]++;
+    counts[trial->sold_out]++;
     counts[MODEL_PATH_LOBBY] +=
         trial->version->definition.lobby && trial->outcome == OUTCOME_NOT_OPEN && !trial->paused;
     if (trial->outcome == OUTCOME_CONFLICT)

@@ -1,6 +1,6 @@
 /* tests/sim/model/model_paths.h -- Counters of the paths that the model took through the rules for
- * answers, routes, late claims, questions, grants, photos and timers. Their outcomes look like any
- * others, so tests assert on these counters that a random run was not vacuous. */
+ * answers, routes, late claims, questions, grants, photos, timers and gifts. Their outcomes look
+ * like any others, so tests assert on these counters that a random run was not vacuous. */
 #ifndef CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 #define CAIRN_TESTS_SIM_MODEL_MODEL_PATHS_H
 
@@ -106,6 +106,27 @@ enum model_path {
     MODEL_PATH_PRIZE_AFTER_FINISH,
     MODEL_PATH_TIMER_FULL,
     MODEL_PATH_REPAIR_FULL,
+    MODEL_PATH_SOLD_OUT_FULL, /* the range has no space for an optional row */
+
+    /* From here on, the paths are those of sold-out claims and gifts. */
+    MODEL_PATH_SOLD_OUT_KEPT,
+    MODEL_PATH_SOLD_OUT_ANSWER, /* kept after its answer was compared */
+    MODEL_PATH_SOLD_OUT_WRONG,
+    MODEL_PATH_SOLD_OUT_HELP,
+    MODEL_PATH_SOLD_OUT_AGAIN,
+    MODEL_PATH_SOLD_OUT_BEYOND, /* the range has 16 of that prize */
+    MODEL_PATH_SOLD_OUT_OLD_LEVEL,
+    MODEL_PATH_SOLD_OUT_GRANTED, /* by `as_of` */
+    MODEL_PATH_GIFT_WON,
+    MODEL_PATH_GIFT_LOST,
+    MODEL_PATH_GIFT_VOIDED,
+    MODEL_PATH_GIFT_HELD,
+    MODEL_PATH_GIFT_SOLD_OUT,
+    MODEL_PATH_GIFT_BARRED, /* the player is banned or erased */
+    MODEL_PATH_GIFT_UNLIMITED,
+    MODEL_PATH_GIFT_NO_JOIN,
+    MODEL_PATH_GIFT_AFTER_END, /* without `join` */
+    MODEL_PATH_GIFT_IN_PAUSE,
 
     MODEL_PATHS,
 };
@@ -118,10 +139,11 @@ void model_paths_add(struct model_paths *sum, const struct model_paths *paths);
 
 /* Return the name of a path that was taken fewer than `least` times, or NULL if there is none. The
  * second checks the paths that need level 12, the third those of photos but for expiry, the fourth
- * those of timers but for the special ones, and the first all others. */
+ * those of timers but for the special ones, the fifth those of gifts, and the first all others. */
 const char *model_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_question_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_photo_paths_missed(const struct model_paths *paths, uint64_t least);
 const char *model_timer_paths_missed(const struct model_paths *paths, uint64_t least);
+const char *model_gift_paths_missed(const struct model_paths *paths, uint64_t least);
 
 #endif

@@ -51,7 +51,7 @@ static struct occupancy occupancy_of(const struct model *model, uint32_t range, 
         const struct record *record = &model->records[i];
         if (record->range != range)
             continue;
-        const uint64_t rows = record->tried_count + record->timer_rows;
+        const uint64_t rows = record->tried_count + record->timer_rows + record->sold_out_rows;
         all.used += rows;
         all.held += record->hunt == hunt ? rows : 0;
         all.players += record->hunt == hunt;
@@ -80,6 +80,11 @@ static bool has_space(const struct trial *trial, uint64_t part)
     /* An optional row is stored after its player, and the others are reserved before. */
     now.players += part == 2 && !trial->known;
     return admits_row(trial->model, trial->place->range, now, part);
+}
+
+bool model_optional_row_fits(const struct trial *trial)
+{
+    return has_space(trial, 2);
 }
 
 bool model_rows_fit(const struct model *model, uint32_t range, uint16_t hunt, uint32_t rows)

@@ -30,11 +30,12 @@ struct judged {
     uint32_t points;
     uint32_t version;
     uint64_t final_epoch;
-    bool wraps;     /* the seqs wrap around at this action */
-    bool voided;    /* by a correction */
-    bool moves;     /* the speed of the next claim is measured from this one */
-    bool grant;     /* the organiser's; its action has only a seq */
-    uint64_t as_of; /* a grant's tie-break stamp, if not 0 */
+    bool wraps;         /* the seqs wrap around at this action */
+    bool voided;        /* by a correction */
+    bool moves;         /* the speed of the next claim is measured from this one */
+    bool grant;         /* the organiser's; its action has only a seq */
+    bool kept_sold_out; /* it takes a row among the attempts, and `as_of` may name it */
+    uint64_t as_of;     /* a grant's tie-break stamp, if not 0 */
     enum how how;
     uint64_t made_us; /* of a claim that was accepted under a timer; otherwise 0 */
     enum model_role role;
@@ -107,6 +108,7 @@ struct record {
     struct tried *tried; /* likewise */
     uint32_t tried_count;
     uint32_t timer_rows;        /* that the timer takes among the attempts */
+    uint32_t sold_out_rows;     /* likewise the claims with `kept_sold_out` */
     struct score_state *scores; /* in the order of the log */
     uint32_t score_count;
     struct adjustment adjustments[ADJUSTMENTS_MAX];
@@ -307,6 +309,9 @@ int64_t model_next_decay_ms(const struct model *model, const struct version *ver
 
 /* Returns true if the range has space for this many more rows that the hunt's rules need. */
 bool model_rows_fit(const struct model *model, uint32_t range, uint16_t hunt, uint32_t rows);
+
+/* Returns the stamp of the player's sold-out claim that is kept, or 0 (model_prizes.c). */
+uint64_t model_sold_out_at(const struct record *record, uint16_t treasure);
 
 /* ---- The timer (model_timer.c). */
 

@@ -42,7 +42,8 @@ struct trial {
     const struct treasure *treasure;
     uint32_t points;
     enum how how;
-    enum model_path asked; /* what became of a claim that names its treasure */
+    enum model_path asked;    /* what became of a claim that names its treasure */
+    enum model_path sold_out; /* why a `sold_out` claim is kept, or is not */
     bool adds_row;
     bool reserves_row; /* it needs space for one, even if its answer is right */
     struct tried row;
@@ -77,6 +78,12 @@ enum outcome model_judge_named(struct trial *trial, const struct treasure *treas
 
 /* Keeps an answer that was made in time and is `ended`, unless the question has such a row. */
 void model_keep_late(struct trial *trial, const struct treasure *treasure);
+
+/* Returns true if the range has space for a row that no rule needs. */
+bool model_optional_row_fits(const struct trial *trial);
+
+/* Decides whether a `sold_out` claim is kept, as SOLD_OUT_KEPT or SOLD_OUT_ANSWER. */
+enum model_path model_sold_out_path(const struct trial *trial);
 
 /* Judges the time of a photo's upload. NONE: the claim continues with rule 2. */
 enum outcome model_judge_upload(struct trial *trial);
