@@ -275,20 +275,30 @@ void engine_grant(struct engine *engine, struct player *player, const struct cor
     corrected->status = !grant->skip && is_given_up(receipt) ? STATUS_CONFLICT : STATUS_OK;
 }
 
+/* A claim stays pending beyond its epoch, so the player has lost at most one in that of `as_of`. */
+static uint64_t runner_up_stamp(const struct grant_target *target)
+{
+    const struct receipts *receipts = &target->engine->receipts;
+    const uint32_t epoch_ms = target->engine->config.epoch_ms;
+    const struct receipt *receipt = receipts_at(receipts, target->player->receipts);
+    for (; receipt != NULL; receipt = receipts_at(receipts, receipt->next)) {
+        if (receipt->treasure == target->treasure->number && receipt->outcome == OUTCOME_LOST &&
+            epoch_of(receipt->hlc, epoch_ms) == epoch_of(target->grant->as_of, epoch_ms))
+            return receipt->hlc;
+    }
+    const struct attempt *row = find_sold_out(target);
+    return row != NULL ? row->hlc : UINT64_MAX;
+}
+
 uint64_t engine_translate_as_of(const struct engine *from, const struct engine *to,
                                 const struct correction *grant)
 {
     struct grant_target source, target;
     if (!find_target(from, grant, &source) || !find_target(to, grant, &target))
         return grant->as_of;
-    const struct receipt *claim = find_lost_claim(&source);
-    if (claim != NULL) {
-        claim = receipts_find(&to->receipts, target.player->receipts, claim->seq);
-        return claim != NULL ? claim->hlc : grant->as_of;
-    }
-    const struct attempt *given = find_answer(&source), *row = find_sold_out(&target);
-    if (names_sold_out(&source) && row != NULL)
-        return row->hlc;
+    if (find_lost_claim(&source) != NULL || names_sold_out(&source))
+        return runner_up_stamp(&target);
+    const struct attempt *given = find_answer(&source), *row;
     if (given == NULL || find_answer(&target) != NULL)
         return grant->as_of;
     struct attempts_walk walk =

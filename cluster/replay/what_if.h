@@ -14,7 +14,8 @@
  *   claim that is still pending is deferred until the claim is decided.
  * - A grant is repeated if it added a find in the real history. It then takes its seq even if it
  *   adds none, because the player's later actions and the organiser's voids count on that. One with
- *   `as_of` adds none unless the attempt that it names is lost or wrong there too.
+ *   `as_of` adds none unless its answer is wrong there too or, for a prize, unless the player has
+ *   lost it in the same epoch or has a sold-out claim. A gift of what is now unlimited is a grant.
  * - A repair of a timer is repeated, with the same times, unless it was refused.
  * - With a timer, an action whose seq is taken only there gets the next one, and voids follow it.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.

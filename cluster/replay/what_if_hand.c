@@ -143,6 +143,15 @@ static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
     return substitute(what_if, lane, grant->as_of != 0 ? &refused : &neutral, &applied);
 }
 
+static bool is_prize(const struct definition *text, const struct name *id)
+{
+    for (uint16_t i = 0; i < text->treasure_count; i++) {
+        if (name_equal(&text->treasures[i].id, id))
+            return text->treasures[i].supply > 0;
+    }
+    return false;
+}
+
 bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;
@@ -153,6 +162,8 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
     struct correction grant = logged_correction(lane);
     if (!added_find(played.corrected))
         return omit_grant(what_if, lane, &grant);
+    if (lane->ours && !is_prize(what_if->text, &grant.key))
+        grant.award = false;
     if (grant.as_of != 0)
         grant.as_of = engine_translate_as_of(range_state_engine(lane->played),
                                              range_state_engine(lane->changed), &grant);

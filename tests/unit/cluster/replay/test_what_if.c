@@ -89,6 +89,7 @@ static void write_awards(struct played_log *played, uint64_t from_ms, uint64_t t
         .through = settings.first_epoch + through_ms / EPOCH_MS,
         .part = 1,
         .parts = 1,
+        .returns = awarded != NULL && awarded->returned > 0,
         .awarded_count = awarded != NULL,
         .awarded = awarded,
     };
@@ -479,6 +480,71 @@ TEST(a_prize_is_passed_on_only_if_the_named_claim_is_lost_there_too_whatever_its
 {
     assert_int_equal(judge_passing_on(1000), OUTCOME_WON);
     assert_int_equal(judge_passing_on(1025), OUTCOME_INVALID);
+}
+
+static void write_cups(struct played_log *played, uint64_t through_ms, uint32_t awarded,
+                       uint32_t returned)
+{
+    const uint64_t epoch = settings.first_epoch + through_ms / EPOCH_MS;
+    write_record(played, (struct record){.kind = RECORD_CLOSE, .epoch = epoch}, through_ms + 1100);
+    write_awards(played, through_ms > 1000 ? through_ms : 0, through_ms,
+                 &(struct engine_awarded){HUNT, 1, awarded, returned}, through_ms + 1200);
+}
+
+/* Player 2 takes the only cup from 25 units away. An epoch later, player 3 and then player 1 find
+ * it sold out. The award is voided, and player 1 is given the cup. A rival's claim on the gate, a
+ * prize too, moves the stamps of those claims if it is accepted. Returns the receipt of the grant's
+ * seq under another radius and supply. */
+static struct result judge_giving(bool award, uint32_t radius, uint32_t supply)
+{
+    struct played_log played = {.rules = LEVEL_GIFTS};
+    struct definition *text = make_contest(30);
+    text->treasures[0].supply = 1;
+    write_version(&played, 1, text, 0);
+    write_claim(&played, 2, 1, 1025, 1100);
+    write_claim(&played, 4, 1, 25, 1200);
+    write_cups(&played, 1000, 1, 0);
+    write_claim(&played, 3, 1, 1000, 2200);
+    write_claim(&played, 1, 1, award ? 5000 : 1000, 2200);
+    write_cups(&played, 2000, 1, 0);
+    write_correction_of(&played, 2, (struct correction){.kind = CORRECTION_VOID, .seq = 1}, 3300);
+    write_correction_of(&played, 3, (struct correction){.kind = CORRECTION_VOID, .seq = 1}, 3300);
+    write_cups(&played, 3000, 1, 1);
+    write_correction(&played,
+                     (struct correction){.kind = CORRECTION_GRANT,
+                                         .key = {"cup"},
+                                         .award = award,
+                                         .as_of = award ? 0 : hlc_from_us(START_US + 2200000) + 3},
+                     4300);
+    write_cups(&played, 4000, 1, 1);
+    definition_free(text);
+    text = make_contest(radius);
+    text->treasures[1].supply = supply;
+    struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
+    struct result receipt;
+    for (int changed = 0; changed <= 1; changed++) {
+        const struct engine *engine = range_state_engine(what_if_state(what_if, 0, changed));
+        assert_int_equal(engine_receipt(engine, HUNT, &(struct player_id){{1}}, 2, &receipt),
+                         STATUS_OK);
+        assert_true(changed || outcome_accepted(receipt.outcome));
+    }
+    what_if_free(what_if);
+    definition_free(text);
+    memory_log_fini(&played.log);
+    return receipt;
+}
+
+TEST(a_prize_is_passed_on_as_of_a_sold_out_claim_if_that_is_sold_out_or_lost_there)
+{
+    assert_int_equal(judge_giving(false, 30, 1).outcome, OUTCOME_WON);
+    assert_int_equal(judge_giving(false, 30, 2).outcome, OUTCOME_WON);     /* it lost to player 3 */
+    assert_int_equal(judge_giving(false, 30, 3).outcome, OUTCOME_INVALID); /* it won */
+}
+
+TEST(a_gift_is_repeated_if_a_unit_is_free_or_the_treasure_is_unlimited)
+{
+    assert_int_equal(judge_giving(true, 30, 1).outcome, OUTCOME_WON);
+    assert_int_equal(judge_giving(true, 30, 0).how, HOW_GRANTED);
 }
 
 TEST(what_cannot_be_judged_is_refused)
