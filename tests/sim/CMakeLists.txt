@@ -47,19 +47,20 @@ cairn_sim_run(sim_routes --seed 1 --seeds 10 --nodes 3 --routes)
 cairn_sim_run(sim_questions --seed 1 --seeds 4 --nodes 5 --questions)
 cairn_sim_run(sim_photos --seed 1 --seeds 3 --nodes 3 --photos)
 cairn_sim_run(sim_timers --seed 1 --seeds 3 --nodes 3 --timers)
+cairn_sim_run(sim_gifts --seed 1 --seeds 3 --nodes 5 --seconds 4 --gifts --outage splits)
 cairn_sim_run(sim_broken_links --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage links)
 cairn_sim_run(sim_system_outage --seed 1 --seeds 6 --nodes 5 --seconds 4 --outage system)
 cairn_sim_run(sim_noisy --seed 1 --nodes 3 --noisy)
 cairn_sim_run(sim_noisy_level_11 --seed 1 --nodes 3 --noisy --level 11)
 
 # Seeds that once failed. Each line has the arguments of cairn-sim, then # and the bug that it showed. A seed
-# whose world has timers needs --timers.
+# whose world has timers or gifts needs --timers or --gifts.
 file(STRINGS seeds.txt seeds REGEX "^--")
 foreach(line IN LISTS seeds)
     string(REGEX REPLACE " *#.*" "" line "${line}")
     string(MAKE_C_IDENTIFIER "sim${line}" test)
     separate_arguments(line)
-    cairn_sim_run(${test} --no-timers ${line})
+    cairn_sim_run(${test} --no-timers --no-gifts ${line})
 endforeach()
 
 # cairn_sim_tests(FOLDER NAMES... [LINKS libraries...]): each FOLDER/test_NAME.c runs in simulated time.

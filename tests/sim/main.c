@@ -26,7 +26,7 @@ struct options {
     bool json, trace, plain, routes, questions, noisy, promises, strict;
     uint32_t level;
     enum world_outage outage;
-    enum world_feature photos, timers;
+    enum world_feature photos, timers, gifts;
 };
 
 /* A process that runs one seed. No two seeds share one, because the memory that a world is measured
@@ -70,6 +70,9 @@ static const struct argp_option choices[] = {
      "the seeds)",
      0},
     {"no-timers", 'M', NULL, 0, "Generate none of those", 0},
+    {"gifts", 'g', NULL, 0,
+     "Also give prizes away, and list sold-out claims (default: in half of the seeds)", 0},
+    {"no-gifts", 'G', NULL, 0, "Give no prize away", 0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
@@ -141,6 +144,10 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'm':
     case 'M':
         options->timers = key == 'm' ? FEATURE_ALWAYS : FEATURE_NEVER;
+        return 0;
+    case 'g':
+    case 'G':
+        options->gifts = key == 'g' ? FEATURE_ALWAYS : FEATURE_NEVER;
         return 0;
     case 'l':
         options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
@@ -240,6 +247,7 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->lapses += report->lapses;
     total->passed_on += report->passed_on;
     total->accepted += report->accepted;
+    model_paths_add(&total->paths, &report->paths);
     total->broken_links += report->broken_links;
     total->relayed += report->relayed;
     total->restarts_in_s += report->restarts_in_s;
@@ -271,6 +279,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .outage = options->outage,
         .photos = options->photos,
         .timers = options->timers,
+        .gifts = options->gifts,
     };
     world_run(&world, ret_report);
     if (ret_report->failed) {
@@ -450,6 +459,10 @@ static void print_promises(const struct world_report *total)
                  "on %llu, answers accepted %llu\n",
                  (unsigned long long)total->sides, (unsigned long long)total->passed_on,
                  (unsigned long long)total->accepted);
+    (void)printf("  gifts that won %llu, that lost %llu; grants as of a sold-out claim %llu\n",
+                 (unsigned long long)total->paths.counts[MODEL_PATH_GIFT_WON],
+                 (unsigned long long)total->paths.counts[MODEL_PATH_GIFT_LOST],
+                 (unsigned long long)total->paths.counts[MODEL_PATH_SOLD_OUT_GRANTED]);
     (void)printf("  pauses that a range logged after the end %llu; that lapsed %llu\n",
                  (unsigned long long)total->late_pauses, (unsigned long long)total->lapses);
 }
@@ -537,6 +550,7 @@ int main(int argc, char **argv)
         .outage = OUTAGE_ANY,
         .photos = FEATURE_ANY,
         .timers = FEATURE_ANY,
+        .gifts = FEATURE_ANY,
     };
     const struct argp argp = {
         .options = choices,

@@ -17,12 +17,13 @@
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/lib/generate_timer.h"
+#include "tests/sim/model/model_prizes.h"
 #include "tests/sim/model/model_questions.h"
 #include "tests/sim/model/model_timer.h"
 
 #define BOARDS_COMPARED 4
 
-/* Nothing settles here: pending stays pending, and no reaction is delivered. */
+/* No reaction is delivered here, and only game_prizes.h settles claims. */
 #define FEATURES (GENERATE_ALL | GENERATE_TIMING | GENERATE_CODES | GENERATE_MISSES)
 
 /* Longer than the engine looks ahead. */
@@ -79,6 +80,8 @@ struct definition *game_draw_version(struct game *game)
     /* No version of a real hunt turns a prize into a treasure that can be granted. */
     for (uint16_t i = 0; (game->questions || game->timed) && i < definition->treasure_count; i++)
         definition->treasures[i].supply = i % 6 == 5;
+    for (uint16_t i = 0; game->prizes && i < definition->treasure_count; i++)
+        definition->treasures[i].supply = i % 3 == 2 ? (uint32_t)rng_between(&game->rng, 1, 3) : 0;
     if (game->routed)
         generate_routes(&game->rng, &game->spec, game->players, definition);
     if (game->questions && game->rules >= LEVEL_QUESTIONS) {
@@ -133,6 +136,8 @@ void game_init(struct game *game)
     rng_init(&game->rng, game->seed);
     struct rng *rng = &game->rng;
     game->epoch_ms = rng_chance(rng, 1, 2) ? (uint32_t)rng_between(rng, 100, 2000) : 10000;
+    if (game->prizes)
+        game->epoch_ms = 250; /* each settlement skips to the next one */
     if (game->players_max == 0)
         game->players_max = rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, 1, 40) : 1000;
     game->config = (struct engine_config){
@@ -154,6 +159,10 @@ void game_init(struct game *game)
     game->spec.features = FEATURES & (rng_chance(rng, 1, 4) ? UINT32_MAX : some);
     game->spec.features |= game->routed ? GENERATE_SUPPLY : 0;
     game->spec.treasures = (uint16_t)rng_between(rng, 1, rng_chance(rng, 1, 10) ? 90 : 16);
+    if (game->prizes) {
+        game->spec.features &= ~(GENERATE_REACTIONS | GENERATE_UNLOCK);
+        game->spec.treasures = 3 + game->spec.treasures % 7;
+    }
     game->spec.length_ms = (int64_t)rng_between(rng, 5000, 60000);
     if (game->timed && rng_chance(rng, 1, 3))
         game->spec.length_ms *= 20; /* penalties go by minutes */
@@ -230,7 +239,7 @@ void game_play_entry(struct game *game, uint64_t gap_us)
     CHECK(base > game->last_hlc);
     const uint64_t epoch = epoch_of(base, game->epoch_ms);
     if (epoch > game->epoch && rng_chance(&game->rng, 1, 6) &&
-        game->version_count < GAME_UPLOADS_MAX && !game->timed)
+        game->version_count < GAME_UPLOADS_MAX && !game->timed && !game->prizes)
         game_activate(game, game_draw_version(game), epoch);
     game->epoch = epoch;
     game->last_hlc = base + count - 1;
@@ -371,7 +380,9 @@ void game_correct(struct game *game, struct correction correction)
         !model_compare_timer(game->model, &reading, &corrected.timer, why, sizeof why))
         game_fail(game, "a repair: %s", why);
     game->corrected += status == STATUS_OK;
-    if (correction.as_of != 0 && status == STATUS_OK) {
+    if (expected.returned != TREASURE_NONE)
+        game->returned[expected.returned]++;
+    if (game->backdating != NULL && correction.as_of != 0 && status == STATUS_OK) {
         game->backdating->added += expected.granted && !expected.replaced;
         game->backdating->replaced += expected.replaced;
         game->backdating->kept += !expected.granted;
@@ -437,7 +448,7 @@ void game_compare_player(struct game *game, const struct player_id *player)
                same_set(&page.found, shown.found, shown.found_count) &&
                same_set(&page.pending, shown.pending, shown.pending_count) &&
                same_set(&page.won, shown.won, shown.won_count) &&
-               same_set(&page.lost, shown.lost, shown.lost_count);
+               same_set(&page.still_lost, shown.lost, shown.lost_count);
         for (uint32_t seq = 0; seq <= page.last_seq + 2 && seq <= 5000; seq++)
             compare_receipt(game, player, seq);
         for (uint32_t seq = page.last_seq; game->high && page.last_seq - seq <= 500; seq--)
@@ -449,6 +460,17 @@ void game_compare_player(struct game *game, const struct player_id *player)
                   ", last seq %u, %u finds and division '%s'",
                   shown.score, shown.score_hlc, shown.last_seq, shown.found_count,
                   engine_division(game->engine, GAME_HUNT, player).text);
+}
+
+void game_compare_finders(struct game *game)
+{
+    const struct definition *hunt = game_hunt(game);
+    for (uint16_t i = 0; i < hunt->treasure_count; i++) {
+        const struct treasure *treasure = &hunt->treasures[i];
+        if (treasure->supply > 0 &&
+            !model_same_finders(game->model, 0, GAME_HUNT, treasure->number, game->engine))
+            game_fail(game, "%s has other claims, or other sold-out ones", treasure->id.text);
+    }
 }
 
 static struct global_board *board_of(const struct game *game, struct board *local)
@@ -559,6 +581,7 @@ void game_compare_everything(struct game *game)
 {
     for (uint32_t i = 0; i < generate_players_count(game->players); i++)
         game_compare_player(game, generate_player(game->players, i));
+    game_compare_finders(game);
     game_compare_board(game);
     compare_past(game);
     compare_misses(game);

@@ -27,6 +27,7 @@ struct game {
     bool questions;                 /* from level 12, also those of generate_questions.h */
     bool photos;                    /* from level 13, also photo treasures */
     bool timed;                     /* from level 14, also those of generate_timer.h */
+    bool prizes;                    /* many treasures are prizes, for game_prizes.h */
     uint32_t rules;                 /* of the log so far */
     const struct player_id *absent; /* a player who does not act, because they have yet to join */
     struct rng rng;
@@ -45,6 +46,7 @@ struct game {
     uint64_t played, corrected;
     uint64_t shared_times;         /* entries of compared boards that shared a rank by their time */
     struct backdating *backdating; /* NULL: no grant has `as_of` */
+    uint32_t returned[TREASURE_NUMBERS_MAX]; /* voided awards */
     uint32_t outcomes[OUTCOME_COUNT];
     char failure[500]; /* "": none */
 };
@@ -82,10 +84,12 @@ struct player_id game_erase(struct game *game, const struct player_id *player);
 
 const struct player_id *game_any_player(struct game *game);
 
-/* These compare what a page says is open and left to find; all that is known of a player; the live
- * board; any board of the engine with the model's; and all of these for all players. */
+/* These compare what a page says is open and left to find; all that is known of a player; the lists
+ * of each prize; the live board; any board of the engine with the model's; and all of these for all
+ * players. */
 void game_compare_view(struct game *game, const struct player_id *player);
 void game_compare_player(struct game *game, const struct player_id *player);
+void game_compare_finders(struct game *game);
 void game_compare_board(struct game *game);
 void game_compare_entries(struct game *game, struct board *board,
                           const struct model_board *expected);

@@ -11,6 +11,7 @@
 #include "cluster/hunt/engine_snapshot.h"
 #include "cluster/values/levels.h"
 #include "tests/lib/engine_checks.h"
+#include "tests/sim/lib/game_prizes.h"
 #include "tests/sim/lib/generate_timer.h"
 #include "tests/sim/model/model_frozen.h"
 #include "tests/sim/model/model_timer.h"
@@ -214,6 +215,9 @@ static void begin_snapshot(struct timed_game *timed)
                                              .ranges = 1,
                                              .last_hlc = game->last_hlc,
                                              .last_index = game->log_index};
+    uint64_t settled;
+    if (engine_settled_through(game->engine, &settled))
+        timed->restore.settle_next = settled + 1;
     CHECK(timed->restore.engine != NULL && engine_cut(game->engine) == STATUS_OK);
     struct writer writer = block_writer();
     engine_put_head(game->engine, &writer);
@@ -338,6 +342,49 @@ static void finish(struct timed_game *timed)
     game_fini(game);
 }
 
+static void give_and_settle(struct game *game)
+{
+    game_give(game);
+    if (!rng_chance(&game->rng, 1, 4))
+        return;
+    game_settle(game);
+    game_compare_finders(game);
+}
+
+static void play_to_end(struct timed_game *timed, uint64_t actions, uint64_t gap_us)
+{
+    struct game *game = &timed->game;
+    const uint64_t entries = actions / 7;
+    upload(timed);
+    /* The model does not know the neighbour, so that must not fill the range. */
+    if (game->players_max > 4 * generate_players_count(game->players)) {
+        timed->neighbour = game_hunt(game);
+        CHECK(engine_activate(game->engine, NEIGHBOUR, 1, timed->neighbour, game->epoch) ==
+              STATUS_OK);
+    }
+    while (game->played < actions && game->failure[0] == '\0') {
+        game_play_entry(game, gap_us);
+        if (timed->neighbour != NULL)
+            play_neighbour(timed);
+        correct_any(game);
+        if (game->prizes)
+            give_and_settle(game);
+        change_hunt(timed, entries);
+        maintain(timed, entries);
+        game_compare_view(game, game_any_player(game));
+        if (rng_chance(&game->rng, 1, 8)) {
+            game_compare_board(game);
+            compare_frozen(timed);
+        }
+    }
+    if (timed->restore.engine != NULL)
+        end_snapshot(timed, false);
+    if (timed->neighbour != NULL)
+        delete_neighbour(timed);
+    game_compare_everything(game);
+    finish(timed);
+}
+
 void timed_games_play(struct timed_games *games, uint64_t seed)
 {
     struct timed_game timed = {.games = games,
@@ -357,32 +404,28 @@ void timed_games_play(struct timed_games *games, uint64_t seed)
     /* Some players have claims from before the timer. */
     while (seed % 4 == 1 && game->played < actions / 5)
         game_play_entry(game, gap_us);
-    upload(&timed);
-    /* The model does not know the neighbour, so that must not fill the range. */
-    if (game->players_max > 4 * generate_players_count(game->players)) {
-        timed.neighbour = game_hunt(game);
-        CHECK(engine_activate(game->engine, NEIGHBOUR, 1, timed.neighbour, game->epoch) ==
-              STATUS_OK);
-    }
-    while (game->played < actions && game->failure[0] == '\0') {
+    play_to_end(&timed, actions, gap_us);
+}
+
+void timed_games_play_prizes(struct timed_games *games, uint64_t seed)
+{
+    struct timed_game timed = {.games = games,
+                               .game = {.seed = seed,
+                                        .routed = seed % 5 == 0,
+                                        .questions = seed % 3 != 0,
+                                        .timed = seed % 2 == 0,
+                                        .prizes = true}};
+    struct game *game = &timed.game;
+    game_init(game);
+    game_raise_rules(game, LEVEL_GIFTS - 1);
+    const uint64_t actions = rng_between(&game->rng, 600, 2000);
+    const uint64_t gap_us = (uint64_t)game->spec.length_ms * 1000 * 7 / actions;
+    while (game->played < actions / 8) {
         game_play_entry(game, gap_us);
-        if (timed.neighbour != NULL)
-            play_neighbour(&timed);
-        correct_any(game);
-        change_hunt(&timed, entries);
-        maintain(&timed, entries);
-        game_compare_view(game, game_any_player(game));
-        if (rng_chance(&game->rng, 1, 8)) {
-            game_compare_board(game);
-            compare_frozen(&timed);
-        }
+        give_and_settle(game);
     }
-    if (timed.restore.engine != NULL)
-        end_snapshot(&timed, false);
-    if (timed.neighbour != NULL)
-        delete_neighbour(&timed);
-    game_compare_everything(game);
-    finish(&timed);
+    game_raise_rules(game, RULES_NEWEST);
+    play_to_end(&timed, actions, gap_us);
 }
 
 static struct definition *crowd_hunt(void)

@@ -1,5 +1,5 @@
 /* tests/sim/lib/game_timed.h -- Differential runs (game.h) of hunts with timers, timed stations and
- * divisions. */
+ * divisions, and of hunts with gifts. */
 #ifndef CAIRN_TESTS_SIM_LIB_GAME_TIMED_H
 #define CAIRN_TESTS_SIM_LIB_GAME_TIMED_H
 
@@ -19,6 +19,9 @@ struct timed_games {
 /* Plays one seed's hunt with edits, pauses, a freeze, corrections, repairs, changes of division,
  * erasures and snapshots, beside a hunt that is deleted. */
 void timed_games_play(struct timed_games *games, uint64_t seed);
+
+/* The same with settlements and gifts, while the level rises from 13. Half of these have timers. */
+void timed_games_play_prizes(struct timed_games *games, uint64_t seed);
 
 /* Plays a hunt in which more players tie by score and time than a board lists, and are erased. */
 void timed_games_play_crowd(struct timed_games *games, uint64_t seed);

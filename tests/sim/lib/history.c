@@ -8,6 +8,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/step/snapshots/purge.h"
 #include "tests/sim/lib/disk_snapshot.h"
@@ -168,6 +169,26 @@ struct history_claim *history_claim_of(struct history *history, const struct pla
     return NULL;
 }
 
+bool history_is_listed(const struct history *history, const struct history_claim *claim)
+{
+    static struct engine_scan_entry entries[HISTORY_CLAIMS_MAX];
+    struct engine_scan scan = {.before = UINT64_MAX,
+                               .looks = UINT32_MAX,
+                               .capacity = HISTORY_CLAIMS_MAX,
+                               .entries = entries};
+    const struct engine *engine = history_engine(history, claim->range);
+    (claim->sold_out ? engine_scan_sold_out : engine_scan_claims)(engine, claim->hunt,
+                                                                  HISTORY_PRIZE, &scan);
+    for (uint32_t i = 0; i < scan.count; i++) {
+        struct engine_finder finder;
+        (claim->sold_out ? engine_read_sold_out : engine_read_finder)(engine, entries[i].at,
+                                                                      &finder);
+        if (player_id_equal(&finder.player, &claim->player))
+            return claim->sold_out ? entries[i].hlc == claim->hlc : finder.how == HOW_GRANTED;
+    }
+    return false;
+}
+
 /* A new player claims a treasure, and is rejected exactly if the hunt is paused. */
 static struct result claim(struct history *history, const struct history_hunt *hunt, uint32_t range,
                            uint16_t treasure)
@@ -186,13 +207,7 @@ static struct result claim(struct history *history, const struct history_hunt *h
     AWAIT(history, rig_result(rig, history->token, 0) != NULL);
     const struct result *result = rig_result(rig, history->token, 0);
     HISTORY_EXPECT(history, (result->outcome == OUTCOME_NOT_OPEN) == hunt->paused);
-    if (hunt->paused || result->outcome == OUTCOME_SOLD_OUT)
-        return *result;
-    HISTORY_EXPECT(history, outcome_accepted(result->outcome));
-    HISTORY_EXPECT(history, result->definition_version == hunt->version);
-    history->prize_claims[hunt->serial] += treasure == HISTORY_PRIZE;
-    CHECK(history->claim_count < HISTORY_CLAIMS_MAX);
-    history->claims[history->claim_count++] = (struct history_claim){
+    const struct history_claim made = {
         .player = action.player,
         .hlc = result->hlc,
         .step = history->step,
@@ -200,7 +215,15 @@ static struct result claim(struct history *history, const struct history_hunt *h
         .range = range,
         .hunt = hunt->number,
         .treasure = treasure,
+        .sold_out = result->outcome == OUTCOME_SOLD_OUT,
     };
+    if (hunt->paused || (made.sold_out && !(history->gives && history_is_listed(history, &made))))
+        return *result;
+    HISTORY_EXPECT(history, made.sold_out || outcome_accepted(result->outcome));
+    HISTORY_EXPECT(history, result->definition_version == hunt->version);
+    history->prize_claims[hunt->serial] += treasure == HISTORY_PRIZE && !made.sold_out;
+    CHECK(history->claim_count < HISTORY_CLAIMS_MAX);
+    history->claims[history->claim_count++] = made;
     return *result;
 }
 
@@ -425,7 +448,7 @@ void history_void(struct history *history, struct history_hunt *hunt,
     struct history_claim *claim = history_claim_of(history, &award->player);
     HISTORY_EXPECT(history, claim != NULL);
     const struct correction correction = {
-        .kind = CORRECTION_VOID, .hunt = hunt->number, .player = award->player, .seq = 1};
+        .kind = CORRECTION_VOID, .hunt = hunt->number, .player = award->player, .seq = award->seq};
     const struct cluster_event event = {
         .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
     claim->voided = true;
@@ -436,6 +459,27 @@ void history_void(struct history *history, struct history_hunt *hunt,
     hunt->excess -= hunt->excess > 0;
 }
 
+/* A new player finds the coin, and is given the prize if a unit is free. */
+static void give(struct history *history, const struct history_hunt *hunt)
+{
+    const uint32_t range = any_range(history);
+    const struct correction gift = {.kind = CORRECTION_GRANT,
+                                    .hunt = hunt->number,
+                                    .player = claim(history, hunt, range, HISTORY_COIN).player,
+                                    .key = {"prize"},
+                                    .award = true};
+    const bool is_free =
+        engine_left(history_engine(history, range), hunt->number, HISTORY_PRIZE) > 0;
+    await_reply(
+        history, range,
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.token = ++history->token, .correction = &gift}});
+    HISTORY_EXPECT(history, history->rig.answer.corrected.refusal ==
+                                (is_free ? GRANT_ALLOWED : GRANT_SOLD_OUT));
+    history->claims[history->claim_count - 1].given = is_free;
+    history->prize_claims[hunt->serial] += is_free;
+}
+
 static void void_any(struct history *history, struct history_hunt *hunt)
 {
     struct engine_award winners[HISTORY_AWARDS_MAX];
@@ -444,6 +488,9 @@ static void void_any(struct history *history, struct history_hunt *hunt)
         history_void(history, hunt, &winners[rng_below(&history->rng, count)]);
         history_settle(history);
     }
+    if (history->gives && (hunt->timed || hunt->join_max > 0) && !hunt->paused &&
+        system_state_level(system_of(history)) >= LEVEL_GIFTS && rng_chance(&history->rng, 1, 2))
+        give(history, hunt);
     race(history, hunt);
 }
 

@@ -43,6 +43,8 @@ struct history_claim {
     uint32_t step, serial, range;
     uint16_t hunt, treasure;
     bool voided;
+    bool given;       /* the player was then given the prize, in the same step */
+    bool sold_out;    /* it was not accepted, but is listed among the prize's sold-out claims */
     uint32_t seconds; /* of a player who finished in the same step, in a division; otherwise 0 */
 };
 
@@ -51,6 +53,7 @@ struct history {
     struct rng rng;
     struct rng freezes,
         timers; /* streams of their own, so that a seed's other draws are unaffected */
+    bool gives; /* voided prizes are given away, and sold-out claims recorded; the caller sets it */
     uint64_t seed;
     uint64_t token;
     uint32_t serials, players;
@@ -61,6 +64,7 @@ struct history {
     struct history_claim claims[HISTORY_CLAIMS_MAX];
     uint32_t claim_count;
     uint32_t surviving_times, surviving_pauses;   /* checked after a recovery */
+    uint32_t surviving_gifts, surviving_sold_out; /* likewise */
     uint32_t frozen_boards;                       /* checked so far */
     uint32_t prize_claims[HISTORY_STEPS_MAX + 1]; /* ever accepted, by serial */
     void (*each_ms)(void *context);               /* may be NULL */
@@ -96,6 +100,9 @@ void history_check_pauses(struct history *history, const struct history_hunt *hu
 
 /* Returns true if the claim's player has their time and their division. */
 bool history_has_time(const struct history *history, const struct history_claim *claim);
+
+/* Returns true if the prize's list has the player's gift, or with `sold_out` that claim. */
+bool history_is_listed(const struct history *history, const struct history_claim *claim);
 
 /* Returns the system group's hunt for one of the ids, or NULL if it has no active version. */
 const struct hunt *history_find(const struct history *history, uint32_t id);

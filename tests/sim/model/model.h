@@ -226,6 +226,7 @@ struct model_corrected {
     uint16_t returned;  /* the limited treasure whose award can be won again, or TREASURE_NONE */
     uint32_t seq;       /* of the find that a grant or a repair has added or met; 0: none */
     bool granted;       /* it has added one, or a pending claim */
+    bool passed_on;     /* as of a lost or a sold-out claim */
     bool replaced;      /* and has voided a find for it */
     bool repaired;      /* a repair has changed something */
 };
@@ -255,6 +256,7 @@ struct model_page {
     uint32_t last_seq;
     uint64_t reactions; /* delivered */
     struct model_set found, pending, won, lost;
+    struct model_set still_lost; /* and neither found, pending nor won since */
 };
 
 /* Returns false if the player has no record in this hunt. */

@@ -37,7 +37,8 @@ static void set_add(struct model_set *set, uint16_t number)
     set->count++;
 }
 
-static void page_add(struct model_page *page, const struct judged *judged)
+static void page_add(struct model_page *page, const struct record *record,
+                     const struct judged *judged)
 {
     if (judged->voided)
         return;
@@ -49,6 +50,8 @@ static void page_add(struct model_page *page, const struct judged *judged)
         set_add(&page->won, judged->treasure);
     if (judged->outcome == OUTCOME_LOST)
         set_add(&page->lost, judged->treasure);
+    if (judged->outcome == OUTCOME_LOST && !model_holds_or_awaits(record, judged->treasure))
+        set_add(&page->still_lost, judged->treasure);
 }
 
 bool model_player(const struct model *model, uint16_t hunt, const struct player_id *player,
@@ -66,7 +69,7 @@ bool model_player(const struct model *model, uint16_t hunt, const struct player_
     for (uint32_t i = 0; i < record->received_count; i++)
         ret_page->reactions += record->received[i].count;
     for (uint32_t i = 0; i < record->judged_count; i++)
-        page_add(ret_page, &record->judged[i]);
+        page_add(ret_page, record, &record->judged[i]);
     ret_page->last_seq = model_last_seq(model, record);
     return true;
 }

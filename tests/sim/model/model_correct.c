@@ -284,6 +284,7 @@ static enum status grant(struct model *model, struct record *record,
     model_notify(record, correction, &record->judged[record->judged_count - 1], find.place.hlc);
     corrected->seq = find.action.seq;
     corrected->granted = true;
+    corrected->passed_on = find.as_of != 0 && treasure->supply > 0;
     corrected->replaced = held != NULL;
     return STATUS_OK;
 }

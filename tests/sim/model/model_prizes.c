@@ -1,6 +1,7 @@
 #include "tests/sim/model/model_prizes.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/hunt/engine_scan.h"
 #include "tests/sim/model/model_trial.h"
@@ -47,6 +48,25 @@ enum model_path model_sold_out_path(const struct trial *trial)
     return compared ? MODEL_PATH_SOLD_OUT_ANSWER : MODEL_PATH_SOLD_OUT_KEPT;
 }
 
+uint64_t model_runner_up_stamp(const struct model *model, const struct correction *grant)
+{
+    const struct record *record = model_record_find(model, grant->hunt, &grant->player);
+    const uint64_t epoch = model_epoch_of(grant->as_of, model->epoch_ms);
+    uint64_t stamp = UINT64_MAX;
+    for (uint32_t i = 0; record != NULL && i < record->judged_count; i++) {
+        const struct judged *claim = &record->judged[i];
+        const bool lost = claim->outcome == OUTCOME_LOST &&
+                          model_epoch_of(claim->place.hlc, model->epoch_ms) == epoch;
+        if ((!lost && !claim->kept_sold_out) ||
+            strcmp(model_treasure_name(model, grant->hunt, claim->treasure), grant->key.text) != 0)
+            continue;
+        if (lost)
+            return claim->place.hlc;
+        stamp = claim->place.hlc;
+    }
+    return stamp;
+}
+
 /* --- Lists ------------------------------------------------------------------------------------ */
 
 static int by_stamp(const void *left, const void *right)
@@ -86,7 +106,9 @@ struct model_finder *model_finders(const struct model *model, struct model_prize
                                                   .gift = claim->grant && claim->as_of == 0,
                                                   .voided = claim->voided,
                                                   .banned = model_score_current(record)->banned,
-                                                  .erased = record->key_revoked};
+                                                  .erased = record->erased_in > 0,
+                                                  .erased_unmarked = record->erased_in > 0 &&
+                                                                     !record->key_revoked};
         }
     }
     if (count > 0)
@@ -95,15 +117,31 @@ struct model_finder *model_finders(const struct model *model, struct model_prize
     return list;
 }
 
-/* Under earlier rules, an erasure may leave no mark. */
-static bool is_same(const struct model_finder *expected, uint64_t hlc,
-                    const struct engine_finder *shown)
+bool model_same_finder(const struct model_finder *expected, const struct model_finder *shown)
 {
-    return hlc == expected->hlc && player_id_equal(&shown->player, &expected->player) &&
-           shown->seq == expected->seq && shown->outcome == expected->outcome &&
-           shown->how == (expected->gift ? HOW_GRANTED : HOW_CLAIMED) &&
+    return shown->hlc == expected->hlc && shown->range == expected->range &&
+           player_id_equal(&shown->player, &expected->player) && shown->seq == expected->seq &&
+           shown->outcome == expected->outcome && shown->gift == expected->gift &&
            shown->as_of == expected->as_of && shown->voided == expected->voided &&
-           shown->banned == expected->banned && (shown->erased || !expected->erased);
+           shown->banned == expected->banned &&
+           (expected->erased_unmarked || shown->erased == expected->erased);
+}
+
+static struct model_finder read_finder(const struct engine *engine, uint32_t range, bool sold_out,
+                                       struct engine_scan_entry entry)
+{
+    struct engine_finder row;
+    (sold_out ? engine_read_sold_out : engine_read_finder)(engine, entry.at, &row);
+    return (struct model_finder){.player = row.player,
+                                 .hlc = entry.hlc,
+                                 .as_of = row.as_of,
+                                 .range = range,
+                                 .seq = row.seq,
+                                 .outcome = row.outcome,
+                                 .gift = row.how == HOW_GRANTED,
+                                 .voided = row.voided,
+                                 .banned = row.banned,
+                                 .erased = row.erased};
 }
 
 /* Reads the engine's list in pages of a few rows. */
@@ -124,11 +162,10 @@ static bool same_list(const struct model *model, uint32_t range, struct model_pr
         (prize.sold_out ? engine_scan_sold_out : engine_scan_claims)(engine, prize.hunt,
                                                                      prize.treasure, &scan);
         for (uint32_t i = 0; same && i < scan.count; i++) {
-            struct engine_finder shown;
-            (prize.sold_out ? engine_read_sold_out : engine_read_finder)(engine, entries[i].at,
-                                                                         &shown);
+            const struct model_finder shown =
+                read_finder(engine, range, prize.sold_out, entries[i]);
             if (shown.outcome != OUTCOME_FOUND)
-                same = at < kept && is_same(&list[at++], entries[i].hlc, &shown);
+                same = at < kept && model_same_finder(&list[at++], &shown);
         }
     }
     free(list);

@@ -14,7 +14,12 @@ struct model_finder {
     enum outcome outcome;
     bool gift, voided;
     bool banned, erased;
+    bool erased_unmarked; /* under earlier rules, whose erasures may leave no mark */
 };
+
+/* Returns the stamp of the player's claim on the grant's treasure that lost in the epoch of
+ * `as_of`, or else of their sold-out claim that is kept, or else UINT64_MAX. For what-if replay. */
+uint64_t model_runner_up_stamp(const struct model *model, const struct correction *grant);
 
 struct model_prize {
     uint16_t hunt, treasure;
@@ -24,6 +29,8 @@ struct model_prize {
 /* Returns the claims of all ranges in the order (hlc, range). The caller frees the list. */
 struct model_finder *model_finders(const struct model *model, struct model_prize prize,
                                    uint32_t *ret_count);
+
+bool model_same_finder(const struct model_finder *expected, const struct model_finder *shown);
 
 /* Returns true if a range's engine has exactly the model's claims in both lists of the treasure. */
 bool model_same_finders(const struct model *model, uint32_t range, uint16_t hunt, uint16_t treasure,

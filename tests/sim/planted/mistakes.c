@@ -8,6 +8,7 @@
 #include "cluster/hunt/engine_snapshot.h"
 #include "cluster/hunt/rules.h"
 #include "cluster/system/system_state_internal.h"
+#include "cluster/values/levels.h"
 
 /* Declares the real function and begins its wrapper. */
 #define WRAP(type, name, ...)                                                                      \
@@ -61,6 +62,13 @@ WRAP(void, rules_judge, const struct trial *trial, struct verdict *ret_verdict)
     __real_rules_judge(trial, ret_verdict);
     armed = MISTAKE_NONE;
     const struct treasure *treasure = ret_verdict->treasure;
+    if (ret_verdict->outcome == OUTCOME_SOLD_OUT &&
+        (trial->rules < LEVEL_GIFTS
+             ? makes(MISTAKE_KEPT_AT_LEVEL_13)
+             : makes(MISTAKE_WRONG_ANSWER_KEPT) && trial->action->request == REQUEST_ANSWER)) {
+        ret_verdict->attempt = ATTEMPT_SOLD_OUT;
+        ret_verdict->tried = treasure->number;
+    }
     if (!makes(MISTAKE_EARLY_TIP) || trial->action->request != REQUEST_TIP ||
         ret_verdict->outcome != OUTCOME_CLOSED || trial->action->tip > treasure->tip_count)
         return;
@@ -246,7 +254,11 @@ WRAP(enum status, engine_restore_finish, struct engine_restore *restore)
         if (attempts->list[i].kind == ATTEMPT_TIMER)
             attempts->list[i].timer.last_ms = attempts->list[i].timer.first_ms;
     }
-    return __real_engine_restore_finish(restore);
+    const enum status status = __real_engine_restore_finish(restore);
+    struct receipts *receipts = &restore->engine->receipts;
+    for (uint32_t i = 1; makes(MISTAKE_SNAPSHOT_LOSES_GIFT) && i <= receipts->count; i++)
+        receipts_modify(receipts, i)->gift = false;
+    return status;
 }
 
 /* --- Divisions -------------------------------------------------------------------------------- */
@@ -282,6 +294,35 @@ WRAP(enum status, global_hunt_merge_step, struct global_hunt_merge *merge, size_
             entries[i].division_rank += entries[above].division == entries[i].division;
     }
     return status;
+}
+
+/* --- Gifts and sold-out claims ---------------------------------------------------------------- */
+
+WRAP(void, engine_grant, struct engine *engine, struct player *player,
+     const struct correction *grant, const struct moment *moment,
+     struct engine_corrected *corrected)
+{
+    arm(MISTAKE_GIFT_WITHOUT_UNIT, grant->award);
+    __real_engine_grant(engine, player, grant, moment, corrected);
+    armed = MISTAKE_NONE;
+}
+
+WRAP(uint32_t, hunt_state_left, const struct hunt_state *hunt, uint16_t treasure)
+{
+    return __real_hunt_state_left(hunt, treasure) + (armed == MISTAKE_GIFT_WITHOUT_UNIT);
+}
+
+WRAP(const struct attempt *, attempts_find_sold_out, struct attempts_walk walk, uint32_t player)
+{
+    return makes(MISTAKE_SOLD_OUT_UNKNOWN) ? NULL : __real_attempts_find_sold_out(walk, player);
+}
+
+/* One row is not counted. */
+WRAP(bool, attempts_lack_sold_out, struct attempts_walk walk, uint32_t player)
+{
+    if (makes(MISTAKE_SEVENTEENTH_KEPT) && __real_attempts_find_sold_out(walk, player) == NULL)
+        (void)attempts_next(&walk);
+    return __real_attempts_lack_sold_out(walk, player);
 }
 
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */

@@ -1,5 +1,6 @@
-/* tests/sim/planted/mistakes.h -- Mistakes that an implementation of timers, divisions and timed
- * stations could make. mistakes.c plants them in the production code with linker wrappers. */
+/* tests/sim/planted/mistakes.h -- Mistakes that an implementation of timers, divisions, timed
+ * stations and gifts could make. mistakes.c plants them in the production code with linker
+ * wrappers. */
 #ifndef CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 #define CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 
@@ -40,6 +41,14 @@ enum mistake {
     MISTAKE_EARLY_TIP,
     MISTAKE_PENDING_PREREQUISITE,
     MISTAKE_OPEN_WINDOW_BLOCKS_EXTEND,
+
+    /* Gifts and sold-out claims. */
+    MISTAKE_GIFT_WITHOUT_UNIT,
+    MISTAKE_SNAPSHOT_LOSES_GIFT, /* its mark */
+    MISTAKE_WRONG_ANSWER_KEPT,   /* as a sold-out claim */
+    MISTAKE_KEPT_AT_LEVEL_13,
+    MISTAKE_SEVENTEENTH_KEPT,
+    MISTAKE_SOLD_OUT_UNKNOWN, /* to a grant with `as_of` */
 };
 
 /* The one that the product makes. */

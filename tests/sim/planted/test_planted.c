@@ -14,7 +14,7 @@
 
 #define SEEDS_MAX 300
 
-enum run { GAME, CROWD, WORLD };
+enum run { GAME, CROWD, PRIZES, WORLD, GIFT_WORLD };
 
 #define ROW(name, run) {MISTAKE_##name, #name, run}
 
@@ -48,6 +48,12 @@ static const struct row {
     ROW(EARLY_TIP, GAME),
     ROW(PENDING_PREREQUISITE, GAME),
     ROW(OPEN_WINDOW_BLOCKS_EXTEND, GAME),
+    ROW(GIFT_WITHOUT_UNIT, PRIZES),
+    ROW(SNAPSHOT_LOSES_GIFT, PRIZES),
+    ROW(WRONG_ANSWER_KEPT, PRIZES),
+    ROW(KEPT_AT_LEVEL_13, PRIZES),
+    ROW(SEVENTEENTH_KEPT, PRIZES),
+    ROW(SOLD_OUT_UNKNOWN, PRIZES),
 };
 #define ROWS (sizeof rows / sizeof rows[0])
 
@@ -57,15 +63,19 @@ static const char *play(enum run run, uint64_t seed, enum mistake mistake)
     static struct timed_games games;
     static struct world_report report;
     planted_mistake = mistake;
-    if (run == WORLD) {
-        world_run(
-            &(struct world_options){
-                .seed = seed, .nodes = 1, .seconds = 15, .timers = FEATURE_ALWAYS},
-            &report);
+    if (run == WORLD || run == GIFT_WORLD) {
+        world_run(&(struct world_options){.seed = seed,
+                                          .nodes = 1,
+                                          .seconds = 15,
+                                          .timers = run == WORLD ? FEATURE_ALWAYS : FEATURE_NEVER,
+                                          .gifts = run == WORLD ? FEATURE_NEVER : FEATURE_ALWAYS},
+                  &report);
         return report.failure;
     }
     games = (struct timed_games){0};
-    (run == GAME ? timed_games_play : timed_games_play_crowd)(&games, seed);
+    (run == GAME    ? timed_games_play
+     : run == CROWD ? timed_games_play_crowd
+                    : timed_games_play_prizes)(&games, seed);
     return games.failure;
 }
 
@@ -96,5 +106,7 @@ TEST(whole_worlds_catch_mistakes)
     for (size_t i = 0; i < ROWS; i++) {
         if (rows[i].cheapest == WORLD || (all && rows[i].cheapest == GAME))
             assert_caught(&rows[i], WORLD);
+        else if (all && rows[i].cheapest == PRIZES)
+            assert_caught(&rows[i], GIFT_WORLD);
     }
 }

@@ -240,6 +240,56 @@ TEST(timers_and_divisions_match_the_model_under_faults)
     }
 }
 
+/* Returns what no world with gifts has had yet, or NULL. */
+static const char *missed_with_gifts(const struct world_report *sum)
+{
+    const struct {
+        uint64_t count;
+        const char *name;
+    } wanted[] = {
+        {sum->restored, "a restart from a snapshot"},
+        {sum->forgotten, "a deletion"},
+        {sum->reruns, "a rerun"},
+        {sum->frozen, "a frozen board"},
+        {sum->checked[CHECKER_UNITS_FREED], "a unit that the checker saw freed"},
+        {sum->listed_gifts, "a list with a gift"},
+        {sum->listed_sold_out, "a list of sold-out claims"},
+    };
+    for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
+        if (wanted[i].count == 0)
+            return wanted[i].name;
+    }
+    return model_gift_paths_missed(&sum->paths, 1);
+}
+
+TEST(gifts_and_sold_out_claims_match_the_model_under_faults)
+{
+    struct world_report sum = {0};
+    for (uint64_t seed = 1; missed_with_gifts(&sum) != NULL; seed++) {
+        if (seed > 200)
+            fail_msg("never played: %s", missed_with_gifts(&sum));
+        const struct world_options options = {.seed = seed,
+                                              .nodes = seed % 3 == 0 ? 3 : 1,
+                                              .seconds = 15,
+                                              .timers = FEATURE_ANY,
+                                              .gifts = FEATURE_ALWAYS};
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&sum.paths, &report.paths);
+        if (report.paths.counts[MODEL_PATH_GIFT_WON] == 0)
+            continue;
+        sum.restored += report.restored;
+        sum.forgotten += report.forgotten;
+        sum.reruns += report.reruns;
+        sum.frozen += report.frozen;
+        sum.checked[CHECKER_UNITS_FREED] += report.checked[CHECKER_UNITS_FREED];
+        sum.listed_gifts += report.listed_gifts;
+        sum.listed_sold_out += report.listed_sold_out;
+    }
+}
+
 /* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
 TEST(worlds_age_their_clusters)
 {
@@ -300,7 +350,8 @@ static struct world_report run_splits(uint64_t seed, uint32_t level)
                                           .seconds = 2,
                                           .level = level,
                                           .promises = true,
-                                          .outage = OUTAGE_SPLITS};
+                                          .outage = OUTAGE_SPLITS,
+                                          .gifts = seed % 2 == 1 ? FEATURE_ALWAYS : FEATURE_NEVER};
     struct world_report report;
     world_run(&options, &report);
     return report;
@@ -325,12 +376,15 @@ TEST(the_rules_of_level_12_break_every_promise)
 TEST(splits_put_every_promise_to_the_test)
 {
     uint64_t checked[CHECKER_COUNTS] = {0}, sides = 0, passed_on = 0, accepted = 0, seed = 1;
+    bool gifts_competed = false;
     for (int count = 0; count < CHECKER_COUNTS; count++) {
-        while (checked[count] == 0 || sides == 0 || passed_on == 0 || accepted == 0) {
+        while (checked[count] == 0 || sides == 0 || passed_on == 0 || accepted == 0 ||
+               !gifts_competed) {
             if (seed > 20)
-                fail_msg("count %d is %llu; sides %llu, passed on %llu, accepted %llu", count,
-                         (unsigned long long)checked[count], (unsigned long long)sides,
-                         (unsigned long long)passed_on, (unsigned long long)accepted);
+                fail_msg("count %d is %llu; sides %llu, passed on %llu, accepted %llu, gifts %d",
+                         count, (unsigned long long)checked[count], (unsigned long long)sides,
+                         (unsigned long long)passed_on, (unsigned long long)accepted,
+                         gifts_competed);
             const struct world_report report = run_splits(seed, RULES_NEWEST);
             if (report.failed)
                 fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
@@ -339,6 +393,8 @@ TEST(splits_put_every_promise_to_the_test)
             sides += report.sides;
             passed_on += report.passed_on;
             accepted += report.accepted;
+            gifts_competed |= report.paths.counts[MODEL_PATH_GIFT_WON] > 0 &&
+                              report.paths.counts[MODEL_PATH_GIFT_LOST] > 0;
             seed++;
         }
     }

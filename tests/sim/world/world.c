@@ -138,6 +138,7 @@ static void start(struct world *world)
     draw_climate(world);
     noisy_draw(world);
     timers_draw(world);
+    gifts_draw(world);
     lasting_draw(world);
     found_members(world);
     faults_draw(world);
@@ -211,7 +212,7 @@ static uint64_t next_moment(const struct world *world)
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
         next = earliest(next, earliest(world->files.next_us, world->runs.next_us));
-        next = earliest(next, world->timers.next_us);
+        next = earliest(next, earliest(world->timers.next_us, world->gifts.next_us));
     }
     if (!world->quiet)
         next = earliest(next, earliest(directories_next_us(world), world->regions.next_us));
@@ -266,6 +267,7 @@ static void advance(struct world *world)
     if (!world->draining && !world->report->failed) {
         corrections_wake(world);
         timers_wake(world);
+        gifts_wake(world);
     }
     for (uint32_t i = 0; i < world->options.nodes; i++)
         node_wake(world, &world->nodes[i]);
@@ -463,6 +465,7 @@ static void finish(struct world *world)
     once_free(world);
     follower_free(world);
     photos_free(world);
+    gifts_free(world);
     frozen_end(world);
     contest_free(world);
     observer_free(world->observer);
@@ -508,6 +511,10 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     quotas_fill(world);
     world->final.last_epoch = final_last_epoch(world);
     overtime_await(world, why_unconverged, healing_us(world));
+    if (world->gifts.happen && !ret_report->failed) {
+        gifts_list(world);
+        overtime_await(world, why_unconverged, healing_us(world));
+    }
     if (!ret_report->failed)
         observer_check(world, world->final.last_epoch);
     if (!ret_report->failed)

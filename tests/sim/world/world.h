@@ -73,7 +73,8 @@ enum world_outage {
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };
 
-/* Whether a world has photo treasures (world_photos.c), or timers (world_timers.c). */
+/* Whether a world has photo treasures (world_photos.c), timers (world_timers.c), or gifts
+ * (world_gifts.c). */
 enum world_feature { FEATURE_NEVER, FEATURE_ALWAYS, FEATURE_ANY /* drawn from the seed */ };
 
 struct world_options {
@@ -95,7 +96,7 @@ struct world_options {
     bool strict;      /* fail at a missed deadline, without overtime */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
-    enum world_feature photos, timers;
+    enum world_feature photos, timers, gifts;
     enum world_mutation mutation;
 };
 
@@ -147,33 +148,34 @@ struct world_report {
     uint64_t adopted;          /* snapshots installed from other replicas */
     uint64_t replays;
     uint64_t unavailable;
-    uint64_t outcomes[OUTCOME_COUNT];   /* of acknowledged actions */
-    uint64_t settled_won, settled_lost; /* by the model, at the end */
-    uint64_t commands;                  /* completed player commands */
-    uint64_t thefts;                    /* claims with revoked tokens */
-    uint64_t once_done, once_refused;   /* answers to requests that were sent once */
-    uint64_t once_in_doubt;             /* those without one that took effect */
-    uint64_t pauses;                    /* of hunts, in all ranges */
-    uint64_t late_pauses;               /* of those, begun before the end and logged after it */
-    uint64_t lapses;                    /* pauses that came too late for every range */
-    uint64_t seqs_wrapped;              /* players whose seqs wrapped around */
-    uint64_t corrected;                 /* successful corrections */
-    uint64_t returned;                  /* voided awards */
-    uint64_t passed_on, accepted;       /* prizes and answers, by grants with `as_of` */
-    uint64_t events;                    /* events read, including repeats */
-    uint64_t outdated_events;           /* stored under an id that an erasure replaced later */
-    uint64_t frozen;                    /* frozen boards read and checked */
-    uint64_t forgotten;                 /* purged hunts, per range and node */
-    uint64_t files;                     /* acknowledged ones at the end, per node */
-    uint64_t photos;                    /* found */
-    uint64_t photo_listings;            /* of more than one page */
-    uint64_t shared_times;              /* entries of checked boards that shared a rank by time */
-    uint64_t division_ranks;            /* entries of checked boards that had one */
-    uint64_t frozen_times;              /* entries of checked frozen boards that had a time */
-    uint64_t timed_reruns;              /* of a hunt whose timer had been paused */
-    uint64_t changed_answers;           /* in the what-if replay */
-    struct model_paths paths;           /* through the rules that the options add */
-    struct model_paths changed_paths;   /* the same in the what-if replay */
+    uint64_t outcomes[OUTCOME_COUNT];       /* of acknowledged actions */
+    uint64_t settled_won, settled_lost;     /* by the model, at the end */
+    uint64_t commands;                      /* completed player commands */
+    uint64_t thefts;                        /* claims with revoked tokens */
+    uint64_t once_done, once_refused;       /* answers to requests that were sent once */
+    uint64_t once_in_doubt;                 /* those without one that took effect */
+    uint64_t pauses;                        /* of hunts, in all ranges */
+    uint64_t late_pauses;                   /* of those, begun before the end and logged after it */
+    uint64_t lapses;                        /* pauses that came too late for every range */
+    uint64_t seqs_wrapped;                  /* players whose seqs wrapped around */
+    uint64_t corrected;                     /* successful corrections */
+    uint64_t returned;                      /* voided awards */
+    uint64_t passed_on, accepted;           /* prizes and answers, by grants with `as_of` */
+    uint64_t listed_gifts, listed_sold_out; /* rows of the checked lists of finders */
+    uint64_t events;                        /* events read, including repeats */
+    uint64_t outdated_events;               /* stored under an id that an erasure replaced later */
+    uint64_t frozen;                        /* frozen boards read and checked */
+    uint64_t forgotten;                     /* purged hunts, per range and node */
+    uint64_t files;                         /* acknowledged ones at the end, per node */
+    uint64_t photos;                        /* found */
+    uint64_t photo_listings;                /* of more than one page */
+    uint64_t shared_times;            /* entries of checked boards that shared a rank by time */
+    uint64_t division_ranks;          /* entries of checked boards that had one */
+    uint64_t frozen_times;            /* entries of checked frozen boards that had a time */
+    uint64_t timed_reruns;            /* of a hunt whose timer had been paused */
+    uint64_t changed_answers;         /* in the what-if replay */
+    struct model_paths paths;         /* through the rules that the options add */
+    struct model_paths changed_paths; /* the same in the what-if replay */
     /* The longest waits with a healthy quorum (delays.h): of a range for a leader, and of an action
      * for a reply. */
     uint64_t leaderless_us, waited_us;

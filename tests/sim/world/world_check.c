@@ -16,6 +16,7 @@
 #include "cluster/base/hash.h"
 #include "cluster/base/hlc.h"
 #include "cluster/ranges/range_state.h"
+#include "tests/sim/model/model_prizes.h"
 #include "tests/sim/model/model_questions.h"
 #include "tests/sim/model/model_timer.h"
 #include "tests/sim/world/world_internal.h"
@@ -245,27 +246,6 @@ static struct node *leader_of(struct world *world, uint32_t range)
     return NULL;
 }
 
-static bool in_set(const struct model_set *set, uint16_t number)
-{
-    for (uint16_t i = 0; i < set->count; i++) {
-        if (set->numbers[i] == number)
-            return true;
-    }
-    return false;
-}
-
-/* Counts the treasures that were lost and are neither pending nor won since. */
-static uint16_t still_lost(const struct model_page *page)
-{
-    uint16_t count = 0;
-    for (uint16_t i = 0; i < page->lost.count; i++) {
-        const uint16_t number = page->lost.numbers[i];
-        count = (uint16_t)(count + (!in_set(&page->pending, number) &&
-                                    !in_set(&page->won, number) && !in_set(&page->found, number)));
-    }
-    return count;
-}
-
 static void check_view(const struct verdict *verdict, struct node *leader,
                        struct model_reading reading, const struct player_page *shown)
 {
@@ -317,12 +297,12 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
     const uint64_t epoch = reply->player.rank_epoch;
     const uint64_t rank = epoch > 0 ? model_rank(verdict->model, hunt, epoch, player) : 0;
     if (shown->pending_count != page.pending.count || shown->won_count != page.won.count ||
-        shown->lost_count != still_lost(&page) || shown->reactions != page.reactions)
+        shown->lost_count != page.still_lost.count || shown->reactions != page.reactions)
         world_fail(world,
                    "G3/G4: a player's page has %u pending, %u won, %u lost and %u reactions, not "
                    "%u, %u, %u and %" PRIu64,
                    shown->pending_count, shown->won_count, shown->lost_count, shown->reactions,
-                   page.pending.count, page.won.count, still_lost(&page), page.reactions);
+                   page.pending.count, page.won.count, page.still_lost.count, page.reactions);
     const struct model_reading reading = {
         .range = range, .hunt = hunt, .player = *player, .epoch = reply->player.epoch};
     check_view(verdict, leader, reading, shown);
@@ -488,6 +468,26 @@ static void check_awards(struct verdict *verdict)
     }
 }
 
+/* Compares the lists of every treasure that has been awarded, at the leader of each range. */
+static void check_finders(struct verdict *verdict, uint16_t hunt)
+{
+    struct world *world = verdict->world;
+    for (uint16_t treasure = 0; treasure < AWARDS_CHECKED; treasure++) {
+        for (uint32_t range = 0;
+             range < world->settings.ranges && play_awarded(verdict->play, hunt, treasure) > 0;
+             range++) {
+            const struct node *leader = leader_of(world, range);
+            if (leader != NULL &&
+                !model_same_finders(verdict->model, range, hunt, treasure,
+                                    range_state_engine(cluster_range_state(leader->core, range))))
+                world_fail(
+                    world,
+                    "range %u has other claims on treasure %u of hunt %u, or other sold-out ones",
+                    range, treasure, hunt);
+        }
+    }
+}
+
 void check_end(struct world *world)
 {
     mutation_alter_results(world);
@@ -527,6 +527,12 @@ void check_end(struct world *world)
         frozen_check(world, verdict.model);
     if (!world->report->failed)
         check_awards(&verdict);
+    for (uint32_t i = 0; i < world->hunt_count && !world->report->failed; i++) {
+        if (world->hunts[i].known && !world->hunts[i].ending)
+            check_finders(&verdict, world->hunts[i].number);
+    }
+    if (!world->report->failed)
+        gifts_check(world, verdict.model);
     if (!world->report->failed)
         follower_check(world, verdict.play);
     if (!world->report->failed)

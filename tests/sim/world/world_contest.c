@@ -1,8 +1,8 @@
 /* A contest, which puts P1 to P4 to the test. Players of all ranges compete for one prize after
  * another, and go on claiming, joining and renaming themselves after the end, as do strangers. The
- * organiser changes supplies and closing times, pauses, voids and bans, passes prizes on, accepts
- * wrong answers, and repeats a publication that was not confirmed. Nobody else writes to this hunt,
- * and the organiser often rests, because any write may change a final board.
+ * organiser changes supplies and closing times, pauses, voids and bans, passes prizes on or gives
+ * them away, accepts wrong answers, and repeats a publication that was not confirmed. Nobody else
+ * writes to this hunt, and the organiser often rests, because any write may change a final board.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include "tests/sim/world/world_contest.h"
@@ -109,7 +109,8 @@ void contest_draw(struct world *world)
     rng_init(&contest->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 7373);
     contest->next_claim_us = contest->next_move_us = UINT64_MAX;
     const uint32_t level = world->levels.founding != 0 ? world->levels.founding : RULES_NEWEST;
-    const bool drawn = rng_chance(&contest->rng, 1, options->nodes >= 5 ? 2 : 4);
+    const bool drawn =
+        rng_chance(&contest->rng, 1, options->nodes >= 5 || world->gifts.happen ? 2 : 4);
     if (level < LEVEL_VERSIONS || options->single || options->what_if || world->noisy.happens)
         return;
     /* Lasting splits have a contest of their own, unless this one has to see the level rise. */
@@ -244,6 +245,7 @@ static void correct(struct world *world)
         corrections_send(world, correction_of(claim, kinds[dice]));
     else if (claim != NULL)
         pass_on(world, claim);
+    contest->gifts = world->gifts.happen ? PASSES : 0;
     for (uint32_t i = 0; i < 2; i++)
         accept_answers(world, contest->players[rng_below(&contest->rng, CONTEST_PLAYERS)]);
 }
@@ -441,6 +443,9 @@ void contest_wake(struct world *world)
             corrections_send(world, contest->heirs[i]);
     }
     contest->passes -= contest->passes > 0;
+    for (uint32_t i = 0; i < 3 && contest->gifts > 0; i++)
+        gifts_give(world, contest->hunt);
+    contest->gifts -= contest->gifts > 0;
     if (world->now_us >= contest->next_move_us && !world->report->failed)
         organise(world);
 }

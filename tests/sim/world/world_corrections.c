@@ -114,7 +114,7 @@ bool corrections_answered(struct world *world, const struct effect *effect)
 static bool is_same(const struct correction *a, const struct correction *b)
 {
     return a->kind == b->kind && a->hunt == b->hunt && player_id_equal(&a->player, &b->player) &&
-           a->seq == b->seq && a->skip == b->skip && a->as_of == b->as_of &&
+           a->seq == b->seq && a->skip == b->skip && a->award == b->award && a->as_of == b->as_of &&
            a->start_ms == b->start_ms && a->finish_ms == b->finish_ms && a->points == b->points &&
            a->reason.shown == b->reason.shown && strcmp(a->key.text, b->key.text) == 0 &&
            strcmp(a->reason.text, b->reason.text) == 0 && strcmp(a->reason.by, b->reason.by) == 0;

@@ -41,6 +41,7 @@
  *   world_events.c           an event feed consumer
  *   world_photos.c           photo treasures, and the listings of their collector
  *   world_timers.c           timers and their repairs, timed stations, and divisions
+ *   world_gifts.c            gifts of prizes, and the lists of sold-out claims
  *   world_system_reads.c     confirmed reads of the system state, and delays that test them
  *   world_check.c            the invariants
  *   world_snapshot.c         the invariants of snapshots
@@ -381,6 +382,16 @@ struct world_timers {
     uint64_t next_us;
 };
 
+struct world_gifts {
+    struct rng rng;
+    bool happen, stampeded;
+    uint64_t next_us;
+    struct finder_listing *listings;
+    uint32_t count, capacity;
+    bool asking;       /* for the next page of the last one */
+    uint32_t failures; /* of its pages */
+};
+
 /* The state of the organiser's operations on whole hunts. */
 struct world_hunts {
     struct rng rng;
@@ -537,6 +548,7 @@ struct world_contest {
     struct definition *published; /* as last sent */
     struct correction heirs[2];   /* grants that compete for a voided award */
     uint32_t passes;              /* how often one of them is yet to be sent */
+    uint32_t gifts;               /* likewise the requests of world_gifts.c */
     /* The last change. */
     uint64_t token; /* 0: it has been answered */
     bool publishes, repeats;
@@ -592,6 +604,7 @@ struct world {
     struct world_events events;
     struct world_photos photos;
     struct world_timers timers;
+    struct world_gifts gifts;
     struct world_hunts whole;
     struct world_files files;
     struct world_frozen frozen;
@@ -1024,6 +1037,18 @@ void timers_adopt(const struct world *world, struct played_hunt *hunt);
 /* May add a division to a join, or turn another command into a change of division. */
 void timers_choose_command(struct world *world, struct player_command *command);
 void timers_wake(struct world *world);
+
+/* world_gifts.c */
+/* Call it before any hunt is drawn. */
+void gifts_draw(struct world *world);
+void gifts_free(struct world *world);
+void gifts_wake(struct world *world);
+/* Voids one of the hunt's awards, or sends some grants of a prize. */
+void gifts_give(struct world *world, const struct played_hunt *hunt);
+/* Reads lists of finders, and advances the world meanwhile. Call it when all writes are applied. */
+void gifts_list(struct world *world);
+bool gifts_answered(struct world *world, const struct effect *effect);
+void gifts_check(struct world *world, const struct model *model);
 
 /* world_hunts.c */
 void hunts_draw(struct world *world);

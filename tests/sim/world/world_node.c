@@ -148,10 +148,10 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         deliver_defined(world, node, effect);
         break;
     case EFFECT_QUERIED:
-        if (effect->queried.token == CONTEST_TOKEN || photos_answered(world, effect) ||
-            frozen_answered(world, effect) || quotas_answered(world, effect) ||
-            noisy_queried(world, effect) || call_queried(world, effect) ||
-            once_answered(world, effect))
+        if (effect->queried.token == CONTEST_TOKEN || gifts_answered(world, effect) ||
+            photos_answered(world, effect) || frozen_answered(world, effect) ||
+            quotas_answered(world, effect) || noisy_queried(world, effect) ||
+            call_queried(world, effect) || once_answered(world, effect))
             break;
         if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
             break;

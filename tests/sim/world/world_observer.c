@@ -26,7 +26,7 @@ struct observed_supply {
 /* A change of a hunt, or another write. A publication names its hunt by id, which outlasts runs. */
 struct observed_write {
     struct checker_change change; /* without supplies */
-    bool is_change, refused;
+    bool is_change, is_grant, refused;
     struct name name; /* of a change */
     uint16_t hunt;    /* of another write, or of a change's response */
     uint64_t token;
@@ -177,7 +177,8 @@ static void take_request(struct world *world, const struct node *node,
     else if (event->kind == EVENT_HUNT)
         take_command(world, node, &event->hunt_command);
     else if (event->kind == EVENT_CORRECT)
-        (void)add_write(world, node, event->correct.token, event->correct.correction->hunt);
+        add_write(world, node, event->correct.token, event->correct.correction->hunt)->is_grant =
+            event->correct.correction->kind == CORRECTION_GRANT;
     else if (event->kind == EVENT_PLAYER_COMMAND && !is_by_player(event->command.what))
         (void)add_write(world, node, event->command.token, event->command.what->hunt);
 }
@@ -262,6 +263,19 @@ static void answer_action(struct world *world, const struct node *node, const st
     };
 }
 
+/* A gift is judged like any claim, but for the closing time. The events must later decide it. */
+static void answer_grant(struct world *world, uint16_t hunt, const struct result *receipt)
+{
+    if (receipt->outcome == OUTCOME_PENDING && hunt < WORLD_HUNTS_MAX)
+        *APPEND(world->observer->hunts[hunt].receipts) =
+            (struct checker_receipt){.outcome = CHECKER_PENDING,
+                                     .treasure = receipt->treasure,
+                                     .hlc = receipt->hlc,
+                                     .range = receipt->range,
+                                     .version = receipt->definition_version,
+                                     .read_us = now_us(world)};
+}
+
 void observer_step(struct world *world, const struct node *node, const struct cluster_event *event)
 {
     const uint32_t first_new = world->observer->writes.count;
@@ -275,6 +289,8 @@ void observer_step(struct world *world, const struct node *node, const struct cl
         struct observed_write *write = answer_write(world, node, effect, first_new);
         if (write != NULL && write->is_change)
             answer_change(world, node, write, effect);
+        else if (write != NULL && write->is_grant)
+            answer_grant(world, write->hunt, &effect->queried.reply->corrected.receipt);
     }
 }
 

@@ -11,6 +11,7 @@
 #include "cluster/values/record.h"
 #include "tests/sim/model/model_timer.h"
 #include "tests/sim/model/model_versions.h"
+#include "tests/sim/model/model_prizes.h"
 #include "tests/sim/world/world_versions.h"
 
 /* A claim, from any range, that awaits the settlement of its epoch. */
@@ -50,6 +51,7 @@ struct effective {
     uint64_t index;
     uint64_t through; /* SETTLE: the last settled epoch; 0: more parts follow */
     bool granted;     /* a correction has added a find */
+    bool passed_on;   /* to a runner-up */
 };
 
 /* A correction or erasure that is postponed: its claim was decided in the original run but is
@@ -482,6 +484,19 @@ static bool is_pending(const struct play *play, const struct correction *correct
            receipt.outcome == OUTCOME_PENDING;
 }
 
+/* Returns the correction that the organiser would have made under the changed definition. */
+static struct correction adapt(const struct play *play, const struct effective *original,
+                               struct correction correction)
+{
+    const struct definition *text = play->change->text;
+    if (original->passed_on)
+        correction.as_of = model_runner_up_stamp(play->model, &correction);
+    for (uint16_t i = 0; i < text->treasure_count; i++)
+        correction.award &=
+            text->treasures[i].supply > 0 || !name_equal(&text->treasures[i].id, &correction.key);
+    return correction;
+}
+
 /* With a changed definition, a grant or a repair is repeated only if it succeeded in the original
  * run, and takes a seq if it did there. */
 static struct model_corrected correct(struct play *play, const struct reading *reading,
@@ -495,13 +510,17 @@ static struct model_corrected correct(struct play *play, const struct reading *r
     const struct effective *original = follows ? find_effective(play, reading) : NULL;
     if (follows && original == NULL)
         return (struct model_corrected){.returned = TREASURE_NONE};
-    const struct model_corrected corrected = model_correct(play->model, correction, &place);
+    const struct correction made = follows ? adapt(play, original, *correction) : *correction;
+    const struct model_corrected corrected = model_correct(play->model, &made, &place);
     if (follows && original->granted && !corrected.granted)
         model_reserve_seq(play->model, correction, &place);
     const bool done =
         (repairs || correction->kind == CORRECTION_VOID) && corrected.status == STATUS_OK;
-    if (play->change == NULL && (done || corrected.granted))
-        note_effective(play, reading, 0)->granted = corrected.granted;
+    if (play->change == NULL && (done || corrected.granted)) {
+        struct effective *effective = note_effective(play, reading, 0);
+        effective->granted = corrected.granted;
+        effective->passed_on = corrected.passed_on;
+    }
     struct result receipt;
     if (corrected.granted && model_receipt(play->model, correction->hunt, &correction->player,
                                            corrected.seq, &receipt) == MODEL_RECEIPT_KEPT) {

@@ -13,6 +13,7 @@
 #include "cluster/values/levels.h"
 #include "tests/lib/environment.h"
 #include "tests/lib/test.h"
+#include "tests/sim/lib/game_prizes.h"
 #include "tests/sim/lib/game_timed.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_timer.h"
@@ -25,6 +26,7 @@
 #define QUESTION_GAMES  120
 #define PHOTO_GAMES     80
 #define TIMED_GAMES     200
+#define PRIZE_GAMES     80
 
 static void assert_same(const char *failure)
 {
@@ -349,6 +351,48 @@ TEST(the_engine_matches_the_model_with_timers_and_divisions)
     assert_in_range(games.forgotten_pauses, 10, UINT32_MAX);
     assert_in_range(games.long_calendars, 1, UINT32_MAX);
     assert_in_range(games.long_requires, 1, UINT32_MAX);
+}
+
+TEST(the_engine_matches_the_model_with_gifts_and_sold_out_claims)
+{
+    const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
+    const uint64_t scale =
+        environment_number("CAIRN_DIFFERENTIAL_ACTIONS", ACTIONS_DEFAULT) / (ACTIONS_DEFAULT / 4);
+    struct timed_games games = {0};
+    for (uint64_t seed = first; seed < first + PRIZE_GAMES * (scale > 0 ? scale : 1); seed++) {
+        timed_games_play_prizes(&games, seed);
+        assert_same(games.failure);
+    }
+    const char *missed = model_gift_paths_missed(&games.paths, 10);
+    if (missed != NULL)
+        fail_msg("too rare: %s", missed);
+    assert_in_range(games.paths.counts[MODEL_PATH_PRIZE_AFTER_FINISH], 1, UINT32_MAX);
+    assert_in_range(games.frozen_boards, 10, UINT32_MAX);
+    assert_in_range(games.restores, 10, UINT32_MAX);
+    assert_in_range(games.restores_under_play, 10, UINT32_MAX);
+    assert_in_range(games.deletions, 10, UINT32_MAX);
+}
+
+TEST(the_engine_matches_the_model_when_no_space_is_left_for_sold_out_claims)
+{
+    struct game game = {.seed = 1, .questions = true, .prizes = true, .players_max = 60};
+    game_init(&game);
+    game_raise_rules(&game, RULES_NEWEST);
+    struct definition *definition = draw_quiz(&game);
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
+        struct treasure *treasure = &definition->treasures[i];
+        treasure->supply = treasure->choice_count == 0 && treasure->tries == 0 && !treasure->skip;
+    }
+    game_activate(&game, definition, game.epoch);
+    const uint64_t *counts = model_paths_taken(game.model)->counts;
+    while (counts[MODEL_PATH_SOLD_OUT_FULL] < 20) {
+        game_play_entry(&game, 0);
+        if (game.log_index % 64 == 0)
+            game_settle(&game);
+        assert_in_range(game.played, 0, 100000);
+    }
+    assert_in_range(counts[MODEL_PATH_SOLD_OUT_KEPT], 20, UINT32_MAX);
+    finish(&game);
 }
 
 TEST(the_engine_matches_the_model_when_erasures_reorder_equal_times_beyond_the_top_list)

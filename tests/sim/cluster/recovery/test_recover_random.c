@@ -243,7 +243,8 @@ static bool must_survive(const struct disaster *disaster, const struct history_c
     return false;
 }
 
-/* No claim that a disk had is lost, nor a time or a division, and none of a deleted hunt is back.
+/* No claim that a disk had is lost, nor a time, a division or a row of a prize's lists, and none of
+ * a deleted hunt is back.
  */
 static void check_claims(const struct disaster *disaster)
 {
@@ -261,11 +262,17 @@ static void check_claims(const struct disaster *disaster)
             HISTORY_EXPECT(history, history_has_time(history, claim));
             history->surviving_times++;
         }
+        if (due && (claim->given || claim->sold_out)) {
+            HISTORY_EXPECT(history, history_is_listed(history, claim));
+            ++*(claim->given ? &history->surviving_gifts : &history->surviving_sold_out);
+        }
         if (found)
             history->claims[kept++] = *claim;
-        /* The finish may have been lost with the rest of its step. */
-        if (found && !due)
+        /* The finish or the gift may have been lost with the rest of its step. */
+        if (found && !due) {
             history->claims[kept - 1].seconds = 0;
+            history->claims[kept - 1].given = false;
+        }
     }
     history->claim_count = kept;
 }
@@ -364,10 +371,11 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
 {
     const uint64_t first = environment_number("CAIRN_SEED", FIRST_SEED);
     const uint64_t count = environment_number("CAIRN_SEEDS", SEEDS);
-    uint32_t frozen_boards = 0, times = 0, pauses = 0;
+    uint32_t frozen_boards = 0, times = 0, pauses = 0, gifts = 0, sold_out = 0;
     for (uint64_t seed = first; seed - first < count; seed++) {
         print_message("seed %" PRIu64 "\n", seed);
         struct history *history = history_new(seed);
+        history->gives = true;
         for (uint32_t i = 0; i < DISASTERS; i++)
             survive_disaster(history);
         for (uint32_t i = 0; i < 8; i++)
@@ -377,10 +385,13 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
         frozen_boards += history->frozen_boards;
         times += history->surviving_times;
         pauses += history->surviving_pauses;
+        gifts += history->surviving_gifts;
+        sold_out += history->surviving_sold_out;
         history_free(history);
     }
     assert_true(frozen_boards > 0 || count < SEEDS);
     assert_true((times > 0 && pauses > 0) || count < SEEDS);
+    assert_true((gifts > 0 && sold_out > 0) || count < SEEDS);
 }
 
 /* In the second disaster, a claim that had lost takes the place of a voided one that is gone. */

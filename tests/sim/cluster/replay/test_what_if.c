@@ -171,3 +171,33 @@ TEST(changed_timers_and_repeated_repairs_match_the_model)
             taken++;
     }
 }
+
+TEST(changed_supplies_and_repeated_gifts_match_the_model)
+{
+    static const enum model_path wanted[] = {MODEL_PATH_GIFT_WON, MODEL_PATH_GIFT_LOST,
+                                             MODEL_PATH_GIFT_SOLD_OUT, MODEL_PATH_SOLD_OUT_GRANTED};
+    const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
+    const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS / 2);
+    struct model_paths changed = {0};
+    size_t taken = 0;
+    for (uint64_t seed = first; seed < first + seeds || taken < sizeof wanted / sizeof wanted[0];
+         seed++) {
+        assert_in_range(seed, first, first + seeds + 100);
+        const struct world_options options = {
+            .seed = seed,
+            .nodes = seed % 3 == 0 ? 3 : 1,
+            .seconds = 12,
+            .single = seed % 4 < 2,
+            .what_if = true,
+            .timers = FEATURE_ANY,
+            .gifts = FEATURE_ALWAYS,
+        };
+        struct world_report report;
+        world_run(&options, &report);
+        if (report.failed)
+            fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
+        model_paths_add(&changed, &report.changed_paths);
+        while (taken < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[taken]] > 0)
+            taken++;
+    }
+}
