@@ -32,7 +32,7 @@ static void read_correction(enum correction_kind kind, const uint8_t *data, size
     correction_write(&correction, body, &record);
     record.rules = RULES_NEWEST;
     CHECK(correction_read(&again, &record));
-    CHECK(again.as_of == correction.as_of);
+    CHECK(again.as_of == correction.as_of && again.award == correction.award);
     CHECK(again.start_ms == correction.start_ms && again.finish_ms == correction.finish_ms);
     CHECK(again.points == correction.points && again.skip == correction.skip);
     check_same(&again.reason, &correction.reason);

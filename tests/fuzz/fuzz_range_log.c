@@ -328,7 +328,7 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     free(raw);
 }
 
-/* A grant that is backdated to one of the player's claims, if that seq has a result. */
+/* A grant that is backdated to one of the player's claims, if that seq has a result, or a gift. */
 static void step_grant(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
@@ -346,8 +346,13 @@ static void step_grant(struct lab *lab, struct fuzz_input *input)
     }
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
+    if (how >= 128) {
+        (void)snprintf(grant.key.text, sizeof grant.key.text, "t%d", how / 8 % FUZZ_TREASURES);
+        grant.as_of = 0;
+        grant.award = true;
+    }
     correction_write(&grant, body, &record);
-    record.rules = LEVEL_AS_OF;
+    record.rules = correction_level(&grant);
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
 }
@@ -561,6 +566,22 @@ static void read_photos(const struct engine *engine, uint16_t hunt)
         CHECK(usage.count == scan.count && usage.bytes == bytes);
 }
 
+/* A player has at most one sold-out claim on a prize, and a range keeps only the first few. */
+static void read_sold_out(const struct engine *engine, uint16_t hunt, uint16_t treasure)
+{
+    struct engine_scan_entry entries[SOLD_OUT_KEPT_MAX + 1];
+    struct engine_finder rows[SOLD_OUT_KEPT_MAX];
+    struct engine_scan scan = {
+        .before = UINT64_MAX, .looks = 1, .capacity = SOLD_OUT_KEPT_MAX + 1, .entries = entries};
+    engine_scan_sold_out(engine, hunt, treasure, &scan);
+    CHECK(scan.count <= SOLD_OUT_KEPT_MAX);
+    for (uint32_t i = 0; i < scan.count; i++) {
+        engine_read_sold_out(engine, entries[i].at, &rows[i]);
+        for (uint32_t earlier = 0; earlier < i; earlier++)
+            CHECK(!player_id_equal(&rows[earlier].player, &rows[i].player));
+    }
+}
+
 static void read_all(const struct lab *lab)
 {
     const struct engine *engine = range_state_engine(lab->states[0]);
@@ -568,6 +589,8 @@ static void read_all(const struct lab *lab)
         for (uint8_t who = 0; who < 4; who++)
             read_player(engine, hunt, who);
         read_photos(engine, hunt);
+        for (uint16_t treasure = 0; treasure < FUZZ_TREASURES; treasure++)
+            read_sold_out(engine, hunt, treasure);
     }
     CHECK(engine_digest(engine) == engine_digest(range_state_engine(lab->states[1])));
 }

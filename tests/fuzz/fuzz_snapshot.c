@@ -1,10 +1,12 @@
 /* Fuzzes snapshot restore. The input mutates the items of a small range's snapshot, bypassing the
  * digests. An accepted state must survive a round trip and keep applying records. The rest of the
  * input is read as raw chunks. An input of odd length gets a range of level 13, with photos, and
- * one whose length is twice an odd number a range of level 14, with a timer and divisions. */
+ * one whose length is twice an odd number a range of level 14, with a timer, divisions, a gift and
+ * a sold-out claim. */
 #include "cluster/epochs/settle.h"
 #include "cluster/hunt/engine_audit.h"
 #include "cluster/hunt/engine_photos.h"
+#include "cluster/hunt/engine_scan.h"
 #include "cluster/ranges/range_snapshot.h"
 #include "cluster/ranges/range_state.h"
 #include "cluster/snapshot/snapshot_head.h"
@@ -155,6 +157,58 @@ static void run_timers(struct range_state *state, uint64_t index)
           board_stamp_seconds(entry.hlc) > 1 && engine_has_divisions(range_state_engine(state)));
 }
 
+/* Reads a list of t0 or t2. Returns the number of its gifts or sold-out claims. */
+static uint32_t read_finders(struct range_state *state, bool sold_out)
+{
+    const struct engine *engine = range_state_engine(state);
+    struct engine_scan_entry entries[32];
+    struct engine_scan scan = {
+        .before = UINT64_MAX, .looks = UINT32_MAX, .capacity = 32, .entries = entries};
+    uint32_t count = 0;
+    (sold_out ? engine_scan_sold_out : engine_scan_claims)(engine, 0, sold_out ? 0 : 2, &scan);
+    for (uint32_t i = 0; i < scan.count; i++) {
+        struct engine_finder finder;
+        (sold_out ? engine_read_sold_out : engine_read_finder)(engine, entries[i].at, &finder);
+        count += sold_out || finder.how == HOW_GRANTED;
+    }
+    return count;
+}
+
+/* After run_timers(): player 0 wins t0. Player 1 finds that sold out, and is given t2. */
+static void give_prizes(struct range_state *state, uint64_t index)
+{
+    uint8_t body[ACTION_BYTES_MAX + CORRECTION_BODY_BYTES_MAX];
+    const struct settle_part part = {
+        .from = range_state_settle_next(state),
+        .through = range_state_open_epoch(state),
+        .part = 1,
+        .parts = 1,
+        .awarded_count = 1,
+        .awarded = &(struct engine_awarded){.awarded = 1},
+        .winner_count = 1,
+        .winners = &(struct engine_winner){.place = 1, .player = fuzz_player(0), .seq = 2}};
+    close_one(state, index);
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    settle_put_part(&part, &writer);
+    struct record record = {.kind = RECORD_SETTLE, .body = body, .body_bytes = writer.used};
+    apply(state, index + 1, &record);
+    struct fuzz_input input = {(const uint8_t[]){0, 1, 1, 0}, 4};
+    const struct action claim = fuzz_action(&input, range_state_last_hlc(state));
+    writer_init(&writer, body, sizeof body);
+    action_encode(&claim, &writer);
+    record = (struct record){
+        .kind = RECORD_ACTIONS, .count = 1, .body = body, .body_bytes = writer.used};
+    apply(state, index + 2, &record);
+    correction_write(
+        &(struct correction){
+            .kind = CORRECTION_GRANT, .player = claim.player, .key = {"t2"}, .award = true},
+        body, &record);
+    record.rules = LEVEL_GIFTS;
+    apply(state, index + 3, &record);
+    CHECK(read_finders(state, true) == 1 && read_finders(state, false) == 1);
+}
+
 /* Hunt 0 has been played; hunt 1 is only learned. */
 static struct range_state *played(const struct settings *settings, uint32_t rules)
 {
@@ -168,8 +222,10 @@ static struct range_state *played(const struct settings *settings, uint32_t rule
     close_one(state, 4);
     if (rules != 0)
         (rules == LEVEL_PHOTOS ? send_photos : run_timers)(state, 5);
+    if (rules == LEVEL_GIFTS)
+        give_prizes(state, 8);
     for (uint8_t i = 0; i < 6; i++)
-        act(state, 8U + i, i);
+        act(state, 12U + i, i);
     learn(state, 20, 1, rules);
     return state;
 }
@@ -260,7 +316,10 @@ static void repair_and_read(struct range_state *state, uint64_t index)
         const struct moment moment = {.hlc = range_state_last_hlc(state)};
         engine_player(range_state_engine(state), 0, &player, &moment, &page);
         (void)engine_audit(range_state_engine(state), 0, &player, audit, &(uint32_t){0});
+        (void)engine_notices(range_state_engine(state), 0, &player, audit);
     }
+    CHECK(read_finders(state, true) <= SOLD_OUT_KEPT_MAX);
+    (void)read_finders(state, false);
 }
 
 /* An accepted state must be fully usable. */

@@ -286,6 +286,19 @@ static void write_timer_script(uint8_t keys)
     end("range_log", name);
 }
 
+/* The same with gifts: player 0 wins t0, which players 1 and 2 then find sold out. The award is
+ * voided, and the unit is given to player 2, and granted to player 1 as of their claim. */
+static void write_gift_script(void)
+{
+    begin();
+    put_bytes(&out, (const uint8_t[]){0x43, 0, 4, 0, 0, 0, 0, 0, 0, 4, 0, 1, 2, 0}, 14);
+    put_bytes(&out, (const uint8_t[]){6, 0, 16, 0, 0, 0, 0, 0, 2, 0, 5}, 11);
+    put_bytes(&out, (const uint8_t[]){6, 1, 16, 0, 0, 1, 0, 0, 0, 2, 0, 0}, 12);
+    put_bytes(&out, (const uint8_t[]){0xf2, 4, 0, 0, 0, 1, 0, 2, 0, 5}, 10);
+    put_bytes(&out, (const uint8_t[]){0xe3, 0x82, 0, 1, 0, 0xe3, 1, 0, 1, 0, 2, 0, 5}, 13);
+    end("range_log", "gifts");
+}
+
 /* fuzz_snapshot.c goes by the length. The second seed changes a byte of its last items. */
 static void write_timer_snapshots(void)
 {
@@ -907,6 +920,7 @@ int main(int argc, char **argv)
     write_photo_script();
     write_timer_script(0x00);
     write_timer_script(0x3f);
+    write_gift_script();
     write_timer_snapshots();
     write_timer_system();
     write_rpc();
