@@ -65,7 +65,7 @@ const findRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
   one.name ?? "",
   one.how ?? one.outcome,
   one.voided ? "voided" : "",
-  one.points,
+  one.banned ? 0 : one.points,
   stampText(one.hlc),
   one.seq,
   one.range,
@@ -142,14 +142,14 @@ export async function readResults(id, signal, progress) {
     for await (const page of pagesOf(`${path}/treasures/${treasure}/finders`, signal)) {
       final &&= page.behind_since_ms === undefined;
       for (const finder of page.finders) {
-        rows.finds.push([...findRow(treasure, finder), ...titleCell(page)]);
+        rows.finds.push([...findRow(treasure, finder), ...titleCell(page), finder.banned ? "banned" : ""]);
         collect(lists.finds, { ...finder, treasure });
       }
     }
   }
   const appended = {
     players: [...(file.divisions ? DIVISION_HEAD : []), ...(file.timer ? TIMER_HEAD : [])],
-    finds: hasTitles ? ["title"] : [],
+    finds: hasTitles ? ["title", "banned"] : ["banned"],
     awards: hasTitles ? ["title"] : [],
   };
   const tables = /** @type {const} */ (["players", "finds", "awards"]).map((name) => ({
