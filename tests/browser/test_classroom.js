@@ -119,7 +119,10 @@ async function creditFoxes(stage, page, phone) {
   await page.getByRole("link", { name: "4 answers arrived too late" }).click();
   const late = page.getByRole("region", { name: "4 answers arrived too late" });
   await late.getByText("a phone can misreport the time").waitFor();
-  await late.locator("li", { hasText: "Foxes · Gate" }).getByText("Exit wrong").waitFor();
+  await late
+    .locator("li", { hasText: /Foxes · Gate · arrived \d\d:\d\d/ })
+    .getByText("Exit wrong")
+    .waitFor();
   await press(late, "Count as found: Foxes, Gym");
   await confirm(page, "Count as found");
   await said(page, "1 find counted.");

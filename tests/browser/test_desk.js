@@ -270,7 +270,12 @@ export const tests = {
     await press(b.getByRole("dialog"), "Sign out");
     await b.getByRole("heading", { name: "You have signed out" }).waitFor();
     assert.doesNotMatch(await b.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /d1\./);
-    await inviteOrganiser(stage, "tent");
+    await goTo(organiser, "/hunt/tent/winners");
+    await press(organiser, "Desk link…");
+    await press(organiser, "End all desk links…");
+    await look(stage, organiser, "end-links");
+    await press(organiser.getByRole("dialog"), "End all desk links");
+    await said(organiser, "All desk links are ended.");
     await warning(a, "Ask the organiser for a new one").waitFor();
     await look(stage, a, "revoked");
   },
@@ -376,6 +381,21 @@ export const tests = {
 };
 
 export const longTests = {
+  async "a desk that has undone a handover three times is sent to the organiser"(stage) {
+    const [home] = stage.cluster.nodes;
+    const [zoe] = await winnersOf(stage.cluster, "undoing", ["Zoë"]);
+    const { token } = await home.ask("POST", "/v1/hunts/undoing/desk", { hours: 1 });
+    const desk = await deskAt(stage, `${home.url}/admin#hunt=undoing&d=${token}`);
+    await desk.enter(zoe.code);
+    for (let undone = 0; undone <= 3; undone++) {
+      await said(desk, "Valid voucher");
+      await handOver(desk).tap();
+      await said(desk, /^Handed over/);
+      await undo(desk);
+    }
+    await warning(desk, "Ask the organiser, who still can.").waitFor();
+  },
+
   async "below level 13 there is no desk link, and green in Winners still means just checked"(stage) {
     const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
     try {

@@ -27,6 +27,7 @@ function headlineOf({ type, points, treasure }) {
   if (game.page?.open.some(({ id, photo }) => id === treasure && photo?.rejected) && type === "voided")
     return words.photoRejected;
   if (type === "adjusted") return (points > 0 ? words.bonus : words.deduction)(signed(points));
+  if (type === "granted" && game.page?.won.includes(treasure ?? "")) return words.decided.given;
   return words.decided[type] ?? words.decided.other;
 }
 

@@ -209,6 +209,7 @@ export function describe(entry) {
   if (outcome === "nothing") return describeMiss(entry);
   if (outcome === "closed" && hasClosed()) return words.lateClosed;
   if (why === "banned") return words.banned;
+  if (outcome === "sold_out") return `${words.said.sold_out} ${words.cameNext}`;
   return words.said[outcome] ?? outcome;
 }
 

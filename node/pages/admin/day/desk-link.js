@@ -1,7 +1,7 @@
-/** The button and the dialog that create a desk link. */
+/** The button and the dialog that create a desk link, or end all of them. */
 import { html, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
+import { LEVEL_EVENT_DAY, LEVEL_GIFTS, useLevel } from "./level.js";
 import { OnlyThisMachine, SharedLink } from "../links.js";
 import { Dialog } from "../parts.js";
 import { moment, w as common } from "../words.js";
@@ -19,13 +19,21 @@ function durationOf(/** @type {number} */ hours) {
   return count.toLocaleString(language, { style: "unit", unit, unitDisplay: "long" });
 }
 
-/** @param {{ id: string, close: () => void }} props */
-function DeskLinkDialog({ id, close }) {
+/** @param {{ id: string, doer: Doer, close: () => void }} props */
+function DeskLinkDialog({ id, doer, close }) {
+  const canEnd = useLevel() >= LEVEL_GIFTS;
+  const [ending, setEnding] = useState(false);
   const [issued, setIssued] = useState(/** @type {{ token: string, expires_ms: number } | undefined} */ (undefined));
   const act = async (/** @type {FormData} */ fields) => {
     setIssued((await send("POST", `/v1/hunts/${id}/desk`, { hours: Number(fields.get("hours")) })).value);
     return true;
   };
+  if (ending) {
+    const end = () => send("DELETE", `/v1/hunts/${id}/desk`).then(() => doer.tell(w.desk.areEnded));
+    return html`<${Dialog} key="end" title=${w.desk.endAll} label=${w.desk.endAll} danger close=${close} act=${end}>
+      <p>${w.desk.endHelp}</p>
+    <//>`;
+  }
   if (issued) {
     const link = `${publicUrl()}/admin#hunt=${id}&d=${issued.token}`;
     return html`<${Dialog} key="issued" title=${w.desk.link} label=${common.close} close=${close}>
@@ -43,14 +51,18 @@ function DeskLinkDialog({ id, close }) {
         ${HOURS.map(option)}
       </select></label
     >
-    <p class="quiet">${w.desk.revokeHelp}</p>
+    ${
+      canEnd
+        ? html`<p><button type="button" onClick=${() => setEnding(true)}>${w.desk.endAll}…</button></p>`
+        : html`<p class="quiet">${w.desk.revokeHelp}</p>`
+    }
   <//>`;
 }
 
-/** @param {{ id: string }} props The hunt's. */
-export function DeskLink({ id }) {
+/** @param {{ id: string, doer: Doer }} props `id` is the hunt's. */
+export function DeskLink({ id, doer }) {
   const [open, setOpen] = useState(false);
   if (useLevel() < LEVEL_EVENT_DAY) return null;
   return html`<button onClick=${() => setOpen(true)}>${w.desk.link}…</button>
-    ${open && html`<${DeskLinkDialog} id=${id} close=${() => setOpen(false)} />`}`;
+    ${open && html`<${DeskLinkDialog} id=${id} doer=${doer} close=${() => setOpen(false)} />`}`;
 }

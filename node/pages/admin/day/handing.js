@@ -14,6 +14,12 @@ import { wordsOf } from "../../shared/words.js";
 /** @type {typeof import("./words/finale-en.js").default} */
 const w = wordsOf("finale");
 
+/** @returns {never} */
+function explainLimit(/** @type {Refusal} */ error) {
+  if (error.told?.why === "desk_limit") throw new Error(w.desk.limit);
+  throw error.code === "full" ? new Error(w.full) : error;
+}
+
 export const whenAndWho = (/** @type {Handover} */ { time_ms, by }) =>
   [moment(time_ms), by === "desk" ? common.roles.desk : by].filter(Boolean).join(", ");
 
@@ -32,9 +38,7 @@ export function useHanding(handovers, doer, wins = [], handed = undefined) {
     return act().finally(() => setBusy((keys) => keys.filter((key) => key !== win.key)));
   };
   const record = async (/** @type {Win} */ win) => {
-    const earlier = await handovers.handOver(win, w.reason(win.prize)).catch((error) => {
-      throw error.code === "full" ? new Error(w.full) : error;
-    });
+    const earlier = await handovers.handOver(win, w.reason(win.prize)).catch(explainLimit);
     if (earlier === undefined) handed?.(win);
     ask(earlier && { win, kind: "twice", text: w.twiceHelp(whenAndWho(earlier)) });
     return earlier !== undefined;
@@ -57,7 +61,7 @@ export function useHanding(handovers, doer, wins = [], handed = undefined) {
     shown ? ask({ win, kind: "undo", text: w.undoHelp }) : during(win, () => handOver(win)).catch(doer.fail);
   const acts = {
     doubt: record,
-    undo: (/** @type {Win} */ win) => handovers.undo(win, w.undoReason),
+    undo: (/** @type {Win} */ win) => handovers.undo(win, w.undoReason).catch(explainLimit),
     twice: async () => {},
   };
   const dialog =

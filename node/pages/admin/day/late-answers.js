@@ -2,7 +2,7 @@
 import { html, useRef, useState } from "../../vendor/preact.js";
 import { useFollowing } from "./day.js";
 import { WRONG_ANSWERS_MAX, grantAll, readWrongAnswers } from "./grants.js";
-import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
+import { LEVEL_EVENT_DAY, LEVEL_GIFTS, useLevel } from "./level.js";
 import { usePager } from "./pager.js";
 import { Badge, Dialog, Trouble } from "../parts.js";
 import { Typed } from "./quoted.js";
@@ -10,6 +10,7 @@ import { rescueWords as w } from "./rescue-words.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
 import { roleOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
+import { moment } from "../words.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { namesOf, stationTitle } from "../../shared/names.js";
 
@@ -60,6 +61,7 @@ function Count({ hunt, file, doer, answers, settle, close }) {
 /** @param {Day & { roster?: import("./roster.js").Roster }} props */
 export function LateAnswers({ roster, ...day }) {
   const { answers, complete, trouble } = useLateAnswers(day);
+  const level = useLevel();
   // The roster follows only with the next leaderboard, and lacks the finds of a large hunt.
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
   const [asked, ask] = useState(/** @type {WrongAnswer[] | undefined} */ (undefined));
@@ -79,6 +81,7 @@ export function LateAnswers({ roster, ...day }) {
       <div>
         <p class="quiet">
           <a href=${`#/hunt/${day.hunt.hunt}/${one.player}`}><bdi>${name}</bdi></a> · <bdi>${title}</bdi>
+          ${` · ${w.arrivedAt(moment(one.time_ms))}`}
         </p>
         <p>
           <b><${Typed} group=${one} /></b>${" "}
@@ -96,6 +99,7 @@ export function LateAnswers({ roster, ...day }) {
   return html`<section class="late-answers" aria-labelledby="late-answers">
     <h3 id="late-answers">${w.arrivedLate(answers.length)}</h3>
     <p>${w.lateHelp}</p>
+    ${day.file.solutions && level < LEVEL_GIFTS && html`<p class="caution">${w.lateAfterRelease}</p>`}
     <${Trouble} trouble=${trouble} />
     ${!complete && html`<p class="advice">${w.firstLateAnswers(WRONG_ANSWERS_MAX)}</p>`}
     ${right.length > 1 && html`<p class="buttons"><button class="main" onClick=${() => ask(right)}>${w.countRight(right.length)}</button></p>`}

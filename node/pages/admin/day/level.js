@@ -8,6 +8,8 @@ export const LEVEL_LATE_CLAIMS = 10;
 export const LEVEL_EVENT_DAY = 13;
 /** A team can be shown the reason of a correction. */
 export const LEVEL_DECISIONS = 14;
+/** A prize can be given to any player, desk links can be ended, and released solutions end the late answers. */
+export const LEVEL_GIFTS = 14;
 
 const EVERY_MS = 30_000;
 

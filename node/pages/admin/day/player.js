@@ -7,7 +7,7 @@ import { ShownToTeam, describe } from "./event-text.js";
 import { voidFind } from "./grants.js";
 import { LEVEL_EVENT_DAY } from "./level.js";
 import { Badge, Dialog, Reason, Trouble, usePolled } from "../parts.js";
-import { PassOn, useCanPassOn } from "./pass-on.js";
+import { Give, useCanPassOn } from "./pass-on.js";
 import { readPhotos, rejectPhoto } from "./photo-requests.js";
 import { PhotoWarning } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
@@ -33,7 +33,8 @@ import { wordsOf } from "../../shared/words.js";
  *             points?: Record<string, number>, timer?: import("./timer-rules.js").Timer, division?: string,
  *             division_rank?: number }} Player
  * @typedef {import("./rescue.js").Rescue} Rescue
- * @typedef {Pick<Player, "player" | "name" | "score" | "titles" | "file"> & { won?: string[], pending?: string[] }} Subject
+ * @typedef {Pick<Player, "player" | "name" | "titles" | "file"> & { score?: string, won?: string[],
+ *             pending?: string[] }} Subject
  * @typedef {{ player: string, seq: string, outcome: string, voided?: boolean, points: number, time_ms: number,
  *             photo?: import("./photo-requests.js").Photo }} Claim
  * @typedef {{ type: string, range: number, hlc: string, time_ms: number, key?: string, points?: number, withdrawn?: true,
@@ -60,7 +61,7 @@ const nameFor = (player, treasure) => treasureName(treasure, player.titles?.get(
 /** The player whom a correction affects. Names are not unique. */
 const Whom = (/** @type {{ player: Subject }} */ { player }) =>
   html`<p class="whom">
-    <b>${nameOf(player)}</b> ${w.hasPoints(Number(player.score))}
+    <b>${nameOf(player)}</b> ${player.score && w.hasPoints(Number(player.score))}
     ${player.won !== undefined && player.won.length > 0 && html`<br />★ ${player.won.map((id) => nameFor(player, id)).join(", ")}`}
   </p>`;
 
@@ -75,12 +76,12 @@ async function liftBan(path) {
 }
 
 /**
- * The ban is followed by a dialog for each prize that is to be passed on.
+ * The ban is followed by a dialog for each prize that is to be voided.
  * @param {Omit<Asked, "player"> & { player: Subject }} props
  */
 export function Ban({ hunt, player, close, again, doer }) {
   const path = `/v1/hunts/${hunt}/players/${player.player}/ban`;
-  const offered = useCanPassOn() ? (player.won ?? []) : [];
+  const offered = player.won ?? [];
   const [[treasure, ...later], setPrizes] = useState(/** @type {string[]} */ ([]));
   const act = async (/** @type {FormData} */ fields) => {
     await correct("PUT", path, { reason: fields.get("reason") });
@@ -91,12 +92,7 @@ export function Ban({ hunt, player, close, again, doer }) {
   };
   if (treasure) {
     const next = () => (later.length > 0 ? setPrizes(later) : close());
-    return html`<${PassOn}
-      key=${treasure}
-      ...${{ hunt, treasure, again, doer }}
-      player=${player.player}
-      close=${next}
-    />`;
+    return html`<${Void} key=${treasure} ...${{ hunt, player, treasure, again, doer }} close=${next} />`;
   }
   return html`<${Dialog} title=${w.ban} label=${w.ban} danger ...${{ close, act }}>
     <${Whom} player=${player} />
@@ -105,8 +101,7 @@ export function Ban({ hunt, player, close, again, doer }) {
     ${offered.map(
       (id) =>
         html`<label class="tick"
-          ><input type="checkbox" name="prize" value=${id} defaultChecked />
-          ${finale.voidAndPassOnPrize(nameFor(player, id))}</label
+          ><input type="checkbox" name="prize" value=${id} defaultChecked /> ${w.voidTitle(nameFor(player, id))}</label
         >`,
     )}
     ${Boolean(player.pending?.length) && html`<p class="advice">${finale.banPending}</p>`}
@@ -139,8 +134,13 @@ async function findClaim(hunt, treasure, player) {
   return undefined;
 }
 
-/** @param {Asked & { treasure: string }} props */
-function Void({ hunt, player, treasure, close, again, doer }) {
+/**
+ * The void of an award is followed by the dialog that gives its unit to somebody else.
+ * @param {Omit<Asked, "player"> & { player: Subject, treasure: string }} props
+ */
+export function Void({ hunt, player, treasure, close, again, doer }) {
+  const canGive = useCanPassOn();
+  const [isFreed, setFreed] = useState(false);
   const [claim, setClaim] = useState(/** @type {Claim | undefined} */ (undefined));
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   useEffect(() => {
@@ -154,7 +154,11 @@ function Void({ hunt, player, treasure, close, again, doer }) {
     else if (claim) await voidFind(hunt, player.player, claim.seq, reasonIn(fields));
     await again();
     doer.tell(w.isVoided(nameFor(player, treasure), nameOf(player)));
+    const frees = canGive && claim?.outcome === "won";
+    setFreed(frees);
+    return frees;
   };
+  if (isFreed) return html`<${Give} ...${{ hunt, treasure, close, again, doer }} />`;
   return html`<${Dialog}
     title=${w.voidTitle(nameFor(player, treasure))}
     label=${w.void}
@@ -366,11 +370,9 @@ function Open({ player, file, rescue }) {
 /** @param {Omit<Asked, "close"> & { file: Tree, ask: (dialog: string) => void }} props */
 function RareActions({ file, ask, ...props }) {
   const { player } = props;
-  const prizes = useCanPassOn() ? player.won : [];
   return html`<details>
     <summary>${w.rarelyNeeded}</summary>
     <p class="buttons">
-      ${prizes.map((id) => html`<button onClick=${() => ask(`pass ${id}`)}>${finale.voidAndPassOnPrize(nameFor(player, id))}</button>`)}
       ${player.name && html`<button onClick=${() => rename(props, "")}>${w.unname}</button>`}
       <button class="danger" onClick=${() => ask("erase")}>${w.erase}…</button>
       ${file.join && html`<button class="danger" onClick=${() => ask("remove")}>${rescueWords.remove[nounOf(file)]}…</button>`}
@@ -428,7 +430,6 @@ function Details({ day, page, again }) {
     ${asked === "card" && html`<${Card} hunt=${day.hunt} team=${player} close=${close} />`}
     ${asked === "ban" && html`<${Ban} ...${all} />`} ${asked === "erase" && html`<${Erase} ...${all} />`}
     ${asked === "remove" && html`<${RemoveTeam} ...${{ hunt, file, noun, doer, close }} team=${player} again=${leave} />`}
-    ${asked.startsWith("pass ") && html`<${PassOn} ...${all} player=${player.player} treasure=${asked.slice(5)} />`}
     ${asked.startsWith("void ") && html`<${Void} ...${all} treasure=${asked.slice(5)} />`}`;
 }
 

@@ -1,84 +1,78 @@
-/**
- * The requests that pass a prize on to its runner-up. Each step follows from the treasure's finders, so any tab can take
- * over after an interruption. node/ctl/pass_on_command.c does the same, and explains the rule.
- */
-import { correct } from "../api.js";
-import { voidFind } from "./grants.js";
-import { pagesOf, withRetries } from "../lists.js";
+/** A prize's free units and runners-up, and the request that gives a unit. `cairnctl pass-on` has the same rule. */
+import { correct, readInfo, readLevel } from "../api.js";
+import { LEVEL_GIFTS } from "./level.js";
+import { getWithRetries, pagesOf, withRetries } from "../lists.js";
 
 /**
  * @typedef {import("./rescue-rules.js").Finder} Finder
- * @typedef {{ hunt: string, treasure: string, player: string }} Award
+ * @typedef {{ player: string, name?: string, hlc?: string, time_ms?: number }} Heir A runner-up has the stamp and the
+ *   time of their claim.
  *
- * @typedef {object} Plan The next step, or the result.
- * @property {"wait" | "pass" | "void" | "passed" | "taken" | "noAward" | "noUnit" | "noRunnerUp"} step
- * @property {Finder} [award] The winner's claim.
- * @property {Finder} [next] The claim of the player who gets the prize, or has got it.
+ * @typedef {object} Prize
+ * @property {Day["hunt"]} info
+ * @property {Tree} file
+ * @property {boolean} forAnyone Otherwise only a lost claim can get it.
+ * @property {number} free The units that nobody has won or is about to win. A void counts before it is settled.
+ * @property {Finder[]} holders The awards and the pending claims.
+ * @property {Heir[]} runnersUp The earliest first.
  */
 
-/** @param {Award} award */
-async function* findersOf({ hunt, treasure }) {
-  for await (const page of pagesOf(`/v1/hunts/${hunt}/treasures/${treasure}/finders`))
-    yield* /** @type {Finder[]} */ (page.finders);
-}
+/** A rush can leave more lost claims than fit into memory. */
+const LOST_MAX = 1000;
+const RUNNERS_UP_MAX = 20;
+
+/** A grant that has lost is no visit to the prize. */
+const isVisit = (/** @type {Finder} */ one) => !one.banned && !one.erased && one.how !== "granted" && !one.as_of;
 
 /**
- * The list is read twice, because a rush can leave more lost claims than fit into memory.
- *
- * @param {Award} award
- * @param {number} supply
- * @param {string} [chosen] The runner-up for whom this tab has sent a grant.
- * @returns {Promise<Plan>}
+ * @param {string} hunt
+ * @param {string} treasure
+ * @returns {Promise<Prize>}
  */
-export async function readPlan(award, supply, chosen) {
-  const claims = [];
-  for await (const one of findersOf(award))
-    if (one.outcome === "won" || (one.as_of && one.outcome === "pending")) claims.push(one);
-  const winners = new Set(claims.map((one) => one.player));
-  for await (const one of findersOf(award))
-    if (!one.banned && !one.erased && !winners.has(one.player))
-      return planOf({ claims, runnerUp: one, supply, chosen }, award.player);
-  return planOf({ claims, supply, chosen }, award.player);
-}
-
-/**
- * @param {{ claims: Finder[], runnerUp?: Finder, supply: number, chosen?: string }} prize `claims` has the awards, and
- *   the pending claims that were passed on.
- * @param {string} player The winner.
- * @returns {Plan}
- */
-function planOf({ claims, runnerUp, supply, chosen }, player) {
-  const awards = claims.filter((one) => one.outcome === "won");
-  const award = awards.filter((one) => one.player === player).pop();
-  if (!award) return { step: "noAward" };
-  if (awards.length < claims.length || runnerUp?.outcome === "pending") return { step: "wait", award };
-  const others = awards.filter((one) => one !== award && !one.voided);
-  const heirs = awards.filter((one) => one.as_of);
-  const heir = awards.find((one) => one.player === chosen);
-  if (heir || heirs.length >= awards.length - others.length)
-    return { step: award.voided ? "passed" : "void", award, next: heir ?? heirs.pop() };
-  if (others.length < supply) return { step: runnerUp ? "pass" : "noRunnerUp", award, next: runnerUp };
-  const next = others.filter((one) => BigInt(one.hlc) > BigInt(award.hlc)).pop();
-  if (!award.voided || !next) return { step: "noUnit", award };
-  return { step: next.as_of ? "passed" : "taken", award, next };
-}
-
-/**
- * Takes the plan's step, if it has one. The grant precedes the void, so that nothing is voided if no grant can succeed.
- *
- * @param {Award} award
- * @param {Plan} plan
- * @param {unknown} reason
- */
-export async function advance({ hunt, treasure, player }, { step, award, next }, reason) {
-  if (step === "pass" && next) {
-    const path = `/v1/hunts/${hunt}/players/${next.player}/finds/${treasure}`;
-    await withRetries(() => correct("PUT", path, { as_of: next.hlc, reason })).catch(
-      (/** @type {Refusal} */ refusal) => {
-        if (refusal.code !== "sold_out") throw refusal;
-      },
-    );
+export async function readPrize(hunt, treasure) {
+  const [info, file, level] = await Promise.all([readInfo(hunt), getWithRetries(`/v1/hunts/${hunt}`), readLevel()]);
+  const path = `/v1/hunts/${hunt}/treasures/${treasure}/finders`;
+  const forAnyone = level >= LEVEL_GIFTS;
+  /** @type {{ claims: Finder[], visits: Finder[] }} */
+  const { claims, visits } = { claims: [], visits: [] };
+  for (const list of forAnyone ? [path, `${path}?sold_out=true`] : [path]) {
+    for await (const page of pagesOf(list)) {
+      for (const one of page.finders) {
+        if (one.outcome === "won" || one.outcome === "pending") claims.push(one);
+        else if (isVisit(one) && visits.length < LOST_MAX) visits.push(one);
+      }
+    }
   }
-  if ((step === "pass" || step === "void") && award && !award.voided)
-    await withRetries(() => voidFind(hunt, player, award.seq, reason));
+  const passedOver = new Set(claims.map((one) => one.player));
+  const runnersUp = visits.filter(({ player }) => !passedOver.has(player) && passedOver.add(player));
+  const holders = claims.filter((one) => !one.voided);
+  const supply = file.treasures.find((/** @type {Tree} */ one) => one.id === treasure)?.supply ?? 0;
+  return {
+    info,
+    file,
+    forAnyone,
+    free: supply - holders.length,
+    holders,
+    runnersUp: runnersUp.slice(0, RUNNERS_UP_MAX),
+  };
+}
+
+/**
+ * A runner-up gets the points and the tie-break of their claim. Idempotent.
+ *
+ * @param {string} hunt
+ * @param {string} treasure
+ * @param {Heir} heir
+ * @param {import("../api.js").Reason} reason
+ * @returns {Promise<{ seq: string, outcome: string, replayed?: true } | undefined>} Undefined while no unit is free.
+ */
+export async function give(hunt, treasure, { player, hlc }, reason) {
+  const body = hlc ? { as_of: hlc, reason } : { award: true, reason };
+  try {
+    return (await withRetries(() => correct("PUT", `/v1/hunts/${hunt}/players/${player}/finds/${treasure}`, body)))
+      .value;
+  } catch (error) {
+    if (/** @type {Refusal} */ (error).code === "sold_out") return undefined;
+    throw error;
+  }
 }

@@ -3,10 +3,13 @@ import { html, useEffect, useMemo, useState } from "../../vendor/preact.js";
 import { DeskLink } from "./desk-link.js";
 import { HandOverButton, useHanding, whenAndWho } from "./handing.js";
 import { Handovers } from "./handovers.js";
+import { LEVEL_GIFTS, useLevel } from "./level.js";
 import { pagesOf } from "../lists.js";
 import { Badge, Trouble } from "../parts.js";
-import { PassOn, useCanPassOn } from "./pass-on.js";
+import { Give, useCanPassOn } from "./pass-on.js";
+import { Void } from "./player.js";
 import { hasPrizes } from "./progress-rules.js";
+import { titlesOf } from "../publish.js";
 import { Ranking } from "./ranking.js";
 import { Voucher } from "./voucher.js";
 import { voucherCodeOf } from "./voucher-code.js";
@@ -98,9 +101,8 @@ function useWinners(id, file, code) {
   return { wins, trouble: state.trouble, checked: state.code === code, handovers };
 }
 
-/** @param {{ id: string, win: Win, handing: import("./handing.js").Handing, passOn?: () => void }} props */
-function Row({ id, win, handing: { handovers, isBusy, press }, passOn }) {
-  const passLabel = win.voided ? w.passOn : w.voidAndPassOn;
+/** @param {{ id: string, win: Win, handing: import("./handing.js").Handing, askToVoid: () => void }} props */
+function Row({ id, win, handing: { handovers, isBusy, press }, askToVoid }) {
   const handover = handovers.of(win);
   return html`<li class=${handover ? "handed" : ""}>
     <div>
@@ -109,10 +111,53 @@ function Row({ id, win, handing: { handovers, isBusy, press }, passOn }) {
       ${win.banned && html`${" "}<${Badge} kind="over">${common.banned}<//>`}
       <p><bdi>${win.prize}</bdi>${win.supply !== 1 && html` <span class="quiet">${w.place(win.place)}</span>`}</p>
       ${handover && html`<p class="receipt">${w.handed(whenAndWho(handover))}</p>`}
-      ${passOn && html`<button class="plain pass-on" aria-label=${`${passLabel}: ${win.prize}, ${win.label}`} onClick=${passOn}>${passLabel}</button>`}
+      ${!win.voided && html`<button class="plain void" aria-label=${`${common.void}: ${win.prize}, ${win.label}`} onClick=${askToVoid}>${common.void}…</button>`}
     </div>
     ${(handover || !win.voided) && html`<${HandOverButton} ...${{ win, handover, press }} disabled=${isBusy(win)} />`}
   </li>`;
+}
+
+/**
+ * The prizes that have a free unit. Those that have never had a void are folded: during play, that is most of them.
+ *
+ * @param {{ file: Tree, wins: Win[], askToGive: (treasure: string) => void }} props
+ */
+function FreeUnits({ file, wins, askToGive }) {
+  const [canPassOn, level] = [useCanPassOn(), useLevel()];
+  const returned = new Set(wins.filter((one) => one.voided).map((one) => one.treasure));
+  /** @type {Map<string, number>} */
+  const free = new Map(file.treasures.map((/** @type {Tree} */ one) => [one.id, one.supply ?? 0]));
+  for (const { treasure, voided } of wins) if (!voided) free.set(treasure, (free.get(treasure) ?? 0) - 1);
+  const row = (/** @type {[string, number]} */ [id, units]) => {
+    const title = stationTitle(id, undefined, file);
+    return html`<li key=${id}>
+      <div>
+        <b><bdi>${title}</bdi></b>
+        <p class="quiet">${w.gift.free(units)}</p>
+      </div>
+      <button aria-label=${`${w.gift.giveTo} ${title}`} onClick=${() => askToGive(id)}>${w.gift.giveTo}</button>
+    </li>`;
+  };
+  const [voided, unclaimed] = [true, false].map((wanted) =>
+    [...free].filter(([id, units]) => units > 0 && returned.has(id) === wanted).map(row),
+  );
+  return html`${
+    canPassOn &&
+    voided.length > 0 &&
+    html`<ul class="free-units" role="list">
+      ${voided}
+    </ul>`
+  }
+  ${
+    level >= LEVEL_GIFTS &&
+    unclaimed.length > 0 &&
+    html`<details class="free-units">
+      <summary>${w.gift.unclaimed(unclaimed.length)}</summary>
+      <ul role="list">
+        ${unclaimed}
+      </ul>
+    </details>`
+  }`;
 }
 
 /**
@@ -144,8 +189,8 @@ export function Winners({ code: linked = "", ...day }) {
   const handing = useHanding(handovers, doer, wins, ({ prize, label }) => {
     if (!isVoucher) doer.tell(w.isHanded(isolated(prize), isolated(label)));
   });
-  const canPassOn = useCanPassOn();
-  const [passing, passOn] = useState(/** @type {Win | undefined} */ (undefined));
+  const [voiding, askToVoid] = useState(/** @type {Win | undefined} */ (undefined));
+  const [giving, askToGive] = useState("");
   const search = (/** @type {string} */ typed) => {
     setSearch({ text: typed, scanned: false, rows: ROWS });
     doer.clear();
@@ -154,27 +199,20 @@ export function Winners({ code: linked = "", ...day }) {
   const [win] = found;
   const href = win && `#/hunt/${hunt.hunt}/${win.player}`;
   const standing = (wins ?? []).filter((one) => !one.voided);
-  // Other awards are passed on from their player's page, where a busy desk cannot tap that by mistake.
-  const mayPassOn = (/** @type {Win} */ { voided, banned, treasure, supply = 0 }) =>
-    canPassOn && (voided ? standing.filter((one) => one.treasure === treasure).length < supply : banned);
   const matches =
     text.trim() && [w.matches(found.length), hasVouchers && !win && w.codeLength].filter(Boolean).join(" · ");
   const row = (/** @type {Win} */ one) =>
-    html`<${Row}
-      key=${one.key}
-      id=${hunt.hunt}
-      win=${one}
-      handing=${handing}
-      passOn=${mayPassOn(one) ? () => passOn(one) : undefined}
-    />`;
+    html`<${Row} key=${one.key} id=${hunt.hunt} win=${one} handing=${handing} askToVoid=${() => askToVoid(one)} />`;
+  const dialog = { hunt: hunt.hunt, again: day.again, doer };
   return html`<section class="card winners" aria-labelledby="winners-title">
     <header>
       <h2 id="winners-title">${w.winners}</h2>
-      ${hasVouchers && html`<${DeskLink} id=${hunt.hunt} />`}
+      ${hasVouchers && html`<${DeskLink} id=${hunt.hunt} doer=${doer} />`}
     </header>
     <${Trouble} trouble=${trouble} />
     ${!wins && !trouble && html`<p class="quiet">${w.loading}</p>`}
     ${wins?.length === 0 && html`<p class="quiet">${w.noWinners}</p>`}
+    ${wins && !text && html`<${FreeUnits} ...${{ file, wins, askToGive }} />`}
     ${wins?.length ? html`<p class="tally">${w.tally(standing.filter((one) => handovers.of(one)).length, standing.length)}</p>` : null}
     ${
       (Boolean(wins?.length) || hasVouchers) &&
@@ -208,6 +246,7 @@ export function Winners({ code: linked = "", ...day }) {
         }`
     }
     ${handing.dialog}
-    ${passing && html`<${PassOn} hunt=${hunt.hunt} treasure=${passing.treasure} player=${passing.player} doer=${doer} close=${() => passOn(undefined)} />`}
+    ${voiding && html`<${Void} ...${dialog} treasure=${voiding.treasure} player=${{ player: voiding.player, name: voiding.label, titles: titlesOf(file), file }} close=${() => askToVoid(undefined)} />`}
+    ${giving && html`<${Give} ...${dialog} treasure=${giving} close=${() => askToGive("")} />`}
   </section>`;
 }

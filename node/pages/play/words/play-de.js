@@ -158,6 +158,7 @@ export default {
     expired: "Das kam zu spät.",
     full: "Die Schatzsuche ist voll.",
   },
+  cameNext: "Wird ein Gewinn annulliert, kann die Spielleitung ihn an die Nächsten vergeben.",
 
   noLanguage: "Diese Sprache konnte nicht geladen werden. Versuch es noch einmal, wenn du wieder online bist.",
 
@@ -341,6 +342,7 @@ export default {
   decided: {
     voided: "Die Spielleitung hat den Fund zurückgenommen",
     granted: "Die Spielleitung wertet das als gefunden",
+    given: "Die Spielleitung hat dir diesen Preis zugesprochen",
     timed: "Die Spielleitung hat deine Zeit korrigiert",
     other: "Von der Spielleitung",
   },

@@ -153,6 +153,7 @@ export default {
     expired: "Your find arrived too late to count.",
     full: "The hunt is full.",
   }),
+  cameNext: "If a win is voided, the organiser can give it to whoever came next.",
 
   noLanguage: "That language could not be loaded. Try again when you are back online.",
 
@@ -339,6 +340,7 @@ export default {
   decided: {
     voided: "The organiser has taken this find back",
     granted: "The organiser has counted this as found",
+    given: "The organiser has given you this prize",
     timed: "The organiser has corrected your time",
     other: "From the organiser",
   },

@@ -156,6 +156,7 @@ export default {
     expired: "Tu hallazgo ha llegado demasiado tarde para contar.",
     full: "No quedan plazas.",
   },
+  cameNext: "Si se anula un premio, la organización puede dárselo a quien llegó después.",
 
   noLanguage: "No se ha podido cargar ese idioma. Inténtalo cuando vuelvas a tener conexión.",
 
@@ -338,6 +339,7 @@ export default {
   decided: {
     voided: "La organización ha anulado este hallazgo",
     granted: "La organización lo ha dado por encontrado",
+    given: "La organización te ha dado este premio",
     timed: "La organización ha corregido tu tiempo",
     other: "De la organización",
   },

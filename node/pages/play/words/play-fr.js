@@ -162,6 +162,7 @@ export default {
     expired: "Votre trouvaille est arrivée trop tard pour compter.",
     full: "La chasse est complète.",
   },
+  cameNext: "Si un gain est invalidé, les organisateurs peuvent l’attribuer aux suivants.",
 
   noLanguage: "Impossible de charger cette langue. Réessayez au retour de la connexion.",
 
@@ -347,6 +348,7 @@ export default {
   decided: {
     voided: "Les organisateurs ont annulé cette trouvaille",
     granted: "Les organisateurs ont validé cette étape",
+    given: "Les organisateurs vous ont attribué ce lot",
     timed: "Les organisateurs ont corrigé votre temps",
     other: "De la part des organisateurs",
   },

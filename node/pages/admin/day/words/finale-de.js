@@ -100,6 +100,11 @@ export default {
       "Mit diesem Link können Helfende Gutscheine prüfen und Preise übergeben. Sonst können sie nichts sehen oder ändern.",
     validFor: "Gültigkeit",
     revokeHelp: "Früher endet er nur, wenn du die Suche neu startest oder einen neuen Organisationslink bekommst.",
+    endAll: "Alle Ausgabe-Links beenden",
+    endHelp:
+      "Jeder Ausgabe-Link dieser Suche wird endgültig ungültig. Die Übergaben bleiben gespeichert, und du kannst einen neuen Link erstellen.",
+    areEnded: "Alle Ausgabe-Links sind beendet.",
+    limit: "Die Preisausgabe kann diese Änderung nicht speichern. Frage die Spielleitung, die das weiterhin kann.",
     create: "Link erstellen",
     linkReady: (time) => `Scanne diesen Code mit jedem Telefon an der Preisausgabe. Gültig bis: ${time}.`,
   },
@@ -122,6 +127,30 @@ export default {
   voidedHelp: "Dieser Gewinn wurde annulliert. Übergib den Preis nicht.",
   undoHelp: "Der Preis gilt dann wieder als nicht übergeben, auf allen Geräten.",
   full: "Für diese Person lassen sich keine weiteren Übergaben speichern. Notiere diese auf Papier.",
+  gift: {
+    free: (units) => `${count(units)} frei`,
+    unclaimed: (prizes) => `Übrige Preise (${count(prizes)})`,
+    giveTo: "Vergeben an…",
+    title: (prize) => `Preis vergeben: ${prize}`,
+    heir: "Wer ihn bekommt",
+    choose: "Auswählen…",
+    search: "Nach Namen suchen",
+    runnersUp: "Kamen danach",
+    others: "Alle anderen",
+    noRunnerUp: "Soweit bekannt, hat sonst niemand diesen Preis erreicht.",
+    worthNow: "Der Preis zählt mit den Punkten, die er jetzt wert ist.",
+    give: "Vergeben",
+    awaitingVoid: "Die Annullierung gilt gleich, meist in unter 20 Sekunden. Wenn du abbrichst, bleibt der Preis frei.",
+    deciding: (name) =>
+      `Gespeichert. ${name} bekommt den Preis gleich, sofern kein früherer Fund gewinnt. Du kannst dies schließen.`,
+    isGiven: (prize, name) => `${prize} an ${name} vergeben.`,
+    isLost: (prize, name) =>
+      `${prize} ging nicht an ${name}, weil ein anderer Fund oder eine andere Vergabe früher kam.`,
+    hasIt: (name) => `${name} hat ihn schon. Wähle jemand anderen.`,
+    notAssigned: (name) =>
+      `${name} kann diesen Preis nicht bekommen: Er liegt nicht auf der Route, oder eine andere Station seiner Gruppe ist schon gefunden.`,
+    noUnit: "Von diesem Preis ist keiner frei.",
+  },
 
   passOn: "Weitergeben",
   voidAndPassOn: "Annullieren und weitergeben",

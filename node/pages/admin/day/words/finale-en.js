@@ -96,6 +96,11 @@ export default {
       "With this link, your helpers can check vouchers and hand over prizes. They cannot see or change anything else.",
     validFor: "Valid for",
     revokeHelp: "It stops working earlier only if you run the hunt again, or get a new organiser link.",
+    endAll: "End all desk links",
+    endHelp:
+      "Every desk link of this hunt stops working for good. Handovers stay recorded, and you can create a new link.",
+    areEnded: "All desk links are ended.",
+    limit: "The desk cannot record this change. Ask the organiser, who still can.",
     create: "Create link",
     linkReady: (/** @type {string} */ time) => `Scan this code with each phone at the desk. Valid until: ${time}.`,
   },
@@ -118,7 +123,32 @@ export default {
   voidedHelp: "This win has been voided. Do not hand over the prize.",
   undoHelp: "The prize will be listed as not handed over, for all organisers.",
   full: "No more handovers can be recorded for this player. Note this one on paper.",
+  gift: {
+    free: (/** @type {number} */ units) => `${count(units)} free`,
+    unclaimed: (/** @type {number} */ prizes) => `Prizes that are left (${count(prizes)})`,
+    giveTo: "Give to…",
+    title: (/** @type {string} */ prize) => `Give a prize: ${prize}`,
+    heir: "Who gets it",
+    choose: "Choose…",
+    search: "Search by name",
+    runnersUp: "Came next",
+    others: "Everyone else",
+    noRunnerUp: "Nobody else is known to have reached this prize.",
+    worthNow: "They get the prize, with the points that it is worth now.",
+    give: "Give",
+    awaitingVoid: "Waiting for the void to take effect, usually under 20 seconds. If you cancel, the prize stays free.",
+    deciding: (/** @type {string} */ name) =>
+      `Recorded. ${name} gets the prize in a moment, unless an earlier claim wins. You can close this.`,
+    isGiven: (/** @type {string} */ prize, /** @type {string} */ name) => `${prize} given to ${name}.`,
+    isLost: (/** @type {string} */ prize, /** @type {string} */ name) =>
+      `${prize} did not go to ${name}, because another claim or gift came first.`,
+    hasIt: (/** @type {string} */ name) => `${name} already has it. Choose somebody else.`,
+    notAssigned: (/** @type {string} */ name) =>
+      `${name} cannot get this prize: it is not on their route, or they have another station of its group.`,
+    noUnit: "None of this prize is free.",
+  },
 
+  // Release 0.5.0 uses all texts about passing on, and may load them during an upgrade.
   passOn: "Pass on",
   voidAndPassOn: "Void and pass on",
   voidAndPassOnPrize: (/** @type {string} */ prize) => `Void and pass on: ${prize}`,

@@ -100,6 +100,11 @@ export default {
       "Con este enlace, tus ayudantes pueden comprobar vales y entregar premios. No pueden ver ni cambiar nada más.",
     validFor: "Validez",
     revokeHelp: "Solo deja de funcionar antes si repites la búsqueda o recibes un enlace de organización nuevo.",
+    endAll: "Desactivar todos los enlaces del puesto",
+    endHelp:
+      "Todos los enlaces del puesto de esta búsqueda dejan de funcionar para siempre. Las entregas siguen registradas, y puedes crear un enlace nuevo.",
+    areEnded: "Se han desactivado todos los enlaces del puesto.",
+    limit: "El puesto no puede registrar este cambio. Pídeselo a la organización, que aún puede hacerlo.",
     create: "Crear enlace",
     linkReady: (time) => `Escanea este código con cada teléfono del puesto. Válido hasta: ${time}.`,
   },
@@ -122,6 +127,31 @@ export default {
   voidedHelp: "Este premio se ha anulado. No lo entregues.",
   undoHelp: "El premio aparecerá como no entregado para todos los organizadores.",
   full: "No se pueden registrar más entregas para esta persona. Anota esta en papel.",
+  gift: {
+    free: (units) => counted(units, "disponible", "disponibles"),
+    unclaimed: (prizes) => `Premios restantes (${count(prizes)})`,
+    giveTo: "Dar a…",
+    title: (prize) => `Dar un premio: ${prize}`,
+    heir: "Quién lo recibe",
+    choose: "Elegir…",
+    search: "Buscar por nombre",
+    runnersUp: "Llegaron después",
+    others: "Los demás",
+    noRunnerUp: "No consta que nadie más haya llegado a este premio.",
+    worthNow: "Recibe el premio con los puntos que vale ahora.",
+    give: "Dar",
+    awaitingVoid:
+      "Esperando a que se aplique la anulación, normalmente menos de 20 segundos. Si cancelas, el premio sigue disponible.",
+    deciding: (name) =>
+      `Registrado. ${name} recibirá el premio en un momento, salvo que gane un hallazgo anterior. Ya puedes cerrar.`,
+    isGiven: (prize, name) => `Premio «${prize}» asignado a ${name}.`,
+    isLost: (prize, name) =>
+      `El premio «${prize}» no ha sido para ${name}, porque otro hallazgo u otra asignación llegó antes.`,
+    hasIt: (name) => `${name} ya lo tiene. Elige a alguien más.`,
+    notAssigned: (name) =>
+      `${name} no puede recibir este premio: no está en su ruta, o ya tiene otra estación de su grupo.`,
+    noUnit: "No queda ninguna unidad disponible de este premio.",
+  },
 
   passOn: "Reasignar",
   voidAndPassOn: "Anular y reasignar",

@@ -106,6 +106,11 @@ export default {
       "Avec ce lien, vos bénévoles peuvent vérifier les bons et remettre les lots. Ils ne peuvent rien voir ni modifier d’autre.",
     validFor: "Durée de validité",
     revokeHelp: "Il n’expire plus tôt que si vous relancez la chasse ou recevez un nouveau lien d’organisation.",
+    endAll: "Désactiver tous les liens du stand",
+    endHelp:
+      "Tous les liens du stand de cette chasse cessent définitivement de fonctionner. Les remises restent enregistrées, et vous pouvez créer un nouveau lien.",
+    areEnded: "Tous les liens du stand sont désactivés.",
+    limit: "Le stand ne peut pas enregistrer cette modification. Demandez à l’organisation, qui le peut toujours.",
     create: "Créer le lien",
     linkReady: (time) => `Scannez ce code avec chaque téléphone du stand. Fin de validité\u00a0: ${time}.`,
   },
@@ -128,6 +133,31 @@ export default {
   voidedHelp: "Ce gain a été invalidé. Ne remettez pas le lot.",
   undoHelp: "Le lot apparaîtra comme non remis, pour tous les organisateurs.",
   full: "Aucune autre remise ne peut être enregistrée pour cette personne. Notez celle-ci sur papier.",
+  gift: {
+    free: (units) => counted(units, "disponible", "disponibles"),
+    unclaimed: (prizes) => `Lots restants (${count(prizes)})`,
+    giveTo: "Attribuer à…",
+    title: (prize) => `Attribuer un lot\u00a0: ${prize}`,
+    heir: "Bénéficiaire",
+    choose: "Choisir…",
+    search: "Rechercher par nom",
+    runnersUp: "Arrivés ensuite",
+    others: "Tous les autres",
+    noRunnerUp: "Aucun autre passage à ce lot n’est connu.",
+    worthNow: "Le lot compte pour les points qu’il vaut maintenant.",
+    give: "Attribuer",
+    awaitingVoid:
+      "L’invalidation va prendre effet, en général en moins de 20 secondes. Si vous annulez, le lot reste disponible.",
+    deciding: (name) =>
+      `Enregistré. ${name} reçoit le lot dans un instant, sauf si une trouvaille antérieure l’emporte. Vous pouvez fermer.`,
+    isGiven: (prize, name) => `Lot «\u00a0${prize}\u00a0» attribué à ${name}.`,
+    isLost: (prize, name) =>
+      `Le lot «\u00a0${prize}\u00a0» n’est pas allé à ${name}\u00a0: une autre trouvaille ou attribution est passée avant.`,
+    hasIt: (name) => `${name} l’a déjà. Choisissez quelqu’un d’autre.`,
+    notAssigned: (name) =>
+      `${name} ne peut pas recevoir ce lot\u00a0: il n’est pas sur son parcours, ou une autre étape de son groupe est déjà trouvée.`,
+    noUnit: "Aucun exemplaire de ce lot n’est disponible.",
+  },
 
   passOn: "Réattribuer",
   voidAndPassOn: "Invalider et réattribuer",

@@ -57,7 +57,15 @@ export default {
   },
   reopens: "Die Frage öffnet sich für sie wieder.",
   takeBackHelp: "Sie haben die alte Lösung gegeben. Das lässt sich nicht rückgängig machen.",
-  awaitingSolution: "Die neue Lösung gilt gleich. Lass diese Seite so lange offen.",
+  awaitingSolution: "Die neue Lösung gilt gleich…",
+  takeBackPending: (station, answer) =>
+    `${station}: Das Ersetzen der Lösung durch „${answer}“ und das Zurücknehmen der Punkte ist nicht abgeschlossen.`,
+  solutionChanged: "Die Lösung wurde inzwischen erneut geändert, daher wurden keine weiteren Punkte zurückgenommen.",
+  nowRight: {
+    team: (teams) => `${counted(teams, "Team hat", "Teams haben")} eine Antwort gegeben, die jetzt richtig ist.`,
+    player: (players) =>
+      `${counted(players, "Person hat", "Personen haben")} eine Antwort gegeben, die jetzt richtig ist.`,
+  },
   replacedReason: "Lösung ersetzt",
   isReplaced: "Lösung ersetzt.",
   areTakenBack: (finds) => `${counted(finds, "Fund", "Funde")} zurückgenommen.`,
@@ -65,6 +73,8 @@ export default {
   arrivedLate: (answers) => `${counted(answers, "Antwort kam", "Antworten kamen")} zu spät an`,
   lateHelp:
     "Sie zählen nur, wenn du sie wertest. Laut den Telefonen wurden sie vor dem Ende gegeben, doch ein Telefon kann eine falsche Zeit melden.",
+  arrivedAt: (time) => `angekommen: ${time}`,
+  lateAfterRelease: "Die Lösungen sind freigegeben. Eine Antwort, die danach ankam, kann also abgeschrieben sein.",
   firstLateAnswers: (max) => `Nur die ersten ${count(max)} verspäteten Antworten werden aufgeführt.`,
   right: "richtig",
   wrong: "falsch",

@@ -56,7 +56,15 @@ export default {
   },
   reopens: "The question reopens for them.",
   takeBackHelp: "They gave the old solution. This cannot be undone.",
-  awaitingSolution: "Waiting for the new solution to take effect. Keep this page open.",
+  awaitingSolution: "Waiting for the new solution to take effect…",
+  takeBackPending: (/** @type {string} */ station, /** @type {string} */ answer) =>
+    `${station}: replacing the solution with “${answer}” and taking back the points is not finished.`,
+  solutionChanged: "The solution has been changed again since, so no further points were taken back.",
+  nowRight: {
+    team: (/** @type {number} */ teams) => `${counted(teams, "team", "teams")} gave an answer that is now right.`,
+    player: (/** @type {number} */ players) =>
+      `${counted(players, "player", "players")} gave an answer that is now right.`,
+  },
   replacedReason: "solution replaced",
   isReplaced: "Solution replaced.",
   areTakenBack: (/** @type {number} */ finds) => `${counted(finds, "find", "finds")} taken back.`,
@@ -64,6 +72,8 @@ export default {
   arrivedLate: (/** @type {number} */ answers) => `${counted(answers, "answer", "answers")} arrived too late`,
   lateHelp:
     "They count only if you say so. The phones report that they were given before the end, but a phone can misreport the time.",
+  arrivedAt: (/** @type {string} */ time) => `arrived ${time}`,
+  lateAfterRelease: "The solutions are released, so an answer that arrived since may be copied from them.",
   firstLateAnswers: (/** @type {number} */ max) => `Only the first ${count(max)} late answers are listed.`,
   right: "right",
   wrong: "wrong",

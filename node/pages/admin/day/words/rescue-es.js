@@ -57,7 +57,14 @@ export default {
   },
   reopens: "La pregunta se les abre de nuevo.",
   takeBackHelp: "Dieron la solución anterior. Esto no se puede deshacer.",
-  awaitingSolution: "Esperando a que se aplique la nueva solución. Mantén esta página abierta.",
+  awaitingSolution: "Esperando a que se aplique la nueva solución…",
+  takeBackPending: (station, answer) =>
+    `${station}: no se ha terminado de sustituir la solución por «${answer}» ni de retirar los puntos.`,
+  solutionChanged: "La solución ha vuelto a cambiar, así que no se han retirado más puntos.",
+  nowRight: {
+    team: (teams) => `${counted(teams, "equipo dio", "equipos dieron")} una respuesta que ahora es correcta.`,
+    player: (players) => `${counted(players, "persona dio", "personas dieron")} una respuesta que ahora es correcta.`,
+  },
   replacedReason: "solución sustituida",
   isReplaced: "Solución sustituida.",
   areTakenBack: (finds) => `${counted(finds, "hallazgo retirado", "hallazgos retirados")}.`,
@@ -65,6 +72,8 @@ export default {
   arrivedLate: (answers) => `${counted(answers, "respuesta llegó", "respuestas llegaron")} demasiado tarde`,
   lateHelp:
     "Solo cuentan si tú lo decides. Según los teléfonos, se dieron antes del final, pero un teléfono puede indicar una hora falsa.",
+  arrivedAt: (time) => `llegada: ${time}`,
+  lateAfterRelease: "Las soluciones están publicadas, así que una respuesta que llegó después puede estar copiada.",
   firstLateAnswers: (max) => `Solo se muestran las primeras ${count(max)} respuestas tardías.`,
   right: "correcta",
   wrong: "incorrecta",

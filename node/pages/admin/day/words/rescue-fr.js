@@ -57,7 +57,14 @@ export default {
   },
   reopens: "La question leur sera de nouveau posée.",
   takeBackHelp: "Leur réponse était l’ancienne solution. Ce retrait est définitif.",
-  awaitingSolution: "La nouvelle solution va prendre effet. Gardez cette page ouverte.",
+  awaitingSolution: "La nouvelle solution va prendre effet…",
+  takeBackPending: (station, answer) =>
+    `${station}\u00a0: le remplacement de la solution par «\u00a0${answer}\u00a0» et le retrait des points ne sont pas terminés.`,
+  solutionChanged: "La solution a encore été modifiée depuis\u00a0: aucun autre point n’a été retiré.",
+  nowRight: {
+    team: (teams) => `${counted(teams, "équipe a", "équipes ont")} donné une réponse désormais juste.`,
+    player: (players) => `${counted(players, "personne a", "personnes ont")} donné une réponse désormais juste.`,
+  },
   replacedReason: "solution remplacée",
   isReplaced: "Solution remplacée.",
   areTakenBack: (finds) => `${counted(finds, "trouvaille retirée", "trouvailles retirées")}.`,
@@ -65,6 +72,8 @@ export default {
   arrivedLate: (answers) => `${counted(answers, "réponse arrivée", "réponses arrivées")} trop tard`,
   lateHelp:
     "Elles ne comptent que si vous les validez. D’après les téléphones, elles ont été données avant la fin, mais un téléphone peut indiquer une heure fausse.",
+  arrivedAt: (time) => `arrivée\u00a0: ${time}`,
+  lateAfterRelease: "Les solutions sont publiées\u00a0: une réponse arrivée depuis a pu être recopiée.",
   firstLateAnswers: (max) => `Seules les ${count(max)} premières réponses tardives sont affichées.`,
   right: "juste",
   wrong: "fausse",
