@@ -148,10 +148,11 @@ export const tests = {
     await page.getByText("Creating teams: 1 of 4").waitFor();
     await page.route("**/join", (route) => route.fulfill({ status: 400, json: { detail: "rejected" } }));
     await page.reload();
+    await press(page, "Continue");
     await said(page, "rejected");
     await look(stage, page, "restore", false);
     await page.unrouteAll({ behavior: "ignoreErrors" });
-    await press(page, "Restore the teams");
+    await press(page, "Continue");
     await said(page, "Teams kept: 4.");
     assert.deepEqual(await keptIn(page), []);
     await page.getByRole("heading", { name: "0 of 4 teams ready" }).waitFor();
@@ -310,13 +311,12 @@ export const longTests = {
     await waitUntil("the team", async () => (await keptIn(page)).length === 0 && entered());
     assert.equal((await home.ask("POST", "/v1/enter", { code })).hunt, "ended");
 
-    const old = JSON.stringify({ ...JSON.parse(await saved), savedMs: Date.now() - 2 * 3_600_000 });
-    await page.evaluate((text) => (localStorage["cairn-kept-teams-ended"] = text), old);
+    await page.evaluate((text) => (localStorage["cairn-kept-teams-ended"] = text), await saved);
     await goTo(page, "/hunt/ended/invite");
     await press(page, "Discard");
     assert.deepEqual(await keptIn(page), []);
     await press(page, "Undo");
-    await page.getByRole("button", { name: "Restore the teams" }).waitFor();
+    await page.getByRole("button", { name: "Continue" }).waitFor();
     await press(page, "Sign out");
     await press(page.getByRole("dialog"), "Sign out");
     await page.getByRole("heading", { name: "You have signed out" }).waitFor();

@@ -3,10 +3,11 @@
  * the list of players, as for `cairnctl teams`.
  */
 import { useEffect, useState } from "../vendor/preact.js";
-import { send } from "./api.js";
+import { readInfo, send } from "./api.js";
 import { publish, read, readAtLeast } from "./publish.js";
 import { collapseSpaces } from "./team-names.js";
 import { checkTeamNames, divisionTitle, nameKey, needingStart, spreadStarts, t } from "./team-rules.js";
+import { dropWork, runOf, runWork, saveWork } from "./unfinished.js";
 import { toYaml } from "./yaml.js";
 import { Silence, sleep } from "../shared/cluster.js";
 
@@ -15,6 +16,13 @@ import { Silence, sleep } from "../shared/cluster.js";
  *             banned?: true, erased?: true, own_name?: true, joined_ms?: number, division?: string }} Team
  * @typedef {{ token: string, code?: string }} Card There is no `code` below level 13, or among more than 1000 players.
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
+ *
+ * @typedef {object} List Teams to create.
+ * @property {string[]} names
+ * @property {string[]} divisions For each name, an id or "".
+ * @property {string} secret The teams' keys derive from it, so two tabs that create the list create each team once.
+ *
+ * @typedef {import("./unfinished.js").Work & List} NewTeams
  */
 
 const RETRY_MS = 500;
@@ -151,29 +159,30 @@ export async function readCards(id, players, isStale = () => false) {
   return cards;
 }
 
-/** Nobody keeps the key: the card's token is the only way to play as the team. */
-const newKey = () =>
+const randomHex = () =>
   [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
 
 /**
  * Below level 12, places of `join.max` stay with their range, and the key decides the range. So while places are left,
- * another key may reach one.
+ * another key may reach one. Once the list is created, nobody has the keys: only a card lets anyone play as its team.
  *
  * @param {string} id
+ * @param {string} secret The team's.
  * @param {string} name
  * @param {string} [division]
  * @returns {Promise<Team>}
  */
-async function createTeam(id, name, division) {
+async function createTeam(id, secret, name, division) {
   for (let keys = 0; keys < KEYS_MAX; keys++) {
-    const request = { key: newKey(), name, division };
+    const request = { key: `${secret}-${keys}`, name, division };
     try {
       const { value } = await persist(() => send("POST", `/v1/hunts/${id}/join`, request));
       return { player: value.player, name: value.name, division, found: [], won: [] };
     } catch (error) {
       const { code, message } = /** @type {Refusal} */ (error);
       if (code === "invalid_name") throw new Error(`${name}: ${message}`);
-      if (code !== "full") throw error;
+      // The key of a team that has been removed cannot be used again.
+      if (code !== "full" && code !== "unknown_player") throw error;
     }
   }
   throw new Error(t.noPlace(name));
@@ -215,11 +224,10 @@ function findTeams(all, names) {
 
 /**
  * @param {string} id
- * @param {string[] | undefined} names Undefined: all players who have a name.
  * @param {(job: Job) => void} report
- * @param {string[]} [divisions] For each name, an id or "".
+ * @param {Partial<List>} list Without names: all players who have a name.
  */
-async function run(id, names, report, divisions = []) {
+async function run(id, report, { names, divisions = [], secret } = {}) {
   report({ step: "listing" });
   const { hunt } = await persist(() => read(id));
   if (!hunt?.join) throw new Error(hunt ? t.needsJoin : t.noHunt);
@@ -234,13 +242,12 @@ async function run(id, names, report, divisions = []) {
     const division = divisions[i] || undefined;
     if (existing && division && division !== existing.division)
       await persist(() => send("PUT", `/v1/hunts/${id}/players/${existing.player}/division`, { division }));
-    teams.push(existing ?? (await createTeam(id, names?.[i] ?? "", division)));
+    teams.push(existing ?? (await createTeam(id, `${secret}-${i}`, names?.[i] ?? "", division)));
   }
   report({ step: "starting" });
   const created = teams.filter((_, i) => !found[i]);
   afterJob.set(id, { teams: [...all, ...created], epoch: await currentEpoch(id) });
   await persist(() => publishStarts(id, teams, [...all, ...created]));
-  return teams;
 }
 
 /**
@@ -299,24 +306,46 @@ export function enqueue(id, work) {
   return result;
 }
 
+/** Creates the teams of a stored list, which stays stored after a failure. */
+export const continueTeams = (/** @type {NewTeams} */ list) =>
+  runWork(list, () => enqueue(list.hunt, (report) => run(list.hunt, report, list).then(() => dropWork(list))));
+
+/** @type {Map<string, NewTeams>} By hunt. Its form still has the names, so the next list is its correction. */
+const failed = new Map();
+
 /**
  * Creates the teams that do not exist yet, and spreads them over the stations of a rotating route, for which it
- * publishes a new version. Idempotent. Resolves to the teams of `names` after about an epoch; their starts take effect
- * with that version. Rejects with a message for the organiser.
+ * publishes a new version. Idempotent. Resolves after about an epoch; the starts take effect with that version. Rejects
+ * with a message for the organiser.
  *
  * @param {string} id
  * @param {string[]} names
  * @param {string[]} [divisions] For each name, an id, or "" to leave it. A team that exists is moved there.
- * @returns {Promise<Team[]>}
+ * @param {Day["hunt"]} [info] With it, the list is stored before the first request.
  */
-export async function addTeams(id, names, divisions) {
+export async function addTeams(id, names, divisions = [], info = undefined) {
   const fault = checkTeamNames(names);
   if (fault) throw new Error(fault);
-  return names.length === 0 ? [] : enqueue(id, (report) => run(id, names.map(collapseSpaces), report, divisions));
+  if (names.length === 0) return;
+  const list = saveWork({
+    kind: "new-teams",
+    hunt: id,
+    id: randomHex(),
+    run: runOf(info ?? (await persist(() => readInfo(id)))),
+    names: names.map(collapseSpaces),
+    divisions,
+    secret: randomHex(),
+  });
+  const corrected = failed.get(id);
+  if (corrected) dropWork(corrected);
+  await continueTeams(list).catch((error) => {
+    failed.set(id, list);
+    throw error;
+  });
 }
 
 /** Gives a start to every team that needs one, whoever created it. */
-export const spreadTeams = (/** @type {string} */ id) => enqueue(id, (report) => run(id, undefined, report));
+export const spreadTeams = (/** @type {string} */ id) => enqueue(id, (report) => run(id, report));
 
 /**
  * The progress of this page's `addTeams`, or why its last one failed.

@@ -59,3 +59,20 @@ export function listWork(only) {
 
 /** @param {string} [only] A hunt's id. */
 export const dropAllWork = (only) => listWork(only).forEach(dropWork);
+
+/** @type {Set<string>} */
+const running = new Set();
+
+export const isRunning = (/** @type {Omit<Work, "run">} */ work) => running.has(keyOf(work));
+
+/**
+ * Takes steps of a work. This tab does not offer to continue it meanwhile.
+ *
+ * @template T
+ * @param {Omit<Work, "run">} work
+ * @param {() => Promise<T>} steps
+ */
+export function runWork(work, steps) {
+  running.add(keyOf(work));
+  return steps().finally(() => running.delete(keyOf(work)));
+}

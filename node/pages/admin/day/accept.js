@@ -9,6 +9,7 @@ import { previewRight, replaceAnswers, takeBack } from "./solution.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
 import { roleOf } from "./timer-rules.js";
 import { awaitList, epochBefore } from "../teams.js";
+import { dropWork, runOf, runWork, saveWork } from "../unfinished.js";
 import { phaseOf } from "../../shared/hunt-model.js";
 import { stationTitle } from "../../shared/names.js";
 import { locale } from "../../shared/words.js";
@@ -73,12 +74,17 @@ export function Accept(props) {
   const givers = affected.flatMap((one) => one.players);
   const losers = mayTakeBack ? ownFinds(finders, givers).length : 0;
 
-  const act = async (/** @type {FormData} */ fields) => {
+  const work = /** @type {const} */ ({ kind: "take-back", hunt: hunt.hunt, id: station.id });
+  const steps = async (/** @type {FormData} */ fields) => {
+    const reason = reasonIn(fields);
+    const takesBack = fields.has("take-back") && saveWork({ ...work, run: runOf(hunt), group, reason });
+    // A replacement supersedes one that was interrupted.
+    if (!takesBack && remedy === "replace") dropWork(work);
     const change = remedy === "replace" ? replaceAnswers : addAnswer;
     if (remedy !== "count") published.current = await change(hunt.hunt, station.id, group).finally(again);
     const version = published.current?.value;
-    const takesBack = version && fields.has("take-back");
-    if (takesBack) {
+    const rest = takesBack && version && saveWork({ ...takesBack, published: version });
+    if (rest) {
       setWaiting(true);
       await awaitList(hunt.hunt, epochBefore(version)).finally(() => setWaiting(false));
     }
@@ -86,18 +92,16 @@ export function Accept(props) {
     // An answer that was right before is left alone: the organiser may have voided its find.
     const accepted = [group, ...right.filter(({ key }) => !opened.right.some((one) => one.key === key))];
     const players = earliestOf(accepted.flatMap(credits.lackingIn));
-    const reason = reasonIn(fields);
     const settled = (/** @type {string} */ player) => credits.settle(accepted, player);
     const granted = await grantAll(hunt.hunt, players, station, settled, reason || w.acceptedReason);
-    const spared = [group, ...right].flatMap((one) => one.players);
-    const solution = takesBack && { answer: group.answer, version: version.version, spared };
     const texts = [
       { replace: w.isReplaced, accept: w.isAccepted, count: "" }[remedy],
       (granted > 0 || remedy === "count") && w.areGranted(granted),
-      solution && w.areTakenBack(await takeBack(hunt.hunt, station.id, solution, reason)),
+      rest && w.areTakenBack(await takeBack(rest)),
     ];
     doer.tell(texts.filter(Boolean).join(" "), undefined, published.current);
   };
+  const act = (/** @type {FormData} */ fields) => runWork(work, () => steps(fields));
 
   const label = w[remedy];
   const isFinish = roleOf(file, station.id) === "finish";

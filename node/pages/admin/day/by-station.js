@@ -8,10 +8,18 @@ import { LateAnswers } from "./late-answers.js";
 import { ROWS, usePager } from "./pager.js";
 import { Badge, Trouble } from "../parts.js";
 import { Names, Typed } from "./quoted.js";
-import { ANSWERS_MAX, canGrant, creditedAmong, groupsOf, holdersOf, obstacleTo, remediesFor } from "./rescue-rules.js";
+import {
+  ANSWERS_MAX,
+  canGrant,
+  creditedAmong,
+  datedFinders,
+  groupsOf,
+  holdersOf,
+  obstacleTo,
+  remediesFor,
+} from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { usePages } from "./roster.js";
-import { roleOf } from "./timer-rules.js";
 import { t } from "../team-rules.js";
 import { number } from "../words.js";
 import { stationTitle } from "../../shared/names.js";
@@ -109,9 +117,7 @@ function useCredits(grantable, page, backdates) {
 function Station({ day, station, groups, page, players, backdates }) {
   const [shown, setShown] = useState(SHOWN);
   const holders = page && holdersOf(page.finders);
-  // A repaired finish has the time that the organiser chose, which its stamp does not show.
-  const dated = (/** @type {Finders["finders"][0]} */ one) => (one.how === "granted" ? { ...one, as_of: "0" } : one);
-  const credited = page && roleOf(day.file, station.id) ? { finders: page.finders.map(dated) } : page;
+  const credited = page && { finders: datedFinders(day.file, station, page.finders) };
   const credits = useCredits(canGrant(day.file, station), credited, backdates);
   const sizeOf = (/** @type {Set<string>} */ set) => [...set].filter((player) => players?.has(player) ?? true).length;
   const facts = Object.entries(holders ?? {}).flatMap(([kind, set]) => {

@@ -1,58 +1,43 @@
 /**
- * The teams that Run again keeps. A new run has no players, so the browser holds their names and tokens until it has
- * entered them again. Every step is idempotent, and a reload resumes.
+ * The teams and the lobby that Run again keeps. A new run has no players, so the browser holds their names and tokens
+ * until it has entered them again. Every step is idempotent.
  */
-import { html, useEffect } from "../../vendor/preact.js";
-import { privateStorage } from "../api.js";
+import { readInfo } from "../api.js";
 import { amend, readClockAhead } from "./ending.js";
+import { versionsOf } from "../lists.js";
 import { reuseWords as w } from "../reuse-words.js";
 import { lobbyKeys } from "../../shared/start-rules.js";
 import { namesakesOf, startOf } from "../team-rules.js";
-import { enqueue, listTeams, persist, readCards, reenterTeams, useTeamJob } from "../teams.js";
-import { storageName } from "../../shared/base.js";
+import { enqueue, listTeams, persist, readCards, reenterTeams } from "../teams.js";
+import { dropWork, listWork, runOf, runWork, saveWork } from "../unfinished.js";
 
 /**
- * @typedef {object} Kept
- * @property {number} run The first epoch of the run that had the teams.
- * @property {number} savedMs
- * @property {{ name: string, token: string, division?: string }[]} teams
- * @property {Setup} [setup] Until it is published.
- *
  * @typedef {{ lobby: boolean, starts: Record<string, string> }} Setup
+ * @typedef {import("../unfinished.js").Work & { teams: { name: string, token: string, division?: string }[],
+ *   setup?: Setup }} Kept It has `setup` until that is published.
  */
 
-const PREFIX = storageName("cairn-kept-teams-");
-/** After this long, the organiser is asked: the hunt may have been run again by somebody else. */
-const RESUME_MS = 3_600_000;
+/** Whether saved teams belong in the hunt's present run. */
+export const hasPendingTeams = (/** @type {Day["hunt"]} */ hunt) =>
+  listWork(hunt.hunt).some(
+    (one) => one.kind === "kept-teams" && one.run < runOf(hunt) && /** @type {Kept} */ (one).teams.length > 0,
+  );
 
-/** @type {(id: string) => Kept | undefined} */
-const readKept = (id) => JSON.parse(privateStorage().getItem(PREFIX + id) ?? "null") ?? undefined;
-
-/** @type {(id: string, kept: Kept) => void} */
-const writeKept = (id, kept) => privateStorage().setItem(PREFIX + id, JSON.stringify(kept));
-
-export const discardKeptTeams = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
-
-const runOf = (/** @type {Day["hunt"]} */ hunt) => Number(hunt.first_epoch ?? 0);
-
-/**
- * The saved teams that belong in the hunt's present run.
- *
- * @param {Day["hunt"]} hunt
- */
-export function pendingTeams(hunt) {
-  const kept = readKept(hunt.hunt);
-  return kept && kept.run < runOf(hunt) ? kept : undefined;
+/** Whether the present run has had a lobby. Start now removes it, so only an earlier version tells. */
+export async function hadLobby(/** @type {string} */ id) {
+  for await (const version of versionsOf(id)) if (version.lobby) return true;
+  return false;
 }
 
 /**
- * Saves the teams that have a card. It takes up to an epoch.
+ * Saves what the next run needs. Saving the teams that have a card takes up to an epoch.
  *
  * @param {Pick<Day, "hunt" | "file">} day
- * @param {boolean} lobby The next run begins in a lobby.
+ * @param {{ keep: boolean, lobby: boolean }} next
+ * @returns {Promise<Kept>}
  */
-export async function saveTeams({ hunt, file }, lobby) {
-  const named = (await listTeams(hunt.hunt, 0)).filter((one) => one.name);
+export async function saveForNextRun({ hunt, file }, { keep, lobby }) {
+  const named = keep ? (await listTeams(hunt.hunt, 0)).filter((one) => one.name) : [];
   const namesakes = namesakesOf(named);
   const listed = named.filter((one) => !namesakes.includes(one));
   const players = listed.map((one) => one.player);
@@ -63,8 +48,10 @@ export async function saveTeams({ hunt, file }, lobby) {
     token: cards.get(player)?.token ?? "",
   }));
   const starts = players.map((player) => [player, startOf(file.route?.starts, player)]).filter(([, start]) => start);
+  // If an earlier attempt has begun the new run, this list is empty, and must not replace the one that was saved.
+  if (runOf(await readInfo(hunt.hunt)) > runOf(hunt)) throw new Error(w.busy);
   const setup = { lobby, starts: Object.fromEntries(starts) };
-  writeKept(hunt.hunt, { run: runOf(hunt), savedMs: Date.now(), teams, setup });
+  return saveWork({ kind: "kept-teams", hunt: hunt.hunt, run: runOf(hunt), teams, setup });
 }
 
 /**
@@ -73,7 +60,7 @@ export async function saveTeams({ hunt, file }, lobby) {
  * @param {string} id
  * @param {Setup} setup
  */
-export async function setUpRun(id, { lobby, starts }) {
+async function setUpRun(id, { lobby, starts }) {
   if (!lobby && Object.keys(starts).length === 0) return;
   const now = Date.now() + (await readClockAhead(id));
   const withStarts = (/** @type {Tree | undefined} */ route) => {
@@ -85,47 +72,18 @@ export async function setUpRun(id, { lobby, starts }) {
 }
 
 /**
- * Restores the saved teams in the background. After a failure they stay saved, and `KeptTeams` offers to try again.
+ * Sets up the new run, and enters the saved teams. After a failure they stay saved.
  *
- * @param {string} id
- * @param {Doer} doer
+ * @param {Kept} kept
+ * @param {boolean} resumed The hunt may have been started since, and must not return to the lobby then.
  */
-export function restoreTeams(id, doer) {
+export function restoreTeams(kept, resumed) {
+  const { hunt: id, teams, setup } = kept;
   const restore = async (/** @type {(job: import("../teams.js").Job) => void} */ report) => {
-    const kept = readKept(id);
-    if (!kept) return;
-    if (kept.setup) await setUpRun(id, kept.setup);
-    // A later attempt must not put a hunt that has started back into the lobby.
-    writeKept(id, { ...kept, setup: undefined });
-    await reenterTeams(id, kept.teams, report);
-    discardKeptTeams(id);
-    if (!location.hash.startsWith("#/edit/")) doer.tell(w.teamsRestored(kept.teams.length));
+    if (setup) await setUpRun(id, { ...setup, lobby: setup.lobby && !(resumed && (await hadLobby(id))) });
+    saveWork({ ...kept, setup: undefined });
+    if (teams.length > 0) await reenterTeams(id, teams, report);
+    dropWork(kept);
   };
-  enqueue(id, restore).catch(doer.fail);
-}
-
-/**
- * Resumes after a reload, or says that teams are still to be restored.
- *
- * @param {Day} day
- */
-export function KeptTeams({ hunt, doer }) {
-  const { step } = useTeamJob(hunt.hunt);
-  const kept = pendingTeams(hunt);
-  const restore = () => restoreTeams(hunt.hunt, doer);
-  useEffect(() => {
-    if (kept && !step && Date.now() - kept.savedMs < RESUME_MS) restore();
-  }, [hunt.first_epoch]);
-  if (!kept || step) return null;
-  const discard = () => {
-    discardKeptTeams(hunt.hunt);
-    doer.tell(w.teamsDiscarded, async () => writeKept(hunt.hunt, kept));
-  };
-  return html`<div class="notices">
-    <div class="advice obstacle">
-      <p>${w.teamsPending(kept.teams.length)}</p>
-      <button class="main" onClick=${restore}>${w.restoreTeams}</button>
-      <button onClick=${discard}>${w.discardTeams}</button>
-    </div>
-  </div>`;
+  return runWork(kept, () => enqueue(id, restore));
 }

@@ -15,7 +15,7 @@ const BONUSES_MS = 3000;
  * A set in localStorage. It is read at each render, because another tab may change it.
  * @param {string} name
  */
-function useStoredSet(name) {
+export function useStoredSet(name) {
   const [, redraw] = useState({});
   const read = () => new Set(localStorage.getItem(storageName(name))?.split(" "));
   const put = (/** @type {string} */ member, /** @type {boolean} */ included) => {

@@ -178,6 +178,16 @@ export function creditedAmong(players, finders, backdates) {
   return holdersOf(finders.filter((one) => answered.has(one.player) && !(backdates && isLater(one)))).found;
 }
 
+/**
+ * A repaired finish has the time that the organiser chose, which its stamp does not show, so no answer precedes it.
+ *
+ * @param {Tree} file
+ * @param {Tree} station
+ * @param {Finder[]} finders
+ */
+export const datedFinders = (file, station, finders) =>
+  finders.map((one) => (one.how === "granted" && station.id === file.timer?.finish ? { ...one, as_of: "0" } : one));
+
 /** The page of release 0.4.0 imports this. */
 export const creditedAt = (/** @type {Tree} */ _station, /** @type {Finder[]} */ finders) => holdersOf(finders).found;
 

@@ -1,17 +1,16 @@
 /** The Run again card, which follows the export: it replaces the hunt by a run without players or scores. */
 import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, readInfo, readLevel } from "../api.js";
-import { discardKeptTeams, pendingTeams, restoreTeams, saveTeams, setUpRun } from "./kept-teams.js";
+import { hadLobby, hasPendingTeams, restoreTeams, saveForNextRun } from "./kept-teams.js";
 import { LEVEL_EVENT_DAY } from "./level.js";
-import { versionsOf } from "../lists.js";
 import { Dialog, Trouble, usePolled } from "../parts.js";
 import { PhotoWarning } from "./photo-warning.js";
 import { read } from "../publish.js";
 import { rescueWords } from "./rescue-words.js";
 import { reuseWords as w } from "../reuse-words.js";
 import { TEAMS_MAX } from "../team-rules.js";
+import { dropWork, runWork } from "../unfinished.js";
 import { moment, w as admin } from "../words.js";
-import { Silence } from "../../shared/cluster.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 
 /** @typedef {import("./day.js").Hunt} Hunt */
@@ -38,15 +37,14 @@ async function runAgain({ hunt: id, first_epoch }) {
 }
 
 /**
- * What the new run can have, and whether this run had a lobby. Start now removes it, so only an earlier version tells.
+ * What the new run can have, and whether this run had a lobby.
  *
  * @param {Hunt} hunt
  */
 async function readOffer({ hunt: id, join }) {
   const level = join ? await readLevel() : 0;
-  const offer = { lobby: level >= LEVEL_LOBBY, teams: level >= LEVEL_EVENT_DAY, hadLobby: false };
-  if (offer.lobby) for await (const version of versionsOf(id)) if (version.lobby) return { ...offer, hadLobby: true };
-  return offer;
+  const lobby = level >= LEVEL_LOBBY;
+  return { lobby, teams: level >= LEVEL_EVENT_DAY, hadLobby: lobby && (await hadLobby(id)) };
 }
 
 /** A new run keeps the stations' windows, so last year's calendar would be open, or closed, all at once. */
@@ -79,19 +77,19 @@ function Confirm({ hunt, file, board, again, doer, close }) {
   const act = async (/** @type {FormData} */ fields) => {
     const lobby = fields.has("lobby") || hunt.lobby === true;
     const keep = fields.get("teams") === "keep";
-    if (keep && pendingTeams(hunt)) throw new Error(w.restoreFirst);
-    setSaving(keep);
-    if (keep) await saveTeams({ hunt, file }, lobby).finally(() => setSaving(false));
-    else discardKeptTeams(hunt.hunt);
-    const response = await runAgain(hunt).catch((error) => {
-      // Without a response, the new run may have begun.
-      if (!(error instanceof Silence)) discardKeptTeams(hunt.hunt);
-      throw error;
+    if (keep && hasPendingTeams(hunt)) throw new Error(w.restoreFirst);
+    const work = /** @type {const} */ ({ kind: "kept-teams", hunt: hunt.hunt });
+    // What is saved stays after any failure, because the new run may have begun all the same.
+    const { kept, response } = await runWork(work, async () => {
+      setSaving(keep);
+      const saved = keep || lobby ? saveForNextRun({ hunt, file }, { keep, lobby }) : void dropWork(work);
+      return { kept: await saved?.finally(() => setSaving(false)), response: await runAgain(hunt) };
     });
+    const restored = () => location.hash.startsWith("#/edit/") || doer.tell(w.teamsRestored(kept?.teams.length ?? 0));
     // The new run closes this dialog, which therefore cannot show a later error.
     try {
-      if (keep) restoreTeams(hunt.hunt, doer);
-      else await setUpRun(hunt.hunt, { lobby, starts: {} });
+      if (kept && keep) restoreTeams(kept, false).then(restored, doer.fail);
+      else if (kept) await restoreTeams(kept, false);
       await again();
       const needsTimes = hasPastWindows(file) || (!lobby && (over || isFrozen(hunt, now)));
       const started = keep ? w.restoringTeams : lobby ? rescueWords.isWaiting : w.started;

@@ -4,7 +4,7 @@ import { AnswerSheet } from "./answer-sheet.js";
 import { Frame } from "./day.js";
 import { Export } from "./export.js";
 import { Invite } from "./invite.js";
-import { KeptTeams } from "./kept-teams.js";
+import { OwedAnswers } from "./owed.js";
 import { Photos } from "./photos.js";
 import { Progress } from "./progress.js";
 import { ProjectedLobby } from "./ready.js";
@@ -12,6 +12,7 @@ import { reuseWords } from "../reuse-words.js";
 import { Reveal } from "./reveal.js";
 import { RunAgain } from "./run-again.js";
 import { CodeCards, Poster, TeamCards } from "./sheets.js";
+import { UnfinishedWork } from "./unfinished-work.js";
 import { PageIdentity } from "../usage.js";
 import { Winners } from "./winners.js";
 import { w } from "../words.js";
@@ -56,7 +57,10 @@ export function Run({ id, section = "", code = "", doer }) {
       <${PageIdentity} id=${id} />
     </div>`;
   const body = (/** @type {import("./day.js").Day} */ day) =>
-    html`<${KeptTeams} ...${day} /><${Section}
+    html`<div class="notices">
+        <${UnfinishedWork} ...${day} /><${OwedAnswers} key=${day.hunt.first_epoch} ...${day} />
+      </div>
+      <${Section}
         key=${`${link === "progress" ? link : section} ${code} ${day.hunt.first_epoch}`}
         ...${{ ...day, only, code }}
         byStation=${name === "stations"}

@@ -1,13 +1,20 @@
 /** The requests that change a station's solution, and take back the points of an earlier one. All are idempotent. */
 import { send } from "../api.js";
 import { amend } from "./ending.js";
-import { voidFind } from "./grants.js";
+import { readRightGroups, voidFind } from "./grants.js";
 import { getWithRetries, pagesOf, versionsOf, withRetries } from "../lists.js";
 import { isListed, obstacleTo, ownFinds } from "./rescue-rules.js";
 import { rescueWords as w } from "./rescue-words.js";
+import { awaitList, epochBefore } from "../teams.js";
+import { dropWork, saveWork } from "../unfinished.js";
 import { toYaml } from "../yaml.js";
 
-/** @typedef {import("./rescue-rules.js").Group} Group */
+/**
+ * @typedef {import("./rescue-rules.js").Group} Group
+ * @typedef {import("../unfinished.js").Work & { id: string, group: Group, reason: import("../api.js").Reason,
+ *   published?: { version: number, active_from_epoch?: string } }} TakeBack `id` is the station's, and `group` has the
+ *   new solution.
+ */
 
 /** @type {(file: Tree, id: string) => Tree} */
 const stationIn = (file, id) => file.treasures.find((/** @type {Tree} */ one) => one.id === id) ?? {};
@@ -57,7 +64,7 @@ export async function previewRight({ hunt, plane }, { id, question, match, toler
  * @param {import("../api.js").Reason} reason
  * @returns {Promise<number>} How many were voided.
  */
-export async function takeBack(hunt, id, { answer, version, spared }, reason) {
+async function voidOldFinds(hunt, id, { answer, version, spared }, reason) {
   const accepting = new Set();
   for await (const file of versionsOf(hunt)) if (isListed(stationIn(file, id), answer)) accepting.add(file.version);
   let voided = 0;
@@ -69,5 +76,24 @@ export async function takeBack(hunt, id, { answer, version, spared }, reason) {
       voided++;
     }
   }
+  return voided;
+}
+
+/**
+ * Takes the remaining steps of a stored take-back, and drops it.
+ *
+ * @param {TakeBack} work
+ * @returns {Promise<number>} How many finds were voided.
+ */
+export async function takeBack(work) {
+  const { hunt, id, group, reason } = work;
+  const { version, active_from_epoch } = work.published ?? (await replaceAnswers(hunt, id, group)).value;
+  const { published } = saveWork({ ...work, published: { version, active_from_epoch } });
+  await awaitList(hunt, epochBefore(published));
+  const station = stationIn(await getWithRetries(`/v1/hunts/${hunt}`), id);
+  if (!isListed(station, group.answer)) throw new Error(w.solutionChanged);
+  const spared = [group, ...(await readRightGroups(hunt, station, version))].flatMap((one) => one.players);
+  const voided = await voidOldFinds(hunt, id, { answer: group.answer, version, spared }, reason);
+  dropWork(work);
   return voided;
 }

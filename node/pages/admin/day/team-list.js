@@ -8,6 +8,7 @@ import { Dialog, Trouble, usePolled } from "../parts.js";
 import { RemoveTeam } from "./remove-team.js";
 import { nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
+import { reuseWords } from "../reuse-words.js";
 import { useRoster } from "./roster.js";
 import { TeamColumn } from "../team-column.js";
 import {
@@ -79,8 +80,8 @@ export function useTeams(day) {
   return { roster, teams, namesakes, waiting, unspread, ready, trouble, failure: job.trouble };
 }
 
-/** @param {{ hunt: string, file: Tree, kept: string, keep: (text: string) => void, close: () => void }} props */
-function AddTeams({ hunt, file, kept, keep, close }) {
+/** @param {Day & { kept: string, keep: (text: string) => void, close: () => void }} props */
+function AddTeams({ hunt, file, doer, kept, keep, close }) {
   const [fault, setFault] = useState("");
   const { names, divisions, fault: refusal, note } = readTeamNames(kept, undefined, file.divisions);
   const edit = (/** @type {string} */ text) => {
@@ -98,9 +99,9 @@ function AddTeams({ hunt, file, kept, keep, close }) {
     setFault(found);
     // The card shows the job's progress and failure. The names are kept for another try.
     if (!found)
-      addTeams(hunt, names, divisions).then(
+      addTeams(hunt.hunt, names, divisions, hunt).then(
         () => keep(""),
-        () => {},
+        (error) => error.message === reuseWords.notStored && doer.fail(error),
       );
     return found !== "";
   };
@@ -273,6 +274,6 @@ export function Teams(day) {
     </p>
     <${List} ...${day} teams=${teams} usable=${!waiting} />
     ${file.join.closed && html`<${Places} ...${day} />`}
-    ${adding && html`<${AddTeams} hunt=${hunt.hunt} close=${() => setAdding(false)} ...${{ file, kept, keep }} />`}
+    ${adding && html`<${AddTeams} ...${{ ...day, kept, keep }} close=${() => setAdding(false)} />`}
   </section>`;
 }

@@ -112,9 +112,9 @@ export default {
     isChanged: "Division changed.",
     columnHelp: "A column headed Division sets their divisions.",
   },
-  listing: "Checking which teams exist. This takes a few seconds; keep this page open.",
+  listing: "Checking which teams exist. This takes a few seconds.",
   creating: (/** @type {number} */ done, /** @type {number} */ all) =>
-    `Creating teams: ${count(done)} of ${count(all)}. Keep this page open.`,
+    `Creating teams: ${count(done)} of ${count(all)}.`,
   starting: "The cards are ready in a moment, once the changes have taken effect.",
   unspread: (/** @type {number} */ teams) =>
     `Teams without a starting station: ${count(teams)}. Spread them out, so that they do not start at the same one.`,

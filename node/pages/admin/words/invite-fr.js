@@ -114,8 +114,8 @@ export default {
     isChanged: "Catégorie modifiée.",
     columnHelp: "Une colonne «\u202fCatégorie\u202f» répartit les équipes.",
   },
-  listing: "Vérification des équipes existantes. Cela prend quelques secondes\u00a0; gardez cette page ouverte.",
-  creating: (done, all) => `Création des équipes\u00a0: ${count(done)} sur ${count(all)}. Gardez cette page ouverte.`,
+  listing: "Vérification des équipes existantes. Cela prend quelques secondes.",
+  creating: (done, all) => `Création des équipes\u00a0: ${count(done)} sur ${count(all)}.`,
   starting: "Les cartes seront prêtes dans un instant, dès que les modifications auront pris effet.",
   unspread: (teams) =>
     `Équipes sans étape de départ\u00a0: ${count(teams)}. Répartissez-les pour qu’elles ne partent pas du même endroit.`,

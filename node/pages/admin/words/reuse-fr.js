@@ -22,10 +22,20 @@ export default {
     delete: "Les cartes d’équipe cessent de fonctionner. Recréez les équipes et imprimez leurs cartes.",
   },
   savingTeams: "Sauvegarde des équipes…",
-  restoringTeams: "Les résultats sont supprimés. Gardez cette page ouverte jusqu’au retour des équipes.",
+  restoringTeams: "Les résultats sont supprimés. Les équipes sont en cours de rétablissement.",
   teamsRestored: (teams) => `Équipes gardées\u00a0: ${count(teams)}. Leurs cartes fonctionnent de nouveau.`,
   teamsPending: (teams) =>
     `Les équipes de la dernière partie (${count(teams)}) sont sauvegardées dans ce navigateur, mais pas encore toutes rétablies.`,
+  unfinished: "Opération inachevée",
+  notBegun: "La relance a été interrompue avant toute suppression.",
+  lobbyPending:
+    "La relance a été interrompue\u00a0: les résultats sont supprimés, mais la salle d’attente n’est peut-être pas prête.",
+  listPending: (teams) =>
+    `Une liste d’équipes (${count(teams)}) est sauvegardée dans ce navigateur, mais leur ajout n’est pas terminé.`,
+  listCreated: (teams) => `Équipes ajoutées\u00a0: ${count(teams)}.`,
+  proceed: "Continuer",
+  continuing: "Reprise de l’opération interrompue…",
+  workDiscarded: "Opération inachevée abandonnée.",
   restoreTeams: "Rétablir les équipes",
   discardTeams: "Abandonner",
   teamsDiscarded: "Équipes sauvegardées abandonnées.",
