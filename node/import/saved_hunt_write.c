@@ -39,7 +39,10 @@ static bool add_entry(zip_t *zip, const char *name, const void *bytes, size_t si
     const zip_int64_t entry = source != NULL ? zip_file_add(zip, name, source, 0) : -1;
     if (entry < 0)
         zip_source_free(source);
-    return entry >= 0 && zip_set_file_compression(zip, (zip_uint64_t)entry, method, 0) == 0;
+    /* With libzip's default mode, unzip would let everybody write the files. */
+    return entry >= 0 && zip_set_file_compression(zip, (zip_uint64_t)entry, method, 0) == 0 &&
+           zip_file_set_external_attributes(zip, (zip_uint64_t)entry, 0, ZIP_OPSYS_UNIX,
+                                            UINT32_C(0100644) << 16) == 0;
 }
 
 static bool add_picture(zip_t *zip, const struct stored_file *file)

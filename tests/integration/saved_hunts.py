@@ -42,6 +42,7 @@ def save(node, name, token=None):
 def unpack(archive):
     """Returns the hunt, and the other entries by name."""
     with zipfile.ZipFile(io.BytesIO(archive)) as packed:
+        assert {entry.external_attr >> 16 for entry in packed.infolist()} == {0o100644}, packed.infolist()
         entries = {name: packed.read(name) for name in packed.namelist()}
     return json.loads(entries.pop("hunt.json")), entries
 

@@ -6,12 +6,13 @@
 
 import io
 import json
+import signal
 import struct
 import time
 import warnings
 import zipfile
 
-from harness import Node, head_of, insist, metric, receive, request, send, stopped
+from harness import Node, head_of, insist, metric, receive, request, send, stopped, wait_until
 from harness.cases import ARGUMENTS, fixture, main, needs, only_if
 from integration.saved_hunts import definition, open_saved, picture, publish, save, sha, unpack
 
@@ -123,9 +124,9 @@ def test_another_cluster_gets_the_same_definition_and_pictures(other, elsewhere)
 @only_if(not ARGUMENTS)
 @needs(test_another_cluster_gets_the_same_definition_and_pictures)
 def test_a_saved_hunt_is_what_its_next_run_starts_from(elsewhere):
-    def admin(method, path, body=None, **options):
-        return insist(elsewhere, method, "/v1/hunts/rally" + path, body, ADMIN, status=200,
-                      retry=lambda answer: answer.status in (409, 503), **options)
+    def admin(method, path):
+        return insist(elsewhere, method, "/v1/hunts/rally" + path, None, ADMIN, status=200,
+                      retry=lambda answer: answer.status in (409, 503))
 
     publish(elsewhere, RALLY | {"route": RALLY["route"] | {"starts": {PLAYER: "elm"}},
                                 "retired": [{"id": "well", "title": "The well"}]}, token=ADMIN)
@@ -137,7 +138,8 @@ def test_a_saved_hunt_is_what_its_next_run_starts_from(elsewhere):
     saved = unpack(save(elsewhere, "rally", ADMIN))[0]
     assert saved["treasures"][2]["decay"]["delay_ms"] == 5000, saved
     assert not {"retired", "solutions"} & set(saved) and "starts" not in saved["route"], saved
-    admin("POST", "/runs", b"", headers=[("If-Match", admin("GET", "").header("ETag"))])
+    wait_until("the next run", lambda: request(elsewhere, "POST", "/v1/hunts/rally/runs", b"", ADMIN,
+                                               [("If-Match", admin("GET", "").header("ETag"))]).status == 200)
     assert saved | {"solutions": "0123456789abcdef"} == definition(elsewhere, "rally", ADMIN), saved
 
 
@@ -158,6 +160,23 @@ def test_a_picture_that_cannot_be_fetched_gives_no_partial_file(holder, other):
         answer = request(other, "GET", "/v1/hunts/stuck/zip", token=ADMIN)
     assert answer.status == 503, answer.body
     assert unpack(save(other, "stuck", ADMIN))[1] == dict([picture(100)])
+
+
+@only_if(not ARGUMENTS)
+def test_fetching_ends_after_ten_seconds_and_a_retry_continues(stack, holder, other):
+    pictures = dict(map(picture, range(200, 204)))
+    publish(other, small("slow"), pictures.values(), ADMIN)
+    before = metric(other, "cairn_file_fetches_total")
+    connection = stack.enter_context(other.connect())
+    with stopped(holder):
+        connection.sendall(head_of("GET", "/v1/hunts/slow/zip", [("Authorization", "Bearer " + ADMIN)]))
+        wait_until("the first fetch", lambda: metric(other, "cairn_file_fetches_total") > before)
+        other.signal(signal.SIGSTOP)
+    time.sleep(10)
+    other.signal(signal.SIGCONT)
+    answer = receive(connection, "GET")
+    assert answer.status == 503 and b"could not fetch" in answer.body, answer.body[:200]
+    assert unpack(save(other, "slow", ADMIN))[1] == pictures
 
 
 @only_if(not ARGUMENTS)
