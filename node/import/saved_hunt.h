@@ -16,8 +16,7 @@
 /* The largest hunt file and pictures, with room for the archive's own records. */
 #define SAVED_HUNT_BYTES_MAX ((size_t)10 << 20)
 
-/* It owns the definition or the draft, and a reference to each content.  A zeroed struct is empty.
- */
+/* It owns its members, and a reference to each file's content. A zeroed struct is empty. */
 struct saved_hunt {
     struct definition *definition;
     struct json_t *draft;    /* a string; if set, there is no definition */

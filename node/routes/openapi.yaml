@@ -2357,6 +2357,10 @@ paths:
       security: [{ organiser: [] }, { admin: [] }, {}]
       parameters:
         - { $ref: "#/components/parameters/hunt" }
+        - name: draft
+          in: query
+          description: If the archive has a `draft.json`, which only the editor writes, return that instead of `hunt`.
+          schema: { type: boolean, default: false }
       requestBody:
         required: true
         content:
@@ -5696,9 +5700,10 @@ components:
     SavedHunt:
       type: object
       additionalProperties: false
-      required: [hunt, files]
+      required: [files]
       properties:
-        hunt: { $ref: "#/components/schemas/HuntFile", description: With the ID that it has in the file. }
+        hunt: { $ref: "#/components/schemas/HuntFile", description: With the ID that it has in the file. Absent only with `draft`. }
+        draft: { type: string, description: "With `draft=true`: the text of `draft.json`, if there is one. Its format may change." }
         files:
           type: array
           maxItems: 256

@@ -68,6 +68,9 @@ def a_hunt_is_saved_and_unpacked(contract):
         archive.writestr("hunt.json", '{"hunt": "kept"}')
     refusal = contract.refused("POST", target, 422, "invalid_import", body=invalid.getvalue()).value
     expect(refusal["why"], "invalid_hunt")
+    with zipfile.ZipFile(invalid, "a") as archive:
+        archive.writestr("draft.json", "{}")
+    expect(contract.ask("POST", target + "?draft=true", 200, body=invalid.getvalue()).value["draft"], "{}")
     contract.refused("POST", target, 415, "unsupported_coding", [("Content-Encoding", "gzip")], gzip.compress(saved))
     for method, body in (("GET", None), ("POST", saved)):
         contract.refused(method, target, 401, "unauthorized", body=body, node=contract.small)

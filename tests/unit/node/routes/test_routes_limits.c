@@ -235,7 +235,9 @@ TEST(only_claims_hunts_files_and_photos_take_large_bodies)
             if (reply.status == 413)
                 continue;
             const bool file = strstr(route->pattern, "{file}") != NULL;
-            announce(*state, methods[verb], route->pattern, ADMIN,
+            /* Its handler sees the head, so it needs a valid hunt id. */
+            const bool zip = strstr(route->pattern, "/zip") != NULL;
+            announce(*state, methods[verb], zip ? "/v1/hunts/any/zip" : route->pattern, ADMIN,
                      file ? FILE_BYTES_MAX : stage_body_bytes);
             assert_status(routes_find_method(route, verb)->access == ACCESS_PLAYER ? 401 : 100);
             (void)snprintf(large + strlen(large), sizeof large - strlen(large), "%s %s;",
@@ -244,7 +246,7 @@ TEST(only_claims_hunts_files_and_photos_take_large_bodies)
     }
     assert_string_equal(large, "POST /hunt;POST /v1/hunts/{hunt}/claims;"
                                "PUT /v1/hunts/{hunt}/files/{file};POST /v1/hunts/{hunt}/import;"
-                               "POST /v1/hunts/{hunt}/photos;"
+                               "POST /v1/hunts/{hunt}/zip;POST /v1/hunts/{hunt}/photos;"
                                "PUT /v1/hunts/{hunt};POST /v1/hunts/{hunt}/preview;");
 }
 
