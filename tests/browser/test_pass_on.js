@@ -163,8 +163,8 @@ export const tests = {
     await eventually(phone, phone.getByText("Headphones: The organiser has given you this prize"));
     await scoreIs(phone, "51");
     const { player } = await storedMe(phone, "cheat");
-    const { last_seq, decisions } = await crowd.node.ask("GET", `${crowd.path}/players/${player}?consistent=true`);
-    assert.deepEqual([last_seq, decisions[0].reason], ["2", "For fair play"]);
+    const { found, decisions } = await crowd.node.ask("GET", `${crowd.path}/players/${player}?consistent=true`);
+    assert.deepEqual([found, decisions[0].seq, decisions[0].reason], [["gate"], "1", "For fair play"]);
   },
 
   async "two organisers who are offered the same runner-up give one unit each to two"(stage) {
