@@ -57,19 +57,11 @@ bool player_key_is_valid(const char *key)
 }
 
 struct player_id player_of_key(const struct player_keys *keys, const struct name *hunt,
-                               uint64_t instance, const char *key)
+                               const char *key)
 {
     struct player_id player;
-    uint8_t data[PLAYER_KEY_MAX + 1 + 8];
-    struct writer writer;
     CHECK(player_key_is_valid(key));
-    writer_init(&writer, data, sizeof data);
-    put_bytes(&writer, key, strlen(key));
-    if (instance != 0) {
-        put_u8(&writer, 0); /* which no key contains */
-        put_u64(&writer, instance);
-    }
-    player_keys_mac(player.bytes, keys->ids, hunt, data, writer.used);
+    player_keys_mac(player.bytes, keys->ids, hunt, key, strlen(key));
     player.bytes[6] = (uint8_t)(0x80 | (player.bytes[6] & 0x0f));
     player.bytes[8] = (uint8_t)(0x80 | (player.bytes[8] & 0x3f));
     return player;

@@ -45,10 +45,9 @@ void player_keys_mac(uint8_t mac[16], const uint8_t key[32], const struct name *
 
 bool player_key_is_valid(const char *key);
 
-/* Returns the player id for this key and hunt: a version 8 UUID (RFC 9562). `instance` is the
- * run's, or 0 if it began below LEVEL_KEYS_PER_RUN. */
+/* Returns the player id for this key and hunt: a version 8 UUID (RFC 9562). */
 struct player_id player_of_key(const struct player_keys *keys, const struct name *hunt,
-                               uint64_t instance, const char *key);
+                               const char *key);
 
 struct player_token {
     struct player_id player;

@@ -380,7 +380,7 @@ struct name engine_division(const struct engine *engine, uint16_t hunt,
                             const struct player_id *player);
 
 /* ---- Player tokens (LEVEL_TOKENS; proto/player_token.h). A player joins ("enters") with a random
- * key from their phone, and gets a token of generation 1. Replacing it also invalidates the key. */
+ * key from their phone, and gets a first token. Replacing it also invalidates the key. */
 
 struct engine_entry {
     struct player_name name; /* used if the player has none, and may set one; "": none */
@@ -388,6 +388,7 @@ struct engine_entry {
     bool own;                /* the player has requested it, and so chosen the name */
     bool closed;             /* only a player who has joined gets their token, and no name is set */
     uint32_t places;         /* the limit on engine_places_used() */
+    uint16_t first_generation; /* of the token that the key gives; 0 means 1 */
     uint64_t hlc;
 };
 
@@ -399,7 +400,8 @@ MUST_USE enum status engine_enter_player(struct engine *engine, uint16_t hunt,
                                          const struct engine_entry *entry);
 
 /* Returns true if joining would fail with STATUS_CONFLICT, which is permanent. */
-bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *player);
+bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        uint16_t first_generation);
 
 /* Raises the token's generation to at least `generation`. STATUS_NOT_FOUND: no such player. */
 MUST_USE enum status engine_renew_token(struct engine *engine, uint16_t hunt,

@@ -3,7 +3,8 @@
  *   0 --join--> 1 --renew--> 2 --renew--> 3 ...
  *
  * The first token is derived from the phone's random key, so anyone with the key can obtain it.
- * Once the token is renewed or the player is erased, the key is rejected. */
+ * Once the token is renewed or the player is erased, the key is rejected. From
+ * LEVEL_FIRST_TOKENS, a join can begin at a higher generation than 1. */
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
@@ -23,10 +24,12 @@ static bool may_name_self(const struct engine *engine, const struct player *play
     return engine->rules < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
 }
 
-bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *id)
+bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *id,
+                        uint16_t first_generation)
 {
     const uint16_t generation = engine_generation(engine, hunt, id);
-    return generation > 1 || (generation == 0 && engine_was_erased(engine, hunt, id));
+    return (generation > 1 && generation != first_generation) ||
+           (generation == 0 && engine_was_erased(engine, hunt, id));
 }
 
 enum status engine_enter_player(struct engine *engine, uint16_t hunt, const struct player_id *id,
@@ -36,7 +39,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
         return STATUS_NOT_FOUND;
     struct player *player = players_find(&engine->players, hunt, id);
     const uint16_t generation = player != NULL ? player->generation : 0;
-    if (engine_key_revoked(engine, hunt, id))
+    if (engine_key_revoked(engine, hunt, id, entry->first_generation))
         return STATUS_CONFLICT;
     if (entry->closed)
         return generation != 0 ? STATUS_OK : STATUS_ENDED;
@@ -47,7 +50,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
     if (player == NULL)
         player = engine_add_player(engine, hunt, id, entry->hlc);
     if (generation == 0)
-        set_generation(engine, player, 1);
+        set_generation(engine, player, entry->first_generation > 1 ? entry->first_generation : 1);
     if (generation == 0 && entry->division.text[0] != '\0')
         engine_store_division(engine, player, &entry->division);
     const uint32_t slot = players_slot(&engine->players, player);

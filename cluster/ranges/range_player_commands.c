@@ -46,14 +46,12 @@ static enum status enter_player(struct engine *engine, const struct record *reco
     struct engine_entry entry = {
         .places = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
     entry.closed = entry.own && moment->roster_closed;
-    const size_t bytes = reader_left(&reader);
-    const char *text = (const char *)take_bytes(&reader, bytes);
-    const char *zero =
-        bytes > 0 && moment->rules >= LEVEL_DIVISIONS ? memchr(text, 0, bytes) : NULL;
-    const size_t name_bytes = zero != NULL ? (size_t)(zero - text) : bytes;
-    if (!reader_ok(&reader) || player_name_set(&entry.name, text, name_bytes) != STATUS_OK ||
-        (zero != NULL && name_set(&entry.division, zero + 1, bytes - name_bytes - 1) != STATUS_OK))
+    struct player_entry sent;
+    if (!player_entry_read(&sent, record->body, record->body_bytes, moment->rules))
         return STATUS_INVALID;
+    entry.name = sent.name;
+    entry.division = sent.division;
+    entry.first_generation = sent.first_generation;
     return engine_enter_player(engine, record->hunt, &record->player, &entry);
 }
 

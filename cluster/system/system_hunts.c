@@ -188,15 +188,11 @@ static void forget_version(struct system_state *state, struct hunt *hunt, uint64
 
 struct hunt *system_state_enter_hunt(struct system_state *state, const struct name *name)
 {
-    const bool binds_keys = state->rules >= LEVEL_KEYS_PER_RUN;
     struct hunt *freed = state->hunt_count == HUNTS_MAX ? find_freed(state) : NULL;
     if (freed != NULL) {
         /* Version and pause numbers continue, because the ranges remember those seen. */
-        *freed = (struct hunt){.number = freed->number,
-                               .name = *name,
-                               .newest = freed->newest,
-                               .pause = freed->pause,
-                               .binds_keys = binds_keys};
+        *freed = (struct hunt){
+            .number = freed->number, .name = *name, .newest = freed->newest, .pause = freed->pause};
         return freed;
     }
     struct hunt *hunt = calloc(1, sizeof *hunt);
@@ -204,7 +200,6 @@ struct hunt *system_state_enter_hunt(struct system_state *state, const struct na
     CHECK(hunt != NULL);
     hunt->number = (uint16_t)state->hunt_count;
     hunt->name = *name;
-    hunt->binds_keys = binds_keys;
     state->hunts[state->hunt_count++] = hunt;
     return hunt;
 }

@@ -129,13 +129,10 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
 }
 
 /* Adds a hunt that only the ranges know, in a new or freed slot. */
-static enum status enter_hunt(const struct system_state *state, struct hunt *hunt,
-                              const struct system_known *known, const struct name *name)
+static enum status enter_hunt(struct hunt *hunt, const struct system_known *known,
+                              const struct name *name)
 {
-    *hunt = (struct hunt){.number = hunt->number,
-                          .name = *name,
-                          .pause = hunt->pause,
-                          .binds_keys = state->rules >= LEVEL_KEYS_PER_RUN};
+    *hunt = (struct hunt){.number = hunt->number, .name = *name, .pause = hunt->pause};
     take_names(&hunt->names, known);
     const enum status status = enter_version(hunt, known);
     if (status == STATUS_OK)
@@ -155,7 +152,7 @@ static enum status leave_gap(struct system_state *state, struct hunt *hunt,
         system_recover_delete(state, hunt->number);
         return STATUS_OK;
     }
-    const enum status status = enter_hunt(state, hunt, known, &name);
+    const enum status status = enter_hunt(hunt, known, &name);
     if (status == STATUS_OK)
         hunt->versions[0].state = VERSION_CANCELLED;
     return status;
@@ -170,9 +167,8 @@ static enum status append_hunt(struct system_state *state, const struct system_k
             return STATUS_NO_MEMORY;
         hunt->number = (uint16_t)state->hunt_count;
         state->hunts[state->hunt_count++] = hunt;
-        status = hunt->number < known->number
-                     ? leave_gap(state, hunt, known)
-                     : enter_hunt(state, hunt, known, &known->definition->hunt);
+        status = hunt->number < known->number ? leave_gap(state, hunt, known)
+                                              : enter_hunt(hunt, known, &known->definition->hunt);
     }
     return status;
 }
@@ -185,7 +181,7 @@ enum status system_recover_hunt(struct system_state *state, const struct system_
         return append_hunt(state, known);
     struct hunt *hunt = state->hunts[known->number];
     if (hunt->freed)
-        return enter_hunt(state, hunt, known, &known->definition->hunt);
+        return enter_hunt(hunt, known, &known->definition->hunt);
     take_names(&hunt->names, known);
     const struct hunt_version *active = hunt_newest_active(hunt);
     const uint32_t newest = active != NULL ? active->version : 0;

@@ -73,7 +73,7 @@ static enum status add_head(const struct system_state *state, const struct snaps
 }
 
 /* Hunt fields added by levels 3 and 14. */
-#define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1 + 1 + 8 + 1)
+#define HUNT_COMMANDS_BYTES_MAX (4 + 8 + 8 + 1 + MESSAGE_BYTES_MAX + 8 + 1 + 1 + 8)
 
 static void put_hunt_commands(const struct system_state *state, struct writer *writer,
                               const struct hunt *hunt)
@@ -88,8 +88,6 @@ static void put_hunt_commands(const struct system_state *state, struct writer *w
         put_u8(writer, hunt->pause.may_lapse);
     if (state->rules >= LEVEL_DESK_ENDS)
         put_u64(writer, hunt->desks_ended);
-    if (state->rules >= LEVEL_KEYS_PER_RUN)
-        put_u8(writer, hunt->binds_keys);
 }
 
 static bool take_hunt_commands(const struct system_state *state, struct reader *reader,
@@ -105,9 +103,7 @@ static bool take_hunt_commands(const struct system_state *state, struct reader *
     const uint8_t may_lapse = state->rules >= LEVEL_LATE_PAUSES ? take_u8(reader) : 0;
     hunt->pause.may_lapse = may_lapse == 1;
     hunt->desks_ended = state->rules >= LEVEL_DESK_ENDS ? take_u64(reader) : 0;
-    const uint8_t binds_keys = state->rules >= LEVEL_KEYS_PER_RUN ? take_u8(reader) : 0;
-    hunt->binds_keys = binds_keys == 1;
-    return reader_ok(reader) && may_lapse <= 1 && binds_keys <= 1 && freed <= 1 &&
+    return reader_ok(reader) && may_lapse <= 1 && freed <= 1 &&
            (freed == 0 || hunt->ended_from != 0);
 }
 

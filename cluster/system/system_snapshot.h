@@ -12,7 +12,7 @@
  *                       (1 limited, 2 retired); by number
  *     from rules 3 on   the pause: u32 number, u64 since, u64 until epoch; u8 length and message,
  *                       u64 ended from, u8 freed
- *     from rules 14 on  u8 whether the pause may lapse, u64 desks ended, u8 binds keys
+ *     from rules 14 on  u8 whether the pause may lapse, u64 desks ended
  *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
  *     from rules 7 on   for each quota, u32 places released
  *     from rules 12 on  for each quota, u32 places used and u32 places returned

@@ -89,7 +89,6 @@ struct hunt {
     /* The stamp at which its desk tokens were last ended; 0: never. Unlike a counter, it does not
      * repeat after a restore. A new run needs none, as the tokens are bound to the instance. */
     uint64_t desks_ended;
-    bool binds_keys; /* created from LEVEL_KEYS_PER_RUN on: players' ids depend on its instance */
 };
 
 struct system_state;

@@ -121,7 +121,7 @@
 #define LEVEL_DIVISIONS    14 /* `divisions`; players and summaries have their ids */
 #define LEVEL_GIFTS        14 /* a grant with `award`; the first `sold_out` claims are kept */
 #define LEVEL_DESK_ENDS    14 /* a hunt's desk tokens can be ended for good */
-#define LEVEL_KEYS_PER_RUN 14 /* in new hunts and runs, a join key gives a new player */
+#define LEVEL_FIRST_TOKENS 14 /* a join can name the generation of the first token */
 #define LEVEL_LATE_CUTOFF  14 /* no late answer is kept once the solutions are released */
 #define LEVEL_MATCHER_THIRD                                                                        \
     14 /* new hunts and runs get the third edition of the answer matcher                           \

@@ -8,8 +8,10 @@
  *    ERASE       anonymises the player (engine_erase_player): a 16-byte replacement id, then
  *                optionally the 16-byte tag, their permanent pseudonym in the proof of winners
  *    ENTER       joins the hunt (engine_enter_player): u32 the range's join quota, filled in by
- *                its leader, then an optional name; from LEVEL_DIVISIONS, then optionally a zero
- * and a division's id. Unless it is `by_admin`, it is proposed as OWN_ENTER, from LEVEL_OWN_NAMES
+ *                its leader, then an optional name. From level 14, optionally a zero and a
+ *                division's id; then optionally a zero and a u16 first generation above 1, before
+ *                which the id may be empty. Unless it is `by_admin`, it is proposed as OWN_ENTER,
+ *                from LEVEL_OWN_NAMES
  *    DIVISION    sets the division, whose id is the body (engine_set_division)
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
  *                raised. The node that took the request sends 0 to read it, then sends that plus
@@ -52,9 +54,17 @@ uint32_t player_command_stamps(enum record_kind kind);
 #define ENTER_NAME_AT 4 /* offset in the body */
 #define RENEW_BYTES   2
 
-/* Writes the body of an ENTER, without its quota. The name and the division may be empty. */
-void player_command_set_entry(struct player_command *command, const struct player_name *name,
-                              const struct name *division);
+struct player_entry {
+    struct player_name name;   /* used if the player has none, and may set one; "": none */
+    struct name division;      /* used at the first join only; "": none */
+    uint16_t first_generation; /* of the token that the key gives; at least 1 */
+};
+
+/* Writes the body of an ENTER, and leaves its quota as it is. */
+void player_command_set_entry(struct player_command *command, const struct player_entry *entry);
+/* Returns false if the body of an ENTER is malformed at this level. */
+MUST_USE bool player_entry_read(struct player_entry *ret_entry, const uint8_t *body, size_t bytes,
+                                uint32_t level);
 
 struct player_command_result {
     enum status status; /* OK: in effect; errors: see above. INVALID also for a malformed body */

@@ -553,8 +553,7 @@ paths:
         same key returns the same player and token, even if an earlier response was lost. The token
         (`Authorization: Bearer p1....`) lets the player submit claims and read their own state and receipts. A client
         that has lost track of its `seq` continues with `last_seq` + 1. A player who already has a name keeps it.
-        With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`. In a run
-        that began at level 14, a key gives another player than in earlier runs.
+        With `join.rename: false`, only a player's first join sets a name. Only the first sets a `division`.
 
         An administrator or organiser creates a player, such as a team, by joining without `code`. `join.max` applies to
         that, but `join.closed` and the limits on attempts do not. A `code` is checked whoever sends it. Adding a player

@@ -11,7 +11,7 @@
 static void check_desk_token(const struct player_keys *keys, const struct name *hunt,
                              const char *text)
 {
-    const struct desk_scope scope = {hunt, 1, &(struct organiser){0}, 0};
+    const struct desk_scope scope = {hunt, 1, &(struct organiser){0}};
     const uint64_t expires_ms = desk_token_expiry_ms(text);
     char again[DESK_TOKEN_BYTES];
     desk_token_write(again, keys, &scope, expires_ms);
@@ -52,7 +52,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     check_desk_token(&keys, &hunt, text);
     check_team_code(text);
     if (player_key_is_valid(text))
-        (void)player_of_key(&keys, &hunt, 1, text);
+        (void)player_of_key(&keys, &hunt, text);
     if (player_token_read(&token, text) != STATUS_OK)
         return 0;
     const bool issued = player_token_verify(&keys, &hunt, &token);

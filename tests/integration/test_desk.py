@@ -153,27 +153,32 @@ def test_an_answer_that_arrives_after_the_release_is_not_listed(nodes: Sequence[
 
 
 def test_a_replaced_code_stays_refused_when_its_key_joins_again(nodes: Sequence[Node]) -> None:
-    hunt, key = Hunt(nodes, "class").publish(), str(uuid.uuid4())
+    hunt, key = Hunt(nodes, "class").publish(), {"key": str(uuid.uuid4()), "name": "Owls"}
     dead: list[Team] = []
 
-    def join_and_replace_card() -> None:
-        [player] = {ask(node, ADMIN, "POST", hunt.path + "/join", {"key": key}).value["player"] for node in nodes}
+    def join_and_replace_card() -> Team:
+        [(player, token)] = {(joined["player"], joined["token"]) for node in nodes
+                             for joined in [ask(node, ADMIN, "POST", hunt.path + "/join", key).value]}
         first = hunt.card(player)
         for team in dead:
+            assert team.player == player, (team, player)
             enter(nodes[-1], team.code, 403)
-        assert enter(nodes[-1], first.code)["token"] == first.token
-        hunt.card(player, keep=False)
+        assert enter(nodes[-1], first.code)["token"] == first.token == token
         dead.append(first)
+        second = hunt.card(player, keep=False)
+        ask(nodes[0], ADMIN, "POST", hunt.path + "/join", key, status=401)
+        return second
 
     join_and_replace_card()
-    kept = hunt.card(dead[0].player)
     hunt.rerun()
-    token = hunt.admin("POST", "/join", {"token": kept.token})["token"]
     join_and_replace_card()
-    assert enter(nodes[-1], kept.code)["token"] == token
     hunt.admin("DELETE", "")
     hunt.publish()
-    join_and_replace_card()
+    kept = join_and_replace_card()
+    hunt.rerun()
+    token = hunt.admin("POST", "/join", {"token": kept.token})["token"]
+    assert enter(nodes[-1], kept.code)["token"] == token
+    enter(nodes[-1], dead[-1].code, 403)
 
 
 if __name__ == "__main__":

@@ -129,7 +129,7 @@ def test_the_same_phones_play_again_from_the_start(event: Event) -> None:
     assert REOPENS not in event.dry_run()
     assert "notes" not in publish(event.last)
     again = play(event.last, "b", "a")
-    assert again[1]["player"] != event.players[0]["player"]
+    assert again[1]["player"] == event.players[0]["player"]
     assert claim(event.last, event.players[0], "GATE7QXM2P", 401)["why"] == "other_hunt"
 
 

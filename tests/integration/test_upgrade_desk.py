@@ -41,10 +41,12 @@ def test_what_the_release_issued_works_until_it_is_ended(stack: ExitStack) -> No
 
     replaced, team = team, hunt.card(team.player, keep=False)
     hunt.rerun()
-    hunt.admin("POST", "/join", key)
-    enter(nodes[1], replaced.code, 403)
     kept = hunt.admin("POST", "/join", {"token": team.token})
     assert enter(nodes[1], team.code)["token"] == kept["token"]
+    hunt.admin("DELETE", "")
+    hunt.publish()
+    assert (got := hunt.admin("POST", "/join", key)["player"]) == team.player, got
+    enter(nodes[1], replaced.code, 403)
 
 
 if __name__ == "__main__":

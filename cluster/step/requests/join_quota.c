@@ -170,13 +170,17 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     put_u32(&writer,
             limit_for(cluster, local, hunt->number, vacant < unreserved ? vacant : unreserved));
     const struct engine *engine = range_state_engine(local->state);
-    if (engine_key_revoked(engine, hunt->number, &command->player))
+    struct player_entry entry;
+    if (!player_entry_read(&entry, command->body, command->bytes, RULES_NEWEST))
+        entry.first_generation = 1; /* the engine rejects it */
+    if (engine_key_revoked(engine, hunt->number, &command->player, entry.first_generation))
         return JOIN_QUOTA_REVOKED;
     /* A retry needs no place; the engine answers it. */
     if (engine_generation(engine, hunt->number, &command->player) != 0) {
         /* Joining again would name a player who has no name. */
         if (entrance != NULL && entrance->fixed_names && !command->by_admin)
-            command->bytes = ENTER_NAME_AT;
+            player_command_set_entry(
+                command, &(struct player_entry){.first_generation = entry.first_generation});
         return JOIN_QUOTA_GRANTED;
     }
     if (entrance != NULL && entrance->closed && !command->by_admin)

@@ -335,15 +335,24 @@ static bool is_by_admin(const struct call *call, const struct join_request *requ
            (routes_has_token(call) && routes_is_admin(call));
 }
 
-/* A key gives another player in each run, or their replaced codes would work again. An earlier
- * token may have any hunt number and instance. */
+/* A key gives the same player in every run, and a team's code depends on nothing else but the
+ * generation. So each run begins at one of its own, or replaced codes would work again. Half of the
+ * generations are left for replacements. */
+static uint16_t first_generation_of(const struct call *call, const struct hunt *hunt)
+{
+    const uint64_t instance = routes_token_instance(hunt);
+    if (instance == 0 || cluster_level(node_cluster(call->routes->node)) < LEVEL_FIRST_TOKENS)
+        return 1;
+    return (uint16_t)(1024 + instance % 32768);
+}
+
+/* An earlier token may have any hunt number and instance. */
 static bool identify(const struct call *call, const struct hunt *hunt, struct join_request *request,
                      struct player_id *ret_player)
 {
     const struct player_keys *keys = routes_player_keys(call);
     if (request->earlier.generation == 0) {
-        const uint64_t instance = hunt->binds_keys ? routes_token_instance(hunt) : 0;
-        *ret_player = player_of_key(keys, &hunt->name, instance, request->key);
+        *ret_player = player_of_key(keys, &hunt->name, request->key);
         sodium_memzero(request->key, sizeof request->key);
         return true;
     }
@@ -371,7 +380,10 @@ void routes_join_hunt(const struct call *call)
     if (!identify(call, hunt, &wanted, &command.player) ||
         !routes_admit_write(call, &command.player))
         return;
-    player_command_set_entry(&command, &wanted.name, &division);
+    const struct player_entry entry = {
+        wanted.name, division,
+        wanted.earlier.generation != 0 ? 1 : first_generation_of(call, hunt)};
+    player_command_set_entry(&command, &entry);
     const struct token_grant grant = {hunt->number, hunt->name, command.player,
                                       by_admin && !supported,
                                       .generation = wanted.earlier.generation};

@@ -352,7 +352,7 @@ TEST(desks_end_with_each_change_of_the_token_from_their_level_on)
     assert_int_equal(hunt_at(0)->desks_ended, 2);
 }
 
-TEST(a_snapshot_keeps_the_end_of_desks_and_which_hunts_bind_keys)
+TEST(a_snapshot_keeps_the_end_of_desks)
 {
     raise_to(LEVEL_DESK_ENDS);
     const uint16_t newer = publish_named("c", QUOTA);
@@ -361,7 +361,6 @@ TEST(a_snapshot_keeps_the_end_of_desks_and_which_hunts_bind_keys)
     (void)restore_at(LEVEL_DESK_ENDS);
     assert_int_equal(hunt_at(0)->desks_ended, 901);
     assert_int_equal(hunt_at(newer)->desks_ended, 0);
-    assert_true(hunt_at(newer)->binds_keys && !hunt_at(0)->binds_keys);
 }
 
 static enum status set_photos(uint16_t hunt, uint32_t photos_mib)
