@@ -111,7 +111,6 @@ export const tests = {
     await page.getByRole("link", { name: "Continue new hunt" }).click();
     assert.match(await textOf(page), /Another draft/);
 
-    assert.doesNotMatch(await page.evaluate(() => JSON.stringify({ ...localStorage })), /Another draft/);
     await press(page, "Sign out");
     await page.getByText("Signing out discards 1 unpublished draft,").waitFor();
     await page.getByText("To return, you need the admin token.").waitFor();
@@ -241,21 +240,12 @@ export const tests = {
     await said(page, "Version 3 ");
   },
 
-  async "an administrator's draft is not lost unasked when the tab closes"(stage) {
-    const begin = async (page) => {
-      await page.getByRole("button", { name: "QR hunt" }).click();
-      await page.getByText("Unpublished draft.").waitFor();
-    };
-    const page = await visitAdmin(stage, "/new");
-    await begin(page);
-    const [question] = await Promise.all([page.waitForEvent("dialog"), page.close({ runBeforeUnload: true })]);
-    assert.equal(question.type(), "beforeunload");
-    await question.dismiss();
-
-    // The page of a node that asks for no token keeps the draft. Here the browser adds the token unseen.
+  async "a draft outlasts the tab on a node that asks for no token"(stage) {
+    // Here the browser adds the token unseen.
     const context = await stage.screen({ extraHTTPHeaders: { Authorization: `Bearer ${stage.cluster.token}` } });
     const first = await visit(stage, context, "/admin#/new");
-    await begin(first);
+    await first.getByRole("button", { name: "QR hunt" }).click();
+    await first.getByText("Unpublished draft. It is kept in this browser.").waitFor();
     await first.close();
     await (await visit(stage, context, "/admin#/new")).getByRole("heading", { name: "QR hunt", level: 1 }).waitFor();
   },
@@ -267,7 +257,7 @@ export const tests = {
     await page.evaluate(() => {
       for (let size = 1 << 23; size > 0; size >>= 1) {
         try {
-          sessionStorage.setItem(`filler-${size}`, "x".repeat(size));
+          localStorage.setItem(`filler-${size}`, "x".repeat(size));
         } catch {
           // A smaller one may still fit.
         }

@@ -4,7 +4,16 @@ import { renameSync } from "node:fs";
 
 import { waitUntil } from "./harness/nodes.js";
 import { gpsPhoto } from "./harness/photos.js";
-import { goTo, huntOf, idOf, inviteOrganiser, Player, visitAdmin, visitOrganiser } from "./harness/steps.js";
+import {
+  goTo,
+  huntOf,
+  idOf,
+  inviteOrganiser,
+  listedPlayers,
+  Player,
+  visitAdmin,
+  visitOrganiser,
+} from "./harness/steps.js";
 
 const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 const open = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -148,15 +157,6 @@ const FAULTY = [
     ],
   },
 ].map((more) => ({ hunt: "faulty", plane: "geo", treasures: [station("z")], ...more }));
-
-/** All who have joined until now. The list is an epoch behind. */
-async function listedPlayers(node, hunt) {
-  const { epoch } = await node.ask("GET", "/v1/cluster");
-  return waitUntil("the next list of players", async () => {
-    const list = await node.ask("GET", `/v1/hunts/${hunt}/players`);
-    return Number(list.epoch) >= Number(epoch) && list.players;
-  });
-}
 
 export const tests = {
   async "the forms explain faults at their fields, and change nothing else"(stage) {
@@ -360,7 +360,7 @@ export const longTests = {
     await field(page, "Maximum number of players").fill("30");
     await open(page, "Look");
     const setLogo = async (seed) => {
-      const file = page.locator("input[type=file]");
+      const file = page.locator(".picture-field input[type=file]");
       const drafted = () => page.evaluate(() => localStorage.getItem("cairn-admin-draft-class"));
       const before = await drafted();
       await file.setInputFiles(await gpsPhoto(page, { seed }));

@@ -57,7 +57,7 @@ export const tests = {
     await page.getByRole("link", { name: "New hunt" }).click();
     await openHelp(page, page.locator(".start-file"), "Importing places");
     await openHelp(page, page.getByRole("banner"), "The editor");
-    await page.locator("input[type=file]").setInputFiles({ name: "a.csv", mimeType: "", buffer: Buffer.from("a,b") });
+    await page.locator(".start-file input").setInputFiles({ name: "a.csv", mimeType: "", buffer: Buffer.from("a,b") });
     await openHelp(page, page.getByRole("dialog"), "Importing places");
   },
 };

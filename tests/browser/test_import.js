@@ -201,7 +201,7 @@ Pont;52;13;;`;
     ];
     const path = `${stage.cluster.folder}/5b.xlsx`;
     writeFileSync(path, xlsx(sheet));
-    await page.locator("input[type=file]").setInputFiles(path);
+    await page.locator(".start-file input").setInputFiles(path);
     const dialog = page.getByRole("dialog", { name: "5b.xlsx" });
     await dialog.getByText("Choose what each column contains.").waitFor();
     assert.ok(await dialog.getByRole("button", { name: "Add", exact: true }).isDisabled());

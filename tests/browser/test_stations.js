@@ -230,7 +230,7 @@ export const tests = {
     });
   },
 
-  async "pictures are upright, small and without metadata, survive a reload, and go at sign-out"(stage) {
+  async "pictures are upright, small and without metadata, survive a reload, and go once published"(stage) {
     const page = await edit(stage, "photos", { rate: { claims: 10, per_ms: 60000 } });
     await openCard(page, "Cellar");
     const heic = Buffer.from("\0\0\0\x18ftypheic\0\0\0\0mif1heic", "latin1");
@@ -281,9 +281,6 @@ export const tests = {
         const database = await result(indexedDB.open("cairn-draft-pictures"));
         return result(database.transaction("pictures").objectStore("pictures").count());
       });
-    assert.equal(await kept(), 2);
-    await press(page, "Sign out");
-    await press(page.getByRole("dialog"), "Sign out");
     await waitUntil("no pictures in the browser", async () => (await kept()) === 0);
   },
 
@@ -568,11 +565,13 @@ export const longTests = {
   async "the browser's store of pictures is bounded, and a browser without one still publishes them"(stage) {
     const page = await edit(stage, "stored");
     const kept = await page.evaluate(async () => {
-      const { draftSizes, storeDraft } = await import("/pages/picture-drafts.js");
-      for (const file of "abcde") await storeDraft(file, new Blob([new Uint8Array(10 << 20)]), ["a"]);
-      return (await draftSizes()).map(([file]) => file).join("");
+      const { draftSizes, storeDrafts } = await import("/pages/picture-drafts.js");
+      localStorage.setItem("cairn-admin-draft-other", JSON.stringify({ base: "", text: "b".repeat(64) }));
+      for (const file of ["a", "b".repeat(64), ..."cdef"])
+        await storeDrafts(new Map([[file, new Blob([new Uint8Array(10 << 20)])]]), ["a"]);
+      return (await draftSizes()).map(([file]) => file[0]).join("");
     });
-    assert.equal(kept, "acde");
+    assert.equal(kept, "abdef");
 
     await openCard(page, "Cellar");
     const dataTransfer = await page.evaluateHandle(() => {

@@ -291,7 +291,8 @@ else()
 
     set(browser "${nodejs}" "${PROJECT_SOURCE_DIR}/tests/browser/run.js")
     cairn_test(integration_upgrade_page integration 300
-        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade upgrade_play NEEDS cairnd cairnctl)
+        COMMAND ${browser} "--earlier=${latest}/bin/cairnd" rolling_upgrade upgrade_play saved_hunts
+        NEEDS cairnd cairnctl)
     set_tests_properties(integration_upgrade_page PROPERTIES FIXTURES_REQUIRED latest_release)
     cairn_test(integration_upgrade_page_long integration 300
         COMMAND ${browser} "--earlier=${level_5}/bin/cairnd" upgrade NEEDS cairnd cairnctl)

@@ -3,14 +3,16 @@ import { html, render, useEffect, useLayoutEffect, useRef, useState } from "../v
 import { checkAccess, isPlaceholder, isPlayerId } from "./api.js";
 import { ClusterPage } from "./cluster/cluster.js";
 import { Desk } from "./day/desk.js";
-import { countDrafts, discardAllDrafts, guardDrafts } from "./editor/draft.js";
+import { adoptTabDrafts, discardAllDrafts, draftIds } from "./editor/draft.js";
+import { DraftOffers } from "./editor/draft-offers.js";
 import { Editor } from "./editor/editor.js";
+import { clearDraftPictures } from "./editor/pictures.js";
 import { Help } from "./help.js";
 import { Hunts } from "./hunts.js";
 import { UnconfirmedEnds } from "./day/closing.js";
 import { Outage } from "./outage.js";
 import { Dialog, Told, useDoer } from "./parts.js";
-import { dropAllWork } from "./unfinished.js";
+import { dropAllWork, listWork } from "./unfinished.js";
 import { PlayerPage } from "./day/player.js";
 import { Run } from "./day/run.js";
 import {
@@ -84,7 +86,7 @@ function Page({ doer, again }) {
     hunt: () =>
       player
         ? html`<${PlayerPage} key=${player} hunt=${id} id=${player} doer=${doer} />`
-        : html`<${Run} key=${id} ...${{ id, section, code, doer }} />`,
+        : html`<${DraftOffers} only=${id} /><${Run} key=${id} ...${{ id, section, code, doer }} />`,
     new: () => html`<${Editor} key="" id="" section=${id} doer=${doer} />`,
   };
   const page = Object.hasOwn(pages, part)
@@ -166,7 +168,11 @@ function Admin() {
   const [leaving, setLeaving] = useState(false);
   const leave = async () => {
     const role = roleOf();
-    if (role !== "desk") await discardAllDrafts().then(() => dropAllWork());
+    if (role !== "desk") {
+      await clearDraftPictures();
+      discardAllDrafts();
+      dropAllWork();
+    }
     signOut();
     again();
     if (role !== "administrator") setSignedOut(role);
@@ -187,14 +193,15 @@ function Admin() {
       leaving &&
       html`<${Dialog} title=${w.signOut} label=${w.signOut} danger close=${() => setLeaving(false)} act=${leave}>
         <p>${w.toReturn[roleOf()]}</p>
-        ${!deskOf() && countDrafts() > 0 && html`<p class="caution">${w.signOutHelp(countDrafts())}</p>`}
+        ${!deskOf() && draftIds().length > 0 && html`<p class="caution">${w.signOutHelp(draftIds().length)}</p>`}
+        ${!deskOf() && listWork().length > 0 && html`<p class="caution">${w.signOutWork}</p>`}
       <//>`
     }
     <footer><${Languages} onChange=${() => redraw({})} /></footer>
     <${Told} doer=${doer} />`;
 }
 
-guardDrafts();
+adoptTabDrafts();
 await loadWords();
 document.body.replaceChildren();
 render(html`<${Admin} />`, document.body);

@@ -4,7 +4,7 @@ import { w as admin } from "./words.js";
 import { Problem, send as ask, Silence, sleep } from "../shared/cluster.js";
 import { language, wordsOf } from "../shared/words.js";
 
-export { organiserOf, privateStorage, signature, token } from "./session.js";
+export { organiserOf, signature, token } from "./session.js";
 
 /**
  * @typedef {Error & { status?: number, code?: string, told?: Record<string, any> }} Refusal
@@ -65,7 +65,7 @@ function fail(/** @type {Refusal} */ error) {
  * @param {string} method
  * @param {string} path
  * @param {unknown} [body] A text is a hunt file, and a Blob is sent as it is.
- * @param {Record<string, string>} [headers]
+ * @param {Record<string, string>} [headers] With `Accept: application/zip`, the value is a Blob.
  * @param {number} [patienceMs]
  * @returns {Promise<{ value: any, etag: string }>}
  */
@@ -74,12 +74,12 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
     typeof body === "string"
       ? { text: body, headers: { "Content-Type": "application/yaml", ...headers } }
       : body instanceof Blob
-        ? { text: body, headers, patienceMs: UPLOAD_PATIENCE_MS }
-        : { json: body, headers };
+        ? { text: body, headers, patienceMs: patienceMs ?? UPLOAD_PATIENCE_MS }
+        : { json: body, headers, binary: headers.Accept === "application/zip" };
   for (let tries = 1; ; tries++) {
     const answer = await ask(path, { method, token: token(), patienceMs, ...content }).catch(fail);
     const value = answer.headers.get("Content-Type")?.includes("json") ? JSON.parse(answer.text) : {};
-    if (answer.status < 400) return { value, etag: answer.headers.get("ETag") ?? "" };
+    if (answer.status < 400) return { value: answer.blob ?? value, etag: answer.headers.get("ETag") ?? "" };
     if (value.code !== "too_many_changes") fail(new Problem(answer.status, value));
     const seconds = Number(answer.headers.get("Retry-After")) || 1;
     if (seconds > THROTTLED_WAIT_S || tries === THROTTLED_TRIES)

@@ -2,11 +2,14 @@
 import { html, useState } from "../vendor/preact.js";
 import { organiserOf, send } from "./api.js";
 import { hasDraft } from "./editor/draft.js";
+import { DraftOffers } from "./editor/draft-offers.js";
+import { OpenSaved } from "./editor/saved-hunt-dialogs.js";
 import { Duplicate } from "./duplicate.js";
 import { InviteOrganiser, OrganiserLink, organiserWords } from "./organiser.js";
 import { Badge, Trouble, usePolled } from "./parts.js";
 import { reuseWords } from "./reuse-words.js";
-import { Identity, UsageFigures, UsageNotice, usageOf, useUsage } from "./usage.js";
+import { listWork } from "./unfinished.js";
+import { Identity, LimitsNotice, UsageFigures, UsageNotice, usageOf, useUsage } from "./usage.js";
 import { moment, w } from "./words.js";
 import { BASE_PATH } from "../shared/base.js";
 import { isFrozen, isLate, phaseOf } from "../shared/hunt-model.js";
@@ -56,10 +59,13 @@ export function Hunts({ doer }) {
   return html`<div class="title">
       <h1 tabindex="-1">${w.hunts}</h1>
       <button onClick=${() => ask("new")}>${organiserWords.invite}…</button>
+      <${OpenSaved} id="" doer=${doer} />
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
     <${Trouble} trouble=${trouble ?? usageTrouble} />
     <${UsageNotice} usage=${usage.value} />
+    <${LimitsNotice} usage=${usage.value} />
+    <${DraftOffers} discarded=${close} />
     ${hunts && hunts.length === 0 && html`<p>${w.noHunts}</p>`}
     <ul class="cards" role="list">
       ${(hunts ?? []).map(
@@ -68,6 +74,7 @@ export function Hunts({ doer }) {
             <h2><a href=${`#/hunt/${hunt.hunt}`}>${hunt.title || hunt.hunt}</a></h2>
             <${Identity} id=${hunt.hunt} used=${usageOf(usage.value, hunt.hunt)} />
             <p><${State} hunt=${hunt} /> ${w.treasureCount(hunt.treasures)}</p>
+            ${listWork(hunt.hunt).length > 0 && html`<p><${Badge} kind="over">${reuseWords.unfinished}<//></p>`}
             <p class="quiet"><${Times} hunt=${hunt} /></p>
             ${hunt.message && html`<p class="message">${hunt.message}</p>`}
             <${UsageFigures} used=${usageOf(usage.value, hunt.hunt)} />

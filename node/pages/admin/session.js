@@ -24,12 +24,6 @@ const linkKey = () => (deskOf() ? DESK_TOKEN + deskOf() : ORGANISER_TOKEN + orga
 /** The hunt's id if an organiser's link has signed this tab in, else "". */
 export const organiserOf = () => sessionStorage.getItem(HUNT) ?? "";
 
-/** Whether the session ends with this tab. On a node that asks for no admin token, there is none to end. */
-export const endsWithTab = () => !organiserOf() && token() !== "";
-
-/** The storage for secrets other than tokens, such as drafts. It lasts as long as the session. */
-export const privateStorage = () => (endsWithTab() ? sessionStorage : localStorage);
-
 /** An organiser who has signed out in another tab gets an invalid token, since no token may mean full access. */
 export function token() {
   if (!deskOf() && !organiserOf()) return sessionStorage.getItem(ADMIN_TOKEN) ?? "";

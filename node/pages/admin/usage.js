@@ -9,7 +9,8 @@ import { number, w } from "./words.js";
  * @typedef {{ hunt: string, players_max?: number, players?: number, finds?: number, corrections?: number,
  *             pictures: number, picture_bytes: number, photos?: number, photo_bytes?: number,
  *             throttled_changes?: number }} HuntUsage
- * @typedef {{ hunts: HuntUsage[], missing_ranges: number[], behind_since_ms?: number }} Usage
+ * @typedef {{ hunts: HuntUsage[], missing_ranges: number[], behind_since_ms?: number,
+ *             limits?: Record<keyof typeof w.usage.limits, { used: number, max: number }> }} Usage
  */
 
 const USAGE_MS = 5000;
@@ -42,6 +43,25 @@ export function UsageNotice({ usage }) {
   const missing = usage.missing_ranges.length;
   const text = missing > 0 ? w.usage.missing(missing) : usage.behind_since_ms && w.usage.stale;
   return text && html`<p class="trouble" role="status">${text}</p>`;
+}
+
+/**
+ * Warns from 80% of a limit that fills as hunts accumulate.
+ *
+ * @param {{ usage?: Usage }} props
+ */
+export function LimitsNotice({ usage }) {
+  const names = /** @type {(keyof typeof w.usage.limits)[]} */ (Object.keys(w.usage.limits));
+  const texts = names.flatMap((name) => {
+    const limit = usage?.limits?.[name];
+    if (!limit || limit.used * 5 < limit.max * 4) return [];
+    const format = name === "hunts" ? number : mebibytes;
+    return w.usage.limits[name](format(limit.used), format(limit.max));
+  });
+  if (texts.length === 0) return null;
+  return html`<p class="caution notice" role="status">
+    <strong>${w.usage.nearlyFull}</strong> ${texts.join(" ")}<br />${w.usage.makeRoom}
+  </p>`;
 }
 
 /** @param {{ used?: HuntUsage }} props */

@@ -228,3 +228,12 @@ export const setHidden = (page, hidden) =>
     Object.defineProperty(document, "hidden", { value, configurable: true });
     document.dispatchEvent(new Event("visibilitychange"));
   }, hidden);
+
+/** All who have joined until now. The list is an epoch behind. */
+export async function listedPlayers(node, hunt) {
+  const { epoch } = await node.ask("GET", "/v1/cluster");
+  return waitUntil("the next list of players", async () => {
+    const list = await node.ask("GET", `/v1/hunts/${hunt}/players`);
+    return Number(list.epoch) >= Number(epoch) && list.players;
+  });
+}

@@ -3,10 +3,14 @@ import { html, useEffect, useState } from "../../vendor/preact.js";
 import { changeHunt, organiserOf } from "../api.js";
 import { PhotoWarning } from "../day/photo-warning.js";
 import { discardDraft, isEdited } from "./draft.js";
-import { e } from "./words.js";
+import { Discard } from "./draft-offers.js";
+import { e, savedWords } from "./words.js";
 import { Dialog } from "../parts.js";
 import { reuseWords } from "../reuse-words.js";
-import { endsWithTab } from "../session.js";
+import { pruneDrafts } from "./picture-drafts.js";
+import { DownloadButton, DownloadCopy, OpenSaved } from "./saved-hunt-dialogs.js";
+import { token } from "../session.js";
+import { dropAllWork } from "../unfinished.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
@@ -16,6 +20,8 @@ function Delete({ id, file, close, doer }) {
   const act = async () => {
     const response = await changeHunt("DELETE", `/v1/hunts/${id}`);
     discardDraft(id);
+    dropAllWork(id);
+    void pruneDrafts();
     doer.tell(e.isDeleted(id), undefined, response);
     location.hash = "#/";
   };
@@ -28,6 +34,7 @@ function Delete({ id, file, close, doer }) {
   >
     <p><strong>${w.noWayBack}</strong> ${e.deleteHelp}</p>
     <${PhotoWarning} file=${file} of="hunt" />
+    <${DownloadButton} id=${id} />
     <label
       >${e.deleteLabel(id)}<input
         value=${typed}
@@ -108,22 +115,20 @@ export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, bus
 }
 
 /** @param {{ huntFile: HuntFile, doer: Doer }} props */
-export function DraftActions({ huntFile: { id, draft, stored, saved, stale, discard }, doer }) {
+export function DraftActions({ huntFile, doer }) {
+  const { id, draft, stored, saved, stale, discard, reopen } = huntFile;
   const [asked, ask] = useState("");
   const close = () => ask("");
   const edited = stale || (draft && isEdited(draft));
+  const begun = (draft?.tree ?? draft?.text) !== undefined;
   return html`<div class="draft foot">
-    <p class="quiet">
-      ${edited && saved && (organiserOf() ? e.draftKeptHere : endsWithTab() ? e.draftKept : e.draftKeptLocally)}
-    </p>
+    <p class="quiet">${edited && saved && (token() ? e.draftKeptHere : e.draftKeptLocally)}</p>
+    ${begun && html`<button type="button" onClick=${() => ask("download")}>${savedWords.download}…</button>`}
+    ${begun && html`<${OpenSaved} ...${{ id, doer }} opened=${reopen} />`}
     ${edited && html`<button type="button" onClick=${() => ask("discard")}>${e.discard}…</button>`}
     ${stored.hunt && !organiserOf() && html`<button type="button" class="danger" onClick=${() => ask("delete")}>${e.deleteHunt}…</button>`}
+    ${asked === "download" && html`<${DownloadCopy} huntFile=${huntFile} edited=${edited} close=${close} />`}
     ${asked === "delete" && html`<${Delete} file=${stored.hunt} ...${{ id, close, doer }} />`}
-    ${
-      asked === "discard" &&
-      html`<${Dialog} title=${e.discardTitle} label=${e.discard} danger close=${close} act=${discard}>
-        <p>${e.discardHelp} ${w.noWayBack}</p>
-      <//>`
-    }
+    ${asked === "discard" && html`<${Discard} close=${close} act=${discard} />`}
   </div>`;
 }

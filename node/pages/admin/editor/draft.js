@@ -1,11 +1,9 @@
 /**
- * Unpublished edits, one draft per hunt. They hold secret codes, so they are stored like the token, and no longer than
- * until signing out.
+ * Unpublished edits, one draft per hunt, in localStorage whoever is signed in. They hold secret codes, so publishing
+ * and signing out delete them.
  */
 import { useCallback, useEffect, useRef, useState } from "../../vendor/preact.js";
-import { clearDraftPictures } from "./pictures.js";
 import { fileOf } from "../publish.js";
-import { endsWithTab, privateStorage } from "../session.js";
 import { storageName } from "../../shared/base.js";
 
 /**
@@ -29,28 +27,34 @@ import { storageName } from "../../shared/base.js";
 
 const PREFIX = storageName("cairn-admin-draft-");
 
-const draftKeys = () => Object.keys(privateStorage()).filter((key) => key.startsWith(PREFIX));
+const keysIn = (/** @type {Storage} */ storage) => Object.keys(storage).filter((key) => key.startsWith(PREFIX));
+
+/** The hunts that have a draft; "" for a new one. */
+export const draftIds = () => keysIn(localStorage).map((key) => key.slice(PREFIX.length));
 
 /**
  * @param {string} id The hunt's; "" for a new one.
  * @returns {Draft | undefined}
  */
-export const readDraft = (id) => JSON.parse(privateStorage().getItem(PREFIX + id) ?? "null") ?? undefined;
+export const readDraft = (id) => JSON.parse(localStorage.getItem(PREFIX + id) ?? "null") ?? undefined;
 
-export const hasDraft = (/** @type {string} */ id) => PREFIX + id in privateStorage();
+export const hasDraft = (/** @type {string} */ id) => PREFIX + id in localStorage;
 
-export const countDrafts = () => draftKeys().length;
+/** The hashes that any draft mentions, in its tree or in typed YAML. */
+export const draftedFiles = () => draftIds().flatMap((id) => localStorage[PREFIX + id].match(/[0-9a-f]{64}/g) ?? []);
 
-export const discardDraft = (/** @type {string} */ id) => privateStorage().removeItem(PREFIX + id);
+export const discardDraft = (/** @type {string} */ id) => localStorage.removeItem(PREFIX + id);
 
-/** Has the browser ask before it closes a tab whose drafts would go with it. */
-export function guardDrafts() {
-  addEventListener("beforeunload", (event) => endsWithTab() && countDrafts() > 0 && event.preventDefault());
+export function discardAllDrafts() {
+  for (const storage of [localStorage, sessionStorage]) keysIn(storage).forEach((key) => storage.removeItem(key));
 }
 
-export async function discardAllDrafts() {
-  await clearDraftPictures();
-  draftKeys().forEach((key) => privateStorage().removeItem(key));
+/** Release 0.5.0 kept an administrator's drafts in the tab. One whose place is taken waits there for a later reload. */
+export function adoptTabDrafts() {
+  for (const key of keysIn(sessionStorage)) {
+    const isStored = !(key in localStorage) && saveDraft(key.slice(PREFIX.length), JSON.parse(sessionStorage[key]));
+    if (isStored) sessionStorage.removeItem(key);
+  }
 }
 
 /** The hunt file that a draft would publish; "" before its start has been chosen. */
@@ -70,7 +74,7 @@ export const isEdited = (/** @type {Draft} */ draft) =>
  */
 export function saveDraft(id, draft) {
   try {
-    if (isEdited(draft)) privateStorage().setItem(PREFIX + id, JSON.stringify(draft));
+    if (isEdited(draft)) localStorage.setItem(PREFIX + id, JSON.stringify(draft));
     else discardDraft(id);
     return true;
   } catch {
@@ -92,7 +96,7 @@ export function useDraft(id, reopen) {
   const show = (/** @type {Draft} */ draft) => setState({ draft: (live.draft = draft), saved: true });
   useEffect(() => {
     const follow = (/** @type {StorageEvent} */ { key, storageArea }) => {
-      if (key !== PREFIX + id || storageArea !== privateStorage()) return;
+      if (key !== PREFIX + id || storageArea !== localStorage) return;
       const theirs = readDraft(id);
       if (!theirs || theirs.base !== live.draft?.base) return reopen();
       show(theirs);

@@ -16,6 +16,7 @@ import { PlanForm } from "./stations/plan-form.js";
 import { Preview } from "./preview.js";
 import { UNPUBLISHED } from "../publish.js";
 import { RouteForm } from "./stations/route.js";
+import { OpenSaved } from "./saved-hunt-dialogs.js";
 import { Start } from "./start.js";
 import { Stations } from "./stations/stations.js";
 import { useTeamJob } from "../teams.js";
@@ -238,14 +239,16 @@ function Sections({ huntFile, draft, section, doer }) {
     ${asked.preview && html`<${Preview} id=${id || asked.preview.hunt} hunt=${asked.preview} close=${close} />`}`;
 }
 
-/** @param {{ huntFile: HuntFile }} props */
-function Beginning({ huntFile: { id, stored, update } }) {
+/** @param {{ huntFile: HuntFile, doer: Doer }} props */
+function Beginning({ huntFile: { id, stored, update, reopen }, doer }) {
   const [hunt] = useState(() => id || `hunt-${randomId()}`);
   const done = (/** @type {Tree} */ tree, /** @type {string} */ kind, /** @type {Tree[] | undefined} */ examples) => {
     update((now) => ({ ...now, kind, examples, tree }));
     toTabs();
   };
-  return html`<${Start} id=${hunt} base=${stored.hunt} done=${done} />
+  return html`<${Start} id=${hunt} base=${stored.hunt} done=${done}>
+      <${OpenSaved} ...${{ id, doer }} opened=${reopen} />
+    <//>
     ${!id && html`<p><a href=${addressOf(id, "yaml")}>${e.writeYaml}</a></p>`}`;
 }
 
@@ -271,7 +274,7 @@ export function Editor({ id, section: named, doer }) {
         <p><button type="button" onClick=${reopen}>${e.retry}</button></p>`
     }
     ${draft && begun && html`<${Sections} ...${{ huntFile, draft, section, doer }} />`}
-    ${draft && !begun && !trouble && html`<${Beginning} huntFile=${huntFile} />`}
+    ${draft && !begun && !trouble && html`<${Beginning} ...${{ huntFile, doer }} />`}
     <${DraftActions} ...${{ huntFile, doer }} />
   </div>`;
 }

@@ -1,8 +1,8 @@
 /**
- * The pictures that an organiser has added in the editor, by their SHA-256. They are in IndexedDB, which unlike the
- * cache in picture-store.js exists without HTTPS. If it fails, they last while the page is open.
+ * The unpublished pictures of all drafts, by their SHA-256. They are in IndexedDB, which unlike the cache in
+ * picture-store.js exists without HTTPS. If it fails, they last while the page is open.
  */
-import { endsWithTab, organiserOf } from "../session.js";
+import { draftedFiles } from "./draft.js";
 import { storageName } from "../../shared/base.js";
 
 /**
@@ -15,29 +15,15 @@ import { storageName } from "../../shared/base.js";
 
 const DATABASE = storageName("cairn-draft-pictures");
 const STORE = "pictures";
-const TAB = storageName("cairn-draft-pictures-tab");
-/** An administrator's drafts end with their tab, which gives no chance to delete their pictures. */
-const TAB_LIFETIME_MS = 7 * 86_400_000;
-/** For each owner: four times what a hunt may have, since replaced pictures stay for an undo. */
+/** Four times what a hunt may have, since replaced pictures stay for an undo. */
 const BYTES_MAX = 32 << 20;
+/** The keys are [owner, file]. Only release 0.5.0 had several owners: each hunt, and each tab of an administrator. */
+const OWNER = "hunt ";
+/** Such a tab may still be open, with a draft that this one cannot see. */
+const TAB_LIFETIME_MS = 7 * 86_400_000;
 
 /** @type {Map<string, Blob>} those that could not be stored */
 const unstored = new Map();
-
-/** Whose drafts this tab edits: an organiser's, those of a browser that needs no token, or its own. */
-function owner() {
-  if (!endsWithTab()) return `hunt ${organiserOf()}`;
-  if (!sessionStorage.getItem(TAB)) sessionStorage.setItem(TAB, crypto.getRandomValues(new Uint32Array(2)).join());
-  return `tab ${sessionStorage.getItem(TAB)}`;
-}
-
-/**
- * The keys are [owner, file].
- *
- * @param {string} prefix of the owner
- */
-const ownedBy = (prefix) => IDBKeyRange.bound([prefix], [`${prefix}\uffff`]);
-const ownKeys = () => IDBKeyRange.bound([owner()], [owner(), []]);
 
 /**
  * Runs one transaction.
@@ -72,47 +58,56 @@ function transact(mode, work) {
   });
 }
 
+/** @returns {Promise<[string, string][]>} */
+const allKeys = () => transact("readonly", (store) => store.getAllKeys()).catch(() => []);
+
 /** @returns {Promise<Entry[]>} */
-const ownEntries = () => transact("readonly", (store) => store.getAll(ownKeys())).catch(() => []);
+const allEntries = () => transact("readonly", (store) => store.getAll()).catch(() => []);
 
 /**
- * Deletes the pictures of tabs that are long gone.
+ * Deletes the entries that no stored draft mentions, and that `test` selects.
  *
  * @param {IDBObjectStore} store
+ * @param {(entry: Entry, owner: string) => boolean} test
  */
-function expire(store) {
-  const request = store.openCursor(ownedBy("tab "));
+function deleteUndrafted(store, test) {
+  const drafted = new Set(draftedFiles());
+  const request = store.openCursor();
   request.onsuccess = () => {
     const cursor = request.result;
-    const isForeign = /** @type {string[] | undefined} */ (cursor?.key)?.[0] !== owner();
-    if (isForeign && cursor?.value.added_ms < Date.now() - TAB_LIFETIME_MS) cursor?.delete();
-    cursor?.continue();
+    if (!cursor) return;
+    if (!drafted.has(cursor.value.file) && test(cursor.value, /** @type {string[]} */ (cursor.key)[0])) cursor.delete();
+    cursor.continue();
   };
+  return request;
 }
 
 /**
  * Makes room by deleting the oldest pictures that are not in use.
  *
- * @param {string} file
- * @param {Blob} picture
- * @param {string[]} used
- * @returns {Promise<boolean>} whether it will survive a reload
+ * @param {Map<string, Blob>} pictures
+ * @param {string[]} used by the open draft, which may not be stored
+ * @returns {Promise<boolean>} whether they will survive a reload
  */
-export async function storeDraft(file, picture, used) {
-  /** @type {Entry} */
-  const entry = { file, bytes: await picture.arrayBuffer(), type: picture.type, added_ms: Date.now() };
-  const newestFirst = (await ownEntries()).sort((a, b) => b.added_ms - a.added_ms);
-  let bytes = picture.size;
-  const surplus = newestFirst.filter((one) => (bytes += one.bytes.byteLength) > BYTES_MAX && !used.includes(one.file));
+export async function storeDrafts(pictures, used) {
+  /** @type {Entry[]} */
+  const added = [];
+  for (const [file, picture] of pictures)
+    added.push({ file, bytes: await picture.arrayBuffer(), type: picture.type, added_ms: Date.now() });
+  const newestFirst = [...added, ...(await allEntries()).sort((a, b) => b.added_ms - a.added_ms)];
+  let bytes = 0;
+  const surplus = newestFirst.filter((one) => (bytes += one.bytes.byteLength) > BYTES_MAX).map(({ file }) => file);
   try {
     await transact("readwrite", (store) => {
-      expire(store);
-      for (const one of surplus) store.delete([owner(), one.file]);
-      return store.put(entry, [owner(), file]);
+      for (const entry of added) store.put(entry, [OWNER, entry.file]);
+      return deleteUndrafted(
+        store,
+        ({ file }) => surplus.includes(file) && !used.includes(file) && !pictures.has(file),
+      );
     });
     return true;
   } catch {
-    unstored.set(file, picture);
+    pictures.forEach((picture, file) => unstored.set(file, picture));
     return false;
   }
 }
@@ -122,25 +117,28 @@ export async function storeDraft(file, picture, used) {
  * @returns {Promise<Blob | undefined>}
  */
 export async function readDraft(file) {
+  const key = (await allKeys()).find(([, one]) => one === file);
   /** @type {Entry | undefined} */
-  const entry = await transact("readonly", (store) => store.get([owner(), file])).catch(() => undefined);
+  const entry = key && (await transact("readonly", (store) => store.get(key)).catch(() => undefined));
   return entry ? new Blob([entry.bytes], { type: entry.type }) : unstored.get(file);
 }
 
 /** @returns {Promise<[string, number][]>} each picture's hash and size */
 export async function draftSizes() {
   /** @type {[string, number][]} */
-  const stored = (await ownEntries()).map(({ file, bytes }) => [file, bytes.byteLength]);
+  const stored = (await allEntries()).map(({ file, bytes }) => [file, bytes.byteLength]);
   return stored.concat([...unstored].map(([file, { size }]) => [file, size]));
 }
 
-/** Call it before signing out, which for an organiser covers all hunts in this browser. Never rejects. */
+/** Deletes the pictures of a draft that has just been published or discarded. Never rejects. */
+export async function pruneDrafts() {
+  /** @type {Parameters<typeof deleteUndrafted>[1]} */
+  const isOver = ({ added_ms }, owner) => !owner.startsWith("tab ") || added_ms < Date.now() - TAB_LIFETIME_MS;
+  await transact("readwrite", (store) => deleteUndrafted(store, isOver)).catch(() => {});
+}
+
+/** Never rejects. */
 export async function clearDrafts() {
   unstored.clear();
-  try {
-    const keys = organiserOf() ? ownedBy("hunt ") : ownKeys();
-    await transact("readwrite", (store) => store.delete(keys));
-  } catch {
-    // Without storage there is nothing to delete.
-  }
+  await transact("readwrite", (store) => store.clear()).catch(() => {});
 }

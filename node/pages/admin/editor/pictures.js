@@ -2,7 +2,7 @@
 import { send } from "../api.js";
 import { reuseWords } from "../reuse-words.js";
 import { sw } from "./stations/words.js";
-import { clearDrafts, draftSizes, readDraft, storeDraft } from "./picture-drafts.js";
+import { clearDrafts, draftSizes, readDraft, storeDrafts } from "./picture-drafts.js";
 import { encodePicture, LIMITS } from "../../shared/picture-encode.js";
 import { sha256 } from "../picture-hash.js";
 import { clearPictures, loadPicture } from "../../shared/picture-store.js";
@@ -29,7 +29,7 @@ const hashesIn = (values) => [...new Set(values.map(String))].filter((file) => /
  *
  * @param {Tree} [tree]
  */
-const picturesOf = (tree) => hashesIn(referencesOf(tree));
+export const picturesOf = (tree) => hashesIn(referencesOf(tree));
 
 /**
  * A picture of a draft, whether it is published or not. Never rejects.
@@ -45,7 +45,7 @@ export async function draftPicture(id, file) {
   return loadPicture(id, file);
 }
 
-/** Call it before signing out. Never rejects. */
+/** For signing out. Never rejects. */
 export async function clearDraftPictures() {
   await Promise.allSettled([clearDrafts(), ...[...downloaded].map(clearPictures)]);
 }
@@ -83,7 +83,7 @@ export async function addPicture(source, { id, tree, kind, replaces }) {
   const sizes = new Map([...published, ...drafts, [file, picture.size]]);
   if (used.length > FILES_MAX) throw new Error(sw.tooManyPictures(FILES_MAX));
   if (used.reduce((sum, one) => sum + (sizes.get(one) ?? 0), 0) > BYTES_MAX) throw new Error(sw.picturesFull);
-  return { file, size, animated, stored: await storeDraft(file, picture, picturesOf(tree)) };
+  return { file, size, animated, stored: await storeDrafts(new Map([[file, picture]]), picturesOf(tree)) };
 }
 
 /**
@@ -136,6 +136,23 @@ export function deleteUnused(id, before, after) {
     id,
     picturesOf(before).filter((file) => !used.includes(file)),
   );
+}
+
+/**
+ * The pictures that a draft refers to, without those that neither this browser nor the published hunt has.
+ *
+ * @param {string} id the published hunt's; "" if there is none
+ * @param {Tree} tree
+ */
+export async function readPictures(id, tree) {
+  /** @type {Map<string, Blob>} */
+  const pictures = new Map();
+  for (const file of picturesOf(tree)) {
+    const picture = await draftPicture(id, file);
+    if (picture) pictures.set(file, picture);
+    else if (id && (await listFiles(id)).has(file)) throw new Error(reuseWords.pictureFailed);
+  }
+  return pictures;
 }
 
 /**

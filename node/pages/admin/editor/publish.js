@@ -6,11 +6,14 @@ import { draftFile, saveDraft } from "./draft.js";
 import { mergeHunts } from "./merge.js";
 import { rebase } from "./state.js";
 import { e } from "./words.js";
+import { pruneDrafts } from "./picture-drafts.js";
 import { deleteUnused, uploadPictures } from "./pictures.js";
 import { fileOf, publish, read, readAtLeast, UNPUBLISHED } from "../publish.js";
 import { sameButForStarts, withNewStarts } from "./starts.js";
 import { readTeamNames } from "../team-rules.js";
-import { addTeams } from "../teams.js";
+import { collapseSpaces } from "../team-names.js";
+import { addTeams, continueTeams } from "../teams.js";
+import { listWork } from "../unfinished.js";
 import { moment } from "../words.js";
 import { toYaml } from "../yaml.js";
 import { isPartial } from "../../shared/hunt-model.js";
@@ -62,6 +65,21 @@ async function putHunt(tree, base, { id, stored, store }, allowMissing) {
 }
 
 /**
+ * Continues the stored list of an earlier attempt, whose keys cannot create a team twice.
+ *
+ * @param {string} id
+ * @param {string[]} names
+ * @param {string[]} divisions
+ */
+function createTeams(id, names, divisions) {
+  const lists = /** @type {import("../teams.js").NewTeams[]} */ (
+    listWork(id).filter(({ kind }) => kind === "new-teams")
+  );
+  const begun = lists.find((list) => list.names.join("\n") === names.map(collapseSpaces).join("\n"));
+  return begun ? continueTeams({ ...begun, divisions }) : addTeams(id, names, divisions);
+}
+
+/**
  * The steps after the hunt's own. Resolves to what has failed, if anything.
  *
  * @param {Tree} tree
@@ -75,7 +93,7 @@ async function finish(tree, unfinished, teams, report) {
   const steps = /** @type {const} */ ([
     ["pictures", () => uploadPictures(tree.hunt, tree)],
     ["cleaning", () => deleteUnused(tree.hunt, unfinished.before, tree)],
-    ["teams", () => addTeams(tree.hunt, names, divisions)],
+    ["teams", () => createTeams(tree.hunt, names, divisions)],
   ]);
   for (const [step, act] of steps) {
     try {
@@ -165,6 +183,7 @@ export function usePublishing(huntFile, doer) {
         const next = { ...(done.hunt === id ? now : advance(now)), teams, unfinished: left };
         return leave(rebase(next, found), done.hunt, unfinished.first);
       });
+      void pruneDrafts();
       setStep("");
       const seconds = draft.teams ? 0 : done.active_in_s;
       if (!left)

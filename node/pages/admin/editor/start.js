@@ -8,6 +8,7 @@ import { withStreets } from "./stations/places.js";
 import { supports } from "./support.js";
 import { fromTemplate, newHunt, OFFLINE_FINDS, TEMPLATES, templateWords } from "./templates.js";
 import { HuntCover } from "./hunt-cover.js";
+import { savedWords } from "./words.js";
 import { wordsOf } from "../../shared/words.js";
 
 /** @type {typeof import("./words/import-en.js").default} */
@@ -75,10 +76,11 @@ const TemplateCard = ({ template: { name, colour }, note, choose }) =>
   </li>`;
 
 /**
- * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string, examples?: Tree[]) => void }} props `base` is the
- *   placeholder that the hunt replaces, and `kind` the kind of station to add to an empty list.
+ * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string, examples?: Tree[]) => void,
+ *   children: unknown }} props `base` is the placeholder that the hunt replaces, and `kind` the kind of station to add
+ *   to an empty list. The children offer other ways to begin.
  */
-export function Start({ id, base, done }) {
+export function Start({ id, base, done, children }) {
   const [typed, type] = useState(/** @type {string} */ (base?.title ?? ""));
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   const dragging = useDrop(setFile);
@@ -88,7 +90,7 @@ export function Start({ id, base, done }) {
   const begin = (/** @type {Tree} */ tree, /** @type {string} */ kind, /** @type {Tree[] | undefined} */ examples) =>
     done(source.tiles ? withStreets({}, tree) : tree, kind, examples);
   const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
-    kind === "place" && !source.tiles ? templateWords.noStreetMap : undefined;
+    kind === "place" && !source.tiles ? `${templateWords.noStreetMap} ${savedWords.beginHere}` : undefined;
   const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
   const importable = base?.plane !== "flat";
 
@@ -96,7 +98,7 @@ export function Start({ id, base, done }) {
     const stem = (file?.name ?? "").replace(/\.\w+$/, "");
     const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
     const [asks, placed] = [stations.some((one) => one.answers), stations.some((one) => one.at)];
-    const kind = placed ? "place" : asks ? "question" : "code";
+    const kind = placed ? "place" : asks ? "question" : stations.some((one) => one.photo) ? "photo" : "code";
     begin(addStations(newHunt(name || w.untitled, asks ? {} : OFFLINE_FINDS, base), stations), kind, undefined);
   };
 
@@ -114,6 +116,7 @@ export function Start({ id, base, done }) {
       );
 
   return html`<div class="start">
+    <div class="start-saved">${children}</div>
     <label class="start-name"
       >${w.name}<input
         value=${typed}

@@ -12,7 +12,7 @@ import { withRetired, withTitles } from "./titles.js";
 import { getAt, pathOf } from "../tree.js";
 import { withoutState } from "../yaml.js";
 import { Silence } from "../../shared/cluster.js";
-import { draftSizes } from "./picture-drafts.js";
+import { draftSizes, pruneDrafts } from "./picture-drafts.js";
 
 /**
  * @typedef {import("./draft.js").Draft} Draft
@@ -88,7 +88,7 @@ export function useHuntFile(id) {
 
   const placeholder = isPlaceholder(stored.hunt);
   const stale = draft !== undefined && !placeholder && !sameButForStarts(draft.base, fileOf(stored));
-  const discard = () => open(false);
+  const discard = () => open(false).then(pruneDrafts);
   return {
     id,
     stored,

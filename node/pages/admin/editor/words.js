@@ -7,6 +7,9 @@ export const e = wordsOf("editor");
 /** @type {typeof import("./words/timing-en.js").default} */
 export const tw = wordsOf("timing");
 
+/** @type {typeof import("./words/saved-en.js").default} */
+export const savedWords = wordsOf("saved");
+
 export const MINUTE_MS = 60_000;
 
 /** The name of the field for `rate`, whose period only the YAML can change. */

@@ -11,6 +11,8 @@ export default {
   signOut: "Abmelden",
   signOutHelp: (drafts) =>
     `Abmelden verwirft ${counted(drafts, "unveröffentlichten Entwurf", "unveröffentlichte Entwürfe")}, denn Entwürfe enthalten geheime Codes.`,
+  signOutWork:
+    "Abmelden verwirft unerledigte Arbeit. Teams, die noch nicht wieder angelegt sind, verlieren ihre Karten. Schließe sie also zuerst ab.",
   signedOut: "Du bist abgemeldet",
   toReturn: {
     administrator: "Um zurückzukommen, brauchst du das Admin-Token.",
@@ -87,6 +89,14 @@ export default {
   usage: {
     finds: "Funde",
     pictures: "Bilder",
+    nearlyFull: "Auf diesem Server wird der Platz knapp.",
+    limits: {
+      hunts: (used, max) => `Schatzsuchen: ${used} von ${max}.`,
+      picture_bytes: (used, max) => `Bilder: ${used} von ${max}\u00a0MB.`,
+      organiser_picture_bytes: (used, max) => `Bilder von Suchen mit Organisationslink: ${used} von ${max}\u00a0MB.`,
+    },
+    makeRoom:
+      "Lösche beendete Schatzsuchen: Wähle „Bearbeiten“ und dann „Schatzsuche löschen“. Lade dort vorher eine Kopie herunter, um sie später wieder zu öffnen.",
     throttled: "Gedrosselte Änderungen",
     of: (players, quota) => `${count(players)} von ${count(quota)}`,
     sized: (pictures, size) => `${count(pictures)} (${size}\u00a0MB)`,

@@ -12,6 +12,8 @@ export default {
   signOut: "Sign out",
   signOutHelp: (/** @type {number} */ drafts) =>
     `Signing out discards ${counted(drafts, "unpublished draft", "unpublished drafts")}, because drafts contain secret codes.`,
+  signOutWork:
+    "Signing out discards unfinished work. Teams that are not back yet lose their cards, so finish it first.",
   signedOut: "You have signed out",
   toReturn: {
     administrator: "To return, you need the admin token.",
@@ -87,6 +89,15 @@ export default {
   usage: {
     finds: "Finds",
     pictures: "Pictures",
+    nearlyFull: "This server is running out of room.",
+    limits: {
+      hunts: (/** @type {string} */ used, /** @type {string} */ max) => `Hunts: ${used} of ${max}.`,
+      picture_bytes: (/** @type {string} */ used, /** @type {string} */ max) => `Pictures: ${used} of ${max}\u00a0MB.`,
+      organiser_picture_bytes: (/** @type {string} */ used, /** @type {string} */ max) =>
+        `Organisers' pictures: ${used} of ${max}\u00a0MB.`,
+    },
+    makeRoom:
+      "Delete finished hunts: choose “Edit”, then “Delete hunt”. Download a copy there first, so that you can open the hunt again later.",
     throttled: "Throttled changes",
     of: (/** @type {number} */ players, /** @type {number} */ quota) => `${count(players)} of ${count(quota)}`,
     sized: (/** @type {number} */ pictures, /** @type {string} */ size) => `${count(pictures)} (${size}\u00a0MB)`,

@@ -11,6 +11,8 @@ export default {
   signOut: "Cerrar sesión",
   signOutHelp: (drafts) =>
     `Al cerrar sesión se ${plural(drafts, "descarta", "descartan")} ${counted(drafts, "borrador", "borradores")} sin publicar, porque los borradores contienen códigos secretos.`,
+  signOutWork:
+    "Al cerrar sesión se descarta el trabajo sin terminar. Los equipos que aún no se han restaurado perderán sus tarjetas, así que termínalo antes.",
   signedOut: "Has cerrado la sesión",
   toReturn: {
     administrator: "Para volver, necesitas el token de administración.",
@@ -86,6 +88,14 @@ export default {
   usage: {
     finds: "Hallazgos",
     pictures: "Imágenes",
+    nearlyFull: "A este servidor le queda poco espacio.",
+    limits: {
+      hunts: (used, max) => `Búsquedas: ${used} de ${max}.`,
+      picture_bytes: (used, max) => `Imágenes: ${used} de ${max}\u00a0MB.`,
+      organiser_picture_bytes: (used, max) => `Imágenes de los organizadores: ${used} de ${max}\u00a0MB.`,
+    },
+    makeRoom:
+      "Elimina búsquedas terminadas: elige «Editar» y luego «Eliminar la búsqueda». Antes, descarga allí una copia para poder abrirla más adelante.",
     throttled: "Cambios frenados",
     of: (players, quota) => `${count(players)} de ${count(quota)}`,
     sized: (pictures, size) => `${count(pictures)} (${size}\u00a0MB)`,

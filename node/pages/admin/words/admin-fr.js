@@ -11,6 +11,8 @@ export default {
   signOut: "Se déconnecter",
   signOutHelp: (drafts) =>
     `La déconnexion supprime ${counted(drafts, "brouillon non publié", "brouillons non publiés")}, car les brouillons contiennent des codes secrets.`,
+  signOutWork:
+    "La déconnexion supprime le travail inachevé. Les équipes qui ne sont pas encore recréées perdront leur carte\u00a0: terminez-le d’abord.",
   signedOut: "Session fermée",
   toReturn: {
     administrator: "Pour revenir, il vous faudra le jeton d’administration.",
@@ -86,6 +88,14 @@ export default {
   usage: {
     finds: "Découvertes",
     pictures: "Images",
+    nearlyFull: "Ce serveur va manquer de place.",
+    limits: {
+      hunts: (used, max) => `Chasses\u00a0: ${used} sur ${max}.`,
+      picture_bytes: (used, max) => `Images\u00a0: ${used} sur ${max}\u00a0Mo.`,
+      organiser_picture_bytes: (used, max) => `Images des organisateurs\u00a0: ${used} sur ${max}\u00a0Mo.`,
+    },
+    makeRoom:
+      "Supprimez des chasses terminées\u00a0: choisissez «\u00a0Modifier\u00a0», puis «\u00a0Supprimer la chasse\u00a0». Téléchargez-y d’abord une copie, pour pouvoir rouvrir la chasse plus tard.",
     throttled: "Modifications freinées",
     of: (players, quota) => `${count(players)} sur ${count(quota)}`,
     sized: (pictures, size) => `${count(pictures)} (${size}\u00a0Mo)`,

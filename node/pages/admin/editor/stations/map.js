@@ -4,6 +4,7 @@ import { send } from "../../api.js";
 import { useDraftPicture } from "../picture-field.js";
 import { stationsOf } from "./edits.js";
 import { numberedName, sw } from "./words.js";
+import { savedWords } from "../words.js";
 import { boundsOf, placeOf } from "../../../shared/map-places.js";
 import { locate } from "../../../shared/position.js";
 
@@ -118,7 +119,7 @@ export function EditorMap({ id, hunt, chosen = "", pick, children }) {
   );
   if (failed) return html`<p class="advice">${sw.mapFailed}</p>`;
   if (!HuntMap || !known) return null;
-  if (!hasBearings(hunt, tiles)) return html`<p class="advice">${sw.noBearings}</p>`;
+  if (!hasBearings(hunt, tiles)) return html`<p class="advice">${sw.noBearings} ${savedWords.toPhone}</p>`;
 
   const onLocate = () => {
     setFix(undefined);

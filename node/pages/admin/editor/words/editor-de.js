@@ -23,6 +23,8 @@ export default {
     `Version ${version} wurde veröffentlicht, nachdem du diesen Entwurf begonnen hast. Veröffentlichen ersetzt sie: Prüfe die Änderungen unten.`,
   draftOrphaned:
     "Die Schatzsuche wurde gelöscht, nachdem du diesen Entwurf begonnen hast. Veröffentlichen legt sie neu an.",
+  draftOf: "Unveröffentlichter Entwurf:",
+  continue: "Fortsetzen",
   discard: "Entwurf verwerfen",
   discardTitle: "Entwurf verwerfen?",
   discardHelp: "Deine unveröffentlichten Änderungen gehen verloren.",

@@ -22,6 +22,8 @@ export default {
   draftStale: (version) =>
     `La versión ${version} se publicó después de que empezaras este borrador. Si lo publicas, la sustituirá: revisa los cambios de abajo.`,
   draftOrphaned: "La búsqueda se eliminó después de que empezaras este borrador. Si lo publicas, se creará de nuevo.",
+  draftOf: "Borrador sin publicar:",
+  continue: "Continuar",
   discard: "Descartar el borrador",
   discardTitle: "¿Descartar el borrador?",
   discardHelp: "Se perderán los cambios que no hayas publicado.",

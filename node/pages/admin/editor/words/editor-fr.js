@@ -22,6 +22,8 @@ export default {
   draftStale: (version) =>
     `La version ${version} a été publiée depuis que vous avez commencé ce brouillon. Le publier la remplacera\u00a0: vérifiez les modifications ci-dessous.`,
   draftOrphaned: "La chasse a été supprimée depuis que vous avez commencé ce brouillon. Le publier la recréera.",
+  draftOf: "Brouillon non publié\u00a0:",
+  continue: "Reprendre",
   discard: "Abandonner le brouillon",
   discardTitle: "Abandonner le brouillon\u202f?",
   discardHelp: "Vos modifications non publiées seront perdues.",

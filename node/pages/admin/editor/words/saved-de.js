@@ -1,0 +1,47 @@
+/** The texts of saving and opening a hunt, in German. */
+import { counted } from "../../../shared/words.js";
+
+/** @type {typeof import("./saved-en.js").default} */
+export default {
+  download: "Kopie herunterladen",
+  contents:
+    "Eine Kopie ist eine Datei mit Stationen, Einstellungen und Bildern, aber ohne Ergebnisse und Fotos der Spieler.",
+  secrets: "Sie enthält alle Codes und Antworten, gib sie also nicht an Spieler weiter.",
+  ofPublished: "Gespeichert wird die veröffentlichte Schatzsuche.",
+  ofDraft: "Gespeichert wird dein Entwurf, auch wenn er noch nicht fertig ist.",
+  withTeams: "Er enthält die Teamnamen, die du eingegeben hast.",
+  openElsewhere:
+    "So machst du auf einem Handy oder einem anderen Server weiter: Schicke die Datei dorthin, melde dich an oder öffne deinen Organisationslink, und wähle „Gespeicherte Suche öffnen“.",
+  beginHere: "Du kannst am Computer beginnen und am Handy weitermachen.",
+  toPhone: "Mit „Kopie herunterladen“ am Ende dieser Seite nimmst du den Entwurf mit aufs Handy.",
+  packing: "Die Datei wird erstellt…",
+  fixYaml: "Korrigiere zuerst das YAML unter „Erweitert“.",
+  open: "Gespeicherte Suche öffnen",
+  reading: "Die Datei wird gelesen…",
+  holds: (stations, pictures) => `${counted(stations, "Station", "Stationen")}, ${counted(pictures, "Bild", "Bilder")}`,
+  openAs: "Öffnen",
+  asItWas: "Unter ihrer bisherigen Adresse",
+  asChange: (hunt) => `Als neue Version von „${hunt}“`,
+  asCopy: "Als eigene Schatzsuche",
+  sameCode: "Der Code der Schatzsuche bleibt. Für diesen Server gedruckte Plakate und Stationskarten gelten also.",
+  newCode: "Sie bekommt einen neuen Code und eine andere Adresse. Drucke Plakat und Karten also neu.",
+  replacesHunt: "Sobald du sie veröffentlichst, ersetzt sie die Stationen und Einstellungen, die jetzt gelten.",
+  replacesDraft: "Sie ersetzt deinen unveröffentlichten Entwurf, der dabei verloren geht.",
+  openAsDraft: "Als Entwurf öffnen",
+  opened: "Geöffnet. Prüfe vor dem Veröffentlichen die Zeiten.",
+  picturesNotKept: "Dieser Browser kann die Bilder nicht speichern. Veröffentliche, bevor du die Seite schließt.",
+  noRoom: "Der Speicher dieses Browsers ist voll. Veröffentliche oder verwirf einen Entwurf und versuche es erneut.",
+  refusals: {
+    not_zip:
+      "Das ist keine gespeicherte Suche. Wähle die .zip-Datei; wurde sie entpackt, komprimiere den Ordner wieder.",
+    no_hunt: "Diese Datei enthält keine gespeicherte Suche. Nutze für eine Tabelle oder Karte den Import im Editor.",
+    damaged: "Die Datei ist beschädigt oder unvollständig. Lade sie erneut herunter.",
+    unsupported: "Die Datei hat ein Passwort oder eine unübliche Komprimierung. Packe sie als einfache .zip-Datei.",
+    duplicate: "Die Datei enthält mehrere Suchen oder ein Bild doppelt. Packe nur den Ordner einer Suche.",
+    too_large: "Die Datei ist größer, als eine gespeicherte Suche sein kann: 10 MB mit bis zu 256 Bildern.",
+    wrong_picture: "Ein Bild in der Datei wurde verändert. Entferne es aus der Datei und füge es im Editor hinzu.",
+    invalid_hunt: "Die hunt.json der Datei hat Fehler oder stammt aus einer neueren Version von Cairn:",
+    unknown_path:
+      "Dieser Server ist zu alt für gespeicherte Suchen. Bitte die Administration, das Update abzuschließen.",
+  },
+};

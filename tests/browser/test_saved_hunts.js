@@ -1,0 +1,353 @@
+/** Drafts that outlast their tab, and a hunt as one file: for another device, another server and cairnctl. */
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createHash, randomUUID } from "node:crypto";
+import { writeFileSync } from "node:fs";
+
+import { runCairnctl } from "./harness/cairnctl.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
+import { drawing } from "./harness/photos.js";
+import {
+  goTo,
+  huntOf,
+  inviteOrganiser,
+  listedPlayers,
+  open,
+  press,
+  visitAdmin,
+  visitOrganiser,
+} from "./harness/steps.js";
+import { zip } from "./harness/workbook.js";
+
+const CALM = { reducedMotion: "reduce" };
+const SMALL = { width: 360, height: 640 };
+
+const dialogOf = (page) => page.getByRole("dialog");
+const confirm = (page, name) => press(dialogOf(page), name);
+const openCard = (page, number) => page.locator(".station-name").nth(number).click();
+const read = (cluster, id, part = "") => cluster.nodes[0].ask("GET", `/v1/hunts/${id}${part}`);
+const filesOf = async (cluster, id) => (await read(cluster, id, "/files")).files.map(({ file }) => file);
+const fileOf = (hunt) => ({ ...hunt, version: undefined, active_from_epoch: undefined, play: undefined });
+const newPath = (stage) => `${stage.cluster.folder}/${randomUUID()}.zip`;
+
+/** The ids of the drafts in the browser, and the number of their pictures. */
+const keptIn = (page) =>
+  page.evaluate(async () => {
+    const { draftSizes } = await import("/pages/picture-drafts.js");
+    const keys = Object.keys({ ...localStorage, ...sessionStorage }).filter((key) => key.includes("admin-draft-"));
+    return `${keys.map((key) => key.replace("cairn-admin-draft-", "") || "new").sort()} ${(await draftSizes()).length}`;
+  });
+
+async function keeps(page, expected) {
+  await waitUntil(expected, async () => (await keptIn(page)) === expected).catch(() => {});
+  assert.equal(await keptIn(page), expected);
+}
+
+async function addPicture(page, seed) {
+  await openCard(page, 0);
+  const picture = await drawing(page, { width: 64, height: 48, seed });
+  await page.locator(".picture-field input").first().setInputFiles(picture);
+  await page.getByText("Picture added").waitFor();
+}
+
+async function signIn(stage, context, route = "/") {
+  const page = await open(context, `${stage.cluster.nodes[0].url}/admin#${route}`);
+  await page.getByLabel("Token").fill(stage.cluster.token);
+  await press(page, "Sign in");
+  return page;
+}
+
+/** Presses the button of the open dialog, and resolves to the file's path. */
+async function download(stage, page, name) {
+  const [file] = await Promise.all([page.waitForEvent("download"), confirm(page, "Download a copy")]);
+  assert.match(file.suggestedFilename(), name);
+  const path = newPath(stage);
+  await file.saveAs(path);
+  return path;
+}
+
+async function choose(page, path, button = "Open a saved hunt…") {
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page, button)]);
+  await chooser.setFiles(path);
+  return dialogOf(page);
+}
+
+/** Resolves to the id of the hunt. */
+async function publishFirst(page) {
+  await press(page, "Publish");
+  await page.waitForURL(/#\/hunt\/.*\/invite$/);
+  return page.url().split("/").at(-2);
+}
+
+async function look(stage, page, name) {
+  await stage.picture(page, name);
+  await stage.accessible(page);
+  const widths = await page
+    .locator("html, dialog")
+    .evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
+  assert.equal(Math.max(...widths), 0, `${name} scrolls sideways`);
+}
+
+/** Publishes an empty hunt, and resolves to its organiser's link. */
+async function prepare(stage, hunt, max) {
+  const treasures = [{ id: "placeholder", at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10 }];
+  const join = { code: "CLOSEDCLOSED", max, closed: true };
+  await stage.cluster.play({ hunt, title: "Outing", plane: "geo", listed: false, join, treasures });
+  return inviteOrganiser(stage, hunt, max);
+}
+
+/** Publishes a timed hunt with divisions and a picture. */
+async function publishRally(stage, hunt) {
+  const content = Buffer.concat([Buffer.from("\x89PNG\r\n\x1a\n", "latin1"), Buffer.from(hunt)]);
+  const picture = createHash("sha256").update(content).digest("hex");
+  const treasures = [
+    { id: "gate", title: "Gate", code: "K7QXM2PLRAWX", points: 0 },
+    { id: "oak", title: "Oak", question: "How old?", answers: ["300"], tries: 3, picture, points: 10 },
+    { id: "mill", title: "Mill", code: "W3HJD9TNCFWX", points: 10 },
+  ];
+  const divisions = [
+    { id: "young", title: "Young" },
+    { id: "old", title: "Old" },
+  ];
+  const more = { plane: "geo", join: { code: "TENT", max: 500 }, timing: "player", claim_ttl_ms: 3_600_000 };
+  await stage.cluster.play(huntOf(hunt, { ...more, treasures, divisions, timer: { start: "gate", finish: "mill" } }));
+  await stage.cluster.nodes[0].ask("PUT", `/v1/hunts/${hunt}/files/${picture}`, content);
+  return { picture, original: fileOf(await read(stage.cluster, hunt)) };
+}
+
+export const tests = {
+  async "an administrator's drafts outlast the tab, until they are published or discarded, or on signing out"(stage) {
+    await stage.cluster.play(huntOf("other"));
+    const context = await stage.screen(CALM);
+    const first = await signIn(stage, context, "/new");
+    await first.getByRole("button", { name: "QR hunt" }).click();
+    await addPicture(first, 1);
+    await goTo(first, "/edit/other/stations");
+    await first.getByRole("heading", { name: "Edit Harbour Night" }).waitFor();
+    await addPicture(first, 2);
+    await Promise.all([first.waitForEvent("close"), first.close({ runBeforeUnload: true })]);
+
+    let page = await signIn(stage, context);
+    const offer = (title) => page.getByRole("group", { name: `Unpublished draft: ${title}` });
+    await offer("QR hunt").waitFor();
+    await keeps(page, "new,other 2");
+    assert.ok(!(await page.evaluate(() => JSON.stringify(localStorage))).includes(stage.cluster.token));
+    await look(stage, page, "saved-offers");
+    await press(offer("Harbour Night"), "Discard draft…");
+    await confirm(page, "Discard draft");
+    await offer("Harbour Night").waitFor({ state: "detached" });
+    await keeps(page, "new 1");
+    await offer("QR hunt").getByRole("link", { name: "Continue" }).click();
+
+    // The tab closes while Publish creates the teams.
+    await page.getByRole("link", { name: "Players and teams", exact: true }).click();
+    await page.getByLabel("Team names").fill("Foxes\nOwls");
+    const isLast = (request) => request.url().endsWith("/join") && request.postData().includes("Owls");
+    await page.route("**/join", (route) => isLast(route.request()) || route.continue());
+    await Promise.all([page.waitForRequest(isLast), press(page, "Publish")]);
+    await page.close();
+    page = await signIn(stage, context);
+    await page.getByText("Unfinished work").waitFor();
+    await offer("QR hunt").getByRole("link", { name: "Continue" }).click();
+    const id = await publishFirst(page);
+    const teams = await listedPlayers(stage.cluster.nodes[0], id);
+    assert.deepEqual(teams.map(({ name }) => name).sort(), ["Foxes", "Owls"]);
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /Owls/);
+    assert.deepEqual(await filesOf(stage.cluster, id), [(await read(stage.cluster, id)).treasures[0].picture]);
+    await keeps(page, " 0");
+
+    await goTo(page, `/edit/${id}/stations`);
+    await addPicture(page, 3);
+    await page.evaluate(() => localStorage.setItem("cairn-new-teams-other", '{"run":0,"teams":[]}'));
+    await press(page, "Sign out");
+    await dialogOf(page).getByText("Signing out discards 1 unpublished draft").waitFor();
+    await dialogOf(page).getByText("Signing out discards unfinished work").waitFor();
+    await confirm(page, "Sign out");
+    await page.getByRole("heading", { name: "Sign in" }).waitFor();
+    await keeps(page, " 0");
+    assert.equal(await page.evaluate(() => localStorage.getItem("cairn-new-teams-other")), null);
+  },
+
+  async "a walk is begun on a laptop, and finished on a phone by standing at its places"(stage) {
+    const link = await prepare(stage, "outing", 40);
+    const first = await visitOrganiser(stage, link, CALM);
+    await first.getByRole("button", { name: /City walk.*begin on a computer and finish on a phone/ }).click();
+    await first.getByText("To take this draft to your phone, use “Download a copy”").waitFor();
+    await addPicture(first, 4);
+    await goTo(first, "/edit/outing/players");
+    await first.getByLabel("Team names").fill("Foxes\nOwls");
+    await first.close();
+
+    const laptop = await open(first.context(), `${stage.cluster.nodes[0].url}/admin`);
+    await press(laptop, "Download a copy…");
+    await dialogOf(laptop).getByText("It includes the team names").waitFor();
+    const path = await download(stage, laptop, /^outing\.zip$/);
+    await look(stage, laptop, "saved-download");
+    // Safari unpacks a download, and the organiser compresses its folder again.
+    execFileSync("python3", ["-m", "zipfile", "-e", path, `${path}.folder`]);
+    execFileSync("python3", ["-m", "zipfile", "-c", path, `${path}.folder`]);
+
+    const context = await stage.profile({ ...CALM, viewport: SMALL });
+    let phone = await visitOrganiser(stage, link, { context });
+    await (await choose(phone, path)).getByText("3 stations, 1 picture").waitFor();
+    await look(stage, phone, "saved-open-phone");
+    await confirm(phone, "Open as a draft");
+    const latitudes = [52.501, 52.502, 52.503];
+    for (const [number, latitude] of latitudes.entries()) {
+      await context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
+      await openCard(phone, number);
+      await press(phone, "I am standing here");
+      await phone.getByText("accurate to 5 m").waitFor();
+    }
+    await publishFirst(phone);
+    const { treasures } = await read(stage.cluster, "outing");
+    assert.deepEqual(
+      treasures.map(({ at }) => at.lat),
+      latitudes,
+    );
+    assert.deepEqual(await filesOf(stage.cluster, "outing"), [treasures[0].picture]);
+    await phone.getByText("Owls").first().waitFor();
+    await keeps(phone, " 0");
+
+    // The organiser of a published hunt returns to its event page.
+    await goTo(phone, "/edit/outing/stations");
+    await phone.getByLabel("Name of the hunt").fill("Summer outing");
+    await phone.close();
+    phone = await open(context, `${stage.cluster.nodes[0].url}/admin`);
+    const offer = phone.getByRole("group", { name: "Unpublished draft: Summer outing" });
+    await offer.waitFor();
+    await look(stage, phone, "saved-offer-phone");
+    await offer.getByRole("link", { name: "Continue" }).click();
+
+    // A draft that comes back from the phone is merged with what was published meanwhile.
+    await press(phone, "Download a copy…");
+    const back = await download(stage, phone, /^outing\.zip$/);
+    await stage.cluster.play({ ...fileOf(await read(stage.cluster, "outing")), ties: "shared" });
+    await confirm(laptop, "Close");
+    await (await choose(laptop, back)).getByText("It replaces your unpublished draft").waitFor();
+    await confirm(laptop, "Open as a draft");
+    await waitUntil(
+      "the title",
+      async () => (await laptop.getByLabel("Name of the hunt").inputValue()) === "Summer outing",
+    );
+    await press(laptop, "Publish");
+    await keeps(laptop, " 0");
+    const { title, ties } = await read(stage.cluster, "outing");
+    assert.deepEqual([title, ties], ["Summer outing", "shared"]);
+  },
+
+  async "a copy from the Delete dialog and a draft load with cairnctl, whose file opens on another server"(stage) {
+    const { cluster } = stage;
+    const ctl = (...words) => runCairnctl(cluster, cluster.nodes[0], "hunts", ...words);
+    const { picture, original } = await publishRally(stage, "rally");
+    const page = await visitAdmin(stage, "/edit/rally/stations", CALM);
+    await page.getByLabel("Name of the hunt").fill("Second rally");
+    await press(page, "Download a copy…");
+    const draft = await download(stage, page, /^rally\.zip$/);
+    await confirm(page, "Close");
+    await ctl("load", draft, "--as", "second");
+    const second = fileOf(await read(cluster, "second"));
+    assert.deepEqual(second, { ...original, hunt: "second", title: "Second rally", join: second.join });
+    assert.deepEqual(await filesOf(cluster, "second"), [picture]);
+
+    const saved = newPath(stage);
+    await ctl("save", "rally", saved);
+    await press(page, "Delete hunt…");
+    await dialogOf(page).getByText("It holds every code and answer").waitFor();
+    const copy = await download(stage, page, /^rally\.zip$/);
+    await look(stage, page, "saved-delete");
+    await page.getByLabel("to confirm").fill("rally");
+    await confirm(page, "Delete");
+    await keeps(page, " 0");
+    await ctl("load", copy, "--as", "third");
+    const third = fileOf(await read(cluster, "third"));
+    assert.deepEqual(third, { ...original, hunt: "third", join: third.join });
+    assert.deepEqual(await filesOf(cluster, "third"), [picture]);
+
+    const other = await Cluster.start({ certificate: cluster.certificate, names: ["n1"] });
+    try {
+      stage.origins.push(other.nodes[0].url);
+      const there = await open(page.context(), `${other.nodes[0].url}/admin`);
+      assert.ok(await (await choose(there, saved)).getByLabel("Under its own address").isChecked());
+      await confirm(there, "Open as a draft");
+      assert.equal(await publishFirst(there), "rally");
+      assert.deepEqual(fileOf(await read(other, "rally")), original);
+      assert.deepEqual(await filesOf(other, "rally"), [picture]);
+
+      await goTo(there, "/");
+      await (await choose(there, saved)).getByLabel("As a new version of “Harbour Night”").waitFor();
+      await look(stage, there, "saved-open");
+      await confirm(there, "Open as a draft");
+      const twin = await read(other, await publishFirst(there));
+      assert.match(`${twin.hunt} ${twin.join.code}`, /^harbour-night-\w{8} \w{12}$/);
+      await there.close();
+    } finally {
+      await other.stop();
+    }
+
+    const guest = await visitOrganiser(stage, await prepare(stage, "guest", 30), CALM);
+    await (await choose(guest, saved)).getByText("It gets a new hunt code").waitFor();
+    await confirm(guest, "Open as a draft");
+    await publishFirst(guest);
+    const { join, ...rest } = fileOf(await read(cluster, "guest"));
+    assert.match(`${join.max} ${join.code}`, /^30 \w{12}$/);
+    assert.deepEqual({ ...rest, join: original.join }, { ...original, hunt: "guest", listed: false });
+  },
+
+  async "the hunt list warns from 80% of a limit, and a file that cannot be opened says why"(stage) {
+    const page = await visitAdmin(stage, "/cluster", { ...CALM, locale: "de-DE", viewport: SMALL });
+    const limits = {
+      hunts: { used: 52, max: 64 },
+      picture_bytes: { used: 0.75 * (64 << 20), max: 64 << 20 },
+      organiser_picture_bytes: { used: 40 << 20, max: 50 << 20 },
+    };
+    await page.route("**/v1/usage", (route) => route.fulfill({ json: { hunts: [], missing_ranges: [], limits } }));
+    await page.getByRole("link", { name: "Schatzsuchen" }).click();
+    const warning = page.getByRole("status").filter({ hasText: "Platz knapp" });
+    assert.match(await warning.innerText(), /knapp\. Schatzsuchen: 52 von 64\. Bilder von .*: 40 von 50\sMB\.\nLösche/);
+    await look(stage, page, "saved-limits");
+
+    const hunt = ["hunt.json", JSON.stringify(huntOf("file"))];
+    const draft = (tree) => zip([hunt, ["draft.json", JSON.stringify({ tree })]]);
+    for (const [content, message] of [
+      [hunt[1], "Das ist keine gespeicherte Suche."],
+      [zip([["doc.kml", ""]]), "enthält keine gespeicherte Suche"],
+      [zip([hunt]).subarray(0, 100), "beschädigt"],
+      [zip([hunt, [`files/${"0".repeat(64)}.png`, "x"]]), "Ein Bild in der Datei wurde verändert."],
+      [zip([["hunt.json", JSON.stringify(huntOf("file", { plane: "moon" }))]]), /hat Fehler.*: plane /],
+      [Buffer.alloc((10 << 20) + 1), "größer, als eine gespeicherte Suche"],
+      [zip([hunt, ["draft.json", "{"]]), "beschädigt"],
+      [draft(huntOf("file", { title: { text: "" } })), "beschädigt"],
+      [draft(huntOf("file", { treasures: [{ id: "oak", tips: 5 }] })), "beschädigt"],
+    ]) {
+      const path = newPath(stage);
+      writeFileSync(path, content);
+      const dialog = await choose(page, path, "Gespeicherte Suche öffnen…");
+      await dialog.getByRole("alert").getByText(message).waitFor();
+      assert.ok(await dialog.getByRole("button", { name: "Als Entwurf öffnen" }).isDisabled(), String(message));
+      await confirm(page, "Abbrechen");
+    }
+    await keeps(page, " 0");
+
+    limits.hunts.used = 51;
+    limits.organiser_picture_bytes.used--;
+    await warning.waitFor({ state: "detached" });
+  },
+};
+
+export const upgradeTests = {
+  async "a draft that an earlier release kept in the administrator's tab is published with its picture"(stage) {
+    const context = await stage.screen(CALM);
+    const first = await signIn(stage, context, "/new");
+    await first.getByRole("button", { name: "QR hunt" }).click();
+    await addPicture(first, 5);
+    await stage.cluster.upgradeAndRise();
+    first.on("dialog", (question) => question.accept());
+    await first.reload();
+    await first.getByText("It is kept in this browser until you sign out.").waitFor();
+    await first.close();
+
+    const id = await publishFirst(await signIn(stage, context, "/new"));
+    assert.deepEqual(await filesOf(stage.cluster, id), [(await read(stage.cluster, id)).treasures[0].picture]);
+  },
+};
