@@ -111,7 +111,7 @@ static bool matches_exactly(const char *key, const char *typed, bool as_formulas
 
 static bool matches_as_text(const struct answer_rule *rule, const char *key, const char *typed)
 {
-    if (rule->edition == MATCHER_SECOND && (answer_is_formula(key) || answer_is_formula(typed)))
+    if (rule->edition >= MATCHER_SECOND && (answer_is_formula(key) || answer_is_formula(typed)))
         return matches_exactly(key, typed, true);
     if (needs_exact(key) || needs_exact(typed))
         return matches_exactly(key, typed, false);
@@ -156,7 +156,8 @@ static bool matches_other(const struct answer_rule *rule, const char *key, const
         return matches_as_text(rule, key, typed);
     if (answer_is_list(key))
         return answer_list_matches(key, typed);
-    return matches_as_text(rule, key, typed) || answer_time_matches(key, typed) ||
+    return matches_as_text(rule, key, typed) ||
+           answer_time_matches(key, typed, rule->edition >= MATCHER_THIRD) ||
            matches_spelt_out(rule, key, typed);
 }
 
@@ -170,6 +171,17 @@ static void drop_decoration(struct normal_answer *a, struct normal_answer *b)
     b->text[b->bytes = b->plain_bytes] = '\0';
 }
 
+static bool may_be_number(enum matcher_edition edition, const struct normal_answer *normal)
+{
+    return edition < MATCHER_THIRD || !normal->millions;
+}
+
+static bool read_key(struct number_key *ret_key, enum matcher_edition edition,
+                     const struct normal_answer *key)
+{
+    return may_be_number(edition, key) && answer_number_read_key(ret_key, edition, key->text);
+}
+
 enum answer_comparison answer_compare(const struct answer_rule *rule, const char *key,
                                       const struct normal_answer *typed)
 {
@@ -177,11 +189,12 @@ enum answer_comparison answer_compare(const struct answer_rule *rule, const char
     answer_normalise(&of_key, key);
     memcpy(&of_typed, typed, offsetof(struct normal_answer, text) + typed->bytes + 1);
     struct number_key number;
-    const bool numeric =
-        rule->match != MATCH_EXACT && answer_number_read_key(&number, rule->edition, of_key.text);
+    const bool numeric = rule->match != MATCH_EXACT && read_key(&number, rule->edition, &of_key);
     drop_decoration(&of_key, &of_typed);
     if (numeric)
-        return answer_number_compare(rule, &number, of_typed.text);
+        return may_be_number(rule->edition, typed)
+                   ? answer_number_compare(rule, &number, of_typed.text)
+                   : COMPARED_NO_NUMBER;
     return matches_other(rule, of_key.text, of_typed.text) ? COMPARED_RIGHT : COMPARED_WRONG;
 }
 
@@ -201,11 +214,10 @@ bool answer_code_decides(const struct answer_rule *rule, const char *key)
     struct normal_answer normal;
     struct number_key number;
     answer_normalise(&normal, key);
-    if (rule->edition == MATCHER_SECOND &&
+    if (rule->edition >= MATCHER_SECOND &&
         (answer_is_list(normal.text) || answer_is_formula(normal.text)))
         return false;
-    return rule->match != MATCH_EXACT &&
-           !answer_number_read_key(&number, rule->edition, normal.text) &&
+    return rule->match != MATCH_EXACT && !read_key(&number, rule->edition, &normal) &&
            !needs_exact(normal.text);
 }
 
@@ -214,7 +226,7 @@ struct answer_key answer_read_key_in(enum matcher_edition edition, const char *k
     struct normal_answer normal;
     struct number_key number;
     answer_normalise(&normal, key);
-    if (!answer_number_read_key(&number, edition, normal.text))
+    if (!read_key(&number, edition, &normal))
         return (struct answer_key){0};
     return (struct answer_key){.number = true,
                                .millionths = number.millionths,

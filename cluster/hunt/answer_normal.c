@@ -228,10 +228,20 @@ static bool normalise(struct normal_answer *ret_normal, const char *text, size_t
     return true;
 }
 
+static bool has_millions(const char *text)
+{
+    for (const char *at = strchr(text, 'M'); at != NULL; at = strchr(at + 1, 'M')) {
+        if (at > text && normal_is_digit(at[-1]) && (at[1] == '\0' || normal_is_in(at[1], " .!")))
+            return true;
+    }
+    return false;
+}
+
 void answer_normalise(struct normal_answer *ret_normal, const char *text)
 {
     (void)normalise(ret_normal, text, NORMAL_BYTES_MAX);
     ret_normal->plain_bytes = count_plain_bytes(ret_normal);
+    ret_normal->millions = has_millions(text);
 }
 
 bool answer_has_form(const char *text, const struct normal_answer *form)

@@ -19,6 +19,7 @@
 struct normal_answer {
     size_t bytes;
     size_t plain_bytes; /* without the emoji at its end */
+    bool millions;      /* it has a word such as 5M, which lower case would turn into metres */
     char text[NORMAL_BYTES_MAX + 1];
 };
 

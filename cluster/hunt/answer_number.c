@@ -52,6 +52,14 @@ static const char *const changing_starts[] = {
     "тыс", "млн", "млрд", "миллион", "миллиард", "万", "萬", "千", "百", "億", "亿",
     /* Korean 백, 천, 만 and 억. */
     "\u1107\u1162\u11a8", "\u110e\u1165\u11ab", "\u1106\u1161\u11ab", "\u110b\u1165\u11a8", NULL};
+/* Those of the third edition, and its phrases, which may follow a unit. */
+static const char *const further_words[] = {
+    "lakh", "lakhs", "crore", "crores", "mila", "mln", "mld", "mia", "mill", "squared", "cubed", NULL};
+static const char *const further_starts[] = {
+    "milion", "miliard", "miljo", "miljard", "milhao", "milhoes", "bilion", "bilhao", "bilhoes", NULL};
+static const char *const changing_phrases[] = {
+    "below zero", "below freezing", "unter null", "sous zero", "dessous de zero", "bajo cero",
+    "sotto zero", "minus", "negativ", "negatif", "and a half", "et demi", "y medi", NULL};
 /* clang-format on */
 
 /* A text, split around its number. */
@@ -103,14 +111,25 @@ static const char *find_unit(enum matcher_edition edition, const char *text)
     const char *unit = find(units, sizeof units / sizeof units[0], text, true);
     if (unit == NULL)
         unit = find_currency(text, true);
-    return unit == NULL && edition == MATCHER_SECOND ? find_named_unit(text) : unit;
+    return unit == NULL && edition >= MATCHER_SECOND ? find_named_unit(text) : unit;
 }
 
-static bool changes_value(const char *tail)
+static bool changes_value(enum matcher_edition edition, const char *tail)
 {
     tail += strspn(tail, " ,-(");
-    return *tail != '\0' && (normal_begins_with_any(tail, changing_words, true) ||
-                             normal_begins_with_any(tail, changing_starts, false));
+    if (*tail == '\0' || edition == MATCHER_FIRST)
+        return false;
+    if (normal_begins_with_any(tail, changing_words, true) ||
+        normal_begins_with_any(tail, changing_starts, false))
+        return true;
+    if (edition == MATCHER_SECOND)
+        return false;
+    for (const char *const *phrase = changing_phrases; *phrase != NULL; phrase++) {
+        if (strstr(tail, *phrase) != NULL)
+            return true;
+    }
+    return normal_begins_with_any(tail, further_words, true) ||
+           normal_begins_with_any(tail, further_starts, false);
 }
 
 /* Returns the length of the text up to its last digit, which is not the exponent of m2 or m3. */
@@ -244,7 +263,7 @@ static void read_parts(struct number_reading ret_readings[2], enum matcher_editi
                        const struct number_parts *parts)
 {
     const char *body = parts->body;
-    if (body[0] == '\0' || (edition == MATCHER_SECOND && changes_value(parts->tail))) {
+    if (body[0] == '\0' || changes_value(edition, parts->tail)) {
         ret_readings[0] = ret_readings[1] = (struct number_reading){0};
         return;
     }
@@ -270,7 +289,7 @@ bool answer_number_read_key(struct number_key *ret_key, enum matcher_edition edi
     read_parts(readings, edition, &parts);
     const struct number_reading *reading = &readings[readings[0].valid ? 0 : 1];
     if (!reading->valid || reading->unfit_for_key ||
-        (edition == MATCHER_SECOND && is_decade(&parts)))
+        (edition >= MATCHER_SECOND && is_decade(&parts)))
         return false;
     *ret_key = (struct number_key){
         .millionths = parts.negative ? -reading->millionths : reading->millionths,
@@ -313,7 +332,7 @@ enum answer_comparison answer_number_compare(const struct answer_rule *rule,
         return COMPARED_NO_NUMBER;
     if (!accepts_unit(rule->edition, key->unit, parts.unit))
         return COMPARED_WRONG;
-    if (rule->edition == MATCHER_SECOND && rule->tolerance == 0 && !key->ambiguous &&
+    if (rule->edition >= MATCHER_SECOND && rule->tolerance == 0 && !key->ambiguous &&
         key->millionths % MILLION == 0)
         keep_grouped(readings);
     for (size_t i = 0; i < 2; i++) {

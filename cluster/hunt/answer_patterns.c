@@ -23,26 +23,58 @@ static bool is_clock_word(const char *text)
     return strcmp(text, "h") == 0 || strcmp(text, "uhr") == 0;
 }
 
-bool answer_time_matches(const char *key, const char *typed)
+/* Returns 0 for am, 12 for pm, and otherwise NO_TIME. */
+static int read_half(const char *text)
 {
-    if (!normal_is_digit(key[0]))
-        return false;
+    if (strcmp(text, "am") == 0 || strcmp(text, "a.m") == 0)
+        return 0;
+    return strcmp(text, "pm") == 0 || strcmp(text, "p.m") == 0 ? 12 : NO_TIME;
+}
+
+/* Returns the minutes since midnight, or NO_TIME. */
+static int on_twelve_hour_clock(int hour, int minute, const char *rest)
+{
+    const int half = read_half(rest);
+    return half == NO_TIME || hour < 1 || hour > 12 ? NO_TIME : (hour % 12 + half) * 60 + minute;
+}
+
+static int read_key_time(const char *key, bool twelve_hours)
+{
     const int hour = take_field(&key, 1, 23);
     if (hour == NO_TIME || *key++ != ':')
-        return false;
+        return NO_TIME;
     const int minute = take_field(&key, 2, 59);
-    if (minute == NO_TIME || *key != '\0')
-        return false;
+    if (minute == NO_TIME)
+        return NO_TIME;
+    if (*key == '\0')
+        return hour * 60 + minute;
+    return twelve_hours ? on_twelve_hour_clock(hour, minute, key + (*key == ' ')) : NO_TIME;
+}
+
+static int read_typed_time(const char *typed, bool twelve_hours)
+{
     char joined[NORMAL_BYTES_MAX + 1];
     normal_copy_without(joined, typed, " ");
     const char *at = joined;
-    if (take_field(&at, 1, 23) != hour)
-        return false;
-    if (is_clock_word(at))
-        return minute == 0;
-    if (!normal_is_in(*at++, ":.h"))
-        return false;
-    return take_field(&at, 2, 59) == minute && (*at == '\0' || is_clock_word(at));
+    const int hour = take_field(&at, 1, 23);
+    int minute = 0;
+    if (hour == NO_TIME || *at == '\0')
+        return NO_TIME;
+    if (normal_is_in(*at, ":.h") && !is_clock_word(at)) {
+        at++;
+        minute = take_field(&at, 2, 59);
+    }
+    if (minute == NO_TIME)
+        return NO_TIME;
+    if (*at == '\0' || is_clock_word(at))
+        return hour * 60 + minute;
+    return twelve_hours ? on_twelve_hour_clock(hour, minute, at) : NO_TIME;
+}
+
+bool answer_time_matches(const char *key, const char *typed, bool twelve_hours)
+{
+    const int wanted = read_key_time(key, twelve_hours);
+    return wanted != NO_TIME && read_typed_time(typed, twelve_hours) == wanted;
 }
 
 /* Skips at most one comma or semicolon, and the spaces around it. */

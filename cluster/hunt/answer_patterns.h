@@ -6,8 +6,9 @@
 
 #include <stdbool.h>
 
-/* Returns true if the key is a time such as 14:30, and the answer is that time. */
-bool answer_time_matches(const char *key, const char *typed);
+/* Returns true if the key is a time such as 14:30, and the answer is that time. With
+ * `twelve_hours`, either may have am or pm. */
+bool answer_time_matches(const char *key, const char *typed, bool twelve_hours);
 
 /* The key must not be a number. */
 bool answer_is_list(const char *key);

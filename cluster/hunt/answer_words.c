@@ -145,7 +145,7 @@ static bool have_same_labels(const char *a, const char *b)
 
 bool answer_words_match(const struct answer_rule *rule, const char *key, const char *typed)
 {
-    const bool second = rule->edition == MATCHER_SECOND;
+    const bool second = rule->edition >= MATCHER_SECOND;
     const bool no_digits =
         strpbrk(key, NORMAL_DIGITS) == NULL && strpbrk(typed, NORMAL_DIGITS) == NULL;
     if (!no_digits && splits_digits_differently(key, typed))

@@ -162,7 +162,9 @@ static uint32_t added_rules(const struct definition *definition)
 {
     if (definition->pauses.count > 0)
         return LEVEL_TIMERS;
-    if (definition->matcher != MATCHER_FIRST)
+    if (definition->matcher == MATCHER_THIRD)
+        return LEVEL_MATCHER_THIRD;
+    if (definition->matcher == MATCHER_SECOND)
         return LEVEL_SECOND_MATCHER;
     if (definition->binds_tokens)
         return LEVEL_TOKEN_INSTANCE;

@@ -57,6 +57,7 @@ enum answer_match {
 enum matcher_edition {
     MATCHER_FIRST = 0,
     MATCHER_SECOND = 1,
+    MATCHER_THIRD = 2,
 };
 
 /* A hint that a player can ask for. */
@@ -264,7 +265,7 @@ struct definition {
      * it survives a recovery without the system group. */
     uint64_t instance;
     bool binds_tokens; /* set likewise, from LEVEL_TOKEN_INSTANCE on: tokens cover `instance` */
-    enum matcher_edition matcher; /* set likewise, by LEVEL_SECOND_MATCHER */
+    enum matcher_edition matcher; /* set likewise, to the newest of the level */
     struct past_pauses pauses;    /* resumes add to them, and the system group carries them over */
 
     /* Set only in versions that a hunt command creates, never by a file. */

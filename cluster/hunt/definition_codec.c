@@ -11,7 +11,7 @@
  *             64 play flags follow, 128 retired
  *   u8 play flags, only with that flag and never 0: 1 keep_answers, 2 lobby, 4 join.open;
  *             from level 13: 8 the second matcher, 16 photo_days; from level 14: 32 timer,
- *             64 pauses
+ *             64 pauses, 128 the third matcher (only with 8)
  *   u32 photo_days                                        only with its flag
  *   timer   pauses (timer_codec.h)                        each only with its flag
  *   name hunt   text title
@@ -86,6 +86,7 @@
 #define FLAG_DAYS       16u
 #define FLAG_TIMER      32u
 #define FLAG_PAUSES     64u
+#define FLAG_THIRD      128u
 #define FLAG_SHOWN      1u
 #define FLAG_WINDOW     2u
 #define FLAG_DELAY      4u
@@ -146,7 +147,8 @@ static uint8_t play_flags(const struct definition *definition)
     return (uint8_t)((definition->keep_answers ? FLAG_KEEP : 0u) |
                      (definition->lobby ? FLAG_LOBBY : 0u) |
                      (definition->join.open ? FLAG_OPEN : 0u) |
-                     (definition->matcher == MATCHER_SECOND ? FLAG_MATCHER : 0u) |
+                     (definition->matcher >= MATCHER_SECOND ? FLAG_MATCHER : 0u) |
+                     (definition->matcher == MATCHER_THIRD ? FLAG_THIRD : 0u) |
                      (definition->photo_days != 0 ? FLAG_DAYS : 0u) |
                      (definition_has_timer(definition) ? FLAG_TIMER : 0u) |
                      (definition->pauses.count > 0 ? FLAG_PAUSES : 0u));
@@ -540,12 +542,14 @@ static void take_optional(struct reader *reader, struct definition *definition, 
 static void take_play_flags(struct reader *reader, struct definition *definition)
 {
     const uint8_t flags = take_flags(reader, FLAG_KEEP | FLAG_LOBBY | FLAG_OPEN | FLAG_MATCHER |
-                                                 FLAG_DAYS | FLAG_TIMER | FLAG_PAUSES);
-    reader->failed |= flags == 0;
+                                                 FLAG_DAYS | FLAG_TIMER | FLAG_PAUSES | FLAG_THIRD);
+    reader->failed |= flags == 0 || (flags & (FLAG_MATCHER | FLAG_THIRD)) == FLAG_THIRD;
     definition->keep_answers = (flags & FLAG_KEEP) != 0;
     definition->lobby = (flags & FLAG_LOBBY) != 0;
     definition->join.open = (flags & FLAG_OPEN) != 0;
-    definition->matcher = (flags & FLAG_MATCHER) != 0 ? MATCHER_SECOND : MATCHER_FIRST;
+    definition->matcher = (flags & FLAG_THIRD) != 0     ? MATCHER_THIRD
+                          : (flags & FLAG_MATCHER) != 0 ? MATCHER_SECOND
+                                                        : MATCHER_FIRST;
     if ((flags & FLAG_DAYS) != 0) {
         definition->photo_days = take_u32(reader);
         reader->failed |= definition->photo_days == 0;

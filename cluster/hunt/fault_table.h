@@ -182,6 +182,8 @@ FAULT_1(match_recommended, number, "is `text`< (and {more} more)>, which ignores
 FAULT_1(ambiguous_number, text, "is read as {number}, because a point is decimal and a comma groups digits: write the number so that it has one reading")
 FAULT_0(answer_has_unit, "has a unit, so other words after the number can make an answer wrong: give only the number, and name the unit in the question")
 FAULT_0(number_with_words, "has words after its number, so the number alone is wrong: if it should count, give only the number")
+FAULT_1(number_word, number, "is a word, so players who type {number} are wrong: if that should count, add it as an answer")
+FAULT_1(answer_without_question, number, "is missing< (and {more} more)>, so players get an answer field without a question, hint or picture: add one, unless the question is on paper")
 FAULT_0(question_without_answers, "has no `answers`, so players see it without a field to answer in: add them, or move the text to `hint`")
 FAULT_0(answer_split, "ends at the comma, which starts the next answer: put a number with a comma in quotes")
 FAULT_0(answer_not_split, "is one answer, and players must type all of it: to accept several, write a list such as [cat, kitten]")

@@ -43,7 +43,7 @@ static bool matches_by_code(const struct treasure *treasure, const struct answer
 /* All of question_asks_number() but reading the keys. */
 static bool may_ask_number(enum matcher_edition edition, const struct treasure *treasure)
 {
-    bool may = edition == MATCHER_SECOND &&
+    bool may = edition >= MATCHER_SECOND &&
                (treasure->match == MATCH_AUTO || treasure->match == MATCH_TYPOS);
     for (uint16_t i = 0; may && i < treasure->answer_count; i++)
         may = strlen(treasure->answers[i].text) <= NUMBER_KEY_BYTES_MAX;

@@ -576,7 +576,7 @@ static bool is_repeated(const struct trial *trial, const struct treasure *treasu
     if (answer->cut || made->wrong == 0)
         return false;
     return made->repeated ||
-           (trial->hunt->definition->matcher == MATCHER_SECOND &&
+           (trial->hunt->definition->matcher >= MATCHER_SECOND &&
             attempts_have_form(trial->attempts, players_slot(trial->players, trial->player),
                                treasure->number, answer));
 }

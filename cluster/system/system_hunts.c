@@ -241,6 +241,8 @@ enum matcher_edition system_state_matcher(const struct system_state *state, cons
     const struct hunt_version *active = version_before(hunt);
     if (active != NULL && active->definition != NULL)
         return active->definition->matcher;
+    if (state->rules >= LEVEL_MATCHER_THIRD)
+        return MATCHER_THIRD;
     return state->rules >= LEVEL_SECOND_MATCHER ? MATCHER_SECOND : MATCHER_FIRST;
 }
 

@@ -78,6 +78,42 @@ bool answer_has_alternatives(const char *text)
     return false;
 }
 
+int answer_number_word(const char *text)
+{
+    /* In their normal form. Those with another common meaning, such as elf and once, are left out.
+     */
+    static const char *const words[][4] = {{"zero", "null", "cero"},
+                                           {"one", "eins", "uno"},
+                                           {"two", "zwei", "deux", "dos"},
+                                           {"three", "drei", "trois", "tres"},
+                                           {"four", "vier", "quatre", "cuatro"},
+                                           {"five", "funf", "cinq", "cinco"},
+                                           {"six", "sechs", "seis"},
+                                           {"seven", "sieben", "sept", "siete"},
+                                           {"eight", "acht", "huit", "ocho"},
+                                           {"nine", "neun", "neuf", "nueve"},
+                                           {"ten", "zehn", "dix", "diez"},
+                                           {"eleven", "onze"},
+                                           {"twelve", "zwolf", "douze", "doce"},
+                                           {"thirteen", "dreizehn", "treize", "trece"},
+                                           {"fourteen", "vierzehn", "quatorze", "catorce"},
+                                           {"fifteen", "funfzehn", "quinze"},
+                                           {"sixteen", "sechzehn", "dieciseis"},
+                                           {"seventeen", "siebzehn", "dix-sept", "diecisiete"},
+                                           {"eighteen", "achtzehn", "dix-huit", "dieciocho"},
+                                           {"nineteen", "neunzehn", "dix-neuf", "diecinueve"},
+                                           {"twenty", "zwanzig", "vingt", "veinte"}};
+    struct normal_answer normal;
+    answer_normalise(&normal, text);
+    for (size_t value = 0; value < sizeof words / sizeof words[0]; value++) {
+        for (size_t i = 0; i < sizeof words[0] / sizeof words[0][0]; i++) {
+            if (words[value][i] != NULL && strcmp(words[value][i], normal.text) == 0)
+                return (int)value;
+        }
+    }
+    return -1;
+}
+
 bool answer_is_accepted(enum matcher_edition edition, const struct treasure *treasure,
                         const char *text)
 {

@@ -149,6 +149,21 @@ static void note_answer(const struct noted_treasure *noted, const char *key,
         note(noted, key, fault_number_with_words());
 }
 
+/* `exact` is for questions on spelling. One note is enough for "three" beside "drei". */
+static void note_number_word(const struct noted_treasure *noted)
+{
+    const struct treasure *treasure = noted->treasure;
+    for (unsigned i = 0; i < treasure->answer_count && treasure->match != MATCH_EXACT; i++) {
+        char digits[16];
+        const int value = answer_number_word(treasure->answers[i].text);
+        (void)snprintf(digits, sizeof digits, "%d", value);
+        if (value >= 0 && !answer_is_accepted(noted->edition, treasure, digits)) {
+            note(noted, fault_field("answers[%u]", i).text, fault_number_word(value));
+            return;
+        }
+    }
+}
+
 static void note_typed_answers(const struct noted_treasure *noted)
 {
     const struct tree_node *node = tree_member(noted->map, "answers");
@@ -156,6 +171,7 @@ static void note_typed_answers(const struct noted_treasure *noted)
     const struct tree_node *item = listed ? node->first : node;
     for (unsigned i = 0; i < noted->treasure->answer_count; i++, item = item->next)
         note_answer(noted, fault_field("answers[%u]", i).text, item, listed);
+    note_number_word(noted);
 }
 
 /* Matches 50, C#, F♯, A- and A*. */
@@ -183,12 +199,22 @@ void hunt_note_matching(const struct tree *tree, const struct definition *defini
 
 /* --- Questions -------------------------------------------------------------------------------- */
 
+static bool has_text(const struct noted_treasure *noted, const char *key)
+{
+    const struct tree_node *node = tree_member(noted->map, key);
+    return node != NULL && !tree_is_null(node) && node->word[0] != '\0';
+}
+
 /* A question may also lead to a printed code, or ask for a photo. */
 static bool lacks_answers(const struct noted_treasure *noted)
 {
-    const struct tree_node *question = tree_member(noted->map, "question");
-    return question != NULL && !tree_is_null(question) && question->word[0] != '\0' &&
-           treasure_found_by_place(noted->treasure);
+    return has_text(noted, "question") && treasure_found_by_place(noted->treasure);
+}
+
+static bool lacks_question(const struct noted_treasure *noted)
+{
+    return has_answers(noted->treasure) && !has_text(noted, "question") &&
+           !has_text(noted, "hint") && !has_text(noted, "picture") && !has_text(noted, "link");
 }
 
 static void note_question(const struct noted_treasure *noted)
@@ -291,13 +317,19 @@ void hunt_note_questions(const struct tree *tree, const struct definition *defin
                          struct hunt_faults *notes)
 {
     const struct tree_node *item = tree_member(tree->root, "treasures")->first;
+    struct noted_findings unasked = {0};
     for (uint16_t i = 0; i < definition->treasure_count; i++, item = item->next) {
         const struct noted_treasure noted = {
             tree, item, notes, &definition->treasures[i], i, definition->matcher};
         note_question(&noted);
         if (noted.treasure->supply > 0)
             note_prize(&noted, definition);
+        if (lacks_question(&noted))
+            noted_findings_add(&unasked, TREASURE_FIELD(i, "question"));
     }
+    if (unasked.count > 0)
+        hunt_fault_in(notes, tree, unasked.first.text,
+                      fault_answer_without_question(unasked.count - 1));
     if (!code_given(&definition->join.code))
         note_public_help(tree, definition, notes);
     if (!hunt_has_unlimited_tries(definition))

@@ -13,9 +13,10 @@ from decimal import Decimal
 
 from harness import SOURCE
 from harness.cases import ARGUMENTS, main
-from judge.matcher import ADDED_UNITS, CHANGING_STARTS, CHANGING_WORDS, REPLACED, lacks_number, matches
+from judge.matcher import (ADDED_UNITS, CHANGING_PHRASES, CHANGING_STARTS, CHANGING_WORDS, FURTHER_STARTS,
+                           FURTHER_WORDS, REPLACED, lacks_number, matches)
 
-PROGRAM, SEED, PAIRS = [*ARGUMENTS, *["1", "40000"][len(ARGUMENTS) - 1:]]
+PROGRAM, SEED, PAIRS = [*ARGUMENTS, *["1", "60000"][len(ARGUMENTS) - 1:]]
 MATCHES = ("text", "auto", "typos", "exact")
 
 Pair = tuple[int, str, str, str, int]  # the arguments of matches()
@@ -30,11 +31,13 @@ WORDS = ("fridge", "elephant", "box", "church", "tomato", "bus", "ox", "Iceland"
 NUMBERS = ("0", "5", "50", "007", "1000", "1,000", "1.000", "0,125", "3.14", ".6", "12,34,567", "1 000 000", "1'234.5",
            "1.234,56", "3/2", "1 1/2", "1½", "⅓", "2/0", "10²", "9:05", "14.7.1789", "01/07/89", "999999999999",
            "1000000000000", "0.0000005", "999999999999.9999995", "٥٠", "३.५", "５０", "1-2-3-4",
-           "3", "3,000", "1960s", "14:30", "14h30", "7:00", "7 Uhr", "3, 5", "1,2,3", "4; 08 ;15", "5 km", "90°")
+           "3", "3,000", "1960s", "14:30", "14h30", "7:00", "7 Uhr", "3, 5", "1,2,3", "4; 08 ;15", "5 km", "90°",
+           "2:30 pm", "12:05", "0:05", "7am", "5M")
 BEFORE = ("the ", "The ", "l'", "les ", "eine ", "a ", "(", "« ", "=", "-", "−", "+", "€", "$ ", "- £", "€-", "0", " ")
 AFTER = ("s", "es", ".", "!", " 🎉", "! ❤️.", " km", "km/h", "m2", " m²", "°", "º", " °C", "c", "%", " €", ".-", ")",
-         "0", ",0", ".00", " or 6", " years", "-", "*", "#", "." * 60, "h", " Uhr", " & co", " II")
-TAILS = (*ADDED_UNITS, *CHANGING_STARTS, *CHANGING_WORDS)
+         "0", ",0", ".00", " or 6", " years", "-", "*", "#", "." * 60, "h", " Uhr", " & co", " II",
+         "M", " am", "pm", " p.m.")
+TAILS = (*ADDED_UNITS, *CHANGING_STARTS, *CHANGING_WORDS, *FURTHER_STARTS, *FURTHER_WORDS, *CHANGING_PHRASES)
 CHARACTERS = (*"aeios 0123456789", *".,.,-/:' #*^+=(&_", *"½²³⁻ºиуі\u0306\u0308\u0301\u200d\ufe0f☕")
 
 
@@ -69,7 +72,7 @@ def draw_pair(chance: random.Random) -> Pair:
         typed = changed(typed, chance)
     if chance.random() < 0.2:
         key, typed = typed, key
-    return (chance.choice((1, 2)), chance.choices(MATCHES, (1, 8, 5, 3))[0], key, typed,
+    return (chance.choice((1, 2, 3)), chance.choices(MATCHES, (1, 8, 5, 3))[0], key, typed,
             chance.choice((0, 0, 0, 1, 10000, 1000000)))
 
 
@@ -89,7 +92,7 @@ class Matchers(unittest.TestCase):
         vectors = [line.split("\t") for line in lines if line and not line.startswith("#")]
         self.assertGreater(len(vectors), 100)
         wrong = [(edition, match, key, typed) for match, tolerance, key, typed, *verdicts in vectors
-                 for edition, verdict in ((1, verdicts[0]), (2, verdicts[-1]))
+                 for edition, verdict in ((1, verdicts[0]), (2, verdicts[:2][-1]), (3, verdicts[-1]))
                  if verdict_of(edition, match, unescaped(key), unescaped(typed), int(Decimal(tolerance or 0) * 1000000))
                  != verdict]
         self.assertEqual(wrong, [])
@@ -104,8 +107,8 @@ class Matchers(unittest.TestCase):
         different = [f"{pair!a}: Cairn says {letter}" for pair, letter in judged if verdict_of(*pair)[0] != letter]
         self.assertFalse(different[:40], f"seed={SEED}: {len(different)} pairs differ")
         counts = Counter((*pair[:2], letter) for pair, letter in judged)
-        for case in (*itertools.product((1, 2), MATCHES, "rw"), (2, "auto", "n"), (2, "typos", "n")):
-            self.assertGreater(counts[case], len(pairs) / 200, case)
+        for case in (*itertools.product((1, 2, 3), MATCHES, "rw"), *itertools.product((2, 3), ("auto", "typos"), "n")):
+            self.assertGreater(counts[case], len(pairs) / 300, case)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@
 
 #define MILLION 1000000
 
-static enum matcher_edition edition; /* each input is checked under both */
+static enum matcher_edition edition; /* each input is checked under each */
 
 static bool matches(enum answer_match match, int64_t tolerance, const char *key, const char *typed)
 {
@@ -66,8 +66,8 @@ static void check_pair(const char *key, const char *typed)
     if (answer_read_key_in(edition, key).number)
         return;
     CHECK(tolerant == automatic);
-    /* In the second edition, times, lists and notes are read from the key only. */
-    CHECK(edition == MATCHER_SECOND || answer_read_key(typed).number ||
+    /* From the second edition on, times, lists and notes are read from the key only. */
+    CHECK(edition >= MATCHER_SECOND || answer_read_key(typed).number ||
           automatic == matches(MATCH_AUTO, 0, typed, key));
 }
 
@@ -79,10 +79,10 @@ static void check_free_answers(const char *key, const char *typed)
     answer_normalise(&of_typed, typed);
     CHECK(answer_has_form(typed, &of_typed));
     CHECK(answer_has_form(key, &of_typed) == (strcmp(of_key.text, of_typed.text) == 0));
-    const struct answer_rule rule = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
+    const struct answer_rule rule = {.match = MATCH_AUTO, .edition = edition};
     const bool no_number = answer_compare(&rule, "7", &of_typed) == COMPARED_NO_NUMBER;
     CHECK((answer_compare(&rule, key, &of_typed) == COMPARED_NO_NUMBER) ==
-          (no_number && answer_read_key_in(MATCHER_SECOND, key).number));
+          (no_number && answer_read_key_in(edition, key).number));
 }
 
 static void cut_to_answer(char *text)
@@ -97,11 +97,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         *typed++ = '\0';
     cut_to_answer(key);
     cut_to_answer(typed);
-    for (edition = MATCHER_FIRST; edition <= MATCHER_SECOND; edition++) {
+    for (edition = MATCHER_FIRST; edition <= MATCHER_THIRD; edition++) {
         check_key(key);
         check_pair(key, typed);
+        check_free_answers(key, typed);
     }
-    check_free_answers(key, typed);
     free(key);
     return 0;
 }

@@ -15,16 +15,18 @@ from integration.what_if import backup_of, judge, write
 PLAYERS = (str(uuid.UUID(int=number, version=4)) for number in itertools.count(1))
 LIGATURE = "\ufdfa"  # the costliest character to compare
 
-# The answers of one player, and what the first and the second edition make of each.
-PROBES = [("steps", "5 million"), ("train", "14.30"), ("city", "paris"), ("city", "Paris.")]
-FIRST = ["found", "nothing", "nothing", "failed"]
-SECOND = ["not_a_number", "found", "nothing", "nothing"]
+# The answers of one player, and what each edition makes of them.
+PROBES = [("steps", "5 million"), ("train", "14.30"), ("city", "paris"), ("city", "Paris."), ("bus", "10:30 am")]
+FIRST = ["found", "nothing", "nothing", "failed", "nothing"]
+SECOND = ["not_a_number", "found", "nothing", "nothing", "nothing"]
+THIRD = ["not_a_number", "found", "nothing", "nothing", "found"]
 
 
 def quiz(name: str, city: Sequence[str] = ("Rome",)) -> dict[str, object]:
     return {"hunt": name, "plane": "flat", "treasures": [
         {"id": "steps", "answers": ["5"], "match": "auto", "tries": 1, "points": 1},
         {"id": "train", "answers": ["14:30"], "title": "14h30", "match": "auto", "points": 10},
+        {"id": "bus", "answers": ["10:30"], "match": "auto", "points": 1},
         {"id": "city", "answers": city, "tries": 2, "points": 100},
         {"id": "long", "answers": ["5", "0." + "5" * 6 + " " * 23 + "km"], "match": "auto", "points": 1},
         {"id": "river", "answers": ["Po"], "choices": ["Po", "Arno"], "points": 1}]}
@@ -56,19 +58,19 @@ def play(node: Node, name: str, player: str, answers: Sequence[tuple[str, str]] 
 
 
 def assert_drafts(node: Node, name: str, expected: list[str]) -> None:
-    """Only the second edition takes the title 14h30 for the answer."""
+    """The first edition does not take the title 14h30 for the answer."""
     player = next(PLAYERS)
     draft = {"draft": json.dumps(quiz(name)), "player": player, "claims": claims_of(player, PROBES)}
     assert (previewed := verdicts(node, f"/v1/hunts/{name}/preview", draft)) == expected, previewed
     checked = insist(node, "PUT", f"/v1/hunts/{name}?dry_run=true", quiz(name), status=200).body
-    assert (b"reveals_answer" in checked) == (expected == SECOND), checked
+    assert (b"reveals_answer" in checked) == (expected != FIRST), checked
 
 
 def assert_edition(node: Node, name: str, expected: list[str]) -> None:
     assert_drafts(node, name, expected)
     assert (played := play(node, name, next(PLAYERS))) == expected, (name, played)
     page = insist(node, "GET", f"/v1/hunts/{name}/players/{next(PLAYERS)}", status=200).value
-    assert [one["id"] for one in page["open"] if "input" in one] == (["steps"] if expected == SECOND else []), page
+    assert [one["id"] for one in page["open"] if "input" in one] == (["steps"] if expected != FIRST else []), page
 
 
 @fixture
@@ -82,11 +84,11 @@ def test_a_hunt_keeps_its_edition_when_the_level_rises(node: Node) -> None:
     assert_edition(node, "old", FIRST)
     insist(node, "POST", "/v1/cluster/level/raise", status=200)
     wait_until("the newest level", lambda: has_risen(node))
-    assert_drafts(node, "new", SECOND)
+    assert_drafts(node, "new", THIRD)
     for hunt in (quiz("old", ["Rome", "Roma"]), quiz("new"), {**quiz("new"), "closes_at": "2099-01-01T00:00:00Z"}):
         publish(node, hunt)
     assert_edition(node, "old", FIRST)
-    assert_edition(node, "new", SECOND)
+    assert_edition(node, "new", THIRD)
 
 
 @needs(test_a_hunt_keeps_its_edition_when_the_level_rises)
@@ -100,16 +102,26 @@ def test_replays_and_what_ifs_use_each_hunts_edition(node: Node, folder: str) ->
 
 
 @needs(test_a_hunt_keeps_its_edition_when_the_level_rises)
-def test_editions_survive_a_restore_and_a_new_run_gets_the_second(node: Node) -> None:
+def test_editions_survive_a_restore_and_a_new_run_gets_the_newest(node: Node) -> None:
     backup = backup_of(node, "restored.cairn")
     del node.config["archive.directory"]
     node.restore(backup)
     assert_edition(node, "old", FIRST)
-    assert_edition(node, "new", SECOND)
+    assert_edition(node, "new", THIRD)
     rerun = send(node, "POST", "/v1/hunts/old/runs", [("If-Match", "*")], b"")
     assert rerun.status == 200, rerun.body
     await_epoch(node, int(json.loads(rerun.body)["active_from_epoch"]))
-    assert_edition(node, "old", SECOND)
+    assert_edition(node, "old", THIRD)
+
+
+def test_a_hunt_of_level_13_keeps_the_second_edition() -> None:
+    with Node(level=13) as node:
+        publish(node, quiz("old"))
+        assert_edition(node, "old", SECOND)
+        insist(node, "POST", "/v1/cluster/level/raise", status=200)
+        wait_until("the newest level", lambda: has_risen(node))
+        publish(node, quiz("old", ["Rome", "Roma"]))
+        assert_edition(node, "old", SECOND)
 
 
 @fixture

@@ -26,8 +26,7 @@ static char judge(char *const fields[FIELDS])
         answer_code(&claim.code, &treasure.id, fields[TYPED], strlen(fields[TYPED])) != STATUS_OK)
         return '-';
     answer_text_set(&claim.answer, fields[TYPED], strlen(fields[TYPED]));
-    const enum matcher_edition edition =
-        strcmp(fields[EDITION], "2") == 0 ? MATCHER_SECOND : MATCHER_FIRST;
+    const enum matcher_edition edition = (enum matcher_edition)(fields[EDITION][0] - '1');
     static const char letters[] = {
         [ANSWER_RIGHT] = 'r', [ANSWER_WRONG] = 'w', [ANSWER_NO_NUMBER] = 'n'};
     return letters[question_judge(edition, &treasure, &claim)];

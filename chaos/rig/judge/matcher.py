@@ -1,5 +1,5 @@
 """The comparison of a typed answer with a key. It follows cluster/hunt/answer_match.md, with regular expressions and
-exact fractions, and tests/chaos/test_matcher.py compares it with Cairn's. `edition` is 1 or 2."""
+exact fractions, and tests/chaos/test_matcher.py compares it with Cairn's. `edition` is 1 to 3."""
 
 import math
 import re
@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from judge.typed import fold, fold_character
 
-SECOND_EDITION_LEVEL = 13  # a hunt keeps the edition of the level at which it was created
+EDITION_LEVELS = (0, 13, 14)  # a hunt keeps the edition of the level at which it was created
 LOGGED_BYTES = 64
 NUMBER_KEY_BYTES = 32
 MILLION = 10 ** 6
@@ -97,6 +97,12 @@ CHANGING_STARTS = (*"+*/^&π万萬千百億亿", *map(normalise, "백천만억")
                    "o ", "v. chr", "v.chr", "v chr", "vor chr", "av. j", "av j", "avant j", "antes de c", "до н")
 CHANGING_TAIL = re.compile(f"[ ,(-]*(?:(?:{'|'.join(map(re.escape, CHANGING_WORDS))})(?![a-z])"
                            f"|{'|'.join(map(re.escape, CHANGING_STARTS))})")
+FURTHER_WORDS = "lakh lakhs crore crores mila mln mld mia mill squared cubed".split()
+FURTHER_STARTS = "milion miliard miljo miljard milhao milhoes bilion bilhao bilhoes".split()
+CHANGING_PHRASES = ("below zero", "below freezing", "unter null", "sous zero", "dessous de zero", "bajo cero",
+                    "sotto zero", "minus", "negativ", "negatif", "and a half", "et demi", "y medi")
+FURTHER_TAIL = re.compile(f"[ ,(-]*(?:(?:{'|'.join(FURTHER_WORDS)})(?![a-z])|{'|'.join(FURTHER_STARTS)})"
+                          f"|.*(?:{'|'.join(CHANGING_PHRASES)})")
 
 
 @dataclass(frozen=True)
@@ -130,7 +136,7 @@ def read_number(text: str, edition: int) -> tuple[list[tuple[int, bool]], str]:
     prefix = PREFIX.findall(text)[0]
     rest = text[len(prefix):]
     body = re.sub("[^0-9]*$", "", re.sub("m[23]$", "", rest))
-    if edition == 2 and CHANGING_TAIL.match(rest, len(body)):
+    if any(tail.match(rest, len(body)) for tail in (CHANGING_TAIL, FURTHER_TAIL)[:edition - 1]):
         return [], ""
     rounded = ((math.floor(one.value * MILLION + Fraction(1, 2)), one.fits_key) for one in readings_of(body))
     sign = -1 if "-" in prefix else 1
@@ -146,13 +152,20 @@ class NumberKey:
 
 
 def symbol(unit: str, edition: int) -> str:
-    return ADDED_UNITS.get(unit, unit) if edition == 2 else unit
+    return ADDED_UNITS.get(unit, unit) if edition >= 2 else unit
 
 
-def number_key(key: str, edition: int) -> NumberKey | None:
+def has_millions(written: str, edition: int) -> bool:
+    return edition >= 3 and re.search(r"[0-9]M(?:[ .!]|\Z)", written) is not None
+
+
+def number_key(written: str, edition: int) -> NumberKey | None:
+    if has_millions(written, edition):
+        return None
+    key = normalise(written)
     readings, unit = read_number(key, edition)
-    known = unit in UNITS or (edition == 2 and unit in ADDED_UNITS)
-    if not readings or not readings[0][1] or not known or (edition == 2 and re.fullmatch("[+-]? ?[0-9]{4}s", key)):
+    known = unit in UNITS or (edition >= 2 and unit in ADDED_UNITS)
+    if not readings or not readings[0][1] or not known or (edition >= 2 and re.fullmatch("[+-]? ?[0-9]{4}s", key)):
         return None
     return NumberKey(readings[0][0], symbol(unit, edition), len({value for value, _ in readings}) > 1)
 
@@ -166,7 +179,7 @@ def read_answer(typed: str, edition: int) -> tuple[list[int], str]:
 
 def is_same_number(key: NumberKey, typed: str, tolerance: int, edition: int) -> bool:
     values, unit = read_answer(typed, edition)
-    if edition == 2 and key.millionths % MILLION == 0 and not key.ambiguous and not tolerance:
+    if edition >= 2 and key.millionths % MILLION == 0 and not key.ambiguous and not tolerance:
         values = sorted(values, key=abs)[-1:]
     passing = {"", key.unit, *(("°", "c") if key.unit == "°c" else ())}
     return any(abs(value - key.millionths) <= tolerance for value in values) and (not key.unit or unit in passing)
@@ -194,10 +207,20 @@ def exact_form(text: str) -> str:
 
 # --- Times, lists and formulas --------------------------------------------------------------------
 
-def is_same_time(key: str, typed: str) -> bool:
-    wanted = re.fullmatch("([01]?[0-9]|2[0-3]):([0-5][0-9])", key)
-    given = re.fullmatch("([0-9]{1,2})(?:[:.h]([0-9]{2})(?:h|uhr)?|h|uhr)", typed.replace(" ", ""))
-    return bool(wanted and given and [*map(int, wanted.groups())] == [*map(int, given.groups("0"))])
+def minutes_of(time: re.Match[str] | None) -> int | None:
+    if time is None:
+        return None
+    hour, minute = int(time[1]), int(time[2] or 0)
+    if time[3]:
+        return (hour % 12 + 12 * (time[3] == "p")) * 60 + minute if 1 <= hour <= 12 else None
+    return hour * 60 + minute
+
+
+def is_same_time(key: str, typed: str, edition: int) -> bool:
+    half = r"([ap])\.?m" if edition >= 3 else "()(?!)"
+    wanted = minutes_of(re.fullmatch(f"([01]?[0-9]|2[0-3]):([0-5][0-9])(?: ?{half})?", key))
+    given = re.fullmatch(f"(?![0-9]+$)([0-9]{{1,2}})(?:[:.h]([0-5][0-9]))?(?:h|uhr|{half})?", typed.replace(" ", ""))
+    return wanted is not None and wanted == minutes_of(given)
 
 
 def is_list(key: str) -> bool:
@@ -253,14 +276,14 @@ def are_same_words(key: str, typed: str, typos: bool, edition: int) -> bool:
     key_runs, typed_runs = ([len(run) for run in re.findall("[0-9]+", text)] for text in (key, typed))
     if len(key_runs) == len(typed_runs) and key_runs != typed_runs:
         return False
-    bare_key, bare_typed = without_article(key, edition == 2), without_article(typed, False)
+    bare_key, bare_typed = without_article(key, edition >= 2), without_article(typed, False)
     keys, answers = ([re.sub(f"[ {PUNCTUATION}]", "", one) for one in texts]
                      for texts in ((key, bare_key), (typed, bare_typed)))
     if set(keys) & set(answers):
         return True
     if key_runs or typed_runs:
         return False
-    if edition == 2 and (labels_of(bare_key) != labels_of(bare_typed)
+    if edition >= 2 and (labels_of(bare_key) != labels_of(bare_typed)
                          or len(re.sub("[\u1160-\u11ff]", "", keys[1])) < 6):
         typos = False
     return (any(is_plural(one, other) or is_plural(other, one) for one in keys for other in answers)
@@ -276,7 +299,7 @@ def logged(typed: str) -> tuple[str, bool]:
 
 
 def are_same_texts(key: str, typed: str, typos: bool, edition: int) -> bool:
-    if edition == 2 and (is_formula(key) or is_formula(typed)):
+    if edition >= 2 and (is_formula(key) or is_formula(typed)):
         return formula_form(key) == formula_form(typed)
     if needs_exact(key) or needs_exact(typed):
         return exact_form(key) == exact_form(typed)
@@ -288,29 +311,30 @@ def matches(edition: int, match: str, key: str, typed: str, tolerance: int = 0) 
     if match == "text":
         return fold(key) == fold(typed)
     normal, answer = normalise(key), normalise(typed)
-    number = number_key(normal, edition) if match != "exact" else None
+    number = number_key(key, edition) if match != "exact" else None
     if logged(typed)[1]:
         by_words = (match != "exact" and number is None and not needs_exact(normal)
-                    and not (edition == 2 and (is_list(normal) or is_formula(normal))))
+                    and not (edition >= 2 and (is_list(normal) or is_formula(normal))))
         return fold(key) == fold(typed) and (by_words or logged(key)[1])
     plain = undecorated(normal), undecorated(answer)
     if (plain[0] == normal) != (plain[1] == answer) and all(map(has_words, plain)):
         normal, answer = plain
     if number is not None:
-        return is_same_number(number, answer, tolerance, edition)
+        return not has_millions(logged(typed)[0], edition) and is_same_number(number, answer, tolerance, edition)
     if match == "exact":
         return exact_form(normal) == exact_form(answer)
     if edition == 1:
         return are_same_texts(normal, answer, match == "typos", edition)
     if is_list(normal):
         return is_same_list(normal, answer)
-    return is_same_time(normal, answer) or any(
+    return is_same_time(normal, answer, edition) or any(
         are_same_texts(normal.replace("&", word), answer.replace("&", word), match == "typos", edition)
         for word in ("&", "and", "und", "et", "y"))
 
 
 def lacks_number(edition: int, match: str, keys: Sequence[str], typed: str) -> bool:
     """The question asks for a number, and the answer is none."""
-    asks = edition == 2 and match in ("auto", "typos") and all(
-        len(key.encode()) <= NUMBER_KEY_BYTES and number_key(normalise(key), edition) for key in keys)
-    return asks and (logged(typed)[1] or not read_answer(undecorated(normalise(typed)), edition)[0])
+    asks = edition >= 2 and match in ("auto", "typos") and all(
+        len(key.encode()) <= NUMBER_KEY_BYTES and number_key(key, edition) for key in keys)
+    return asks and (logged(typed)[1] or has_millions(logged(typed)[0], edition)
+                     or not read_answer(undecorated(normalise(typed)), edition)[0])

@@ -93,7 +93,7 @@ class Question:
             return Effect("nothing", "no_choice", names_treasure=False)
         if answer in earlier and (self.choices or not answer[1]):
             return Effect("nothing", "repeated", names_treasure=False)
-        if edition == 2 and not self.choices and (normalise(answer[0]), answer[1]) in [
+        if edition >= 2 and not self.choices and (normalise(answer[0]), answer[1]) in [
                 (normalise(text), False) for text, cut in earlier if not cut]:
             return Effect("nothing", "same_form", names_treasure=False)
         attempt = Attempt(self.wrong_cost, answer) if len(earlier) < (self.tries or WRONG_MAX) else None

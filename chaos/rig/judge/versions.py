@@ -12,7 +12,7 @@ from judge.erasures import OFF_US
 from judge.evidence import Action, Evidence, Json, is_held
 from judge.fairness import RECOVERY_US, undone_us
 from judge.findings import Findings
-from judge.matcher import SECOND_EDITION_LEVEL
+from judge.matcher import EDITION_LEVELS
 from judge.operations import Operation, event
 from judge.rules import Hunt, Player, Treasure, with_closing_of
 from judge.timeline import RESULTS_LEVEL, level_since, read_versions
@@ -71,7 +71,7 @@ class Versions:
         self.evidence, self.run, self.findings = evidence, evidence.run, findings
         self.level: int = self.run.get("level", 0)
         self.epoch_us: int = 1000 * self.run["epoch_ms"]
-        self.edition = 2 if self.level >= SECOND_EDITION_LEVEL else 1
+        self.edition = sum(self.level >= level for level in EDITION_LEVELS)
         self.hunts = [replace(Hunt.read(self.run["hunt"], self.run["epoch_ms"]), edition=self.edition)]
         self.rollouts: dict[int, Rollout] = {}
         self.orders = [one for one in evidence.shown("hand") if one["body"]["status"] == 200

@@ -187,7 +187,7 @@ static enum outcome judge_wrong(struct trial *trial, const struct treasure *trea
     const bool counts = would_count(trial, treasure);
     if (is_repeated(trial, treasure, false))
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_REPEATED);
-    if (trial->version->definition.matcher == MATCHER_SECOND && treasure->choice_count == 0 &&
+    if (trial->version->definition.matcher >= MATCHER_SECOND && treasure->choice_count == 0 &&
         is_repeated(trial, treasure, true))
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_SAME_FORM);
     if (counts)

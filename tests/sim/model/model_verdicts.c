@@ -145,7 +145,7 @@ static bool is_logged_as(const char *choice, const struct answer_text *answer)
 
 static bool asks_for_number(enum matcher_edition edition, const struct treasure *treasure)
 {
-    return edition == MATCHER_SECOND && (LOOSE >> treasure->match & 1) != 0 &&
+    return edition >= MATCHER_SECOND && (LOOSE >> treasure->match & 1) != 0 &&
            treasure->answer_count == 1 &&
            find_key(treasure->answers[0].text) == &MODEL_KEY_TABLE[MODEL_KEY_NUMBER];
 }

@@ -12,7 +12,16 @@
 #define VECTORS    "tests/unit/cluster/hunt/answers.tsv"
 #define LINE_BYTES 1024
 
-enum vector_column { MATCH, TOLERANCE, KEY, TYPED, VERDICT, SECOND_VERDICT, COLUMNS };
+enum vector_column {
+    MATCH,
+    TOLERANCE,
+    KEY,
+    TYPED,
+    VERDICT,
+    SECOND_VERDICT,
+    THIRD_VERDICT,
+    COLUMNS
+};
 
 static const struct answer_rule automatic = {.match = MATCH_AUTO};
 static const struct answer_rule second = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
@@ -64,17 +73,18 @@ static bool has_its_verdicts(char *line)
 {
     const char *cells[COLUMNS];
     for (int i = 0; i < COLUMNS; i++) {
-        assert_non_null(line);
-        cells[i] = unescape(strsep(&line, "\t\n"));
+        assert_true(line != NULL || i == THIRD_VERDICT);
+        cells[i] = line != NULL ? unescape(strsep(&line, "\t\n")) : "";
     }
     struct answer_rule rule = {.match = strcmp(cells[MATCH], "auto") == 0    ? MATCH_AUTO
                                         : strcmp(cells[MATCH], "typos") == 0 ? MATCH_TYPOS
                                                                              : MATCH_EXACT,
                                .tolerance = millionths_of(cells[TOLERANCE])};
     bool good = true;
-    for (int column = VERDICT; column <= SECOND_VERDICT; column++) {
-        rule.edition = column == VERDICT ? MATCHER_FIRST : MATCHER_SECOND;
-        const char *expected = cells[cells[column][0] != '\0' ? column : VERDICT];
+    const char *expected = "";
+    for (int column = VERDICT; column <= THIRD_VERDICT; column++) {
+        rule.edition = (enum matcher_edition)(column - VERDICT);
+        expected = cells[column][0] != '\0' ? cells[column] : expected;
         const char *actual = verdict_of(&rule, cells[KEY], cells[TYPED]);
         if (strcmp(expected, actual) == 0 && answer_matches(&rule, cells[KEY], cells[KEY]))
             continue;

@@ -470,6 +470,12 @@ TEST(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded)
     assert_int_equal(copy->matcher, MATCHER_SECOND);
     assert_int_equal(definition_rules(copy), 13);
     definition_free(copy);
+
+    hunt->matcher = MATCHER_THIRD;
+    copy = definition_copy(hunt);
+    assert_int_equal(copy->matcher, MATCHER_THIRD);
+    assert_int_equal(definition_rules(copy), 14);
+    definition_free(copy);
 }
 
 TEST(a_damaged_encoding_is_rejected_or_canonical)
