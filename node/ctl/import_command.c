@@ -188,6 +188,7 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
                                    .neutral_ids = arguments->neutral_ids,
                                    .no_titles = no_titles,
                                    .no_quiz = no_titles || level < LEVEL_QUESTIONS,
+                                   .no_photos = no_titles || level < LEVEL_PHOTOS,
                                    .request = arguments->plan};
     places.request.key = arguments->key;
     struct name hunt = arguments->hunt != NULL ? *arguments->hunt : name_hunt(path);
@@ -203,6 +204,7 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
         code = import(ctl, &places, &hunt, file);
     else
         (void)fail(ctl, &places.faults, file, "out of memory");
+    import_plan_print_questions(&places, file);
     places_fini(&places);
     free(bytes);
     return code;

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 
+#include "node/ctl/client.h"
 #include "node/ctl/print.h"
 
 /* Prints ` label "text"` for a text, or for each text of a list. */
@@ -18,19 +19,42 @@ static void print_member(const json_t *object, const char *key, const char *labe
     }
 }
 
+static void print_figure(const json_t *object, const char *key, const char *label)
+{
+    if (json_object_get(object, key) != NULL)
+        (void)fprintf(stderr, "%s%.15g", label, json_number_value(json_object_get(object, key)));
+}
+
 static void print_row(const json_t *row)
 {
+    size_t i;
+    const json_t *tip;
     (void)fprintf(stderr, "  %4lld", print_integer(row, "line"));
     if (!json_is_true(json_object_get(row, "imported")))
         (void)fputs("  (left out)", stderr);
     print_member(row, "name", "  ");
+    print_member(row, "hint",
+                 json_is_true(json_object_get(row, "photo")) ? "  photo task " : "  hint ");
+    if (json_object_get(row, "photo") != NULL && json_object_get(row, "hint") == NULL)
+        (void)fputs("  photo task", stderr);
     print_member(row, "question", "  asks ");
     print_member(row, "answers", "  accepts ");
     print_member(row, "choices", "  out of ");
+    print_figure(row, "tolerance", " within ");
     print_member(row, "code", "  code ");
     if (json_object_get(row, "lat") != NULL)
         (void)fprintf(stderr, "  at %.5f, %.5f", print_number(row, "lat"),
                       print_number(row, "lon"));
+    print_figure(row, "radius", "  radius ");
+    print_figure(row, "points", "  points ");
+    print_figure(row, "supply", "  supply ");
+    print_figure(row, "tries", "  tries ");
+    json_array_foreach(json_object_get(row, "tips"), i, tip)
+    {
+        print_member(tip, "text", "  tip ");
+        print_figure(tip, "cost", " costs ");
+    }
+    print_member(row, "after", "  then ");
     (void)fputc('\n', stderr);
 }
 
@@ -86,4 +110,29 @@ void import_plan_print_options(const json_t *report, const struct plan_request *
         if (json_object_get(option, "example") != NULL)
             print_row(json_object_get(option, "example"));
     }
+}
+
+void import_plan_print_questions(const struct import_places *places, const char *file)
+{
+    size_t i, columns = 0;
+    const json_t *question;
+    const char *given = places->request.columns;
+    if (json_array_size(places->questions) == 0)
+        return;
+    (void)fputs("Questions:\n", stderr);
+    ctl_print_faults(places->questions, file);
+    json_array_foreach(places->questions, i, question)
+    {
+        if (json_object_get(question, "letter") == NULL)
+            continue;
+        if (columns++ == 0)
+            (void)fprintf(
+                stderr, "To answer, give each column its role, or leave it out with: --columns %s",
+                given != NULL ? given : "");
+        (void)fputs(columns > 1 || given != NULL ? "," : "", stderr);
+        if (places->table_count > 1)
+            (void)fprintf(stderr, "%lld.", print_integer(question, "table"));
+        (void)fprintf(stderr, "%s:ignore", print_text(question, "letter"));
+    }
+    (void)fputs(columns > 0 ? "\n" : "", stderr);
 }

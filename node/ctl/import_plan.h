@@ -4,11 +4,14 @@
 
 #include <jansson.h>
 
-#include "node/import/plan.h"
+#include "node/import/places.h"
 
 void import_plan_print(const json_t *report);
 
 /* Prints the flags of each option of an unclear table, with the row that they give. */
 void import_plan_print_options(const json_t *report, const struct plan_request *request);
+
+/* Prints the questions that do not stop an import, and the flag that answers them. */
+void import_plan_print_questions(const struct import_places *places, const char *file);
 
 #endif

@@ -158,7 +158,7 @@ static void note_number_word(const struct noted_treasure *noted)
         const int value = answer_number_word(treasure->answers[i].text);
         (void)snprintf(digits, sizeof digits, "%d", value);
         if (value >= 0 && !answer_is_accepted(noted->edition, treasure, digits)) {
-            note(noted, fault_field("answers[%u]", i).text, fault_number_word(value));
+            note(noted, fault_field("answers[%u]", i).text, fault_number_word(digits));
             return;
         }
     }

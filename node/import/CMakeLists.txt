@@ -6,12 +6,14 @@ cairn_sources(cairn_node
     csv_hemispheres.c
     csv_plan.c
     csv_position.c
+    csv_questions.c
     csv_read.c
     csv_roles.c
     csv_rows.c
     csv_survey.c
     csv_table.c
     decode.c
+    entities.c
     fields.c
     geojson_read.c
     gpx_read.c
@@ -30,6 +32,7 @@ cairn_sources(cairn_node
     ods_styles.c
     place_help.c
     place_ids.c
+    place_photo.c
     place_question.c
     places.c
     plain.c
@@ -45,6 +48,7 @@ cairn_sources(cairn_node
     shown_number.c
     slug.c
     summary.c
+    truth.c
     vocabulary.c
     wkt.c
     words.c

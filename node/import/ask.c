@@ -1,6 +1,9 @@
 #include "node/import/ask.h"
 
 #include <stdio.h>
+#include <string.h>
+
+#include "node/hunts/hunt_json.h"
 
 static void ask(struct import_places *places, uint32_t line, struct hunt_fault fault,
                 json_t *options)
@@ -31,6 +34,55 @@ void ask_roles(struct import_places *places, uint32_t line, struct hunt_fault fa
                json_t *second)
 {
     ask(places, line, fault, json_pack("[{s:o}, {s:o}]", "roles", first, "roles", second));
+}
+
+/* Returns the question, borrowed from the list, or NULL without memory. */
+static json_t *list_question(struct import_places *places, struct hunt_fault fault)
+{
+    json_t *one = hunt_faults_json(&(struct hunt_faults){.list = &fault, .listed = 1});
+    if (places->questions == NULL)
+        places->questions = json_array();
+    json_t *question = json_array_get(one, 0);
+    const bool listed = json_array_append(places->questions, question) == 0;
+    json_decref(one);
+    return listed ? question : NULL;
+}
+
+void ask_about_column(struct import_places *places, uint32_t line, unsigned column,
+                      struct hunt_fault fault)
+{
+    fault.line = line;
+    if (json_array_size(places->questions) < ASK_COLUMNS_MAX)
+        (void)json_object_update_new(list_question(places, fault),
+                                     json_pack("{s:I, s:s}", "table",
+                                               (json_int_t)places->table_count, "letter",
+                                               plan_letter(column).text));
+}
+
+void ask_about_places(struct import_places *places)
+{
+    static const char *const warnings[] = {"question_without_answers__cell", "answers_merged",
+                                           "several_answers", "photo_answer"};
+    const struct hunt_faults *notes = &places->notes;
+    uint32_t unasked = 0, line = 0;
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        if (place->answer_count > 0 && place->question[0] == '\0' && place->hint[0] == '\0' &&
+            unasked++ == 0)
+            line = place->line;
+    }
+    if (unasked > 0) {
+        struct hunt_fault fault = fault_answer_without_question(unasked - 1);
+        fault.line = line;
+        (void)list_question(places, fault);
+    }
+    for (size_t i = 0; i < sizeof warnings / sizeof warnings[0]; i++) {
+        uint32_t at = 0;
+        while (at < notes->listed && strcmp(notes->list[at].row, warnings[i]) != 0)
+            at++;
+        if (at < notes->listed)
+            (void)list_question(places, notes->list[at]);
+    }
 }
 
 /* Appends to the list in a parameter. Returns false without memory. */
@@ -89,6 +141,7 @@ enum status ask_finish(struct import_places *places, const struct import_places 
     }
     places->count = 0;
     (void)json_array_clear(places->rows);
+    (void)json_array_clear(places->questions);
     hunt_faults_fini(&places->notes);
     hunt_faults_fini(&places->faults);
     hunt_fault(&places->faults, places->ask.fault.line, "", places->ask.fault);

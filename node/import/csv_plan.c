@@ -1,8 +1,7 @@
-/* The plan of a table: the organiser's roles, the proposal for the other columns, the questions
- * about them, and the description that is shown. */
+/* The plan of a table: the organiser's roles, the proposal for the other columns, and the
+ * description that is shown. */
 #include <string.h>
 
-#include "node/import/ask.h"
 #include "node/import/csv_table.h"
 
 /* --- Roles ------------------------------------------------------------------------------------ */
@@ -78,11 +77,14 @@ static void propose(struct csv_table *table)
         if (column->role != ROLE_TEXT)
             continue;
         proposal_settle(heading, &column->cells);
-        if (heading->field < PLACE_SINGLE_FIELDS && assigned[heading->field] && !heading->assigned)
-            heading->field = PLACE_FIELD_NONE;
         columns[count++] = (struct proposal_column){heading, column->cells};
     }
     proposal_sort(columns, count);
+    for (unsigned i = 0; i < count; i++) {
+        struct heading *heading = columns[i].heading;
+        if (heading->field < PLACE_SINGLE_FIELDS && assigned[heading->field] && !heading->assigned)
+            heading->field = PLACE_FIELD_NONE;
+    }
 }
 
 static unsigned count_role(const struct csv_table *table, enum place_field role)
@@ -132,99 +134,9 @@ bool csv_plan(struct csv_table *table, struct import_places *places)
     return usable && (table->key != PLAN_MARKS || check_marks(table, places));
 }
 
-/* --- Questions -------------------------------------------------------------------------------- */
-
-static void set_role(json_t *roles, unsigned column, enum place_field role)
-{
-    (void)json_object_set_new(roles, plan_letter(column).text, json_string(plan_role_name(role)));
-}
-
-static void use_text(struct csv_table *table, const struct field_text *text)
-{
-    if (text->column > 0 && text->text[0] != '\0')
-        table->columns[text->column - 1].used = true;
-}
-
-void csv_review_row(struct csv_table *table, const struct place_fields *fields,
-                    struct import_places *places)
-{
-    const struct field_list answers = fields_answers(fields, NULL);
-    for (unsigned i = 0; i < answers.count; i++)
-        use_text(table, answers.items[i]);
-    const struct field_list choices = fields_list(fields, PLACE_FIELD_CHOICE);
-    for (unsigned i = 0; i < choices.count; i++)
-        table->columns[choices.items[i]->column - 1].gave_choice = true;
-    for (const struct field_text *text = fields->texts; text < fields->texts + PLACE_SINGLE_FIELDS;
-         text++) {
-        use_text(table, text);
-        if (text->rival == 0 || places_are_unclear(places))
-            continue;
-        const unsigned pair[] = {text->column - 1, text->rival - 1};
-        json_t *options[] = {json_object(), json_object()};
-        for (unsigned i = 0; i < 2; i++) {
-            set_role(options[i], pair[i], text->heading.field);
-            set_role(options[i], pair[1 - i], PLACE_FIELD_NONE);
-        }
-        ask_roles(places, fields->line,
-                  fault_unclear_columns(plan_letter(pair[0]).text, plan_letter(pair[1]).text,
-                                        text->heading.text),
-                  options[0], options[1]);
-    }
-}
-
-/* Returns true for answers that may as well be choices. */
-static bool is_unkeyed(const struct csv_column *column, bool stacked)
-{
-    const struct heading *heading = &column->heading;
-    if (stacked)
-        return heading->field == PLACE_FIELD_ANSWERS || heading->field == PLACE_FIELD_CHOICE;
-    return heading->field == PLACE_FIELD_ANSWERS && !heading->assigned &&
-           (heading->role == ANSWERS_PLAIN || heading->role == ANSWERS_NUMBERED);
-}
-
-static bool may_be_marks(const struct csv_column *column)
-{
-    return column->role == ROLE_TEXT && column->heading.field == PLACE_FIELD_NONE &&
-           !column->heading.assigned && column->cells.marks == column->cells.given &&
-           (column->cells.given > 0 || column->heading.text[0] != '\0');
-}
-
-void csv_ask_about_marks(const struct csv_table *table, uint32_t line, bool stacked,
-                         struct import_places *places)
-{
-    const struct csv_column *named = NULL;
-    unsigned answers = 0, used = 0, unused = 0, filled = 0;
-    for (const struct csv_column *one = table->columns; one < csv_table_end(table); one++) {
-        answers += is_unkeyed(one, stacked);
-        used += is_unkeyed(one, stacked) && one->used;
-        unused += may_be_marks(one);
-        if (may_be_marks(one) && one->cells.given > 0 &&
-            (filled++ == 0 || one->heading.role == ANSWERS_MARK))
-            named = one;
-    }
-    if (named == NULL || table->key == PLAN_MARKS || places->no_titles ||
-        (stacked ? answers != 1 : used < CHOICES_MIN))
-        return;
-    /* A choice that is never right has an empty column of marks. One column for all is a key. */
-    const bool with_empty = !stacked && unused == answers;
-    const bool key = !stacked && !with_empty && filled == 1;
-    json_t *marked = json_object(), *ignored = json_object();
-    for (unsigned i = 0; i < table->count; i++) {
-        const struct csv_column *one = &table->columns[i];
-        if (is_unkeyed(one, stacked))
-            set_role(marked, i, PLACE_FIELD_CHOICE);
-        if (stacked ? one != named : !may_be_marks(one) || (one->cells.given == 0 && !with_empty))
-            continue;
-        set_role(marked, i, key ? PLACE_FIELD_ANSWERS : PLACE_FIELD_MARK);
-        set_role(ignored, i, PLACE_FIELD_NONE);
-    }
-    ask_roles(places, line, fault_unclear_marks(named->heading.text), marked, ignored);
-}
-
 /* --- The description -------------------------------------------------------------------------- */
 
-/* A column that only stands in for a better one is ignored, unless a row has needed it. */
-static enum place_field role_of(const struct csv_column *column, bool read)
+enum place_field csv_role_of(const struct csv_column *column, bool read)
 {
     const struct heading *heading = &column->heading;
     if (heading->assigned)
@@ -251,7 +163,7 @@ json_t *csv_describe(const struct csv_table *table, bool read)
             columns = places_append(columns,
                                     json_pack("{s:s, s:s, s:s, s:s}", "letter", plan_letter(i).text,
                                               "heading", column->heading.text, "role",
-                                              plan_role_name(role_of(column, read)), "sample",
+                                              plan_role_name(csv_role_of(column, read)), "sample",
                                               table->samples[i]));
     }
     const enum plan_key key = table->key != PLAN_UNDECIDED ? table->key : PLAN_ANY;

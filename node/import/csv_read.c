@@ -36,16 +36,19 @@ struct csv_header {
     unsigned cells;  /* breaks ties */
     const struct separator *separator;
     struct csv_mark mark;
+    bool quiz; /* no later row can replace it */
 };
 
 /* Replaces `best` if this separator yields a better header. The search ends at the first row of
- * data below a certain header. */
+ * data below a certain header, and at the header of a quiz. */
 static enum status search(struct csv_rows *rows, const struct separator *separator,
                           struct csv_header *best)
 {
     bool certain = false;
     for (unsigned i = 0; i < TITLE_ROWS_MAX; i++) {
         const struct csv_mark mark = csv_rows_mark(rows);
+        if (best->quiz && mark.line > best->mark.line)
+            break;
         const enum status status = csv_rows_next(rows);
         if (status != STATUS_OK)
             return status == STATUS_NOT_FOUND ? STATUS_OK : status;
@@ -53,9 +56,12 @@ static enum status search(struct csv_rows *rows, const struct separator *separat
         if (certain && (rating == 0 || !csv_is_wordy(rows)) && csv_rows_filled(rows) > 0)
             break;
         const unsigned cells = csv_rows_filled(rows);
-        if (rating > best->rating ||
+        const bool quiz = rating > 0 && csv_heads_quiz(rows);
+        if (rating > best->rating || (quiz && mark.line < best->mark.line) ||
             (rating == best->rating && separator != best->separator && cells > best->cells))
-            *best = (struct csv_header){rating, cells, separator, mark};
+            *best = (struct csv_header){rating, cells, separator, mark, quiz};
+        if (quiz)
+            break;
         certain |= rating >= CSV_HEADER_CERTAIN;
     }
     return STATUS_OK;
@@ -286,6 +292,7 @@ static enum status read_rows(struct csv_reading *reading)
             continue;
         }
         csv_review_row(table, row, places);
+        csv_review_keys(table, &reading->rows, row);
         const bool continues = before != NULL && fields_continue(before, row);
         first = first == 0 && fields_answers(row, NULL).count > 1 ? row->line : first;
         continued = continued == 0 && continues ? before->line : continued;
@@ -302,6 +309,7 @@ static enum status read_rows(struct csv_reading *reading)
     }
     if (status == STATUS_OK && table->stacked && before != NULL)
         status = places_take(places, before);
+    csv_ask_about_keys(table, places);
     if (first > 0)
         csv_ask_about_marks(table, first, false, places);
     if (continued > 0)
@@ -340,6 +348,7 @@ static enum status read_table(struct csv_reading *reading, bool known)
         status = read_rows(reading);
     while (!usable && known && next_row(reading, &status))
         continue;
+    csv_ask_about_unused(table, places->seen > seen, places);
     const enum status described = describe(reading, places->seen > seen);
     return described != STATUS_OK ? described : known ? status : STATUS_NOT_FOUND;
 }

@@ -3,7 +3,8 @@
  *   1. latitude and longitude, and columns of whole positions; these must agree in each row
  *   2. X and Y, or North and East, if their numbers can only be degrees
  *   3. the one column that has the most map links or positions, whatever its heading
- *   4. none, if the table has codes or answers, and nothing that resembles a coordinate */
+ *   4. none, if the table has codes, answers or photo tasks, and nothing that resembles a
+ * coordinate */
 #include <string.h>
 
 #include "node/import/csv_table.h"
@@ -252,9 +253,19 @@ static bool has_answers(struct csv_table *table)
     return false;
 }
 
+static bool has_photos(struct csv_table *table)
+{
+    for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
+        if (proposal_marks_photos(&column->heading, &column->cells))
+            return true;
+    }
+    return false;
+}
+
 static bool choose_codes(struct csv_table *table, struct import_places *places)
 {
     struct csv_column *code = find_code(table), *obstacle = NULL;
+    const bool findable = has_answers(table) || has_photos(table);
     bool rows = false;
     for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
         const struct heading *heading = &column->heading;
@@ -270,9 +281,9 @@ static bool choose_codes(struct csv_table *table, struct import_places *places)
                       find_obstacle(obstacle)(obstacle->heading.text));
     else if (code != NULL)
         code->heading.certainty = HEADING_SURE;
-    else if (rows && !has_answers(table))
+    else if (rows && !findable)
         places_report(&places->faults, table->line, "", fault_columns_missing());
-    return obstacle == NULL && (code != NULL || has_answers(table) || !rows);
+    return obstacle == NULL && (code != NULL || findable || !rows);
 }
 
 /* --- Assumptions ------------------------------------------------------------------------------ */

@@ -85,7 +85,7 @@ static bool is_strict(const struct csv_rows *rows, const char *text, const char 
 
 struct csv_mark csv_rows_mark(const struct csv_rows *rows)
 {
-    return (struct csv_mark){rows->text, rows->next_line, rows->next_cell};
+    return (struct csv_mark){rows->text, rows->next_line, rows->next_cell, rows->filled_end};
 }
 
 void csv_rows_rewind(struct csv_rows *rows, struct csv_mark mark)
@@ -93,6 +93,7 @@ void csv_rows_rewind(struct csv_rows *rows, struct csv_mark mark)
     rows->text = mark.text;
     rows->next_line = mark.line;
     rows->next_cell = mark.cell;
+    rows->filled_end = mark.filled_end;
 }
 
 unsigned csv_rows_filled(const struct csv_rows *rows)
@@ -177,5 +178,9 @@ static enum status next_in_text(struct csv_rows *rows)
 
 enum status csv_rows_next(struct csv_rows *rows)
 {
-    return rows->sheet != NULL ? next_in_sheet(rows) : next_in_text(rows);
+    const enum status status = rows->sheet != NULL ? next_in_sheet(rows) : next_in_text(rows);
+    rows->after_gap = rows->line > rows->filled_end;
+    if (status == STATUS_OK && (rows->damaged || csv_rows_filled(rows) > 0))
+        rows->filled_end = rows->sheet != NULL ? rows->line + 1 : rows->next_line;
+    return status;
 }

@@ -21,6 +21,7 @@
 struct csv_rows {
     const char *text, *end; /* the unread input */
     uint32_t next_line;
+    uint32_t filled_end; /* the line below the last row with cells */
     char separator;
     const struct import_interrupt *interrupt;
     struct csv_parser parser;
@@ -39,6 +40,7 @@ struct csv_rows {
     enum cell_kind kinds[CSV_CELLS_MAX];
     struct cell_display displays[CSV_CELLS_MAX];
     bool hidden;
+    bool after_gap; /* an empty line is above it */
 };
 
 /* The text is borrowed, and must end with a line feed. May return STATUS_NO_MEMORY. */
@@ -63,7 +65,7 @@ const char *csv_rows_cell(const struct csv_rows *rows, unsigned column);
 /* The start of a row, for reading it again. */
 struct csv_mark {
     const char *text;
-    uint32_t line, cell;
+    uint32_t line, cell, filled_end;
 };
 
 /* Marks the row that is read next. */

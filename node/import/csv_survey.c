@@ -1,5 +1,6 @@
 #include <limits.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -18,6 +19,18 @@ static bool is_fragment(const char *cell)
     return first != NULL && (*first == ')' || *first == ']') && strpbrk(first, ";|\t") != NULL;
 }
 
+/* "Photo" alone is as likely to be the kind of a station. */
+static bool is_known(const struct heading *heading)
+{
+    return heading->field != PLACE_FIELD_NONE &&
+           (heading->field != PLACE_FIELD_PHOTO || heading->certainty == HEADING_SURE);
+}
+
+static bool gives_answers(enum place_field field)
+{
+    return field == PLACE_FIELD_ANSWERS || field == PLACE_FIELD_CHOICE;
+}
+
 unsigned csv_rate_header(const struct csv_rows *rows)
 {
     const unsigned count = csv_rows_filled(rows);
@@ -34,7 +47,7 @@ unsigned csv_rate_header(const struct csv_rows *rows)
         filled++;
         if (is_fragment(rows->cells[i]))
             continue;
-        known += heading.field != PLACE_FIELD_NONE;
+        known += is_known(&heading);
         axes += heading.certainty == HEADING_AXIS;
         if (heading.certainty == HEADING_AXIS)
             compass[(unsigned char)heading.letters[heading.axis == AXIS_LONGITUDE]] = true;
@@ -98,6 +111,35 @@ static bool is_header_without_positions(const struct csv_rows *rows)
            (asks || (has[PLACE_FIELD_NAME] && !has[PLACE_FIELD_NONE]));
 }
 
+bool csv_heads_quiz(const struct csv_rows *rows)
+{
+    bool answers = false, asks = false;
+    for (unsigned i = 0, count = csv_rows_filled(rows); i < count; i++) {
+        const enum place_field field = heading_read(rows->cells[i]).field;
+        answers |= gives_answers(field);
+        asks |= field == PLACE_FIELD_QUESTION || field == PLACE_FIELD_HINT ||
+                strcasecmp(rows->cells[i], "B") == 0;
+    }
+    return answers && asks;
+}
+
+/* Choices such as X and Y look like headings. So a quiz ends only at a row that starts with a
+ * heading, or at one after an empty line that asks nothing. */
+static bool may_end(const struct csv_table *table, const struct csv_rows *rows)
+{
+    bool quiz = false, asks = false;
+    const char *first = "";
+    for (unsigned i = 0; i < table->count; i++)
+        quiz |= gives_answers(table->columns[i].heading.field);
+    for (unsigned i = csv_rows_filled(rows); i-- > 0;) {
+        first = rows->cells[i][0] != '\0' ? rows->cells[i] : first;
+        asks |= strchr(rows->cells[i], '?') != NULL;
+    }
+    const struct heading heading = heading_read(first);
+    return !quiz || (rows->after_gap && !asks) ||
+           (is_known(&heading) && heading.certainty != HEADING_AXIS);
+}
+
 bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *rows)
 {
     char shown[QUOTED_BYTES];
@@ -109,7 +151,9 @@ bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *ro
         return same;
     /* Two known headings count 4. */
     const unsigned rating = csv_rate_header(rows);
-    return rating >= CSV_HEADER_CERTAIN + 4 || (rating >= 4 && is_header_without_positions(rows));
+    return (rating >= CSV_HEADER_CERTAIN + 4 ||
+            (rating >= 4 && is_header_without_positions(rows))) &&
+           may_end(table, rows);
 }
 
 /* Returns false for what stands in for a missing coordinate, such as "-", "?" or "n/a". */
@@ -231,6 +275,7 @@ static void survey_cell(struct csv_column *column, const char *cell)
     if (plain_is_blank(cell))
         return;
     column->filled++;
+    column->serial += strtoul(cell, NULL, 10) == column->filled;
     proposal_tally(&column->cells, cell);
     const enum status status = angle_read(cell, &angle);
     if (status == STATUS_OK) {

@@ -6,6 +6,7 @@
  *   csv_hemispheres   chooses the columns that give hemispheres
  *   csv_roles         chooses the columns that give positions
  *   csv_plan          applies the organiser's roles, and proposes the others (plan.h)
+ *   csv_questions     asks about those that are unclear or unused
  *   csv_position      reads a row's position from them */
 #ifndef CAIRN_NODE_IMPORT_CSV_TABLE_H
 #define CAIRN_NODE_IMPORT_CSV_TABLE_H
@@ -27,14 +28,17 @@ enum column_role {
 struct csv_column {
     struct heading heading;
     enum column_role role;
-    enum axis axis;   /* of an angle, a part or a hemisphere; unknown if the cells say it */
-    bool covered;     /* its heading is merged with the one to its left */
-    bool used;        /* a row has taken its name, its answer or the like from it */
-    bool gave_choice; /* a row has taken a choice from it */
+    enum axis axis;    /* of an angle, a part or a hemisphere; unknown if the cells say it */
+    bool covered;      /* its heading is merged with the one to its left */
+    bool used;         /* a row has taken its name, its answer or the like from it */
+    bool gave_choice;  /* a row has taken a choice from it */
+    int key_votes;     /* the rows in which it names one of several answers, less the others */
+    uint32_t key_line; /* the first of those */
 
     /* Numbers of cells, of those that were surveyed. */
     struct cell_tally cells;
     unsigned filled;
+    unsigned serial;     /* the number of their row, counted from 1 */
     unsigned letters[2]; /* compass letters or words, by axis; "SW" counts for both */
     unsigned negative;   /* those that are, or may be, south or west */
     unsigned angles;     /* single angles */
@@ -74,6 +78,9 @@ unsigned csv_rate_header(const struct csv_rows *rows);
 /* Returns true if no cell of the current row starts like a number. */
 bool csv_is_wordy(const struct csv_rows *rows);
 
+/* Returns true if the current row heads a quiz, whose choices may look like any heading. */
+bool csv_heads_quiz(const struct csv_rows *rows);
+
 /* Returns true if the current row is the header of another table, or repeats this one's. */
 bool csv_is_next_header(const struct csv_table *table, const struct csv_rows *rows);
 
@@ -108,6 +115,19 @@ void csv_review_row(struct csv_table *table, const struct place_fields *fields,
  * of those in the lines that continue it. All rows must have been reviewed. */
 void csv_ask_about_marks(const struct csv_table *table, uint32_t line, bool stacked,
                          struct import_places *places);
+
+/* Notes the columns that name one of the current row's answers, and asks about one that mostly
+ * does. Otherwise, every choice of such a table would be right. */
+void csv_review_keys(struct csv_table *table, const struct csv_rows *rows,
+                     const struct place_fields *fields);
+void csv_ask_about_keys(const struct csv_table *table, struct import_places *places);
+
+/* Asks about each column with cells that no row has used, unless the organiser has given it a role.
+ */
+void csv_ask_about_unused(const struct csv_table *table, bool read, struct import_places *places);
+
+/* A column that only stands in for a better one is ignored, unless a row has needed it. */
+enum place_field csv_role_of(const struct csv_column *column, bool read);
 
 /* Returns the plan as the API shows it, or NULL. `read` tells whether rows were reviewed. */
 json_t *csv_describe(const struct csv_table *table, bool read);

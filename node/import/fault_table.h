@@ -75,6 +75,8 @@ FAULT_1(unclear_choice, text, "the answer '{got}' is the text of one choice, and
 FAULT_1(unclear_key, text, "the answer '{got}' is none of the choices: say whether their numbers count from 0")
 FAULT_3(unclear_columns, text, text, text, "the columns {first} and {second} both look like '{column}', but differ: say which is meant")
 FAULT_1(unclear_marks, text, "the column '{column}' may mark which of the answers is right: say whether it does")
+FAULT_2(unused_column, text, text, "column {letter} ('{column}') has cells that are not used: say what it contains, or that it can be ignored")
+FAULT_2(code_or_answer, text, text, "column {letter} ('{column}') is read as a secret code: say whether it is the answer to the question instead")
 
 /* Positions. */
 FAULT_0(no_position, "has no position, answer or code: enter one of them")
@@ -145,10 +147,13 @@ FAULT_2(not_a_choice__key, text, text, "the answer '{got}' names none of the cho
 FAULT_0(no_answers__marks, "has choices, but none is marked: mark the right one with x")
 FAULT_2(invalid_mark, text, text, "the mark '{got}' under '{column}' is unclear: put x beside each right choice, and leave the other cells empty")
 FAULT_2(choice_count, number, number, "needs {low} to {high} choices")
+FAULT_2(choice_count__cell, number, number, "needs {low} to {high} choices: separate those in one cell with semicolons")
 FAULT_2(repeated_choice, text, number, "the choice '{got}' is there twice: choices must differ within their first {bytes} bytes")
 FAULT_0(not_for_prizes__choices, "is a prize, so it cannot have choices: remove them, or its supply")
 FAULT_1(invalid_tolerance, text, "the tolerance must be a number such as 0.5, up to a billion, without a unit or digit grouping, got '{got}'")
 FAULT_0(tolerance_needs_number__cell, "has a tolerance, so its answer must be a number with at most 6 decimals")
+FAULT_3(invalid_tries, number, number, text, "tries must be a whole number from {low} to {high}, got '{got}'")
+FAULT_0(photo_conflict, "is a photo task, so it cannot have an answer, a code or a supply: remove them")
 FAULT_1(too_many_tips, number, "has more than {max} tips: remove some")
 FAULT_2(invalid_cost, number, text, "a tip's cost must be a whole number from 0 to the place's {high} points, got '{got}'")
 
@@ -164,6 +169,8 @@ FAULT_1(control_skipped, text, "is not imported, because its type is {type}: onl
 FAULT_2(several_scores, text, text, "has the score {first} in one course, and {second} in another: the first is used")
 FAULT_2(column_needs_level, text, number, "the column '{column}' and others of its kind are left out, because they need cluster level {level}")
 FAULT_1(several_answers, text, "players must type all of '{got}': if these are several answers, separate them with semicolons")
+FAULT_1(answer_entity, text, "'{got}' seems to have an HTML code, whose semicolon separates answers here: type the character itself")
+FAULT_1(photo_answer, text, "players must type '{got}': if they should send a photo, put the task into a column named photo task")
 FAULT_1(answers_merged, text, "all answers up to '{column}' are accepted: if they are choices, add a column named correct answer")
 FAULT_1(several_right, number, "has {count} right answers beside wrong ones, and each becomes a choice: if they are spellings of one, keep only one")
 FAULT_1(dash_choice, text, "the dash under '{column}' is read as an empty cell: if it is a choice, write it as a word, such as minus")

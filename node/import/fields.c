@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "node/import/entities.h"
 #include "node/import/plain.h"
 #include "node/import/words.h"
 
@@ -143,7 +144,11 @@ void fields_put(struct place_fields *fields, const struct heading *heading, stru
                               .doubt = doubted ? cell.display.doubt : NULL,
                               .column = cell.column};
     copy_trimmed(text.text, !stored && cell.display.shown != NULL ? cell.display.shown : cell.text);
-    if (heading->field < PLACE_SINGLE_FIELDS)
+    if (heading->field >= PLACE_FIELD_ANSWERS && heading->field <= PLACE_FIELD_WRONG_ANSWER)
+        entities_decode(text.text);
+    /* A map's hint may yet turn out to be a tip. */
+    if (heading->field < PLACE_SINGLE_FIELDS &&
+        (fields->planned || heading->field != PLACE_FIELD_HINT))
         add_single(fields, &text);
     else if (heading->field < PLACE_TEXT_FIELDS)
         add_listed(fields, &text);
@@ -166,6 +171,9 @@ void fields_offer(struct place_fields *fields, const struct heading *heading, co
     struct cell_tally cells = {0};
     proposal_tally(&cells, text);
     proposal_settle(&settled, &cells);
+    /* A map's "score" is more often a rating, and nobody can change its role. */
+    if (settled.field == PLACE_FIELD_POINTS && settled.counts)
+        settled.field = PLACE_FIELD_NONE;
     fields_put(fields, &settled, (struct field_cell){.text = text, .kind = kind});
 }
 
@@ -181,6 +189,8 @@ void fields_propose(struct place_fields *fields, const struct plan_request *requ
     for (unsigned i = 0; i < fields->listed_count; i++) {
         if (columns[i].heading->field == PLACE_FIELD_NONE && columns[i].cells.given > 0)
             ignored_add_name(fields->ignored, columns[i].heading->text);
+        if (columns[i].heading->field == PLACE_FIELD_HINT)
+            add_single(fields, &fields->listed[i]);
         if (columns[i].heading->field == PLACE_FIELD_MARK)
             fields->key = PLAN_MARKS;
     }

@@ -204,6 +204,8 @@ static bool read_value_field(struct heading *heading, const struct heading_scan 
         heading->field = fields[term];
         heading->rank = scan->terms[term].rank * (compound ? 2 : 1);
         heading->certainty = scan->terms[term].weak || compound ? HEADING_WEAK : HEADING_SURE;
+        heading->counts = scan->terms[term].counts;
+        heading->tip = scan->terms[term].tip;
         count++;
     }
     /* "Question no." is a reference too. */

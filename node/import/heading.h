@@ -20,7 +20,9 @@ enum place_field {
     PLACE_FIELD_QUESTION,
     PLACE_FIELD_TOLERANCE,
     PLACE_FIELD_AFTER,
-    PLACE_FIELD_NOTE, /* for organisers; never shown to players */
+    PLACE_FIELD_TRIES,
+    PLACE_FIELD_PHOTO, /* a mark for a photo task, or its text */
+    PLACE_FIELD_NOTE,  /* for organisers; never shown to players */
     PLACE_FIELD_ANSWERS,
     PLACE_FIELD_CHOICE,
     PLACE_FIELD_WRONG_ANSWER,
@@ -68,6 +70,9 @@ struct heading {
     bool not_degrees; /* it names a unit of length or another coordinate system */
     bool partial;     /* it names one axis, but has an unknown word too */
     bool cartesian;   /* it says X or Y */
+    bool counts;      /* see struct meaning */
+    bool tip;         /* likewise */
+    bool kinds;       /* its cells name the kind of each station, such as "Photo" or "Question" */
     bool order_needed; /* such columns hold bare pairs in either order */
 
     enum answers_role role;

@@ -5,11 +5,15 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <sodium.h>
+
 #include "cluster/base/check.h"
 #include "node/base/escape.h"
+#include "proto/typed_code.h"
 
 #define DEGREE_DECIMALS    7
 #define TOLERANCE_DECIMALS 6
+#define JOIN_CODE_LENGTH   16
 
 /* Characters that YAML parsers reject, or treat as line breaks or delimiters. */
 static const struct {
@@ -178,6 +182,9 @@ static void write_place(FILE *file, const struct import_places *places,
     (void)fprintf(file, ", points: %" PRIu32, place->points);
     if (place->supply > 0)
         (void)fprintf(file, ", supply: %" PRIu32, place->supply);
+    if (place->tries > 0)
+        (void)fprintf(file, ", tries: %" PRIu32, place->tries);
+    (void)fputs(place->photo ? ", photo: true" : "", file);
     write_prose(file, "hint", place->hint);
     write_question(file, place, !places->no_quiz);
     write_help(file, place);
@@ -205,6 +212,31 @@ static bool needs_level_twelve(const struct import_places *places)
     return false;
 }
 
+/* A hunt with a photo task is invalid without `join`, and a fixed code would be no secret. */
+static void write_join(FILE *file, const struct import_places *places)
+{
+    static const char characters[] = GENERATED_CODE_CHARACTERS;
+    bool photos = false;
+    for (uint32_t i = 0; i < places->count; i++)
+        photos |= places->list[i].photo;
+    if (!photos) {
+        (void)fputs(
+            "# To let players join from their phones, uncomment `join` and fill in a code of 12\n"
+            "# or more letters and digits. To lead them to a treasure, give it a `hint` or\n"
+            "# `shown: true`.\n"
+            "# join: { code: \"\", max: 200 }\n",
+            file);
+        return;
+    }
+    CHECK(sodium_init() >= 0);
+    (void)fputs("# Photo tasks need `join`, a photo store and level 13. This code is random.\n"
+                "join: { code: \"",
+                file);
+    for (unsigned i = 0; i < JOIN_CODE_LENGTH; i++)
+        (void)fputc(characters[randombytes_uniform(sizeof characters - 1)], file);
+    (void)fputs("\", max: 200 }\n", file);
+}
+
 char *hunt_yaml_write(const struct import_places *places, const struct name *hunt,
                       const char *source, size_t *ret_size)
 {
@@ -225,14 +257,9 @@ char *hunt_yaml_write(const struct import_places *places, const struct name *hun
                      "--level=11.");
     (void)fputs("hunt: ", file);
     write_id(file, hunt);
-    (void)fputs(
-        "\nplane: geo\n"
-        "# To let players join from their phones, uncomment `join` and fill in a code of 12\n"
-        "# or more letters and digits. To lead them to a treasure, give it a `hint` or\n"
-        "# `shown: true`.\n"
-        "# join: { code: \"\", max: 200 }\n"
-        "treasures:\n",
-        file);
+    (void)fputs("\nplane: geo\n", file);
+    write_join(file, places);
+    (void)fputs("treasures:\n", file);
     for (uint32_t i = 0; i < places->count; i++)
         write_place(file, places, &places->list[i]);
     const bool failed = ferror(file) != 0;

@@ -14,14 +14,20 @@ static const char *const kinds[IGNORED_KINDS][2] = {
     [IGNORED_TITLE_ROW] = {"row above the header", "rows above the header"},
 };
 
+bool ignored_has_name(const struct ignored *ignored, const char *name)
+{
+    for (unsigned i = 0; i < ignored->named; i++) {
+        if (strcmp(ignored->names[i], name) == 0)
+            return true;
+    }
+    return false;
+}
+
 void ignored_add_name(struct ignored *ignored, const char *name)
 {
     char shown[QUOTED_BYTES];
-    (void)quoted(shown, name[0] != '\0' ? name : "(unnamed)");
-    for (unsigned i = 0; i < ignored->named; i++) {
-        if (strcmp(ignored->names[i], shown) == 0)
-            return;
-    }
+    if (ignored_has_name(ignored, quoted(shown, name[0] != '\0' ? name : "(unnamed)")))
+        return;
     if (ignored->named < IGNORED_NAMES_MAX)
         memcpy(ignored->names[ignored->named++], shown, sizeof shown);
     else

@@ -33,6 +33,7 @@ struct ignored {
 /* Adds a column or a property, unless it is listed already. */
 void ignored_add_name(struct ignored *ignored, const char *name);
 
+bool ignored_has_name(const struct ignored *ignored, const char *name);
 bool ignored_any(const struct ignored *ignored);
 
 /* Writes a list such as "the columns Foto, Tag; 2 tracks". */

@@ -13,6 +13,7 @@
 #include "node/import/place_ids.h"
 #include "node/import/readers.h"
 #include "node/import/review.h"
+#include "node/import/truth.h"
 
 /* The container of .xls files, and of any Excel workbook with a password. */
 #define COMPOUND_FILE "\xd0\xcf\x11\xe0"
@@ -103,13 +104,6 @@ static void explain_nothing(struct import_places *places)
     hunt_fault(&places->faults, 0, "", reason());
 }
 
-static void mark_imported(const struct import_places *places)
-{
-    for (uint32_t i = 0; i < places->count; i++)
-        (void)json_object_set_new(json_array_get(places->rows, places->list[i].row), "imported",
-                                  json_true());
-}
-
 static enum status read_places(struct import_places *places, const char *bytes, size_t size)
 {
     const bool zip = begins(bytes, size, "PK\x03\x04") || begins(bytes, size, "PK\x05\x06");
@@ -118,8 +112,8 @@ static enum status read_places(struct import_places *places, const char *bytes, 
     if (status != STATUS_OK || places->count > TREASURES_MAX)
         return status;
     review_places(places);
-    mark_imported(places);
-    return STATUS_OK;
+    truth_make_choices(places);
+    return places_list_imported(places);
 }
 
 enum status import_read(struct import_places *places, const char *bytes, size_t size)
@@ -131,6 +125,7 @@ enum status import_read(struct import_places *places, const char *bytes, size_t 
     if (status != STATUS_OK || places->count > TREASURES_MAX)
         return status;
     place_ids_assign(places);
+    ask_about_places(places);
     if (places->count == 0 && places->faults.count == 0)
         explain_nothing(places);
     return STATUS_OK;
@@ -151,9 +146,8 @@ enum status import_read_position(struct import_places *places, const char *bytes
     if (fields.position.state == POSITION_ABSENT || fields.position.state == POSITION_SHAPE)
         fields.position = position_invalid(fault_invalid_position__pasted());
     const enum status status = places_take(places, &fields);
-    mark_imported(places);
     place_ids_assign(places);
-    return status;
+    return status == STATUS_OK ? places_list_imported(places) : status;
 }
 
 enum status import_write(struct import_hunt *ret_hunt, struct import_places *places,

@@ -7,7 +7,7 @@
  *   csv_read, xml_read, geojson_read     text to the raw fields of each place
  *   plan, proposal, ask                  the roles of the columns, and questions about them
  *   heading, notation, quantity, places  raw fields to values
- *   review, place_ids                    checks and ids that depend on all places
+ *   review, truth, place_ids             checks, choices and ids that depend on all places
  *   hunt_yaml, summary, import_json      values to the hunt file and its description */
 #ifndef CAIRN_NODE_IMPORT_IMPORT_H
 #define CAIRN_NODE_IMPORT_IMPORT_H

@@ -46,11 +46,11 @@ static json_t *list_json(json_t *list)
 json_t *import_json(const struct import_places *places, const struct definition *definition)
 {
     json_t *result = json_pack(
-        "{s:o, s:I, s:o, s:o, s:o*, s:o, s:o, s:o*}", "errors", hunt_faults_json(&places->faults),
-        "error_count", (json_int_t)places->faults.count, "notes", hunt_faults_json(&places->notes),
-        "ignored", ignored_json(&places->ignored), "sheet",
+        "{s:o, s:I, s:o, s:o, s:o*, s:o, s:o, s:o, s:o*}", "errors",
+        hunt_faults_json(&places->faults), "error_count", (json_int_t)places->faults.count, "notes",
+        hunt_faults_json(&places->notes), "ignored", ignored_json(&places->ignored), "sheet",
         places->sheet > 0 ? json_integer(places->sheet) : NULL, "tables", list_json(places->tables),
-        "rows", list_json(places->rows), "asks",
+        "rows", list_json(places->rows), "questions", list_json(places->questions), "asks",
         places_are_unclear(places) ? asks_json(places) : NULL);
     if (definition == NULL)
         return result;

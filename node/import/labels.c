@@ -51,3 +51,10 @@ enum mark_meaning labels_read_mark(const char *text)
     return words_lists(" 0 ☐ no false nein falsch non faux falso ", mark) ? MARK_WRONG
                                                                           : MARK_INVALID;
 }
+
+bool labels_is_photo(const char *text)
+{
+    struct words words;
+    return words_split(&words, text, false) && words.count == 1 &&
+           words_lists(" photo foto ", words.list[0]);
+}

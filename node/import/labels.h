@@ -2,6 +2,7 @@
 #ifndef CAIRN_NODE_IMPORT_LABELS_H
 #define CAIRN_NODE_IMPORT_LABELS_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 #define LABEL_MAX 30
@@ -22,5 +23,8 @@ enum mark_meaning {
 
 /* Reads a cell such as "x", "1", "no" or "wahr". */
 enum mark_meaning labels_read_mark(const char *text);
+
+/* Returns true for a cell that says only "photo". */
+bool labels_is_photo(const char *text);
 
 #endif

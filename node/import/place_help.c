@@ -1,4 +1,4 @@
-/* A place's tips with their costs, and its text after a find. */
+/* A place's tries, its tips with their costs, and its text after a find. */
 #include <string.h>
 
 #include "node/import/place_reading.h"
@@ -14,6 +14,16 @@ static const struct field_text *find_cost(const struct field_list *costs, unsign
             found = costs->items[i];
     }
     return found;
+}
+
+static bool is_charged(const struct field_list *tips, const struct field_list *costs,
+                       const struct field_text *cost)
+{
+    for (unsigned i = 0; i < tips->count; i++) {
+        if (find_cost(costs, tips->items[i]->heading.ordinal) == cost)
+            return true;
+    }
+    return false;
 }
 
 static uint32_t read_cost(const struct place_reading *reading, const struct field_text *raw)
@@ -34,6 +44,10 @@ static void read_tips(struct place_reading *reading)
     struct import_place *place = &reading->place;
     const struct field_list tips = fields_list(reading->fields, PLACE_FIELD_TIP);
     const struct field_list costs = fields_list(reading->fields, PLACE_FIELD_TIP_COST);
+    for (unsigned i = 0; i < costs.count; i++) {
+        if (!is_charged(&tips, &costs, costs.items[i]))
+            ignored_add_name(&reading->places->ignored, costs.items[i]->heading.text);
+    }
     for (unsigned i = 0; i < tips.count; i++) {
         const struct field_text *tip = tips.items[i];
         const struct field_text *cost = find_cost(&costs, tip->heading.ordinal);
@@ -50,9 +64,28 @@ static void read_tips(struct place_reading *reading)
     }
 }
 
+static void read_tries(struct place_reading *reading)
+{
+    struct import_place *place = &reading->place;
+    const struct field_text *raw = &reading->fields->texts[PLACE_FIELD_TRIES];
+    const struct quantity_style style = {.literal = raw->kind == CELL_NUMBER};
+    char shown[QUOTED_BYTES];
+    struct quantity quantity;
+    if (!fields_is_given(raw->text) || place_omits(reading, raw))
+        return;
+    if ((place->answer_count == 0 && !place->photo) || place->supply > 0)
+        ignored_add_name(&reading->places->ignored, raw->heading.text);
+    else if (quantity_read_count(raw->text, &style, &quantity) == STATUS_OK &&
+             quantity.value >= 1 && quantity.value <= TRIES_MAX)
+        place->tries = (uint32_t)quantity.value;
+    else
+        place_reject(reading, fault_invalid_tries(1, TRIES_MAX, quoted(shown, raw->text)));
+}
+
 void place_read_help(struct place_reading *reading)
 {
     const struct field_text *after = &reading->fields->texts[PLACE_FIELD_AFTER];
+    read_tries(reading);
     read_tips(reading);
     if (!fields_is_given(after->text) || place_omits(reading, after))
         return;

@@ -7,9 +7,11 @@
 #include "cluster/hunt/answer_match.h"
 #include "cluster/hunt/hunt_key.h"
 #include "node/hunts/answer_doubts.h"
+#include "node/import/entities.h"
 #include "node/import/labels.h"
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
+#include "node/import/truth.h"
 #include "node/import/words.h"
 #include "proto/answer_code.h"
 
@@ -62,13 +64,15 @@ static char *trim(char *text)
 static bool add_cell(const struct place_reading *reading, struct cell_texts *texts,
                      const struct field_text *cell, bool split)
 {
-    char copy[PLACE_FIELD_BYTES], *rest = NULL;
+    char copy[PLACE_FIELD_BYTES], shown[QUOTED_BYTES], *rest = NULL;
     const char *separators = split ? ";|\n" : "";
     bool any = false;
     if (strlen(cell->text) > QUESTION_BYTES_MAX) {
         place_reject(reading, fault_text_too_long__answers(QUESTION_BYTES_MAX));
         return false;
     }
+    if (split && entities_remain(cell->text))
+        place_warn(reading, fault_answer_entity(quoted(shown, cell->text)));
     place_copy_clean(copy, sizeof copy, cell->text, separators);
     for (char *text = strtok_r(copy, separators, &rest); text != NULL && texts->count < TEXTS_MAX;
          text = strtok_r(NULL, separators, &rest)) {
@@ -157,14 +161,15 @@ static void doubt_typed(const struct place_reading *reading, const struct cell_t
 {
     char shown[QUOTED_BYTES];
     const char *point = strchr(answer->text, '.');
-    const struct answer_key key = answer_read_key_in(MATCHER_SECOND, answer->text);
+    const struct answer_key key = answer_read_key_in(MATCHER_THIRD, answer->text);
     char number[32];
     (void)quoted(shown, answer->text);
     (void)snprintf(number, sizeof number, "%.15g", (double)key.millionths / HUNT_KEY_DECIMAL_UNIT);
     if (key.number && key.ambiguous && answer->cell->kind != CELL_NUMBER &&
         !reading->places->no_quiz)
         place_warn(reading, fault_ambiguous_number__cell(shown, number));
-    else if (answer->cell->kind == CELL_BOOLEAN)
+    else if (answer->cell->kind == CELL_BOOLEAN &&
+             !truth_is_certain(reading->places, &reading->place))
         place_warn(reading, fault_boolean_answer(shown));
     else if (answer->cell->kind == CELL_NUMBER && point != NULL && reading->place.tolerance == 0 &&
              strspn(point + 1, "0123456789") > ANSWER_DECIMALS_MAX)
@@ -314,7 +319,9 @@ static bool check_choices(const struct place_reading *reading, const struct cell
 {
     char shown[QUOTED_BYTES];
     if (choices->count < CHOICES_MIN || choices->count > CHOICES_MAX) {
-        place_reject(reading, fault_choice_count(CHOICES_MIN, CHOICES_MAX));
+        const bool list = choices->count == 1 && choices->list[0].cell->heading.ordinal == 0;
+        place_reject(reading, list ? fault_choice_count__cell(CHOICES_MIN, CHOICES_MAX)
+                                   : fault_choice_count(CHOICES_MIN, CHOICES_MAX));
         return false;
     }
     struct answer_text logged[CHOICES_MAX];
@@ -445,7 +452,7 @@ static void read_wrong_answers(struct place_reading *reading, const struct cell_
 
 static void note_title(const struct place_reading *reading)
 {
-    static const struct answer_rule rule = {.match = MATCH_AUTO, .edition = MATCHER_SECOND};
+    static const struct answer_rule rule = {.match = MATCH_AUTO, .edition = MATCHER_THIRD};
     const struct import_place *place = &reading->place;
     for (unsigned i = 0; places_have_titles(reading->places) && i < place->answer_count; i++) {
         if (answer_matches(&rule, place->answers[i], place->name)) {

@@ -2,7 +2,8 @@
  * places.c shares with its parts:
  *
  *   place_question   the question, its answers, choices and tolerance
- *   place_help       the tips, and the text after a find */
+ *   place_photo      a photo task
+ *   place_help       the tries, the tips, and the text after a find */
 #ifndef CAIRN_NODE_IMPORT_PLACE_READING_H
 #define CAIRN_NODE_IMPORT_PLACE_READING_H
 
@@ -27,8 +28,9 @@ bool place_is_missing_value(const char *text);
 /* Returns true, after one warning for all such fields, if the cluster's level is too low for it. */
 bool place_omits(const struct place_reading *reading, const struct field_text *field);
 
-/* Each needs the place's code, points and supply. */
+/* They run in this order, after the place's code, hint, points and supply are read. */
 void place_read_question(struct place_reading *reading);
+void place_read_photo(struct place_reading *reading);
 void place_read_help(struct place_reading *reading);
 
 #endif

@@ -5,7 +5,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "cluster/hunt/hunt_key.h"
 #include "cluster/values/levels.h"
+#include "cluster/values/photo.h"
 #include "node/hunts/hunt_file_section.h"
 #include "node/import/place_reading.h"
 #include "node/import/plain.h"
@@ -177,11 +179,13 @@ bool place_omits(const struct place_reading *reading, const struct field_text *f
 {
     struct import_places *places = reading->places;
     const unsigned bit = 1u << field->heading.field;
-    if (!places->no_quiz)
+    const bool photo = field->heading.field == PLACE_FIELD_PHOTO;
+    if (!(photo ? places->no_photos : places->no_quiz))
         return false;
     if ((places->omitted & bit) == 0)
-        hunt_fault(&places->notes, 0, "",
-                   fault_column_needs_level(field->heading.text, LEVEL_QUESTIONS));
+        hunt_fault(
+            &places->notes, 0, "",
+            fault_column_needs_level(field->heading.text, photo ? LEVEL_PHOTOS : LEVEL_QUESTIONS));
     places->omitted |= bit;
     return true;
 }
@@ -201,11 +205,11 @@ static bool check_cells(const struct place_reading *reading, const struct field_
     return true;
 }
 
-/* Without a position, only a code or an answer can find the place. */
+/* Without a position, only a code, an answer or a photo can find the place. */
 static void check_findable(struct place_reading *reading)
 {
     const struct import_place *place = &reading->place;
-    if (code_given(&place->code) || place->answer_count > 0)
+    if (code_given(&place->code) || place->answer_count > 0 || place->photo)
         return;
     if (place->placeless)
         place_reject(reading, place->question[0] != '\0' ? fault_question_without_answers__cell()
@@ -237,6 +241,7 @@ static void read_values(struct place_reading *reading)
                 &place->supply);
     read_hint(reading);
     place_read_question(reading);
+    place_read_photo(reading);
     place_read_help(reading);
 }
 
@@ -272,24 +277,69 @@ static json_t *texts_json(const char (*texts)[ANSWER_BYTES_MAX + 1], unsigned co
     return list;
 }
 
-/* Lists the place as far as it was understood. */
+static json_t *tips_json(const struct import_place *place)
+{
+    json_t *list = place->tip_count > 0 ? json_array() : NULL;
+    for (unsigned i = 0; i < place->tip_count; i++)
+        list = places_append(list, json_pack("{s:s, s:I}", "text", place->tips[i].text, "cost",
+                                             (json_int_t)place->tips[i].cost));
+    return list;
+}
+
+static json_t *unless_zero(uint32_t number)
+{
+    return number > 0 ? json_integer(number) : NULL;
+}
+
+/* The place as far as it was understood. */
+static json_t *row_json(const struct import_place *place, bool imported)
+{
+    const bool placed = place->latitude != 0 || place->longitude != 0;
+    const uint32_t tries = place->photo ? PHOTO_TRIES_DEFAULT : place->choice_count > 0;
+    const double tolerance = (double)place->tolerance / HUNT_KEY_DECIMAL_UNIT;
+    /* clang-format off */
+    return json_pack(
+        "{s:I, s:b, s:s*, s:s*, s:s*, s:o*, s:o*, s:o*, s:o*, s:o*, s:o*, s:s*, s:s*, s:o*, s:o*, "
+        "s:o*, s:o*, s:o*}",
+        "line", (json_int_t)place->line,
+        "imported", imported,
+        "name", places_unless_empty(place->name),
+        "hint", places_unless_empty(place->hint),
+        "question", places_unless_empty(place->question),
+        "answers", texts_json(place->answers, place->answer_count),
+        "choices", texts_json(place->choices, place->choice_count),
+        "tolerance", place->tolerance > 0 ? json_real(tolerance) : NULL,
+        "photo", place->photo ? json_true() : NULL,
+        "tries", unless_zero(place->tries > 0 ? place->tries : tries),
+        "tips", tips_json(place),
+        "after", places_unless_empty(place->after),
+        "code", places_unless_empty(place->code.text),
+        "points", imported ? json_integer(place->points) : NULL,
+        "supply", unless_zero(place->supply),
+        "lat", placed ? json_real(place->latitude / 1e7) : NULL,
+        "lon", placed ? json_real(place->longitude / 1e7) : NULL,
+        "radius", placed ? json_integer(place->radius) : NULL);
+    /* clang-format on */
+}
+
 static enum status list_row(struct import_places *places, const struct import_place *place,
                             bool valid)
 {
-    const bool placed = place->latitude != 0 || place->longitude != 0;
     if (place->row >= PLACES_ROWS_MAX && (!valid || places->count >= TREASURES_MAX))
         return STATUS_OK;
-    json_t *row = json_pack("{s:I, s:b, s:s*, s:s*, s:o*, s:o*, s:s*, s:o*, s:o*}", "line",
-                            (json_int_t)place->line, "imported", false, "name",
-                            places_unless_empty(place->name), "question",
-                            places_unless_empty(place->question), "answers",
-                            texts_json(place->answers, place->answer_count), "choices",
-                            texts_json(place->choices, place->choice_count), "code",
-                            places_unless_empty(place->code.text), "lat",
-                            placed ? json_real(place->latitude / 1e7) : NULL, "lon",
-                            placed ? json_real(place->longitude / 1e7) : NULL);
-    places->rows = places_append(places->rows != NULL ? places->rows : json_array(), row);
+    places->rows =
+        places_append(places->rows != NULL ? places->rows : json_array(), row_json(place, false));
     return places->rows != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+}
+
+enum status places_list_imported(struct import_places *places)
+{
+    for (uint32_t i = 0; i < places->count; i++) {
+        const struct import_place *place = &places->list[i];
+        if (json_array_set_new(places->rows, place->row, row_json(place, true)) != 0)
+            return STATUS_NO_MEMORY;
+    }
+    return STATUS_OK;
 }
 
 enum status places_reject_line(struct import_places *places, uint32_t line, struct hunt_fault fault)
@@ -361,6 +411,7 @@ void places_fini(struct import_places *places)
     free(places->list);
     json_decref(places->tables);
     json_decref(places->rows);
+    json_decref(places->questions);
     json_decref(places->ask.options);
     hunt_faults_fini(&places->faults);
     hunt_faults_fini(&places->notes);

@@ -30,8 +30,10 @@ struct import_place {
     unsigned decimals;           /* their precision, as in struct position */
     uint32_t radius, points;
     uint32_t supply;             /* 0 for unlimited */
+    uint32_t tries;              /* 0 for the default */
+    bool photo;                  /* `hint` is its task */
     struct code code;            /* optional */
-    bool placeless;              /* has a code or answers, but no coordinates */
+    bool placeless;              /* has a code, answers or `photo`, but no coordinates */
     enum aggregate label;        /* see place_fields */
     char name[PLACE_TEXT_BYTES]; /* one line; may be empty */
     char note[PLACE_TEXT_BYTES];
@@ -59,13 +61,14 @@ struct import_ask {
 /* Rows beyond this are listed only if they are imported. */
 #define PLACES_ROWS_MAX (2 * TREASURES_MAX)
 
-/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz, request and
- * interrupt. */
+/* Initialise with zeros, except for radius, points, neutral_ids, no_titles, no_quiz, no_photos,
+ * request and interrupt. */
 struct import_places {
     uint32_t radius, points; /* defaults */
     bool neutral_ids;        /* see place_ids_assign */
     bool no_titles;          /* omit what needs level 10: titles, questions and answers */
     bool no_quiz;            /* omit what needs LEVEL_QUESTIONS: `match`, choices, tips and so on */
+    bool no_photos;          /* omit what needs LEVEL_PHOTOS */
     uint32_t seen;           /* places, valid or not */
     struct import_place *list; /* owned; the first TREASURES_MAX */
     uint32_t count;            /* valid places; may exceed TREASURES_MAX */
@@ -77,15 +80,15 @@ struct import_places {
     uint32_t lost_names;       /* places without a title whose id does not carry their whole name */
     bool commas;               /* some numbers have a decimal comma */
     bool noted_merging;        /* the warning answers_merged was given */
-    unsigned omitted;          /* a bit for each enum place_field that no_quiz has left out */
+    unsigned omitted;          /* a bit for each enum place_field that the level has left out */
     char form[80];             /* the detected format: "semicolons", "GPX" */
     struct ignored ignored;
     struct import_interrupt interrupt;
 
     struct plan_request request;
     uint32_t sheet; /* the one that was read, counted as in the request; 0 outside a workbook */
-    unsigned table_count;  /* so far */
-    json_t *tables, *rows; /* owned lists, as the API shows them, or NULL */
+    unsigned table_count;              /* so far */
+    json_t *tables, *rows, *questions; /* owned lists, as the API shows them, or NULL */
     struct import_ask ask;
 };
 
@@ -114,6 +117,10 @@ MUST_USE enum status places_take(struct import_places *places, struct place_fiel
 /* Lists a line that has no fields as left out, with this error. May return STATUS_NO_MEMORY. */
 MUST_USE enum status places_reject_line(struct import_places *places, uint32_t line,
                                         struct hunt_fault fault);
+
+/* Lists the places that remain as imported, with all that players get. May return STATUS_NO_MEMORY.
+ */
+MUST_USE enum status places_list_imported(struct import_places *places);
 
 /* Takes the item. Frees the list and returns NULL if either is NULL, so that a failure is sticky.
  */

@@ -17,7 +17,8 @@ static const char *const role_names[ROLES] = {
     [PLACE_FIELD_CHOICE] = "choice",       [PLACE_FIELD_WRONG_ANSWER] = "wrong",
     [PLACE_FIELD_MARK] = "mark",           [PLACE_FIELD_TIP] = "tip",
     [PLACE_FIELD_TIP_COST] = "tip_cost",   [PLACE_FIELD_LATITUDE] = "lat",
-    [PLACE_FIELD_LONGITUDE] = "lon",       [PLACE_FIELD_POSITION] = "position"};
+    [PLACE_FIELD_LONGITUDE] = "lon",       [PLACE_FIELD_POSITION] = "position",
+    [PLACE_FIELD_TRIES] = "tries",         [PLACE_FIELD_PHOTO] = "photo"};
 
 static const char *const key_names[PLAN_KEYS] = {
     [PLAN_TEXT] = "text",       [PLAN_LETTER] = "letter", [PLAN_NUMBER1] = "number1",
@@ -84,8 +85,7 @@ const char *plan_check_columns(const char *text)
         return NULL;
     return "must be a list such as A:ignore,B:question, with the roles ignore, name, question, "
            "answer, choice, wrong, mark, tolerance, tip, tip_cost, after, hint, description, "
-           "points, "
-           "supply, radius, code, lat, lon or position";
+           "points, tries, photo, supply, radius, code, lat, lon or position";
 }
 
 const char *plan_check_key(const char *text)

@@ -18,12 +18,21 @@ void proposal_tally(struct cell_tally *tally, const char *text)
     tally->numeric += digits > 0;
     tally->digits += digits == length;
     tally->lists += strpbrk(text, ";|\n") != NULL;
+    tally->photos += length <= strlen("photo") && labels_is_photo(text);
+}
+
+bool proposal_marks_photos(const struct heading *heading, const struct cell_tally *cells)
+{
+    const bool marks = cells->marks == cells->given && cells->digits < cells->given;
+    return heading->field == PLACE_FIELD_PHOTO &&
+           (heading->certainty == HEADING_SURE || marks || cells->photos > 0);
 }
 
 void proposal_settle(struct heading *heading, const struct cell_tally *cells)
 {
     const enum place_field field = heading->field;
     const bool counts = cells->given > 0 && cells->digits == cells->given;
+    heading->kinds = cells->photos > 0;
     if (heading->assigned)
         return;
     /* Another column of questions is likelier than one of numbers. */
@@ -34,6 +43,10 @@ void proposal_settle(struct heading *heading, const struct cell_tally *cells)
                                                                             : PLACE_FIELD_NONE;
     else if (heading->certainty == HEADING_SURE || field == PLACE_FIELD_NOTE)
         return;
+    else if (field == PLACE_FIELD_PHOTO || heading->counts)
+        heading->field = (heading->counts ? counts : proposal_marks_photos(heading, cells))
+                             ? field
+                             : PLACE_FIELD_NONE;
     /* "Indice" is a clue or an index, and "Puntos" a score or a list of places. */
     else if (field == PLACE_FIELD_HINT
                  ? counts
@@ -134,6 +147,23 @@ static void find_choices(struct column_set set)
         make_choices(set, UNNAMED);
 }
 
+/* Players see a clue at once, and ask for a tip. "Hint" is either: a tip beside "Clue", or beside a
+ * cost that belongs to nothing else. */
+static void find_tips(struct column_set set)
+{
+    bool clue = false;
+    for (const struct proposal_column *one = set.list; one < set.list + set.count; one++)
+        clue |= one->heading->field == PLACE_FIELD_HINT && one->cells.given > 0 &&
+                (one->heading->assigned || !one->heading->tip);
+    for (struct proposal_column *one = set.list; clue && one < set.list + set.count; one++) {
+        if (one->heading->field == PLACE_FIELD_HINT && one->heading->tip && !one->heading->assigned)
+            one->heading->field = PLACE_FIELD_TIP;
+    }
+    const struct column_selection costs = select_columns(set, PLACE_FIELD_TIP_COST, ALL);
+    if (costs.filled + costs.assigned > 0 && count_columns(set, PLACE_FIELD_TIP, ALL) == 0)
+        convert(set, PLACE_FIELD_HINT, ALL, PLACE_FIELD_TIP);
+}
+
 /* Several columns count in their order, unless their headings tell them apart. A column of lists
  * of choices takes no number. */
 static void number(struct column_set set, enum place_field field)
@@ -177,6 +207,7 @@ void proposal_sort(struct proposal_column *columns, unsigned count)
     else if (keys.filled > 0)
         convert(set, PLACE_FIELD_MARK, ALL, PLACE_FIELD_NONE);
     find_choices(set);
+    find_tips(set);
     const struct column_selection choices = select_columns(set, PLACE_FIELD_CHOICE, ALL);
     if (choices.columns + choices.assigned < CHOICES_MIN)
         convert(set, PLACE_FIELD_MARK, ALL, PLACE_FIELD_NONE);

@@ -13,9 +13,13 @@ struct cell_tally {
     unsigned digits;  /* they have nothing else */
     unsigned marks;
     unsigned lists;
+    unsigned photos; /* see labels_is_photo() */
 };
 
 void proposal_tally(struct cell_tally *tally, const char *text);
+
+/* Returns true if the column says which rows are photo tasks. */
+bool proposal_marks_photos(const struct heading *heading, const struct cell_tally *cells);
 
 /* Settles a heading that has several meanings, such as "Ort" and "Indice". */
 void proposal_settle(struct heading *heading, const struct cell_tally *cells);
@@ -25,7 +29,8 @@ struct proposal_column {
     struct cell_tally cells;
 };
 
-/* Sorts the columns of a quiz into answers, choices and marks, and numbers those that need it. */
+/* Sorts the columns of a quiz into answers, choices, marks, hints and tips, and numbers those that
+ * need it. */
 void proposal_sort(struct proposal_column *columns, unsigned count);
 
 /* A key cell, for a question about it. */

@@ -70,6 +70,7 @@ static const struct {
     enum answers_role role;
 } patterns[] = {
     {BIT(QUIZ_QUESTION), 0, UNNUMBERED, PLACE_FIELD_QUESTION, ANSWERS_PLAIN},
+    {BIT(QUIZ_TASK), BIT(QUIZ_QUESTION), UNNUMBERED, PLACE_FIELD_QUESTION, ANSWERS_PLAIN},
     {BIT(QUIZ_ANSWER), 0, UNNUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_PLAIN},
     {BIT(QUIZ_ANSWER), 0, NUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_NUMBERED},
     {BIT(QUIZ_CORRECT), 0, UNNUMBERED, PLACE_FIELD_ANSWERS, ANSWERS_MARK},
@@ -96,6 +97,9 @@ static const struct {
     {BIT(QUIZ_COST) | BIT(QUIZ_TIP), 0, ANY, PLACE_FIELD_TIP_COST, ANSWERS_PLAIN},
     {BIT(QUIZ_COST) | BIT(QUIZ_HINT), 0, ANY, PLACE_FIELD_TIP_COST, ANSWERS_PLAIN},
     {BIT(QUIZ_AFTER), BIT(QUIZ_ANSWER), UNNUMBERED, PLACE_FIELD_AFTER, ANSWERS_PLAIN},
+    {BIT(QUIZ_TRIES), BIT(QUIZ_AMOUNT), UNNUMBERED, PLACE_FIELD_TRIES, ANSWERS_PLAIN},
+    {BIT(QUIZ_PHOTO), BIT(QUIZ_TASK), UNNUMBERED, PLACE_FIELD_PHOTO, ANSWERS_PLAIN},
+    {BIT(QUIZ_PHOTO_TASK), 0, UNNUMBERED, PLACE_FIELD_PHOTO, ANSWERS_PLAIN},
 };
 
 bool heading_read_quiz(struct heading *ret_heading, const char *text)
@@ -108,7 +112,12 @@ bool heading_read_quiz(struct heading *ret_heading, const char *text)
         if ((scan.words & ~patterns[i].optional) != patterns[i].needed ||
             patterns[i].numbering == (scan.ordinal > 0 ? UNNUMBERED : NUMBERED))
             continue;
+        /* "Photo" alone heads the names of files as well. */
+        const bool counts = patterns[i].field == PLACE_FIELD_TRIES;
+        const bool weak = counts || scan.words == BIT(QUIZ_PHOTO);
         *ret_heading = (struct heading){.field = patterns[i].field,
+                                        .certainty = weak ? HEADING_WEAK : HEADING_SURE,
+                                        .counts = counts,
                                         .rank = UINT32_MAX,
                                         .role = patterns[i].role,
                                         .ordinal = scan.ordinal,

@@ -149,7 +149,8 @@ static void note_rounding(struct import_places *places)
 
 static bool needs_only_position(const struct import_place *place)
 {
-    return !place->placeless && !code_given(&place->code) && place->answer_count == 0;
+    return !place->placeless && !code_given(&place->code) && place->answer_count == 0 &&
+           !place->photo;
 }
 
 /* Several questions may share a place, but one visit would find two plain places. */

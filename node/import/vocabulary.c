@@ -38,20 +38,27 @@ static const struct {
     {{.term = TERM_POINTS}, " points punkte "},
     {{.term = TERM_POINTS, .weak = true},
      " pts puntos punti pontos punten poang poeng pisteet punkty очки баллы бали "},
+    {{.term = TERM_POINTS, .weak = true, .counts = true},
+     " score marks punktzahl punktezahl bareme puntuacion puntaje punteggio "},
     {{.term = TERM_SUPPLY}, " supply vorrat "},
     {{.term = TERM_CODE}, " code codewort "},
     {{.term = TERM_CODE, .weak = true},
      " codes codeword qrcode geheimcode losungswort password passwort codigo codice kod kode koodi "
      "код κωδικοσ コード 代码 코드 "},
-    {{.term = TERM_HINT}, " hint hinweis tipp "},
+    {{.term = TERM_HINT, .tip = true}, " hint "},
+    {{.term = TERM_HINT}, " hinweis "},
+    {{.term = TERM_HINT, .tip = true}, " tipp "},
+    {{.term = TERM_HINT, .weak = true, .tip = true}, " hints "},
     {{.term = TERM_HINT, .weak = true},
-     " hints clue indice pista indizio dica aanwijzing ledtrad vihje wskazowka подсказка підказка "
+     " clue clues indice pista indizio dica aanwijzing ledtrad vihje wskazowka подсказка підказка "
      "ヒント 提示 힌트 "},
     {{.term = TERM_QUESTION},
      " question frage pregunta domanda pergunta vraag вопрос 質問 问题 riddle ratsel raetsel "
      "enigme devinette acertijo questions fragen fraga spørsmal spørgsmal kysymys pytanie otazka "
      "kerdes soru pertanyaan intrebare pitanje питання запитання въпрос ερωτηση 問題 질문 문제 "
-     "שאלה السؤال سؤال คำถาม प्रश्न "},
+     "שאלה السؤال سؤال คำถาม प्रश्न "
+     "task challenge puzzle statement aufgabe aufgabenstellung aussage enonce consigne defi "
+     "affirmation enunciado adivinanza reto desafio afirmacion "},
     {{.term = TERM_ANSWERS},
      " answer answers antwort antworten reponse reponses respuesta respuestas risposta resposta "
      "antwoord ответ 答え 答案 risposte respostas antwoorden svar vastaus vastaukset odpowiedz "
@@ -169,6 +176,11 @@ static const struct {
      " after afterwards danach nachher nach apres ensuite despues tras dopo depois apos "
      "daarna efter etter jalkeen potem poto utana sonra setelah dupa после після след "
      "μετα 之后 之後 発見後 이후 אחרי بعد หลังจาก बाद "},
+    {QUIZ_TRIES, " tries attempts versuche essais dessais tentatives intentos tentativi "},
+    {QUIZ_AMOUNT, " number max maximum anzahl nombre numero "},
+    {QUIZ_TASK, " task challenge aufgabe defi consigne reto desafio "},
+    {QUIZ_PHOTO, " photo foto photographique fotografico fotografica "},
+    {QUIZ_PHOTO_TASK, " fotoaufgabe fotoauftrag "},
 };
 
 static const struct {

@@ -43,6 +43,8 @@ struct meaning {
     enum term term;
     unsigned rank; /* of two words for the same field, the lower wins */
     bool weak;     /* it has other common meanings, as Breite (width) has */
+    bool counts;   /* it has this meaning only above whole numbers, as Score has */
+    bool tip;      /* beside another word for a hint, it is the one that players ask for */
     char letter_o; /* 'E' or 'W' if the word's language tells what the compass letter O means */
     bool s_north;  /* in the word's language, S may stand for north */
 };
@@ -66,6 +68,11 @@ enum quiz_word {
     QUIZ_TIP,
     QUIZ_COST,
     QUIZ_AFTER,
+    QUIZ_TRIES,
+    QUIZ_AMOUNT,
+    QUIZ_TASK,
+    QUIZ_PHOTO,
+    QUIZ_PHOTO_TASK,
 };
 
 enum quiz_word vocabulary_quiz(const char *word);

@@ -2237,8 +2237,9 @@ paths:
       summary: Convert a file of places to treasures
       description: |
         Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML) as `cairnctl hunts import` does,
-        and stores nothing. Below level 12, it leaves out `match`, `choices`, `tolerance`, `tips` and `after`. The hunt
-        need not exist. The content decides the format, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
+        and stores nothing. Below level 12, it leaves out `match`, `choices`, `tolerance`, `tries`, `tips` and `after`,
+        and below level 13 `photo`, which needs `join`. The hunt need not exist.
+        The content decides the format, and `Content-Type` is ignored. With `Content-Encoding: gzip`,
         the file may have 16 MiB, if the body is within `limits.body_bytes`. A node reads one file at a time, for up to
         3 seconds of CPU time. It accepts 8 requests at once, and 2 for one hunt.
 
@@ -5488,27 +5489,28 @@ components:
     FaultCode:
       description: A stable identifier for programs. Later releases add codes, so show `detail` for one that you do not know.
       enum:
-        [above_header, address, ambiguous_number, answer_dropped, answer_has_unit, answer_not_split, answer_split,
-        answers_and_code, answers_merged, any_above_requires, area_centred, area_misses_place, backdated_answers,
-        boolean_answer, cancelled_hunt, choice_count, choice_missing, coarse_position, code_removed, code_required,
-        colour_unquoted, column_needs_level, columns_missing, comma_in_number, comma_in_text, conflicting_key,
-        control_skipped, corners_missing, corners_reversed, cost_above_points, cut_by_comment, cutoff_below_limit,
-        cycle, damaged, dash_choice, database, date_cell, decays_in_lobby, decimal_comma, divisions_unranked,
-        doubtful_degrees, doubtful_number, duplicate_answer, duplicate_choice, duplicate_code, duplicate_id,
-        duplicate_key, duplicate_reaction, empty_answer, ends_too_early, far_away, file_too_large, floor_above_points,
-        formula_cell, group_changed, group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored,
-        hidden_row, hint_dropped, hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent,
-        invalid_character, invalid_choice, invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees,
-        invalid_host, invalid_id, invalid_instance, invalid_language, invalid_last, invalid_link, invalid_mark,
-        invalid_picture, invalid_player, invalid_plus_code, invalid_point, invalid_points, invalid_position,
-        invalid_radius, invalid_reaction, invalid_row, invalid_supply, invalid_time, invalid_tolerance, join_code_known,
-        join_removed, join_reopened, link_has_login, link_has_space, link_not_https, link_without_position,
-        listed_twice, map_empty, mark_count, match_recommended, missing, missing_value, must_stay_limited,
-        must_stay_unlimited, name_dropped, needs_key, needs_level, needs_position, needs_unpacking, no_answers,
-        no_join_max, no_photo_quota, no_places, no_position, no_privacy_notice, no_rate, no_treasures, not_a_choice,
-        not_boolean, not_for_organisers, not_for_prizes, not_georeferenced, not_list, not_mapping, not_string,
-        number_with_words, only_lines, only_network_link, open_needs_max, open_prize_without_code, out_of_range,
-        outlier, outside_map, over_quota, password_protected, photo_needs_rerun, photo_store, picture_cell,
+        [above_header, address, ambiguous_number, answer_dropped, answer_entity, answer_has_unit, answer_not_split,
+        answer_split, answer_without_question, answers_and_code, answers_merged, any_above_requires, area_centred,
+        area_misses_place, backdated_answers, boolean_answer, cancelled_hunt, choice_count, choice_missing,
+        coarse_position, code_or_answer, code_removed, code_required, colour_unquoted, column_needs_level,
+        columns_missing, comma_in_number, comma_in_text, conflicting_key, control_skipped, corners_missing,
+        corners_reversed, cost_above_points, cut_by_comment, cutoff_below_limit, cycle, damaged, dash_choice, database,
+        date_cell, decays_in_lobby, decimal_comma, divisions_unranked, doubtful_degrees, doubtful_number,
+        duplicate_answer, duplicate_choice, duplicate_code, duplicate_id, duplicate_key, duplicate_reaction,
+        empty_answer, ends_too_early, far_away, file_too_large, floor_above_points, formula_cell, group_changed,
+        group_member, group_size, guessable_prize, hemisphere_column, hemisphere_ignored, hidden_row, hint_dropped,
+        hunt_reopened, hunt_too_large, id_retired, id_reveals_place, inconsistent, invalid_character, invalid_choice,
+        invalid_code, invalid_colour, invalid_cost, invalid_decimal, invalid_degrees, invalid_host, invalid_id,
+        invalid_instance, invalid_language, invalid_last, invalid_link, invalid_mark, invalid_picture, invalid_player,
+        invalid_plus_code, invalid_point, invalid_points, invalid_position, invalid_radius, invalid_reaction,
+        invalid_row, invalid_supply, invalid_time, invalid_tolerance, invalid_tries, join_code_known, join_removed,
+        join_reopened, link_has_login, link_has_space, link_not_https, link_without_position, listed_twice, map_empty,
+        mark_count, match_recommended, missing, missing_value, must_stay_limited, must_stay_unlimited, name_dropped,
+        needs_key, needs_level, needs_position, needs_unpacking, no_answers, no_join_max, no_photo_quota, no_places,
+        no_position, no_privacy_notice, no_rate, no_treasures, not_a_choice, not_boolean, not_for_organisers,
+        not_for_prizes, not_georeferenced, not_list, not_mapping, not_string, number_with_words, number_word,
+        only_lines, only_network_link, open_needs_max, open_prize_without_code, out_of_range, outlier, outside_map,
+        over_quota, password_protected, photo_answer, photo_conflict, photo_needs_rerun, photo_store, picture_cell,
         picture_ignored, picture_missing, plane_changed, points_changed, position_column, position_from_link,
         position_ignored, precise_answer, prize_behind_photo, prize_behind_skip, projected, public_without_join,
         punctuation_ignored, question_without_answers, raised_text, rate_delays_finds, rate_per_player, repeated_choice,
@@ -5520,15 +5522,15 @@ components:
         tolerance_needs_match, tolerance_needs_number, too_few_choices, too_few_divisions, too_long, too_many_answers,
         too_many_hunts, too_many_ids, too_many_items, too_many_places, too_many_tips, unclear_choice, unclear_columns,
         unclear_heading, unclear_hemisphere, unclear_key, unclear_marks, unclear_order, unclear_radius, unknown_format,
-        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, view_centre,
-        voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours,
+        unknown_key, unknown_number_format, unknown_treasure, unlock_impossible, unreachable, unused_column,
+        view_centre, voucher_id_too_long, voucher_needs_join, voucher_needs_prize, whole_degrees, window_outside_hours,
         workbook_too_large, wrong_encoding, wrong_hunt, x_and_y]
     FaultArguments:
       type: object
       additionalProperties: false
       patternProperties:
         "^(after|before|bytes|count|epochs|first_line|high|index|kib|km|level|line|low|max|max_kib|metres|min|more|needed|points|ttl_ms|value)$": { type: integer }
-        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|name|number|reason|rest|second|source|suggestion|type)$": { type: string }
+        "^(axis|character|column|encoding|expected|feature|first|got|group|head|id|key|letter|name|number|reason|rest|second|source|suggestion|type)$": { type: string }
       description: |
         The values in a fault's `detail`. Strings are plain text, and may be truncated; `reason`, `character` and `feature`
         are in English. `?` marks an argument that may be absent. A rejected value may be added to any code as `got`.
@@ -5536,9 +5538,10 @@ components:
         Integers: `after`, `before`, `bytes`, `count`, `epochs`, `first_line`, `high`, `index`, `kib`, `km`, `level`,
         `line`, `low`, `max_kib`, `max`, `metres`, `min`, `more`, `needed`, `points`, `ttl_ms`, `value`.
 
-        By code: `above_header(line)`, `address(got)`, `ambiguous_number(number, got?)`, `answers_merged(column)`,
-        `any_above_requires(count)`, `boolean_answer(got)`, `cancelled_hunt(id)`, `choice_count(low, high)`,
-        `choice_missing(first, second)`, `coarse_position(metres, count)`, `code_required(source)`,
+        By code: `above_header(line)`, `address(got)`, `ambiguous_number(number, got?)`, `answer_entity(got)`,
+        `answer_without_question(more?)`, `answers_merged(column)`, `any_above_requires(count)`, `boolean_answer(got)`,
+        `cancelled_hunt(id)`, `choice_count(low, high)`, `choice_missing(first, second)`,
+        `coarse_position(metres, count)`, `code_or_answer(letter, column)`, `code_required(source)`,
         `column_needs_level(column, level)`, `columns_missing(line?, column?)`, `comma_in_number(head, rest)`,
         `comma_in_text(rest)`, `conflicting_key(key)`, `control_skipped(type)`, `corners_reversed(first, second?)`,
         `cycle(first?, second?)`, `damaged(reason?)`, `dash_choice(column)`, `date_cell(column)`,
@@ -5554,25 +5557,26 @@ components:
         `invalid_degrees(low, high)`, `invalid_id(max)`, `invalid_link(max?)`, `invalid_mark(got, column)`,
         `invalid_plus_code(got?)`, `invalid_points(low, high, got)`, `invalid_position(got?, axis?)`,
         `invalid_radius(low, high, got)`, `invalid_reaction(max)`, `invalid_row(count?, max?)`,
-        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `mark_count(max, count)`,
-        `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`, `needs_key(key)`,
-        `needs_level(feature, needed, level)`, `no_position(axis?)`, `not_a_choice(got?, key?)`,
-        `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`, `photo_store(reason)`,
-        `picture_cell(column)`, `picture_missing(more?)`, `points_changed(before, after)`, `position_column(column)`,
-        `precise_answer(got)`, `prize_behind_photo(id)`, `prize_behind_skip(id)`, `projected(got?, column?)`,
-        `public_without_join(more?)`, `raised_text(column)`, `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`,
-        `repeated_code(first_line, line, got)`, `route_too_short(min)`, `same_position(first_line)`,
-        `several_answers(got)`, `several_files(count)`, `several_positions(first?, second?)`, `several_right(count)`,
-        `several_scores(first, second)`, `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`,
-        `short_ttl(ttl_ms)`, `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`,
-        `text_too_long(key?, max, got?)`, `timer_finish_low(points)`, `timer_treasure(key)`, `too_few_choices(min)`,
-        `too_few_divisions(min)`, `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`,
-        `too_many_ids(count, max)`, `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`,
-        `unclear_choice(got)`, `unclear_columns(first, second, column)`, `unclear_heading(column)`,
+        `invalid_supply(low, high, got)`, `invalid_tolerance(got)`, `invalid_tries(low, high, got)`,
+        `mark_count(max, count)`, `match_recommended(more?)`, `missing_value(got)`, `name_dropped(more?, id)`,
+        `needs_key(key)`, `needs_level(feature, needed, level)`, `no_position(axis?)`, `not_a_choice(got?, key?)`,
+        `number_word(number)`, `out_of_range(low, high)`, `outlier(km)`, `outside_map(more?)`, `over_quota(max)`,
+        `photo_answer(got)`, `photo_store(reason)`, `picture_cell(column)`, `picture_missing(more?)`,
+        `points_changed(before, after)`, `position_column(column)`, `precise_answer(got)`, `prize_behind_photo(id)`,
+        `prize_behind_skip(id)`, `projected(got?, column?)`, `public_without_join(more?)`, `raised_text(column)`,
+        `rate_delays_finds(ttl_ms)`, `repeated_choice(got, bytes)`, `repeated_code(first_line, line, got)`,
+        `route_too_short(min)`, `same_position(first_line)`, `several_answers(got)`, `several_files(count)`,
+        `several_positions(first?, second?)`, `several_right(count)`, `several_scores(first, second)`,
+        `several_sheets(name)`, `short_join_code(min)`, `short_plus_code(got)`, `short_ttl(ttl_ms)`,
+        `speed_delays_finds(ttl_ms)`, `struck_text(column)`, `syntax(reason?)`, `text_too_long(key?, max, got?)`,
+        `timer_finish_low(points)`, `timer_treasure(key)`, `too_few_choices(min)`, `too_few_divisions(min)`,
+        `too_long(bytes, max)`, `too_many_answers(max)`, `too_many_hunts(max, epochs)`, `too_many_ids(count, max)`,
+        `too_many_items(count, max)`, `too_many_places(count, max)`, `too_many_tips(max)`, `unclear_choice(got)`,
+        `unclear_columns(first, second, column)`, `unclear_heading(column)`,
         `unclear_hemisphere(axis?, reason?, got?, column?)`, `unclear_key(got)`, `unclear_marks(column)`,
         `unclear_order(got)`, `unclear_radius(got)`, `unknown_key(key, suggestion?)`, `unknown_number_format(column)`,
-        `unknown_treasure(id?)`, `unreachable(more?)`, `voucher_id_too_long(max)`, `wrong_encoding(encoding?)`,
-        `wrong_hunt(got?, expected)`.
+        `unknown_treasure(id?)`, `unreachable(more?)`, `unused_column(letter, column)`, `voucher_id_too_long(max)`,
+        `wrong_encoding(encoding?)`, `wrong_hunt(got?, expected)`.
     ImportFaults:
       description: At most 1000, in the order of their lines.
       type: array
@@ -5598,6 +5602,29 @@ components:
           description: Each row as it was understood, in the file's order. After 2048, only imported rows are listed.
           type: array
           items: { $ref: "#/components/schemas/ImportRow" }
+        questions:
+          description: |
+            What the organiser should decide before using the treasures: up to 64 filled columns that are not used, and
+            the first station of each kind that cannot be played as it stands. Unlike `asks`, they do not stop the
+            import. Release 0.5.0 omits them.
+          type: array
+          items: { $ref: "#/components/schemas/ImportQuestion" }
+    ImportQuestion:
+      type: object
+      additionalProperties: false
+      required: [detail, code, args]
+      dependentRequired: { table: [letter], letter: [table] }
+      properties:
+        line: { type: integer, minimum: 1 }
+        field: { type: string, minLength: 1, description: "The place's name in quotes." }
+        detail: { type: string, minLength: 1 }
+        code: { $ref: "#/components/schemas/FaultCode" }
+        args: { $ref: "#/components/schemas/FaultArguments" }
+        table: { type: integer, minimum: 1 }
+        letter:
+          description: The column in `table`. To answer, give it a role in `columns`, which may be `ignore`.
+          type: string
+          pattern: "^[A-Z]{1,2}$"
     ImportKey:
       description: |
         How the right choice is given: by its text, by letters, by numbers from 1 or from 0, or by a mark beside each
@@ -5606,7 +5633,7 @@ components:
     ImportRole:
       description: The use of a column.
       enum: [ignore, name, question, answer, choice, wrong, mark, tolerance, tip, tip_cost, after, hint, description,
-        points, supply, radius, code, lat, lon, position]
+        points, supply, radius, code, lat, lon, position, tries, photo]
     ImportTable:
       type: object
       additionalProperties: false
@@ -5647,10 +5674,25 @@ components:
         name: { type: string, minLength: 1 }
         question: { type: string, minLength: 1 }
         answers: { type: array, items: { type: string } }
-        choices: { type: array, items: { type: string } }
+        choices: { type: array, items: { type: string }, description: Those among `answers` are right. }
+        tolerance: { type: number }
+        hint: { type: string, minLength: 1, description: "With `photo`, the task." }
+        photo: { const: true }
+        tries: { type: integer, minimum: 1, description: Absent if they are unlimited. }
+        tips:
+          type: array
+          items:
+            type: object
+            additionalProperties: false
+            required: [text, cost]
+            properties: { text: { type: string }, cost: { type: integer, minimum: 0 } }
+        after: { type: string, minLength: 1 }
+        points: { type: integer, minimum: 0, description: Absent if the row is not imported. }
+        supply: { type: integer, minimum: 1 }
         code: { type: string, minLength: 1 }
         lat: { type: number }
         lon: { type: number }
+        radius: { type: integer, minimum: 1 }
     ImportAsk:
       description: A question about a table. Repeat the request with the parameters of one option.
       type: object

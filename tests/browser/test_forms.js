@@ -120,7 +120,7 @@ const FAULTY = [
     ],
   },
   { join: { code: "A", open: true }, treasures: [station("x".repeat(56), { supply: 1, voucher: true })] },
-  { treasures: [station("q", { answers: ["1,000", "5 km", "8, eight"], match: "auto", after: "Bravo" })] },
+  { treasures: [station("q", { answers: ["1,000", "5 km", "8, eight", "seven"], match: "auto", after: "Bravo" })] },
   {
     join: { code: "A", max: 5, open: true },
     treasures: [station("a", { supply: 1, requires: ["q"] }), station("q", { question: "Why?", skip: true })],

@@ -23,9 +23,9 @@ route:
 treasures:
   - { id: fountain, at: { lat: 45.7675, lon: 4.8335 }, radius: 30, points: 100,
       decay: { per_ms: 60000, points: 1, floor: 10, delay_ms: 600000 } }
-  - { id: height, answers: 12.5, match: auto, tolerance: 0.5, tries: 2, points: 20, skip: true,
+  - { id: height, answers: 12.5, match: auto, tolerance: 0.5, tries: 2, points: 20, skip: true, hint: The height,
       tips: [{ text: Count the floors., cost: 3 }], at: { lat: 45.7622, lon: 4.8226 }, radius: 40 }
-  - { id: oak, one_of: trees, choices: [Chêne, Orme], answers: Chêne, points: 10 }
+  - { id: oak, one_of: trees, choices: [Chêne, Orme], answers: Chêne, points: 10, hint: Which tree }
   - { id: elm, one_of: trees, code: WT4C-93HN-KX, at: { lat: 45.7578, lon: 4.8320 }, radius: 60, points: 10 }
   - { id: cup, code: K7QX M2PL RA, points: 200, supply: 3, voucher: true }
   - { id: stage, at: { lat: 45.7676, lon: 4.8336 }, radius: 50, points: 30, unlock: { reactions: 1 } }

@@ -33,6 +33,7 @@ static inline void check_json(const struct import_places *places,
 {
     json_t *result = import_json(places, definition);
     CHECK(result != NULL);
+    CHECK(!places_are_unclear(places) || json_array_size(places->questions) == 0);
     json_decref(result);
 }
 
@@ -50,6 +51,8 @@ static inline void check_hunt(struct import_places *places)
         CHECK(definition->treasures[i].answer_count == places->list[i].answer_count);
         CHECK(definition->treasures[i].choice_count == places->list[i].choice_count);
         CHECK(definition->treasures[i].tolerance == places->list[i].tolerance);
+        CHECK(definition->treasures[i].tries == places->list[i].tries);
+        CHECK(definition->treasures[i].photo == places->list[i].photo);
         CHECK(name_equal(&definition->treasures[i].id, &places->list[i].id));
         CHECK(json_is_true(
             json_object_get(json_array_get(places->rows, places->list[i].row), "imported")));

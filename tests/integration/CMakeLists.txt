@@ -86,7 +86,7 @@ cairn_python_test(integration_contract integration 240 integration/test_contract
 cairn_python_test(integration_generated_code integration 240 integration/test_generated_code.py)
 foreach(name IN ITEMS against backup backup_command capacity clients codes description events_live import
                       isolated_leader late monitoring organiser pass_on permissions player_pages poll proof public_hunt
-                      results roles save_commands scale settings stored_data teams typed_text usage what_if zones)
+                      results roles save_commands scale settings stored_data tables teams typed_text usage what_if zones)
     cairn_python_test(integration_${name} integration 240 integration/test_${name}.py NEEDS ${all_programs})
 endforeach()
 

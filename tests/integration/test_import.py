@@ -127,11 +127,34 @@ def test_the_plan_and_the_rows_are_listed() -> None:
         '     E  answer       "Klopt"  such as "B"',
         '     F  position     "Waar"  such as "52.5163, 13.3777"',
         "Rows:",
-        '     2  "Molen"  asks "Boom?"  accepts "iep"  out of "eik", "iep"  at 52.51630, 13.37770',
+        '     2  "Molen"  asks "Boom?"  accepts "iep"  out of "eik", "iep"  at 52.51630, 13.37770'
+        '  radius 30  points 10  tries 1',
         '     3  (left out)  "Brug"  asks "Jaar?"'])
     for flags in (("--columns", "A:nmae"), ("--key", "numbers"), ("--header", "-1"), ("--sheet", "0")):
         code, _, err = run("orte.csv", *flags)
         expect(f"usage of {flags}", code, 2)
+
+
+def test_the_rows_show_what_players_get_and_questions_have_a_flag_that_answers_them() -> None:
+    table = ("Clue,Task,Answer,Tolerance,Hint,Hint cost,Photo,After,Room,Teacher\n"
+             "Go,Height?,12,0.5,Count,3,,Bravo,A1,Yes\n,Pose,,,,,x,,B2,\n")
+    done = harness.run("cairnctl", "hunts", "import", "-", "--columns", "I:name", stdin=table, code=0)
+    lines = done.stderr.splitlines()
+    expect("rows", lines[12:14], [
+        '     2  "A1"  hint "Go"  asks "Height?"  accepts "12" within 0.5  points 10  tip "Count" costs 3'
+        '  then "Bravo"',
+        '     3  "B2"  photo task "Pose"  points 10  tries 3'])
+    expect("questions", lines[-3:], [
+        "Questions:",
+        "standard input:1: column J ('Teacher') has cells that are not used: say what it contains, or that it can be "
+        "ignored",
+        "To answer, give each column its role, or leave it out with: --columns I:name,J:ignore"])
+    code, out, err = run("-", *lines[-1].split()[-2:], text=table.encode())
+    expect("answered", (code, "Questions" in err), (0, False))
+    codes = {yaml.safe_load(hunt)["join"]["code"] for hunt in (out, done.stdout)}
+    expect("join codes", [len(one) for one in codes], [16, 16])
+    _, out, err = run("-", "--level=12", text=table.encode())
+    expect("below the level of photos", ("photo" in out, "'Photo' and others of its kind" in err), (False, True))
 
 
 def test_each_option_of_an_unclear_table_has_flags_that_work() -> None:

@@ -20,7 +20,7 @@ struct import_job {
     const char *body;
     size_t body_bytes;
     bool gzipped, position;
-    bool no_quiz; /* the cluster is below LEVEL_QUESTIONS */
+    uint32_t level; /* of the cluster */
     struct plan_request request;
     char columns[HTTP_PARAMETER_VALUE_BYTES], key[HTTP_PARAMETER_VALUE_BYTES];
 
@@ -74,7 +74,8 @@ static void read_file(struct import_job *job, const char *bytes, size_t size)
 {
     struct import_places places = {.radius = IMPORT_RADIUS,
                                    .points = IMPORT_POINTS,
-                                   .no_quiz = job->no_quiz,
+                                   .no_quiz = job->level < LEVEL_QUESTIONS,
+                                   .no_photos = job->level < LEVEL_PHOTOS,
                                    .request = job->request,
                                    .interrupt = {is_interrupted, job}};
     job->read = job->position ? import_read_position(&places, bytes, size)
@@ -200,6 +201,6 @@ void routes_post_import(const struct call *call)
         free(job);
         return;
     }
-    job->no_quiz = cluster_level(node_cluster(call->routes->node)) < LEVEL_QUESTIONS;
+    job->level = cluster_level(node_cluster(call->routes->node));
     hunt_queue_add(call->routes->imports, call, &hunt, &job->reading);
 }

@@ -15,6 +15,7 @@ Gate,52.5163,13.3777,By the road,gate.jpg
 Pond,52.5170,,,
 Oak,52,13,,
 """
+QUIZ = b"Answer,Tolerance,Supply,Tip,Tip cost,After,Photo task\n12,0.5,1,Count,2,Bravo,\n,,,,,,Pose\n"
 
 
 def a_table_is_read_with_a_plan(contract):
@@ -23,7 +24,8 @@ def a_table_is_read_with_a_plan(contract):
     expect(table["columns"][0], {"letter": "A", "heading": "Opgave", "role": "ignore", "sample": "Poten?"})
     columns = "A:question,B:choice,C:choice,D:answer"
     ask, = contract.refused("POST", f"{TARGET}?columns={columns}", 422, "unclear_import", body=quiz).value["asks"]
-    row = {"line": 2, "imported": True, "question": "Poten?", "answers": ["1"], "choices": ["2", "1"]}
+    row = {"line": 2, "imported": True, "question": "Poten?", "answers": ["1"], "choices": ["2", "1"], "tries": 1,
+           "points": 10}
     expect(ask["options"][1], {"key": "number1", "parameters": {"columns": columns, "key": "number1"}, "example": row})
     result = contract.ask("POST", f"{TARGET}?columns={columns}&key=number1&header=1&sheet=1", 200, body=quiz).value
     expect((result["rows"], result["tables"][0]["key"], result["treasures"][0]["answers"]), ([row], "number1", ["1"]))
@@ -40,6 +42,10 @@ def places_are_imported(contract):
     expect(result["errors"], [{"line": 3, "field": '"Pond"', "detail": "the longitude is missing",
                                "code": "no_position", "args": {"axis": "longitude"}}])
     expect(([note["line"] for note in result["notes"]], result["ignored"]["names"]), ([4], ["Photo"]))
+    expect([(one["code"], one["table"], one["letter"]) for one in result["questions"]], [("unused_column", 1, "E")])
+    result = contract.ask("POST", TARGET, 200, body=QUIZ).value
+    expect([(one["code"], one["line"]) for one in result["questions"]], [("answer_without_question", 2)])
+    expect((result["rows"][0]["tips"], result["treasures"][1]["photo"]), ([{"text": "Count", "cost": 2}], True))
     result = contract.ask("POST", TARGET + "?position=true", 200, body=b"geo:52.5163,13.3777").value
     expect(result["treasures"][0]["at"], {"lat": 52.5163, "lon": 13.3777})
     answer = contract.refused("POST", TARGET, 422, "invalid_import", body=b"")

@@ -28,6 +28,9 @@ static struct definition *read_hunt(const char *text)
     return definition;
 }
 
+/* Most hunts here omit their questions, so only its own case sees the note about that. */
+static bool notes_missing_questions;
+
 /* Compares the notes, each as "LINE FIELD;", and frees them. */
 static void assert_fields(struct hunt_faults *notes, const char *expected)
 {
@@ -35,6 +38,8 @@ static void assert_fields(struct hunt_faults *notes, const char *expected)
     size_t used = 0;
     for (uint32_t i = 0; i < notes->listed; i++) {
         const struct hunt_fault *note = &notes->list[i];
+        if (!notes_missing_questions && strcmp(note->row, "answer_without_question") == 0)
+            continue;
         used += (size_t)snprintf(fields + used, sizeof fields - used, "%u %s;",
                                  (unsigned)note->line, note->field);
         assert_true(strlen(note->detail) < sizeof note->detail - 1); /* not truncated */
@@ -356,6 +361,33 @@ TEST(a_title_gives_the_answer_away_if_it_would_be_accepted)
     assert_notes(AUTO("fridge") "  title: The fridge\n", "9 treasures[0].title;");
     assert_notes(AUTO("50") "  title: '5.0'\n", "");
     assert_notes(ANSWERS("Oak") "  choices: [Oak, Elm]\n  title: oak\n", "9 treasures[0].title;");
+}
+
+TEST(a_number_word_is_noted_unless_its_digits_are_accepted)
+{
+    assert_notes(AUTO("[Three, drei]"), FIRST);
+    assert_non_null(strstr(last_detail, "players who type 3 are wrong"));
+    assert_notes(ANSWERS("zwölf"), FIRST);
+    assert_notes(AUTO("[three, 3]"), "");
+    assert_notes(AUTO("three kings"), "");
+    assert_notes(ANSWERS("three") "  match: exact\n", "");
+    assert_notes(ANSWERS("three") "  choices: [two, three]\n", "");
+}
+
+TEST(an_answer_without_anything_to_answer_is_noted_once)
+{
+    notes_missing_questions = true;
+    assert_notes(ANSWERS("x") "  title: Gate\n- {id: b, answers: y, points: 1}\n",
+                 "5 treasures[0].question;");
+    assert_non_null(strstr(last_detail, "in 1 more"));
+    assert_notes(ANSWERS("x") "  question: Who?\n", "");
+    assert_notes(ANSWERS("x") "  hint: Look up\n", "");
+    assert_notes(ANSWERS("x") "  link: https://example.org\n", "");
+    assert_notes(
+        ANSWERS(
+            "x") "  picture: 0cd2e24daa7ef44fcf22a55bcb1ff1276aa016443a26e7bd32aae1d87281406f\n",
+        "");
+    notes_missing_questions = false;
 }
 
 TEST(a_question_without_answers_or_a_code_is_noted)

@@ -42,6 +42,8 @@ static void assert_quiz(const struct treasure *treasure, const struct import_pla
 {
     const bool typed = place->answer_count > 0 && place->choice_count == 0;
     assert_int_equal(treasure->match, typed && !no_quiz ? MATCH_AUTO : MATCH_TEXT);
+    assert_int_equal(treasure->tries, place->tries);
+    assert_int_equal(treasure->photo, place->photo);
     assert_int_equal(treasure->tolerance, place->tolerance);
     assert_int_equal(treasure->answer_count, place->answer_count);
     for (uint16_t i = 0; i < place->answer_count; i++)
@@ -91,6 +93,9 @@ static void write_quiz(FILE *file, const struct import_place *place)
         (void)fprintf(file, " <%s>", place->answers[i]);
     if (place->tolerance > 0)
         (void)fprintf(file, " within %g", (double)place->tolerance / 1e6);
+    (void)fputs(place->photo ? " photo" : "", file);
+    if (place->tries > 0)
+        (void)fprintf(file, " in %u tries", (unsigned)place->tries);
     for (uint16_t i = 0; i < place->tip_count; i++)
         (void)fprintf(file, " tip %s for %u", place->tips[i].text, (unsigned)place->tips[i].cost);
     if (place->after[0] != '\0')

@@ -449,14 +449,12 @@ TEST(a_last_dash_among_signs_is_pointed_out)
 
 TEST(lines_above_the_header_are_pointed_out_unless_they_are_a_title)
 {
-    static const char text[] = "\nquestion,answer\nWho?,Kafka\n\n" PLACES;
+    static const char text[] = "\nname,code\nMill,K7QX\n\n" PLACES;
     assert_says(text, "2? everything from here to line 3 is above the header");
     assert_plan(text, WITH(.has_header = true, .header = 2),
-                "question answer\nname lat lon\n3 Who? <Kafka>\n6" GATE);
+                "name code\nname lat lon\n3 Mill:\n6" GATE);
     assert_says("Who?,Kafka\n" PLACES, "1? everything from here to line 1 ");
-    assert_says("question;answer\nWho?;Kafka\n" PLACES, "1? everything from here to line 2 ");
-    assert_says("question,answer\nWho?,Kafka\nname,question,answer\nMill,Year?,1850",
-                "1? everything from here to line 2 ");
+    assert_says("name;code\nMill;K7QX\n" PLACES, "1? everything from here to line 2 ");
     assert_says("52.5 13.4\n" PLACES, "1? everything from here to line 1 ");
     assert_plan("Our walk,,\n,,\n" PLACES, PROPOSED, "name lat lon\n4" GATE);
 }
@@ -567,4 +565,167 @@ TEST(the_listed_tables_lines_and_rows_have_limits)
     assert_true(json_is_true(json_object_get(last, "imported")));
     json_decref(report);
     free(text);
+}
+
+/* --- Rows that look like headings ------------------------------------------------------------- */
+
+#define QUIZ  "Question,A,B,C,Answer\n"
+#define PLAIN "Tree?,elm,oak,ash,B\n"
+
+static void assert_all_read(const char *text, struct plan_request request, size_t rows)
+{
+    json_t *report = report_of(text, request);
+    if (json_array_size(json_object_get(report, "tables")) != 1 ||
+        json_array_size(json_object_get(report, "rows")) != rows ||
+        json_array_size(json_object_get(report, "errors")) != 0)
+        fail_msg("%.200s\ngives %.1500s", text, json_dumps(report, 0));
+    json_decref(report);
+}
+
+TEST(no_row_of_a_quiz_is_taken_for_headings)
+{
+    static const char *const rows[] = {"Floor?,1st,2nd,3rd,C\n",
+                                       "Flag?,Danish,Swiss,Irish,B\n",
+                                       "Lesson?,Music,Geometry,Art,B\n",
+                                       "Letter?,X,Y,Z,B\n",
+                                       "Name the way,North,East,Up,A\n",
+                                       "Parallels give the,Latitude,Longitude,Height,A\n",
+                                       "\nLetter?,X,Y,Z,B\n",
+                                       "What is a Frage?,question,answer,word,A\n",
+                                       "Order?,W;X;Y;Z,Z;Y;X;W,none,A\n"};
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        char *early = repeating(QUIZ, rows[i], 1, PLAIN);
+        char *late = repeating(QUIZ, PLAIN, 59, rows[i]);
+        assert_all_read(early, PROPOSED, 2);
+        assert_all_read(early, WITH(.has_header = true, .header = 1), 2);
+        assert_all_read(late, PROPOSED, 60);
+        free(early);
+        free(late);
+    }
+}
+
+TEST(a_table_after_a_quiz_starts_with_a_heading_or_after_an_empty_line)
+{
+    assert_plan("question,answer\nWho?,Kafka\n" PLACES, PROPOSED,
+                "question answer\nname lat lon\n2 Who? <Kafka>\n4" GATE);
+    assert_plan("question,answer\nWho?,Kafka\n\nStop,lat,lon\nGate,52.5163,13.3777", PROPOSED,
+                "question answer\nignore lat lon\n2 Who? <Kafka>\n5 at 52.5163 13.3777\n");
+}
+
+/* --- A key beside a list of answers ----------------------------------------------------------- */
+
+TEST(a_column_that_names_one_of_the_answers_is_asked_about)
+{
+    static const char *const headings[] = {"answers,correct", "answers,solution",
+                                           "answers,right",   "answers,key",
+                                           "answers,answer",  "Antworten,Lösung"};
+    static const char *const keys[] = {"Oak", "oak", "2", "B"};
+    char text[200];
+    for (size_t i = 0; i < COUNT(headings) * COUNT(keys); i++) {
+        const char *heading = headings[i / COUNT(keys)];
+        (void)snprintf(text, sizeof text, "%s\nElm| Oak|Ash,%s", heading, keys[i % COUNT(keys)]);
+        assert_rejected(text, "may mark which of the answers is right");
+        assert_plan(text, WITH(.columns = "A:choice,B:answer"),
+                    "choice answer (any)\n2 [Elm] [Oak] [Ash] <Oak>\n");
+    }
+    assert_plan("Antwort;Antwort;Lösung\nEiche;Ulme;2", PROPOSED,
+                "answer answer ignore\nunclear_marks\n"
+                "A:choice,B:choice,C:answer 2 [Eiche] [Ulme] <Ulme>\nC:ignore 2 <Eiche> <Ulme>\n");
+    assert_plan(
+        "Answers,Which\nElm|Oak,2", WITH(.columns = "B:answer"),
+        "answer answer\nunclear_marks\n"
+        "B:answer,A:choice,B:answer 2 [Elm] [Oak] <Oak>\nB:answer,B:ignore 2 <Elm> <Oak>\n");
+}
+
+TEST(a_column_that_explains_the_answers_is_no_key)
+{
+    assert_plan("Answer,Solution\noak|tree,oak\nelm|tree,See the sign\nash|tree,3", PROPOSED,
+                "answer ignore\n2 <oak> <tree>\n3 <elm> <tree>\n4 <ash> <tree>\n");
+    assert_plan("Answer,Answer,Answer\n2,two,zwei", PROPOSED,
+                "answer answer answer\n2 <2> <two> <zwei>\n");
+}
+
+/* --- Questions that do not stop the import ---------------------------------------------------- */
+
+/* Compares each question's code, with its column or else its line. */
+static void assert_questions(const char *text, struct plan_request request, const char *expected)
+{
+    char listed[400] = "";
+    size_t i, used = 0;
+    const json_t *one;
+    json_t *report = report_of(text, request);
+    json_array_foreach(json_object_get(report, "questions"), i, one)
+    {
+        const char *letter = json_string_value(json_object_get(one, "letter"));
+        used += (size_t)snprintf(
+            listed + used, sizeof listed - used, "%s %d%s;",
+            json_string_value(json_object_get(one, "code")),
+            (int)json_integer_value(json_object_get(one, letter != NULL ? "table" : "line")),
+            letter != NULL ? letter : "");
+    }
+    assert_string_equal(listed, expected);
+    json_decref(report);
+}
+
+TEST(a_filled_column_that_is_not_used_is_asked_about_until_it_has_a_role)
+{
+    static const char text[] = "#,Question,Answer,Room,Done,,Solution\n"
+                               "1,Who?,Kafka,A1,-,x,See the sign\n2,When?,,B2,,,1850";
+    assert_questions(text, PROPOSED, "unused_column 1D;unused_column 1F;unused_column 1G;");
+    assert_questions(text, WITH(.columns = "D:name,F:ignore,G:answer"), "");
+    assert_questions("Worth,Question,Answer\n1,Who?,Kafka\n5,When?,1850", PROPOSED,
+                     "unused_column 1A;");
+    assert_questions("Question,Answer,Tip 1,Tip 2 cost\nWho?,Kafka,Prague,3", PROPOSED,
+                     "unused_column 1D;");
+    assert_questions(PLACES "\nQuestion,Answer,Room\nWho?,Kafka,A1", PROPOSED, "unused_column 2C;");
+    assert_questions("Halte,Opgave\nMolen,Boom?", PROPOSED, "unused_column 1A;unused_column 1B;");
+    assert_questions("Frage,Frage,Antwort,Raum\nWer?,Wo?,x,A1", PROPOSED, "");
+    assert_questions("Frage,Lösungswort\nWer?,Kafka", PROPOSED, "code_or_answer 1B;");
+}
+
+TEST(the_questions_about_columns_have_a_limit)
+{
+    char *head = repeating("Answer", ",Room", 65, "\noak");
+    char *text = repeating(head, ",hall", 65, "");
+    json_t *report = report_of(text, PROPOSED);
+    const json_t *questions = json_object_get(report, "questions");
+    assert_int_equal(json_array_size(questions), 64 + 1);
+    assert_string_equal(json_string_value(json_object_get(json_array_get(questions, 64), "code")),
+                        "answer_without_question");
+    json_decref(report);
+    free(text);
+    free(head);
+}
+
+TEST(the_first_unplayable_station_of_each_kind_is_asked_about)
+{
+    assert_questions("Name,Clue,Answer\nMill,Look up,oak\nGate,,elm\nBarn,,ash", PROPOSED,
+                     "answer_without_question 3;");
+    assert_questions("Lat,Lon,Task\n52.5163,13.3777,Sing\n52.5173,13.3777,Dance", PROPOSED,
+                     "question_without_answers 2;");
+    assert_questions(
+        "Question,Answer 1,Answer 2,Answer 3\nTree?,oak,elm,ash\nPose,Photo\nHow?,so or so",
+        PROPOSED, "answers_merged 2;several_answers 4;photo_answer 3;");
+}
+
+TEST(a_row_shows_everything_that_a_player_gets)
+{
+    json_t *report =
+        report_of("Name;Lat;Lon;Clue;Task;Answer;Tolerance;Hint;Hint cost;Score;Tries;After;Photo\n"
+                  "Mill;52.5163;13.3777;Go north;Height?;12;0.5;Count;3;20;2;Bravo;\n"
+                  "Barn;;;;Pose;;;;;;;;x\nGate;;;;Old?;true",
+                  PROPOSED);
+    char *rows = json_dumps(json_object_get(report, "rows"), JSON_COMPACT | JSON_REAL_PRECISION(8));
+    for (char *quote = strchr(rows, '"'); quote != NULL; quote = strchr(quote, '"'))
+        *quote = '\'';
+    assert_string_equal(
+        rows,
+        "[{'line':2,'imported':true,'name':'Mill','hint':'Go north','question':'Height?',"
+        "'answers':['12'],'tolerance':0.5,'tries':2,'tips':[{'text':'Count','cost':3}],"
+        "'after':'Bravo','points':20,'lat':52.5163,'lon':13.3777,'radius':30},"
+        "{'line':3,'imported':true,'name':'Barn','hint':'Pose','photo':true,'tries':3,'points':10},"
+        "{'line':4,'imported':true,'name':'Gate','question':'Old?','answers':['True'],"
+        "'choices':['True','False'],'tries':1,'points':10}]");
+    free(rows);
+    json_decref(report);
 }

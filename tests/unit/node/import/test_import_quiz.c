@@ -1,4 +1,5 @@
-/* The columns of a quiz: answers, choices, tolerances, tips, and texts after a find. */
+/* The columns of a quiz: answers, choices, tolerances, tries, photo tasks, tips, and texts after a
+ * find. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -267,4 +268,117 @@ TEST(an_older_cluster_gets_plain_questions_and_a_warning_for_each_kind_of_column
     for (size_t i = 0; i < COUNT(columns); i++)
         assert_non_null(strstr(places.notes.list[i].detail, columns[i]));
     places_fini(&places);
+}
+
+TEST(a_hint_is_a_tip_beside_a_clue_or_a_cost)
+{
+    assert_says("Clue,Hint,Answer\nDucks,Behind the gym,pond",
+                "\"Ducks\" <pond> tip Behind the gym for 0\n");
+    assert_says("Tipp;Hinweis;Antwort\nOben;Enten;Teich", "\"Enten\" <Teich> tip Oben for 0\n");
+    assert_row("Answer\tHint\tHint cost", "bell\tIt rings\t3", "<bell> tip It rings for 3");
+    assert_row("Respuesta\tPista\tCoste pista", "pez\tNada\t3", "<pez> tip Nada for 3");
+    assert_says("Clue,Hint,Hint cost,Answer\nDucks,Gym,2,pond", "\"Ducks\" <pond> tip Gym for 2\n");
+    assert_says("Clue,Hint,Hint cost,Answer\n,Gym,,pond", "\"Gym\" <pond>\n");
+    assert_says("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[1.5,1.5]},"
+                "\"properties\":{\"hint\":\"Gym\",\"clue\":\"Ducks\"}}",
+                "\"Ducks\" tip Gym for 0\n");
+}
+
+/* --- Tasks, scores and tries ------------------------------------------------------------------ */
+
+TEST(a_task_is_the_question_and_a_score_the_points)
+{
+    static const char *const headings[] = {"Task,Score",    "Challenge,Marks",
+                                           "Puzzle,Score",  "Aufgabe,Punktzahl",
+                                           "Énoncé,Barème", "Reto,Puntuación"};
+    char text[200];
+    for (size_t i = 0; i < COUNT(headings); i++) {
+        (void)snprintf(text, sizeof text, "%s,Answer\nWhat?,25,oak", headings[i]);
+        assert_read(text, "place-1 0.0000 0.0000 30 m 25 x0 asks What? <oak>\n(commas)\n");
+    }
+    assert_row_and("Task\tAnswer\tScore", "Run\toak\t4.5", "<oak>",
+                   "ignored: the columns Task, Score\n");
+}
+
+TEST(tries_are_a_number_within_the_limit)
+{
+    assert_row("Answer\tMax attempts", "oak\t8", "<oak> in 8 tries");
+    assert_row_and("Answer\tTries", "oak\tunlimited", "<oak>", "ignored: the column Tries\n");
+    assert_rejected("answer,tries\noak,9", "from 1 to 8, got '9'");
+    assert_rejected("answer,tries\noak,0", "from 1 to 8, got '0'");
+    assert_says("answer,tries,supply\noak,2,1", "ignored: the column tries");
+    assert_says("code,tries\nK7QX,2", "ignored: the column tries");
+}
+
+TEST(a_character_reference_separates_no_answers)
+{
+    assert_row("Answer", "Tom &amp; Jerry", "<Tom & Jerry>");
+    assert_row("Answer", "l&#039;&#xe9;t&#233;; R&D;x", "<l'été> <R&D> <x>");
+    assert_row("Answer", "a&#1;b&#xd800;c&#1114112;d", "<a&#1> <b&#xd800> <c&#1114112> <d>");
+    assert_row("Options\tAnswer", "A &amp; B|C\tA &amp; B", "[A & B] [C] <A & B>");
+    assert_says("Name,Answer\nBar,Caf&eacute; noir",
+                "2? 'Caf&eacute; noir' seems to have an HTML code");
+}
+
+TEST(choices_in_one_cell_need_a_separator)
+{
+    assert_rejected("Options,Answer\na) oak b) elm,b",
+                    "separate those in one cell with semicolons");
+}
+
+/* --- True or false ---------------------------------------------------------------------------- */
+
+TEST(a_truth_value_becomes_two_choices)
+{
+    assert_row("Answer", "TRUE", "[True] [False] <True>");
+    assert_row("Answer", "faux", "[Vrai] [Faux] <Faux>");
+    assert_row("Answer", "true; yes", "<true> <yes>");
+    assert_says("Answer\noak\nFALSE", "<oak>\nplace-2 0.0000 0.0000 [True] [False] <False>");
+    assert_says("Answer,Supply\nTRUE,1", " <TRUE>\n");
+}
+
+TEST(the_choices_of_a_truth_value_do_not_give_it_away)
+{
+    assert_says("Antwort\nfalsch\nwahr",
+                "[Wahr] [Falsch] <Falsch>\nplace-2 0.0000 0.0000 [Wahr] [Falsch] <Wahr>");
+    assert_says("Risposta\nfalso\nvero", "[Vero] [Falso] <Falso>");
+}
+
+TEST(letters_and_yes_are_truth_values_only_if_there_is_no_other_answer)
+{
+    assert_says("Answer\nT\nf", "[True] [False] <False>");
+    assert_says("Respuesta\nsi\nno", "[Sí] [No] <Sí>");
+    assert_says("Answer\nV\nF\nFe", "0.0000 <V>");
+    assert_says("Answer\nNo", "0.0000 <No>");
+}
+
+/* --- Photo tasks ------------------------------------------------------------------------------ */
+
+TEST(a_photo_task_has_a_mark_or_its_own_text)
+{
+    assert_read("Name,Photo task\nLeaf,Find a big one",
+                "leaf 0.0000 0.0000 \"Find a big one\" photo\n(commas)\n");
+    assert_read("Task,Answer,Photo\nPose,,x\nJump,photo,yes\nWho?,Kafka,no",
+                "place-1 0.0000 0.0000 \"Pose\" photo\nplace-2 0.0000 0.0000 \"Jump\" photo\n"
+                "place-3 0.0000 0.0000 asks Who? <Kafka>\n(commas)\n");
+    assert_says("Lat;Lon;Hinweis;Fotoaufgabe;Versuche\n52.5163;13.3777;Am Tor;Winkt;2",
+                "52.5163 13.3777 \"Am Tor\nWinkt\" photo in 2 tries\n");
+    assert_rejected("Photo task,Answer\nPose,oak", "is a photo task, so it cannot have");
+    assert_rejected("Photo task,Code\nPose,K7QX", "is a photo task, so it cannot have");
+}
+
+TEST(a_column_of_pictures_marks_no_photo_task)
+{
+    assert_says("Lat,Lon,Photo\n52.5163,13.3777,gate.jpg",
+                "13.3777\n(commas)\nignored: the column Photo");
+    assert_row_and("Answer\tPhoto", "oak\tx", "<oak>", "ignored: the column Photo\n");
+}
+
+TEST(a_photo_task_and_its_clue_share_the_limit_of_a_hint)
+{
+    for (size_t more = 0; more <= 1; more++) {
+        char *text = repeating("Clue,Photo task\nGo,", "x", HINT_BYTES_MAX - 3 + more, "");
+        assert_says(text, more == 0 ? "1 place" : "the photo task has more than 500 bytes");
+        free(text);
+    }
 }

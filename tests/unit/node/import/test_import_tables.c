@@ -328,8 +328,8 @@ TEST(a_name_that_no_id_or_title_carries_is_pointed_out)
 TEST(every_unused_column_is_named)
 {
     char text[1024] = "Lat,Lon";
-    assert_says("Nr,Name,Lat,Lon,,Foto\n1,Tor,52.5,13.4,x",
-                "ignored: the columns (unnamed), Foto, Nr\n");
+    assert_says("Nr,Name,Lat,Lon,,Bild\n1,Tor,52.5,13.4,x",
+                "ignored: the columns (unnamed), Bild, Nr\n");
     for (unsigned i = 0; i <= IGNORED_NAMES_MAX; i++)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), ",c%u", i);
     assert_says(text, "c62, c63 and more\n");

@@ -229,7 +229,7 @@ TEST(headings_ignore_case_units_and_spaces)
         {"Punkte", PLACE_FIELD_POINTS},
         {"Hinweis", PLACE_FIELD_HINT},
         {"Beschreibung", PLACE_FIELD_NOTE},
-        {"Foto", -1},
+        {"Bild", -1},
         {"(m)", -1},
         {"", -1},
     };

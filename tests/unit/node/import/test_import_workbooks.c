@@ -137,8 +137,7 @@ TEST(xlsx_numbers_are_read_as_they_were_typed)
     assert_cell(STYLED(1, "2.5"), 7, "", "<2.5>\n(XLSX)\n2? the number format under 'Answer'");
     assert_cell(STYLED(1, "-2"), 164, "0;[Red]0", "<-2>\n(XLSX)\n2? the number format");
     assert_cell(NUMBER("3.14159"), 0, "", "2? the answer is stored as 3.14159");
-    assert_cell("<c t='b'><v>0</v></c>", 0, "",
-                "2? the answer is a truth value, so players must type FALSE");
+    assert_cell("<c t='b'><v>0</v></c>", 0, "", "[True] [False] <False>\n(XLSX)\n");
 }
 
 TEST(xlsx_numbers_keep_the_decimals_that_their_format_hides)
@@ -466,8 +465,8 @@ TEST(ods_numbers_are_read_as_they_were_typed)
     assert_ods(ANSWER("office:value-type='currency' office:value='2.5'", P("2,50 €")), "<2,50 €>");
     assert_ods(ANSWER("office:value-type='percentage' office:value='0.07'", P("7 %")), "<7%>");
     assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", P("WAHR")),
-               "<WAHR>");
-    assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", ""), "<TRUE>");
+               "[Wahr] [Falsch] <Wahr>");
+    assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", ""), "<True>");
 }
 
 TEST(ods_cells_whose_content_is_lost_are_named)

@@ -115,6 +115,9 @@ export default {
       "Nur Buchstaben und Ziffern werden verglichen: 5,0 gilt als 50 und C als C#. Wähle den normalen Vergleich.",
     ambiguous_number:
       "Das wird als {number} gelesen, mit einem Punkt vor den Nachkommastellen. Meinst du eine andere Zahl, schreibe sie wie 1250 oder 1,25.",
+    answer_without_question:
+      "Es gibt ein Antwortfeld, aber keine Frage, keinen Hinweis und kein Bild. Ergänze eines davon, wenn die Frage nicht auf Papier steht.",
+    number_word: "Die Eingabe {number} gilt als falsch. Wenn sie zählen soll, ergänze sie als Antwort.",
     number_with_words: "Die Zahl allein gilt als falsch. Wenn sie zählen soll, gib nur die Zahl ein.",
     answer_has_unit:
       "Andere Wörter nach der Zahl können die Antwort falsch machen. Gib nur die Zahl ein und nenne die Einheit in der Frage.",
@@ -225,6 +228,15 @@ export default {
     unclear_columns:
       "Die Spalten {first} und {second} sehen beide nach „{column}“ aus, unterscheiden sich aber. Welche ist gemeint?",
     unclear_marks: "Markiert die Spalte „{column}“, welche der Antworten richtig ist?",
+    unused_column: "Spalte {letter} („{column}“) hat Zellen, die nicht verwendet werden. Was enthält sie?",
+    code_or_answer:
+      "Spalte {letter} („{column}“) wird als geheimer Code gelesen. Ist sie stattdessen die Antwort auf die Frage?",
+    photo_answer:
+      "Hier muss „{got}“ eingetippt werden. Soll ein Foto geschickt werden, schreibe die Aufgabe in eine Spalte „Fotoaufgabe“.",
+    photo_conflict: "Eine Fotoaufgabe kann keine Antwort, keinen Code und keine Preise haben. Entferne sie.",
+    invalid_tries: "Die Anzahl der Versuche muss eine ganze Zahl von {low} bis {high} sein.",
+    answer_entity:
+      "„{got}“ enthält wohl einen HTML-Code, dessen Semikolon hier Antworten trennt. Schreibe das Zeichen selbst.",
     mark_count:
       "Jede Spalte mit Optionen braucht eine Spalte mit Markierungen. Prüfe, wofür jede Spalte verwendet wird.",
     invalid_mark:

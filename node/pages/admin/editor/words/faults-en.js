@@ -109,6 +109,9 @@ export default {
       "Only letters and digits are compared, so 5.0 counts as 50, and C as C#. Choose the normal comparison.",
     ambiguous_number:
       "This is read as {number}, with a point before any decimals. If you mean another number, write it like 1250 or 1.25.",
+    answer_without_question:
+      "Players get an answer field, but no question, hint or picture. Add one, unless the question is on paper.",
+    number_word: "Players who type {number} will be wrong. If it should count, add it as an answer.",
     number_with_words: "The number alone will be wrong. If it should count, enter only the number.",
     answer_has_unit:
       "Other words after the number can make an answer wrong. Enter only the number, and name the unit in the question.",
@@ -205,6 +208,13 @@ export default {
     unclear_key: "“{got}” is none of the choices. Do their numbers count from 0?",
     unclear_columns: "The columns {first} and {second} both look like “{column}”, but differ. Which is meant?",
     unclear_marks: "Does the column “{column}” mark which of the answers is right?",
+    unused_column: "Column {letter} (“{column}”) has cells that are not used. What does it contain?",
+    code_or_answer: "Column {letter} (“{column}”) is read as a secret code. Is it the answer to the question instead?",
+    photo_answer: "Players must type “{got}”. If they should send a photo, put the task into a column “Photo task”.",
+    photo_conflict: "A photo task cannot have an answer, a code or prizes. Remove them.",
+    invalid_tries: "The number of tries must be a whole number from {low} to {high}.",
+    answer_entity:
+      "“{got}” seems to contain an HTML code, whose semicolon separates answers here. Type the character itself.",
     mark_count: "Each column of choices needs one column of marks. Check what each column is used for.",
     invalid_mark:
       "“{got}” under “{column}” is unclear. Put x beside each right choice, and leave the other cells empty.",

@@ -110,6 +110,9 @@ export default {
     match_recommended: "Solo se comparan letras y cifras: 5,0 equivale a 50 y C a C#. Elige la comparación normal.",
     ambiguous_number:
       "Se lee como {number}, con un punto antes de los decimales. Si es otro número, escríbelo como 1250 o 1,25.",
+    answer_without_question:
+      "Habrá un campo de respuesta, pero sin pregunta, pista ni imagen. Añade alguna, salvo que la pregunta esté en papel.",
+    number_word: "Quien escriba {number} fallará. Si debe valer, añádelo como respuesta.",
     number_with_words: "El número solo se dará por incorrecto. Si debe valer, escribe solo el número.",
     answer_has_unit:
       "Otras palabras tras el número pueden invalidar la respuesta. Escribe solo el número e indica la unidad en la pregunta.",
@@ -214,6 +217,15 @@ export default {
     unclear_key: "«{got}» no es ninguna de las opciones. ¿Se numeran desde 0?",
     unclear_columns: "Las columnas {first} y {second} parecen ser «{column}», pero son distintas. ¿Cuál hay que usar?",
     unclear_marks: "¿La columna «{column}» marca cuál de las respuestas es la correcta?",
+    unused_column: "La columna {letter} («{column}») tiene celdas que no se usan. ¿Qué contiene?",
+    code_or_answer:
+      "La columna {letter} («{column}») se lee como un código secreto. ¿Es más bien la respuesta a la pregunta?",
+    photo_answer:
+      "Habrá que escribir «{got}». Si hay que enviar una foto, pon el reto en una columna «Reto fotográfico».",
+    photo_conflict: "Un reto fotográfico no puede tener respuesta, código ni premios. Quítalos.",
+    invalid_tries: "El número de intentos debe ser un número entero de {low} a {high}.",
+    answer_entity:
+      "«{got}» parece contener un código HTML, cuyo punto y coma separa aquí las respuestas. Escribe el carácter tal cual.",
     mark_count: "Cada columna de opciones necesita una columna de marcas. Comprueba el uso de cada columna.",
     invalid_mark:
       "«{got}» bajo «{column}» no está claro. Pon una x junto a cada opción correcta y deja vacías las demás celdas.",

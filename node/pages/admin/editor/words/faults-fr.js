@@ -116,6 +116,9 @@ export default {
       "Seuls les lettres et les chiffres sont comparés\u00a0: 5,0 vaut 50, et C vaut C#. Choisissez la comparaison normale.",
     ambiguous_number:
       "Ceci est lu comme {number}, avec un point avant les décimales. Pour un autre nombre, écrivez par exemple 1250 ou 1,25.",
+    answer_without_question:
+      "Les joueurs auront un champ de réponse, mais ni question, ni indice, ni image. Ajoutez-en, sauf si la question est sur papier.",
+    number_word: "La saisie {number} sera refusée. Si elle doit compter, ajoutez-la aux réponses.",
     number_with_words: "Le nombre seul sera refusé. S’il doit compter, ne saisissez que le nombre.",
     answer_has_unit:
       "D’autres mots après le nombre peuvent fausser la réponse. Ne saisissez que le nombre, et indiquez l’unité dans la question.",
@@ -230,6 +233,15 @@ export default {
     unclear_columns:
       "Les colonnes {first} et {second} ressemblent toutes deux à «\u00a0{column}\u00a0», mais diffèrent. Laquelle utiliser\u00a0?",
     unclear_marks: "La colonne «\u00a0{column}\u00a0» indique-t-elle la bonne réponse\u00a0?",
+    unused_column: "La colonne {letter} («\u00a0{column}\u00a0») a des cellules inutilisées. Que contient-elle\u00a0?",
+    code_or_answer:
+      "La colonne {letter} («\u00a0{column}\u00a0») est lue comme un code secret. Est-ce plutôt la réponse à la question\u00a0?",
+    photo_answer:
+      "Les joueurs devront saisir «\u00a0{got}\u00a0». S’ils doivent envoyer une photo, mettez la consigne dans une colonne «\u00a0Défi photo\u00a0».",
+    photo_conflict: "Un défi photo ne peut avoir ni réponse, ni code, ni lot. Supprimez-les.",
+    invalid_tries: "Le nombre d’essais doit être un entier de {low} à {high}.",
+    answer_entity:
+      "«\u00a0{got}\u00a0» semble contenir un code HTML, dont le point-virgule sépare ici les réponses. Saisissez le caractère lui-même.",
     mark_count: "Chaque colonne de propositions a besoin d’une colonne de marques. Vérifiez l’usage de chaque colonne.",
     invalid_mark:
       "«\u00a0{got}\u00a0» sous «\u00a0{column}\u00a0» n’est pas clair. Mettez un x à côté de chaque bonne proposition, et rien ailleurs.",
