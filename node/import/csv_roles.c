@@ -311,18 +311,32 @@ static void note_assumptions(struct csv_table *table, struct import_places *plac
             fault_doubtful_degrees__columns(latitude->heading.text, longitude->heading.text));
 }
 
-/* Beside answers, the columns A, B, C and so on are choices. */
+/* Counts the neighbouring columns from `first` on that are headed A, B, C and so on, in any order.
+ */
+static unsigned count_lettered(const struct csv_column *first, const struct csv_column *end)
+{
+    unsigned complete = 0;
+    uint32_t seen = 0;
+    for (unsigned count = 1; first < end && first->heading.ordinal == 0; first++, count++) {
+        const uint32_t letter = labels_read(first->heading.text).letters;
+        if (letter == 0 || (letter & (letter - 1)) != 0 || (seen & letter) != 0)
+            break;
+        seen |= letter;
+        complete = seen == (2u << count) - 2 ? count : complete;
+    }
+    return complete;
+}
+
+/* Beside answers, they are choices. */
 static void choose_lettered(struct csv_table *table)
 {
     for (struct csv_column *first = table->columns; first < csv_table_end(table); first++) {
-        unsigned count = 0;
-        while (first + count < csv_table_end(table) &&
-               labels_read(first[count].heading.text).letters == 2u << count &&
-               first[count].heading.ordinal == 0)
-            count++;
+        const unsigned count = count_lettered(first, csv_table_end(table));
         for (unsigned i = 0; count >= CHOICES_MIN && i < count; i++) {
-            struct heading choice = {
-                .field = PLACE_FIELD_CHOICE, .ordinal = i + 1, .lettered = true};
+            const uint32_t letter = labels_read(first[i].heading.text).letters;
+            struct heading choice = {.field = PLACE_FIELD_CHOICE,
+                                     .ordinal = (unsigned)__builtin_ctz(letter),
+                                     .lettered = true};
             memcpy(choice.text, first[i].heading.text, sizeof choice.text);
             if (!first[i].heading.assigned)
                 first[i].heading = choice;

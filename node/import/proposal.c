@@ -4,6 +4,7 @@
 
 #include "node/import/ask.h"
 #include "node/import/labels.h"
+#include "node/import/quantity.h"
 #include "node/import/words.h"
 
 void proposal_tally(struct cell_tally *tally, const char *text)
@@ -15,6 +16,9 @@ void proposal_tally(struct cell_tally *tally, const char *text)
     /* After one cell that is no mark, the others do not matter. */
     if (tally->marks == tally->given++)
         tally->marks += labels_read_mark(text) != MARK_INVALID;
+    if (tally->whole + 1 == tally->given)
+        tally->whole += quantity_read_count(text, &(struct quantity_style){0},
+                                            &(struct quantity){0}) == STATUS_OK;
     tally->numeric += digits > 0;
     tally->digits += digits == length;
     tally->lists += strpbrk(text, ";|\n") != NULL;
@@ -44,7 +48,8 @@ void proposal_settle(struct heading *heading, const struct cell_tally *cells)
     else if (heading->certainty == HEADING_SURE || field == PLACE_FIELD_NOTE)
         return;
     else if (field == PLACE_FIELD_PHOTO || heading->counts)
-        heading->field = (heading->counts ? counts : proposal_marks_photos(heading, cells))
+        heading->field = (heading->counts ? cells->given > 0 && cells->whole == cells->given
+                                          : proposal_marks_photos(heading, cells))
                              ? field
                              : PLACE_FIELD_NONE;
     /* "Indice" is a clue or an index, and "Puntos" a score or a list of places. */
@@ -190,6 +195,20 @@ static void number(struct column_set set, enum place_field field)
     }
 }
 
+/* Marks without labels belong to the choices in the order of the columns, whatever their labels. */
+static void pair_marks(struct column_set set)
+{
+    const struct proposal_column *choice = set.list, *end = set.list + set.count;
+    for (struct proposal_column *mark = set.list; mark < end; mark++) {
+        if (mark->heading->field != PLACE_FIELD_MARK || !mark->heading->counted)
+            continue;
+        while (choice < end && choice->heading->field != PLACE_FIELD_CHOICE)
+            choice++;
+        if (choice < end)
+            mark->heading->ordinal = (choice++)->heading->ordinal;
+    }
+}
+
 void proposal_sort(struct proposal_column *columns, unsigned count)
 {
     static const unsigned ranks[ANSWERS_ROLES] = {[ANSWERS_CORRECT] = 1,
@@ -222,6 +241,7 @@ void proposal_sort(struct proposal_column *columns, unsigned count)
         if (field <= PLACE_FIELD_MARK || select_columns(set, field, ALL).assigned > 0)
             number(set, field);
     }
+    pair_marks(set);
 }
 
 /* --- The key ---------------------------------------------------------------------------------- */

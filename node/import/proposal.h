@@ -11,6 +11,7 @@ struct cell_tally {
     unsigned given;   /* see fields_is_given() */
     unsigned numeric; /* they start with a digit */
     unsigned digits;  /* they have nothing else */
+    unsigned whole;   /* they are whole numbers in any notation; counted until one is not */
     unsigned marks;
     unsigned lists;
     unsigned photos; /* see labels_is_photo() */

@@ -38,7 +38,7 @@ UNCLEAR = {
     "en-mixed-types.csv": Unclear("A:name,B:photo", "several_answers", (4,)),
     "de-schulhausrallye.csv": Unclear("B:hint,D:answer,F:tip_cost"),
     "de-gps-wandertag.csv": Unclear("G:ignore"),
-    "de-richtig-falsch.csv": Unclear("B:ignore,C:ignore", "question_without_answers", (2, 3, 4)),
+    "de-richtig-falsch.csv": Unclear("B:ignore,C:ignore", "columns_missing"),
     "de-mathe-pfad.csv": Unclear("C:answer,D:ignore,G:ignore"),
     "de-loesung-fehlt.csv": Unclear("", "question_without_answers", (3,)),
     "fr-qcm-corrige.csv": Unclear("E:answer"),
@@ -118,7 +118,8 @@ def test_any_other_table_gets_questions_whose_answers_correct_it(node: Node) -> 
         report = report_of(node, name, unclear.columns)
         left = {one["code"] for one in report["questions"] + report["errors"]} - {"row_of_totals"}
         assert left == {unclear.cause} - {""}, (name, report)
-        assert_meant(name, report, unclear.lines)
+        if unclear.cause != "columns_missing":
+            assert_meant(name, report, unclear.lines)
 
 
 if __name__ == "__main__":

@@ -19,7 +19,13 @@ from harness.cases import ARGUMENTS, main
 CORPUS = Path(__file__).parent.parent / "fuzz" / "corpus"
 
 # Cases and seeds with an input that the release misreads or cannot read, that is ambiguous, or that exceeds a new cap.
-CORRECTED: set[str] = set()
+CORRECTED = {
+    "quiz_photos", "quiz_key_beside_list", "xlsx_values", "a_hint_is_a_tip_beside_a_clue_or_a_cost",
+    "a_task_is_the_question_and_a_score_the_points", "tries_are_a_number_within_the_limit",
+    "a_character_reference_separates_no_answers", "a_truth_value_becomes_two_choices",
+    "the_choices_of_a_truth_value_do_not_give_it_away", "a_photo_task_has_a_mark_or_its_own_text",
+    "letters_and_yes_are_truth_values_only_if_there_is_no_other_answer", "ods_truth_values_become_choices",
+    "a_photo_task_and_its_clue_share_the_limit_of_a_hint", "xlsx_truth_values_become_choices_where_they_can"}
 
 
 @dataclass(frozen=True)

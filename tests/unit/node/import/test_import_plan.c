@@ -376,6 +376,14 @@ TEST(a_mark_beside_each_answer_makes_them_choices)
     }
 }
 
+TEST(the_columns_of_choices_may_have_any_order)
+{
+    assert_plan("Correct;Answer 2;Correct;Answer 1\nx;elm;;oak\n;fir;x;yew", PROPOSED,
+                "mark choice mark choice (marks)\n2 [oak] [elm] <elm>\n3 [yew] [fir] <yew>\n");
+    assert_plan("Answer;C;B;A\nA;ash;elm;oak", PROPOSED,
+                "answer choice choice choice (any)\n2 [oak] [elm] [ash] <oak>\n");
+}
+
 TEST(a_mark_that_does_not_fit_is_the_error_of_its_row)
 {
     assert_plan("answer 1,correct 1,answer 2,correct 2\noak,maybe,elm,x\noak,,elm,\n"

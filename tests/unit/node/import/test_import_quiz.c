@@ -303,6 +303,7 @@ TEST(a_task_is_the_question_and_a_score_the_points)
 TEST(tries_are_a_number_within_the_limit)
 {
     assert_row("Answer\tMax attempts", "oak\t8", "<oak> in 8 tries");
+    assert_row("Answer\tTries", "oak\t2.0", "<oak> in 2 tries");
     assert_row_and("Answer\tTries", "oak\tunlimited", "<oak>", "ignored: the column Tries\n");
     assert_rejected("answer,tries\noak,9", "from 1 to 8, got '9'");
     assert_rejected("answer,tries\noak,0", "from 1 to 8, got '0'");

@@ -137,7 +137,14 @@ TEST(xlsx_numbers_are_read_as_they_were_typed)
     assert_cell(STYLED(1, "2.5"), 7, "", "<2.5>\n(XLSX)\n2? the number format under 'Answer'");
     assert_cell(STYLED(1, "-2"), 164, "0;[Red]0", "<-2>\n(XLSX)\n2? the number format");
     assert_cell(NUMBER("3.14159"), 0, "", "2? the answer is stored as 3.14159");
+}
+
+TEST(xlsx_truth_values_become_choices_where_they_can)
+{
     assert_cell("<c t='b'><v>0</v></c>", 0, "", "[True] [False] <False>\n(XLSX)\n");
+    assert_xlsx((struct xlsx_parts){.rows = ROW(TEXT("Answer") TEXT("Supply"))
+                                        ROW("<c t='b'><v>0</v></c>" NUMBER("1"))},
+                "2? the answer is a truth value, so players must type FALSE");
 }
 
 TEST(xlsx_numbers_keep_the_decimals_that_their_format_hides)
@@ -464,6 +471,10 @@ TEST(ods_numbers_are_read_as_they_were_typed)
     assert_ods(ANSWER("office:value-type='float' office:value='7'", P("007")), "<007>");
     assert_ods(ANSWER("office:value-type='currency' office:value='2.5'", P("2,50 €")), "<2,50 €>");
     assert_ods(ANSWER("office:value-type='percentage' office:value='0.07'", P("7 %")), "<7%>");
+}
+
+TEST(ods_truth_values_become_choices)
+{
     assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", P("WAHR")),
                "[Wahr] [Falsch] <Wahr>");
     assert_ods(ANSWER("office:value-type='boolean' office:boolean-value='true'", ""), "<True>");
