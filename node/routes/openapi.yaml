@@ -5583,7 +5583,7 @@ components:
       items: { $ref: "#/components/schemas/Fault" }
     ImportReport:
       type: object
-      required: [errors, error_count, notes, ignored, tables, rows]
+      required: [errors, error_count, notes, ignored, tables, rows, questions]
       properties:
         errors: { $ref: "#/components/schemas/ImportFaults" }
         error_count: { type: integer, minimum: 0, description: Includes the errors that are not listed. }
@@ -5668,6 +5668,8 @@ components:
       type: object
       additionalProperties: false
       required: [line, imported]
+      if: { properties: { imported: { const: true } } }
+      then: { required: [points] }
       properties:
         line: { type: integer, minimum: 1 }
         imported: { type: boolean }
