@@ -53,7 +53,7 @@ function DeskLinkDialog({ id, doer, close }) {
     >
     ${
       canEnd
-        ? html`<p><button type="button" onClick=${() => setEnding(true)}>${w.desk.endAll}…</button></p>`
+        ? html`<p><button type="button" class="plain" onClick=${() => setEnding(true)}>${w.desk.endAll}…</button></p>`
         : html`<p class="quiet">${w.desk.revokeHelp}</p>`
     }
   <//>`;

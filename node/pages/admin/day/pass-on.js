@@ -79,6 +79,13 @@ function obstacleTo({ info, free, holders, forAnyone, runnersUp }) {
   return forAnyone || runnersUp.length > 0 ? "" : w.passOnSteps.noRunnerUp();
 }
 
+/** @type {(prize: Prize, heir?: Heir) => string} */
+function describeChoice({ runnersUp: [first] }, heir) {
+  if (!heir?.time_ms) return heir ? w.gift.worthNow : w.gift.noRunnerUp;
+  const worth = w.passOnHelp(clock(heir.time_ms));
+  return heir.player === first?.player ? `${w.passOnSteps.pass(nameOf(heir))} ${worth}` : worth;
+}
+
 /** Reading a long list of finders can outlast the poll's period, so there is one reading at a time. */
 function usePrize(/** @type {string} */ hunt, /** @type {string} */ treasure) {
   const reading = useRef(/** @type {Promise<Prize> | undefined} */ (undefined));
@@ -153,25 +160,23 @@ export function Give(props) {
     ...${{ close, act }}
   >
     <${Trouble} trouble=${trouble} />
+    <div role="status">
+      ${obstacle ? html`<p>${obstacle}</p>` : waiting && html`<p class="advice waiting">${w.gift.awaitingVoid}</p>`}
+    </div>
     ${
       prize &&
       !obstacle &&
       html`<fieldset class="gift" disabled=${waiting}>
-          <${HeirMenu} ...${{ hunt, prize, heir, choose }} />
-          <p class="quiet">
-            ${heir?.time_ms ? w.passOnHelp(clock(heir.time_ms)) : heir ? w.gift.worthNow : w.gift.noRunnerUp}
-          </p>
-          <${TeamMessage} />
-        </fieldset>
+        <${HeirMenu} ...${{ hunt, prize, heir, choose }} />
+        <p class="quiet">${describeChoice(prize, heir)}</p>
         ${
           phase === "open" &&
           html`<p class="caution">${w.passOnDuringPlay}</p>
             <p><button type="button" onClick=${pause}>${w.pauseFirst}</button></p>`
         }
-        ${phase === "paused" && html`<p class="advice" role="status">${w.passOnPaused}</p>`}`
+        ${phase === "paused" && html`<p class="advice" role="status">${w.passOnPaused}</p>`}
+        <${TeamMessage} />
+      </fieldset>`
     }
-    <div role="status">
-      ${obstacle ? html`<p>${obstacle}</p>` : waiting && html`<p class="advice waiting">${w.gift.awaitingVoid}</p>`}
-    </div>
   <//>`;
 }
