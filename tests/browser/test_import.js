@@ -415,7 +415,7 @@ Fuente,52.51631,13.37771,K7QX`;
   async "lines above the headings, and a line that cannot be split, are shown"(stage) {
     const page = await visitAdmin(stage, "/new");
     await page.locator(".start-file").waitFor();
-    const table = "question,answer\nWho?,Kafka\n\nname,lat,lon\nGate,52.5163,13.3777\nPond,52,5,13,4";
+    const table = "name,code\nMill,K7QX\n\nname,lat,lon\nGate,52.5163,13.3777\nPond,52,5,13,4";
     const dialog = await drop(page, "two.csv", table);
     await dialog.getByText("Everything from here to line 2 is above the headings").waitFor();
     const unsplit = "Left out|This row does not fit the columns. Check its commas and quotation marks.";

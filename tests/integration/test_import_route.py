@@ -68,7 +68,8 @@ def test_the_result_is_that_of_cairnctl(node):
         result = post(node, body, 200)
         expect(result["treasures"], json.loads(done.stdout)["treasures"])
         expect(["standard input:%(line)d: %(field)s: %(detail)s" % one for one in result["errors"] + result["notes"]],
-               [line for line in done.stderr.split("Questions:")[0].splitlines() if re.match(r"standard input:\d", line)])
+               [line for line in done.stderr.split("Questions:")[0].splitlines()
+                if re.match(r"standard input:\d", line)])
         expect(result["error_count"], 1 if body == TABLE else 0)
         expect(result["ignored"]["lines"], 1 if body == GPX else 0)
     expect(post(node, TABLE, 200, headers=[]), post(node, TABLE, 200))
