@@ -3,12 +3,9 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { fits } from "./harness/finale_steps.js";
-import { Cluster as BaseCluster, waitUntil } from "./harness/nodes.js";
+import { Cluster, waitUntil } from "./harness/nodes.js";
 import { inLobby } from "./harness/play_steps.js";
 import { goTo, inviteOrganiser, open, Player, press, said } from "./harness/steps.js";
-
-/** No node fails here. */
-export const Cluster = { start: (options) => BaseCluster.start({ ...options, names: ["n1"] }) };
 
 const DIVISIONS = { Foxes: "junior", Owls: "senior" };
 const ROSTER = "Team\tDivision\nFoxes\tJunior\nOwls\tSenior";
@@ -238,7 +235,7 @@ async function look(stage, page, name) {
 const matrixOf =
   (operation, firstStall = 0) =>
   async (outer) => {
-    const cluster = await Cluster.start({ certificate: outer.cluster.certificate });
+    const cluster = await Cluster.start({ certificate: outer.cluster.certificate, names: ["n1"] });
     outer.origins.push(cluster.nodes[0].url);
     const stage = Object.assign(Object.create(outer), { cluster });
     try {
