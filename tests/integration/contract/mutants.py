@@ -98,6 +98,8 @@ def mutants(value, operation=None):
             yield "%s/%s of another type" % (place, key), changed(value, path, retype)
             if key == "name" and "player" in at(value, path):
                 continue  # few players have one
+            if key == "hunt" and operation == "openSavedHunt" and not path:
+                continue  # a draft takes its place
             if key == "seq" and "status" in at(value, path):
                 continue  # only the conflict of a grant has one
             if key == "points" and isinstance(at(value, path)[key], dict):
