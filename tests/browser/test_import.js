@@ -153,7 +153,7 @@ export const tests = {
     const page = await prepared(stage, hunt, { locale: "fr-FR" });
     assert.equal(await page.getByLabel("Nom de la chasse").inputValue(), "Sortie");
     await stage.picture(page, "start-fr", { fullPage: true });
-    const table = `nom;latitude;longitude;code;photo
+    const table = `nom;latitude;longitude;code;fichier
 <b>Fontaine</b>;52,5163;13,3777;;a.jpg
 Église;52,517;;;
 Cave;;;K7QX M2PL RA;
@@ -161,13 +161,21 @@ Pont;52;13;;`;
     const dialog = await drop(page, "lieux.csv", table);
     await dialog.getByText("3 étapes trouvées.").waitFor();
     assert.deepEqual(await listed(dialog), [
-      ["2", "<b>Fontaine</b>", "", "52.5163, 13.3777", ""],
-      ["3", "Église", "", "", "Non importé|La position manque. Saisissez ses coordonnées."],
-      ["4", "Cave", "K7QXM2PLRA", "", ""],
-      ["5", "Pont", "", "52, 13", "À vérifier|Les coordonnées n’ont pas de décimales. Ont-elles été perdues\u00a0?"],
+      ["2", "<b>Fontaine</b>", "", "52.5163, 13.3777|rayon de 30\u00a0m", "10 points", ""],
+      ["3", "Église", "", "", "", "Non importé|La position manque. Saisissez ses coordonnées."],
+      ["4", "Cave", "K7QXM2PLRA", "", "10 points", ""],
+      [
+        "5",
+        "Pont",
+        "",
+        "52, 13|rayon de 30\u00a0m",
+        "10 points",
+        "À vérifier|Les coordonnées n’ont pas de décimales. Ont-elles été perdues\u00a0?",
+      ],
     ]);
-    assert.equal(await menuOf(dialog, "E photo").inputValue(), "ignore");
+    assert.equal(await menuOf(dialog, "E fichier").inputValue(), "ignore");
     await look(stage, dialog, "import-fr");
+    await select(dialog, "La colonne E", "Non utilisée");
     await dialog.getByRole("button", { name: "Ajouter 3 étapes" }).click();
     await page.getByRole("button", { name: "Publier", exact: true }).click();
     await page.waitForURL(/#\/hunt\//);
@@ -219,9 +227,9 @@ Pont;52;13;;`;
     await look(stage, dialog, "import-left-out");
     await select(dialog, "The right choice is given by", "its letter (A, B, C)");
     assert.deepEqual(await listed(dialog), [
-      ["3", "Pond", "Which of these is an amphibian?", "Newt", "Otter|Newt|Heron"],
-      ["4", "Oak", "How many legs has a beetle?", "6", ""],
-      ["5", "Gate", "Which metal rusts?", "Iron", "Iron|Gold|Tin"],
+      ["3", "Pond", "Which of these is an amphibian?", "Newt", "Otter|Newt|Heron", "10 points|1 try"],
+      ["4", "Oak", "How many legs has a beetle?", "6", "", "10 points"],
+      ["5", "Gate", "Which metal rusts?", "Iron", "Iron|Gold|Tin", "10 points|1 try"],
     ]);
     await look(stage, dialog, "import-assigned");
     await press(dialog, "Add 3 stations");
@@ -239,6 +247,55 @@ Pont;52;13;;`;
     await scoreIs(phone, "10");
     await pick(stationOf(phone, "Pond"), "Newt");
     await scoreIs(phone, "20");
+  },
+
+  async "unused columns and unplayable stations are questions, and a small laptop shows them with the rows"(stage) {
+    // The browser's own bars take the rest of 1366x768.
+    const page = await prepared(stage, "doubts", { viewport: { width: 1366, height: 650 } });
+    const table = `Station,Clue,Zq,Answer,Option A,Option B,Tip 1,Tip 1 cost,Points,Tries,Photo task,
+Pond,Follow the ducks,Which is an amphibian?,Newt,Otter,Newt,It has gills,3,20,,,Ana
+Oak,,How many legs has a beetle?,6,,,,,5,2,,Bo
+Gate,,,,,,,,15,,Your team at the gate,Cy`;
+    const dialog = await drop(page, "doubts.csv", table);
+    const add = dialog.getByRole("button", { name: "Add 3 stations" });
+    const anyway = dialog.getByLabel("Continue anyway");
+    await dialog.getByText("Line 3 Players get an answer field, but no question").waitFor();
+    assert.deepEqual([await menuOf(dialog, "Column C").inputValue(), await add.isDisabled()], ["", true]);
+    await menuOf(dialog, "Column L has cells").waitFor();
+    await look(stage, dialog, "import-doubts");
+    const bottomOf = async (part) => (await part.boundingBox()).y + (await part.boundingBox()).height;
+    const fold = (await dialog.locator(".dialog-end").boundingBox()).y;
+    const first = await bottomOf(dialog.locator("tbody tr").first());
+    assert.ok(first <= fold, `the first row ends at ${first}, below ${fold}`);
+
+    await press(dialog, "Leave these 2 columns unused");
+    await dialog.getByRole("button", { name: "Leave these" }).waitFor({ state: "detached" });
+    assert.ok(await add.isDisabled());
+    await anyway.check();
+    await add.click({ trial: true });
+    await select(dialog, "Column C", "Question");
+    assert.equal(await anyway.count(), 0);
+    assert.deepEqual(await listed(dialog), [
+      [
+        "2",
+        "Pond",
+        "Follow the ducks",
+        "Which is an amphibian?",
+        "Newt",
+        "Otter|Newt",
+        "It has gills|costs 3 points",
+        "20 points|1 try",
+      ],
+      ["3", "Oak", "", "How many legs has a beetle?", "6", "", "", "5 points|2 tries"],
+      ["4", "Gate", "Your team at the gate", "", "A photo", "", "", "15 points|3 tries"],
+    ]);
+    const last = await bottomOf(dialog.locator("tbody tr").last());
+    assert.ok(last <= fold, `the last row ends at ${last}, below ${fold}`);
+
+    await select(dialog, "Column C", "Not used");
+    await add.click();
+    await page.getByRole("button", { name: /^\d warnings?$/ }).click();
+    await page.locator("#summary").getByText("Players get an answer field, but no question").waitFor();
   },
 
   async "an unclear table asks, with no option chosen, and the answer can be changed by keyboard"(stage) {
@@ -283,7 +340,7 @@ Fuente,52.51631,13.37771,K7QX`;
     await look(stage, dialog, "import-ask-columns");
     await option.check();
     await dialog.getByText("2 estaciones encontradas.").waitFor();
-    await select(dialog, "D zq", "Código secreto");
+    await select(dialog, /^D zq/, "Código secreto");
     assert.deepEqual(
       (await listed(dialog)).map((cells) => cells.slice(0, 5)),
       [
@@ -307,7 +364,7 @@ Fuente,52.51631,13.37771,K7QX`;
     assert.equal(await dialog.locator(".import-columns select").count(), 256);
     await dialog.getByLabel("Only rows with messages").check();
     await waitUntil("one row", async () => (await listed(dialog)).length === 1);
-    assert.match((await listed(dialog))[0].join(), /^1026,Last,Why\?,,Left out\|This question has no answer/);
+    assert.match((await listed(dialog))[0].join(), /^1026,Last,Why\?,,,Left out\|This question has no answer/);
 
     const held = new Promise((resolve) => page.route(/\/import\?/, resolve, { times: 1 }));
     await menuOf(dialog, /^C /).selectOption("ignore");
@@ -335,17 +392,18 @@ Fuente,52.51631,13.37771,K7QX`;
     ];
     const dialog = await choose(stage, page, "quiz.xlsx", xlsx(sheet, [["xl/media/a.jpg", randomBytes(1_100_000)]]));
     await dialog.getByText("3 stations found.").waitFor();
-    assert.deepEqual(await dialog.locator(".import-kinds span").allTextContents(), [
-      "Typed answers: 2",
-      "Multiple choice: 1",
-      "With tips: 1",
-      "With a text after the find: 1",
+    assert.deepEqual((await listed(dialog))[0].slice(3, 7), [
+      "1.1|± 0.1",
+      "",
+      "Read the sign|costs 3 points",
+      "Now find the tree.",
     ]);
     const messages = (await listed(dialog)).map((cells) => `${cells[1]} ${cells.at(-1)}`);
     assert.deepEqual(messages.slice(0, 2), ["Pond ", "Park "]);
     assert.match(messages[2], /^Library Please check\|Players must type all of “Kafka, Franz Kafka”/);
     assert.match(messages[3], /^Gate Left out\|This question has no answer/);
     await look(stage, dialog, "import-quiz");
+    await dialog.getByLabel("Continue anyway").check();
     await page.setViewportSize({ width: 360, height: 500 });
     const { y, height } = await dialog.getByRole("button", { name: "Add 3 stations" }).boundingBox();
     assert.ok(y + height < 500, `below a long report, the button ends at ${y + height}`);
@@ -379,7 +437,7 @@ Fuente,52.51631,13.37771,K7QX`;
     assert.ok(gpx.length > 1 << 20);
     let dialog = await choose(stage, page, "walk.gpx", gpx);
     await dialog.getByText("Tracks, lines and shapes not used: 1").waitFor();
-    assert.deepEqual((await listed(dialog))[0].slice(0, 3), ["30001", "Gate", "52.5, 13.4"]);
+    assert.deepEqual((await listed(dialog))[0].slice(0, 3), ["30001", "Gate", "52.5, 13.4|radius 30\u00a0m"]);
     await dialog.getByRole("button", { name: "Add 1 station" }).click();
 
     const photo = randomBytes(600_000);
@@ -419,7 +477,7 @@ Fuente,52.51631,13.37771,K7QX`;
     const dialog = await drop(page, "two.csv", table);
     await dialog.getByText("Everything from here to line 2 is above the headings").waitFor();
     const unsplit = "Left out|This row does not fit the columns. Check its commas and quotation marks.";
-    assert.deepEqual((await listed(dialog)).at(-1), ["6", "", "", unsplit]);
+    assert.deepEqual((await listed(dialog)).at(-1), ["6", "", "", "", unsplit]);
     await menuOf(dialog, "Headings are in").selectOption("1");
     await dialog.getByRole("button", { name: "Add 2 stations" }).waitFor();
   },

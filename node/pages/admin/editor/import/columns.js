@@ -31,12 +31,36 @@ const itemAt = (list, prefix) =>
 const withItem = (list, prefix, value) =>
   [...itemsOf(list).filter((item) => !item.startsWith(prefix)), prefix + value].join();
 
+/** @type {(tables: Table[], at: number) => string} */
+const prefixOf = (tables, at) => (tables.length > 1 ? `${at + 1}.` : "");
+
+/** @type {(plan: Plan, tables: Table[], columns: { table?: number, letter?: string }[], role: string) => Plan} */
+export const withRoles = (plan, tables, columns, role) => ({
+  columns: columns.reduce(
+    (list, { table = 1, letter }) => withItem(list, `${prefixOf(tables, table - 1)}${letter}:`, role),
+    plan.columns,
+  ),
+});
+
+/**
+ * The state of a column's menu. While `plan` is `pending`, the menu shows it instead of `tables`.
+ *
+ * @param {{ tables: Table[], plan: Plan, pending: boolean, change: (plan: Plan) => void }} state
+ * @param {number} at The table's index.
+ * @param {Column} column
+ */
+export function roleMenu({ tables, plan, pending, change }, at, { letter, role }) {
+  const chosen = itemAt(plan.columns, `${prefixOf(tables, at)}${letter}:`);
+  const set = (/** @type {string} */ next) => change(withRoles(plan, tables, [{ table: at + 1, letter }], next));
+  return { value: (pending && chosen) || role, set, isChosen: chosen !== undefined };
+}
+
 /** @param {{ label: unknown, value: string, options: Record<string, string>, set: (value: string) => void }} props */
-const Menu = ({ label, value, options, set }) =>
+export const Menu = ({ label, value, options, set }) =>
   html`<label class=${value === "ignore" ? "unused" : ""}>
     <span>${label}</span>
     <select value=${value} onChange=${(/** @type {any} */ event) => set(event.target.value)}>
-      ${Object.entries(options).map(([one, text]) => html`<option key=${one} value=${one}>${text}</option>`)}
+      ${Object.entries(options).map(([one, text]) => html`<option key=${one} value=${one} disabled=${one === ""}>${text}</option>`)}
     </select>
   </label>`;
 
@@ -50,36 +74,28 @@ function HeaderMenu({ line, lines, set }) {
 /**
  * @param {{ tables: Table[], plan: Plan, pending: boolean, asking: boolean, found: boolean,
  *   change: (plan: Plan) => void }} props
- *   While `plan` is `pending`, the menus show it instead of `tables`. While the importer is `asking`, the key has no
- *   menu, which would suggest an answer.
+ *   While the importer is `asking`, the key has no menu, which would suggest an answer.
  */
 export function Columns({ tables, plan, pending, asking, found, change }) {
   // On a phone, the menus would push the rows out of sight.
-  const [unfolded] = useState(() => !(found || asking) || !matchMedia("(max-width: 50rem)").matches);
+  const [unfolded] = useState(() => !(found || asking) || !matchMedia("(max-width: 64rem)").matches);
   const menus = (/** @type {Table} */ { line, key, columns, lines = [] }, /** @type {number} */ at) => {
-    const table = tables.length > 1 ? `${at + 1}.` : "";
-    const menu = (/** @type {"columns" | "key"} */ name, /** @type {string} */ prefix, /** @type {string} */ read) => ({
-      value: (pending && itemAt(plan[name], prefix)) || read,
-      set: (/** @type {string} */ value) => change({ [name]: withItem(plan[name], prefix, value) }),
-    });
-    const column = (/** @type {Column} */ { letter, heading, role, sample }) => {
-      const label = html`<i>${letter}</i> <bdi>${heading}</bdi> <small dir="auto">${sample}</small>`;
-      return html`<${Menu}
-        key=${letter}
-        label=${label}
-        options=${w.roles}
-        ...${menu("columns", `${table}${letter}:`, role)}
-      />`;
+    const table = prefixOf(tables, at);
+    const column = (/** @type {Column} */ one) => {
+      const label = html`<i>${one.letter}</i> <bdi>${one.heading}</bdi> <small dir="auto">${one.sample}</small>`;
+      const { value, set } = roleMenu({ tables, plan, pending, change }, at, one);
+      return html`<${Menu} key=${one.letter} options=${w.roles} ...${{ label, value, set }} />`;
     };
+    const setKey = (/** @type {string} */ value) => change({ key: withItem(plan.key, table, value) });
     const setHeader = (/** @type {string} */ header) => change({ header });
     return html`<details class="import-plan" open=${unfolded}>
       <summary>${w.columns}${table && ` (${w.line(line)})`}</summary>
       ${at === 0 && html`<${HeaderMenu} line=${Number(plan.header ?? line)} lines=${lines} set=${setHeader} />`}
       <div class="import-columns">${columns.map(column)}</div>
-      ${key && !asking && html`<${Menu} label=${w.key} options=${w.keys} ...${menu("key", table, key)} />`}
+      ${key && !asking && html`<${Menu} label=${w.key} options=${w.keys} value=${(pending && itemAt(plan.key, table)) || key} set=${setKey} />`}
     </details>`;
   };
-  return tables.map(menus);
+  return tables.length > 0 && html`<div class="import-side">${tables.map(menus)}</div>`;
 }
 
 /** @param {{ ask: Ask, tables: Table[], chosen?: number, choose: (option: number) => void }} props */

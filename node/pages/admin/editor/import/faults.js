@@ -6,12 +6,16 @@ import { explain as translate, f, kindOf } from "../faults.js";
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
 
+/** The quoted heading of a column that has none. */
+const NO_HEADING = / \([“„«]\s*[”“»]\)/;
+
 /**
  * @param {Fault} fault
  * @returns {{ text: string, translated: boolean }}
  */
 export function explain(fault) {
-  if (kindOf(fault)) return { text: translate(fault), translated: true };
+  if (fault.code === "choice_count") return { text: `${translate(fault)} ${w.separateChoices}`, translated: true };
+  if (kindOf(fault)) return { text: translate(fault).replace(NO_HEADING, ""), translated: true };
   const { detail } = fault;
   return { text: `${detail.charAt(0).toUpperCase()}${detail.slice(1)}.`.replace(/\?\.$/, "?"), translated: false };
 }

@@ -3,6 +3,7 @@ import { html, useEffect, useMemo, useRef, useState } from "../../../vendor/prea
 import { send } from "../../api.js";
 import { Help } from "../../help.js";
 import { Columns, Question } from "./columns.js";
+import { ColumnDoubts, StationDoubts } from "./doubts.js";
 import { randomId } from "../fields.js";
 import { f, kindOf } from "../faults.js";
 import { explain, explainRefusal } from "./faults.js";
@@ -27,6 +28,7 @@ import { wordsOf } from "../../../shared/words.js";
  * @property {import("./rows.js").Row[]} rows
  * @property {import("./columns.js").Table[]} tables
  * @property {Ask[]} asks
+ * @property {import("./doubts.js").Doubt[]} [questions] Release 0.5.0 sends none.
  * @property {number} [sheet]
  */
 
@@ -132,25 +134,6 @@ const stationsOf = ({ treasures, places }, options) =>
     return station;
   });
 
-/** @type {[keyof typeof w.kinds, (station: Tree) => unknown][]} */
-const KINDS = [
-  ["typed", (one) => one.answers && !one.choices],
-  ["choices", (one) => one.choices],
-  ["tips", (one) => one.tips],
-  ["after", (one) => one.after],
-];
-
-/** Shows whether the columns of a quiz were read as they were meant. */
-function Kinds(/** @type {{ treasures: Tree[] }} */ { treasures }) {
-  const texts = KINDS.flatMap(([kind, has]) => {
-    const stations = treasures.filter(has).length;
-    return stations > 0 ? w.kindCount(w.kinds[kind], stations) : [];
-  });
-  return texts.length > 0
-    ? html`<p class="import-kinds">${texts.map((text) => html`<span>${text}</span> `)}</p>`
-    : null;
-}
-
 /** Whether the organiser has yet to say what the columns are. */
 const lacksRoles = (/** @type {Imported} */ { tables, errors }) =>
   tables.length > 0 && errors[0]?.code === "columns_missing";
@@ -167,7 +150,9 @@ function statusOf(/** @type {Imported} */ imported) {
 function Report({ imported }) {
   const { treasures, rows, asks, errors, error_count, notes, ignored } = imported;
   if (asks.length > 0 || lacksRoles(imported)) return null;
-  const unused = ignored.names.slice(0, NAMES_SHOWN).join(", ") + (ignored.names.length > NAMES_SHOWN ? ", …" : "");
+  // A table's unused columns are questions.
+  const names = imported.questions && imported.tables.length > 0 ? [] : ignored.names;
+  const unused = names.slice(0, NAMES_SHOWN).join(", ") + (names.length > NAMES_SHOWN ? ", …" : "");
   return html`${unused && html`<p class="quiet">${w.ignoredNames(unused)}</p>`}
     ${ignored.lines > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredLines(ignored.lines)}</p>`}
     ${ignored.others > 0 && treasures.length > 0 && html`<p class="quiet">${w.ignoredOthers(ignored.others)}</p>`}
@@ -199,7 +184,13 @@ function Review({ id, file, room = STATIONS_MAX, add, close }) {
   // An answered question stays, so that the answer can be changed, until a menu overrides it.
   const [{ plan, answered }, set] = useState({ plan: /** @type {Plan} */ ({}), answered: /** @type {Asked[]} */ ([]) });
   const { imported, trouble, busy } = useImport(id, file, plan);
-  const { treasures = [], tables = [], asks = [], sheet } = /** @type {Partial<Imported>} */ (imported ?? {});
+  const {
+    treasures = [],
+    tables = [],
+    asks = [],
+    questions = [],
+    sheet,
+  } = /** @type {Partial<Imported>} */ (imported ?? {});
   const change = (/** @type {Plan} */ changes, /** @type {Asked[]} */ kept = []) =>
     set({ plan: { ...plan, ...(sheet && { sheet: String(sheet) }), ...changes }, answered: kept });
   const pending = busy || trouble !== undefined;
@@ -211,20 +202,35 @@ function Review({ id, file, room = STATIONS_MAX, add, close }) {
   const found = treasures.length;
   const problem = trouble ?? (found > room ? w.noRoom(room) : undefined);
   const usable = found > 0 && !problem;
+  const open = questions.filter(({ letter }) => letter);
+  const doubts = found > 0 ? questions.filter(({ letter }) => !letter) : [];
+  // Another plan may raise other doubts, which have not been accepted.
+  const [acceptedAs, setAccepted] = useState("");
+  const accepted = doubts.length === 0 || acceptedAs === JSON.stringify(doubts);
+  const accept = () => setAccepted(accepted ? "" : JSON.stringify(doubts));
+  const waits = usable && (open.length > 0 || !accepted);
   const act = async (/** @type {FormData} */ fields) =>
     imported && add(stationsOf(imported, { shown: fields.has("shown"), hints: fields.has("hints") }));
   const label = usable ? w.addStations(found) : w.add;
-  return html`<${Dialog} title=${file.name} ready=${usable && !busy} ...${{ label, close, act }}>
-    <p class="import-found" role="status">${busy ? w.reading : imported && !trouble && statusOf(imported)}</p>
+  return html`<${Dialog} title=${file.name} ready=${usable && !busy && !waits} ...${{ label, close, act }}>
+    <p class="import-found" role="status">
+      ${busy ? w.reading : imported && !trouble && statusOf(imported)}${!busy && waits && html` <span>${w.answerFirst}</span>`}
+    </p>
     ${problem && html`<p class="trouble" role="alert">${problem}</p>`}
     ${trouble && imported && html`<p><button type="button" onClick=${() => change({}, answered)}>${e.retry}</button></p>`}
     ${
       imported &&
       html`<div class=${tables.length + imported.rows.length + asks.length > 0 ? "import-body" : ""} aria-busy=${busy}>
-        ${[...answered, ...(pending ? [] : asks.map((ask) => ({ ask })))].map(question)}
+        <div>
+          ${[...answered, ...(pending ? [] : asks.map((ask) => ({ ask })))].map(question)}
+          <${ColumnDoubts} ...${{ open, tables, plan, pending, change }} />
+          <${StationDoubts} ...${{ doubts, accepted, accept }} />
+        </div>
         <${Columns} ...${{ tables, plan, pending, change }} asking=${asks.length > 0} found=${found > 0} />
-        ${found > 0 && html`<${Kinds} treasures=${treasures} /><${Options} imported=${imported} />`}
-        <${Report} imported=${imported} />
+        <div>
+          ${found > 0 && html`<${Options} imported=${imported} />`}
+          <${Report} imported=${imported} />
+        </div>
       </div>`
     }
     ${(imported || trouble) && html`<p><${Help} page="import" /></p>`}

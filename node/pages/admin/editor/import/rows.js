@@ -8,12 +8,21 @@ import { count, wordsOf } from "../../../shared/words.js";
  * @property {number} line
  * @property {boolean} imported
  * @property {string} [name]
+ * @property {string} [hint]
  * @property {string} [question]
  * @property {string[]} [answers]
  * @property {string[]} [choices]
  * @property {string} [code]
  * @property {number} [lat]
  * @property {number} [lon]
+ * @property {number} [radius]
+ * @property {number} [tolerance]
+ * @property {boolean} [photo]
+ * @property {{ text: string, cost?: number }[]} [tips]
+ * @property {string} [after]
+ * @property {number} [points]
+ * @property {number} [tries]
+ * @property {number} [supply]
  */
 
 /** @type {typeof import("../words/import-en.js").default} */
@@ -22,7 +31,7 @@ const w = wordsOf("import");
 /** Of the messages that belong to no row. */
 const FAULTS_SHOWN = 20;
 /** A longer list can be narrowed to the rows with messages. */
-const ROWS_UNFILTERED = 10;
+const ROWS_UNFILTERED = 4;
 
 const nameIn = (/** @type {Fault} */ { field }) => field?.replace(/^"|"$/g, "");
 
@@ -30,14 +39,39 @@ const nameIn = (/** @type {Fault} */ { field }) => field?.replace(/^"|"$/g, "");
 const boxes = (/** @type {string[] | undefined} */ texts, kind = "") =>
   texts?.map((text) => html`<bdi class="import-text ${kind}">${text}</bdi> `);
 
+const isolated = (/** @type {string | undefined} */ value) => value && html`<bdi>${value}</bdi>`;
+
+const detail = (/** @type {string} */ value) => html`<small>${value}</small> `;
+
+function answerOf(/** @type {Row} */ { photo, answers, tolerance }) {
+  if (photo) return html`<b>${w.photoTask}</b>`;
+  return answers && html`${boxes(answers, "right")}${tolerance ? detail(`± ${tolerance}`) : ""}`;
+}
+
+function scoringOf(/** @type {Row} */ { points, tries, supply }) {
+  const texts = [points !== undefined && w.points(points), tries && w.tries(tries), supply && w.prizes(supply)];
+  return texts.some(Boolean) && texts.map((one) => (one ? html`<span>${one}</span> ` : ""));
+}
+
 /** @type {[keyof typeof w.cells, (row: Row) => unknown][]} */
 const CELLS = [
-  ["name", ({ name }) => name && html`<bdi>${name}</bdi>`],
-  ["question", ({ question }) => question && html`<bdi>${question}</bdi>`],
-  ["answers", ({ answers }) => boxes(answers, "right")],
+  ["name", ({ name }) => isolated(name)],
+  ["hint", ({ hint }) => isolated(hint)],
+  ["question", ({ question }) => isolated(question)],
+  ["answers", answerOf],
   ["choices", ({ choices }) => boxes(choices)],
+  [
+    "tips",
+    ({ tips }) => tips?.map((tip) => html`${isolated(tip.text)} ${detail(tip.cost ? w.costs(tip.cost) : w.free)}`),
+  ],
+  ["after", ({ after }) => isolated(after)],
   ["code", ({ code }) => code],
-  ["place", ({ lat, lon }) => lat !== undefined && `${lat}, ${lon}`],
+  [
+    "place",
+    ({ lat, lon, radius }) =>
+      lat !== undefined && html`<span>${lat}, ${lon}</span> ${radius && detail(w.within(radius))}`,
+  ],
+  ["scoring", scoringOf],
 ];
 
 /** A row in one paragraph. */
@@ -47,7 +81,7 @@ export const Example = (/** @type {{ row: Row }} */ { row }) =>
     ${CELLS.map(([key, cell]) => cell(row) && html`<span>${w.cells[key]}: ${cell(row)}</span> `)}
   </span>`;
 
-function Message(/** @type {{ fault: Fault }} */ { fault }) {
+export function Message(/** @type {{ fault: Fault }} */ { fault }) {
   const { text, translated } = explain(fault);
   return html`<span lang=${translated ? undefined : "en"}>${text}</span>`;
 }
@@ -96,7 +130,7 @@ function Table({ rows, messages }) {
   const entry = (/** @type {Row} */ row) =>
     html`<tr class=${row.imported ? "" : "left-out"}>
       <th scope="row" data-label=${w.cells.line}>${row.line}</th>
-      ${cells.map(([key, cell]) => html`<td data-label=${w.cells[key]}>${cell(row) || null}</td>`)}
+      ${cells.map(([key, cell]) => html`<td class="is-${key}" data-label=${w.cells[key]}>${cell(row) || null}</td>`)}
       ${
         flagged.length > 0 &&
         html`<td class="import-messages">
