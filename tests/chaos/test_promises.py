@@ -188,6 +188,43 @@ class Prizes(Case):
         self.rejects("once", *voided, grant(300, "won", 451), grant(300.5, "lost", 451))
         self.rejects("supply", *claims, grant(300, "won", 451))
 
+    def test_a_gift_competes_like_a_claim_and_has_the_value_of_its_time(self) -> None:
+        claims = race(50, "won", "won")
+
+        def gift(at_s: float, outcome: str, points: int = 401) -> Json:
+            line = claim("guest", at_s, outcome, award=True)
+            return {**line, "result": {**line["result"], "points": 0 if outcome == "lost" else points}}
+
+        self.accepts(*claims, gift(100, "won"), claim("bo", 100.5, "lost"))
+        self.accepts(*claims, claim("bo", 100, "won"), gift(100.5, "lost"))
+        self.accepts(*claims, gift(300, "won", 201))
+        self.assertEqual(coverage(*claims, gift(100, "won")).given, 1)
+        self.rejects("earliest", *claims, claim("bo", 100, "lost"), gift(100.5, "won"))
+        self.rejects("supply", *claims, claim("bo", 99, "won"), gift(100, "won"))
+        self.rejects("exact: .* 451 points", *claims, gift(100, "won", 451))
+        self.rejects("once", gift(100, "won"), gift(101, "won", 400))
+
+    def test_a_prize_that_a_later_version_adds_decays_from_then(self) -> None:
+        gift = claim("guest", 100, "won", by=2, award=True)
+        added, run = publish(version(2, 90), 88), {"hunt": version(1, 1, supply=0)}
+        self.accepts(*added, {**gift, "result": {**gift["result"], "points": 490}}, **run)
+        self.rejects("exact", *added, {**gift, "result": {**gift["result"], "points": 401}}, **run)
+
+    def test_each_players_first_sold_out_claim_is_listed_up_to_16_in_a_range(self) -> None:
+        winners, late = race(50, "won", "won", "won"), race(60, *["sold_out"] * 17)
+        again, elsewhere = claim(late[0]["player"], 61, "sold_out"), claim("bo", 62, "sold_out", number=1)
+
+        def listing(*lines: Json) -> list[Json]:
+            rows = [{"player": line["player"], **line["result"]} for line in lines]
+            return [*winners, *late, again, elsewhere, page("sold_out", 300, {"treasure": "cup", "finders": rows})]
+
+        self.accepts(*listing(*late[:16], elsewhere))
+        self.rejects("lack player bo", *listing(*late[:16]))
+        self.rejects("lack player", *listing(*late[1:16], again, elsewhere))
+        self.rejects("wrong row", *listing(*late, elsewhere))
+        self.rejects("wrong row", *listing(elsewhere, *late[:16]))
+        self.rejects("wrong row", *listing(winners[0], *late[:15], elsewhere))
+
 
 FIND = claim("anna", 150, "found")
 EXTENDED = version(2, 199, closes_s=300)
@@ -316,6 +353,7 @@ class Progress(Case):
     def test_a_history_in_which_nothing_is_at_stake_exercises_nothing(self) -> None:
         self.assertEqual(coverage(FIND, *publish(LOWERED, 98), board(150, final=False)), promises.Coverage())
         self.assertEqual(len(promises.Coverage().gaps(13)), 5)
+        self.assertEqual(len(promises.Coverage().gaps(14)), 6)
 
     def test_what_exercised_each_promise_is_counted(self) -> None:
         winner, loser = race(100, "won", "lost")

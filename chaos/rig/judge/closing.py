@@ -2,6 +2,7 @@
 
 From when another change is sent until that is confirmed, either time may apply."""
 
+from judge.evidence import is_grant
 from judge.findings import Findings
 from judge.rules import Hunt, has_ended
 from judge.timeline import NEVER, Receipt, Timeline
@@ -20,7 +21,7 @@ def check(timeline: Timeline, findings: Findings) -> int:
     """Returns the number of actions that the closing time before the confirmed one would have decided otherwise."""
     decided = 0
     for receipt in timeline.receipts.values():
-        if receipt.outcome in NOT_RATED or receipt.as_of or receipt.sent_us < timeline.holds_us:
+        if receipt.outcome in NOT_RATED or is_grant(receipt.line) or receipt.sent_us < timeline.holds_us:
             continue
         *earlier, confirmed = (one for one in timeline.versions if one.confirmed_us < receipt.sent_us)
         possible = timeline.possible_versions(confirmed.number, receipt.stamp_us)

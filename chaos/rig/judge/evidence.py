@@ -127,6 +127,11 @@ def read(folder: Path) -> Evidence:
                     read_lines(folder / CONTESTS) if (folder / CONTESTS).exists() else ())
 
 
+def is_grant(line: Json) -> bool:
+    """Whether a line of a history is the organiser's grant of a prize, with the members of its request."""
+    return "as_of" in line or "award" in line
+
+
 def gather(history: list[Json]) -> dict[tuple[str, int], Action]:
     """By (player, seq)."""
     actions: dict[tuple[str, int], Action] = {}

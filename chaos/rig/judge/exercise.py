@@ -127,7 +127,8 @@ class Exercise:
             return ""
         return listed(f"{counted(self.coverage.ordered, 'prize')} with winners and losers",
                       some(self.coverage.voided, "voided win"),
-                      some(self.coverage.passed_on, "prize passed on", "prizes passed on"))
+                      some(self.coverage.passed_on, "prize passed on", "prizes passed on"),
+                      some(self.coverage.given, "prize given away", "prizes given away"))
 
     def standings(self) -> str:
         boards = some(self.coverage.final_boards, "final board")

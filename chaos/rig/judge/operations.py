@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass, replace
 
-from judge.evidence import Json
+from judge.evidence import Json, is_grant
 
 RETRIES = ("again", "unanswered")  # the phases in which the rig resends an action
 PAGES = {"cluster": "the cluster's state", "epoch": "an epoch's digests", "proof": "the proof of winners",
          "hunts": "the list of hunts", "version": "a version of the hunt", "erasure": "the finds",
-         "corrections": "the player's corrections"}
+         "corrections": "the player's corrections", "sold_out": "the sold-out claims"}
 
 
 @dataclass(frozen=True)
@@ -39,7 +39,7 @@ def result_text(result: Json) -> str:
 def of_action(line: Json) -> Operation:
     request = f"{'reaction' if 'emoji' in line else 'claim'} {line['seq']} of player {line['player'][:8]}"
     phase = line.get("phase")
-    request = f"organiser: pass a prize on to player {line['player'][:8]}" if "as_of" in line else request
+    request = f"organiser: give a prize to player {line['player'][:8]}" if is_grant(line) else request
     request = f"retry of {request}" if phase in RETRIES else f"receipt of {request}" if phase == "receipt" else request
     if line.get("failed_at"):
         request += ", after a failed attempt"

@@ -1,19 +1,22 @@
 """The checks of P1 to P4 for the main hunt and the contests, and the progress that these promises presuppose."""
 
 from bisect import bisect_right
-from dataclasses import dataclass, fields
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, fields, replace
 
 from availability_table import GRACE_US
 from judge import closing
-from judge.evidence import Evidence, Json
+from judge.evidence import Evidence, Json, is_grant
 from judge.fairness import RECOVERY_US, undone_us
 from judge.finals import Finals
 from judge.findings import Findings
 from judge.prizes import Prizes
 from judge.rules import points_at
-from judge.timeline import RESULTS_LEVEL, Stamp, Timeline, stamp_of
+from judge.timeline import GIFTS_LEVEL, NEVER, RESULTS_LEVEL, Receipt, Stamp, Timeline, stamp_of
 
 DUE_EPOCHS = 4
+SOLD_OUT_KEPT = 16  # for each prize and range
 REFUSALS = {"join": "join_closed", "rename": "admin_only"}  # the codes of the 403 that players get after the end
 
 
@@ -26,6 +29,7 @@ class Coverage:
     changed_supplies: int = 0  # epochs that a changed supply decided
     voided: int = 0
     passed_on: int = 0
+    given: int = 0  # with `award`
     repeated: int = 0  # responses 504 with a version
     final_boards: int = 0
     closing_actions: int = 0
@@ -41,7 +45,8 @@ class Coverage:
         counts = {"a changed supply that decided a prize": self.changed_supplies, "a voided prize": self.voided,
                   "a final board that was read again": self.final_boards,
                   "a claim that a confirmed closing time decided": self.closing_actions,
-                  **({"a prize that was passed on": self.passed_on} if level >= RESULTS_LEVEL else {})}
+                  **({"a prize that was passed on": self.passed_on} if level >= RESULTS_LEVEL else {}),
+                  **({"a prize that was given away": self.given} if level >= GIFTS_LEVEL else {})}
         return [f"no hunt had {what}" for what, count in counts.items() if not count]
 
 
@@ -94,20 +99,52 @@ def check_latecomers(timeline: Timeline, findings: Findings) -> None:
                          f"{body['status']}, not 403 {REFUSALS[body['what']]}", [page])
 
 
-def check_passing_on(timeline: Timeline, findings: Findings) -> None:
-    """A prize that is passed on is worth what it was at the lost claim, and repeating the grant adds no claim."""
-    seen = set()
-    for grant in timeline.accepted:
-        if grant.as_of is None:
-            continue
+def decay_starts(timeline: Timeline, treasure: str) -> Iterator[int]:
+    """A treasure decays from its first version, which may have been replaced before it became active."""
+    hunts = [one.hunt for one in timeline.versions]
+    for at, hunt in enumerate(hunts):
+        if any(one.id == treasure for one in hunt.treasures):
+            yield hunt.active_us
+            if all(later.active_us > hunt.active_us for later in hunts[at + 1:]):
+                return
+
+
+def check_grants(timeline: Timeline, won: set[Stamp], findings: Findings) -> None:
+    """A prize is worth what it was at the claim that `as_of` names, or else when it was given. Repeating the grant
+    adds no claim while the first is pending or holds the prize."""
+    earlier: dict[tuple[str, str], Receipt] = {}
+    for grant in (one for one in timeline.accepted if is_grant(one.line)):
         hunt = timeline.hunt_of(grant) or timeline.versions[-1].hunt
-        worth = [points_at(hunt, one, grant.as_of >> 12) for one in hunt.treasures if one.id == grant.treasure]
-        if worth != [grant.points]:
-            findings.add("exact", f"{grant.treasure} of {timeline.name} was passed on for {grant.points} points, "
-                         "which is not its value at the lost claim", [grant.line], expected=worth)
-        if grant.as_of in seen:
-            findings.add("once", f"{grant.treasure} of {timeline.name} was passed on twice", [grant.line])
-        seen.add(grant.as_of)
+        valued_us = (grant.as_of or grant.stamp[0]) >> 12
+        worth = [points_at(replace(hunt, begun_us=begun_us), one, valued_us) for one in hunt.treasures
+                 if one.id == grant.treasure for begun_us in decay_starts(timeline, one.id)]
+        if grant.points not in worth and grant.outcome != "lost":
+            findings.add("exact", f"{grant.treasure} of {timeline.name} was given for {grant.points} points, which is "
+                         f"not its value at {'the named claim' if grant.as_of else 'that time'}", [grant.line],
+                         expected=worth)
+        first = earlier.get((grant.player, grant.treasure))
+        if first and (first.epoch == grant.epoch or (first.stamp in won and first.voided_epoch is None)):
+            findings.add("once", f"{grant.treasure} of {timeline.name} was given twice", [first.line, grant.line])
+        earlier[grant.player, grant.treasure] = grant
+
+
+def check_sold_out(timeline: Timeline, findings: Findings) -> None:
+    """The list has each player's first sold-out claim, up to the limit of a range. A claim's result may be unknown."""
+    for page in timeline.evidence.shown("sold_out"):
+        rows, prize = page["body"]["finders"], page["body"]["treasure"]
+        listed = {row["player"]: stamp_of(row) for row in rows}
+        ranges = Counter(row["range"] for row in rows)
+        refused = {one.stamp: one for one in timeline.receipts.values()
+                   if one.outcome == "sold_out" and one.treasure == prize}
+        if (list(listed.values()) != sorted(map(stamp_of, rows)) or max(ranges.values(), default=0) > SOLD_OUT_KEPT
+                or any(stamp in timeline.receipts and (stamp not in refused or refused[stamp].player != player)
+                       for player, stamp in listed.items())):
+            findings.add("earliest", f"the sold-out claims on {prize} of {timeline.name} have a wrong row", [page])
+        for claim in refused.values():
+            ahead = sum(stamp[1] == claim.stamp[1] and stamp < claim.stamp for stamp in listed.values())
+            if listed.get(claim.player, (NEVER, 0)) > claim.stamp and ahead < SOLD_OUT_KEPT:
+                findings.add("earliest", f"the sold-out claims on {prize} of {timeline.name} lack player "
+                             f"{claim.player[:8]}'s first", [page, claim.line])
 
 
 def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple[set[Stamp], Coverage]:
@@ -120,7 +157,8 @@ def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple
     finals.check()
     closing_actions = closing.check(timeline, findings)
     check_latecomers(timeline, findings)
-    check_passing_on(timeline, findings)
+    check_grants(timeline, prizes.won, findings)
+    check_sold_out(timeline, findings)
     check_settling(timeline, timed)
     check_ending(timeline, timed)
     decided = [one for one in timeline.accepted if one.stamp in prizes.results]
@@ -130,6 +168,7 @@ def check_hunt(evidence: Evidence, findings: Findings, timed: Findings) -> tuple
     return prizes.won, Coverage(
         contested=len(awarded & (lost | refused)), ordered=len(awarded & lost), changed_supplies=prizes.changed_epochs,
         voided=sum(one.voided_epoch is not None for one in won), passed_on=sum(bool(one.as_of) for one in won),
+        given=sum("award" in one.line for one in won),
         repeated=sum(one.page["body"]["status"] == 504 for one in timeline.requests), final_boards=finals.compared,
         closing_actions=closing_actions, settled=len(decided),
         ended=any(page["body"].get("final") for page in finals.boards))

@@ -11,10 +11,12 @@ from judge.rules import ACCEPTED, Hunt
 
 RESULTS_LEVEL = 13  # the first that promises P1 to P4
 LATE_PAUSES_LEVEL = 14  # from which a pause holds nothing in a range where the hunt has ended
+GIFTS_LEVEL = 14  # of `award`, and of the list of sold-out claims
 RISE_US = 5000000  # for the ranges to follow the system group to a new level
 NEVER = math.inf
 
 CORRECTIONS = ("ban", "unban", "adjust", "withdraw", "name", "erase", "repair", "division")
+REPEATABLE = (*CORRECTIONS, "gift")  # once a gift has lost, a delayed attempt makes another claim
 IRREVERSIBLE = ("void", "grant")  # once one is acknowledged, a delayed attempt changes nothing
 
 Stamp = tuple[int, int]  # hlc and range, which identify a claim and decide its order
@@ -129,7 +131,7 @@ class Receipt:
 
     @property
     def as_of(self) -> int | None:
-        """For a prize that the organiser passed on: the hlc of the player's lost claim."""
+        """For a prize that the organiser passed on: the hlc of the player's lost or sold-out claim."""
         return int(self.line["as_of"]) if "as_of" in self.line else None
 
 
@@ -179,9 +181,9 @@ class Timeline:
     def corrections(self) -> list[tuple[int, float]]:
         """The time in which each write to a player may have taken effect."""
         spans: list[tuple[int, float]] = [
-            (one.sent_us, NEVER if one.was_retried and one.what in CORRECTIONS else one.returned_us)
+            (one.sent_us, NEVER if one.was_retried and one.what in REPEATABLE else one.returned_us)
             for one in self.requests
-            if one.what in CORRECTIONS + IRREVERSIBLE and (one.is_acknowledged or one.was_retried)]
+            if one.what in REPEATABLE + IRREVERSIBLE and (one.is_acknowledged or one.was_retried)]
         return spans + [(page["body"]["asked_us"], NEVER) for page in self.evidence.shown("erasure")
                         if not page["body"]["acknowledged"]]
 

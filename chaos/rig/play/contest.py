@@ -1,8 +1,8 @@
 """Contests: short hunts for prizes, beside the main hunt, whose organiser changes all that P1 to P4 are about.
 
 Players claim and read the board at every node, also at one that is cut off. Meanwhile the organiser changes supplies,
-voids wins, pauses, adds time shortly before the end, and ends the hunt early. Once its board is final, latecomers try
-to change it, and a prize is passed on. judge/promises.py checks the requests and responses."""
+voids wins, gives prizes away, pauses, adds time shortly before the end, and ends the hunt early. Once its board is
+final, latecomers try to change it, and prizes are passed on. judge/promises.py checks the requests and responses."""
 
 import itertools
 import json
@@ -17,8 +17,8 @@ from threading import Event, Lock
 from asking import RETRIED, Answer
 from clock import now_us
 from host import Failure, wait_until
-from judge.evidence import CONTESTS, Json
-from judge.timeline import RESULTS_LEVEL
+from judge.evidence import CONTESTS, Json, is_grant
+from judge.timeline import GIFTS_LEVEL, RESULTS_LEVEL
 from play.after import After, body_of
 from play.hunt import moment, treasure
 from play.rally_hunt import PATIENCE_S, RETRY_S
@@ -43,21 +43,22 @@ def needs_no_retry(answer: Answer) -> bool:
 
 
 class Contest:
-    def __init__(self, servers: list[Server], name: str, epoch_ms: int, round_epochs: int, seed: str,
+    def __init__(self, servers: list[Server], name: str, epoch_ms: int, round_epochs: int, level: int, seed: str,
                  cancelled: Event) -> None:
         self.servers, self.name, self.epoch_ms, self.cancelled = servers, name, epoch_ms, cancelled
-        self.round_epochs = round_epochs
+        self.round_epochs, self.level = round_epochs, level
         self.path = f"/v1/hunts/{name}"
         self.chance = random.Random(seed)
         self.history: list[Json] = []
         self.pages: list[Json] = []
         self.supplies: list[int] = []
         self.closes_ms = 0
+        self.guest = ""  # a player who joins, never claims, and is given prizes
         self.voided: set[str] = set()  # players
         self.final_epochs: dict[str, int] = {}  # of each node's latest final board
         self.claims_over, self.over = Event(), Event()
 
-    def play(self, passes_on: bool) -> Json:
+    def play(self) -> Json:
         """Returns the record for the judge."""
         self.closes_ms = now_us() // 1000 + (self.round_epochs + 2) * self.epoch_ms
         created = self._change_supplies()
@@ -67,7 +68,7 @@ class Contest:
             try:
                 users = [pool.submit(work, at) for at in range(len(self.servers))
                          for work in (self._claim, self._watch)]
-                self._organise(passes_on)
+                self._organise()
             finally:
                 self.claims_over.set()
                 self.over.set()
@@ -131,6 +132,9 @@ class Contest:
 
     # --- Players ------------------------------------------------------------------------------------
 
+    def _shared(self, at_us: int) -> int:
+        return at_us // 1000 // self.epoch_ms * len(self.servers)
+
     def _claim(self, at: int) -> None:
         """In each epoch, a node's players go for one prize of their own, and for one that all nodes' players want."""
         node, chance = self.servers[at], random.Random(f"{self.name} {at}")
@@ -139,7 +143,7 @@ class Contest:
             if not node.runs:
                 continue
             invoked_us = now_us()
-            shared = invoked_us // 1000 // self.epoch_ms * len(self.servers)
+            shared = self._shared(invoked_us)
             claims = [{"player": player, "seq": next(seqs[player]), "time_ms": invoked_us // 1000,
                        **treasure("", (shared + chance.choice((0, at))) % TREASURES, 0)["at"]}
                       for player in chance.sample(list(seqs), BATCH)]
@@ -226,6 +230,7 @@ class Contest:
         for step in (*changes, self._void_any, *changes):
             self._sleep(self.chance.uniform(0.1, 0.25) * self.round_epochs)
             step()
+            self._give_contested()
         self._sleep_until(self.closes_ms - self.chance.uniform(0.3, 1.2) * self.epoch_ms)
         if self.chance.random() < 0.4:
             self._order("pause", "PUT", "/pause")
@@ -241,27 +246,60 @@ class Contest:
         wait_until(f"the board of {self.name} to be final", lambda: all(
             self.final_epochs.get(node.name, 0) >= epoch for node in self._running()), PATIENCE_S)
 
-    def _pass_on(self) -> None:
-        """Voids a win whose prize has a runner-up and is within its supply, and grants it to them, twice."""
-        for award in self._read("/awards?limit=1000")["awards"]:
-            if not 0 < sum(not one.get("voided") for one in award["winners"]) <= award.get("supply", 0):
-                continue
-            finders = self._read(f"/treasures/{award['treasure']}/finders?limit=1000")["finders"]
-            wins = [one for one in finders if one["outcome"] == "won" and not one.get("voided")]
-            holders = {one["player"] for one in wins}
-            for heir in (one for one in finders if one["outcome"] == "lost" and one["player"] not in holders):
-                self._void(wins[0])
-                for _ in range(2):
-                    invoked_us = now_us()
-                    receipt = self._order("grant", "PUT", f"/players/{heir['player']}/finds/{award['treasure']}",
-                                          {"as_of": heir["hlc"]}).value
-                    self.history.append({"player": heir["player"], "seq": int(receipt["seq"]), "as_of": heir["hlc"],
-                                         "invoked_us": invoked_us, "returned_us": now_us(), "result": receipt})
-                return
+    def _grant(self, what: str, player: str, prize: str, body: Json, refusals: tuple[str, ...] = ()) -> None:
+        invoked_us = now_us()
+        answer = self._order(what, "PUT", f"/players/{player}/finds/{prize}", body, refusals)
+        if answer.status == 200:
+            self._note_grant(player, body, answer.value, invoked_us)
 
-    def _organise(self, passes_on: bool) -> None:
+    def _note_grant(self, player: str, body: Json, receipt: Json, invoked_us: int) -> None:
+        self.history.append({"player": player, "seq": int(receipt["seq"]), **body, "invoked_us": invoked_us,
+                             "returned_us": now_us(), "result": receipt})
+
+    def _give_contested(self) -> None:
+        """The gift competes with the claims of all nodes' players."""
+        at = self._shared(now_us()) % TREASURES
+        if self.guest and at % UNLIMITED_EVERY:
+            self._grant("gift", self.guest, f"prize-{at}", {"award": True}, ("sold_out", "unknown_treasure"))
+
+    def _find_heir(self, prize: str, kind: str, finders: list[Json]) -> tuple[str, Json] | None:
+        """Returns a player who has not won the prize, and the body of their grant."""
+        if kind == "gift":
+            heirs: list[tuple[str, Json]] = [(self.guest, {"award": True})]
+        else:
+            claims = finders if kind == "lost" else self._read_sold_out(prize)
+            heirs = [(one["player"], {"as_of": one["hlc"]}) for one in claims
+                     if one["outcome"] == kind and one["player"] != self.guest]
+        winners = {one["player"] for one in finders if one["outcome"] == "won"}
+        return next((heir for heir in heirs if heir[0] not in winners), None)
+
+    def _read_sold_out(self, prize: str) -> list[Json]:
+        asked_us = now_us()
+        node, answer, _ = self._request("GET", f"/treasures/{prize}/finders?sold_out=true&limit=1000",
+                                        is_definite=lambda one: one.status == 200)
+        self._note(node, "sold_out", {"treasure": prize, **answer.value}, asked_us)
+        return list(answer.value["finders"])
+
+    def _pass_on(self) -> None:
+        """For each kind of heir, voids a win of a prize that is within its supply, and grants it to them, twice."""
+        kinds = ["lost", *(["sold_out"] if self.level >= GIFTS_LEVEL else []), *(["gift"] if self.guest else [])]
+        for award in self._read("/awards?limit=1000")["awards"]:
+            prize, wins = award["treasure"], [one for one in award["winners"] if not one.get("voided")]
+            if not kinds or not 0 < len(wins) <= award.get("supply", 0):
+                continue
+            finders = self._read(f"/treasures/{prize}/finders?limit=1000")["finders"]
+            for kind in kinds:
+                if heir := self._find_heir(prize, kind, finders):
+                    self._void(next(one for one in finders if one["outcome"] == "won" and not one.get("voided")))
+                    for _ in range(2):
+                        self._grant("grant", heir[0], prize, heir[1])
+                    kinds.remove(kind)
+                    break
+
+    def _organise(self) -> None:
         joined = self._request("POST", "/join", {"key": "early".ljust(22, "0"), "code": CODE, "name": "Early"}, "",
                                lambda one: one.status in (200, 403))[1].value
+        self.guest = joined.get("player", "") if self.level >= GIFTS_LEVEL else ""
         for _ in range(ROUNDS):
             self._play_round()
         self._sleep(self.chance.uniform(2, 3))
@@ -275,7 +313,7 @@ class Contest:
             self._come_late(joined["token"], joined["player"])
         self._wait_final(1)
         self._resend([line for line in self.history if "result" not in line], "unanswered")
-        if passes_on:
+        if self.level >= RESULTS_LEVEL:
             self._pass_on()
             self._wait_final(2)
 
@@ -284,8 +322,14 @@ class Contest:
         answered = {(line["player"], line["seq"]) for line in self.history if "result" in line}
         self._resend([line for line in self.history if (line["player"], line["seq"]) not in answered], "unanswered")
         self._resend([line for line in self.history
-                      if line.get("result", {}).get("outcome") == "pending" and "as_of" not in line], "again")
+                      if line.get("result", {}).get("outcome") == "pending" and not is_grant(line)], "again")
         self._read("/awards?limit=1000", "awards")
+        # An attempt that got no response may have made a gift too.
+        last_seq = self._read(f"/players/{self.guest}?consistent=true")["last_seq"] if self.guest else 0
+        for seq in range(1, int(last_seq) + 1):
+            invoked_us = now_us()
+            receipt = self._read(f"/players/{self.guest}/actions/{seq}")
+            self._note_grant(self.guest, {"award": True}, receipt, invoked_us)
         for player in sorted(self.voided):
             self._read(f"/players/{player}/corrections?consistent=true", "corrections")
         newest = max(self._read("")["version"], *(page["body"]["answer"].get("version", 0) for page in self.pages
@@ -310,7 +354,7 @@ class Contests:
     def _run_lane(self, round_epochs: int) -> None:
         while not self.over.is_set():
             name = f"contest-{next(self.numbers)}"
-            contest = Contest(self.servers, name, self.epoch_ms, round_epochs, f"{name} {self.seed}", self.cancelled)
-            record = contest.play(passes_on=self.level >= RESULTS_LEVEL)
+            record = Contest(self.servers, name, self.epoch_ms, round_epochs, self.level, f"{name} {self.seed}",
+                             self.cancelled).play()
             with self.lock, open(self.file, "a", encoding="utf-8") as file:
                 file.write(json.dumps(record, ensure_ascii=False) + "\n")
