@@ -247,7 +247,6 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->lapses += report->lapses;
     total->passed_on += report->passed_on;
     total->accepted += report->accepted;
-    model_paths_add(&total->paths, &report->paths);
     total->broken_links += report->broken_links;
     total->relayed += report->relayed;
     total->restarts_in_s += report->restarts_in_s;
