@@ -274,6 +274,9 @@ static void write_timer_script(uint8_t keys)
     begin();
     put_bytes(&out, (const uint8_t[]){0x43, 0, 4, 0, 0, 0, 0, 0, keys, 4, 0, 1, 2, 0}, 14);
     put_bytes(&out, (const uint8_t[]){0xe1, 0x90, 8, 9, 0, 0, 0, 'A', 0, 'x', 'y'}, 11);
+    /* Joins with a first generation: after a division, and again without one. */
+    put_bytes(&out, (const uint8_t[]){0xe1, 0x93, 10, 9, 0, 0, 0, 'B', 0, 'x', 0, 0, 1}, 13);
+    put_bytes(&out, (const uint8_t[]){0xe1, 0x93, 8, 9, 0, 0, 0, 0, 0, 0, 1}, 11);
     for (uint8_t seq = 0; seq < (uint8_t)sizeof places; seq++) {
         put_bytes(&out, (const uint8_t[]){6, 2, 0, 0x60}, 4);
         for (uint8_t player = 0; player < 3; player++)

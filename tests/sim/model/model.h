@@ -195,7 +195,8 @@ uint32_t model_misses(const struct model *model, uint16_t hunt, const struct pla
 /* Gives back the range's unused places, up to a quota of `places`. */
 void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places);
 /* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. A zero
- * byte and a division may follow the name. */
+ * byte and a division may follow the name, and then a zero byte and the token's first generation.
+ */
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
                  const char *name, size_t bytes);
 
@@ -254,7 +255,8 @@ struct model_page {
     uint64_t score_hlc; /* of the last claim that scored, or a finisher's seconds; 0: none */
     uint32_t range;
     uint32_t last_seq;
-    uint64_t reactions; /* delivered */
+    uint16_t generation; /* of the token; 0: none */
+    uint64_t reactions;  /* delivered */
     struct model_set found, pending, won, lost;
     struct model_set still_lost; /* and neither found, pending nor won since */
 };

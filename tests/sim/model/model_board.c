@@ -65,6 +65,7 @@ bool model_player(const struct model *model, uint16_t hunt, const struct player_
         .score = model_score_current(record)->score,
         .score_hlc = model_score_current(record)->score_hlc,
         .range = record->range,
+        .generation = record->generation,
     };
     for (uint32_t i = 0; i < record->received_count; i++)
         ret_page->reactions += record->received[i].count;

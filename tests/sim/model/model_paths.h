@@ -104,6 +104,7 @@ enum model_path {
     MODEL_PATH_FINISH_ALONE, /* after a minute without another find */
     MODEL_PATH_REPAIR_VOIDS_TWO,
     MODEL_PATH_PRIZE_AFTER_FINISH,
+    MODEL_PATH_FIRST_GENERATION, /* a join names one above 1 */
     MODEL_PATH_TIMER_FULL,
     MODEL_PATH_REPAIR_FULL,
     MODEL_PATH_SOLD_OUT_FULL, /* the range has no space for an optional row */

@@ -132,17 +132,21 @@ void model_enter(struct model *model, const struct model_player_command *command
             revoked || (other->key_revoked && player_id_equal(&other->former, &command->player));
     }
     const uint16_t generation = record != NULL ? record->generation : 0;
-    if (generation > 1 || (generation == 0 && (revoked || entered >= places)))
+    const size_t name_bytes = strnlen(name, bytes);
+    const char *division = name + name_bytes + (name_bytes < bytes);
+    const size_t left = (size_t)(name + bytes - division), division_bytes = strnlen(division, left);
+    const uint8_t *last = (const uint8_t *)division + left;
+    const uint16_t first = division_bytes < left ? (uint16_t)(last[-2] | last[-1] << 8) : 1;
+    if ((generation > 1 && generation != first) ||
+        (generation == 0 && (revoked || entered >= places)))
         return;
     if (record == NULL)
         record = join(model, command);
-    record->generation = 1;
-    size_t name_bytes = 0;
-    while (name_bytes < bytes && name[name_bytes] != '\0')
-        name_bytes++;
-    if (generation == 0 && name_bytes < bytes) {
-        append_label(&record->divisions, &record->division_count, command->epoch,
-                     name + name_bytes + 1, bytes - name_bytes - 1);
+    record->generation = generation != 0 ? generation : first;
+    model->paths.counts[MODEL_PATH_FIRST_GENERATION] += generation == 0 && first > 1;
+    if (generation == 0 && division_bytes > 0) {
+        append_label(&record->divisions, &record->division_count, command->epoch, division,
+                     division_bytes);
         model->paths.counts[MODEL_PATH_DIVISION_JOINED]++;
     }
     if (model_called_at(record, UINT64_MAX)[0] == '\0' && name_bytes > 0 &&

@@ -208,6 +208,7 @@ static const char *missed_with_timers(const struct world_report *sum)
         {sum->shared_times, "equal times"},
         {sum->division_ranks, "a rank in a division"},
         {sum->paths.counts[MODEL_PATH_PRIZE_AFTER_FINISH], "a prize that is won after the finish"},
+        {sum->paths.counts[MODEL_PATH_FIRST_GENERATION], "a join with a first generation"},
     };
     for (size_t i = 0; i < sizeof wanted / sizeof wanted[0]; i++) {
         if (wanted[i].count == 0)

@@ -319,6 +319,11 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
                    page.found.count);
     if (shown->last_seq > SEQ_FREE_MAX && !world->options.high)
         world_fail(world, "a player has run out of seqs: the last one is %u", shown->last_seq);
+    const uint16_t generation = engine_generation(
+        range_state_engine(cluster_range_state(leader->core, range)), hunt, player);
+    if (generation != page.generation)
+        world_fail(world, "a player's token has generation %u, not %u", generation,
+                   page.generation);
     const char *name = model_called(verdict->model, hunt, player);
     if (strcmp(reply->name.text, name) != 0)
         world_fail(world, "a player's name is '%s', expected '%s'", reply->name.text, name);

@@ -1,10 +1,11 @@
 /* Timers, timed stations and divisions in the random hunts. Timed hunts get more claims than
- * others, and short pauses. Repairs and changes of division are sent at any time, also at levels
- * that do not support them.
+ * others, and short pauses. Repairs, changes of division, and joins with a division or a first
+ * generation are sent at any time, also at levels that do not support them.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
 #include <string.h>
 
+#include "cluster/base/check.h"
 #include "tests/sim/lib/generate_timer.h"
 #include "tests/sim/world/world_internal.h"
 
@@ -52,18 +53,22 @@ void timers_choose_command(struct world *world, struct player_command *command)
     struct rng *rng = &world->timers.rng;
     if (!world->timers.happen || command->kind == RECORD_ERASE || !rng_chance(rng, 2, 3))
         return;
-    const struct name id = generate_division(rng);
-    const uint32_t bytes = (uint32_t)strlen(id.text);
+    const struct name id = rng_chance(rng, 1, 6) ? (struct name){""} : generate_division(rng);
     if (command->kind == RECORD_ENTER) {
-        command->body[command->bytes++] = 0;
-    } else {
-        *command = (struct player_command){
-            .kind = RECORD_DIVISION, .hunt = command->hunt, .player = command->player};
-        if (rng_chance(rng, 1, 6))
-            return;
+        /* The low byte of 256 looks like the end of a text. */
+        struct player_entry entry = {.division = id,
+                                     .first_generation =
+                                         rng_chance(rng, 1, 3) ? 1 : 256 + command->hunt % 2};
+        CHECK(player_name_set(&entry.name, command->body + ENTER_NAME_AT,
+                              command->bytes - ENTER_NAME_AT) == STATUS_OK);
+        player_command_set_entry(command, &entry);
+        return;
     }
-    memcpy(command->body + command->bytes, id.text, bytes);
-    command->bytes += bytes;
+    *command = (struct player_command){.kind = RECORD_DIVISION,
+                                       .hunt = command->hunt,
+                                       .player = command->player,
+                                       .bytes = (uint32_t)strlen(id.text)};
+    memcpy(command->body, id.text, command->bytes);
 }
 
 /* Returns a hunt with a timer if there is one, or else any hunt. */
