@@ -491,18 +491,18 @@ static void write_cups(struct played_log *played, uint64_t through_ms, uint32_t 
                  &(struct engine_awarded){HUNT, 1, awarded, returned}, through_ms + 1200);
 }
 
-/* Player 2 takes the only cup from 25 units away. An epoch later, player 3 and then player 1 find
- * it sold out. The award is voided, and player 1 is given the cup. A rival's claim on the gate, a
- * prize too, moves the stamps of those claims if it is accepted. Returns the receipt of the grant's
- * seq under another radius and supply. */
-static struct result judge_giving(bool award, uint32_t radius, uint32_t supply)
+/* Player 2 takes the only cup. An epoch later, players 3 and 1 find it sold out. Then the claims of
+ * players 2 and 3 are voided, and player 1 is given the cup. Returns the receipt of the grant's seq
+ * under another supply. The gate is then no prize, so the claims after its settlement have other
+ * stamps. */
+static struct result judge_giving(bool award, uint32_t supply)
 {
     struct played_log played = {.rules = LEVEL_GIFTS};
     struct definition *text = make_contest(30);
     text->treasures[0].supply = 1;
     write_version(&played, 1, text, 0);
-    write_claim(&played, 2, 1, 1025, 1100);
-    write_claim(&played, 4, 1, 25, 1200);
+    write_claim(&played, 2, 1, 1000, 1100);
+    write_claim(&played, 4, 1, 0, 1200);
     write_cups(&played, 1000, 1, 0);
     write_claim(&played, 3, 1, 1000, 2200);
     write_claim(&played, 1, 1, award ? 5000 : 1000, 2200);
@@ -518,7 +518,7 @@ static struct result judge_giving(bool award, uint32_t radius, uint32_t supply)
                      4300);
     write_cups(&played, 4000, 1, 1);
     definition_free(text);
-    text = make_contest(radius);
+    text = make_contest(30);
     text->treasures[1].supply = supply;
     struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
     struct result receipt;
@@ -536,15 +536,15 @@ static struct result judge_giving(bool award, uint32_t radius, uint32_t supply)
 
 TEST(a_prize_is_passed_on_as_of_a_sold_out_claim_if_that_is_sold_out_or_lost_there)
 {
-    assert_int_equal(judge_giving(false, 30, 1).outcome, OUTCOME_WON);
-    assert_int_equal(judge_giving(false, 30, 2).outcome, OUTCOME_WON);     /* it lost to player 3 */
-    assert_int_equal(judge_giving(false, 30, 3).outcome, OUTCOME_INVALID); /* it won */
+    assert_int_equal(judge_giving(false, 1).outcome, OUTCOME_WON);
+    assert_int_equal(judge_giving(false, 2).outcome, OUTCOME_WON);     /* it lost to player 3 */
+    assert_int_equal(judge_giving(false, 3).outcome, OUTCOME_INVALID); /* it won */
 }
 
 TEST(a_gift_is_repeated_if_a_unit_is_free_or_the_treasure_is_unlimited)
 {
-    assert_int_equal(judge_giving(true, 30, 1).outcome, OUTCOME_WON);
-    assert_int_equal(judge_giving(true, 30, 0).how, HOW_GRANTED);
+    assert_int_equal(judge_giving(true, 1).outcome, OUTCOME_WON);
+    assert_int_equal(judge_giving(true, 0).how, HOW_GRANTED);
 }
 
 TEST(what_cannot_be_judged_is_refused)
