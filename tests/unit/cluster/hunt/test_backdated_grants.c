@@ -485,10 +485,10 @@ TEST(a_gift_that_has_not_won_displaces_none_of_a_players_16_decisions)
     prepare_gifts();
     stage_activate(&quiz.stage);
     (void)quiz_answer(&quiz, SECOND, OTHER, "50");
-    for (char key = 'a'; key < 'a' + ENGINE_NOTICES_MAX; key++)
+    for (int key = 'a'; key < 'a' + ENGINE_NOTICES_MAX; key++)
         (void)quiz_correct(
             &quiz, SECOND,
-            (struct correction){.kind = CORRECTION_ADJUST, .key = {{key}}, .points = 1});
+            (struct correction){.kind = CORRECTION_ADJUST, .key = {{(char)key}}, .points = 1});
     assert_int_equal(give(SECOND, PRIZE).receipt.outcome, OUTCOME_PENDING);
     assert_int_equal(count_notices(SECOND), ENGINE_NOTICES_MAX);
     settle(NULL);
