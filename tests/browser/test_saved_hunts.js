@@ -197,7 +197,7 @@ export const tests = {
       await context.setGeolocation({ latitude, longitude: 13.4, accuracy: 5 });
       await openCard(phone, number);
       await press(phone, "I am standing here");
-      await phone.getByText("accurate to 5 m").waitFor();
+      await phone.getByText("Set to your position, accurate to 5 m").waitFor();
     }
     await publishFirst(phone);
     const { treasures } = await read(stage.cluster, "outing");

@@ -95,7 +95,7 @@ export const tests = {
     await told(page, "This server has no street map.");
     await page.context().setGeolocation({ latitude: 45.78, longitude: 4.85, accuracy: 8 });
     await press(page, "I am standing here");
-    await told(page, "accurate to 8 m");
+    await told(page, "Set to your position, accurate to 8 m");
     await check(page, "A search area");
     await markOf(page, "2. <b>Gate</b>").locator(".map-pin").waitFor();
 
@@ -200,7 +200,7 @@ export const tests = {
           await page.getByText("Hint, card and place").click();
           await check(page, "Players must also be at the place");
           await press(page, "I am standing here");
-          await told(page, "accurate to 5 m");
+          await told(page, "Set to your position, accurate to 5 m");
         };
         await startRallyWithPlace();
         await told(page, "Schools should add this to their privacy notice");
