@@ -18,7 +18,7 @@ const prizeHunt = (hunt, supply) =>
     },
   );
 
-const rows = (page) => page.locator(".winners li");
+const rows = (page) => page.locator(".winners > ul:not(.free-units) > li");
 const handOver = (page) => page.getByRole("button", { name: /^Hand over:/ });
 const warning = (page, text) => page.getByRole("alert").getByText(text);
 

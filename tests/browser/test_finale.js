@@ -476,9 +476,9 @@ export const longTests = {
     const counted = (pattern) => requests.filter((url) => pattern.test(url)).length;
     await waitUntil("six rounds", () => counted(/types=adjusted/) >= 6);
     assert.ok(counted(/awards/) <= 6 && counted(/corrections/) === 0, requests.join("\n"));
-    assert.equal(await phone.locator(".winners li").count(), 50);
+    assert.equal(await phone.locator(".winners > ul:not(.free-units) > li").count(), 50);
     await button(phone, "Show more (2,351 left)").tap();
-    await phone.locator(".winners li").nth(99).waitFor();
+    await phone.locator(".winners > ul:not(.free-units) > li").nth(99).waitFor();
     await phone.getByLabel("Search by winner or prize").fill("ultima");
     await button(rowOf(phone, last, "Pin"), "Hand over").tap();
     await tallyIs(phone, "1,101 of 2,401");
