@@ -11,7 +11,7 @@
 static void check_desk_token(const struct player_keys *keys, const struct name *hunt,
                              const char *text)
 {
-    const struct desk_scope scope = {hunt, 1, &(struct organiser){0}};
+    const struct desk_scope scope = {hunt, 1, &(struct organiser){0}, 0};
     const uint64_t expires_ms = desk_token_expiry_ms(text);
     char again[DESK_TOKEN_BYTES];
     desk_token_write(again, keys, &scope, expires_ms);

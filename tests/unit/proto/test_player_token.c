@@ -174,7 +174,7 @@ TEST(team_codes_and_desk_tokens_never_change)
     char code[TEAM_CODE_BYTES], token[DESK_TOKEN_BYTES];
     team_code_write(code, team_code(&keys, &PARK, &(struct player_id){{1}}, 2));
     assert_string_equal(code, "523T-QCAT-58GV");
-    const struct desk_scope scope = {&PARK, 5, &(struct organiser){.token_hash = {9}}};
+    const struct desk_scope scope = {&PARK, 5, &(struct organiser){.token_hash = {9}}, 0};
     desk_token_write(token, &keys, &scope, UINT64_C(1800000000000));
     assert_string_equal(token, "d1.AFBcGKMBAABN12_K4YCptadef5LxaYPv");
 }
