@@ -62,6 +62,7 @@ run_ctest() { # preset arguments...
 # the CPU time that tests with real nodes leave. Where Linux shares the CPU among sessions (autogroup), a process's
 # priority counts only within its session, so each job has a session of its own, and lowers that one's priority too.
 start_background() { # job program [argument...]
+    : >"build/$1.log" # await_background may open it before the job has started
     # shellcheck disable=SC2016 # for the other shell
     setsid nice -n 19 sh -c '
         # Without privileges, Linux accepts one such change in 0.1 s.
