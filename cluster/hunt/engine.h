@@ -399,6 +399,11 @@ MUST_USE enum status engine_enter_player(struct engine *engine, uint16_t hunt,
                                          const struct player_id *player,
                                          const struct engine_entry *entry);
 
+/* Returns the generation at which keys join a run, from LEVEL_FIRST_TOKENS. A key gives the same
+ * player in every run, and a team's code depends on nothing else but the generation. So each run
+ * begins at one of its own, or replaced codes would work again. */
+uint16_t engine_first_generation(uint64_t instance);
+
 /* Returns true if joining would fail with STATUS_CONFLICT, which is permanent. */
 bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                         uint16_t first_generation);

@@ -24,6 +24,19 @@ static bool may_name_self(const struct engine *engine, const struct player *play
     return engine->rules < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
 }
 
+/* Almost half of the generations are left for replacements. */
+uint16_t engine_first_generation(uint64_t instance)
+{
+    return (uint16_t)(1024 + instance % 32768);
+}
+
+static bool is_first_generation(const struct engine *engine, uint16_t hunt, uint16_t generation)
+{
+    const struct hunt_state *known = engine_hunt(engine, hunt);
+    return generation == 1 || (known != NULL && known->definition != NULL &&
+                               generation == engine_first_generation(known->definition->instance));
+}
+
 bool engine_key_revoked(const struct engine *engine, uint16_t hunt, const struct player_id *id,
                         uint16_t first_generation)
 {
@@ -93,8 +106,8 @@ enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
     if (generation == current)
         return TOKEN_VALID;
     /* An erased player's id can get a token again, but never the first one. */
-    const bool revoked =
-        generation < current || (generation == 1 && engine_was_erased(engine, hunt, id));
+    const bool revoked = generation < current || (is_first_generation(engine, hunt, generation) &&
+                                                  engine_was_erased(engine, hunt, id));
     return revoked ? TOKEN_REVOKED : TOKEN_UNKNOWN;
 }
 

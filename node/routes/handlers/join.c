@@ -335,15 +335,12 @@ static bool is_by_admin(const struct call *call, const struct join_request *requ
            (routes_has_token(call) && routes_is_admin(call));
 }
 
-/* A key gives the same player in every run, and a team's code depends on nothing else but the
- * generation. So each run begins at one of its own, or replaced codes would work again. Half of the
- * generations are left for replacements. */
 static uint16_t first_generation_of(const struct call *call, const struct hunt *hunt)
 {
     const uint64_t instance = routes_token_instance(hunt);
     if (instance == 0 || cluster_level(node_cluster(call->routes->node)) < LEVEL_FIRST_TOKENS)
         return 1;
-    return (uint16_t)(1024 + instance % 32768);
+    return engine_first_generation(instance);
 }
 
 /* An earlier token may have any hunt number and instance. */
