@@ -29,7 +29,8 @@ def enter(node: Endpoint, code: str, status: int = 200) -> Any:
 
 
 def now_text() -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    """Without an argument, gmtime() reads a coarse clock, which is up to a tick behind time()."""
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time()))
 
 
 class Hunt:
