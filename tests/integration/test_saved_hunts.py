@@ -176,7 +176,7 @@ def test_fetching_ends_after_ten_seconds_and_a_retry_continues(stack, holder, ot
     other.signal(signal.SIGCONT)
     answer = receive(connection, "GET")
     # The node may first notice that it has been out of touch.
-    assert answer.status == 503 and answer.value["code"] in ("unavailable", "no_leader"), answer.body[:200]
+    assert answer.status == 503 and json.loads(answer.body)["code"] in ("unavailable", "no_leader"), answer.body[:200]
     assert (got := metric(other, "cairn_file_fetches_total") - before) < len(pictures), got
     assert unpack(save(other, "slow", ADMIN))[1] == pictures
 
