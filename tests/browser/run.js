@@ -121,6 +121,10 @@ class Stage {
       const source = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
       await session.send("Runtime.evaluate", { expression: source });
     }
+    // Text that is fading in has too little contrast for a moment.
+    await page.evaluate(() => {
+      for (const one of document.getAnimations()) if (one.effect?.getTiming().iterations !== Infinity) one.finish();
+    });
     const { result } = await session.send("Runtime.evaluate", {
       expression: `axe.run(document, { resultTypes: ["violations"] }).then(({ violations }) => JSON.stringify(violations
         .filter(({ impact }) => ${isStrict} || impact === "serious" || impact === "critical")
