@@ -186,7 +186,7 @@ static bool leaves_seq_unused(const struct result *result)
     const enum outcome outcome = result->outcome;
     return outcome == OUTCOME_STALE || outcome == OUTCOME_CONFLICT || outcome == OUTCOME_FULL ||
            outcome == OUTCOME_UNAVAILABLE || result->why == WHY_BANNED ||
-           result->why == WHY_PAUSED ||
+           result->why == WHY_PAUSED || result->why == WHY_FINISHED || result->why == WHY_CUTOFF ||
            (outcome == OUTCOME_NOT_OPEN && !result->replayed && result->definition_version == 0);
 }
 
