@@ -6,6 +6,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/step/hunts/rollout.h"
 #include "tests/sim/lib/generate_questions.h"
 #include "tests/sim/lib/generate_routes.h"
 #include "tests/sim/world/world_versions.h"
@@ -496,8 +497,11 @@ static struct node *system_leader_of(struct world *world, struct node *asked)
 static void put_hunt(struct world *world, struct played_hunt *hunt)
 {
     struct node *node = system_leader_of(world, any_node(world));
-    /* An organiser who gave up before a rollout can finish would upload for ever. */
-    hunt->put_us = world->now_us + regions_extend_us(world, 2 * PATIENCE_US, 24);
+    /* An organiser who always gave up before a rollout can finish would upload for ever. So once
+     * the faults have ended, a repeated upload gets as long as a node may take to answer it. */
+    const uint64_t patience_us =
+        world->quiet && hunt->put_waits ? UINT64_C(1000) * ROLLOUT_ANSWER_MS : 0;
+    hunt->put_us = world->now_us + regions_extend_us(world, patience_us + 2 * PATIENCE_US, 24);
     if (node->core == NULL || faults_paused(world, node))
         return;
     hunt->put_waits = true;
