@@ -22,9 +22,14 @@ step() { # title command...
     STEP=
 }
 
+# A job leaves its exit code in a file. The tests start so many processes that its pid is soon reused.
+has_ended() { [[ -s build/$1.code ]]; }
+
 finish() {
-    local code=$? pid
-    for pid in "${BACKGROUND_PIDS[@]}"; do kill -- "-$pid" 2>/dev/null || true; done
+    local code=$? job
+    for job in "${!BACKGROUND_PIDS[@]}"; do
+        has_ended "$job" || kill -- "-${BACKGROUND_PIDS[$job]}" 2>/dev/null || true
+    done
     # After a signal, the code is that of the last command that completed.
     if [[ $code != 0 || -n $STEP ]]; then FAILURES+=("${STEP:-./dev}"); fi
     say
@@ -63,12 +68,15 @@ run_ctest() { # preset arguments...
 # priority counts only within its session, so each job has a session of its own, and lowers that one's priority too.
 start_background() { # job program [argument...]
     : >"build/$1.log" # await_background may open it before the job has started
+    rm -f "build/$1.code"
     # shellcheck disable=SC2016 # for the other shell
     setsid nice -n 19 sh -c '
         # Without privileges, Linux accepts one such change in 0.1 s.
         for _ in 1 2 3; do echo 19 2>/dev/null >/proc/self/autogroup && break || sleep 0.15; done
         [ -z "$0" ] || tail -f -s 0.2 --pid="$0" /dev/null
-        exec "$@"' "$LAST_BACKGROUND_PID" "${@:2}" >"build/$1.log" 2>&1 </dev/null &
+        code=$1 && shift
+        "$@"
+        echo $? >"$code"' "$LAST_BACKGROUND_PID" "build/$1.code" "${@:2}" >"build/$1.log" 2>&1 </dev/null &
     BACKGROUND_PIDS[$1]=$!
     LAST_BACKGROUND_PID=$!
 }
@@ -81,13 +89,16 @@ start_background_build() { # preset target
 
 # Prints a job's output until it ends, and returns its exit code.
 await_background() { # job
-    local pid=${BACKGROUND_PIDS[$1]} code=0
-    # No test runs beside it now, and it must not starve behind the machine's other sessions.
-    echo 0 2>/dev/null >"/proc/$pid/autogroup" || true
-    tail -n +1 -f -s 0.2 --pid="$pid" "build/$1.log"
-    wait "$pid" || code=$?
+    local pid=${BACKGROUND_PIDS[$1]}
+    if has_ended "$1"; then
+        cat "build/$1.log"
+    else
+        # No test runs beside it now, and it must not starve behind the machine's other sessions.
+        echo 0 2>/dev/null >"/proc/$pid/autogroup" || true
+        tail -n +1 -f -s 0.2 --pid="$pid" "build/$1.log"
+    fi
     unset 'BACKGROUND_PIDS[$1]'
-    return $code
+    has_ended "$1" && return "$(<"build/$1.code")"
 }
 
 # ctest keeps its logs in the folder that it runs in, so this is not the preset's own.
