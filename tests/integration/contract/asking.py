@@ -90,7 +90,13 @@ class Contract:
         name = re.search(r"hunt: (\S+)", text).group(1)
         answer = self.ask("PUT", "/v1/hunts/" + name, 200, [YAML, *headers], text.encode(), node)
         active = int(answer.value["active_from_epoch"])
-        wait_until("epoch %d" % active, lambda: self.epoch(node) >= active)
+
+        def is_active():
+            # A range's log enters an epoch later than the clock does, and players' pages follow the log.
+            status = self.get("/v1/cluster", node=node).value
+            return status["time_ms"] - status["epoch_lag_ms"] >= active * status["epoch_ms"]
+
+        wait_until("epoch %d" % active, is_active)
 
     def epoch(self, node=None):
         return int(self.get("/v1/cluster", node=node).value["epoch"])
