@@ -343,3 +343,10 @@ void config_print(const struct config *config, FILE *out)
         (void)fputc('\n', out);
     }
 }
+
+const char *config_photo_store(const struct config *config, const char *data,
+                               char buffer[CONFIG_LOCATION_MAX + 1])
+{
+    (void)snprintf(buffer, CONFIG_LOCATION_MAX + 1, "%s/photos", data);
+    return config->photos.store[0] != '\0' ? config->photos.store : buffer;
+}

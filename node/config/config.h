@@ -171,4 +171,9 @@ void config_fini(struct config *config);
 /* Writes YAML that loads to the same configuration, except that it omits the values of secrets. */
 void config_print(const struct config *config, FILE *out);
 
+/* Returns photos.store, or else the store in the data directory `data`, which it writes to
+ * `buffer`. */
+const char *config_photo_store(const struct config *config, const char *data,
+                               char buffer[CONFIG_LOCATION_MAX + 1]);
+
 #endif

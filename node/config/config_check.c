@@ -404,7 +404,7 @@ static bool check_location(struct config_loader *loader, size_t field, char *loc
     const char *path = url_path(location);
     if (strlen(location) > CONFIG_LOCATION_MAX)
         config_fail(loader, field, -1, "has at most %d bytes", CONFIG_LOCATION_MAX);
-    else if (config_is_url(location) && (path == NULL || path[0] == '\0'))
+    else if (config_is_url(location) && path == NULL)
         config_fail(loader, field, -1,
                     "must be a directory, or a URL such as https://s3.example.org/bucket/prefix: "
                     "up to %d of a-z A-Z 0-9 - . _ ~ /, with the host in lower case, and without "
@@ -419,13 +419,12 @@ static bool check_location(struct config_loader *loader, size_t field, char *loc
     return false;
 }
 
-/* In a URL, the id must follow the bucket. */
 static bool ends_in_cluster_id(const char *location)
 {
     const char *slash = strrchr(location, '/');
     const char *name = slash != NULL ? slash + 1 : location;
     return strlen(name) == 16 && strspn(name, "0123456789abcdef") == 16 &&
-           (slash == NULL || slash != url_path(location));
+           (!config_is_url(location) || slash >= url_path(location));
 }
 
 static void check_photos(struct config_loader *loader)

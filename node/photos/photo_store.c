@@ -97,6 +97,11 @@ uint64_t photo_store_free_bytes(const struct photo_store *store)
     return store->backend->free_bytes != NULL ? store->backend->free_bytes(store) : UINT64_MAX;
 }
 
+bool photo_store_keeps_versions(const struct photo_store *store)
+{
+    return store->keeps_versions;
+}
+
 enum status photo_error_set(struct photo_error *error, enum status status, const char *cause)
 {
     (void)snprintf(error->text, sizeof error->text, "%s", cause);
@@ -182,6 +187,7 @@ void photo_listing_offer(struct photo_listing *listing, const char *name)
 enum status photo_store_list(struct photo_store *store, const char *prefix, photo_key_fn *fn,
                              void *context, struct photo_error *error)
 {
+    CHECK(strchr(prefix, '+') == NULL); /* no key has one, and libcurl 8.14 would sign it wrongly */
     struct photo_listing listing = {prefix, fn, context, false};
     enum status status = admit(store, false, error);
     if (status == STATUS_OK)

@@ -29,7 +29,7 @@ struct photo_error {
 };
 
 struct photo_store_settings {
-    const char *location; /* as validated by the configuration: a path, or a URL with a bucket */
+    const char *location; /* as validated by the configuration: a path, or a bucket's URL */
     /* Its folder in `location`. 0: `location` is such a folder, which is opened read-only. */
     uint64_t cluster;
     bool create;                 /* a directory is created if its parent exists */
@@ -51,6 +51,9 @@ void photo_store_interrupt(struct photo_store *store);
 void photo_store_set_reserve(struct photo_store *store, uint64_t bytes);
 /* Returns UINT64_MAX for S3, and if it is unknown. */
 uint64_t photo_store_free_bytes(const struct photo_store *store);
+
+/* Returns true if the bucket kept the last deleted object as an old version. Never blocks. */
+bool photo_store_keeps_versions(const struct photo_store *store);
 
 /* Creates or replaces an object, atomically. It is durable on return, unless it is empty.
  * STATUS_FULL: no space. STATUS_FORBIDDEN: the store is read-only. */

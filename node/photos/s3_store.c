@@ -1,4 +1,8 @@
-/* The photo store's back end for S3, with path-style URLs. libcurl signs the requests. */
+/* The photo store's back end for S3. libcurl signs the requests.
+ *
+ * An object's URL is the same whether the bucket is named in the host or in the path. Only a
+ * listing must know which, and finds out by trying. */
+#include <poll.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,10 +22,14 @@
 #define IDLE_MAX       4
 #define POLL_MS        50 /* how soon an interrupt is noticed */
 
+/* Providers expect clients to repeat the occasional 500 or 503. The pause doubles. */
+#define TRIES          4
+#define RETRY_PAUSE_MS 50
+
 struct s3_store {
     struct photo_store store;
-    char bucket[CONFIG_BUCKET_URL_MAX + 1];  /* its URL */
-    char folder[CONFIG_BUCKET_URL_MAX + 32]; /* within it, with a final slash */
+    char folder[CONFIG_BUCKET_URL_MAX + 32]; /* its URL, with a final slash */
+    atomic_bool bucket_in_host;
     char signing[96], key[TOKEN_BYTES];
     uint32_t timeout_ms;
 
@@ -131,38 +139,78 @@ static CURLcode transfer(struct s3_store *self, CURL *easy)
     return result;
 }
 
+static const char *advise(long answer, const char *code)
+{
+    if (strcmp(code, "RequestTimeTooSkewed") == 0)
+        return "; correct this machine's clock";
+    if (answer / 100 == 3)
+        return "; use the endpoint of the bucket's region";
+    return answer == 403 ? "; check the key, its permissions and the region" : "";
+}
+
 /* Only the error's code is quoted, because its message may repeat the credentials. */
 static enum status refuse(const struct s3_request *request, long answer, struct photo_error *error)
 {
     struct s3_document document = {.on_key = NULL};
     (void)s3_xml_parse(&document, (const char *)request->response.data, request->response.bytes);
-    const char *advice = answer / 100 == 3 ? "; use the endpoint of the bucket's region"
-                         : answer == 403   ? "; check the key, its permissions and the region"
-                                           : "";
     (void)snprintf(error->text, sizeof error->text, "HTTP %ld%s%s%s", answer,
-                   document.code[0] != '\0' ? " " : "", document.code, advice);
+                   document.code[0] != '\0' ? " " : "", document.code,
+                   advise(answer, document.code));
     if (answer == 404 && strcmp(document.code, "NoSuchKey") == 0)
         return STATUS_NOT_FOUND;
     const bool full = answer == 507 || strstr(document.code, "QuotaExceeded") != NULL;
     return full && request->body != NULL ? STATUS_FULL : STATUS_IO;
 }
 
-static enum status perform(struct s3_store *self, struct s3_request *request,
-                           struct photo_error *error)
+static bool has_header(CURL *easy, const char *name, const char *value)
+{
+    struct curl_header *header;
+    return curl_easy_header(easy, name, 0, CURLH_HEADER, -1, &header) == CURLHE_OK &&
+           strcmp(header->value, value) == 0;
+}
+
+/* With versioning suspended, the delete marker is the version "null", and replaces the object. */
+static bool has_kept_version(CURL *easy)
+{
+    return has_header(easy, "x-amz-delete-marker", "true") &&
+           !has_header(easy, "x-amz-version-id", "null");
+}
+
+static CURLcode attempt(struct s3_store *self, struct s3_request *request, long *ret_answer)
 {
     CURL *easy = curl_easy_init();
     struct curl_slist *headers = make_headers(request);
     CURLcode code = CURLE_OUT_OF_MEMORY;
-    long answer = 0;
+    *ret_answer = 0;
     request->response.bytes = 0;
     if (easy != NULL && headers != NULL) {
         configure(easy, self, request);
         (void)curl_easy_setopt(easy, CURLOPT_HTTPHEADER, headers);
         code = transfer(self, easy);
-        (void)curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, &answer);
+        (void)curl_easy_getinfo(easy, CURLINFO_RESPONSE_CODE, ret_answer);
+        if (*ret_answer / 100 == 2 && strcmp(request->method, "DELETE") == 0)
+            self->store.keeps_versions = has_kept_version(easy);
     }
     curl_easy_cleanup(easy);
     curl_slist_free_all(headers);
+    return code;
+}
+
+static bool is_transient(long answer)
+{
+    return answer == 429 || answer == 500 || (answer >= 502 && answer <= 504);
+}
+
+/* All requests are idempotent. */
+static enum status perform(struct s3_store *self, struct s3_request *request,
+                           struct photo_error *error)
+{
+    long answer;
+    CURLcode code = attempt(self, request, &answer);
+    for (int i = 0; i < TRIES - 1 && is_transient(answer) && !self->store.interrupted; i++) {
+        (void)poll(NULL, 0, RETRY_PAUSE_MS << i);
+        code = attempt(self, request, &answer);
+    }
     /* A response that was cut off fails the check of its hash or its syntax. */
     if (code != CURLE_OK && code != CURLE_WRITE_ERROR)
         return photo_error_set(error, STATUS_IO, curl_easy_strerror(code));
@@ -176,7 +224,7 @@ static enum status perform_on(struct photo_store *store, const char *key,
                               struct s3_request *request, struct photo_error *error)
 {
     struct s3_store *self = self_of(store);
-    (void)snprintf(request->url, sizeof request->url, "%s/%s%s", self->bucket, self->folder, key);
+    (void)snprintf(request->url, sizeof request->url, "%s%s", self->folder, key);
     return perform(self, request, error);
 }
 
@@ -215,14 +263,20 @@ static enum status remove_object(struct photo_store *store, const char *key,
 /* --- Listing ---------------------------------------------------------------------------------- */
 
 struct s3_listing {
-    const char *folder;
+    const char *folder; /* within the bucket */
     struct photo_listing *listing;
+    /* The keys that this page and the next follow. */
+    char after[S3_TEXT_BYTES], next[S3_TEXT_BYTES];
 };
 
+/* libcurl 8.14 to 8.18 signs a `+` in a query wrongly. Amazon's continuation tokens often have one,
+ * so a page continues after a key instead, and if possible not after a foreign key with a `+`. */
 static void on_key(void *context, const char *key)
 {
-    const struct s3_listing *walk = context;
+    struct s3_listing *walk = context;
     const size_t length = strlen(walk->folder);
+    if (strchr(key, '+') == NULL || walk->next[0] == '\0' || strchr(walk->next, '+') != NULL)
+        (void)snprintf(walk->next, sizeof walk->next, "%s", key);
     if (strncmp(key, walk->folder, length) == 0)
         photo_listing_offer(walk->listing, key + length);
 }
@@ -242,32 +296,39 @@ static bool add_parameter(char url[URL_BYTES], const char *name, const char *fol
 }
 
 /* libcurl 7 signs the query as it is, so the parameters must be sorted. */
-static bool address_page(char url[URL_BYTES], const struct s3_store *self,
-                         const struct photo_listing *listing, const char *token)
+static bool address_page(char url[URL_BYTES], const struct s3_store *self, bool bucket_in_host,
+                         const struct s3_listing *walk)
 {
-    const bool first = token[0] == '\0';
-    (void)snprintf(url, URL_BYTES, "%s?", self->bucket);
-    return (first || add_parameter(url, "continuation-token=", "", token)) &&
-           add_parameter(url, first ? "list-type=2&prefix=" : "&list-type=2&prefix=", self->folder,
-                         listing->prefix);
+    const int length = (int)(walk->folder - self->folder) - (bucket_in_host ? 0 : 1);
+    (void)snprintf(url, URL_BYTES, "%.*s?", length, self->folder);
+    return add_parameter(url, "list-type=2&prefix=", walk->folder, walk->listing->prefix) &&
+           (walk->after[0] == '\0' || add_parameter(url, "&start-after=", "", walk->after));
 }
 
-static enum status list_pages(struct s3_store *self, struct photo_listing *listing,
-                              struct s3_request *request, struct photo_error *error)
+/* STATUS_NOT_FOUND: the service took the bucket's name for an object's. */
+static enum status list_pages(struct s3_store *self, bool bucket_in_host,
+                              struct photo_listing *listing, struct s3_request *request,
+                              struct photo_error *error)
 {
-    struct s3_listing walk = {self->folder, listing};
+    struct s3_listing walk = {.folder = self->folder, .listing = listing};
     struct s3_document page = {.on_key = on_key, .context = &walk};
-    char token[S3_TEXT_BYTES];
+    for (int slashes = bucket_in_host ? 3 : 4; slashes > 0; slashes--)
+        walk.folder = strchr(walk.folder, '/') + 1;
     do {
-        memcpy(token, page.token, sizeof token);
-        if (!address_page(request->url, self, listing, token))
+        memcpy(walk.after, walk.next, sizeof walk.after);
+        walk.next[0] = '\0';
+        if (!address_page(request->url, self, bucket_in_host, &walk))
             return photo_error_set(error, STATUS_IO, "out of memory");
-        if (perform(self, request, error) != STATUS_OK)
-            return STATUS_IO;
+        const enum status status = perform(self, request, error);
+        if (status != STATUS_OK)
+            return walk.after[0] == '\0' ? status : STATUS_IO;
+        /* Some services have an empty object for each folder. */
+        const bool is_object = request->response.bytes == 0 && walk.after[0] == '\0';
         if (!s3_xml_parse(&page, (const char *)request->response.data, request->response.bytes) ||
-            (token[0] != '\0' && strcmp(token, page.token) == 0))
-            return photo_error_set(error, STATUS_IO, "the response is not a valid S3 listing");
-    } while (page.token[0] != '\0' && !listing->ended);
+            (page.truncated && strcmp(walk.next, walk.after) <= 0))
+            return photo_error_set(error, is_object ? STATUS_NOT_FOUND : STATUS_IO,
+                                   "the response is not a valid S3 listing");
+    } while (page.truncated && !listing->ended);
     return STATUS_OK;
 }
 
@@ -276,11 +337,17 @@ static enum status list(struct photo_store *store, struct photo_listing *listing
 {
     struct s3_request request = {
         .method = "GET", .response.data = malloc(PAGE_BYTES_MAX), .capacity = PAGE_BYTES_MAX};
-    const enum status status = request.response.data != NULL
-                                   ? list_pages(self_of(store), listing, &request, error)
-                                   : photo_error_set(error, STATUS_IO, "out of memory");
+    struct s3_store *self = self_of(store);
+    const bool bucket_in_host = self->bucket_in_host;
+    enum status status = request.response.data != NULL
+                             ? list_pages(self, bucket_in_host, listing, &request, error)
+                             : photo_error_set(error, STATUS_IO, "out of memory");
+    if (status == STATUS_NOT_FOUND && !bucket_in_host) {
+        status = list_pages(self, true, listing, &request, error);
+        self->bucket_in_host = status == STATUS_OK;
+    }
     free(request.response.data);
-    return status;
+    return status == STATUS_OK ? status : STATUS_IO;
 }
 
 /* --- Lifecycle -------------------------------------------------------------------------------- */
@@ -304,13 +371,10 @@ struct photo_store *s3_store_new(const struct photo_store_settings *settings, co
         free(self);
         return NULL;
     }
-    const char *slash = folder; /* the fourth, as in https://host/bucket/ */
-    for (int i = 0; i < 4; i++)
-        slash = strchr(slash + 1, '/');
     self->store.backend = &backend;
     self->timeout_ms = settings->timeout_ms;
-    (void)snprintf(self->bucket, sizeof self->bucket, "%.*s", (int)(slash - folder), folder);
-    (void)snprintf(self->folder, sizeof self->folder, "%s/", slash + 1);
+    self->bucket_in_host = strchr(strchr(settings->location, '/') + 2, '/') == NULL;
+    (void)snprintf(self->folder, sizeof self->folder, "%s/", folder);
     (void)snprintf(self->signing, sizeof self->signing, "aws:amz:%s:s3", settings->region);
     (void)snprintf(self->key, sizeof self->key, "%s", settings->key);
     (void)pthread_mutex_init(&self->mutex, NULL);

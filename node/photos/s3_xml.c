@@ -8,7 +8,7 @@
 struct s3_reader {
     struct xml_parser parser;
     struct s3_document *document;
-    bool is_listing, in_contents, truncated, complete;
+    bool is_listing, in_contents, complete;
     size_t length;
     char text[S3_TEXT_BYTES]; /* since the last tag */
 };
@@ -47,10 +47,8 @@ static bool is_code(const char *text)
 static void take_field(struct s3_reader *reader, const char *name)
 {
     if (strcmp(name, "IsTruncated") == 0) {
-        reader->truncated = strcmp(reader->text, "true") == 0;
+        reader->document->truncated = strcmp(reader->text, "true") == 0;
         reader->complete = strcmp(reader->text, "false") == 0;
-    } else if (strcmp(name, "NextContinuationToken") == 0) {
-        memcpy(reader->document->token, reader->text, reader->length + 1);
     } else if (strcmp(name, "Code") == 0 && is_code(reader->text)) {
         memcpy(reader->document->code, reader->text, reader->length + 1);
     }
@@ -74,10 +72,8 @@ bool s3_xml_parse(struct s3_document *document, const char *text, size_t bytes)
     static const struct xml_handlers handlers = {on_start, on_text, on_end};
     static const struct import_interrupt never = {.is_due = NULL};
     struct s3_reader reader = {.parser.interrupt = &never, .document = document};
-    document->token[0] = document->code[0] = '\0';
-    if (!xml_parse(&reader.parser, &handlers, &reader, text, bytes) || !reader.is_listing)
-        return false;
-    if (reader.complete)
-        document->token[0] = '\0';
-    return reader.complete || (reader.truncated && document->token[0] != '\0');
+    document->truncated = false;
+    document->code[0] = '\0';
+    return xml_parse(&reader.parser, &handlers, &reader, text, bytes) && reader.is_listing &&
+           (reader.complete || document->truncated);
 }

@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define S3_TEXT_BYTES 2048 /* of a key or a token; S3's keys have at most 1024 */
+#define S3_TEXT_BYTES 2048 /* of any element; S3's keys have at most 1024 */
 #define S3_CODE_BYTES 48
 
 struct s3_document {
@@ -14,8 +14,8 @@ struct s3_document {
     void (*on_key)(void *context, const char *key);
     void *context;
 
-    char token[S3_TEXT_BYTES]; /* of the next page; "": this is the last */
-    char code[S3_CODE_BYTES];  /* of an error, if it has only letters and digits; else "" */
+    bool truncated;           /* another page follows */
+    char code[S3_CODE_BYTES]; /* of an error, if it has only letters and digits; else "" */
 };
 
 /* Returns true if the text is a complete page of a listing. */

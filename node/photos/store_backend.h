@@ -33,7 +33,7 @@ struct store_backend {
 struct photo_store {
     const struct store_backend *backend;
     bool read_only;
-    atomic_bool interrupted;
+    atomic_bool interrupted, keeps_versions;
     atomic_uint_fast64_t reserve_bytes;
 };
 

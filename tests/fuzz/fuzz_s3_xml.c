@@ -24,7 +24,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static const char end[] = "</ListBucketResult>";
     struct s3_document document = {.on_key = on_key};
     const bool valid = s3_xml_parse(&document, (const char *)data, size);
-    CHECK(memchr(document.token, 0, sizeof document.token) != NULL);
     CHECK(memchr(document.code, 0, sizeof document.code) != NULL);
     for (const char *at = document.code; *at != '\0'; at++)
         CHECK(isalnum((unsigned char)*at));

@@ -284,12 +284,11 @@ TEST(the_photo_stores_key_is_neither_printed_nor_quoted)
     }
 }
 
-TEST(a_photo_store_is_a_path_or_a_plain_url_with_a_bucket)
+TEST(a_photo_store_is_a_path_or_a_plain_url)
 {
     static const char key[] = "CAIRN_PHOTOS_KEY=id:secret";
-    static const char *const urls[] = {"s3://b/p",        "https://h",        "https://h/",
-                                       "https:///b",      "https://h/b//p",   "https://h/b/../c",
-                                       "https://h/b?a=1", "https://h/b/a%20b"};
+    static const char *const urls[] = {"s3://b/p",         "https:///b",      "https://h/b//p",
+                                       "https://h/b/../c", "https://h/b?a=1", "https://h/b/a%20b"};
     for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++)
         assert_fault(ENVIRONMENT(text("CAIRN_PHOTOS_STORE=%s", urls[i]), key), "or a URL such as");
     assert_fault(ENVIRONMENT(text("CAIRN_PHOTOS_STORE=http://h/%0492d", 0), key), "up to 500");
@@ -297,8 +296,10 @@ TEST(a_photo_store_is_a_path_or_a_plain_url_with_a_bucket)
     assert_fault(ENVIRONMENT("CAIRN_PHOTOS_STORE=http://h/b"), "photos.key_file must name");
     assert_fault(ENVIRONMENT("CAIRN_PHOTOS_REGION=a:b"), "must be a region");
     assert_fault(ENVIRONMENT("CAIRN_PHOTOS_COPY_FROM=/old/photos"), "folder of a cluster");
-    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_COPY_FROM=http://h/0123456789abcdef", key),
+    assert_fault(ENVIRONMENT("CAIRN_PHOTOS_COPY_FROM=http://0123456789abcdef", key),
                  "folder of a cluster");
+    assert_loads(ENVIRONMENT("CAIRN_PHOTOS_STORE=https://b.h/",
+                             "CAIRN_PHOTOS_COPY_FROM=https://b.h/0123456789abcdef", key));
     assert_loads(ENVIRONMENT("CAIRN_PHOTOS_STORE=/not/mounted yet",
                              "CAIRN_PHOTOS_COPY_FROM=http://h/b/0123456789abcdef/", key));
 }
