@@ -104,6 +104,8 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     take_counts(restore, &reader);
     if (item->rules >= LEVEL_CAPACITY && !range_capacity_take(restore->state, &reader))
         return STATUS_CORRUPT;
+    if (item->rules >= LEVEL_HELD_EXPIRY)
+        restore->state->expiry_from_ms = take_u64(&reader);
     enum status status = engine_restore_head(&restore->engine, &reader);
     if (status != STATUS_OK)
         return status;

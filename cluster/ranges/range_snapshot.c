@@ -10,7 +10,7 @@
 #include "cluster/snapshot/snapshot_head.h"
 
 #define HEAD_BYTES_MAX                                                                             \
-    (SNAPSHOT_HEAD_BYTES_MAX + 6 * 8 + HUNTS_MAX * 4 + 3 * 2 + 2 * 4 + ENGINE_HEAD_BYTES +         \
+    (SNAPSHOT_HEAD_BYTES_MAX + 7 * 8 + HUNTS_MAX * 4 + 3 * 2 + 2 * 4 + ENGINE_HEAD_BYTES +         \
      RANGE_PAUSES_BYTES + RANGE_FROZEN_BYTES + RANGE_ENDED_BYTES + RANGE_CAPACITY_BYTES)
 
 static uint16_t count_hunts(const struct range_state *state)
@@ -54,6 +54,8 @@ static enum status add_head(const struct range_state *state, const struct snapsh
     put_u32(&writer, state->kept.count);
     if (state->rules >= LEVEL_CAPACITY)
         range_capacity_put(state, &writer);
+    if (state->rules >= LEVEL_HELD_EXPIRY)
+        put_u64(&writer, state->expiry_from_ms);
     engine_put_head(state->engine, &writer);
     if (state->rules >= LEVEL_HUNT_COMMANDS) {
         range_pauses_put(&state->pauses, &writer);

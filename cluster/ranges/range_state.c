@@ -91,6 +91,21 @@ static void move_hlc(struct range_state *state, uint64_t stamp)
     state->last_hlc = stamp > next ? stamp : next;
 }
 
+/* Called when the epochs between these times close. A jump is a long shutdown, or a wrong clock
+ * that may soon be corrected, so the new time counts only once the cluster has run with it for a
+ * period. Using the time before the jump lets photos expire on a server that never runs for that
+ * long. */
+static void expire_photos(struct range_state *state, uint64_t from_ms, uint64_t to_ms)
+{
+    if (state->rules >= LEVEL_HELD_EXPIRY && to_ms - from_ms > PHOTO_EXPIRY_PERIOD_MS) {
+        state->expiry_from_ms = to_ms + PHOTO_EXPIRY_PERIOD_MS;
+        engine_expire_photos(state->engine, from_ms);
+    } else if (to_ms / PHOTO_EXPIRY_PERIOD_MS != from_ms / PHOTO_EXPIRY_PERIOD_MS &&
+               to_ms >= state->expiry_from_ms) {
+        engine_expire_photos(state->engine, to_ms);
+    }
+}
+
 static enum status close_run(struct range_state *state, uint64_t through, struct arena *arena,
                              struct range_applied *applied)
 {
@@ -121,10 +136,7 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     range_frozen_closed(&state->frozen, summary);
 
     engine_close_epoch(state->engine);
-    const uint64_t end_ms = (through + 1) * state->epoch_ms;
-    if (end_ms / PHOTO_EXPIRY_PERIOD_MS !=
-        state->open_epoch * state->epoch_ms / PHOTO_EXPIRY_PERIOD_MS)
-        engine_expire_photos(state->engine, end_ms);
+    expire_photos(state, state->open_epoch * state->epoch_ms, (through + 1) * state->epoch_ms);
     range_ended_closed(&state->ended, state->graveyard.open);
     state->open_epoch = through + 1;
     const uint64_t digest =

@@ -42,6 +42,7 @@ struct range_state {
     uint64_t last_hlc;
     uint64_t open_epoch;
     uint64_t digest;
+    uint64_t expiry_from_ms; /* no photo expires before this time */
     struct engine *engine;
     uint64_t settle_next; /* first epoch that this range has not settled */
     struct settling settling;

@@ -123,6 +123,8 @@
 #define LEVEL_DESK_ENDS    14 /* a hunt's desk tokens can be ended for good */
 #define LEVEL_FIRST_TOKENS 14 /* a join can name the generation of the first token */
 #define LEVEL_LATE_CUTOFF  14 /* no late answer is kept once the solutions are released */
+#define LEVEL_HELD_EXPIRY  14 /* no photo expires in the hour after a jump of the time */
+#define LEVEL_JOIN_REASONS 14 /* of peers only: a join can be refused for a lost quorum */
 #define LEVEL_MATCHER_THIRD                                                                        \
     14 /* new hunts and runs get the third edition of the answer matcher                           \
         */

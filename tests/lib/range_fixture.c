@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
+#include "cluster/ranges/range_snapshot.h"
 
 struct settings range_fixture_settings(uint32_t ranges, uint32_t players_max)
 {
@@ -68,4 +69,32 @@ const struct range_applied *range_fixture_apply_bytes(struct range_fixture *fixt
     const struct log_entry entry = {
         .term = fixture->term, .type = ENTRY_COMMAND, .data = copy, .bytes = (uint32_t)bytes};
     return apply(fixture, entry);
+}
+
+struct range_state *range_fixture_restored(struct range_fixture *fixture, uint32_t range,
+                                           uint32_t ranges, uint32_t players_max)
+{
+    static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
+    struct settings settings = range_fixture_settings(ranges, players_max);
+    struct group_base base = {.index = fixture->index,
+                              .term = fixture->term,
+                              .replicas_index = 1,
+                              .replicas = {.count = 1, .list = {{1, 1, REPLICA_VOTER}}}};
+    struct range_restore *restore = range_restore_new(range, 7);
+    struct snapshot_writer *writer;
+    struct snapshot_reader reader;
+    snapshot_reader_init(&reader);
+    enum status status = range_snapshot_begin(fixture->state, &settings, &base, &writer);
+    for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
+        struct snapshot_item item;
+        status = snapshot_take(&reader, chunk, bytes, &item);
+        if (status == STATUS_OK && item.whole)
+            status = range_restore_item(restore, &item);
+    }
+    CHECK(status == STATUS_OK);
+    range_snapshot_end(fixture->state, writer);
+    struct range_state *state = range_restore_take(restore, &settings, &base);
+    snapshot_reader_fini(&reader);
+    range_restore_free(restore);
+    return state;
 }

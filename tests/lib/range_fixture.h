@@ -33,4 +33,8 @@ const struct range_applied *range_fixture_apply(struct range_fixture *fixture,
 const struct range_applied *range_fixture_apply_bytes(struct range_fixture *fixture,
                                                       const uint8_t *data, size_t bytes);
 
+/* Returns a new state, restored from a snapshot. The numbers are those of range_fixture_init(). */
+struct range_state *range_fixture_restored(struct range_fixture *fixture, uint32_t range,
+                                           uint32_t ranges, uint32_t players_max);
+
 #endif

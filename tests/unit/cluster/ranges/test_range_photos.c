@@ -98,3 +98,26 @@ TEST(photos_expire_when_a_range_returns_after_days)
     assert_int_equal(send_photo(1, 100)->results[0].outcome, OUTCOME_FOUND);
     assert_int_equal(close_until(3 * DAY_S), 0);
 }
+
+TEST(from_level_14_photos_outlast_a_jump_by_at_least_an_hour)
+{
+    rules = LEVEL_HELD_EXPIRY;
+    assert_true(publish());
+    assert_int_equal(send_photo(1, 100)->results[0].outcome, OUTCOME_FOUND);
+    assert_int_equal(close_until(8 * DAY_S + FIRST_HOUR_S - 10), 1);
+    struct range_state *restored = range_fixture_restored(&range, 0, 1, 100);
+    range_state_free(range.state);
+    range.state = restored;
+    assert_int_equal(close_until(8 * DAY_S + FIRST_HOUR_S), 1);
+    assert_int_equal(close_until(8 * DAY_S + FIRST_HOUR_S + 3590), 1);
+    assert_int_equal(close_until(8 * DAY_S + FIRST_HOUR_S + 3600), 0);
+}
+
+TEST(a_server_that_runs_only_briefly_expires_photos_at_its_next_start)
+{
+    rules = LEVEL_HELD_EXPIRY;
+    assert_true(publish());
+    assert_int_equal(send_photo(1, 100)->results[0].outcome, OUTCOME_FOUND);
+    assert_int_equal(close_until(3 * DAY_S), 1);
+    assert_int_equal(close_until(4 * DAY_S), 0);
+}

@@ -289,28 +289,8 @@ static inline const char *game_open(unsigned player)
 
 static inline struct range_state *game_restored(unsigned range)
 {
-    static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
-    struct range_fixture *fixture = &game.ranges[range];
-    struct settings settings = range_fixture_settings(GAME_RANGES, GAME_PLAYERS);
-    struct group_base base = {.index = fixture->index,
-                              .term = fixture->term,
-                              .replicas_index = 1,
-                              .replicas = {.count = 1, .list = {{1, 1, REPLICA_VOTER}}}};
-    struct range_restore *restore = range_restore_new(range, 7);
-    struct snapshot_writer *writer;
-    struct snapshot_reader reader;
-    snapshot_reader_init(&reader);
-    assert_int_equal(range_snapshot_begin(fixture->state, &settings, &base, &writer), STATUS_OK);
-    for (uint32_t bytes; (bytes = snapshot_next(writer, chunk)) > 0;) {
-        struct snapshot_item item;
-        assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
-        if (item.whole)
-            assert_int_equal(range_restore_item(restore, &item), STATUS_OK);
-    }
-    range_snapshot_end(fixture->state, writer);
-    struct range_state *state = range_restore_take(restore, &settings, &base);
-    snapshot_reader_fini(&reader);
-    range_restore_free(restore);
+    struct range_state *state =
+        range_fixture_restored(&game.ranges[range], range, GAME_RANGES, GAME_PLAYERS);
     assert_int_equal(engine_digest(range_state_engine(state)), engine_digest(game_engine(range)));
     return state;
 }
