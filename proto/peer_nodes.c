@@ -17,7 +17,8 @@ static bool read_refused(struct refused_message *refused, struct reader *reader)
 {
     const uint8_t status = take_u8(reader);
     refused->status = (enum status)status;
-    return status == STATUS_CONFLICT || status == STATUS_FULL || status == STATUS_UNSUPPORTED;
+    return status == STATUS_CONFLICT || status == STATUS_FULL || status == STATUS_UNSUPPORTED ||
+           status == STATUS_NOT_LEADER;
 }
 
 #define WATERMARK_FOUNDS   UINT8_C(1)

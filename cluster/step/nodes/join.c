@@ -313,8 +313,9 @@ static bool is_dead(const struct cluster *cluster, const struct member *known,
 }
 
 /* Removes a dead member so that an empty node can take its name, unless ranges need its data for a
- * quorum: the old disk may merely be unmounted. */
-static bool replaces_dead(struct cluster *cluster, const struct member *member)
+ * quorum: the old disk may merely be unmounted. Returns STATUS_OK if the node is to retry, or else
+ * the refusal. */
+static enum status replace_dead(struct cluster *cluster, const struct member *member)
 {
     const uint64_t applied = group_applied(cluster->system_replica->group);
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
@@ -324,13 +325,14 @@ static bool replaces_dead(struct cluster *cluster, const struct member *member)
             continue;
         const enum status spare = cluster_check_spare(cluster, &known->id, 1);
         if (spare == STATUS_FULL)
-            continue;
+            return level_shared(cluster, member->id) >= LEVEL_JOIN_REASONS ? STATUS_NOT_LEADER
+                                                                           : STATUS_CONFLICT;
         if (spare == STATUS_OK && cluster->joining.index <= applied)
             (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
                                     &cluster->joining.index);
-        return true; /* the node retries */
+        return STATUS_OK;
     }
-    return false;
+    return STATUS_CONFLICT;
 }
 
 static void enter(struct cluster *cluster, const struct member *member)
@@ -347,10 +349,12 @@ static void enter(struct cluster *cluster, const struct member *member)
         return;
     }
     const enum status admitted = system_state_admits(cluster->system, member);
+    const enum status refusal =
+        admitted == STATUS_CONFLICT ? replace_dead(cluster, member) : admitted;
     if (admitted == STATUS_OK)
         log_member(cluster, member, RECORD_JOIN);
-    else if (admitted != STATUS_CONFLICT || !replaces_dead(cluster, member))
-        refuse(cluster, member->id, admitted);
+    else if (refusal != STATUS_OK)
+        refuse(cluster, member->id, refusal);
 }
 
 static void pass_on(struct cluster *cluster, const struct member *member, bool needs_copy)
@@ -451,6 +455,11 @@ void join_refused(struct cluster *cluster, const struct refused_message *message
     const char *why = "the member limit is reached";
     if (message->status == STATUS_CONFLICT)
         why = "another member has the same name";
+    else if (message->status == STATUS_NOT_LEADER)
+        why =
+            "ranges have no quorum without the old data of the member with this name: start it or "
+            "their other voters with their data directories, or use cairnd --recover if those are "
+            "lost";
     else if (message->status == STATUS_UNSUPPORTED)
         why = "the cluster's level is higher than this program supports";
     struct joining *joining = &cluster->joining;
