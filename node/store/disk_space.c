@@ -1,5 +1,6 @@
 #include "node/store/disk_space.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/statvfs.h>
@@ -16,6 +17,7 @@ struct disk_space {
     struct worker worker; /* its mutex guards the fields below */
     uint64_t free_bytes;  /* at the last poll */
     uint64_t taken;       /* store_submitted_bytes() just before that poll */
+    bool gone;
 };
 
 bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
@@ -29,8 +31,13 @@ static bool poll_disk(struct disk_space *space)
 {
     struct statvfs reported;
     const uint64_t taken = store_submitted_bytes(space->store);
-    if (statvfs(space->path, &reported) != 0)
+    if (statvfs(space->path, &reported) != 0) {
+        const bool gone = errno == ENOENT;
+        worker_lock(&space->worker);
+        space->gone |= gone;
+        worker_unlock(&space->worker);
         return false;
+    }
     const bool limited = reported.f_blocks > 0;
     worker_lock(&space->worker);
     space->free_bytes = limited ? (uint64_t)reported.f_bavail * reported.f_frsize : UINT64_MAX;
@@ -94,4 +101,12 @@ uint64_t disk_space_left(struct disk_space *space)
     if (reported == UINT64_MAX)
         return reported;
     return reported > since ? reported - since : 0;
+}
+
+bool disk_space_is_gone(struct disk_space *space)
+{
+    worker_lock(&space->worker);
+    const bool gone = space->gone;
+    worker_unlock(&space->worker);
+    return gone;
 }

@@ -6,7 +6,7 @@
  * before they free any. A background thread polls the file system, because that can be slow on a
  * network disk. Bytes submitted to the log since the last poll are subtracted.
  *
- * Call disk_space_start(), disk_space_left() and disk_space_stop() from one thread. */
+ * Call the functions that take a monitor from one thread. */
 #ifndef CAIRN_NODE_STORE_DISK_SPACE_H
 #define CAIRN_NODE_STORE_DISK_SPACE_H
 
@@ -31,5 +31,8 @@ void disk_space_stop(struct disk_space *space);
 
 /* Returns the estimated bytes available to this user; UINT64_MAX if there is no limit. */
 uint64_t disk_space_left(struct disk_space *space);
+
+/* Returns true once a poll has found that the path no longer exists. */
+bool disk_space_is_gone(struct disk_space *space);
 
 #endif

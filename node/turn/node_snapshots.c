@@ -296,6 +296,10 @@ bool node_backup(const struct node *node, uint32_t group, uint64_t epoch,
 
 void node_watch_disk_space(struct node *node)
 {
+    /* Writes to deleted files succeed, so the node would go on acknowledging claims. */
+    if (disk_space_is_gone(node->disk_space))
+        node_die(EXIT_DISK, "the data directory was deleted or moved while the node was running",
+                 LOG_FIELDS(log_text("data", node->config->node.data)));
     const uint64_t free_bytes = disk_space_left(node->disk_space);
     const uint64_t reserve_bytes = reserve(node);
     const bool full = disk_space_is_full(node->disk_full, free_bytes, reserve_bytes);
