@@ -643,6 +643,10 @@ bool cluster_backup(const struct cluster *cluster, uint32_t group, uint64_t epoc
 /* The sum of log_bytes over all local groups. */
 uint64_t cluster_log_bytes(const struct cluster *cluster);
 
+/* The time of this node's next stamp. It is later than `physical_us` after a clock that ran ahead
+ * has been corrected, so use it for any time that will be compared with stamps. */
+uint64_t cluster_stamp_time_us(const struct cluster *cluster, uint64_t physical_us);
+
 /* The newest stamp in the restored snapshots and entries; 0 if nothing was restored. */
 uint64_t cluster_restored_stamp(const struct cluster *cluster);
 /* Returns true if this time is so far beyond that stamp that the clock may be wrong. */

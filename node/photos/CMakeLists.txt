@@ -3,6 +3,7 @@ cairn_sources(cairn_node
     collector_pass.c
     directory_store.c
     job_pool.c
+    log_gaps.c
     markers.c
     photo_store.c
     photos.c

@@ -1,8 +1,10 @@
 #include "node/photos/collector.h"
 
+#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/base/hlc.h"
 #include "node/base/clock.h"
@@ -35,7 +37,7 @@ enum collector_phase {
     PHASE_FAILED,
 };
 
-/* Times in microseconds are monotonic, and those in milliseconds are the core's. */
+/* Times in microseconds are monotonic, and those in milliseconds are photos_now_ms(). */
 struct collector {
     struct node *node;
     struct photos *photos;
@@ -51,28 +53,30 @@ struct collector {
     struct photo_usage usage[HUNTS_MAX];
     uint64_t up_us, whole_us; /* the store was last up, and last not split */
 
-    /* The current pass. While the job runs, it owns `pass` and the two members about the source. */
+    /* The current pass. While the job runs, it owns `pass` and the members about the source. */
     enum collector_phase phase;
     uint64_t began_us;
     struct collector_pass pass;
     struct list_place cursor;
-    bool more, deletes;
+    bool more, deletes, is_alone;
     struct photo_job job;
     struct photo_store *store, *source;
     char own_marker[PHOTO_KEY_BYTES];
     struct photo_error source_error;
     bool source_is_store;
+    uint64_t source_orphans;
 
     /* Results. */
     bool failed;
     struct photo_error error;
     uint64_t applied, swept; /* of the last complete pass, and of the last that could delete */
+    uint64_t kept;           /* photos from gaps in the log, at the last complete pass */
     uint64_t reminder_due_us;
 };
 
 static uint64_t now_ms(const struct collector *collector)
 {
-    return node_now(collector->node).physical_us / 1000;
+    return photos_now_ms(collector->photos);
 }
 
 /* Returns true if no photo that was stored by that time can be claimed after this stamp. */
@@ -130,6 +134,25 @@ static bool note_own_marker(void *context, const char *key)
     return false;
 }
 
+/* In a larger cluster, the other nodes store photos while one is off. */
+static void sweep(struct collector *collector)
+{
+    struct collector_pass *pass = &collector->pass;
+    const char *data = node_config(collector->node)->node.data;
+    if (!log_gaps_read(&pass->gaps, data)) {
+        (void)snprintf(pass->error.text, sizeof pass->error.text,
+                       "cannot read photo-gaps in the data directory: %s", strerror(errno));
+        return;
+    }
+    if (!collector->is_alone) {
+        log_gaps_prune(&pass->gaps, data);
+        pass->gaps.count = 0;
+    }
+    collector_pass_sweep(pass, collector->store, collector->deletes);
+    if (pass->error.text[0] == '\0')
+        log_gaps_prune(&pass->gaps, data);
+}
+
 static void run_job(void *context)
 {
     struct collector *collector = context;
@@ -139,10 +162,12 @@ static void run_job(void *context)
                             &collector->source_error);
         return;
     }
-    collector_pass_sweep(&collector->pass, collector->store, collector->deletes);
+    sweep(collector);
     if (collector->source != NULL &&
-        photo_store_list(collector->source, collector->own_marker, note_own_marker,
-                         &collector->source_is_store, &error) != STATUS_OK)
+        (photo_store_list(collector->source, collector->own_marker, note_own_marker,
+                          &collector->source_is_store, &error) != STATUS_OK ||
+         collector_pass_count_orphans(&collector->pass, collector->source,
+                                      &collector->source_orphans, &error) != STATUS_OK))
         collector->source_error = error;
 }
 
@@ -179,9 +204,13 @@ static void report_source(struct collector *collector)
                   LOG_FIELDS(log_text("why", collector->source_error.text)));
     else if (collector->pass.missing == 0 && is_past(collector->applied, collector->unshared_ms))
         log_write(LOG_LEVEL_INFO,
-                  "photos copied: unset photos.copy_from, and delete that folder unless its "
-                  "cluster still uses it",
-                  LOG_FIELDS(log_number("photos", collector->pass.count)));
+                  collector->source_orphans == 0
+                      ? "photos copied: unset photos.copy_from, and delete that folder unless its "
+                        "cluster still uses it"
+                      : "photos copied: unset photos.copy_from. That folder also has photos that "
+                        "this cluster does not know; save any that you need before you delete it",
+                  LOG_FIELDS(log_number("photos", collector->pass.count),
+                             log_number("only_there", collector->source_orphans)));
     else
         return;
     collector->reminder_due_us = now_us + REMINDER_US;
@@ -193,12 +222,17 @@ static void end_pass(struct collector *collector)
     struct metrics *metrics = node_metrics(collector->node);
     metrics->photos_deleted += pass->deleted;
     metrics->photos_copied += pass->copied;
+    if (pass->deleted > 0)
+        log_write(LOG_LEVEL_INFO, "photos deleted from the store",
+                  LOG_FIELDS(log_number("photos", pass->deleted)));
+    collector->in_use |= pass->orphans > pass->deleted;
     collector->error = pass->error;
     collector->failed = collector->phase == PHASE_FAILED ||
                         (pass->missing > 0 && collector->source_error.text[0] != '\0');
     if (collector->phase == PHASE_DONE) {
         metrics->photo_passes++;
         metrics->photos_missing = pass->missing;
+        collector->kept = pass->kept;
         collector->in_use = pass->count > 0 ||
                             (collector->in_use && !is_past(pass->applied, collector->removed_ms));
         collector->applied = pass->applied;
@@ -234,6 +268,19 @@ static void on_step(void *context)
         end_pass(collector);
 }
 
+static void note_retention(struct collector *collector)
+{
+    const struct system_state *system = cluster_system(node_cluster(collector->node));
+    collector->is_alone = system_state_members(system) == 1;
+    for (uint32_t i = 0; i < system_state_hunts(system); i++) {
+        const struct hunt_version *version = hunt_newest_active(system_state_hunt(system, i));
+        if (version != NULL && version->definition != NULL) {
+            collector->pass.hunts[i].instance = version->definition->instance;
+            collector->pass.hunts[i].days = version->definition->photo_days;
+        }
+    }
+}
+
 static void begin_if_due(struct collector *collector, const struct photos_status *status)
 {
     const uint64_t now_us = clock_monotonic_us();
@@ -252,6 +299,7 @@ static void begin_if_due(struct collector *collector, const struct photos_status
     collector->cursor = (struct list_place){0};
     collector->source_error = (struct photo_error){""};
     collector->source_is_store = false;
+    note_retention(collector);
     continue_with(collector, PHASE_READ);
 }
 
@@ -306,6 +354,7 @@ static void observe(struct collector *collector, const struct photos_status *sta
     if (is_listed(status) && !status->markers.collects &&
         photos_source(collector->photos) == NULL) {
         node_metrics(collector->node)->photos_missing = 0;
+        collector->kept = 0;
         collector->in_use = hunts != 0;
         collector->error = (struct photo_error){""};
     }
@@ -329,7 +378,10 @@ static void raise_alarms(struct collector *collector, const struct photos_status
                       : status->put_error.text[0] != '\0' ? status->put_error.text
                                                           : collector->error.text;
     char down[PHOTOS_TEXT_BYTES + 64] = "", lost[PHOTOS_TEXT_BYTES] = "";
-    if (why[0] != '\0' && collector->in_use)
+    /* Deletions may have been pending before the restart, which only a listing can tell. */
+    const bool unknown =
+        status->listed_us == 0 && node_config(collector->node)->photos.store[0] != '\0';
+    if (why[0] != '\0' && (collector->in_use || unknown))
         (void)snprintf(down, sizeof down, "photos cannot be stored or deleted: %s", why);
     if (missing > 0)
         (void)snprintf(lost, sizeof lost, "the photo store lacks %" PRIu64 " photo%s: %s",
@@ -345,7 +397,37 @@ static void raise_alarms(struct collector *collector, const struct photos_status
     node_set_photo_alarm(collector->node, ALARM_PHOTOS_MISSING, lost);
 }
 
+static void warn_of_kept_photos(const struct collector *collector)
+{
+    const struct photo_store *store = photos_store(collector->photos);
+    char kept[PHOTOS_TEXT_BYTES] = "";
+    if (collector->kept > 0)
+        (void)snprintf(kept, sizeof kept,
+                       "the data directory was rolled back: the photo store has %" PRIu64
+                       " newer photo%s, which erasure cannot reach; they stay until they expire",
+                       COUNTED(collector->kept));
+    node_set_photo_alarm(collector->node, ALARM_PHOTOS_UNKNOWN, kept);
+    node_set_photo_alarm(collector->node, ALARM_PHOTO_STORE_VERSIONED,
+                         store != NULL && photo_store_keeps_versions(store)
+                             ? "the bucket keeps deleted photos as old versions: turn versioning "
+                               "off, or let a lifecycle rule delete them"
+                             : "");
+}
+
 /* --- Lifecycle -------------------------------------------------------------------------------- */
+
+/* The log gets a stamp in each epoch, so an upload just before a stop is a little later than its
+ * end. A store inside the data directory is rolled back along with it. */
+static void note_gap(const struct collector *collector)
+{
+    const struct config *config = node_config(collector->node);
+    const uint64_t end_ms = hlc_us(cluster_restored_stamp(node_cluster(collector->node))) / 1000;
+    const uint64_t from_ms = end_ms + config->cluster.epoch_ms + PHOTO_EARLY_MS;
+    if (config->photos.store[0] != '\0' && end_ms != 0 && from_ms < now_ms(collector) &&
+        !log_gaps_note(config->node.data, from_ms, now_ms(collector)))
+        log_write(LOG_LEVEL_WARNING, "cannot write photo-gaps in the data directory",
+                  LOG_FIELDS(log_text("why", strerror(errno))));
+}
 
 static void on_tick(void *context)
 {
@@ -356,6 +438,7 @@ static void on_tick(void *context)
     photos_status(collector->photos, &status);
     observe(collector, &status);
     raise_alarms(collector, &status);
+    warn_of_kept_photos(collector);
     if (system_state_level(cluster_system(cluster)) >= LEVEL_PHOTOS)
         begin_if_due(collector, &status);
 }
@@ -377,6 +460,7 @@ struct collector *collector_start(struct node *node, struct photos *photos)
         collector_close(collector, true);
         return NULL;
     }
+    note_gap(collector);
     on_tick(collector); /* before the first listing, so that every time begins now */
     return collector;
 }

@@ -25,8 +25,9 @@
  * second. The markers (markers.h) reveal it: a node deletes those of its other boots, and a running
  * original writes its own again within ten seconds. So a pass deletes only if the listings of the
  * last minute succeeded and showed no copy. That is checked after A is known, and a copy that
- * starts later uploads only photos that are too new for A. An original that is stopped, or cannot
- * reach the store, cannot be told from a copy's past: that copy deletes the photos that it lacks.
+ * starts later uploads only photos that are too new for A. If the original is stopped, or cannot
+ * reach the store, a single server still recognises the photos that it lacks (log_gaps.h). A copy
+ * of a larger cluster deletes them.
  *
  * A pass runs every 15 minutes, and every minute from a removal until A has passed it by
  * PHOTO_CLAIM_MS. It occupies one of the store's threads at most. */

@@ -4,8 +4,13 @@
 
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
+#include "cluster/base/hlc.h"
 
 #define LISTED UINT64_C(1)
+
+/* One object that cannot be deleted must not protect those after it, but a store that is down must
+ * not cost a timeout for each. */
+#define FAILURES_IN_A_ROW_MAX 3
 
 void collector_pass_init(struct collector_pass *pass)
 {
@@ -16,14 +21,15 @@ void collector_pass_fini(struct collector_pass *pass)
 {
     free(pass->rows);
     free(pass->wanted);
+    free(pass->gaps.list);
     collector_pass_init(pass);
 }
 
 /* --- Rows ------------------------------------------------------------------------------------- */
 
-static uint64_t hash_key(uint64_t instance, const struct photo_id *id)
+static uint64_t hash_key(const struct photo_key *key)
 {
-    return hash_chain(instance, id->bytes, sizeof id->bytes) & ~LISTED;
+    return hash_chain(key->instance, key->id.bytes, sizeof key->id.bytes) & ~LISTED;
 }
 
 static int compare_rows(const void *first, const void *second)
@@ -36,6 +42,8 @@ static int compare_rows(const void *first, const void *second)
 static void sort_rows(struct collector_pass *pass)
 {
     size_t kept = 0;
+    if (pass->count == 0)
+        return;
     qsort(pass->rows, pass->count, sizeof *pass->rows, compare_rows);
     for (size_t i = 0; i < pass->count; i++) {
         if (kept == 0 || pass->rows[i] != pass->rows[kept - 1])
@@ -44,25 +52,40 @@ static void sort_rows(struct collector_pass *pass)
     pass->count = kept;
 }
 
-static uint64_t *find_row(const struct collector_pass *pass, uint64_t instance,
-                          const struct photo_id *id)
+static uint64_t *find_row(const struct collector_pass *pass, const struct photo_key *key)
 {
-    const uint64_t hash = hash_key(instance, id);
-    return bsearch(&hash, pass->rows, pass->count, sizeof *pass->rows, compare_rows);
+    const uint64_t hash = hash_key(key);
+    return pass->count == 0
+               ? NULL
+               : bsearch(&hash, pass->rows, pass->count, sizeof *pass->rows, compare_rows);
 }
 
-bool collector_pass_add(struct collector_pass *pass, const struct list_answer *page)
+static struct photo_key key_of(const struct list_line *line)
 {
-    if (pass->count + page->count >= pass->capacity) {
-        const size_t capacity = 2 * (pass->count + page->count) + 1;
+    return (struct photo_key){.instance = line->instance, .id = line->photo.id};
+}
+
+bool collector_pass_add_row(struct collector_pass *pass, const struct photo_key *row)
+{
+    if (pass->count == pass->capacity) {
+        const size_t capacity = 2 * pass->count + QUERY_LIMIT_MAX;
         uint64_t *rows = realloc(pass->rows, capacity * sizeof *rows);
         if (rows == NULL)
             return false;
         pass->rows = rows;
         pass->capacity = capacity;
     }
-    for (uint32_t i = 0; i < page->count; i++)
-        pass->rows[pass->count++] = hash_key(page->lines[i].instance, &page->lines[i].photo.id);
+    pass->rows[pass->count++] = hash_key(row);
+    return true;
+}
+
+bool collector_pass_add(struct collector_pass *pass, const struct list_answer *page)
+{
+    for (uint32_t i = 0; i < page->count; i++) {
+        const struct photo_key row = key_of(&page->lines[i]);
+        if (!collector_pass_add_row(pass, &row))
+            return false;
+    }
     if (page->applied < pass->applied)
         pass->applied = page->applied;
     pass->complete = !page->more;
@@ -75,28 +98,47 @@ struct photo_sweep {
     struct collector_pass *pass;
     struct photo_store *store;
     bool deletes;
+    unsigned failures; /* since the last deletion that succeeded */
 };
+
+static bool keep_if_from_gap(struct collector_pass *pass, const struct photo_key *key)
+{
+    struct log_gap *gap = log_gaps_find(&pass->gaps, photo_stored_ms(&key->id));
+    uint32_t days = PHOTO_DAYS_DEFAULT;
+    for (uint32_t i = 0; gap != NULL && i < HUNTS_MAX; i++) {
+        if (pass->hunts[i].instance == key->instance && pass->hunts[i].days != 0)
+            days = pass->hunts[i].days;
+    }
+    if (gap == NULL || photo_expires_ms(&key->id, days) <= hlc_us(pass->applied) / 1000)
+        return false;
+    gap->has_photos = true;
+    pass->kept++;
+    return true;
+}
 
 static bool sweep_key(void *context, const char *key)
 {
-    const struct photo_sweep *sweep = context;
+    struct photo_sweep *sweep = context;
     struct collector_pass *pass = sweep->pass;
     struct photo_key parts;
     struct photo_error error;
     if (!photo_key_parse(&parts, key))
         return true;
-    uint64_t *row = parts.temporary ? NULL : find_row(pass, parts.instance, &parts.id);
+    uint64_t *row = parts.temporary ? NULL : find_row(pass, &parts);
     if (row != NULL) {
         pass->unlisted -= (*row & LISTED) == 0;
         *row |= LISTED;
         return true;
     }
-    if (!sweep->deletes || !photo_past_claiming(&parts.id, pass->applied))
+    pass->orphans += !parts.temporary;
+    if ((!parts.temporary && keep_if_from_gap(pass, &parts)) || !sweep->deletes ||
+        !photo_past_claiming(&parts.id, pass->applied))
         return true;
     if (photo_store_delete(sweep->store, key, &error) != STATUS_OK) {
         pass->error = error;
-        return false;
+        return ++sweep->failures < FAILURES_IN_A_ROW_MAX;
     }
+    sweep->failures = 0;
     pass->deleted++;
     return true;
 }
@@ -104,7 +146,7 @@ static bool sweep_key(void *context, const char *key)
 void collector_pass_sweep(struct collector_pass *pass, struct photo_store *store, bool deletes)
 {
     CHECK(pass->complete);
-    struct photo_sweep sweep = {pass, store, deletes};
+    struct photo_sweep sweep = {pass, store, deletes, 0};
     struct photo_error error;
     sort_rows(pass);
     pass->unlisted = pass->count;
@@ -112,7 +154,37 @@ void collector_pass_sweep(struct collector_pass *pass, struct photo_store *store
         pass->error = error;
 }
 
+struct orphan_count {
+    const struct collector_pass *pass;
+    uint64_t count;
+};
+
+static bool count_orphan(void *context, const char *key)
+{
+    struct orphan_count *orphans = context;
+    struct photo_key parts;
+    orphans->count +=
+        photo_key_parse(&parts, key) && !parts.temporary && find_row(orphans->pass, &parts) == NULL;
+    return true;
+}
+
+enum status collector_pass_count_orphans(const struct collector_pass *pass,
+                                         struct photo_store *store, uint64_t *ret_count,
+                                         struct photo_error *error)
+{
+    struct orphan_count orphans = {pass, 0};
+    const enum status status = photo_store_list(store, "", count_orphan, &orphans, error);
+    *ret_count = orphans.count;
+    return status;
+}
+
 /* --- Missing objects -------------------------------------------------------------------------- */
+
+bool collector_pass_lacks(const struct collector_pass *pass, const struct photo_key *row)
+{
+    const uint64_t *found = find_row(pass, row);
+    return found != NULL && (*found & LISTED) == 0;
+}
 
 bool collector_pass_check(struct collector_pass *pass, const struct list_answer *page, bool copies)
 {
@@ -123,12 +195,11 @@ bool collector_pass_check(struct collector_pass *pass, const struct list_answer 
         return false;
     pass->wanted_count = 0;
     for (const struct list_line *line = page->lines; line != page->lines + page->count; line++) {
-        const uint64_t *row = find_row(pass, line->instance, &line->photo.id);
-        if (row == NULL || (*row & LISTED) != 0)
+        const struct photo_key row = key_of(line);
+        if (!collector_pass_lacks(pass, &row))
             continue;
         if (copies)
-            pass->wanted[pass->wanted_count++] =
-                (struct photo_key){.instance = line->instance, .id = line->photo.id};
+            pass->wanted[pass->wanted_count++] = row;
         else /* The listing of a network file system can lack the newest files. */
             pass->missing += photo_past_claiming(&line->photo.id, pass->applied);
     }

@@ -11,6 +11,7 @@
 #define CAIRN_NODE_PHOTOS_COLLECTOR_PASS_H
 
 #include "cluster/query.h"
+#include "node/photos/log_gaps.h"
 #include "node/photos/photo_store.h"
 
 struct collector_pass {
@@ -21,7 +22,16 @@ struct collector_pass {
     uint64_t applied; /* the lowest of all pages */
     bool complete;    /* the last page has been added */
 
+    /* Set by the caller. A photo from a gap is kept for its hunt's days, or else the default. */
+    struct log_gaps gaps;
+    struct {
+        uint64_t instance;
+        uint32_t days;
+    } hunts[HUNTS_MAX];
+
     uint64_t unlisted; /* rows whose object the sweep did not see */
+    uint64_t orphans;  /* photos without a row that it saw */
+    uint64_t kept;     /* those of them that are from a gap, and have not expired */
     uint64_t deleted, copied, missing;
     struct photo_error error; /* the store's; "": none */
 
@@ -35,9 +45,21 @@ void collector_pass_fini(struct collector_pass *pass);
 /* Adds the next page of QUERY_PHOTOS for all hunts. Returns false if out of memory. */
 MUST_USE bool collector_pass_add(struct collector_pass *pass, const struct list_answer *page);
 
+/* Adds one row. After the last, the caller sets `complete`. Returns false if out of memory. */
+MUST_USE bool collector_pass_add_row(struct collector_pass *pass, const struct photo_key *row);
+
 /* Lists the store. If `deletes`, it deletes each temporary file, and each object without a row,
- * that no claim can name any more. The pass must be complete. Stops at the first error. */
+ * that no claim can name any more. The pass must be complete. Stops when the listing fails, or
+ * several deletions in a row. */
 void collector_pass_sweep(struct collector_pass *pass, struct photo_store *store, bool deletes);
+
+/* After the sweep: returns true if the row was added, and its object was not listed. */
+bool collector_pass_lacks(const struct collector_pass *pass, const struct photo_key *row);
+
+/* After the sweep: counts the photos in another store that no row names. */
+MUST_USE enum status collector_pass_count_orphans(const struct collector_pass *pass,
+                                                  struct photo_store *store, uint64_t *ret_count,
+                                                  struct photo_error *error);
 
 /* Takes a page of the second reading. Its rows without an object become `wanted` if `copies`, and
  * are otherwise counted as missing. Returns false if out of memory. */

@@ -196,9 +196,8 @@ static bool open_stores(struct photos *photos)
     if (settings.location[0] != '\0' && photos->source == NULL &&
         (photos->source = photo_store_new(&settings)) == NULL)
         return false;
-    (void)snprintf(inside, sizeof inside, "%s/photos", config->node.data);
     settings.create = config->photos.store[0] == '\0';
-    settings.location = settings.create ? inside : config->photos.store;
+    settings.location = config_photo_store(config, config->node.data, inside);
     settings.cluster = cluster_settings(node_cluster(photos->node))->cluster_id;
     settings.budget = photos->settings.budget;
     photos->store = photo_store_new(&settings);

@@ -60,7 +60,10 @@ struct photos_hunt {
     uint64_t instance;
 };
 
-/* Stores a copy of 1 to PHOTO_BYTES_MAX bytes durably. The id has the core's time at the call, and
+/* The time by which photos are dated. It is that of the log, whose stamps judge their age. */
+uint64_t photos_now_ms(const struct photos *photos);
+
+/* Stores a copy of 1 to PHOTO_BYTES_MAX bytes durably. The id has photos_now_ms() at the call, and
  * the hash, which a thread computes. It checks the state itself, after a refresh if that may help.
  */
 void photos_put(struct photos *photos, struct photos_hunt hunt, const void *data, size_t bytes,

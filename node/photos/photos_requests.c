@@ -173,6 +173,12 @@ static struct photos_request *admit(struct photos *photos, struct photos_hunt hu
     return NULL;
 }
 
+uint64_t photos_now_ms(const struct photos *photos)
+{
+    return cluster_stamp_time_us(node_cluster(photos->node), node_now(photos->node).physical_us) /
+           1000;
+}
+
 void photos_put(struct photos *photos, struct photos_hunt hunt, const void *data, size_t bytes,
                 photos_fn *fn, void *context)
 {
@@ -182,7 +188,7 @@ void photos_put(struct photos *photos, struct photos_hunt hunt, const void *data
     if (request == NULL)
         return;
     memcpy(request->content.data, data, bytes);
-    request->stored_ms = node_now(photos->node).physical_us / 1000;
+    request->stored_ms = photos_now_ms(photos);
     photos_status(photos, &status);
     if (status.state == PHOTOS_STARTING || status.state == PHOTOS_SPLIT)
         photos_refresh(photos, submit, request);

@@ -5159,6 +5159,7 @@ components:
       required: [quota_bytes, photos]
       properties:
         quota_bytes: { $ref: "#/components/schemas/Count", description: "The space for the hunt's photos. They count as at least 16 KiB each, on average." }
+        throttled: { type: boolean, description: "Present if the answering node has rejected an upload within ten minutes because the hunt's players uploaded too much. Unclaimed uploads count towards that, but are not listed." }
         behind_since_ms: { $ref: "#/components/schemas/BehindSince" }
         photos:
           type: array

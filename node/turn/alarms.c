@@ -44,6 +44,8 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_PHOTO_STORE_DOWN] = "photo_store_down",
         [ALARM_PHOTO_STORE_SPLIT] = "photo_store_split",
         [ALARM_PHOTOS_MISSING] = "photos_missing",
+        [ALARM_PHOTOS_UNKNOWN] = "photos_unknown",
+        [ALARM_PHOTO_STORE_VERSIONED] = "photo_store_versioned",
     };
     CHECK(kind < ALARM_COUNT && causes[kind] != NULL);
     return causes[kind];
@@ -198,7 +200,8 @@ static void add_joining(char text[ALARM_BYTES], const struct cluster_stalls *sta
         return;
     case JOIN_STALL_UNANSWERED:
         alarm_add(text, "no member has admitted this node: the system group needs a leader, and "
-                        "members must be able to reach this node's peer.advertise");
+                        "members must be able to reach this node's peer.advertise; if its quorum "
+                        "is lost for good, use cairnd --recover");
         return;
     }
     UNREACHABLE();

@@ -37,6 +37,8 @@ enum alarm_kind {
     ALARM_PHOTO_STORE_DOWN,
     ALARM_PHOTO_STORE_SPLIT, /* members do not share it, or a copy of the cluster uses it too */
     ALARM_PHOTOS_MISSING,
+    ALARM_PHOTOS_UNKNOWN,        /* it has photos that a rolled-back data directory lacks */
+    ALARM_PHOTO_STORE_VERSIONED, /* the bucket keeps what is deleted */
     ALARM_COUNT,
 };
 

@@ -72,12 +72,14 @@ static void check_certificate(const struct node *node, char text[ALARM_BYTES])
     if (end_s == 0 || end_s > now_s + CERTIFICATE_SOON_S)
         return;
     certificate_day(day, end_s);
-    alarm_add(text,
-              end_s > now_s ? "the HTTPS certificate expires on %s: renew it, or the issuer in its "
-                              "chain that expires then"
-                            : "the HTTPS certificate expired on %s, and clients reject it: renew "
-                              "it, or the issuer in its chain that expired then",
-              day);
+    alarm_add(
+        text,
+        end_s > now_s
+            ? "the HTTPS certificate expires on %s: renew it, or the issuer in its "
+              "chain that expires then; with certbot, run `certbot renew`"
+            : "the HTTPS certificate expired on %s, and clients reject it: renew "
+              "it, or the issuer in its chain that expired then; with certbot, run `certbot renew`",
+        day);
 }
 
 void node_watch_tokens(struct node *node, struct token_set *admin, struct token_set *backend)
@@ -223,7 +225,8 @@ static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const c
                          kind != ALARM_CLOCK_SET && kind != ALARM_CERTIFICATE &&
                          kind != ALARM_CAPACITY_LOW && kind != ALARM_FEW_RANGES &&
                          kind != ALARM_MEMORY && kind != ALARM_ZONE_QUORUM &&
-                         kind != ALARM_SHORT_TOKEN && kind != ALARM_PHOTOS_MISSING;
+                         kind != ALARM_SHORT_TOKEN && kind != ALARM_PHOTOS_MISSING &&
+                         kind != ALARM_PHOTOS_UNKNOWN && kind != ALARM_PHOTO_STORE_VERSIONED;
     if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
         return;
     if (!active) {

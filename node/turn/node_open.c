@@ -77,7 +77,9 @@ static enum status open_snapshots(struct node *node, int *ret_exit_code)
         snapshots_open(&node->snapshots, path, node_snapshots_report, node, &error);
     if (status == STATUS_OK) {
         snapshots_set_budget(node->snapshots, node->budget);
-        status = disk_space_start(&node->disk_space, node->config->node.data, node->store);
+        char log[DATA_PATH_BYTES + 16];
+        (void)snprintf(log, sizeof log, "%s/log", node->config->node.data);
+        status = disk_space_start(&node->disk_space, log, node->store);
     }
     if (status == STATUS_OK)
         return STATUS_OK;

@@ -447,6 +447,19 @@ export const tests = {
   "a large gallery has pages, reads only the end of its list again, and downloads in two parts": (stage) =>
     checkCrowd(stage, { teams: 10, reportedBytes: 1_000_000 }),
 
+  async "the gallery warns when uploads that nobody claims have used up the hunt's rate"(stage) {
+    const safari = await Safari.publish(stage, "flood", STATIONS);
+    await safari.node.ask("PUT", `${safari.path}/organiser`, { players_max: 500, photos_mib: 1 });
+    const team = await safari.join("Otters");
+    const [scene, thumbnail] = scenes[0];
+    const body = Buffer.concat([scene, thumbnail, Buffer.from([thumbnail.length >> 8, thumbnail.length & 255])]);
+    const upload = () => safari.ask(team.token, "POST", "/photos?treasure=tree", body);
+    await waitUntil("a rejected upload", async () => /hunt's players/.test((await upload()).value.detail));
+    const page = await visitAdmin(stage, "/hunt/flood/photos");
+    await page.getByText("someone may be flooding the hunt").waitFor();
+    await stage.picture(page, "gallery-flooded");
+  },
+
   async "the administrator sets a link's space for photos and sees their usage, and a desk sees none"(stage) {
     const safari = await Safari.publish(stage, "quota", [
       ...STATIONS,
@@ -456,6 +469,9 @@ export const tests = {
     await safari.send(team, "tree");
     const page = await visitAdmin(stage, "/");
     const card = page.getByRole("listitem").filter({ has: page.getByText("quota", { exact: true }) });
+    // The tests' certificate lasts two days.
+    await page.getByText("certificate is about to expire").getByText("certbot renew").waitFor();
+    await stage.picture(page, "hunts-certificate");
     await card.locator(".usage div", { hasText: "Photos" }).getByText("1 (0.1\u00a0MB)").waitFor();
     for (const [before, after, button] of [
       ["1024", "50", "Create link"],

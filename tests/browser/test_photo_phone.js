@@ -234,6 +234,18 @@ export const tests = {
     });
     await shows(card, "That file is too large.");
 
+    // As in Firefox with resistFingerprinting.
+    await page.evaluate(() => {
+      const { prototype } = CanvasRenderingContext2D;
+      const { getImageData } = prototype;
+      prototype.getImageData = function (...area) {
+        prototype.getImageData = getImageData;
+        return { data: crypto.getRandomValues(this.getImageData(...area).data) };
+      };
+    });
+    await takePhoto(card, await gpsPhoto(page, { width: 40, height: 30 }));
+    await shows(card, "would turn the photo into noise");
+
     const original = await gpsPhoto(page, { width: 2000, height: 1500, orientation: 6 });
     assert.ok(hasMetadata(original.buffer) && original.buffer.length > 1 << 20);
     await context.setGeolocation({ latitude: 52.5, longitude: 13.4, accuracy: 4 });

@@ -204,6 +204,9 @@ def test_removed_photos_go_and_the_others_stay(stack: ExitStack, folder: str) ->
     assert_gone(rerun, deleted)
 
     pass_after(clock, nodes, 25 * 3600)
+    assert stored(folder) == left, "a jump of the clock has expired a photo at once"
+    for _ in range(3):
+        pass_after(clock, nodes, 2700)
     assert_gone(expiring)
     assert_readable(nodes[1], [kept, *newer])
     assert sorted(metric(one, "cairn_photos_deleted_total") for one in nodes) == [0, 0, 5]
@@ -272,14 +275,15 @@ def test_a_restored_cluster_copies_the_live_photos_and_deletes_only_its_own(stac
     live = stack.enter_context(clock.new_node(config={"photos.store": folder}))
     phone, backup = publish(live, "park"), live.folder + "/backup"
     first, lost = take(live, phone, 0), take(live, phone, 1)
-    note = f"The backup omits 2 photos: mirror the folder {cluster_id(live)} of the photo store."
+    note = "The file omits 2 photos, which --keep N --with-photos copies beside it."
     for words in (["backup", backup], ["backup", "--verify", backup]):
         assert note in (said := cairnctl(live, *words).stdout), said
     later, source = take(live, phone, 2), Path(folder, cluster_id(live))
 
     restored = clock.new_node(config={"photos.store": folder})
     stack.callback(restored.close)
-    assert printed_source(restored.run_once("--restore", backup)) == str(source)
+    said = restored.run_once("--restore", backup)
+    assert printed_source(said) == str(source) and "It has 1 photo that the new cluster does not know" in said, said
     restored.restart()
     own = Path(folder, cluster_id(restored))
     wait_until("its marker", lambda: any(own.glob("nodes/*")))
@@ -299,6 +303,7 @@ def test_a_restored_cluster_copies_the_live_photos_and_deletes_only_its_own(stac
     damaged.write_bytes(intact)
     pass_after(clock, [restored], PERIOD_S)
     restored.wait_logged("photos copied")
+    assert "only_there=1" in restored.recent_log(), restored.recent_log()
     assert_readable(restored, [first, lost])
     wait_until("the warning to clear", lambda: warnings(restored) == {}, pause_s=0.2)
 
@@ -368,12 +373,16 @@ def test_unshared_directories_name_the_nodes_until_they_are_merged(stack: ExitSt
 
 
 @only_if(not LONG)
-def test_a_store_that_is_down_warns_only_while_there_are_photos(stack: ExitStack, folder: str) -> None:
+def test_a_store_that_is_down_warns_only_while_it_may_have_photos(stack: ExitStack, folder: str) -> None:
     clock, store = FakeTime(stack), Path(folder, "store")
     node = stack.enter_context(clock.new_node(config={"photos.store": str(store)}))
+    await_warning(node, "photo_store_down", "its directory does not exist")
+    store.mkdir()
+    wait_until("the warning to clear", lambda: warnings(node) == {}, pause_s=0.2)
+    shutil.rmtree(store)
     clock.advance(PERIOD_S)
     let_run(node, 2)
-    assert warnings(node) == {} and "photo" not in node.recent_log(), node.recent_log()
+    assert warnings(node) == {}, warnings(node)
 
     store.mkdir()
     photo = take(node, publish(node, "park"), 0)
@@ -390,6 +399,59 @@ def test_a_store_that_is_down_warns_only_while_there_are_photos(stack: ExitStack
     pass_after(clock, [node], 3600)
     assert "photos copied" not in node.recent_log()
     assert_readable(node, [photo])
+
+
+@only_if(not LONG)
+def test_photos_score_and_survive_after_a_clock_that_was_days_ahead_is_corrected(stack: ExitStack) -> None:
+    clock = FakeTime(stack)
+    node = stack.enter_context(clock.new_node())
+    phone = publish(node, "park", photo_days=7)
+    first = take(node, phone, 0)
+    for days in (8, -8):
+        node.stop()
+        clock.advance(days * 86400)
+        node.restart()
+        if days > 0:
+            let_run(node, 1)
+            pass_after(clock, [node], PERIOD_S)
+    second = take(node, phone, 1)
+    assert {one["id"] for one in insist(node, "GET", "/v1/hunts/park/photos").value["photos"]} == ids(first, second)
+    assert_readable(node, [first, second])
+
+
+@only_if(not LONG)
+def test_a_single_server_that_is_rolled_back_keeps_its_newer_photos(stack: ExitStack, folder: str) -> None:
+    clock = FakeTime(stack)
+    node = stack.enter_context(clock.new_node(config={"photos.store": folder}))
+    phone, copy = publish(node, "park"), node.data + ".copy"
+    rejected = take(node, phone, 0)
+
+    def start_an_hour_later() -> None:
+        clock.advance(3600)
+        node.restart()
+        upload(node, phone, 3)  # which waits for its first listing
+
+    node.stop()
+    shutil.copytree(node.data, copy)
+    start_an_hour_later()
+    newer = [take(node, phone, number) for number in (1, 2)]
+    node.stop()
+    before = stored(folder) - ids(rejected)
+    shutil.rmtree(node.data)
+    Path(copy).rename(node.data)
+    start_an_hour_later()
+    reject(node, rejected)
+    node.stop()
+    start_an_hour_later()
+    pass_after(clock, [node], PERIOD_S)
+    within_five_minutes(clock, [node], "the others to go", lambda: stored(folder) == before)
+    assert ids(*newer) < before and "photos deleted from the store" in node.recent_log(), node.recent_log()
+    await_warning(node, "photos_unknown", "the photo store has 3 newer photos")
+
+    shutil.rmtree(node.data + "/photo-gaps")
+    pass_after(clock, [node], PERIOD_S)
+    assert not stored(folder)
+    wait_until("the warning to clear", lambda: warnings(node) == {}, pause_s=0.2)
 
 
 @only_if(not LONG)

@@ -223,11 +223,13 @@ def test_a_link_has_a_quota_and_its_hunt_a_rate(nodes: list[Node]) -> None:
     assert "300 players and 1 MiB of photos" in cairnctl(nodes[0], "organiser", "show", "school", token=ADMIN).stdout
 
     # A quarter of the quota is 16 of the least charge.
+    assert "throttled" not in admin(nodes[0], "GET", "/hunts/school/photos")
     count = 0
     while count < 40 and phone.send(nodes[0], "s0", new_body()).status == 200:
         count += 1
     assert count in (16, 17), count
     assert_refused(send_head(nodes[0], other), 429, "too_many_photos", "the hunt's players")
+    assert (listed := admin(nodes[0], "GET", "/hunts/school/photos"))["throttled"] and not listed["photos"], listed
 
     for number, node in enumerate(nodes[1:]):
         keep(node, phone, number, new_body(BYTES_MAX))

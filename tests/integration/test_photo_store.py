@@ -10,14 +10,23 @@ import time
 from contextlib import ExitStack
 from pathlib import Path
 
-from harness import Cluster, Node, cairnctl, cases, wait_until
+from harness import Cluster, Node, cairnctl, cases, reserve_port, wait_until
+from harness.certificate import self_signed
 from harness.s3 import start_s3
 from host.seaweedfs import SeaweedFS
 
 
 @cases.fixture
-def s3(stack: ExitStack) -> SeaweedFS:
-    return start_s3(stack)
+def https(stack: ExitStack, folder: str) -> tuple[int, str, str]:
+    """The service's second port, its certificate and the key."""
+    return reserve_port(stack), *self_signed(folder)
+
+
+@cases.fixture
+def s3(stack: ExitStack, https: tuple[int, str, str]) -> SeaweedFS:
+    port, certificate, key = https
+    return start_s3(stack, "-s3.domainName=localhost", f"-s3.port.https={port}", "-s3.cert.file=" + certificate,
+                    "-s3.key.file=" + key)
 
 
 def markers(store: str) -> set[str]:
@@ -64,15 +73,43 @@ def test_a_store_that_hangs_delays_nothing_and_logs_nothing(stack: ExitStack) ->
     assert "photo" not in node.recent_log() and "sesame" not in node.recent_log(), node.recent_log()
 
 
-def test_s3_keeps_the_contract(s3: SeaweedFS) -> None:
-    environment = {name: value for name, value in os.environ.items() if name != "CAIRN_ONLY"}
-    subprocess.run([cases.ARGUMENTS[0], s3.url, s3.key], check=True, env=environment)
+def check_contract(s3: SeaweedFS, url: str, first_cluster: int, **variables: str) -> None:
+    environment = {name: value for name, value in os.environ.items() if name != "CAIRN_ONLY"} | variables
+    subprocess.run([cases.ARGUMENTS[0], url, s3.key, str(first_cluster)], check=True, env=environment)
+
+
+def test_s3_keeps_the_contract_over_https(s3: SeaweedFS, https: tuple[int, str, str]) -> None:
+    check_contract(s3, f"https://127.0.0.1:{https[0]}/photos", 0, SSL_CERT_FILE=https[1])
+
+
+def test_s3_keeps_the_contract_with_the_bucket_in_the_host(s3: SeaweedFS) -> None:
+    """libcurl resolves every name below localhost to loopback."""
+    check_contract(s3, f"http://photos.localhost:{s3.port}", 1000)
+
+
+def await_warning(node: Node, text: str) -> None:
+    node.wait(text, lambda: text in cairnctl(node, "status", code=None).stdout, 0.2)
+
+
+def test_an_untrusted_certificate_is_rejected(stack: ExitStack, s3: SeaweedFS, https: tuple[int, str, str]) -> None:
+    await_warning(stack.enter_context(Node(config={
+        "photos.store": f"https://127.0.0.1:{https[0]}/photos", "photos.key_file": str(s3.key_file)})), "SSL peer cert")
 
 
 def test_a_node_writes_its_marker_to_s3(stack: ExitStack, s3: SeaweedFS) -> None:
     node = stack.enter_context(Node(config={"photos.store": s3.url + "/live/", "photos.key_file": str(s3.key_file)}))
     [key] = node.wait("its marker", lambda: s3.keys("live/"))
     assert key.split("/")[2:3] == ["nodes"] and node.get("/v1/cluster")[1]["members"][0]["id"] in key, key
+
+
+def test_a_versioned_bucket_raises_a_warning(stack: ExitStack, s3: SeaweedFS) -> None:
+    subprocess.run(["curl", "--silent", "--fail", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3", "--user",
+                    s3.key, "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", "-X", "PUT", s3.url + "?versioning=", "-d",
+                    "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>"], check=True)
+    node = stack.enter_context(Node(config={"photos.store": s3.url + "/kept", "photos.key_file": str(s3.key_file)}))
+    node.wait("its marker", lambda: s3.keys("kept/"))
+    node.restart()  # which deletes that marker
+    await_warning(node, "the bucket keeps deleted photos as old versions")
 
 
 if __name__ == "__main__":

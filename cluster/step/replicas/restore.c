@@ -137,3 +137,9 @@ uint64_t cluster_restored_stamp(const struct cluster *cluster)
 {
     return cluster->restoring.stamp;
 }
+
+uint64_t cluster_stamp_time_us(const struct cluster *cluster, uint64_t physical_us)
+{
+    const uint64_t last_us = hlc_us(cluster->hlc.last);
+    return last_us > physical_us ? last_us : physical_us;
+}

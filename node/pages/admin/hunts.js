@@ -42,6 +42,14 @@ function Times({ hunt }) {
   return html`<span>${times.join(" · ")}</span>`;
 }
 
+/** One server has no alerts, and certificate authorities send no reminders. */
+function CertificateNotice() {
+  /** @type {() => Promise<{ cause: string }[] | undefined>} */
+  const readWarnings = async () => (await send("GET", "/v1/cluster")).value.health?.warnings;
+  const expires = usePolled(readWarnings, 60_000, []).value?.some((one) => one.cause === "certificate_expiring");
+  return expires && html`<p class="caution notice" role="status">${w.renewCertificate} <code>certbot renew</code></p>`;
+}
+
 /** @param {{ doer: import("./parts.js").Doer }} props */
 export function Hunts({ doer }) {
   const { value: hunts, trouble, again } = usePolled(readHunts, 4000, []);
@@ -63,6 +71,7 @@ export function Hunts({ doer }) {
       <a class="button main" href="#/new">${hasDraft("") ? w.continueNewHunt : w.newHunt}</a>
     </div>
     <${Trouble} trouble=${trouble ?? usageTrouble} />
+    <${CertificateNotice} />
     <${UsageNotice} usage=${usage.value} />
     <${LimitsNotice} usage=${usage.value} />
     <${DraftOffers} discarded=${close} />

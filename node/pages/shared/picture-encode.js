@@ -11,7 +11,7 @@ import { formatOf, isAnimated, viewBoxOf } from "./picture-format.js";
  * @property {boolean} [opaque] transparent parts become white, so that the result is a JPEG
  */
 /** @typedef {{ width: number, height: number }} Size */
-/** @typedef {"heic" | "tiff" | "svg" | "unreadable" | "huge"} Failure */
+/** @typedef {"heic" | "tiff" | "svg" | "unreadable" | "huge" | "scrambled"} Failure */
 
 /** @type {Record<"photo" | "logo" | "plan", Limits>} */
 export const LIMITS = {
@@ -64,6 +64,19 @@ function draw(image, size, scale) {
   context.imageSmoothingQuality = "high";
   context.drawImage(image, 0, 0, width, height);
   return context;
+}
+
+/**
+ * A browser that resists fingerprinting may return noise or white instead of a canvas's pixels. Some only change the
+ * lowest bits, which does no harm.
+ */
+function isCanvasScrambled() {
+  const colour = [40, 120, 200, 255];
+  const canvas = Object.assign(document.createElement("canvas"), { width: 16, height: 16 });
+  const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
+  context.fillStyle = `rgb(${colour.slice(0, 3)})`;
+  context.fillRect(0, 0, 16, 16);
+  return context.getImageData(0, 0, 16, 16).data.some((value, at) => Math.abs(value - colour[at % 4]) > 16);
 }
 
 /** @param {CanvasRenderingContext2D} context */
@@ -143,6 +156,7 @@ async function compress(image, size, { pixels, bytes, opaque }, isVector) {
  */
 export async function encodePicture(file, limits) {
   if (file.size > SOURCE_BYTES_MAX) throw "huge";
+  if (isCanvasScrambled()) throw "scrambled";
   const format = await formatOf(file).catch(() => "other");
   const isVector = format === "svg";
   const url = URL.createObjectURL(file);

@@ -129,6 +129,7 @@ static void write_photos(struct json_text *text, const struct call *call, const 
                          const struct query_reply *reply)
 {
     json_text_add_number(text, "quota_bytes", photo_quota_bytes(call->routes, hunt));
+    routes_write_flag(text, "throttled", photo_limits_throttled(call, hunt));
     routes_write_behind(text, reply->behind_since_ms);
     json_text_add_array(text, "photos");
     for (uint32_t i = 0; i < reply->list.count; i++) {

@@ -14,12 +14,15 @@
 /* Players who hash to the same slot share its rate. */
 #define PLAYER_SLOTS 65536
 
+#define THROTTLED_US (600 * RATE_SECOND_US)
+
 struct photo_rates {
     uint64_t seed; /* secret, so that nobody can choose a slot */
     uint64_t pace_full_us[HUNTS_MAX];
     struct hunt_rate {
         uint64_t instance;
         uint64_t full_us; /* cluster/base/rate.h */
+        uint64_t throttled_until_us;
     } hunts[HUNTS_MAX];
     uint64_t players_full_us[PLAYER_SLOTS];
 };
@@ -74,13 +77,13 @@ static struct rate hunt_rate(const struct routes *routes, const struct hunt *hun
     return (struct rate){.burst = 1 + quota / 4, .per_s = 1 + quota / 3600};
 }
 
-static uint64_t *hunt_balance(const struct call *call, const struct hunt *hunt)
+static struct hunt_rate *hunt_balance(const struct call *call, const struct hunt *hunt)
 {
     struct hunt_rate *rate = &call->routes->photo_rates->hunts[hunt->number];
     const uint64_t instance = routes_ticket_scope(call, hunt).instance;
     if (rate->instance != instance)
         *rate = (struct hunt_rate){.instance = instance};
-    return &rate->full_us;
+    return rate;
 }
 
 static uint64_t *player_balance(const struct call *call, const struct hunt *hunt,
@@ -103,9 +106,11 @@ bool photo_limits_admit(const struct call *call, const struct hunt *hunt,
     const struct rate rate = hunt_rate(call->routes, hunt);
     const uint64_t own_us = rate_wait_us(&player_rate, *player_balance(call, hunt, player), now_us);
     const uint64_t wait_us =
-        own_us > 0 ? own_us : rate_wait_us(&rate, *hunt_balance(call, hunt), now_us);
+        own_us > 0 ? own_us : rate_wait_us(&rate, hunt_balance(call, hunt)->full_us, now_us);
     if (wait_us == 0)
         return true;
+    if (own_us == 0)
+        hunt_balance(call, hunt)->throttled_until_us = now_us + THROTTLED_US;
     routes_refuse_problem(call->request,
                           &(struct http_problem){
                               429, "too_many_photos",
@@ -115,13 +120,18 @@ bool photo_limits_admit(const struct call *call, const struct hunt *hunt,
     return false;
 }
 
+bool photo_limits_throttled(const struct call *call, const struct hunt *hunt)
+{
+    return node_monotonic_us(call->routes->node) < hunt_balance(call, hunt)->throttled_until_us;
+}
+
 void photo_limits_charge(const struct call *call, const struct hunt *hunt,
                          const struct player_id *player)
 {
     const uint64_t now_us = node_monotonic_us(call->routes->node);
     const struct rate rate = hunt_rate(call->routes, hunt);
     rate_charge(&player_rate, player_balance(call, hunt, player), PHOTO_PLAYER_INTERVAL_S, now_us);
-    rate_charge(&rate, hunt_balance(call, hunt),
+    rate_charge(&rate, &hunt_balance(call, hunt)->full_us,
                 charge_of(1, http_request_body_bytes(call->request)), now_us);
 }
 

@@ -24,6 +24,8 @@ uint64_t photo_quota_bytes(const struct routes *routes, const struct hunt *hunt)
 /* Replies 422 at a quota or 429 at a rate, and returns false. Charges nothing. */
 bool photo_limits_admit(const struct call *call, const struct hunt *hunt,
                         const struct player_id *player);
+/* Returns true if this node has rejected an upload at the hunt's rate within ten minutes. */
+bool photo_limits_throttled(const struct call *call, const struct hunt *hunt);
 /* Charges the request's body to both rates. */
 void photo_limits_charge(const struct call *call, const struct hunt *hunt,
                          const struct player_id *player);

@@ -10,7 +10,7 @@ import { Silence, send } from "../../shared/cluster.js";
 /**
  * @typedef {{ id: string, player: string, name?: string, banned?: boolean, treasure: string, seq: string,
  *   time_ms: number, bytes: number, expires_ms: number }} Photo `bytes` includes the thumbnail.
- * @typedef {{ photos: Photo[], quota?: number }} PhotoList
+ * @typedef {{ photos: Photo[], quota?: number, throttled?: boolean }} PhotoList
  * @typedef {{ photos: Photo[], cursor: string }} Prefix The first pages of the list, and the cursor that follows them.
  */
 
@@ -31,13 +31,13 @@ const LANES = 4;
 export async function readPhotos(hunt, { player, prefix = { photos: [], cursor: "" }, signal } = {}) {
   const path = `/v1/hunts/${hunt}/photos${player ? `?player=${player}` : ""}`;
   let { photos } = prefix;
-  let quota;
+  let quota, throttled;
   for await (const page of pagesOf(path, signal, PAGE_PHOTOS, prefix.cursor)) {
     photos = photos.concat(page.photos);
-    quota = page.quota_bytes;
+    ({ quota_bytes: quota, throttled } = page);
     if (page.next_cursor) prefix = { photos, cursor: page.next_cursor };
   }
-  return { photos, quota, prefix };
+  return { photos, quota, throttled, prefix };
 }
 
 /**

@@ -48,14 +48,15 @@ export function usePhotoList(hunt) {
 }
 
 /** @param {import("./photo-requests.js").PhotoList} props */
-function Summary({ photos, quota }) {
+function Summary({ photos, quota, throttled }) {
   const bytes = photos.reduce((sum, one) => sum + one.bytes, 0);
   const expires = photos.reduce((first, one) => Math.min(first, one.expires_ms), Infinity);
   return html`<p class="quiet">
       ${quota !== undefined && w.used(mebibytes(bytes), mebibytes(quota))}
       ${photos.length > 0 && ` ${w.expires(moment(expires))}`}
     </p>
-    ${quota !== undefined && bytes >= NEARLY_FULL * quota && html`<p class="caution">${w.nearlyFull}</p>`}`;
+    ${quota !== undefined && bytes >= NEARLY_FULL * quota && html`<p class="caution">${w.nearlyFull}</p>`}
+    ${throttled && html`<p class="caution" role="status">${w.throttled}</p>`}`;
 }
 
 /** @param {{ hunt: string, photo: NamedPhoto, order: Order, marks: Marks, open: () => void }} props */
@@ -143,7 +144,7 @@ export function Photos(day) {
   return html`<section class="card gallery" aria-labelledby="photos">
       <h2 id="photos">${list ? w.count(photos.length) : w.photos}</h2>
       <${Trouble} trouble=${trouble} />
-      ${list && html`<${Summary} photos=${photos} quota=${list.quota} />`}
+      ${list && html`<${Summary} photos=${photos} quota=${list.quota} throttled=${list.throttled} />`}
       ${photos.length > 0 ? gallery : list && html`<p>${w.none}</p>`}
     </section>
     ${photos.length > 0 && html`<${PhotoDownload} ...${day} />`}

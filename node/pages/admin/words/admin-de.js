@@ -80,6 +80,8 @@ export default {
   lateUntil: (time) => `verspätete Funde zählen bis ${time}`,
   treasureCount: (treasures) => counted(treasures, "Station", "Stationen"),
   noHunts: "Es gibt noch keine Suche.",
+  renewCertificate:
+    "Das Zertifikat des Servers läuft bald ab oder ist abgelaufen, und ohne es können sich Handys nicht verbinden. Führe auf dem Server aus:",
   newHunt: "Neue Suche",
   edit: "Bearbeiten",
   continueNewHunt: "Neue Suche weiter bearbeiten",

@@ -80,6 +80,8 @@ export default {
   lateUntil: (/** @type {string} */ time) => `late finds count until ${time}`,
   treasureCount: (/** @type {number} */ treasures) => counted(treasures, "station", "stations"),
   noHunts: "No hunts yet.",
+  renewCertificate:
+    "The server’s certificate is about to expire or has expired, and phones cannot connect without it. On the server, run:",
   newHunt: "New hunt",
   edit: "Edit",
   continueNewHunt: "Continue new hunt",

@@ -79,6 +79,8 @@ export default {
   lateUntil: (time) => `límite para hallazgos tardíos: ${time}`,
   treasureCount: (treasures) => counted(treasures, "estación", "estaciones"),
   noHunts: "Todavía no hay búsquedas.",
+  renewCertificate:
+    "El certificado del servidor va a caducar o ha caducado, y sin él los móviles no pueden conectarse. En el servidor, ejecuta:",
   newHunt: "Nueva búsqueda",
   edit: "Editar",
   continueNewHunt: "Continuar la nueva búsqueda",

@@ -79,6 +79,8 @@ export default {
   lateUntil: (time) => `limite des trouvailles tardives\u00a0: ${time}`,
   treasureCount: (treasures) => counted(treasures, "étape", "étapes"),
   noHunts: "Aucune chasse pour le moment.",
+  renewCertificate:
+    "Le certificat du serveur va expirer ou a expiré, et sans lui les téléphones ne peuvent pas se connecter. Sur le serveur, exécutez\u00a0:",
   newHunt: "Nouvelle chasse",
   edit: "Modifier",
   continueNewHunt: "Reprendre la nouvelle chasse",

@@ -18,6 +18,8 @@ export default {
     heic: "Dieser Browser kann keine HEIC-Fotos lesen. Nimm das Foto hier auf oder wähle ein JPEG.",
     tiff: "Dieser Browser kann keine TIFF- oder RAW-Dateien lesen. Nimm das Foto hier auf oder wähle ein JPEG.",
     huge: "Diese Datei ist zu groß. Wähle ein kleineres Foto.",
+    scrambled:
+      "Der Fingerprinting-Schutz dieses Browsers würde das Foto unkenntlich machen. Erlaube dieser Seite Canvas-Daten oder nimm einen anderen Browser.",
     unreadable: "Diese Datei ist kein Foto oder beschädigt. Wähle eine andere.",
   },
   tooFar: (metres) => `Du bist noch ${metres} m entfernt. Sende das Foto, wenn du dort bist.`,

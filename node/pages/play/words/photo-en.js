@@ -17,6 +17,8 @@ export default {
     heic: "This browser cannot read HEIC photos. Take the photo with the button here, or choose a JPEG.",
     tiff: "This browser cannot read TIFF or RAW files. Take the photo with the button here, or choose a JPEG.",
     huge: "That file is too large. Choose a smaller photo.",
+    scrambled:
+      "This browser’s protection against fingerprinting would turn the photo into noise. Allow this page to use canvas data, or use another browser.",
     unreadable: "That file is not a photo, or it is damaged. Choose another.",
   }),
   tooFar: (/** @type {string} */ metres) => `You are still ${metres} m away. Send the photo when you get there.`,

@@ -18,6 +18,8 @@ export default {
     heic: "Este navegador no puede leer fotos HEIC. Haz la foto desde aquí o elige un JPEG.",
     tiff: "Este navegador no puede leer archivos TIFF o RAW. Haz la foto desde aquí o elige un JPEG.",
     huge: "Ese archivo es demasiado grande. Elige una foto más pequeña.",
+    scrambled:
+      "La protección de este navegador contra la huella digital convertiría la foto en ruido. Permite que esta página use datos de canvas o usa otro navegador.",
     unreadable: "Ese archivo no es una foto o está dañado. Elige otro.",
   },
   tooFar: (metres) => `Aún estás a ${metres} m. Envía la foto cuando llegues.`,

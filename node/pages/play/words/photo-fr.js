@@ -18,6 +18,8 @@ export default {
     heic: "Ce navigateur ne lit pas les photos HEIC. Prenez la photo ici, ou choisissez un JPEG.",
     tiff: "Ce navigateur ne lit pas les fichiers TIFF ou RAW. Prenez la photo ici, ou choisissez un JPEG.",
     huge: "Ce fichier est trop volumineux. Choisissez une photo plus petite.",
+    scrambled:
+      "La protection de ce navigateur contre les empreintes numériques brouillerait la photo. Autorisez les données de canevas pour cette page, ou changez de navigateur.",
     unreadable: "Ce fichier n’est pas une photo, ou il est endommagé. Choisissez-en un autre.",
   },
   tooFar: (metres) => `Vous êtes encore à ${metres} m. Envoyez la photo une fois sur place.`,

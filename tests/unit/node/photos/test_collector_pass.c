@@ -2,10 +2,12 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include "cluster/base/hlc.h"
 #include "node/photos/collector_pass.h"
+#include "node/photos/store_backend.h"
 #include "tests/lib/folder.h"
 #include "tests/lib/test.h"
 
@@ -142,6 +144,57 @@ TEST(old_temporary_files_go_despite_a_row_and_unknown_names_stay)
     assert_true(exists(LATER_MS, ".abcdef.tmp"));
     assert_true(exists(START_MS + 1, ".bak"));
     assert_int_equal(pass.unlisted, 0);
+}
+
+static const struct store_backend *working;
+static const char *deletions; /* for each one to come, `x` if it fails */
+
+static enum status remove_or_fail(struct photo_store *target, const char *key,
+                                  struct photo_error *ret_error)
+{
+    return *deletions++ == 'x' ? photo_error_set(ret_error, STATUS_IO, "locked")
+                               : working->remove(target, key, ret_error);
+}
+
+TEST(a_sweep_goes_on_until_three_deletions_fail_in_a_row)
+{
+    static struct store_backend failing;
+    static const char script[] = "xx.xx.xxx.";
+    working = store->backend;
+    failing = *working;
+    failing.remove = remove_or_fail;
+    store->backend = &failing;
+    deletions = script;
+    for (size_t i = 0; i < strlen(script); i++)
+        put(store, START_MS + i, "");
+    add(NULL, 0, LATER_MS, false);
+    collector_pass_sweep(&pass, store, true);
+    assert_int_equal(pass.deleted, 2);
+    assert_string_equal(deletions, ".");
+    assert_string_equal(pass.error.text, "cannot delete from the photo store: locked");
+}
+
+TEST(a_photo_from_a_gap_in_the_log_stays_for_the_days_of_its_hunt)
+{
+    const uint64_t day_ms = 86400000;
+    assert_true(log_gaps_note(folder, START_MS, LATER_MS) && log_gaps_note(folder, 1, 2));
+    for (uint64_t i = 0; i < 3; i++)
+        put(store, START_MS + i, "");
+    put(store, LATER_MS, "");
+    assert_true(log_gaps_read(&pass.gaps, folder));
+    pass.hunts[5].instance = INSTANCE;
+    pass.hunts[5].days = 1;
+    add(NULL, 0, START_MS + 1 + day_ms, false);
+    collector_pass_sweep(&pass, store, true);
+    assert_true(exists(START_MS + 2, ""));
+    assert_int_equal(pass.deleted, 3);
+    assert_int_equal(pass.kept, 1);
+
+    log_gaps_prune(&pass.gaps, folder);
+    collector_pass_fini(&pass);
+    assert_true(log_gaps_read(&pass.gaps, folder));
+    assert_int_equal(pass.gaps.count, 1);
+    assert_int_equal(pass.gaps.list[0].to_ms, LATER_MS);
 }
 
 TEST(a_sweep_without_permission_deletes_nothing)

@@ -55,6 +55,8 @@ export default {
     photo_store_down: "der Fotospeicher ist ausgefallen",
     photo_store_split: "die Knoten haben keinen gemeinsamen Fotospeicher",
     photos_missing: "im Fotospeicher fehlen Fotos",
+    photos_unknown: "der Fotospeicher ist neuer als die Daten",
+    photo_store_versioned: "der Bucket behält gelöschte Fotos",
   },
   noneResponds: "kein Knoten antwortet",
   noneReady: "die Knoten, die antworten, sind nicht bereit",

@@ -47,6 +47,8 @@ export default {
     photo_store_down: "the photo store is down",
     photo_store_split: "the nodes do not share one photo store",
     photos_missing: "the photo store lacks photos",
+    photos_unknown: "the photo store is newer than the data",
+    photo_store_versioned: "the bucket keeps deleted photos",
   }),
   noneResponds: "no node responds",
   noneReady: "the nodes that respond are not ready",

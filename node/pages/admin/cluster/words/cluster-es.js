@@ -49,6 +49,8 @@ export default {
     photo_store_down: "el almacén de fotos no funciona",
     photo_store_split: "los nodos no comparten el almacén de fotos",
     photos_missing: "faltan fotos en el almacén",
+    photos_unknown: "el almacén de fotos es más reciente que los datos",
+    photo_store_versioned: "el bucket conserva las fotos eliminadas",
   },
   noneResponds: "ningún nodo responde",
   noneReady: "los nodos que responden no están listos",

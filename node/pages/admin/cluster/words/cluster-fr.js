@@ -45,6 +45,8 @@ export default {
     photo_store_down: "le stockage des photos est en panne",
     photo_store_split: "les nœuds ne partagent pas le même stockage de photos",
     photos_missing: "il manque des photos dans le stockage",
+    photos_unknown: "le stockage de photos est plus récent que les données",
+    photo_store_versioned: "le bucket conserve les photos supprimées",
   },
   noneResponds: "aucun nœud ne répond",
   noneReady: "les nœuds qui répondent ne sont pas prêts",

@@ -9,6 +9,8 @@ export default {
   used: (size, quota) => `${size} von ${quota}\u00a0MB belegt.`,
   expires: (time) => `Das automatische Löschen beginnt: ${time}.`,
   nearlyFull: "Der Platz für Fotos ist fast oder ganz belegt. Bitte die Administration um mehr.",
+  throttled:
+    "Fotos warten auf den Handys, weil zu viele auf einmal hochgeladen wurden. Stehen hier viel weniger, überflutet vielleicht jemand die Suche: Schließe die Anmeldung und sperre unbekannte Spieler. Bitte sonst die Administration um mehr Platz.",
   newest: "Neueste",
   faults: { missing: "Foto fehlt", unavailable: "Noch nicht verfügbar, neuer Versuch…", damaged: "Foto beschädigt" },
   storeDown: "Der Server kann die Fotos gerade nicht lesen. Versuche es noch einmal, oder melde es der Administration.",

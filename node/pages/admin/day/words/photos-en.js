@@ -8,6 +8,8 @@ export default {
   used: (/** @type {string} */ size, /** @type {string} */ quota) => `${size} of ${quota}\u00a0MB used.`,
   expires: (/** @type {string} */ time) => `Automatic deletion begins: ${time}.`,
   nearlyFull: "The space for photos is nearly or completely full. Ask your administrator for more.",
+  throttled:
+    "Photos are waiting on phones, because too many were uploaded at once. If far fewer are shown here, someone may be flooding the hunt: close joining, and ban the players you do not know. Otherwise ask your administrator for more space.",
   newest: "Newest",
   faults: { missing: "Photo missing", unavailable: "Not available yet, retrying…", damaged: "Photo damaged" },
   storeDown: "The server cannot read the photos at the moment. Try again, or tell your administrator.",

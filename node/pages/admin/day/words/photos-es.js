@@ -9,6 +9,8 @@ export default {
   used: (size, quota) => `${size} de ${quota}\u00a0MB en uso.`,
   expires: (time) => `Inicio del borrado automático: ${time}.`,
   nearlyFull: "El espacio para fotos está lleno o casi lleno. Pide más a la administración.",
+  throttled:
+    "Hay fotos esperando en los móviles porque se subieron demasiadas a la vez. Si aquí aparecen muchas menos, puede que alguien esté saturando la búsqueda: cierra la inscripción y expulsa a quienes no conozcas. Si no, pide más espacio a la administración.",
   newest: "Recientes",
   faults: { missing: "Falta la foto", unavailable: "Aún no disponible, reintentando…", damaged: "Foto dañada" },
   storeDown: "El servidor no puede leer las fotos ahora. Inténtalo de nuevo o avisa a la administración.",

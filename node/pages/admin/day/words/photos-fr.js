@@ -9,6 +9,8 @@ export default {
   used: (size, quota) => `${size}\u00a0Mo utilisés sur ${quota}.`,
   expires: (time) => `Début de la suppression automatique\u00a0: ${time}.`,
   nearlyFull: "L’espace pour les photos est plein ou presque. Demandez-en plus à votre administrateur.",
+  throttled:
+    "Des photos attendent sur les téléphones, car trop ont été envoyées à la fois. S’il y en a bien moins ici, quelqu’un inonde peut-être la chasse\u00a0: fermez les inscriptions et excluez les joueurs inconnus. Sinon, demandez plus d’espace à votre administrateur.",
   newest: "Récentes",
   faults: { missing: "Photo manquante", unavailable: "Indisponible, nouvel essai…", damaged: "Photo endommagée" },
   storeDown: "Le serveur ne peut pas lire les photos pour le moment. Réessayez, ou prévenez votre administrateur.",

@@ -149,6 +149,8 @@ export default {
     unreadable:
       "Diese Datei ist kein Bild oder beschädigt. Wähle eine JPEG-, PNG- oder WebP-Datei; mache von einem PDF ein Bildschirmfoto.",
     huge: "Diese Datei ist größer als 64 MB. Wähle ein kleineres Bild.",
+    scrambled:
+      "Der Fingerprinting-Schutz dieses Browsers würde das Bild unkenntlich machen. Erlaube dieser Seite Canvas-Daten oder nimm einen anderen Browser.",
   },
   tooManyPictures: (most) => `Eine Schatzsuche kann höchstens ${most} Bilder haben. Entferne zuerst eines.`,
   picturesFull:

@@ -149,6 +149,8 @@ export default {
     unreadable:
       "This file is not a picture, or is damaged. Choose a JPEG, PNG or WebP file; of a PDF, take a screenshot.",
     huge: "This file is larger than 64 MB. Choose a smaller picture.",
+    scrambled:
+      "This browser’s protection against fingerprinting would turn the picture into noise. Allow this page to use canvas data, or use another browser.",
   },
   tooManyPictures: (/** @type {number} */ most) => `A hunt can have at most ${most} pictures. Remove one first.`,
   picturesFull: "A hunt's pictures can take at most 8 MB, and this one does not fit. Remove another first.",

@@ -148,6 +148,8 @@ export default {
     unreadable:
       "Este archivo no es una imagen o está dañado. Elige un archivo JPEG, PNG o WebP; si es un PDF, haz una captura de pantalla.",
     huge: "Este archivo supera los 64 MB. Elige una imagen más pequeña.",
+    scrambled:
+      "La protección de este navegador contra la huella digital convertiría la imagen en ruido. Permite que esta página use datos de canvas o usa otro navegador.",
   },
   tooManyPictures: (most) => `Una búsqueda puede tener como máximo ${most} imágenes. Quita una primero.`,
   picturesFull: "Las imágenes de una búsqueda pueden ocupar como máximo 8 MB, y esta no cabe. Quita otra primero.",

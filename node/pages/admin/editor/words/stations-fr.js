@@ -151,6 +151,8 @@ export default {
     unreadable:
       "Ce fichier n’est pas une image, ou il est endommagé. Choisissez un fichier JPEG, PNG ou WebP\u00a0; pour un PDF, faites une capture d’écran.",
     huge: "Ce fichier dépasse 64 Mo. Choisissez une image plus petite.",
+    scrambled:
+      "La protection de ce navigateur contre les empreintes numériques brouillerait l’image. Autorisez les données de canevas pour cette page, ou changez de navigateur.",
   },
   tooManyPictures: (most) => `Une chasse peut compter au plus ${most} images. Retirez-en une d’abord.`,
   picturesFull:
