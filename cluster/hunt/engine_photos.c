@@ -9,6 +9,19 @@ struct photo_usage engine_photo_usage(const struct engine *engine, uint16_t hunt
     return engine->attempts.photos[hunt];
 }
 
+struct named_photo *engine_list_photos(const struct engine *engine, struct named_photo *ret_list)
+{
+    for (uint32_t at = 0; at < engine->attempts.count; at++) {
+        const struct attempt *row = &engine->attempts.list[at];
+        const struct definition *definition =
+            engine_hunt(engine, engine->players.records[row->player].hunt)->definition;
+        if (attempt_has_photo(row) && definition != NULL)
+            *ret_list++ =
+                (struct named_photo){definition->hunt, definition->instance, row->taken.photo.id};
+    }
+    return ret_list;
+}
+
 void engine_expire_photos(struct engine *engine, uint64_t now_ms)
 {
     struct attempts *attempts = &engine->attempts;

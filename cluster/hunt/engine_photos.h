@@ -5,6 +5,7 @@
 
 #include <stdint.h>
 
+#include "cluster/base/ids.h"
 #include "cluster/values/photo.h"
 
 /* A range expires photos when it closes the last epoch that began in such a period. */
@@ -13,6 +14,17 @@
 struct engine;
 
 struct photo_usage engine_photo_usage(const struct engine *engine, uint16_t hunt);
+
+/* A photo that a row names. */
+struct named_photo {
+    struct name hunt;
+    uint64_t instance;
+    struct photo_id id;
+};
+
+/* Writes those of all hunts that are not deleted, and returns the end of the list. Their number is
+ * the sum of those hunts' usages. */
+struct named_photo *engine_list_photos(const struct engine *engine, struct named_photo *ret_list);
 
 /* Empties the rows of the photos whose retention has passed. */
 void engine_expire_photos(struct engine *engine, uint64_t now_ms);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "cluster/base/check.h"
-#include "cluster/hunt/engine_photos.h"
 #include "cluster/raft/group.h"
 #include "cluster/ranges/range_backup.h"
 #include "cluster/ranges/range_capacity.h"
@@ -310,10 +309,26 @@ uint64_t recovery_photos(const struct recovery *recovery)
 {
     uint64_t photos = 0;
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
-        for (uint16_t hunt = 0; recovery->ranges[range] != NULL && hunt < HUNTS_MAX; hunt++)
-            photos += engine_photo_usage(range_state_engine(recovery->ranges[range]), hunt).count;
+        for (uint16_t hunt = 0; recovery->ranges[range] != NULL && hunt < HUNTS_MAX; hunt++) {
+            const struct engine *engine = range_state_engine(recovery->ranges[range]);
+            uint32_t version;
+            if (engine_definition(engine, hunt, &version) != NULL)
+                photos += engine_photo_usage(engine, hunt).count;
+        }
     }
     return photos;
+}
+
+struct named_photo *recovery_list_photos(const struct recovery *recovery)
+{
+    const uint64_t count = recovery_photos(recovery);
+    struct named_photo *list = calloc(count + 1, sizeof *list), *end = list;
+    for (uint32_t range = 0; list != NULL && range < recovery->settings.ranges; range++) {
+        if (recovery->ranges[range] != NULL)
+            end = engine_list_photos(range_state_engine(recovery->ranges[range]), end);
+    }
+    CHECK(list == NULL || end == list + count);
+    return list;
 }
 
 /* --- The new cluster -------------------------------------------------------------------------- */

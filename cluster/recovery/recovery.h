@@ -28,6 +28,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
 #include "cluster/hunt/engine.h"
+#include "cluster/hunt/engine_photos.h"
 #include "cluster/raft/group_base.h"
 #include "cluster/snapshot/snapshot.h"
 #include "cluster/values/log_entry.h"
@@ -128,6 +129,8 @@ uint64_t recovery_players(const struct recovery *recovery);
 
 /* Counts the photos that rows name. Their bytes are in the photo store. */
 uint64_t recovery_photos(const struct recovery *recovery);
+/* Returns that many, or NULL if out of memory. The caller frees them. */
+struct named_photo *recovery_list_photos(const struct recovery *recovery);
 
 /* Builds the new cluster's states and verifies that each one's snapshot can be restored. `above`
  * comes from recovery_choose(). Returns STATUS_NOT_FOUND if the settings are unknown,

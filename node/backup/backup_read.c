@@ -187,7 +187,7 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
 }
 
 enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
-                          struct backup_info *ret_info)
+                          struct named_photo **ret_photos, struct backup_info *ret_info)
 {
     struct recovery_config config = {.cluster = 1,
                                      .self = {.id = 1, .boot = 1, .name = {.text = "verify"}}};
@@ -196,6 +196,9 @@ enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
     enum status status = identity_random(&config.index_secret);
     if (status == STATUS_OK)
         status = backup_read(fd, &config, now_us, &recovery, ret_info);
+    if (status == STATUS_OK && ret_photos != NULL &&
+        (*ret_photos = recovery_list_photos(recovery)) == NULL)
+        status = STATUS_NO_MEMORY;
     if (status == STATUS_OK)
         *ret_players = recovery_players(recovery);
     recovery_free(recovery);

@@ -23,9 +23,10 @@ struct backup_info {
 MUST_USE enum status backup_read(int fd, const struct recovery_config *config, uint64_t now_us,
                                  struct recovery **ret_recovery, struct backup_info *ret_info);
 
-/* Performs a restore in memory only, and counts the players. Fails like backup_read(). */
+/* Performs a restore in memory only, and counts the players. Fails like backup_read(). Unless
+ * `ret_photos` is NULL, it gets a list of ret_info->photos, which the caller frees. */
 MUST_USE enum status backup_verify(int fd, uint64_t now_us, uint64_t *ret_players,
-                                   struct backup_info *ret_info);
+                                   struct named_photo **ret_photos, struct backup_info *ret_info);
 
 /* Formats the end of the backup's epoch: "2026-03-01 12:20:20 UTC". */
 #define BACKUP_TIME_BYTES 32

@@ -17,6 +17,7 @@
 #include "node/base/log.h"
 #include "node/recover/survivor.h"
 #include "node/recover/rebuild.h"
+#include "node/recover/rebuild_photos.h"
 #include "node/turn/restore_marker.h"
 
 #define PATH_BYTES 4096
@@ -152,8 +153,9 @@ static int write_cluster(struct backup_restore *restoring, uint64_t cluster)
                  " as of %s. Start this node as usual; it serves as a single-node cluster. Then "
                  "start the other nodes with empty data directories and cluster.join.\n",
                  cluster, restoring->info.head.cluster, time);
-    rebuild_advise_photos(restoring->recovery, restoring->config, restoring->info.head.cluster,
-                          "OLD_DATA_DIRECTORY");
+    (void)puts(REBUILD_NEW_ID_TEXT);
+    rebuild_photos(restoring->recovery, restoring->config, cluster, restoring->info.head.cluster,
+                   NULL);
     return EXIT_SUCCESS;
 }
 

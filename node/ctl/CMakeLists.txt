@@ -4,6 +4,7 @@ cairn_library(cairn_ctl SYSTEM
         amend.c
         backup_command.c
         backup_download.c
+        backup_mirror.c
         backup_rotation.c
         backup_sources.c
         backup_stream.c
@@ -23,7 +24,7 @@ cairn_library(cairn_ctl SYSTEM
         help.c
         hunt_commands.c
         import_command.c
-    import_plan.c
+        import_plan.c
         input.c
         joining_commands.c
         level_command.c

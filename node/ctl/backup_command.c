@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -14,6 +15,7 @@
 #include "node/base/plural.h"
 #include "node/base/unfinished.h"
 #include "node/ctl/backup_download.h"
+#include "node/ctl/backup_mirror.h"
 #include "node/ctl/backup_rotation.h"
 #include "node/ctl/backup_stream.h"
 #include "node/ctl/commands.h"
@@ -46,9 +48,15 @@ static void note_photos(json_t *report, json_int_t photos)
 static void show_photos(const json_t *report)
 {
     const long long photos = json_integer_value(json_object_get(report, "photos_omitted"));
-    if (photos > 0)
-        (void)printf("The backup omits %lld photo%s: mirror the folder %s of the photo store.\n",
-                     COUNTED(photos), print_text(report, "cluster_id"));
+    const json_t *mirrored = json_object_get(report, "photos");
+    if (mirrored != NULL)
+        (void)printf("photos/%s: %lld copied, %lld deleted, %lld missing from the cluster\n",
+                     print_text(report, "cluster_id"), print_integer(mirrored, "copied"),
+                     print_integer(mirrored, "deleted"), print_integer(mirrored, "missing"));
+    else if (photos > 0)
+        (void)printf(
+            "The file omits %lld photo%s, which --keep N --with-photos copies beside it.\n",
+            COUNTED(photos));
 }
 
 /* --- Verifying -------------------------------------------------------------------------------- */
@@ -62,12 +70,14 @@ static void show_verified(const json_t *read)
     show_photos(read);
 }
 
-/* `consequence` precedes the reason for a failure. */
-static struct ctl_answer verify_descriptor(int fd, const char *name, const char *consequence)
+/* `consequence` precedes the reason for a failure. `ret_photos` is as in backup_verify(). */
+static struct ctl_answer verify_descriptor(int fd, const char *name, const char *consequence,
+                                           struct named_photo **ret_photos)
 {
     uint64_t players = 0;
     struct backup_info info;
-    const enum status status = backup_verify(fd, clock_system_us(CLOCK_REALTIME), &players, &info);
+    const enum status status =
+        backup_verify(fd, clock_system_us(CLOCK_REALTIME), &players, ret_photos, &info);
     if (status != STATUS_OK)
         return problem(name, consequence, info.why[0] != '\0' ? info.why : status_name(status));
     struct ctl_answer answer = {.ok = true, .json = describe(name, &info.head)};
@@ -82,7 +92,7 @@ static struct ctl_answer verify(const char *path)
     const int fd = backup_input_open(path);
     if (fd < 0)
         return problem(input_name(path), "", strerror(errno));
-    const struct ctl_answer answer = verify_descriptor(fd, input_name(path), "");
+    const struct ctl_answer answer = verify_descriptor(fd, input_name(path), "", NULL);
     (void)close(fd);
     return answer;
 }
@@ -112,17 +122,23 @@ static json_int_t count_photos(struct ctl *ctl)
     return photos;
 }
 
+struct backup_made {
+    struct backup_head head;
+    struct named_photo *photos; /* with --with-photos; the caller frees them */
+};
+
 /* With --keep, also verifies the output. */
 static struct ctl_answer download(struct ctl *ctl, const struct ctl_arguments *arguments,
-                                  const struct backup_target *target, struct backup_head *ret_head)
+                                  const struct backup_target *target, struct backup_made *ret_made)
 {
     uint64_t bytes = 0;
-    struct ctl_answer answer = backup_download_run(ctl, arguments, target, ret_head, &bytes);
+    struct ctl_answer answer = backup_download_run(ctl, arguments, target, &ret_made->head, &bytes);
     if (answer.ok && arguments->keep > 0) {
         answer = verify_descriptor(target->fd, target->name,
-                                   "it failed verification and was discarded: ");
+                                   "it failed verification and was discarded: ",
+                                   arguments->with_photos ? &ret_made->photos : NULL);
     } else if (answer.ok) {
-        answer.json = describe(target->name, ret_head);
+        answer.json = describe(target->name, &ret_made->head);
         note_photos(answer.json, count_photos(ctl));
     }
     if (answer.ok)
@@ -143,13 +159,13 @@ static struct ctl_answer file_problem(const char *path)
 
 /* The file is opened first, so that a bad path fails before the cluster is asked. */
 static struct ctl_answer make_file(struct ctl *ctl, const struct ctl_arguments *arguments,
-                                   const char *path, struct backup_head *ret_head)
+                                   const char *path, struct backup_made *ret_made)
 {
     struct unfinished file;
     if (!unfinished_open(&file, path, 0600))
         return file_problem(path);
     struct ctl_answer answer =
-        download(ctl, arguments, &(struct backup_target){.name = path, .fd = file.fd}, ret_head);
+        download(ctl, arguments, &(struct backup_target){.name = path, .fd = file.fd}, ret_made);
     if (answer.ok && !unfinished_publish(&file)) {
         json_t *unused = answer.json;
         answer = file_problem(path);
@@ -157,7 +173,7 @@ static struct ctl_answer make_file(struct ctl *ctl, const struct ctl_arguments *
     }
     unfinished_close(&file);
     if (answer.ok)
-        backup_download_report(ctl, ret_head->epoch);
+        backup_download_report(ctl, ret_made->head.epoch);
     return answer;
 }
 
@@ -165,43 +181,65 @@ static struct ctl_answer make_stream(struct ctl *ctl, const struct ctl_arguments
                                      const char *path)
 {
     struct backup_stream stream;
-    struct backup_head head = {0};
+    struct backup_made made = {0};
     const char *why = backup_stream_open(&stream, path);
     const struct backup_target target = {.name = strcmp(path, "-") == 0 ? "standard output" : path,
                                          .fd = stream.fd,
                                          .is_stream = true};
     const struct ctl_answer answer =
-        why != NULL ? problem(target.name, "", why) : download(ctl, arguments, &target, &head);
+        why != NULL ? problem(target.name, "", why) : download(ctl, arguments, &target, &made);
     backup_stream_close(&stream);
     if (answer.ok)
-        backup_download_report(ctl, head.epoch);
+        backup_download_report(ctl, made.head.epoch);
     return answer;
 }
 
+/* Adds what it has done to the report. */
+static struct ctl_answer rotate(struct ctl *ctl, const struct ctl_arguments *arguments,
+                                const struct backup_rotation *rotation,
+                                const struct backup_made *made, json_t *report)
+{
+    json_t *deleted = json_array();
+    (void)json_object_set_new(report, "deleted", deleted);
+    if (!backup_rotation_prune(rotation, made->head.cluster, arguments->keep, deleted))
+        return problem(rotation->path,
+                       "it is complete, but older backups cannot be deleted: ", strerror(errno));
+    if (!arguments->with_photos)
+        return (struct ctl_answer){.ok = true};
+    const struct ctl_answer mirrored = backup_mirror_update(
+        ctl, arguments->words[0], made->head.cluster, made->photos,
+        (uint64_t)json_integer_value(json_object_get(report, "photos_omitted")));
+    if (mirrored.ok)
+        (void)json_object_set_new(report, "photos", mirrored.json);
+    else
+        (void)fprintf(stderr, "cairnctl: %s is complete, but its photos are not\n", rotation->path);
+    return mirrored;
+}
+
 static struct ctl_answer make_rotated(struct ctl *ctl, const struct ctl_arguments *arguments,
-                                      const char *directory)
+                                      const char *directory, struct backup_made *ret_made)
 {
     struct backup_rotation rotation;
-    struct backup_head head = {0};
     if (!backup_rotation_init(&rotation, directory))
         return problem(directory, "", strerror(errno));
-    const struct ctl_answer made = make_file(ctl, arguments, rotation.path, &head);
-    if (!made.ok)
-        return made;
-    (void)json_object_set_new(made.json, "deleted", json_array());
-    if (backup_rotation_prune(&rotation, head.cluster, arguments->keep,
-                              json_object_get(made.json, "deleted")))
-        return made;
-    const struct ctl_answer failure = problem(
-        rotation.path, "it is complete, but older backups cannot be deleted: ", strerror(errno));
-    json_decref(made.json);
-    return failure;
+    const struct ctl_answer file = make_file(ctl, arguments, rotation.path, ret_made);
+    if (!file.ok)
+        return file;
+    const struct ctl_answer rotated = rotate(ctl, arguments, &rotation, ret_made, file.json);
+    if (rotated.ok)
+        return file;
+    json_decref(file.json);
+    return rotated;
 }
 
 int ctl_backup(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *path = arguments->words[0];
-    struct backup_head head = {0};
+    struct backup_made made = {0};
+    if (arguments->with_photos && arguments->keep == 0) {
+        (void)fputs("cairnctl: --with-photos requires --keep N and a directory\n", stderr);
+        return EXIT_USAGE;
+    }
     if (arguments->keep > 0 && (arguments->verify || backup_stream_is_named_by(path))) {
         (void)fputs(arguments->verify
                         ? "cairnctl: --keep cannot be combined with --verify: it always verifies\n"
@@ -210,9 +248,10 @@ int ctl_backup(struct ctl *ctl, const struct ctl_arguments *arguments)
         return EXIT_USAGE;
     }
     struct ctl_answer answer = arguments->verify     ? verify(path)
-                               : arguments->keep > 0 ? make_rotated(ctl, arguments, path)
+                               : arguments->keep > 0 ? make_rotated(ctl, arguments, path, &made)
                                : backup_stream_is_named_by(path)
                                    ? make_stream(ctl, arguments, path)
-                                   : make_file(ctl, arguments, path, &head);
+                                   : make_file(ctl, arguments, path, &made);
+    free(made.photos);
     return ctl_finish(ctl, &answer, arguments->verify ? show_verified : show_made);
 }

@@ -75,6 +75,8 @@ const struct argp_option ctl_options[] = {
     LONG(KEEP, "keep", "N",
          "FILE is a directory: write a timestamped backup there, verify it, and then delete all "
          "but the newest N of this cluster"),
+    LONG(WITH_PHOTOS, "with-photos", NULL,
+         "With --keep, also keep the newest backup's photos in the directory's folder photos"),
     LONG(WITHOUT, "without", "NODE[,NODE]",
          "Exclude these dead nodes. They can rejoin only as new members"),
     LONG(COUNT, "count", "N", "Stop after N updates (default: run until Ctrl-C)"),
@@ -117,7 +119,7 @@ const struct ctl_command_info ctl_commands[] = {
      "Remove the stopped surplus nodes of a set", .options = TAKES(WAIT),
      .details = "Removes the nodes from SET-COUNT upwards, and cancels the drains of the others."},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
-     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP),
+     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP) | TAKES(WITH_PHOTOS),
      .details = "A FILE of - is standard output, or standard input with --verify."},
     {"settings", "", ctl_settings, 0, 0, .summary = "Show the cluster's settings"},
     {"settings set", "KEY VALUE", ctl_set_setting, 2, 2, "Change a setting of the running cluster",

@@ -55,6 +55,7 @@ enum ctl_option {
     CTL_VERIFY,
     CTL_NOW,
     CTL_KEEP,
+    CTL_WITH_PHOTOS,
     CTL_WITHOUT,
     CTL_COUNT,
     CTL_OPTIONS,

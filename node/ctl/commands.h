@@ -16,19 +16,19 @@
 struct ctl_arguments {
     const char *words[CTL_WORDS_MAX + 1]; /* the positional arguments; end with NULL */
     bool dry_run;
-    bool allow_missing;   /* hunts put */
-    const char *as;       /* hunts load: the new id, or NULL */
-    bool wait, force;     /* drain, scale */
-    const char *without;  /* level raise: comma-separated nodes, or NULL */
-    uint32_t limit;       /* 0 for the default */
-    const char *division; /* board: an id or a title, or NULL */
-    bool wrong_codes;     /* misses */
-    bool follow;          /* events */
-    uint32_t count;       /* watch; 0 runs until interrupted */
-    uint32_t rate;        /* backup: megabytes a second; 0 for the default */
-    uint32_t keep;        /* backup: files to keep in a directory; 0: no rotation */
-    bool verify, now;     /* backup */
-    const char *key;      /* verify: the organiser's public key; hunts import: the plan's key */
+    bool allow_missing;            /* hunts put */
+    const char *as;                /* hunts load: the new id, or NULL */
+    bool wait, force;              /* drain, scale */
+    const char *without;           /* level raise: comma-separated nodes, or NULL */
+    uint32_t limit;                /* 0 for the default */
+    const char *division;          /* board: an id or a title, or NULL */
+    bool wrong_codes;              /* misses */
+    bool follow;                   /* events */
+    uint32_t count;                /* watch; 0 runs until interrupted */
+    uint32_t rate;                 /* backup: megabytes a second; 0 for the default */
+    uint32_t keep;                 /* backup: files to keep in a directory; 0: no rotation */
+    bool verify, now, with_photos; /* backup */
+    const char *key; /* verify: the organiser's public key; hunts import: the plan's key */
 
     /* hunts import: the hunt's id (NULL to use the file's name), and the defaults for places. */
     const struct name *hunt;

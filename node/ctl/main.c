@@ -133,6 +133,7 @@ static void take_option(enum ctl_option option, const char *text, struct argp_st
         [CTL_FORCE] = &arguments->force,
         [CTL_VERIFY] = &arguments->verify,
         [CTL_NOW] = &arguments->now,
+        [CTL_WITH_PHOTOS] = &arguments->with_photos,
         [CTL_NEUTRAL_IDS] = &arguments->neutral_ids,
         [CTL_NO_TITLES] = &arguments->no_titles,
         [CTL_WRONG_CODES] = &arguments->wrong_codes,

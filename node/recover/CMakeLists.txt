@@ -1,5 +1,6 @@
 cairn_sources(cairn_node
     listens.c
     rebuild.c
+    rebuild_photos.c
     recover.c
     survivor.c)

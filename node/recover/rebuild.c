@@ -1,7 +1,5 @@
 #include "node/recover/rebuild.h"
 
-#include <inttypes.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <time.h>
 
@@ -10,8 +8,6 @@
 #include "cluster/raft/group.h"
 #include "cluster/snapshot/snapshot.h"
 #include "node/base/clock.h"
-#include "node/base/plural.h"
-#include "node/config/config.h"
 
 /* --- Snapshots -------------------------------------------------------------------------------- */
 
@@ -161,20 +157,6 @@ enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
         status = write_store(survivor, list, ranges + 1, recovery_level(recovery), cluster);
     free(list);
     return status;
-}
-
-void rebuild_advise_photos(const struct recovery *recovery, const struct config *config,
-                           uint64_t old_cluster, const char *old_data)
-{
-    const uint64_t photos = recovery_photos(recovery);
-    const bool inside = config->photos.store[0] == '\0';
-    if (photos == 0)
-        return;
-    (void)printf("The new cluster must copy %" PRIu64 " photo%s from the old cluster's folder, or "
-                 "from a mirror of it. Set this until the node logs `photos copied`:\n"
-                 "  photos.copy_from: %s%s/%016" PRIx64 "\n",
-                 COUNTED(photos), inside ? old_data : config->photos.store, inside ? "/photos" : "",
-                 old_cluster);
 }
 
 void rebuild_await_epoch(const struct settings *settings)

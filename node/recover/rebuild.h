@@ -7,6 +7,11 @@
 #include "node/base/worker.h"
 #include "node/recover/survivor.h"
 
+/* What the operator must know about a cluster's new id. */
+#define REBUILD_NEW_ID_TEXT                                                                        \
+    "Each hunt's proof of winners has a new key, which `cairnctl proof HUNT` prints: publish it. " \
+    "Event cursors of the old cluster get 410, so their consumers must start again."
+
 /* Progress of the snapshot thread, shared with the thread that waits for it. */
 struct rebuild_progress {
     struct worker worker;
@@ -23,12 +28,6 @@ snapshot_report_fn rebuild_report;
  * of disk space; STATUS_IO; STATUS_NO_MEMORY. */
 MUST_USE enum status rebuild(struct survivor *survivor, struct rebuild_progress *news,
                              struct recovery *recovery, uint64_t cluster);
-
-/* Prints the photos.copy_from that the new cluster needs, if it has photos. `old_data` stands for
- * the old cluster's data directory, which holds its photos unless photos.store is set. */
-struct config;
-void rebuild_advise_photos(const struct recovery *recovery, const struct config *config,
-                           uint64_t old_cluster, const char *old_data);
 
 /* Sleeps until the new cluster's first epoch, or other nodes would reject its future stamps. */
 void rebuild_await_epoch(const struct settings *settings);

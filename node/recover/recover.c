@@ -15,6 +15,7 @@
 #include "node/recover/survivor.h"
 #include "node/recover/listens.h"
 #include "node/recover/rebuild.h"
+#include "node/recover/rebuild_photos.h"
 
 #define PATH_BYTES  4096
 #define NAMES_BYTES (NODES_MAX * (NAME_LENGTH_MAX + 2))
@@ -337,8 +338,9 @@ static int write_cluster(struct recover_work *work)
                  ". Start this node as usual; it serves as a single-node cluster. Then start the "
                  "other nodes with empty data directories and cluster.join.\n",
                  work->cluster);
-    rebuild_advise_photos(work->recovery, work->settings->config, work->list[0].identity.cluster,
-                          work->list[0].data);
+    (void)puts(REBUILD_NEW_ID_TEXT);
+    rebuild_photos(work->recovery, work->settings->config, work->cluster,
+                   work->list[0].identity.cluster, work->list[0].data);
     return EXIT_SUCCESS;
 }
 

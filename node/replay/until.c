@@ -248,8 +248,8 @@ static bool write_all(struct until *until)
 static bool verify(struct until *until, uint64_t *ret_players)
 {
     struct backup_info verified;
-    const enum status status =
-        backup_verify(until->file.fd, clock_system_us(CLOCK_REALTIME), ret_players, &verified);
+    const enum status status = backup_verify(until->file.fd, clock_system_us(CLOCK_REALTIME),
+                                             ret_players, NULL, &verified);
     if (status != STATUS_OK)
         (void)snprintf(until->why, sizeof until->why, "the written backup cannot be restored: %s",
                        verified.why[0] != '\0' ? verified.why : status_name(status));
