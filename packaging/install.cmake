@@ -103,13 +103,18 @@ add_dependencies(installed ${installed_programs})
 
 # --- Files --------------------------------------------------------------------------------------
 
-# The unit contains the program's path, which is known only at install time.
-install(CODE "
-    set(bin \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
-    configure_file(\"${PROJECT_SOURCE_DIR}/packaging/cairnd.service.in\" \"${PROJECT_BINARY_DIR}/cairnd.service\" @ONLY)
-    " COMPONENT cairn)
-install(FILES "${PROJECT_BINARY_DIR}/cairnd.service" packaging/cairn-backup.service packaging/cairn-backup.timer
-    DESTINATION lib/systemd/system COMPONENT cairn)
+# The units contain programs' paths, which are known only at install time.
+foreach(unit IN ITEMS cairnd.service cairn-backup.service cairn-backup.timer cairn-renew.service cairn-redirect.socket
+        cairn-redirect@.service)
+    install(CODE "
+        set(bin \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}\")
+        set(libexec \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_LIBEXECDIR}/cairn\")
+        configure_file(\"${PROJECT_SOURCE_DIR}/packaging/systemd/${unit}.in\" \"${PROJECT_BINARY_DIR}/${unit}\" @ONLY)
+        " COMPONENT cairn)
+    install(FILES "${PROJECT_BINARY_DIR}/${unit}" DESTINATION lib/systemd/system COMPONENT cairn)
+endforeach()
+install(PROGRAMS packaging/systemd/save-config packaging/systemd/redirect
+    DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/cairn" COMPONENT cairn)
 install(FILES packaging/cairn.sysusers DESTINATION lib/sysusers.d RENAME cairn.conf COMPONENT cairn)
 install(FILES packaging/completion/cairnctl
     DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" COMPONENT cairn)

@@ -3,31 +3,27 @@ certbot and ssh: one server behind NAT, its growth to three, and what cairn-setu
 
     test_deploy.py FOLDER PACKAGES    FOLDER: what tests/package/tree made; PACKAGES: what ./dev package made
 
-Only the build is not repeated on the server. The kernel's clock is shared, so timedatectl's answer is simulated."""
+test_podman.py types the build, and test_restore.py the loss of a machine."""
 
 import http.client
-import json
 import re
 import shlex
-import shutil
-import socket
 import subprocess
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager
-from dataclasses import dataclass, field
 from pathlib import Path
 
 import yaml  # type: ignore[import]
 
 from harness import SOURCE, wait_until
-from harness.cases import ARGUMENTS, fixture, main, needs, skip
+from harness.cases import main, needs, skip
 from harness.manual import blocks
-from internet import ADDRESS, DIRECTORY, Internet
-from machine import CONFIGURATION, Machine, enter_namespaces
+from hosting import FOLDER, HOST, Site, back_up_at_night, refuses, set_clock, visit, wait_healthy
+from internet import ADDRESS
+from machine import CONFIGURATION, enter_namespaces
 from server import PATIENCE_S, Server
 
-FOLDER, PACKAGES = (Path(word).resolve() for word in ARGUMENTS)
-HOST = "hunt.example.org"
 TILES = "https://tiles.example.org/{z}/{x}/{y}.png?key=1&style=2"
 OSM = ("https://tile.openstreetmap.org/{z}/{x}/{y}.png",
        "© OpenStreetMap contributors https://www.openstreetmap.org/copyright")
@@ -35,117 +31,11 @@ ROUTER = "192.0.2.1"
 RALLY = """{ hunt: rally, plane: geo, join: { code: TENT },
   treasures: [{ id: fountain, at: { lat: 52.5, lon: 13.4 }, radius: 30, points: 10, shown: true }] }"""
 
-BUILD, INSTALL, SET_UP = blocks("deploy.md", "One server")
+_, _, SET_UP = blocks("deploy.md", "One server")
 INSTALL_COPY, ACCEPT_PEERS, JOIN = blocks("deploy.md", "Three machines")
-
-
-@dataclass
-class Site:
-    internet: Internet
-    folder: Path
-    layers: list[Path]
-    stack: ExitStack
-    cluster: list[Server] = field(default_factory=list)
-
-    def boot(self, name: str, address: str, stack: ExitStack | None = None) -> Server:
-        server = Server(name, self.folder, self.layers, address)
-        (stack or self.stack).callback(server.halt, kill=True)
-        server.share_archives(FOLDER / "archives")
-        server.boot()
-        return server
-
-
-def rented_machine(folder: Path) -> Path:
-    """Returns a layer like a provider's image. Its cache has what the package recommends, so apt needs no network."""
-    machine = Machine("rented", folder, [FOLDER / "bare"])
-    no_services = machine.root / "usr/sbin/policy-rc.d"
-    no_services.write_text("#!/bin/sh\nexit 101\n")
-    no_services.chmod(0o755)
-    machine.apt_install(FOLDER / "archives", "systemd-sysv", "dbus", "openssh-server", "ca-certificates", "pebble")
-    no_services.unlink()
-    (machine.root / "etc/apt/apt.conf.d/test").write_text(
-        'APT::Get::Assume-Yes "true";\nBinary::apt::APT::Keep-Downloaded-Packages "true";\n')
-    [package] = PACKAGES.glob("cairn_*.deb")
-    shutil.copy(package, machine.root / "srv/cairn.deb")
-    machine.run("apt-get", "install", "--download-only", "/srv/cairn.deb")
-    machine.run("sh", "-ec", """
-        mkdir -p ~root/.ssh && cd ~root/.ssh
-        ssh-keygen -q -t ed25519 -N '' -f id_ed25519 && cp id_ed25519.pub authorized_keys
-        echo "* $(cat /etc/ssh/ssh_host_ed25519_key.pub)" >known_hosts""")
-    machine.close()
-    return machine.changes
-
-
-@fixture
-def site(folder: str, stack: ExitStack) -> Site:
-    """Its machines have been through steps 2 and 3 of "One server"."""
-    work = Path(folder)
-    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=6g", "machines", work], check=True)
-    stack.callback(subprocess.check_call, ["umount", "--lazy", work])
-    rented = rented_machine(work)
-    internet = Internet(rented / "usr/bin", work, stack)
-    # `stack` takes no more callbacks once this function has returned.
-    made = Site(internet, work, [rented, FOLDER / "bare"], stack.enter_context(ExitStack()))
-    server = made.boot("installed", "10.0.0.1")
-    (server.root / "etc/resolv.conf").write_text(f"nameserver {ADDRESS}\n")
-    authorities = server.root / "usr/local/share/ca-certificates"
-    shutil.copy(made.internet.acme_certificate, authorities / "acme.crt")
-    (authorities / "pebble.crt").write_text(made.internet.root_certificate)
-    server.type("update-ca-certificates")
-
-    assert BUILD == "./dev package\n", BUILD
-    shutil.copytree(PACKAGES, server.root / "root/build/release/package", ignore=shutil.ignore_patterns("_CPack*"))
-    output = server.type(INSTALL)
-    assert "run: cairn-setup HOST" in output, output
-    server.type(f"echo 'server = {DIRECTORY}' >>/etc/letsencrypt/cli.ini; cp build/release/package/cairn_*.deb .")
-    set_clock(server, synchronised=True)
-    server.halt()
-    server.close()
-    made.layers.insert(0, server.changes)
-    return made
-
-
-def set_clock(server: Server, synchronised: bool) -> None:
-    """Only NTPSynchronized is replaced, and only if the real program knows it."""
-    program = server.root / "usr/sbin/timedatectl"
-    answer = "yes" if synchronised else "no"
-    program.write_text(f"""#!/bin/sh
-        case "$*" in *NTPSynchronized*) edit='s/^\\(yes\\|no\\)$/{answer}/' ;; esac
-        /usr/bin/timedatectl "$@" | sed "$edit"
-        """)
-    program.chmod(0o755)
-
-
-def state(server: Server) -> set[str]:
-    """Everything of Cairn's that a run could change, except for the data of a running node."""
-    return set(server.type("""
-        find /etc/cairn /etc/systemd/system /run/systemd/system /var/backups ! -type d -printf '%p %u:%g %m %l\n'
-        find /etc/cairn /etc/systemd/system -type f -exec sha256sum {} +
-        systemctl show --property MainPID cairnd
-        systemctl --quiet is-active cairnd || find /var/lib/cairn -printf '%p %s\n'""").splitlines())
-
-
-def refuses(server: Server, command: str, *messages: str, code: int = 1) -> str:
-    before = state(server)
-    output = server.type(command, code=code)
-    assert all(message in output for message in messages), output
-    assert state(server) == before, state(server) ^ before
-    return output
-
-
-def wait_healthy(server: Server, members: int) -> None:
-    def is_healthy() -> bool:
-        status = json.loads(server.type("cairnctl --json status || true").splitlines()[-1])
-        # The node reads the state of the real clock.
-        warnings = [one for one in status.get("warnings", []) if "clock is not synchronised" not in one]
-        return bool(status.get("ready") and status["members_alive"] == members and not warnings and all(
-            len(one["voters"]) == members and "leader" in one for one in status["range_list"]))
-
-    try:
-        wait_until(f"{server.name} to be healthy", is_healthy, PATIENCE_S, pause_s=0.5)
-    except Exception:
-        print(server.type("cairnctl status || true"))
-        raise
+SECRETS, = blocks("deploy.md", "By hand")
+LOAD, = blocks("deploy.md", "Load testing")
+ARCHIVE, = blocks("maintain.md", "The archive")
 
 
 def wait_for_score(server: Server) -> None:
@@ -163,32 +53,6 @@ def street_map(server: Server) -> tuple[str | None, str | None]:
     return keys.get("map_tiles"), keys.get("map_attribution")
 
 
-@dataclass
-class Response:
-    status: int
-    text: str
-    certificate: bytes | None
-
-
-def visit(site: Site, host: str, path: str, body: str | None = None) -> Response:
-    """A request from outside, without a token, that verifies the name and trusts only the authority."""
-    connection = http.client.HTTPConnection(host, 443)
-    with site.internet.trust.wrap_socket(socket.create_connection((site.internet.addresses[host], 443), PATIENCE_S),
-                                         server_hostname=host) as connection.sock:
-        certificate = connection.sock.getpeercert(binary_form=True)
-        connection.request("POST" if body else "GET", path, body, {"Content-Type": "application/json"})
-        response = connection.getresponse()
-        return Response(response.status, response.read().decode(), certificate)
-
-
-def back_up_at_night(server: Server) -> None:
-    assert "cairn-backup.service" in server.type("systemctl list-timers cairn-backup.timer")
-    before = set(server.type("ls /var/backups/cairn").split())
-    server.type("systemctl start cairn-backup || { journalctl -u cairn-backup; false; }")
-    [new] = set(server.type("ls /var/backups/cairn").split()) - before
-    server.type(f"cairnctl backup --verify /var/backups/cairn/{new}")
-
-
 def renew(site: Site, server: Server, host: str) -> None:
     assert "certbot.service" in server.type("systemctl list-timers certbot.timer")
     before, process = visit(site, host, "/healthz").certificate, server.type("systemctl show -p MainPID cairnd")
@@ -196,6 +60,15 @@ def renew(site: Site, server: Server, host: str) -> None:
                 "systemctl start certbot || { journalctl -u certbot; false; }")
     wait_until("the new certificate", lambda: visit(site, host, "/healthz").certificate != before, PATIENCE_S)
     assert server.type("systemctl show -p MainPID cairnd") == process, "the node was restarted"
+    assert_redirects(site, host)
+
+
+def assert_redirects(site: Site, host: str) -> None:
+    for target, location in (("/play/rally?a=%41", "/play/rally?a=%41"), ("http://elsewhere.example/", "/")):
+        with closing(http.client.HTTPConnection(site.internet.addresses[host], 80, PATIENCE_S)) as connection:
+            connection.request("GET", target, headers={"Host": "elsewhere.example", "Cookie": "x" * 4000})
+            response = connection.getresponse()
+            assert (got := (response.status, response.headers["Location"])) == (307, f"https://{host}{location}"), got
 
 
 @contextmanager
@@ -230,12 +103,13 @@ def join(site: Site, name: str, host: str, address: str, interrupted: bool = Fal
 
 
 def restore(servers: list[Server]) -> None:
-    [back_up] = blocks("maintain.md", "Backups")
-    clear, put_back = blocks("maintain.md", "Restore a backup")
+    [back_up] = blocks("maintain.md", "A single backup")
+    clear, _, put_back = blocks("maintain.md", "Restore a backup")
     servers[0].type(back_up)
     for server in servers:
         server.type(clear)
-    refuses(servers[0], SET_UP, "/var/lib/cairn is empty")
+    if len(servers) == 1:
+        refuses(servers[0], SET_UP, "/var/lib/cairn has no data")
     servers[0].type(put_back)
     for server in servers[1:]:
         server.type("systemctl start cairnd")
@@ -248,8 +122,9 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
     server = site.boot("refusing", "10.0.0.9", stack)
     for words in ("", "a.example b.example", "localhost", "10.0.0.9", "a.example:443", "a.example/admin", "'a.b|c'",
                   "schüler.example", "-- -a.example", "a" * 64 + ".example", "--join n1 a.example",
-                  "--photos photos a.example", "--photos '/a|b' a.example", "--photos https://s3.example a.example",
+                  "--photos photos a.example", "--photos '/a|b' a.example", "--restore /none a.example",
                   "--photos /srv --region eu a.example", "--map-tiles osm a.example",
+                  "--restore /srv --join 10.0.0.1 a.example",
                   f"--map-tiles '{TILES}' a.example", "--map-attribution Us a.example"):
         refuses(server, "cairn-setup " + words, "--help", code=2)
     refuses(server, "runuser -u nobody " + SET_UP, "needs root")
@@ -271,39 +146,38 @@ def test_a_refusal_says_what_to_do_and_changes_nothing(site: Site, stack: ExitSt
         refuses(server, f"cairn-setup --photos {store} {HOST}", message)
     refuses(server, f"cairn-setup --map-tiles https://a.example/ --map-attribution Us {HOST}", "must contain {z}")
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", "admin.token is missing")
-    server.type(blocks("deploy.md", "By hand")[0])
+    server.type(SECRETS)
     refuses(server, f"cairn-setup --join {ADDRESS} {HOST}", f"no node answers at {ADDRESS}:7901")
 
 
-def test_a_node_that_was_configured_by_hand_is_kept_until_it_is_moved_aside(site: Site, stack: ExitStack) -> None:
+def test_a_configuration_by_hand_is_kept_until_it_is_moved_aside(site: Site, stack: ExitStack) -> None:
     server = site.boot("by-hand", "10.0.0.1", stack)
     site.internet.point("old.example.org", server.address)
-    server.type(blocks("deploy.md", "By hand")[0])
+    server.type(SECRETS)
     [configuration] = blocks("deploy.md", "By hand", "yaml")
     (server.root / CONFIGURATION).write_text(configuration)
     server.type("systemctl enable --now cairnd")
-    refuses(server, SET_UP, "cairnd.yaml has been edited")
-    server.type("cp /usr/share/cairn/cairnd.yaml /etc/cairn/")
-    advice = refuses(server, "cairn-setup --map-tiles none old.example.org", "contains a node's data")
-    server.type("\n".join(re.findall(r"(?m)^    (.*)", advice)))
-    assert visit(site, "old.example.org", "/readyz").status == 200
-    server.type("test -d /var/lib/cairn.old/log && test -s /etc/cairn.old/cluster.key")
-    assert street_map(server) == (None, None), street_map(server)
-
-    site.internet.point("new.example.org", server.address)
+    secrets = server.type("cat /etc/cairn/*.{key,token}")
     server.type("install -d -o cairn -m 700 /srv/photos")
     credit = "Tom's \\ maps | A & B"
     options = shlex.join(["--photos", "/srv/photos", "--map-tiles", TILES, "--map-attribution", credit])
-    advice = refuses(server, f"cairn-setup {options} new.example.org", "already set up as old.example.org")
+    advice = refuses(server, f"cairn-setup {options} old.example.org", "cairnd.yaml was not written by cairn-setup")
+    # It has never had its peers, so it belongs to no cluster yet.
     server.type("\n".join(re.findall(r"(?m)^    (.*)", advice)))
-    assert visit(site, "new.example.org", "/readyz").status == 200
+    assert visit(site, "old.example.org", "/readyz").status == 200
+    assert server.type("cat /etc/cairn/*.{key,token}") == secrets
+    wait_for_photo_store(server, "/srv/photos")
+    assert street_map(server) == (TILES, credit), street_map(server)
+
+    site.internet.point("new.example.org", server.address)
+    server.type("cairn-setup new.example.org; rm -r /srv/photos/*")
     wait_for_photo_store(server, "/srv/photos")
     assert street_map(server) == (TILES, credit), street_map(server)
 
 
 def test_the_keys_for_a_proxy_reject_claims_without_a_token(site: Site, stack: ExitStack) -> None:
     server = site.boot("proxied", "10.0.0.9", stack)
-    server.type(blocks("deploy.md", "By hand")[0])
+    server.type(SECRETS)
     keys = yaml.safe_load(blocks("proxy.md", "Behind a proxy", "yaml")[0])["http"]
     (server.root / CONFIGURATION).write_text(yaml.safe_dump({
         "node": {"name": "n1", "data": "/var/lib/cairn"}, "http": keys | {"listen": "10.0.0.9:7801"}}))
@@ -339,6 +213,8 @@ def test_one_server_behind_nat(site: Site) -> None:
     exposed = server.type("find /etc/cairn /var/backups/cairn -type f -perm /007")
     assert not exposed, exposed
     assert visit(site, HOST, "/hunt", "{}").status == 401
+    with ThreadPoolExecutor(30) as pool:
+        list(pool.map(lambda _: assert_redirects(site, HOST), range(150)))
     armed = server.type("systemctl show -p Environment cairnd; cairnd --config /etc/cairn/cairnd.yaml --print-config")
     assert "FOUND" not in armed and "found: false" in armed, armed
 
@@ -374,13 +250,45 @@ def test_backups_work_after_a_reboot_and_a_renewal(site: Site) -> None:
     server.halt()
     server.boot()
     wait_healthy(server, 1)
+    wait_until("the check at boot", lambda: server.type("systemctl is-active cairn-renew || true") == "active\n")
     renew(site, server, HOST)
-    server.type("""cd /var/backups/cairn; first=$(echo *); chmod 500 .
+    server.type("""cd /var/backups/cairn; first=$(echo *.cairn); chmod 500 .
         ! systemctl start cairn-backup && systemctl is-failed cairn-backup || exit
         chmod 700 .; for day in 1 2 3 4 5 6 7 8; do cp -p $first cairn-2020010${day}T000000Z.cairn; done""")
     back_up_at_night(server)
-    kept = server.type("ls /var/backups/cairn").split()
+    kept = server.type("ls /var/backups/cairn/*.cairn").split()
     assert len(kept) == 7, kept
+
+
+@needs(test_backups_work_after_a_reboot_and_a_renewal)
+def test_a_certificate_that_is_due_is_renewed_at_boot_and_by_a_second_run(site: Site) -> None:
+    [server] = site.cluster  # renew() has made every certificate due
+    before = visit(site, HOST, "/healthz").certificate
+    server.type("systemctl mask certbot.timer")
+    server.halt()
+    server.boot()
+    wait_healthy(server, 1)
+    wait_until("the renewal at boot", lambda: visit(site, HOST, "/healthz").certificate != before, PATIENCE_S)
+
+    server.type("""systemctl unmask certbot.timer; systemctl start certbot.timer cairn-renew; cd /etc/cairn/certbot
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=unusable \\
+            -keyout privkey.pem -out fullchain.pem; systemctl restart cairnd; ! cairnctl status""")
+    site.internet.point(HOST, ADDRESS)
+    assert "certbot could not renew it" in (output := server.type(SET_UP, code=1)), output
+    site.internet.point(HOST, ROUTER)
+    server.type(SET_UP + "sed -i '/^renew_before_expiry/d' /etc/letsencrypt/renewal/cairn.conf")
+    assert visit(site, HOST, "/readyz").status == 200
+    assert_redirects(site, HOST)
+
+
+@needs(test_a_hunt_is_played_in_a_browser)
+def test_the_load_of_the_manual_is_archived(site: Site) -> None:
+    [server] = site.cluster
+    server.configure(archive_directory="/var/lib/cairn-archive", disk_snapshot_bytes="16384")
+    server.type(ARCHIVE + f"echo '127.0.0.1 {HOST}' >>/etc/hosts")  # the router has no hairpin
+    wait_healthy(server, 1)
+    assert "found" in (output := server.type(LOAD)), output
+    wait_until("the archive", lambda: server.type("find /var/lib/cairn-archive -type f"), PATIENCE_S, 0.5)
 
 
 @needs(test_a_hunt_is_played_in_a_browser)
@@ -412,6 +320,16 @@ def test_three_machines_survive_a_loss_an_upgrade_and_a_restore(site: Site) -> N
     site.cluster.append(join(site, "replacement", "n3.example.org", "10.0.0.3"))
     wait_healthy(site.cluster[2], 3)
 
+    first = site.cluster[0]
+    first.type("rm -r /var/lib/cairn/*")
+    wait_until("its exit", lambda: "failed" in first.type("systemctl is-active cairnd || true"), PATIENCE_S, 0.5)
+    first.type("systemctl start cairnd")  # as a reboot would
+    wait_until("its start", lambda: "not in a cluster" in first.type("cairnctl status || true"), PATIENCE_S, 0.5)
+    assert "--join ADDRESS" in refuses(first, SET_UP, "has no data")
+    first.type(f"cairn-setup --join 10.0.0.2 {HOST}")
+    wait_healthy(first, 3)
+    wait_for_score(first)
+
     [upgrade] = blocks("maintain.md", "Upgrades")
     second = site.cluster[1]
     second.type("""dpkg-deb -R cairn_*.deb next; rm cairn_*.deb
@@ -427,12 +345,13 @@ def test_three_machines_survive_a_loss_an_upgrade_and_a_restore(site: Site) -> N
 @needs(test_one_server_behind_nat)
 def test_a_purge_keeps_only_data_secrets_and_backups(site: Site) -> None:
     server = site.cluster[0]
+    server.type("rm -f /etc/systemd/system/cairnd.service.d/archive.conf")  # the operator's own
     output = server.type("dpkg --purge cairn")
     assert "certbot delete --cert-name cairn" in output, output
     server.type("certbot delete --non-interactive --cert-name cairn")
     active = server.type("systemctl list-units --no-legend --state active 'cairn*'")
     assert not active, active
-    left = server.type("ls /etc/cairn; find /etc/systemd -name 'cairn*'").split()
+    left = server.type("ls /etc/cairn; find /etc/systemd /etc/letsencrypt -name 'cairn*'").split()
     assert left == ["admin.token", "backend.token", "cluster.key"], left
     server.type("test -d /var/lib/cairn/log; ls /var/backups/cairn/*.cairn")
 
