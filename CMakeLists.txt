@@ -38,7 +38,8 @@ find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
 
 # Older libraft commits entries of old terms by counting and ties commits to the leader's own last
-# write: acknowledged claims would be lost.
+# write: acknowledged claims would be lost. 0.22.0 ignores a snapshot's trailing entries, so it asks
+# for entries that were compacted, and it frees those of a message that it fails to process.
 pkg_check_modules(RAFT QUIET IMPORTED_TARGET raft>=0.22.1)
 if(NOT RAFT_FOUND)
     pkg_check_modules(RAFT_OTHER QUIET raft)
@@ -48,7 +49,8 @@ if(NOT RAFT_FOUND)
         set(found "none is installed")
     endif()
     message(FATAL_ERROR "Cairn needs libraft 0.22.1 or newer; ${found}.\n"
-                        "On Debian 12 it is in bookworm-backports: ./dev install fetches it.")
+                        "On Debian 12 it is in bookworm-backports: ./dev install fetches it. "
+                        "On other systems, ./dev builds in a container with Docker or Podman.")
 endif()
 # Its archive, where there is one: machines that only run Cairn have no backports, and so no libraft.
 find_library(CAIRN_RAFT_ARCHIVE libraft.a HINTS "${RAFT_LIBDIR}")

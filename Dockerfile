@@ -1,7 +1,7 @@
 # docker build -t cairn . && docker run -e CAIRN_ADMIN_TOKEN -p 127.0.0.1:7801:7801 -v cairn:/var/lib/cairn cairn
 # /admin needs that token; see docs/docker.md. Set CAIRN_BACKEND_TOKEN too before you publish the port beyond loopback.
 # For three nodes, see compose.yaml.
-FROM debian:bookworm-slim AS build
+FROM debian:trixie-slim AS build
 WORKDIR /src
 COPY dev .
 COPY scripts/ scripts/
@@ -9,7 +9,7 @@ RUN ./dev install build
 COPY . .
 RUN ./dev package
 
-FROM debian:bookworm-slim
+FROM debian:trixie-slim
 COPY --from=build /src/build/release/package/ /tmp/package/
 # The ids must never change: they own the files of existing volumes.
 RUN groupadd --system --gid 999 cairn \

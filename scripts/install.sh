@@ -20,7 +20,7 @@ CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs 
 TEST_PACKAGES=(ccache clang libclang-rt-dev lld curl libcyaml-dev libjemalloc2 protobuf-compiler
     python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
     python3-pip python3-setuptools python3-wheel protoc-gen-go
-    chromium-headless-shell poppler-utils openssl lua5.1 redis-tools)
+    chromium-headless-shell poppler-utils openssl lua5.1 redis-tools age imagemagick)
 
 # Reads QR codes back. Debian 13 renamed it.
 if grep -qs '^VERSION_ID="1[3-9]"' /etc/os-release; then
@@ -29,7 +29,7 @@ else
     TEST_PACKAGES+=(libzbar0)
 fi
 
-PACKAGING_PACKAGES=(debootstrap lintian)
+PACKAGING_PACKAGES=(debootstrap lintian podman runc)
 
 # CMakeLists.txt explains the minimum for libraft. The one for libevent has eight security fixes.
 declare -A AT_LEAST=([libraft-dev]=0.22.1 [libevent-dev]=2.1.12-stable-8+deb12u1)
@@ -187,7 +187,8 @@ install_missing() { # packages
             wanted+=("$name")
             continue
         fi
-        if ! is_offered "$name"; then
+        # Other systems may already have these suites, and apt warns of a duplicate for ever.
+        if ! is_offered "$name" && grep -Eqs '^ID="?debian"?$' /etc/os-release; then
             case $name in
             libraft-dev) add_suite backports '' ;;
             libevent-dev) add_suite security -security ;;

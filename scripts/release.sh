@@ -43,8 +43,8 @@ release_image() {
     local architecture stage=build/image-stage image packages container
     architecture=$(dpkg --print-architecture)
     image=cairn:$(project_version)
-    packages=("$DIST"/*_debian12_"$architecture".deb)
-    [[ -f ${packages[0]} ]] || die "build/dist lacks the packages: run ./dev release packages on Debian 12"
+    packages=("$DIST"/*_debian13_"$architecture".deb)
+    [[ -f ${packages[0]} ]] || die "build/dist lacks the packages: run ./dev release packages on Debian 13"
     install_missing buildah ca-certificates
     rm -rf $stage "$IMAGES/$architecture.tar"
     install -D -t $stage/src/build/release/package "${packages[@]}"

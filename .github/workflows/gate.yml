@@ -10,8 +10,9 @@ on:
 permissions:
   contents: read
 
+# A group keeps only one pending run, so each commit on main has its own.
 concurrency:
-  group: gate-${{ github.ref }}
+  group: gate-${{ github.event_name == 'pull_request' && github.ref || github.run_id }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:

@@ -46,7 +46,7 @@ jobs:
   clients:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    container: buildpack-deps:bookworm-scm
+    container: buildpack-deps:trixie-scm
     steps:
       - uses: actions/checkout@v6
         with:
@@ -70,7 +70,7 @@ jobs:
     timeout-minutes: 30
     # buildah mounts layers, which cannot be kept on the container's own overlay.
     container:
-      image: buildpack-deps:bookworm-scm
+      image: buildpack-deps:trixie-scm
       options: --privileged --volume /var/lib/containers
     steps:
       - uses: actions/checkout@v6
@@ -78,7 +78,7 @@ jobs:
           persist-credentials: false
       - uses: actions/download-artifact@v7
         with:
-          name: dist-bookworm-${{ matrix.architecture }}
+          name: dist-trixie-${{ matrix.architecture }}
           path: build/dist
       - run: ./dev release image
       - uses: actions/upload-artifact@v7

@@ -1,4 +1,5 @@
-# The parts of ./dev soak, side by side, every night. Each run draws fresh seeds, and prints them.
+# The parts of ./dev soak, side by side. Each run draws fresh seeds, and prints them. It would soon use up a private
+# repository's minutes, so it runs every night only if the repository's variable NIGHTLY_SOAK is true.
 name: Soak
 
 on:
@@ -11,6 +12,7 @@ permissions:
 
 jobs:
   soak:
+    if: github.event_name == 'workflow_dispatch' || vars.NIGHTLY_SOAK == 'true'
     strategy:
       fail-fast: false
       matrix:
