@@ -115,6 +115,12 @@ cairn_python_test(integration_busy_event integration 240 integration/test_busy_e
 cairn_python_test(integration_rescue_commands integration 240 integration/test_rescue_commands.py
     NEEDS cairnd cairnctl)
 cairn_python_test(integration_runbooks integration 240 integration/test_runbooks.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_manual_hunt integration 240 integration/test_manual_hunt.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_photo_backup integration 240 integration/test_photo_backup.py NEEDS cairnd cairnctl)
+if(TARGET cairn-relay)
+    cairn_python_test(integration_manual_operations integration 240 integration/test_manual_operations.py
+        NEEDS cairnd cairnctl cairn-replay cairn-relay)
+endif()
 cairn_python_test(integration_kinds integration 240 integration/test_kinds.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_environment integration 240 integration/test_environment.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_tokens integration 240 integration/test_tokens.py NEEDS cairnd cairnctl)

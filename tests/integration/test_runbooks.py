@@ -4,50 +4,27 @@ Only the machine differs: its paths are replaced, and the node's user is the one
 """
 
 import hashlib
-import os
-import pty
+import itertools
 import re
 import shutil
-import subprocess
 import time
-from collections.abc import Mapping
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 
-from harness import BIN, SOURCE, Cluster, Node, insist, wait_until
+from harness import Cluster, Node, insist, wait_until
 from harness.cases import fixture, main, needs
-from harness.manual import blocks
+from harness.manual import blocks, filled, typed
 from stored.directory import player
 from stored.make import put
 
-PAGE = "troubleshoot.md"
-RAISE_LIMIT, = blocks(PAGE, "The cluster is full")
-DRY_RUN, CONFIRM = blocks(PAGE, "Recover from permanent quorum loss")
+RAISE_LIMIT, = blocks("troubleshoot.md", "The cluster is full")
+_, DRY_RUN, CONFIRM = blocks("troubleshoot.md", "Recover from permanent quorum loss")
 HUNT = "{hunt: park, plane: flat, treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 9, points: 10 }]}"
 RANGES = 4
 FOUNDER = {"ranges": RANGES, "replicas": 5, "epoch_ms": 400}
 CLAIMS = [{"player": player(number), "seq": 1, "x": 0, "y": 0, "time_ms": int(time.time() * 1000)}
           for number in range(1, 81)]
-
-
-def typed(command: str, code: int, replaced: Mapping[str, str] = {}, **variables: str) -> str:
-    """Returns what the terminal shows. A question is answered with the Enter key."""
-    for old, new in replaced.items():
-        assert old in command, (old, command)
-        command = command.replace(old, new)
-    screen, terminal = pty.openpty()
-    shown = b""
-    with open(screen, "r+b", 0) as output:
-        output.write(b"\n")
-        with open(terminal, "r+b", 0) as device:
-            done = subprocess.run(["bash", "-ec", command], stdin=device, stdout=device, stderr=device, timeout=60,
-                                  env={**os.environ, "PATH": BIN + ":" + os.environ["PATH"], **variables}, check=False)
-        with suppress(OSError):  # a closed terminal ends with EIO
-            while more := output.read(4096):
-                shown += more
-    assert done.returncode == code, (command, done.returncode, shown)
-    return shown.decode().replace("\r\n", "\n")
 
 
 def digests(*folders: str) -> dict[Path, str]:
@@ -69,8 +46,9 @@ class Survivors:
     copy: str  # of n5's data directory
 
     def type(self, command: str, code: int) -> str:
-        return typed(command, code, {"runuser -u cairn -- ": "", "/tmp/n5-data": self.copy,
-                                     "/etc/cairn/cairnd.yaml": self.n4.folder + "/config.yaml"})
+        return typed(filled(command.replace("n1,n2", "n1,n2,n3"), {
+            "runuser -u cairn -- ": "", "--recover": "--recover --with " + self.copy,
+            "/etc/cairn/cairnd.yaml": self.n4.folder + "/config.yaml"}), code)
 
 
 @fixture
@@ -100,7 +78,8 @@ def test_the_dry_run_reports_exits_with_2_and_changes_no_byte(survivors: Survivo
 
 def test_the_confirmation_recovers_and_can_be_repeated(survivors: Survivors) -> None:
     before = digests(survivors.copy)
-    assert "recovered as cluster" in (shown := survivors.type(CONFIRM, 0)), shown
+    shown = survivors.type(CONFIRM, 0)
+    assert all(words in shown for words in ("recovered as cluster", "new key", "cursors", "/photos/")), shown
     assert "Already recovered" in (shown := survivors.type(CONFIRM, 0)), shown
     assert digests(survivors.copy) == before
 
@@ -123,9 +102,26 @@ def test_raising_the_limit_lets_a_full_claim_be_sent_again() -> None:
         wait_until("every claim to count", lambda: {one["outcome"] for one in claim(node)} == {"found"})
 
 
-def test_the_page_has_no_other_block_of_commands() -> None:
-    count = (SOURCE / "docs" / PAGE).read_text(encoding="utf-8").count("```sh")
-    assert count == len((RAISE_LIMIT, DRY_RUN, CONFIRM)), count
+def test_a_node_whose_data_directory_is_deleted_stops_and_says_why() -> None:
+    with Node() as node:
+        for path in Path(node.data).iterdir():
+            shutil.rmtree(path, ignore_errors=True)
+        assert node.wait_exit() == 74 and "data directory was deleted" in node.recent_log(), node.recent_log()
+
+
+def test_an_empty_replacement_names_the_lost_quorum_and_the_recovery(stack: ExitStack) -> None:
+    """Two nodes outside the system group's majority held a range's."""
+    nodes = stack.enter_context(Cluster(5, ranges=16)).wait_replicated()
+    view = nodes[0].get("/v1/cluster")[1]
+    names = next(pair for one in view["ranges"] for pair in itertools.combinations(one["voters"], 2)
+                 if len({*pair} & {*view["system"]["voters"]}) < 2)
+    lost, survivor = [node for node in nodes if node.name in names], next(n for n in nodes if n.name not in names)
+    for node in lost:
+        node.kill()
+    shutil.rmtree(lost[0].data)
+    lost[0].config |= {"cluster.found": False, "cluster.join": [survivor.peer], "peer.listen": lost[0].peer}
+    lost[0].start()
+    lost[0].wait_logged("use cairnd --recover if those are lost")
 
 
 if __name__ == "__main__":

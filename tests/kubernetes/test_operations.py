@@ -8,7 +8,9 @@ import threading
 
 from control_plane import namespaced
 from custom_resources import define_monitoring_resources
+from harness import Process
 from harness.cases import main
+from harness.manual import blocks, filled
 from manual import Manual
 from players import Players
 from pod import REPOSITORY
@@ -50,6 +52,21 @@ def the_installation_founds_one_cluster(release, manual):
     assert {member["zone"] for member in release.members().values()} == {"zone-a", "zone-b", "zone-c"}
     assert manual.shell("kubectl exec cairn-0 -- id -u") == "999\n"
     assert "Read-only" in manual.shell("kubectl exec cairn-0 -- touch /tmp/file", code=1)
+
+
+def a_rehearsal_passes_while_pods_restart(release, manual):
+    play, disturb = blocks("chaos.md", "On Kubernetes")
+    service = release.api.get(namespaced("services/cairn"))["spec"]
+    address = "http://%s:%d" % (service["clusterIP"], service["ports"][0]["port"])
+    with Process("cairn-chaos", manual.folder / "rehearsal.log", ["bash", "-ec", filled(play, {
+            "https://play.example.org/cairn": address, "cairn-chaos": "exec %s/cairn-chaos" % BIN})]) as rig:
+        rig.wait_logged("play has begun")
+        # The annotation that restarts the pods is removed again, so that later steps can expect no restart.
+        for command in (disturb, "kubectl rollout undo statefulset/cairn\n"):
+            manual.shell(command + "kubectl rollout status statefulset/cairn")
+            release.settle()
+        rig.exit_s = 300
+        assert rig.stop() == 0, rig.whole_log()
 
 
 def the_optional_parts_are_added(release, manual, shop):
@@ -250,6 +267,7 @@ def operate(release, manual):
     shop = Shop(release.kubelet.network.gateway)
     step(the_installation_founds_one_cluster, release, manual)
     secret = release.secret()
+    step(a_rehearsal_passes_while_pods_restart, release, manual)
     step(the_optional_parts_are_added, release, manual, shop)
     with Players(release.client, release.token("backend"), "/cairn") as players:
         for test in (scaling_out_restarts_no_pod, only_one_pod_can_be_evicted,

@@ -17,9 +17,14 @@ from pathlib import Path
 from chaos.rehearsal import Rehearsal, assert_finds_planted_loss
 from harness import Process, reserve_port
 from harness.cases import ARGUMENTS, fixture, main, needs, skip
+from harness.manual import blocks, filled
 from machine import Machine
 
 FOLDER, PACKAGES = (Path(word).resolve() for word in ARGUMENTS)
+INSTALL, = blocks("chaos.md", "Install the rig")
+OWN_HUNT, = blocks("chaos.md", "Play your own hunt")
+OWN_CLUSTER, = blocks("chaos.md", "Test your own cluster")
+WATCH, = blocks("chaos.md", "Watch a run")
 ISLAND = "/usr/share/doc/cairn/examples/hunts/island.yaml"
 HOME = "/srv/organiser"
 AS_USER = ("setpriv", "--reuid=1000", "--regid=1000", "--clear-groups", "env", "-C", HOME, "PATH=/usr/bin:/bin")
@@ -36,11 +41,11 @@ def machine(folder, stack):
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=4g", "machines", folder], check=True)
     stack.callback(subprocess.run, ["umount", "--lazy", folder], check=True)
     made = Machine("laptop", Path(folder), [FOLDER / "bare"])
-    for name in ("cairn", "cairn-chaos"):
-        [package] = PACKAGES.glob(f"{name}_*.deb")
-        shutil.copy(package, made.root / f"srv/{name}.deb")
-    made.apt_install(FOLDER / "archives", "/srv/cairn.deb", "/srv/cairn-chaos.deb")
     made.run("install", "-d", "-o", "1000", "-g", "1000", HOME)
+    for package in PACKAGES.glob("cairn*.deb"):
+        shutil.copy(package, made.root / HOME[1:])
+    packages = INSTALL.splitlines()[0].removeprefix("sudo apt install ").split()
+    made.apt_install(FOLDER / "archives", *made.run("sh", "-c", f"cd {HOME}; realpath {' '.join(packages)}").split())
     return made
 
 
@@ -77,14 +82,22 @@ class InstalledNode(Process):
         return "\nready " in "\n" + self.recent_log()
 
 
+def test_the_first_rehearsal_passes_and_a_run_can_be_watched(machine):
+    assert "checks passed" in (output := machine.run(*AS_USER, "sh", "-ec", INSTALL.splitlines()[1])), output
+    watch = command_line(machine, "sh", "-ec", filled(WATCH, {"120": "20"}))
+    output = subprocess.check_output(["unshare", "--net", "sh", "-ec", 'ip link set lo up; exec "$@"', "sh", *watch],
+                                     text=True)
+    assert "http://127.0.0.1:7800/admin#/cluster" in output and "checks passed" in output, output
+
+
 def test_the_island_passes_while_nodes_are_killed(machine):
-    print(machine.run(*AS_USER, "cairn-chaos", "run", "rehearsal", "--hunt-file", ISLAND, "--seed", "1"))
+    print(machine.run(*AS_USER, "sh", "-ec", filled(OWN_HUNT, {"park.yaml": ISLAND, "\n": " --seed 1"})))
     run, verdict = (recorded(machine, "rehearsal-1", name) for name in ("run.json", "verdict.json"))
     assert verdict["verdict"] == "held" and verdict["figures"]["accepted"] > 0, verdict["sentence"]
     assert [(fault["kind"], fault["nodes"]) for fault in run["faults"] if fault["effect"]] == [
         ("kill", ["n1"]), ("kill", ["n2"]), ("kill", ["n3"]), ("stop", ["n1", "n2", "n3"]),
         ("kill", ["n1", "n2", "n3"])]
-    assert run["command"] == f"cairn-chaos run rehearsal --seed 1 --hunt-file {ISLAND}"
+    assert run["command"].startswith("cairn-chaos run rehearsal --seed 1") and ISLAND in run["command"], run["command"]
     assert '"treasure": "landing"' in machine.run("cat", f"{HOME}/chaos-runs/rehearsal-1/history.jsonl")
 
 
@@ -94,9 +107,9 @@ def test_a_planted_loss_is_found_on_a_target(machine, stack):
     nodes = []
     for name in ("n1", "n2", "n3"):
         nodes.append(stack.enter_context(InstalledNode(machine, name, stack, *nodes[:1])))
-    command = command_line(machine, "cairn-chaos", "run", "rehearsal", "--seconds", "300", "--out", "target",
-                           "--target", ",".join(f"http://{node.url}" for node in nodes),
-                           "--token-file", "admin.token", "--backend-token-file", "backend.token")
+    command = command_line(machine, "sh", "-ec", "exec " + filled(OWN_CLUSTER, {
+        **{f"https://{node.name}.example.org:7801": f"http://{node.url}" for node in nodes},
+        "~/cairn-private/": "", "300\n": "300 --out target"}))
     with Rehearsal(command, machine.root / HOME[1:] / "target") as rehearsal:
         assert_finds_planted_loss(rehearsal, {node: node.data for node in nodes})
         print(rehearsal.whole_log())

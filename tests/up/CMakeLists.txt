@@ -6,6 +6,10 @@ set(isolated "${PROJECT_SOURCE_DIR}/tests/browser/journey/isolate" "${PROJECT_SO
     "${CMAKE_CURRENT_SOURCE_DIR}/test_commands.py")
 cairn_test(integration_up_commands integration 180 COMMAND ${isolated} NEEDS cairnd cairn-load)
 cairn_test(integration_up_commands_long integration 300 COMMAND ${isolated} --long NEEDS cairnd cairn-load)
+cairn_test(integration_up_guide integration 180
+    COMMAND "${PROJECT_SOURCE_DIR}/tests/browser/journey/isolate" "${PROJECT_SOURCE_DIR}/tests/python"
+            "${CMAKE_CURRENT_SOURCE_DIR}/test_guide.py" NEEDS cairnd cairnctl cairn-load)
+cairn_python_test(unit_dev_container unit 60 up/test_container.py)
 cairn_test(unit_install unit 60
     COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_install" "${PROJECT_SOURCE_DIR}/scripts/install.sh")
 cairn_test(unit_tally unit 60 COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_tally" "${PROJECT_SOURCE_DIR}/scripts")

@@ -192,6 +192,7 @@ class Receiver:
         self.broken = False
         self.failures: dict[str, int] = {}  # by id, while it was broken
         self.gone = False
+        self.secret = lambda: SECRET
         self.flaky = True  # fails one request in a hundred
         self.lock = threading.Lock()
         receiver = self
@@ -242,7 +243,7 @@ class Receiver:
     def take(self, handler: http.server.BaseHTTPRequestHandler) -> None:
         body = handler.rfile.read(int(handler.headers["Content-Length"]))
         name, when = handler.headers["webhook-id"], handler.headers["webhook-timestamp"]
-        code = hmac.new(base64.b64decode(SECRET.removeprefix("whsec_")),
+        code = hmac.new(base64.b64decode(self.secret().removeprefix("whsec_")),
                         ("%s.%s." % (name, when)).encode() + body, hashlib.sha256)
         with self.lock:
             mood = self.random.random() if self.flaky else 0.5
