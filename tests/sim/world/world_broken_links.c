@@ -99,7 +99,7 @@ static void break_link(struct world *world, uint32_t a, uint32_t b)
         return;
     }
     if (!one_way)
-        lasting->links[b][a] = fault;
+        lasting->links[b][a] = lasting->links[a][b];
     world_trace(world, "the link from n%u to n%u breaks%s%s above %u bytes, down %u ms, up %u ms",
                 a + 1, b + 1, one_way ? " in that direction" : "",
                 fault.refuses ? " with resets" : "", fault.bytes_max,
