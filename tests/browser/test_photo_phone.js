@@ -157,7 +157,15 @@ export const tests = {
     await join(page, "Owls", undefined, { name: "Team name", start: "Start" });
     const { token } = await storedMe(page, "kept");
     const mate = await visit(stage, await stage.profile({ reducedMotion: "reduce" }), `/play/kept#t=${token}`);
-    for (const title of ["Oak", "Elm"]) await sendPhoto(stationOf(page, title), await small(page));
+    await sendPhoto(stationOf(page, "Oak"), await small(page));
+    await scoreIs(page, "1");
+    // The reply to the second claim is lost, so the phone learns of the rejection before it learns of the find.
+    await page.evaluate(() => {
+      const { fetch } = window;
+      window.fetch = (url, options) =>
+        fetch(url, options).then((reply) => (`${options?.body}`.includes('"elm"') ? new Promise(() => {}) : reply));
+    });
+    await sendPhoto(stationOf(page, "Elm"), await small(page));
     await scoreIs(page, "3");
     await hasCopies(page, "elm", "oak");
     const { path, seq } = await claimOfPhoto(stage, "kept", "oak");
@@ -165,6 +173,7 @@ export const tests = {
     await stage.cluster.nodes[0].ask("PUT", `${path}/adjustments/photo-${seq}`, bonus);
     await reject(stage, "kept", "elm", { reason: "That is a birch.", show_reason: true });
 
+    await scoreIs(page, "6");
     await page.reload();
     const decisions = {
       Oak: ["+5 bonus from the organiser", bonus.reason],

@@ -393,7 +393,9 @@ export class Game {
 
   /** @param {Entry[]} ended */
   take(ended) {
-    for (const entry of ended.filter(isAccepted)) {
+    // A result that comes late may be older than the organiser's decision about it.
+    const voided = this.page?.decisions?.filter(({ type }) => type === "voided").map(({ seq }) => Number(seq)) ?? [];
+    for (const entry of ended.filter((one) => isAccepted(one) && !voided.includes(one.seq ?? 0))) {
       const { result = { outcome: "" } } = entry;
       const { outcome, how, treasure = "", points = 0 } = result;
       if (outcome === "pending") this.undecided.add(treasure);

@@ -113,7 +113,8 @@ export function reviewSent() {
     if (own.copies.get(photo.action.treasure ?? "")?.photo_id !== photo.id) copyPhoto(outbox, photo).catch(() => {});
   }
   for (const [id, { image, photo_id, instance, until_ms, seq }] of [...own.copies]) {
-    const accepted = outbox.entries.find((entry) => entry.photo_id === photo_id && isAccepted(entry));
+    // Unlike outbox.entries, these are as new as outbox.photos().
+    const accepted = outbox.queue.store.state.entries.find((entry) => entry.photo_id === photo_id && isAccepted(entry));
     const isLost = seq === undefined && !accepted && !outbox.photos().some((photo) => photo.id === photo_id);
     const isStale = isReplaced(id, seq) || until_ms <= Date.now() || differ(instance, game.info?.instance);
     if (isLost || isStale) store(id, undefined);
