@@ -8,6 +8,7 @@
 
 #include "chaos/bench/baseline_link.h"
 #include "chaos/load/load_players.h"
+#include "chaos/load/load_print.h"
 #include "chaos/load/load_setup.h"
 #include "cluster/base/check.h"
 #include "node/base/clock.h"
@@ -36,11 +37,11 @@ struct baseline {
     struct baseline_link_events events;
     struct baseline_link *links;
     struct upstream upstreams[BASELINE_TARGETS_MAX];
-    struct event *due_timer, *end_timer;
+    struct event *due_timer, *end_timer, *second_timer;
     uint64_t start_us, end_us, last_answer_us;
     uint64_t wall_offset_us;
     uint64_t planned;   /* requests in total; open loop only */
-    uint32_t in_flight; /* claims */
+    uint32_t in_flight; /* claims and reads */
 };
 
 /* --- Requests --------------------------------------------------------------------------------- */
@@ -77,9 +78,30 @@ static uint64_t next_due_us(const struct baseline *baseline, const struct upstre
     return baseline->start_us + upstream->next_request * options->batch * 1000000 / options->rate;
 }
 
+/* Returns false if this request is not a read, or none of the upstream's players is free. */
+static bool send_read(struct baseline *baseline, struct baseline_link *link)
+{
+    struct load_players *players = &baseline->players;
+    const struct load_pool *pool = &players->pools[link->upstream];
+    const enum load_read read = load_reads_draw(&baseline->options->reads, &players->rng);
+    if (read == LOAD_READ_NONE || pool->count == 0)
+        return false;
+    const uint32_t player = pool->free[rng_below(&players->rng, pool->count)];
+    const struct baseline_claim about = {
+        .player = players->list[player].id,
+        .tag = baseline->upstreams[link->upstream].tags[player % TAGS],
+    };
+    baseline_link_send(link, read, &about, 1);
+    baseline->in_flight++;
+    return true;
+}
+
 /* Returns false if too few of the upstream's players are free. */
 static bool send_request(struct baseline *baseline, struct baseline_link *link, uint64_t due_us)
 {
+    link->due_us = due_us;
+    if (send_read(baseline, link))
+        return true;
     const struct upstream *upstream = &baseline->upstreams[link->upstream];
     const uint32_t count = baseline->options->batch;
     const int64_t time_ms = (int64_t)((due_us + baseline->wall_offset_us) / 1000);
@@ -95,8 +117,7 @@ static bool send_request(struct baseline *baseline, struct baseline_link *link, 
             .tag = upstream->tags[claim->player % TAGS],
         };
     }
-    link->due_us = due_us;
-    baseline_link_send(link, claims, count);
+    baseline_link_send(link, LOAD_READ_NONE, claims, count);
     baseline->in_flight += count;
     baseline->report->claims += count;
     return true;
@@ -146,24 +167,35 @@ static enum outcome judge(struct load_players *players, const struct load_claim 
     return players->list[claim->player].held > held ? OUTCOME_FOUND : OUTCOME_ALREADY;
 }
 
+/* Returns false if an outcome is wrong. */
+static bool take_outcomes(struct baseline *baseline, const struct baseline_link *link)
+{
+    for (uint32_t i = 0; i < link->claims_count; i++) {
+        if (link->outcomes[i] != judge(&baseline->players, &link->claims[i]))
+            return false;
+        baseline->report->outcomes[link->outcomes[i]]++;
+    }
+    load_players_release(&baseline->players, link->claims, link->claims_count);
+    baseline->report->acknowledged += link->claims_count;
+    return true;
+}
+
 static void on_answered(void *context, struct baseline_link *link)
 {
     struct baseline *baseline = context;
     struct load_report *report = baseline->report;
-    const uint32_t count = baseline->options->batch;
     const uint64_t now = clock_monotonic_us();
-    for (uint32_t i = 0; i < count; i++) {
-        if (link->outcomes[i] != judge(&baseline->players, &link->claims[i])) {
-            end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");
-            return;
-        }
-        report->outcomes[link->outcomes[i]]++;
+    if (link->read != LOAD_READ_NONE) {
+        report->reads++;
+        histogram_add(&report->read_latency, now - link->due_us, 1);
+    } else if (take_outcomes(baseline, link)) {
+        load_report_latency(report, now - link->due_us);
+    } else {
+        end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");
+        return;
     }
-    load_players_release(&baseline->players, link->claims, count);
-    report->acknowledged += count;
-    histogram_add(&report->latency, now - link->due_us, 1);
     baseline->last_answer_us = now;
-    baseline->in_flight -= count;
+    baseline->in_flight -= link->claims_count;
     link_idle(baseline, link);
     pump(baseline);
 }
@@ -187,6 +219,14 @@ static void on_end(evutil_socket_t fd, short what, void *context)
     (void)fd;
     (void)what;
     end(context, STATUS_OK, NULL);
+}
+
+static void on_second(evutil_socket_t fd, short what, void *context)
+{
+    const struct baseline *baseline = context;
+    (void)fd;
+    (void)what;
+    load_print_second(stdout, baseline->report, clock_monotonic_us() - baseline->start_us);
 }
 
 /* --- A run ------------------------------------------------------------------------------------ */
@@ -254,7 +294,9 @@ static enum status prepare(struct baseline *baseline)
         return STATUS_NO_MEMORY;
     baseline->due_timer = evtimer_new(baseline->base, on_due, baseline);
     baseline->end_timer = evtimer_new(baseline->base, on_end, baseline);
-    if (baseline->due_timer == NULL || baseline->end_timer == NULL)
+    baseline->second_timer = event_new(baseline->base, -1, EV_PERSIST, on_second, baseline);
+    if (baseline->due_timer == NULL || baseline->end_timer == NULL ||
+        baseline->second_timer == NULL)
         return STATUS_NO_MEMORY;
     enum status status = read_hunt(baseline);
     if (status != STATUS_OK)
@@ -285,6 +327,8 @@ static void play(struct baseline *baseline)
     baseline->end_us = baseline->start_us + planned_us;
     baseline->planned = options->rate * options->seconds / options->batch;
     (void)evtimer_add(baseline->end_timer, &end_wait);
+    if (options->each_second)
+        (void)event_add(baseline->second_timer, &(struct timeval){.tv_sec = 1});
     pump(baseline);
     CHECK(event_base_dispatch(baseline->base) >= 0);
 
@@ -294,12 +338,12 @@ static void play(struct baseline *baseline)
     report->elapsed_us = until - baseline->start_us;
     report->unknown = baseline->in_flight;
     if (options->rate != 0)
-        report->unsent = baseline->planned * options->batch - report->claims;
+        report->unsent = (baseline->planned - report->reads) * options->batch - report->claims;
 }
 
 static void finish(struct baseline *baseline)
 {
-    struct event *timers[] = {baseline->due_timer, baseline->end_timer};
+    struct event *timers[] = {baseline->due_timer, baseline->end_timer, baseline->second_timer};
     for (uint32_t i = 0; baseline->links != NULL && i < baseline->options->connections; i++)
         baseline_link_close(&baseline->links[i]);
     for (size_t i = 0; i < sizeof timers / sizeof timers[0]; i++) {

@@ -13,7 +13,7 @@
 #include "cluster/base/status.h"
 #include "node/http/http_client.h"
 
-#define BASELINE_TARGETS_MAX 16
+#define BASELINE_TARGETS_MAX LOAD_TARGETS_MAX
 
 struct baseline_options {
     /* The primaries in hash-slot order, each with an equal share of the slots. */
@@ -25,7 +25,9 @@ struct baseline_options {
     uint32_t seconds;
     uint32_t connections;
     uint32_t batch; /* claims per request */
+    struct load_reads reads;
     uint64_t seed;
+    bool each_second; /* load_print_second() */
 };
 
 /* Runs to completion. On failure, `ret_report->problem` gives the reason. */

@@ -49,7 +49,10 @@ static void take_replies(struct baseline_link *link)
     size_t at = 0;
     while (status == STATUS_OK && link->outcomes_count < link->claims_count) {
         const bool is_last = link->outcomes_count + 1 == link->claims_count;
-        status = baseline_redis_reply(link->in_data + at, link->received - at, is_last, &reply);
+        status =
+            link->read != LOAD_READ_NONE
+                ? baseline_redis_document(link->in_data + at, link->received - at, &reply)
+                : baseline_redis_reply(link->in_data + at, link->received - at, is_last, &reply);
         if (status == STATUS_OK) {
             link->outcomes[link->outcomes_count++] = reply.outcome;
             at += reply.bytes;
@@ -128,11 +131,15 @@ void baseline_link_close(struct baseline_link *link)
     *link = (struct baseline_link){.fd = -1};
 }
 
-void baseline_link_send(struct baseline_link *link, const struct baseline_claim *claims,
-                        uint32_t count)
+void baseline_link_send(struct baseline_link *link, enum load_read read,
+                        const struct baseline_claim *claims, uint32_t count)
 {
     CHECK(link->outcomes_count == link->claims_count && count <= BASELINE_BATCH_MAX);
-    baseline_redis_request(&link->out, claims, count);
+    link->read = read;
+    if (read == LOAD_READ_NONE)
+        baseline_redis_request(&link->out, claims, count);
+    else
+        baseline_redis_read(&link->out, read, claims);
     CHECK(writer_ok(&link->out));
     link->claims_count = count;
     link->outcomes_count = 0;

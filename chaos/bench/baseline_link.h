@@ -31,6 +31,7 @@ struct baseline_link {
     struct writer out;
     uint8_t *out_data, *in_data;
     uint32_t claims_count, outcomes_count; /* equal while no request is in flight */
+    enum load_read read;                   /* of the request in flight */
     enum outcome outcomes[BASELINE_BATCH_MAX];
 
     /* For the caller's use. */
@@ -46,7 +47,8 @@ MUST_USE enum status baseline_link_open(struct baseline_link *link, struct event
                                         const struct http_url *url);
 void baseline_link_close(struct baseline_link *link);
 
-void baseline_link_send(struct baseline_link *link, const struct baseline_claim *claims,
-                        uint32_t count);
+/* For a read, `count` is 1 and the claim names its player. */
+void baseline_link_send(struct baseline_link *link, enum load_read read,
+                        const struct baseline_claim *claims, uint32_t count);
 
 #endif

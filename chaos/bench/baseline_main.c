@@ -15,13 +15,16 @@ static const char about[] =
     "Send cairn-load's workload to a Valkey or Redis Cluster, as a baseline for comparison.\v"
     "`./dev bench versus` starts those servers and runs this program. List the primaries in "
     "hash-slot order; each must own an equal share of the slots, and have a replica and the "
-    "function `claim`. Open and closed loops and the report are the same as in cairn-load.\n\n"
+    "functions `claim`, `page` and `board`. Open and closed loops and the report are the same as "
+    "in cairn-load.\n\n"
     "Exit code: 0 if the run completed, 1 if it failed, 2 on a usage error.";
 
 struct baseline_arguments {
     struct baseline_options baseline;
     struct http_url targets[BASELINE_TARGETS_MAX];
 };
+
+enum { KEY_PAGES = 256, KEY_BOARDS, KEY_EACH_SECOND };
 
 static const struct argp_option choices[] = {
     {"redis", 'R', "HOST:PORT[,...]", 0, "The primaries", 0},
@@ -31,6 +34,10 @@ static const struct argp_option choices[] = {
     {"seconds", 's', "S", 0, "Duration in seconds (default 10)", 0},
     {"connections", 'c', "N", 0, "Total connections (default 48)", 0},
     {"batch", 'b', "B", 0, "Claims per request: a pipeline with one WAIT (default 1)", 0},
+    {"pages", KEY_PAGES, "PERCENT", 0, "Share of requests that read a player (default 0)", 0},
+    {"boards", KEY_BOARDS, "PERCENT", 0, "Share of requests that read a board (default 0)", 0},
+    {"each-second", KEY_EACH_SECOND, NULL, 0, "Before the report, print a line of JSON each second",
+     0},
     {0},
 };
 
@@ -54,6 +61,8 @@ static void check_whole(const struct baseline_options *baseline, struct argp_sta
         argp_error(state, "--hunt is required");
     if (baseline->connections < baseline->targets_count)
         argp_error(state, "--connections must be at least the number of targets");
+    if (baseline->reads.pages + baseline->reads.boards > 100)
+        argp_error(state, "--pages and --boards must add up to at most 100");
 }
 
 static error_t parse(int key, char *text, struct argp_state *state)
@@ -77,10 +86,19 @@ static error_t parse(int key, char *text, struct argp_state *state)
         baseline->seconds = option_number32(text, 1, LOAD_SECONDS_MAX, state);
         return 0;
     case 'c':
-        baseline->connections = option_number32(text, 1, 900, state);
+        baseline->connections = option_number32(text, 1, LOAD_CONNECTIONS_MAX, state);
         return 0;
     case 'b':
         baseline->batch = option_number32(text, 1, BASELINE_BATCH_MAX, state);
+        return 0;
+    case KEY_PAGES:
+        baseline->reads.pages = option_number32(text, 0, 100, state);
+        return 0;
+    case KEY_BOARDS:
+        baseline->reads.boards = option_number32(text, 0, 100, state);
+        return 0;
+    case KEY_EACH_SECOND:
+        baseline->each_second = true;
         return 0;
     case ARGP_KEY_ARG:
         argp_error(state, "unexpected argument '%s'", text);

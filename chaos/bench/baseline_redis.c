@@ -36,6 +36,23 @@ void baseline_redis_request(struct writer *out, const struct baseline_claim *cla
     put_bytes(out, wait, sizeof wait - 1);
 }
 
+void baseline_redis_read(struct writer *out, enum load_read read,
+                         const struct baseline_claim *about)
+{
+    char player[PLAYER_TEXT_LENGTH + 1], text[256];
+    player_id_format(player, &about->player);
+    const char *function = read == LOAD_READ_PAGE ? "page" : "board";
+    const size_t tag_bytes = strlen(about->tag);
+    const int bytes =
+        snprintf(text, sizeof text,
+                 "*6\r\n$8\r\nFCALL_RO\r\n$%zu\r\n%s\r\n$1\r\n2\r\n"
+                 "$%zu\r\n{%s}:%s\r\n$%zu\r\n{%s}:board\r\n$%d\r\n%s\r\n",
+                 strlen(function), function, tag_bytes + 3 + PLAYER_TEXT_LENGTH, about->tag, player,
+                 tag_bytes + 8, about->tag, PLAYER_TEXT_LENGTH, player);
+    CHECK(bytes > 0 && (size_t)bytes < sizeof text);
+    put_bytes(out, text, (size_t)bytes);
+}
+
 /* A RESP value. The elements of an array follow as separate values. */
 struct value {
     char kind;
@@ -100,6 +117,29 @@ static enum outcome outcome_of(const struct value *value)
     return OUTCOME_NONE;
 }
 
+static void explain(struct baseline_reply *reply, const char *expected, const struct value *value)
+{
+    const int shown = value->kind == '-' && value->bytes < 120 ? (int)value->bytes : 0;
+    (void)snprintf(reply->fault, sizeof reply->fault, "the server returned no %s: %.*s", expected,
+                   shown, shown > 0 ? value->text : "");
+}
+
+enum status baseline_redis_document(const uint8_t *data, size_t bytes,
+                                    struct baseline_reply *ret_reply)
+{
+    struct reader reader;
+    struct value value = {0};
+    reader_init(&reader, data, bytes);
+    enum status status = read_value(&reader, &value);
+    if (status == STATUS_OK && value.kind != '$')
+        status = STATUS_INVALID;
+    if (status == STATUS_INVALID)
+        explain(ret_reply, "document", &value);
+    ret_reply->bytes = reader.at;
+    ret_reply->outcome = OUTCOME_NONE;
+    return status;
+}
+
 enum status baseline_redis_reply(const uint8_t *data, size_t bytes, bool is_last,
                                  struct baseline_reply *ret_reply)
 {
@@ -122,11 +162,8 @@ enum status baseline_redis_reply(const uint8_t *data, size_t bytes, bool is_last
     }
     if (status == STATUS_OK && outcome == OUTCOME_NONE)
         status = STATUS_INVALID;
-    if (status == STATUS_INVALID) {
-        const int shown = value.kind == '-' && value.bytes < 120 ? (int)value.bytes : 0;
-        (void)snprintf(ret_reply->fault, sizeof ret_reply->fault,
-                       "the server returned no outcome: %.*s", shown, shown > 0 ? value.text : "");
-    }
+    if (status == STATUS_INVALID)
+        explain(ret_reply, "outcome", &value);
     ret_reply->bytes = reader.at;
     ret_reply->outcome = outcome;
     return status;

@@ -1,7 +1,8 @@
 /* chaos/bench/baseline_redis.h -- The wire protocol of cairn-rival (baseline.h), without I/O.
  *
  * A request is a pipeline: one FCALL per claim, of the function loaded by tests/bench/rivals.py,
- * followed by one WAIT for a replica. The server responds in request order. */
+ * followed by one WAIT for a replica. A read is one FCALL_RO. The server responds in request order.
+ */
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_REDIS_H
 #define CAIRN_CHAOS_BENCH_BASELINE_REDIS_H
 
@@ -10,6 +11,7 @@
 #include <stdint.h>
 
 #include "chaos/load/load_players.h"
+#include "chaos/load/load_reads.h"
 #include "cluster/base/bytes.h"
 #include "cluster/base/ids.h"
 #include "cluster/values/action.h"
@@ -24,6 +26,9 @@ struct baseline_claim {
 
 void baseline_redis_request(struct writer *out, const struct baseline_claim *claims,
                             uint32_t count);
+/* Of `about`, only the player and the tag are used. */
+void baseline_redis_read(struct writer *out, enum load_read read,
+                         const struct baseline_claim *about);
 
 struct baseline_reply {
     size_t bytes; /* consumed */
@@ -35,6 +40,9 @@ struct baseline_reply {
  * STATUS_TRUNCATED if more bytes are needed, or STATUS_INVALID with `fault` set. */
 MUST_USE enum status baseline_redis_reply(const uint8_t *data, size_t bytes, bool is_last,
                                           struct baseline_reply *ret_reply);
+/* Likewise for a read, whose reply is one string. */
+MUST_USE enum status baseline_redis_document(const uint8_t *data, size_t bytes,
+                                             struct baseline_reply *ret_reply);
 
 /* Returns the hash slot of a tag, below BASELINE_SLOTS. */
 #define BASELINE_SLOTS 16384

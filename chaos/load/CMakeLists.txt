@@ -10,6 +10,7 @@ cairn_library(cairn_load SYSTEM
         load_photo.c
         load_players.c
         load_print.c
+        load_reads.c
         load_requests.c
         load_roster.c
         load_route.c

@@ -9,6 +9,7 @@
 #include <event2/event.h>
 
 #include "chaos/load/load_internal.h"
+#include "chaos/load/load_print.h"
 #include "chaos/load/load_roster.h"
 #include "chaos/load/load_setup.h"
 #include "cluster/base/check.h"
@@ -73,9 +74,13 @@ static void on_signal(evutil_socket_t fd, short what, void *context)
 static void on_second(evutil_socket_t fd, short what, void *context)
 {
     struct load_run *run = context;
-    const struct load_report *report = run->load.report;
+    struct load_report *report = run->load.report;
     (void)fd;
     (void)what;
+    if (run->load.options->each_second)
+        load_print_second(stdout, report, clock_monotonic_us() - run->load.start_us);
+    if (!run->load.options->shows_progress)
+        return;
     const double p99_ms = (double)histogram_quantile_us(&report->latency, 990) / 1000;
     (void)fprintf(stderr, "\r%4llu s: %llu sent, %llu acknowledged, %llu/s, p99 %.1f ms\033[K",
                   (unsigned long long)((clock_monotonic_us() - run->load.start_us) / 1000000),
@@ -269,8 +274,7 @@ static void play(struct load_run *run)
     load_arm(run->watch.end, planned_us + LOAD_GRACE_US);
     run->watch.tick_us = load->start_us + TICK_US;
     load_arm(run->watch.tick, TICK_US);
-    if (options->shows_progress)
-        (void)event_add(run->watch.second, &second);
+    (void)event_add(run->watch.second, &second);
     if (options->routes)
         load_route_follow(&load->route, on_leaders, load);
     load_pump(load);
@@ -284,7 +288,7 @@ static void play(struct load_run *run)
                                : load->end_us;
     report->elapsed_us = until - load->start_us;
     if (options->rate != 0)
-        report->unsent = load->planned * options->batch - report->claims;
+        report->unsent = (load->planned - load->reads_begun) * options->batch - report->claims;
 }
 
 enum status load_run(const struct load_options *options, struct load_report *ret_report)

@@ -14,6 +14,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "chaos/load/load_reads.h"
 #include "cluster/base/status.h"
 #include "cluster/values/action.h"
 #include "node/base/histogram.h"
@@ -45,6 +46,7 @@ struct load_options {
     uint32_t seconds;
     uint32_t batch;     /* claims per request */
     uint32_t reactions; /* percentage of requests with reactions instead of claims */
+    struct load_reads reads;
     uint32_t connections;
     enum load_format format;
     uint64_t seed;
@@ -56,6 +58,7 @@ struct load_options {
     bool finishes;      /* players try to finish the hunt (load_pace.h) */
     bool once;          /* each player claims the first treasure once, and the run then ends */
     bool shows_progress;
+    bool each_second; /* load_print_second() */
 };
 
 /* claims = acknowledged + unknown + refused. */
@@ -68,7 +71,10 @@ struct load_report {
     uint64_t retries;                 /* of claims */
     uint64_t outcomes[OUTCOME_COUNT]; /* [OUTCOME_NONE]: unrecognised outcomes */
     uint64_t elapsed_us;              /* planned duration, or until a later last response */
-    struct histogram latency;
+    uint64_t reads, failed_reads;     /* those that got 200, and the others; none is retried */
+    struct histogram latency;         /* of claims */
+    struct histogram read_latency;
+    uint64_t recent_max_us;    /* the highest `latency` since load_print_second() */
     struct histogram lateness; /* the generator's own scheduling lag, sampled every 10 ms */
     char problem[512];         /* the first error, or "" */
     char note[256];            /* a caveat about a completed run, or "" */

@@ -27,9 +27,10 @@ struct load;
 struct load_request {
     struct load *load;
     struct load_claim *claims;
-    bool *answered; /* per claim */
-    uint32_t left;  /* claims not yet answered */
-    uint32_t range; /* of its players; 0 without routing */
+    bool *answered;      /* per claim */
+    uint32_t left;       /* claims not yet answered */
+    enum load_read read; /* if it is a read, which has no claims */
+    uint32_t range;      /* of its players; 0 without routing */
     uint64_t due_us;
     uint64_t invoked_us; /* 0: not sent yet */
     uint32_t tries;
@@ -82,6 +83,7 @@ struct load {
     uint64_t start_us, end_us; /* by CLOCK_MONOTONIC */
     uint64_t wall_offset_us;   /* converts monotonic time to Unix time */
     uint64_t begun;            /* requests started */
+    uint64_t reads_begun;      /* among them */
     uint64_t planned;          /* total requests; unlimited in a closed loop */
     uint64_t last_answer_us;
     bool over; /* the run was abandoned: send nothing more */

@@ -48,7 +48,10 @@ enum {
     KEY_CONNECT_FIRST,
     KEY_BACKEND_TOKEN_FILE,
     KEY_CLOCK_OFFSET,
-    KEY_NO_RESUME
+    KEY_NO_RESUME,
+    KEY_PAGES,
+    KEY_BOARDS,
+    KEY_EACH_SECOND
 };
 
 struct load_arguments {
@@ -69,6 +72,10 @@ static const struct argp_option choices[] = {
     {"batch", 'b', "B", 0, "Claims per request (default 1)", 0},
     {"reactions", 'e', "PERCENT", 0,
      "Share of requests with reactions instead of claims (default 0)", 0},
+    {"pages", KEY_PAGES, "PERCENT", 0,
+     "Share of requests that poll a player's page instead, as a phone does (default 0)", 0},
+    {"boards", KEY_BOARDS, "PERCENT", 0,
+     "Share of requests that read the leaderboard instead (default 0)", 0},
     {"format", 'f', "FORMAT", 0, "protobuf, protobuf+lz4 or json (default json)", 0},
     {"seed", 'S', "S", 0, "Seed for the players and their actions (default random)", 0},
     {"no-resume", KEY_NO_RESUME, NULL, 0,
@@ -96,6 +103,10 @@ static const struct argp_option choices[] = {
     {"connect-first", KEY_CONNECT_FIRST, NULL, 0,
      "Open all connections before the run starts, so that latency excludes connecting", 0},
     {"json", 'j', NULL, 0, "Print the report as JSON", 0},
+    {"each-second", KEY_EACH_SECOND, NULL, 0,
+     "Before the report, print a line of JSON each second: the totals, and that second's highest "
+     "latency",
+     0},
     {0},
 };
 
@@ -158,6 +169,8 @@ static void check_whole(const struct load_arguments *arguments, struct argp_stat
         argp_error(state, "--roster and --finish send one claim per request; omit --batch");
     if (load->once && (load->rate != 0 || load->reactions != 0 || load->routes || load->finishes))
         argp_error(state, "--once needs --rate 0, and excludes --reactions, --route and --finish");
+    if (load->reads.pages + load->reads.boards > (load->once ? 0 : 100))
+        argp_error(state, "--pages and --boards exclude --once, and add up to at most 100");
     if (load->once && load->players % load->batch != 0)
         argp_error(state, "with --once, --players must be a multiple of --batch");
     if (load->batch > (uint64_t)load->players * ACTIONS_PER_PLAYER_MAX)
@@ -184,6 +197,12 @@ static error_t parse_number(struct load_options *load, int key, const char *text
         return 0;
     case 'e':
         load->reactions = (uint32_t)option_number(text, 0, 100, state);
+        return 0;
+    case KEY_PAGES:
+        load->reads.pages = option_number32(text, 0, 100, state);
+        return 0;
+    case KEY_BOARDS:
+        load->reads.boards = option_number32(text, 0, 100, state);
         return 0;
     case 'S':
         load->seed = option_number(text, 0, UINT64_MAX, state);
@@ -240,6 +259,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
         return 0;
     case KEY_CONNECT_FIRST:
         load->connects = true;
+        return 0;
+    case KEY_EACH_SECOND:
+        load->each_second = true;
         return 0;
     case 'R':
         load->routes = true;

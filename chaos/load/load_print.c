@@ -46,6 +46,10 @@ void load_print_table(FILE *file, const struct load_report *report)
                           (unsigned long long)report->outcomes[i],
                           100.0 * (double)report->outcomes[i] / (double)report->acknowledged);
     }
+    print_count(file, "failed reads", report->failed_reads, "no response, or an error");
+    if (report->reads > 0)
+        (void)fprintf(file, "%-14s %12llu   p99 %.2f ms\n", "reads",
+                      (unsigned long long)report->reads, quantile_ms(&report->read_latency, 990));
     (void)fprintf(file, "latency in ms  p50 %.2f   p95 %.2f   p99 %.2f   p99.9 %.2f   max %.2f\n",
                   quantile_ms(&report->latency, 500), quantile_ms(&report->latency, 950),
                   quantile_ms(&report->latency, 990), quantile_ms(&report->latency, 999),
@@ -96,6 +100,9 @@ void load_print_json(FILE *file, const struct load_report *report)
             json_real(quantile_ms(&report->latency, quantiles[i].per_mille)));
     set(object, "late_p99_ms", json_real(quantile_ms(&report->lateness, 990)));
     set(object, "late_max_ms", json_real(quantile_ms(&report->lateness, 1000)));
+    set_count(object, "reads", report->reads);
+    set_count(object, "failed_reads", report->failed_reads);
+    set(object, "read_p99_ms", json_real(quantile_ms(&report->read_latency, 990)));
     if (report->problem[0] != '\0')
         set(object, "trouble", json_string(report->problem));
     if (report->note[0] != '\0')
@@ -103,4 +110,20 @@ void load_print_json(FILE *file, const struct load_report *report)
     (void)json_dumpf(object, file, JSON_COMPACT | JSON_REAL_PRECISION(9));
     (void)fputc('\n', file);
     json_decref(object);
+}
+
+void load_print_second(FILE *file, struct load_report *report, uint64_t elapsed_us)
+{
+    (void)fprintf(file, "{\"at_s\":%.3f,\"acknowledged\":%llu,\"reads\":%llu,\"max_ms\":%.1f}\n",
+                  (double)elapsed_us / 1e6, (unsigned long long)report->acknowledged,
+                  (unsigned long long)report->reads, (double)report->recent_max_us / 1000);
+    (void)fflush(file);
+    report->recent_max_us = 0;
+}
+
+void load_report_latency(struct load_report *report, uint64_t latency_us)
+{
+    histogram_add(&report->latency, latency_us, 1);
+    if (latency_us > report->recent_max_us)
+        report->recent_max_us = latency_us;
 }

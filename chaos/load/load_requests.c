@@ -4,6 +4,7 @@
 
 #include <event2/event.h>
 
+#include "chaos/load/load_print.h"
 #include "chaos/load/load_roster.h"
 #include "chaos/load/load_setup.h"
 #include "cluster/base/check.h"
@@ -35,7 +36,8 @@ static void request_release(struct load_request *request)
 {
     struct load *load = request->load;
     CHECK(request->in_use);
-    load_players_release(&load->players, request->claims, load->options->batch);
+    if (request->read == LOAD_READ_NONE)
+        load_players_release(&load->players, request->claims, load->options->batch);
     request->in_use = false;
     request->next = load->unused;
     load->unused = request;
@@ -65,6 +67,7 @@ static void claim_end(struct load_request *request, uint32_t at, uint64_t now,
 static void request_end_unknown(struct load_request *request)
 {
     struct load_report *report = request->load->report;
+    report->failed_reads += request->read != LOAD_READ_NONE;
     for (uint32_t i = 0; i < request->load->options->batch; i++) {
         if (request->answered[i] || request->invoked_us == 0)
             continue;
@@ -135,6 +138,13 @@ static bool take_of_range(struct load *load, struct load_request *request, uint3
 static bool take_actions(struct load *load, struct load_request *request)
 {
     struct load_players *players = &load->players;
+    request->read = load_reads_draw(&load->options->reads, &players->rng);
+    if (request->read != LOAD_READ_NONE) {
+        request->claims[0].player = (uint32_t)rng_below(&players->rng, players->count);
+        request->range = players->list[request->claims[0].player].range;
+        load->reads_begun++;
+        return true;
+    }
     if (players->ranges == 1)
         return take_of_range(load, request, 0);
     const uint32_t first = players->list[rng_below(&players->rng, players->count)].range;
@@ -196,7 +206,7 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
     load_players_learn(&load->players, claim, outcome, treasure);
     load->report->acknowledged++;
     load->report->outcomes[outcome]++;
-    histogram_add(&load->report->latency, now - request->due_us, 1);
+    load_report_latency(load->report, now - request->due_us);
     load->last_answer_us = now;
     claim_end(request, at, now, result);
 }
@@ -287,7 +297,49 @@ static void on_uploaded(void *context, const struct http_response *response)
     load_pump(load);
 }
 
+static void on_read(void *context, const struct http_response *response)
+{
+    struct load_lane *lane = context;
+    struct load *load = lane->load;
+    struct load_request *request = lane->request;
+    lane->request = NULL;
+    if (response->failure == HTTP_FAILURE_NONE) {
+        lane->failures = 0;
+        load_lane_idle(lane);
+    } else {
+        load_lane_begin_backoff(lane, backoff_us(lane->failures++));
+    }
+    if (response->failure == HTTP_FAILURE_NONE && response->status == 200) {
+        load->report->reads++;
+        histogram_add(&load->report->read_latency, clock_monotonic_us() - request->due_us, 1);
+    } else {
+        load->report->failed_reads++;
+        load_problem_answer(load->report, lane->url->text,
+                            request->read == LOAD_READ_PAGE ? "/v1/hunts/{hunt}/players/{player}"
+                                                            : "/v1/hunts/{hunt}/leaderboard",
+                            response);
+    }
+    request_release(request);
+    load_pump(load);
+}
+
 /* Sending. */
+
+/* Like a phone, it has no token other than the player's. */
+static void send_read(struct load_lane *lane, struct load_request *request)
+{
+    const struct load *load = lane->load;
+    const uint32_t player = request->claims[0].player;
+    char target[LOAD_READ_TARGET_BYTES];
+    load_reads_target(target, request->read, load->options->hunt, &load->players.list[player].id);
+    const struct http_call call = {
+        .method = "GET",
+        .target = target,
+        .token = request->read == LOAD_READ_PAGE ? load_roster_token(load->roster, player) : NULL,
+        .headers = "Accept-Encoding: gzip\r\n"};
+    lane->request = request;
+    http_client_call(lane->client, &call, on_read, lane);
+}
 
 /* Returns false if the request has nothing to upload. Only a player of the roster can upload. */
 static bool send_upload(struct load_lane *lane, struct load_request *request)
@@ -338,7 +390,9 @@ static void send_ready(struct load *load, struct load_upstream *upstream, uint64
     struct load_lane *lane;
     struct load_request *request;
     while (!load->over && (request = load_upstream_pop(load, upstream, &lane)) != NULL) {
-        if (!send_upload(lane, request))
+        if (request->read != LOAD_READ_NONE)
+            send_read(lane, request);
+        else if (!send_upload(lane, request))
             send_request(lane, request, now);
     }
 }
