@@ -523,7 +523,8 @@ static enum status begin(struct peers *peers)
         return STATUS_NO_MEMORY;
     peers->woken = loop_reader_new(peers->base, peers->wake, LOOP_URGENT, on_woken, peers);
     peers->timer = loop_timer_new(peers->base, LOOP_URGENT, on_timer, peers);
-    peers->soon = loop_timer_new(peers->base, LOOP_URGENT, on_soon, peers);
+    /* After the round's requests, so that their frames to one peer share a message. */
+    peers->soon = loop_timer_new(peers->base, LOOP_REQUESTS, on_soon, peers);
     if (peers->woken == NULL || peers->timer == NULL || peers->soon == NULL)
         return STATUS_NO_MEMORY;
     enum status status = bulk_open(&peers->bulk, wake_loop, peers);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "cluster/base/check.h"
+#include "node/base/clock.h"
 #include "node/base/loop.h"
 #include "node/peers/rpc.h"
 #include "node/peers/rpc_http.h"
@@ -15,6 +16,10 @@
 /* Peers are greeted and health-checked every LOOK_TICKS, and on each of the first NEW_TICKS. */
 #define LOOK_TICKS 5
 #define NEW_TICKS  60
+
+/* Time slice for forwarded requests. It equals that of this node's own clients, who would otherwise
+ * starve them, and its responses to one peer travel as one message. */
+#define SERVE_US 1000
 
 /* --- Serving forwarded requests */
 
@@ -37,7 +42,7 @@ static void answered_with_index(void *context, const void *head, size_t head_byt
     free(longer);
 }
 
-/* Serves only one request, so as not to starve the event loop. Returns false if none is queued. */
+/* Returns false if no request is queued. */
 static bool answer_next(struct forwarder *forwarder)
 {
     const char *text;
@@ -58,7 +63,11 @@ static void on_work(void *context)
     struct forwarder *forwarder = context;
     if (forwarder->round != 0 && node_read_index(forwarder->routes->node, forwarder->round))
         forwarder->round = 0;
-    const bool answered = answer_next(forwarder);
+    const uint64_t until_us = clock_monotonic_us() + SERVE_US;
+    bool answered;
+    do
+        answered = answer_next(forwarder);
+    while (answered && clock_monotonic_us() < until_us);
     if (forwarder_retry_next(forwarder) || answered)
         loop_timer_now(forwarder->work);
 }
