@@ -205,6 +205,20 @@ static void take_here(struct cluster *cluster, struct forward *forward)
         place_give(&cluster->forwards, forward);
 }
 
+static void summarise_sent(struct cluster *cluster, const struct forward *forward)
+{
+    struct forwards *forwards = &cluster->forwards;
+    uint64_t *node = &forwards->sent_to[forward->range];
+    uint64_t due_ms = forward->sent_ms + cluster->timeouts.attempt_ms;
+    if (forward->deadline_ms < due_ms)
+        due_ms = forward->deadline_ms;
+    if (*node != 0 && *node != forward->node)
+        due_ms = 0; /* the summary has space for one node */
+    if (due_ms < forwards->sent_due_ms)
+        forwards->sent_due_ms = due_ms;
+    *node = forward->node;
+}
+
 static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct forward *forward)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
@@ -227,6 +241,7 @@ static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct
         add_outgoing(cluster, outgoing, forward);
         list_remove(&cluster->forwards.waiting, forward);
         list_add(&cluster->forwards.sent, forward);
+        summarise_sent(cluster, forward);
     }
 }
 
@@ -238,17 +253,38 @@ static void wait_again(struct cluster *cluster, struct forward *forward)
     cluster->forwards.fresh = true;
 }
 
+static bool may_have_overdue(struct cluster *cluster, uint32_t ranges)
+{
+    const struct forwards *forwards = &cluster->forwards;
+    const uint64_t now_ms = cluster_now_ms(cluster);
+    if (now_ms >= forwards->sent_due_ms)
+        return true;
+    for (uint32_t range = 0; range < ranges; range++) {
+        if (forwards->sent_to[range] != 0 &&
+            leader_retry_due(cluster, range, forwards->sent_to[range], now_ms))
+            return true;
+    }
+    return false;
+}
+
 /* Requeues the actions whose node timed out, died or lost the leadership. */
 static void requeue_overdue(struct cluster *cluster)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
     struct forward *forward = cluster->forwards.sent.first;
+    const uint32_t ranges = forward != NULL ? cluster_settings(cluster)->ranges : 0;
+    if (forward == NULL || !may_have_overdue(cluster, ranges))
+        return;
+    cluster->forwards.sent_due_ms = UINT64_MAX;
+    memset(cluster->forwards.sent_to, 0, ranges * sizeof *cluster->forwards.sent_to);
     while (forward != NULL) {
         struct forward *next = forward->next;
         if (leader_retry_due(cluster, forward->range, forward->node, forward->sent_ms) ||
             now_ms >= forward->deadline_ms) {
             forward->origin.in_doubt = true;
             wait_again(cluster, forward);
+        } else {
+            summarise_sent(cluster, forward);
         }
         forward = next;
     }

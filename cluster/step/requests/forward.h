@@ -18,6 +18,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
 #include "cluster/step/requests/actions.h"
 #include "cluster/values/message.h"
@@ -49,7 +50,11 @@ struct forwards {
     struct forward *unused; /* the free list of touched slots */
     struct forward_list waiting, sent;
     bool fresh;   /* some waiting actions have not been tried */
-    bool recheck; /* the next flush looks for sent actions to retry, which visits all of them */
+    bool recheck; /* the next flush looks for sent actions to retry */
+    /* That search visits every sent action, so it is skipped unless this summary of them, which may
+     * include some that have been answered since, shows a reason. */
+    uint64_t sent_due_ms;         /* none times out earlier */
+    uint64_t sent_to[RANGES_MAX]; /* where each range's went; 0: it has none */
 };
 
 MUST_USE enum status forward_begin(struct cluster *cluster);
