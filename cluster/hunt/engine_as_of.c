@@ -32,7 +32,7 @@ static void list_claims(const struct engine *engine, const struct player *player
             page->how[receipt->treasure] = (uint8_t)receipt_how(receipt);
         }
     }
-    engine_page_outcomes(page, outcomes);
+    engine_page_outcomes(page, outcomes, TREASURE_NUMBERS_MAX);
 }
 
 void engine_player_before(const struct engine *engine, uint16_t hunt,

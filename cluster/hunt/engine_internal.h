@@ -166,8 +166,9 @@ struct engine_total engine_add_up(const struct engine *engine, const struct play
 struct engine_total engine_total_before(const struct engine *engine, const struct player *player,
                                         uint64_t before);
 
-/* Adds each treasure number to the page's list for its outcome: found, pending, won or lost. */
-void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX]);
+/* Adds each treasure number below `end` to the page's list for its outcome: found, pending, won or
+ * lost. */
+void engine_page_outcomes(struct player_page *page, const uint8_t *outcomes, uint16_t end);
 
 /* Records a correction of the player, or their erasure, and its decision; a grant or a repair has
  * none, since its find is its event. It must fit. Returns its reference. */

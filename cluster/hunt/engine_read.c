@@ -20,9 +20,9 @@ static enum outcome better_outcome(enum outcome a, enum outcome b)
     return a;
 }
 
-void engine_page_outcomes(struct player_page *page, const uint8_t outcomes[TREASURE_NUMBERS_MAX])
+void engine_page_outcomes(struct player_page *page, const uint8_t *outcomes, uint16_t end)
 {
-    for (uint16_t number = 0; number < TREASURE_NUMBERS_MAX; number++) {
+    for (uint16_t number = 0; number < end; number++) {
         if (outcomes[number] == OUTCOME_FOUND)
             page->found[page->found_count++] = number;
         else if (outcomes[number] == OUTCOME_PENDING)
@@ -38,8 +38,11 @@ static void list_claims(const struct engine *engine, const struct player *player
                         struct player_page *page)
 {
     uint8_t outcomes[TREASURE_NUMBERS_MAX] = {OUTCOME_NONE};
+    uint16_t end = 0;
     const struct receipt *receipt = receipts_at(&engine->receipts, player->receipts);
     while (receipt != NULL) {
+        if (receipt->treasure >= end)
+            end = receipt->treasure + 1;
         uint8_t *outcome = &outcomes[receipt->treasure];
         if (receipt->voided == 0)
             *outcome =
@@ -48,7 +51,7 @@ static void list_claims(const struct engine *engine, const struct player *player
             page->how[receipt->treasure] = (uint8_t)receipt_how(receipt);
         receipt = receipts_at(&engine->receipts, receipt->next);
     }
-    engine_page_outcomes(page, outcomes);
+    engine_page_outcomes(page, outcomes, end);
 }
 
 /* Keeps the earliest times, in ascending order. */

@@ -11,8 +11,12 @@
 /* Boards are compressed on the event loop, where higher levels cost much time for little gain. */
 #define LEVEL 1
 /* zlib's largest window; adding 16 selects the gzip header and checksum. */
-#define WINDOW_BITS (15 + 16)
-#define MEMORY      8
+#define WINDOW_BITS_MAX 15
+#define GZIP_WRAPPER    16
+
+#define WINDOW_BITS_MIN 10
+/* Subtracted from the window's bits, it gives a hash table with an entry for each byte. */
+#define MEMORY_BITS 7
 
 /* One call suffices, because the buffer is sized for the worst case. */
 static enum status deflate_all(z_stream *stream, void **ret_data, size_t *ret_bytes)
@@ -36,7 +40,12 @@ enum status gzip_encode(void **ret_data, size_t *ret_bytes, const void *data, si
     CHECK(bytes < INT_MAX / 2);
     /* zlib's input pointer is not const, but is only read. */
     z_stream stream = {.next_in = (unsigned char *)(uintptr_t)data, .avail_in = (uInt)bytes};
-    if (deflateInit2(&stream, LEVEL, Z_DEFLATED, WINDOW_BITS, MEMORY, Z_DEFAULT_STRATEGY) != Z_OK)
+    /* zlib allocates and clears its tables for each stream, so they are no larger than the body. */
+    int bits = WINDOW_BITS_MIN;
+    while (bits < WINDOW_BITS_MAX && bytes > (size_t)1 << bits)
+        bits++;
+    if (deflateInit2(&stream, LEVEL, Z_DEFLATED, bits + GZIP_WRAPPER, bits - MEMORY_BITS,
+                     Z_DEFAULT_STRATEGY) != Z_OK)
         return STATUS_NO_MEMORY;
     const enum status status = deflate_all(&stream, ret_data, ret_bytes);
     (void)deflateEnd(&stream);
@@ -54,7 +63,7 @@ enum status gzip_decode(void **ret_data, size_t *ret_bytes, const void *data, si
                        .avail_in = (uInt)bytes,
                        .next_out = decoded,
                        .avail_out = (uInt)bytes_max + 1};
-    if (decoded == NULL || inflateInit2(&stream, WINDOW_BITS) != Z_OK) {
+    if (decoded == NULL || inflateInit2(&stream, WINDOW_BITS_MAX + GZIP_WRAPPER) != Z_OK) {
         free(decoded);
         return STATUS_NO_MEMORY;
     }
