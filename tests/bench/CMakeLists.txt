@@ -24,6 +24,8 @@ file(CREATE_LINK /usr/bin/redis-check-rdb "${rival}/redis-server" SYMBOLIC)
 cairn_python_test(integration_bench_versus integration 240 bench/versus.py --short
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${rival}" NEEDS programs)
 set_property(TEST integration_bench_versus PROPERTY ENVIRONMENT_MODIFICATION "PATH=path_list_append:${rival}")
+set_tests_properties(integration_bench_scale PROPERTIES ENVIRONMENT_MODIFICATION "PATH=path_list_append:${rival}"
+    SKIP_REGULAR_EXPRESSION "cannot create a cgroup;the cpu controller")
 
 cairn_python_test(integration_bench_envelope integration 600 bench/envelope --short all
     --bin "${PROJECT_BINARY_DIR}/bin" --out "${PROJECT_BINARY_DIR}/bench_envelope" NEEDS programs)

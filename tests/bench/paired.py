@@ -15,6 +15,7 @@ from bench.rows import Row
 T = TypeVar("T")
 Json = dict[str, Any]
 Table = list[list[str]]
+HEADINGS = ["figure", "baseline", "measured", "ratio", "range", "bound", ""]  # of a Figure's cells
 
 
 class Figure(Row):
@@ -119,8 +120,7 @@ def measure_and_report(name: str, run: Run, parts: Sequence[tuple[str, Callable[
     results.write_text(json.dumps({"short": run.short, "machine": about, "seconds": seconds, "failed": failed, **more,
                                    "rows": [figure.to_json() for figure in run.figures], "raw": run.raw}, indent=1),
                        encoding="utf-8")
-    headings = ["figure", "baseline", "measured", "ratio", "range", "bound", ""]
-    tables = [[headings, *(figure.cells() for figure in run.figures)], *run.tables] if run.figures else []
+    tables = [[HEADINGS, *(figure.cells() for figure in run.figures)], *run.tables] if run.figures else []
     (run.out / f"{name}-table.md").write_text("\n".join(
         bench.with_bars(lines, ["---"] + ["--:"] * len(lines[0])) + "\n" for lines in tables), encoding="utf-8")
     print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}, load {about['load_before']:.1f} before; "

@@ -16,13 +16,14 @@ COLOURS = ("#0969da", "#bc4c00")
 @dataclass(frozen=True)
 class Panel:
     """Each line has samples for each of its x values. It joins their `centre`s, and bars show their ranges. The
-    horizontal axis is logarithmic."""
+    horizontal axis is logarithmic, unless `proportional`."""
 
     title: str
     lines: Mapping[str, Mapping[int, Sequence[float]]]  # by the name in the legend
     centre: Callable[[Sequence[float]], float]
     ceiling: float | None = None  # a line ends where it leaves the chart
     mark: float | None = None  # a dashed horizontal line
+    proportional: bool = False  # a dashed line from the origin through the first line's first point
 
 
 def ticks(highest: float) -> list[float]:
@@ -36,6 +37,10 @@ def text(x: float, y: float, words: object, anchor: str = "middle", more: str = 
     return f'<text x="{x:.0f}" y="{y:.0f}" text-anchor="{anchor}"{more}>{escape(str(words))}</text>'
 
 
+def short(value: float) -> str:
+    return f"{value / 1000:g}k" if value >= 1000 else f"{value:g}"
+
+
 def labelled(xs: Sequence[int]) -> list[int]:
     """The x values that get a label: all, or round ones if there are many."""
     if len(xs) <= STEPS_MAX:
@@ -44,11 +49,15 @@ def labelled(xs: Sequence[int]) -> list[int]:
 
 
 def shapes(panel: Panel, axis: str) -> Iterator[str]:
-    levels = ticks(panel.ceiling or max(max(samples) for line in panel.lines.values() for samples in line.values()))
     xs = sorted(set().union(*panel.lines.values()))
+    linear = panel.centre(next(iter(panel.lines.values()))[xs[0]]) * xs[-1] / xs[0] if panel.proportional else 0
+    levels = ticks(panel.ceiling or max(linear, *(max(samples) for line in panel.lines.values()
+                                                  for samples in line.values())))
     top = levels[-1]
 
     def x(value: int) -> int:
+        if panel.proportional:
+            return round(LEFT + (RIGHT - LEFT - INSET) * value / xs[-1])
         return round(LEFT + INSET + (RIGHT - LEFT - 2 * INSET) * math.log(value / xs[0]) / math.log(xs[-1] / xs[0]))
 
     def y(value: float) -> int:
@@ -56,13 +65,15 @@ def shapes(panel: Panel, axis: str) -> Iterator[str]:
 
     yield text(LEFT, 24, panel.title, "start", ' font-weight="bold"')
     yield text((LEFT + RIGHT) / 2, BOTTOM + 38, axis)
-    yield "".join(text(x(value), BOTTOM + 20, f"{value / 1000:g}k" if value >= 1000 else value)
-                  for value in labelled(xs))
+    yield "".join(text(x(value), BOTTOM + 20, short(value)) for value in labelled(xs))
     for level in levels:
         yield f'<path d="M{LEFT} {y(level)}H{RIGHT}" stroke="#d0d7de"/>'
-        yield text(LEFT - 8, y(level) + 4, f"{level:g}", "end")
+        yield text(LEFT - 8, y(level) + 4, short(level), "end")
     if panel.mark:
         yield f'<path d="M{LEFT} {y(panel.mark)}H{RIGHT}" stroke="#1f2328" stroke-dasharray="4 4"/>'
+    if panel.proportional:
+        yield f'<path d="M{LEFT} {BOTTOM}L{x(xs[-1])} {y(linear)}" stroke="#1f2328" stroke-dasharray="4 4"/>'
+        yield text(RIGHT, 43, "- - linear", "end")
     for number, ((name, line), colour) in enumerate(zip(panel.lines.items(), COLOURS)):
         shift = 2 * number - (len(panel.lines) - 1)  # keeps the lines' bars apart
         points, marks = [], []

@@ -1,242 +1,181 @@
-"""The CPU time per claim, and of an idle node, by the number of nodes in a cluster.
+"""Capacity by the number of nodes, beside a Valkey Cluster with as many processes.
 
-On a busier machine, caches are colder and wake-ups are cheaper. So that only the cluster's size differs, every size
-runs the same number of nodes under the same load: eight clusters of 3 nodes are compared with one of 24. The sizes take
-turns, and the others are suspended meanwhile.
+Each server gets a cgroup with 5 % of a core and keeps its data in memory, so two cores can stand in for 24 machines.
+That needs root. The loads are closed loops, whose players and connections grow with the cluster:
 
-OUT/scale-table.md gets the tables, OUT/scaling.svg the plot, and OUT/scale-results.json all values. Exit code 1: a
-ratio is above its bound, a claim failed, the load fell behind, or there was an election during a measurement."""
+  single    one claim per request
+  batches   100 claims per request
+  festival  of 100 requests, 75 poll a player's page, 5 read the leaderboard and 20 are claims
+
+Requests go to any of Cairn's nodes, but straight to the Valkey primary that owns their player. Both keep three copies.
+Every round starts new clusters, and the sides and sizes take turns. A trial counts only if the busiest server used its
+quota, and is otherwise repeated.
+
+It uses the valkey-server on the PATH, or else redis-server. With --baseline, another cairnd takes their place.
+
+OUT/scale-table.md gets the tables, OUT/scaling.svg the plot, and OUT/scale-results.json every trial. Exit code 1: a
+bound was missed, a request failed, or the servers could not be saturated."""
 
 import argparse
 import json
-import signal
+import random
 import statistics
 import sys
+import tempfile
 import time
-from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, contextmanager
-from dataclasses import asdict, dataclass, replace
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
+from dataclasses import asdict, dataclass, field, replace
+from functools import partial
 from pathlib import Path
 
 import bench
-from bench import plot
-from bench.cluster import Spell
-from bench.envelope.fleet import NODES_MAX, Fleet, Json
-from bench.envelope.meter import Claims
-from bench.envelope.players import line_hunt, populate
-from bench.envelope.run import Run, require
-from bench.node import SHED_METRICS, check_report
-from bench.paired import Figure, positive
+from bench import plot, rivals
+from bench.capacity import QUOTA, Trial, run_trial
+from bench.envelope.fleet import NODES_MAX, Fleet
+from bench.envelope.run import Run
+from bench.node import hunt, load_command
+from bench.paired import HEADINGS, Figure, Json, Table, build_folder, positive
 from harness import Failure
 
-FULL = {"sizes": [3, 6, 12, 24], "rounds": 9, "rate": 40, "seconds": 1}
-SHORT = {"sizes": [3, 6], "rounds": 1, "rate": 20, "seconds": 1}
+FULL = {"sizes": [3, 6, 12, 18, 24], "rounds": 5, "seconds": 6}
+SHORT = {"sizes": [3], "rounds": 1, "seconds": 1}
 
-ROUTES = {"leader": "to the leader", "any": "to any node"}
-# Regression bounds on the CPU time per claim of the largest size, divided by that of the smallest. Entries replace
-# heartbeats, so more idle work can lower the first ratio; the second catches that.
-RATIO_MAX = {"above idle": 1.3, "including idle": 1.4}
-
-# For each node.
-RANGES = 4
-PLAYERS = 400  # with finds, before the first round
-ACTIVE_PLAYERS = 50  # new in each run of cairn-load
-CONNECTIONS = 8
-
-REPLICAS = 3
-P99_MAX_MS = 500  # beyond this, the claims that were due in a window are not those that it processed
+COPIES = 3
+PLAYERS = 2000  # for each node
+ATTEMPTS = 3
+IN_MEMORY = "/dev/shm"
+# Regression bounds: the share of linear growth from the smallest size to the largest, and the ratio to another build.
+LINEAR_BOUND = (">=", 0.7)
+BASELINE_BOUND = (">=", 0.9)
 
 
 @dataclass(frozen=True)
-class Usage:
-    """Resources that a node uses, on average: per second, or per claim."""
-
-    cpu_us: float
-    entries: float
-    messages: float
-    fsyncs: float
-
-    def per_claim(self, idle: "Usage", rate: float) -> "Usage":
-        """The usage above idle at `rate` claims/s per node."""
-        return Usage(**{key: (value - getattr(idle, key)) / rate for key, value in asdict(self).items()})
+class Load:
+    title: str
+    connections: int  # for each node; a throttled server answers after a period or more, so it takes many
+    batch: int = 1
+    reads: Json = field(default_factory=dict)
 
 
-Round = dict[str, Usage]  # per second, for "idle" and each of ROUTES
+LOADS = {"single": Load("single claims", 256), "batches": Load("batches of 100", 24, batch=100),
+         "festival": Load("a festival's mix", 128, reads={"pages": 75, "boards": 5})}
+
+Measure = Callable[[Json], Trial]  # runs a load generator with these options
+Side = Callable[[int], AbstractContextManager[Measure]]  # starts a cluster of this size
 
 
-def require_steady(report: Json, rate: int) -> None:
-    """Fails unless cairn-load had every claim acknowledged at the first attempt, and in time."""
-    check_report(report)
-    require(report["retries"] == 0, f"{report['retries']} claims were retried: {report.get('trouble', 'unavailable')}")
-    require(report["p99_ms"] <= P99_MAX_MS and report["acknowledged"] >= rate * (report["seconds"] - P99_MAX_MS / 1000),
-            f"the load fell behind: {report['rate']:.0f} of {rate} claims/s, p99 {report['p99_ms']:.0f} ms; "
-            "lower --rate")
+@contextmanager
+def cairn(run: Run, bin_folder: str, seconds: int, size: int) -> Iterator[Measure]:
+    """Every build gets this one's cairn-load. A trial includes the end of exactly one epoch."""
+    def measure(options: Json) -> Trial:
+        wire: Json = {"format": "protobuf" if options["batch"] == 1 else "protobuf+lz4", "connect-first": None,
+                      "token-file": fleet.first.settings["http.admin_token_file"]}
+        # Phones poll for players with a rank, whom an earlier trial has left.
+        if options["batch"] == 1:
+            wire["seed"] = seed
+            if not seen:
+                wire["no-resume"] = None
+            seen.append(options)
+        return run_trial(partial(load_command, run.bin, fleet.nodes), options | wire,
+                         [node.process.pid for node in fleet.nodes], seconds)[0]
+
+    seed = random.getrandbits(63)
+    seen: list[Json] = []
+    with Fleet(replace(run, bin=bin_folder), settings={"http.threads": 0}, epoch_ms=1000 * seconds) as fleet:
+        fleet.start([fleet.new_member(found=True)])
+        fleet.put(f"/v1/hunts/{hunt()['hunt']}", hunt())
+        fleet.grow(size)
+        fleet.put_hunts([hunt()])
+        yield measure
 
 
-def total(page: dict[str, float], prefix: str | tuple[str, ...]) -> float:
-    return sum(value for series, value in page.items() if series.startswith(prefix))
+@contextmanager
+def rival(run: Run, program: str, seconds: int, size: int) -> Iterator[Measure]:
+    def measure(options: Json) -> Trial:
+        options = options | {"connections": options["connections"] // COPIES}  # only primaries take requests
+        trial, report = run_trial(cluster.command, options, [process.pid for process in cluster.processes], seconds)
+        cluster.check(report, options["batch"])
+        return trial
+
+    with rivals.Cluster(program, run.bin, str(run.data), hunt(), size, size // COPIES) as cluster:
+        yield measure
 
 
-class Layout:
-    """Clusters of one size that run side by side. They end with `stack`. Layouts need different port offsets."""
-
-    def __init__(self, stack: ExitStack, run: Run, size: int, nodes: int, epoch_s: int, port_offset: int = 0) -> None:
-        self.size, self.epoch_s = size, epoch_s
-        self.fleets = [stack.enter_context(Fleet(run, settings={"http.threads": 0}, ranges=RANGES * size,
-                                                 replicas=REPLICAS, epoch_ms=1000 * epoch_s))
-                       for _ in range(nodes // size)]
-        for number, fleet in enumerate(self.fleets):
-            fleet.places = [replace(place, shift=port_offset) for place in fleet.places[number * size:]]
-        with ThreadPoolExecutor(len(self.fleets)) as starters:
-            list(starters.map(self._start, self.fleets))
-        self.nodes = [node for fleet in self.fleets for node in fleet.nodes]
-
-    def _start(self, fleet: Fleet) -> None:
-        fleet.grow(self.size)
-        populate(fleet, [line_hunt()], PLAYERS * self.size)
-
-    def suspend(self) -> None:
-        for node in self.nodes:
-            node.signal(signal.SIGSTOP)
-
-    def resume(self) -> None:
-        """Returns when the elections and the backlog of epochs that a long suspension causes are over."""
-        for node in self.nodes:
-            node.signal(signal.SIGCONT)
-        for fleet in self.fleets:
-            fleet.wait("the cluster to recover", lambda: self._has_caught_up(fleet) and fleet.is_balanced())
-
-    def _has_caught_up(self, fleet: Fleet) -> bool:
-        return all(page["cairn_epoch_lag_seconds"] < 1.5 * self.epoch_s and page["cairn_settle_lag_epochs"] <= 2
-                   and page["cairn_peer_links_up"] == page["cairn_peer_links"]
-                   for page in (node.metrics() for node in fleet.nodes))
-
-    def _scrape(self) -> list[tuple[float, dict[str, float]]]:
-        pages = [(time.monotonic(), node.metrics()) for node in self.nodes]
-        require(not any(total(page, SHED_METRICS) for _, page in pages), "a client was evicted or throttled")
-        return pages
-
-    def usage(self) -> Usage:
-        """Measures for the length of an epoch, which includes exactly one epoch's end. The CPU time excludes the
-        scrapes."""
-        before, spell = self._scrape(), Spell(self.nodes)
-        time.sleep(max(0, self.epoch_s - spell.seconds()))
-        percent, after = spell.percent(), self._scrape()
-
-        def per_second(series: str) -> float:
-            return statistics.mean((new[series] - old[series]) / (ended - began)
-                                   for (began, old), (ended, new) in zip(before, after))
-
-        return Usage(cpu_us=1e4 * statistics.mean(percent),
-                     entries=per_second("cairn_log_entries_applied_total") / REPLICAS,
-                     messages=per_second("cairn_peer_messages_sent_total"),
-                     fsyncs=per_second("cairn_log_writes_total"))
-
-    @contextmanager
-    def loaded(self, route: str, rate: int) -> Iterator[None]:
-        """Each cluster gets `rate` claims/s per node throughout the block."""
-        def answered(fleet: Fleet) -> float:
-            return total(fleet.first.metrics(), "cairn_actions_total")
-
-        options = {"players": ACTIVE_PLAYERS * self.size, "connections": CONNECTIONS * self.size,
-                   "connect-first": None, **({"route": None} if route == "leader" else {})}
-        before = [answered(fleet) for fleet in self.fleets]
-        with ExitStack() as stack:
-            loads = [stack.enter_context(Claims(fleet.nodes, rate * self.size, **options)) for fleet in self.fleets]
-            for fleet, load, count in zip(self.fleets, loads, before):
-                fleet.wait("claims", lambda: answered(fleet) > count or load.process.poll() is not None)
-            yield
-            for load in loads:
-                require_steady(load.stop(), load.rate)
-
-    def measure(self, routes: Sequence[str], rate: int) -> Round:
-        terms = [fleet.terms() for fleet in self.fleets]
-        found = {"idle": self.usage()}
-        for route in routes:
-            with self.loaded(route, rate):
-                found[route] = self.usage()
-        require(terms == [fleet.terms() for fleet in self.fleets],
-                f"a cluster of {self.size} nodes held an election during a measurement")
-        return found
+def saturate(measure: Measure, load: Load, size: int, rate: int | None, short: bool = False) -> Trial:
+    """A smoke test shares the machine, so it has a lighter load and need not saturate."""
+    options = {"players": PLAYERS * size, "connections": (2 if short else load.connections) * size, "batch": load.batch,
+               "rate": (rate or 0) * size, **load.reads}
+    for _ in range(ATTEMPTS):
+        trial = measure(options)
+        if trial.claims_per_s > 0 and (rate or short or trial.is_saturated):
+            return trial
+    raise Failure(f"{load.title}, {size} servers: {trial.claims_per_s:.0f} claims/s, and the busiest used "
+                  f"{max(trial.cores) / QUOTA.cores:.0%} of its quota; the machine is too busy or too small")
 
 
 @dataclass
 class Results:
-    rate: int
-    rounds: dict[int, list[Round]]  # by size
+    """`trials` has one for each round, by load, side and size. The first side is this build."""
 
-    def per_claim(self, size: int, route: str, key: str = "cpu_us") -> list[float]:
-        return [getattr(one[route].per_claim(one["idle"], self.rate), key) for one in self.rounds[size]]
+    trials: dict[str, dict[str, dict[int, list[Trial]]]] = field(
+        default_factory=lambda: defaultdict(lambda: defaultdict(lambda: defaultdict(list))))
 
-    def idle(self, size: int, key: str = "cpu_us") -> list[float]:
-        return [getattr(one["idle"], key) for one in self.rounds[size]]
+    def lines(self, load: str) -> dict[str, dict[int, list[float]]]:
+        """Claims per second."""
+        return {side: {size: [trial.claims_per_s for trial in sizes[size]] for size in sorted(sizes)}
+                for side, sizes in self.trials[load].items()}
 
-    def idle_percent(self, size: int) -> list[float]:
-        return [cpu_us / 1e4 for cpu_us in self.idle(size)]
+    def figures(self, against_baseline: bool) -> list[Figure]:
+        """Ratios are taken within a round."""
+        found = []
+        for load in self.trials:
+            ours, *others = self.lines(load).values()
+            few, many = min(ours), max(ours)
+            found.append(Figure(f"{LOADS[load].title}: share of linear, {few} to {many} nodes", "claims/s",
+                                [(small * many / few, large) for small, large in zip(ours[few], ours[many])],
+                                LINEAR_BOUND, digits=0))
+            found += [Figure(f"{LOADS[load].title}: ratio to the other side, {size} nodes", "claims/s",
+                             list(zip(theirs[size], ours[size])), BASELINE_BOUND if against_baseline else None,
+                             digits=0)
+                      for theirs in others for size in ours]
+        return found
 
-    def ratio(self, route: str, kind: str) -> Figure:
-        """Each round is a pair. `kind` is a key of RATIO_MAX."""
-        def cpu_us(size: int) -> list[float]:
-            if kind == "above idle":
-                return self.per_claim(size, route)
-            return [one[route].cpu_us for one in self.rounds[size]]
+    def table(self, load: str) -> Table:
+        """Medians."""
+        def row(title: str, side: str, value: Callable[[Trial], float]) -> list[str]:
+            return [f"{side}: {title}", *(bench.number(statistics.median(map(value, sides[side][size])), 0)
+                                          for size in sizes)]
 
-        pairs = list(zip(cpu_us(min(self.rounds)), cpu_us(max(self.rounds))))
-        return Figure(f"claims sent {ROUTES[route]}, ratio {kind}", "µs", pairs, ("<=", RATIO_MAX[kind]))
-
-    def ratios(self) -> list[Figure]:
-        return [self.ratio(route, kind) for route in ROUTES for kind in RATIO_MAX]
-
-    def tables(self) -> str:
-        """As in docs/figures.md."""
-        def spread(values: list[float]) -> str:
-            return f"{statistics.median(values):.2f} ({min(values):.2f} to {max(values):.2f})"
-
-        sizes = list(self.rounds)
-        costs = [["figure", *(f"{size} nodes" for size in sizes)]]
-        for route, title in ROUTES.items():
-            for name, key, unit, digits in ((f"CPU above idle per claim sent {title}", "cpu_us", " µs", 0),
-                                            ("its Raft entries", "entries", "", 2),
-                                            ("its peer messages", "messages", "", 2), ("its fsyncs", "fsyncs", "", 2)):
-                medians = (statistics.median(self.per_claim(size, route, key)) for size in sizes)
-                costs.append([name, *(bench.number(median, digits) + unit for median in medians)])
-        # Means, because some background work is less frequent than the windows.
-        costs.append(["CPU of an idle node, % of a core",
-                      *(f"{statistics.mean(self.idle_percent(size)):.1f}" for size in sizes)])
-        costs.append(["its peer messages per second",
-                      *(bench.number(statistics.mean(self.idle(size, "messages")), 0) for size in sizes)])
-        ratios = [[f"CPU per claim: ratio of {max(sizes)} nodes to {min(sizes)}", *RATIO_MAX],
-                  *([f"sent {title}", *(spread(self.ratio(route, kind).values) for kind in RATIO_MAX)]
-                    for route, title in ROUTES.items())]
-        return "\n\n".join(bench.with_bars(lines, ["---"] + ["--:"] * len(lines[0])) for lines in (costs, ratios))
+        sides = self.trials[load]
+        sizes = sorted(next(iter(sides.values())))
+        columns: dict[str, Callable[[Trial], float]] = {
+            "claims/s": lambda trial: trial.claims_per_s,
+            "CPU per request, µs": lambda trial: trial.cpu_per_request_us,
+            "quotas used, %": lambda trial: 100 * statistics.mean(trial.cores) / QUOTA.cores}
+        return [[LOADS[load].title, *(f"{size} nodes" for size in sizes)],
+                *(row(title, side, value) for title, value in columns.items() for side in sides)]
 
     def plot(self) -> str:
-        claims = {title: {size: self.per_claim(size, route) for size in self.rounds}
-                  for route, title in ROUTES.items()}
-        idle = {"": {size: self.idle_percent(size) for size in self.rounds}}
-        return plot.draw("CPU time by cluster size", "nodes", [
-            plot.Panel("CPU above idle per claim, µs", claims, statistics.median),
-            plot.Panel("CPU of an idle node, % of a core", idle, statistics.mean)])
+        return plot.draw("Capacity against nodes", "nodes, each with 5 % of a core", [
+            plot.Panel(f"claims/s, {LOADS[load].title}", self.lines(load), statistics.median, proportional=True)
+            for load in self.trials])
 
 
-def collect(run: Run, sizes: list[int], rounds: int, rate: int, seconds: int) -> Results:
-    results, layouts = Results(rate, {size: [] for size in sizes}), []
-    with ExitStack() as stack:
-        for number, size in enumerate(sizes):
-            bench.say(f"starting {max(sizes) // size} x {size} nodes")
-            layouts.append(Layout(stack, run, size, max(sizes), seconds, port_offset=number))
-            layouts[-1].suspend()
-        # The smallest and the largest size are compared, so they are measured next to each other.
-        layouts.insert(0, layouts.pop())
-        for layout in bench.alternate(layouts, rounds):
-            done = results.rounds[layout.size]
-            layout.resume()
-            done.append(layout.measure(list(ROUTES)[::-1 if len(done) % 2 else 1], rate))
-            layout.suspend()
-            bench.say(f"round {len(done)}, {layout.size} nodes: idle {results.idle_percent(layout.size)[-1]:.1f} %, "
-                      + ", ".join(f"{results.per_claim(layout.size, route)[-1]:.0f} µs {title}"
-                                  for route, title in ROUTES.items()))
+def collect(sides: dict[str, Side], loads: Sequence[str], sizes: list[int], rounds: int, rate: int | None,
+            short: bool = False) -> Results:
+    results = Results()
+    # The smallest and the largest size are compared, so they are measured next to each other.
+    turns = [(size, side) for size in (sizes[-1], *sizes[:-1]) for side in sides]
+    for size, side in bench.alternate(turns, rounds):
+        with sides[side](size) as measure:
+            for load in loads:
+                trial = saturate(measure, LOADS[load], size, rate, short)
+                results.trials[load][side][size].append(trial)
+                bench.say(f"{side}, {size} nodes, {LOADS[load].title}: {trial.claims_per_s:.0f} claims/s, "
+                          f"{trial.cpu_per_request_us:.0f} µs per request, "
+                          f"{statistics.mean(trial.cores) / QUOTA.cores:.0%} of the quotas")
     return results
 
 
@@ -246,36 +185,55 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--bin", required=True, help="the folder of the programs")
     parser.add_argument("--out", required=True, type=Path)
     parser.add_argument("--short", action="store_true", help="run a smoke test, without bounds")
-    parser.add_argument("--sizes", type=positive, nargs="+", metavar="NODES", help="each must divide the largest")
+    parser.add_argument("--loads", choices=LOADS, nargs="+", default=list(LOADS))
+    parser.add_argument("--sizes", type=positive, nargs="+", metavar="NODES")
     parser.add_argument("--rounds", type=positive)
-    parser.add_argument("--rate", type=positive, help="claims per second and node")
     parser.add_argument("--seconds", type=positive, help="the length of a measurement, and of an epoch")
+    parser.add_argument("--rate", type=positive, help="measure only the CPU time, in an open loop of this many claims "
+                        "per second and node; it has no quotas, and needs no root")
+    parser.add_argument("--baseline", type=build_folder, metavar="DIR", help="the folder of another cairnd")
     parser.set_defaults(**(SHORT if parser.parse_args().short else FULL))
     given = parser.parse_args()
-    given.sizes = sorted(set(given.sizes))
-    if any(not REPLICAS <= size <= NODES_MAX or given.sizes[-1] % size for size in given.sizes):
-        parser.error(f"each of --sizes must be from {REPLICAS} to {NODES_MAX}, and divide the largest")
+    given.sizes, given.loads = sorted(set(given.sizes)), [load for load in LOADS if load in given.loads]
+    if not COPIES <= given.sizes[0] <= given.sizes[-1] <= NODES_MAX:
+        parser.error(f"each of --sizes must be from {COPIES} to {NODES_MAX}")
     return given
+
+
+def choose_sides(run: Run, baseline: str | None, seconds: int) -> dict[str, Side]:
+    sides: dict[str, Side] = {"Cairn": partial(cairn, run, run.bin, seconds)}
+    if baseline:
+        sides["Baseline"] = partial(cairn, run, baseline, seconds)
+    elif program := rivals.installed():
+        sides[rivals.TITLES[program]] = partial(rival, run, program, seconds)
+    else:
+        bench.say("neither valkey-server nor redis-server is on the PATH, so Cairn is measured alone")
+    return sides
 
 
 def main() -> int:
     given = parse_arguments()
     given.out.mkdir(parents=True, exist_ok=True)
-    run, about, began = Run(given.bin, given.out.resolve(), given.short), bench.machine(), time.monotonic()
-    plan = {key: getattr(given, key) for key in FULL}
-    try:
-        results = collect(run, **plan)
-    except (Failure, OSError) as error:
-        bench.say(f"{error}\nThe nodes' logs are in {run.logs}")
-        return 1
-    seconds = round(time.monotonic() - began)
-    files = {"scale-table.md": results.tables(), "scaling.svg": results.plot(),
-             "scale-results.json": json.dumps({"machine": about, "seconds": seconds, "plan": plan, **asdict(results)})}
-    for name, text in files.items():
-        (run.out / name).write_text(text + "\n", encoding="utf-8")
-    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}; {given.rate} claims/s per node, "
-          f"{given.rounds} rounds, {seconds} s\n\n{results.tables()}\n\nFull results in {run.out}: {', '.join(files)}")
-    return 1 if bench.misses_bound(results.ratios(), given.short) else 0
+    about, began = bench.machine(), time.monotonic()
+    with tempfile.TemporaryDirectory(prefix="cairn-scale-", dir=IN_MEMORY) as data:
+        run = Run(given.bin, given.out.resolve(), given.short, data=Path(data))
+        try:
+            results = collect(choose_sides(run, given.baseline, given.seconds), given.loads, given.sizes, given.rounds,
+                              given.rate, given.short)
+        except (Failure, OSError) as error:
+            bench.say(f"{error}\nThe nodes' logs are in {run.logs}")
+            return 1
+    figures = results.figures(given.baseline is not None)
+    tables = [[HEADINGS, *(figure.cells() for figure in figures)], *map(results.table, given.loads)]
+    text = "\n\n".join(bench.with_bars(lines, ["---"] + ["--:"] * len(lines[0])) for lines in tables)
+    seconds, plan = round(time.monotonic() - began), {key: getattr(given, key) for key in (*FULL, "rate")}
+    files = {"scale-table.md": text, "scaling.svg": results.plot(), "scale-results.json": json.dumps(
+        {"machine": about, "seconds": seconds, "plan": plan, "trials": results.trials}, default=asdict)}
+    for name, content in files.items():
+        (run.out / name).write_text(content + "\n", encoding="utf-8")
+    print(f"\n{about['cpus']} x {about['model']}, Linux {about['kernel']}; medians of {given.rounds}; {seconds} s\n\n"
+          f"{text}\n\nFull results in {run.out}: {', '.join(files)}")
+    return 1 if bench.misses_bound(figures, given.short) else 0
 
 
 if __name__ == "__main__":

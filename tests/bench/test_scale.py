@@ -1,68 +1,64 @@
-"""The parts of ./dev bench scale that need no node: its arithmetic, its checks of the load, and its plot."""
+"""The parts of ./dev bench scale that need no node: its arithmetic, its check of saturation, and its plot."""
 
 import math
 import statistics
 import unittest
+from contextlib import nullcontext
 from xml.etree import ElementTree
 
 from bench import plot, scale
+from bench.capacity import QUOTA, Trial
 from harness import Failure
 from harness.cases import main
 
-RATE = 50
 SVG = "{http://www.w3.org/2000/svg}"
 
 
-def measured(idle_us: float, claim_us: float) -> scale.Round:
-    """A claim takes one entry, six messages and three fsyncs. Forwarding adds two messages and 100 µs."""
-    return {"idle": scale.Usage(idle_us, 4, 80, 2),
-            "leader": scale.Usage(idle_us + RATE * claim_us, 4 + RATE, 80 + RATE * 6, 2 + RATE * 3),
-            "any": scale.Usage(idle_us + RATE * (claim_us + 100), 4 + RATE, 80 + RATE * 8, 2 + RATE * 3)}
+def trial(claims_per_s, used=1.0):
+    return Trial(claims_per_s, claims_per_s, [0.0, used * QUOTA.cores], 1.0)
 
 
-def results(*large_us: float, large_idle_us: float = 30000) -> scale.Results:
+def results(*large):
     """Three rounds, between which the machine's speed changes."""
-    return scale.Results(RATE, {3: [measured(10000, claim_us) for claim_us in (400, 800, 500)],
-                                24: [measured(large_idle_us, claim_us) for claim_us in large_us]})
+    def side(rates):
+        return lambda size: nullcontext(lambda options: trial(rates[size].pop(0)))
+
+    sides = {"ours": side({3: [1000, 2000, 1500], 24: list(large)}), "other": side({3: [500] * 3, 24: [4000] * 3})}
+    return scale.collect(sides, ["single"], [3, 24], 3, None)
 
 
-def missed(found: scale.Results) -> list[str]:
-    return [figure.key for figure in found.ratios() if not figure.holds()]
+def missed(found, against_baseline=False):
+    return [figure.key for figure in found.figures(against_baseline) if figure.holds() is False]
 
 
 class Figures(unittest.TestCase):
-    def test_each_size_has_its_own_idle_usage_subtracted(self) -> None:
-        tables = results(440, 800, 650).tables()
-        for line in ("| CPU above idle per claim sent to the leader | 500 µs | 650 µs |",
-                     "| CPU above idle per claim sent to any node | 600 µs | 750 µs |",
-                     "| its Raft entries | 1.00 | 1.00 |", "| its peer messages | 8.00 | 8.00 |",
-                     "| CPU of an idle node, % of a core | 1.0 | 3.0 |"):
-            self.assertIn(line, tables)
+    def test_ratios_are_taken_within_a_round(self):
+        self.assertEqual([figure.values for figure in results(8000, 8000, 9000).figures(False)],
+                         [[1, 0.5, 0.75], [2, 4, 3], [2, 2, 2.25]])
 
-    def test_a_ratio_is_the_median_of_the_rounds_ratios(self) -> None:
-        self.assertIn("| sent to the leader | 1.10 (1.00 to 1.30) | 1.73 (1.40 to 1.79) |",
-                      results(440, 800, 650).tables())
+    def test_only_the_median_is_held_to_the_bound(self):
+        self.assertEqual(missed(results(8000, 16000, 100)), [])
+        self.assertEqual(missed(results(8000, 1600, 100)), ["single claims: share of linear, 3 to 24 nodes"])
 
-    def test_only_the_median_is_held_to_the_bound(self) -> None:
-        self.assertEqual(missed(results(400, 800, 5000, large_idle_us=10000)), [])
-        self.assertIn("claims sent to the leader, ratio above idle", missed(results(400, 8000, 5000)))
+    def test_another_build_bounds_each_size(self):
+        self.assertIn("single claims: ratio to the other side, 24 nodes", missed(results(8000, 1600, 100), True))
 
-    def test_idle_work_that_grows_exceeds_a_bound(self) -> None:
-        self.assertEqual(missed(results(400, 800, 500, large_idle_us=90000)),
-                         [f"claims sent {title}, ratio including idle" for title in scale.ROUTES.values()])
+    def test_the_table_has_medians(self):
+        self.assertEqual(results(8000, 7000, 9000).table("single")[1], ["ours: claims/s", "1 500", "8 000"])
 
 
-class Load(unittest.TestCase):
-    STEADY = {"acknowledged": 299, "seconds": 2.0, "rate": 149.5, "p99_ms": 9.0, "refused": 0, "unknown": 0,
-              "retries": 0}
+class Saturation(unittest.TestCase):
+    def saturate(self, *used, rate=None):
+        trials = [trial(at + 1, share) for at, share in enumerate(used)]
+        return scale.saturate(lambda options: trials.pop(0), scale.LOADS["single"], 3, rate).claims_per_s
 
-    def test_a_steady_load_passes(self) -> None:
-        scale.require_steady(self.STEADY, 150)
+    def test_a_trial_is_repeated_until_the_busiest_server_uses_its_quota(self):
+        self.assertEqual(self.saturate(0.5, 0.89, 0.95), 3)
+        with self.assertRaisesRegex(Failure, "used 80% of its quota"):
+            self.saturate(0.5, 0.5, 0.8, 1)
 
-    def test_a_failed_claim_or_a_late_load_fails(self) -> None:
-        for change in ({"refused": 1}, {"unknown": 1}, {"retries": 1}, {"acknowledged": 200}, {"p99_ms": 900.0}):
-            with self.subTest(change), self.assertRaises(Failure):
-                scale.require_steady(self.STEADY | change, 150)
+    def test_an_open_loop_need_not_saturate(self):
+        self.assertEqual(self.saturate(0.1, rate=40), 1)
 
 
 class Plot(unittest.TestCase):
@@ -83,9 +79,10 @@ class Plot(unittest.TestCase):
         self.assertEqual([int(point.split(",")[1]) for point in line.attrib["points"].split()],
                          [(plot.BOTTOM + plot.TOP) / 2, plot.TOP])
 
-    def test_both_routes_and_idle_are_plotted(self) -> None:
-        picture = ElementTree.fromstring(results(440, 800, 650).plot())
-        self.assertEqual([len(panel.findall(SVG + "polyline")) for panel in picture.iter(SVG + "g")], [2, 1])
+    def test_both_sides_and_linear_growth_are_plotted(self):
+        picture = ElementTree.fromstring(results(8000, 8000, 9000).plot())
+        self.assertEqual(len(list(picture.iter(SVG + "polyline"))), 2)
+        self.assertIn("- - linear", [text.text for text in picture.iter(SVG + "text")])
 
 
 if __name__ == "__main__":

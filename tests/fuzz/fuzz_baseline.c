@@ -17,6 +17,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         CHECK(baseline_redis_reply(replies + at, reply.bytes - 1, is_last, &part) ==
               STATUS_TRUNCATED);
     }
+    if (baseline_redis_document(replies, bytes, &reply) == STATUS_OK)
+        CHECK(reply.bytes > 0 && reply.bytes <= bytes);
     free(replies);
     return 0;
 }

@@ -12,6 +12,7 @@ from unittest.mock import patch
 
 from harness.cases import main, unshared_fixture
 from host import Process, cgroups, wait_until
+from host.quota import Quota, limited
 from host.throttle import CannotThrottle, Limit, Written, throttled, whole_disk
 
 LIMIT = Limit(bytes_per_s=1 << 20, iops=50)
@@ -116,6 +117,23 @@ def test_v1_gets_the_limit_and_reports_the_writes_to_that_disk(root: Path, sleep
         put(group / "blkio.throttle.io_service_bytes", "7:0 Write 1\n8:0 Read 5\n8:0 Write 8192\nTotal 8198\n")
         put(group / "blkio.throttle.io_serviced", "8:0 Read 6\n8:0 Write 2\nTotal 8\n")
         assert throttle.written() == Written(8192, 2)
+
+
+def test_v2_gets_a_cpu_quota_until_the_block_ends(root: Path, sleeper: Process) -> None:
+    with limited([int(pid_of(sleeper))], Quota(2500, 50000), root):
+        group, = root.glob(f"v2/{cgroups.PREFIX}*")
+        assert [cgroups.read(group, file) for file in ("cpu.max", "cgroup.procs")] == ["2500 50000", pid_of(sleeper)]
+    assert cgroups.read(root / "v2/slice/job", "cgroup.procs") == pid_of(sleeper)
+    assert not group.exists()
+
+
+def test_v1_gets_a_cpu_quota_for_each_process(root: Path) -> None:
+    use_v1(root)
+    (root / "cpu").mkdir()
+    with limited([7, 8], Quota(2500, 50000), root):
+        found = sorted([cgroups.read(group, file) for file in ("cgroup.procs", "cpu.cfs_quota_us", "cpu.cfs_period_us")]
+                       for group in root.glob(f"cpu/{cgroups.PREFIX}*"))
+        assert found == [["7", "2500", "50000"], ["8", "2500", "50000"]], found
 
 
 def test_a_restart_is_throttled_on_the_current_disk_until_the_block_ends(root: Path, sleeper: Process) -> None:

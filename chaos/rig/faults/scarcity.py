@@ -10,6 +10,7 @@ import threading
 
 from faults.fault import Cannot, Fault, await_start, exit_after_shortage
 from host import Failure, cgroups
+from host.quota import Quota
 from stage.facilities import CGROUPS
 from stage.node import Node
 from stage.tools import PRLIMIT
@@ -64,7 +65,7 @@ class Starved(Limited):
     """A fiftieth of a core is all it gets."""
 
     controller = "cpu"
-    limits = {1: {"cpu.cfs_period_us": "100000", "cpu.cfs_quota_us": "2000"}, 2: {"cpu.max": "2000 100000"}}
+    limits = {version: Quota(2000, 100000).files(version) for version in (1, 2)}
 
     def hits(self, group: cgroups.Cgroup) -> int:
         return cgroups.counter(group.path, "cpu.stat", "nr_throttled")

@@ -28,7 +28,7 @@ class Member(GuardedNode):
     """It has an admin token, so that a request without one is a player's."""
 
     def __init__(self, run: Run, name: str, place: Place, zone: str, settings: Json) -> None:
-        super().__init__(run.bin, str(run.out), name=name, backend=False,
+        super().__init__(run.bin, str(run.data or run.out), name=name, backend=False,
                          settings={**settings, **({"node.zone": zone} if zone else {})})
         self.zone, self.place, self.http, self.peer = zone, place, place.http, place.peer
         self.config = {"node.name": name, "node.data": self.data, "http.listen": place.http, "peer.listen": place.peer}

@@ -17,6 +17,7 @@ class Run:
     out: Path
     short: bool
     rows: list[Row] = field(default_factory=list)
+    data: Path | None = None  # for the nodes' directories, instead of `out`
 
     @property
     def logs(self) -> Path:

@@ -67,6 +67,18 @@ TEST(other_redis_replies_are_faults)
     }
 }
 
+TEST(the_reply_to_a_read_is_one_string)
+{
+    static const char two[] = "$7\r\n{\"a\":1}\r\n$2\r\n{}\r\n",
+                      moved[] = "-MOVED 5 127.0.0.1:1\r\n";
+    assert_int_equal(baseline_redis_document((const uint8_t *)two, strlen(two), &reply), STATUS_OK);
+    assert_int_equal(reply.bytes, 13);
+    assert_int_equal(baseline_redis_document((const uint8_t *)two, 12, &reply), STATUS_TRUNCATED);
+    assert_int_equal(baseline_redis_document((const uint8_t *)moved, strlen(moved), &reply),
+                     STATUS_INVALID);
+    assert_non_null(strstr(reply.fault, "MOVED 5"));
+}
+
 /* The check value of CRC-16/XMODEM is 0x31c3. */
 TEST(slots_are_those_of_the_specification)
 {
