@@ -5,10 +5,14 @@ The rows:
   single   one claim per request
   batches  100 claims per request
 
-Each side is offered rising rates until it has twice missed a p99 of 50 ms, and then the rate halfway between its
-highest success and the next step. The machine's speed drifts, so the sides take turns for five rounds, in alternating
-order, each on new servers and alone on the machine, and a ratio is taken within a round. Claims go to any of Cairn's
-nodes, but straight to the Valkey primary that owns their player.
+Each side is offered rising rates, for two seconds each, until it has twice missed a p99 of 50 ms, and then the rate
+halfway between its highest success and the next step. The machine's speed drifts, so the sides take turns for three
+rounds, in alternating order, each on new servers and alone on the machine, and a ratio is taken within a round.
+
+Each side must then sustain its median for a minute, on new servers. After a miss it is offered a tenth less. The
+machine's other load and the longest fsync of an independent probe are recorded beside every trial.
+
+Claims go to any of Cairn's nodes, but straight to the Valkey primary that owns their player.
 
 It uses the valkey-server on the PATH, or else redis-server. With --baseline, another cairnd takes their place.
 
@@ -26,7 +30,7 @@ from dataclasses import dataclass
 from functools import partial
 
 import bench
-from bench import paired, plot, rivals
+from bench import conditions, paired, plot, rivals
 from bench.node import check_report, hunt, load_command, run_json
 from bench.paired import Figure, Json, Run, Table
 from bench.running import BenchCluster
@@ -35,6 +39,9 @@ from harness import Failure
 P99_MAX_MS = 50
 PLOTTED_MAX_MS = 100
 MISSES_MAX = 2
+SUSTAINED_S = 60
+STEP_DOWN = 0.9
+SUSTAINED_TRIALS_MAX = 12
 # Every trial thus includes the end of an epoch.
 EPOCH_MS = 1000
 # A side gets the connections for this long a response, as far as the usual limit of 1024 descriptors allows.
@@ -73,7 +80,7 @@ def cairn(run: Run, bin_folder: str) -> Iterator[Offer]:
     """Every build gets this one's cairn-load."""
     def offer(options: Json) -> Json:
         wire = {"format": "protobuf" if options["batch"] == 1 else "protobuf+lz4", "connect-first": None}
-        report: Json = run_json(load_command(run.bin, cluster.nodes, options | wire), run.seconds + 60)
+        report: Json = run_json(load_command(run.bin, cluster.nodes, options | wire), options["seconds"] + 60)
         # A claim with any other outcome would have been less work.
         if not report["outcomes"].keys() <= {"nothing", "already", "found"}:
             raise Failure(f"Cairn returned outcomes that the hunt does not have: {report['outcomes']}")
@@ -86,7 +93,7 @@ def cairn(run: Run, bin_folder: str) -> Iterator[Offer]:
 @contextmanager
 def rival(run: Run, program: str) -> Iterator[Offer]:
     def offer(options: Json) -> Json:
-        report: Json = run_json(cluster.command(options), run.seconds + 60)
+        report: Json = run_json(cluster.command(options), options["seconds"] + 60)
         cluster.check(report, options["batch"])
         return report
 
@@ -115,18 +122,44 @@ def climb(rates: Sequence[int], trial: Callable[[int], float]) -> Curve:
     return curve
 
 
-def play(run: Run, name: str, side: Side, workload: Workload) -> Curve:
-    def trial(rate: int) -> float:
-        connections = min(3 * math.ceil(rate / workload.batch * RESPONSE_S / 3), CONNECTIONS_MAX)  # for three servers
-        report = offer({"rate": rate, "batch": workload.batch, "connections": connections, "seconds": run.seconds,
+def trial(run: Run, name: str, offer: Offer, workload: Workload, seconds: int, rate: int) -> Json:
+    connections = min(3 * math.ceil(rate / workload.batch * RESPONSE_S / 3), CONNECTIONS_MAX)  # for three servers
+    with conditions.watched(run.out) as beside:
+        report = offer({"rate": rate, "batch": workload.batch, "connections": connections, "seconds": seconds,
                         "players": workload.players})
-        return p99_ms(run.note(f"{name}, {workload.title}, {rate} claims/s", report))
+    return run.note(f"{name}, {workload.title}, {rate} claims/s for {seconds} s", report | beside)
 
+
+def play(run: Run, name: str, side: Side, workload: Workload) -> Curve:
     os.sync()  # or the previous side's writeback would delay this one's fsyncs
     with side() as offer:
-        curve = climb(run.size(SMOKE_RATES, workload.rates), trial)
+        curve = climb(run.size(SMOKE_RATES, workload.rates),
+                      lambda rate: p99_ms(trial(run, name, offer, workload, run.seconds, rate)))
     bench.say(f"{name}, {workload.title}: {highest(curve)} claims/s")
     return curve
+
+
+def sustain(run: Run, sides: dict[str, Side], workload: Workload, rates: dict[str, int]) -> list[int]:
+    """Returns the rate that each side held, which is at most that in `rates`."""
+    seconds = run.size(run.seconds, SUSTAINED_S)
+    lines = [[f"{workload.title}, for {seconds} s", "claims/s", "p99, ms", "longest, ms", "longest fsync, ms",
+              "other load, cores"]]
+    run.tables.append(lines)
+    held: dict[str, int] = {}
+    for step in range(SUSTAINED_TRIALS_MAX):
+        for name in [name for name in sides if name not in held]:
+            rate = int(float(f"{rates[name] * STEP_DOWN ** step:.2g}")) or SMOKE_RATES[0]
+            os.sync()
+            with sides[name]() as offer:
+                report = trial(run, name, offer, workload, seconds, rate)
+            lines.append([name, bench.number(rate, 0), f"{p99_ms(report):.1f}", f"{report['max_ms']:.0f}",
+                          f"{report['longest_fsync_ms']:.0f}", f"{report['other_cores'] + report['stolen_cores']:.2f}"])
+            bench.say(f"{name}, {workload.title}: p99 of {lines[-1][2]} ms at {rate} claims/s for {seconds} s")
+            if p99_ms(report) < P99_MAX_MS or run.short:
+                held[name] = rate
+    if len(held) < len(sides):
+        raise Failure(f"{workload.title}: a side sustained none of {SUSTAINED_TRIALS_MAX} rates")
+    return [held[name] for name in sides]
 
 
 def common(curves: Sequence[Curve], rates: Sequence[int]) -> dict[int, list[float]]:
@@ -154,9 +187,13 @@ def measure(run: Run, sides: dict[str, Side], workloads: Sequence[Workload]) -> 
         ours, theirs = ([highest(curve) for curve in rounds] for rounds in curves.values())
         if 0 in theirs and not run.short:
             raise Failure(f"{list(sides)[1]} missed a p99 of {P99_MAX_MS} ms at every rate: the machine is too busy")
+        bound = BASELINE_BOUND if run.baseline else workload.bound
         run.add(Figure(f"highest rate with a p99 under {P99_MAX_MS} ms, {workload.title}", "claims/s",
-                       [(other or 1, own) for other, own in zip(theirs, ours)],
-                       BASELINE_BOUND if run.baseline else workload.bound, digits=0))
+                       [(other or 1, own) for other, own in zip(theirs, ours)], bound, digits=0))
+        own, other = sustain(run, sides, workload, dict(zip(sides, map(statistics.median_low, (ours, theirs)))))
+        # One trial each is too few for the narrow bound between two builds.
+        run.add(Figure(f"sustained rate, {workload.title}", "claims/s", [(other, own)], None if run.baseline else bound,
+                       digits=0))
         lines = {name: common(rounds, run.size(SMOKE_RATES, workload.rates)) for name, rounds in curves.items()}
         run.tables.append(table(workload.title, lines))
         panels.append(plot.Panel(f"p99 in ms, {workload.title}", lines, statistics.median, PLOTTED_MAX_MS, P99_MAX_MS))
@@ -165,7 +202,7 @@ def measure(run: Run, sides: dict[str, Side], workloads: Sequence[Workload]) -> 
 
 
 def main() -> int:
-    parser = paired.Parser("versus", __doc__, ROWS, pairs=5, seconds=2)
+    parser = paired.Parser("versus", __doc__, ROWS, pairs=3, seconds=2)
     parser.add_argument("--baseline", type=paired.build_folder, metavar="DIR",
                         help="the folder of another cairnd, which should be a release build")
     names, settings = parser.parse()
