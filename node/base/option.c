@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "cluster/values/levels.h"
 #include "node/base/exit_code.h"
@@ -60,3 +61,17 @@ static const struct argp_option help_options[] = {
 static const struct argp help = {.options = help_options, .parser = parse_help};
 
 const struct argp_child option_children[] = {{.argp = &help}, {0}};
+
+char *option_next_entry(char **rest)
+{
+    static const char space[] = " \t\r\n";
+    for (char *entry; (entry = strsep(rest, ",")) != NULL;) {
+        entry += strspn(entry, space);
+        size_t length = strlen(entry);
+        while (length > 0 && strchr(space, entry[length - 1]) != NULL)
+            entry[--length] = '\0';
+        if (length > 0)
+            return entry;
+    }
+    return NULL;
+}

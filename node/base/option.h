@@ -10,6 +10,10 @@ uint64_t option_number(const char *text, uint64_t low, uint64_t high, struct arg
 
 uint32_t option_number32(const char *text, uint32_t low, uint32_t high, struct argp_state *state);
 
+/* Splits a list with commas in place. Returns its next entry without surrounding white space, or
+ * NULL at its end. Empty entries are skipped. */
+char *option_next_entry(char **rest);
+
 /* Parses the command line, passing `input` to the parser. On a usage error, prints it and exits
  * with EXIT_USAGE. --version prints argp_program_version ("cairnd 0.3.0"), which the program must
  * define, followed by the commit and the highest cluster level that it supports. */

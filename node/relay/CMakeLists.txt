@@ -5,6 +5,7 @@ cairn_library(cairn_events SYSTEM
         delivery.c
         erasure_group.c
         event.c
+        new_run.c
         place.c
         place_file.c
         sse.c

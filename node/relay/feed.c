@@ -11,6 +11,7 @@
 #include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/base/token_file.h"
+#include "node/relay/new_run.h"
 #include "node/relay/sse.h"
 #include "node/relay/stop.h"
 #include "node/relay/stall_log.h"
@@ -36,6 +37,7 @@ struct relay_feed {
     uint64_t next_ms;  /* earliest time to reconnect */
     uint64_t heard_ms; /* time of the last received data */
     bool full;         /* the transfer is paused until `inflow` drains */
+    bool announced; /* the last message made a `new_run`, which ends its batch to precede the run */
     struct sse sse;
     struct stall_log stall_log;
     char token[TOKEN_BYTES]; /* "": none */
@@ -196,8 +198,8 @@ static bool is_stream(const struct relay_feed *feed)
 }
 
 /* Returns false if the message is not valid in a feed. */
-static bool take_event(const struct relay_feed *feed, struct sse_bytes data,
-                       struct relay_position *place, struct relay_batch *batch)
+static bool take_event(struct relay_feed *feed, struct sse_bytes data, struct relay_position *place,
+                       struct relay_batch *batch)
 {
     struct relay_event event;
     const enum status status =
@@ -207,6 +209,9 @@ static bool take_event(const struct relay_feed *feed, struct sse_bytes data,
         return false;
     if (status == STATUS_OK && place_take(place, &event))
         batch_add(batch, &event);
+    feed->announced = status == STATUS_NOT_FOUND && data.bytes > 0 &&
+                      feed->settings->announces_runs &&
+                      new_run_announce(batch, place, data.data, data.bytes);
     if (feed->sse.id[0] != '\0' && !cursor_is_valid(feed->sse.id))
         return false;
     if (feed->sse.id[0] != '\0')
@@ -225,7 +230,8 @@ static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
 {
     enum sse_news news = SSE_EVENT;
     bool taken = true;
-    while (news == SSE_EVENT && taken && batch_has_capacity(batch)) {
+    feed->announced = false;
+    while (news == SSE_EVENT && taken && !feed->announced && batch_has_capacity(batch)) {
         struct sse_bytes data, read = {feed->inflow + feed->read, feed->used - feed->read};
         news = sse_next(&feed->sse, &read, &data);
         feed->read = feed->used - read.bytes;

@@ -17,6 +17,7 @@ struct feed_settings {
     const char *token;      /* NULL: none */
     const char *token_file; /* read again for each connection; NULL: `token` never changes */
     const char *ca_file;    /* NULL: the system's trust store */
+    bool announces_runs;    /* new_run.h */
 };
 
 struct relay_feed;

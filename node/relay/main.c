@@ -100,13 +100,12 @@ static void take_nodes(struct relay_arguments *arguments, const char *text,
                        struct argp_state *state)
 {
     struct feed_settings *feed = &arguments->relay.feed;
-    char *rest = NULL;
+    char *rest = arguments->nodes;
     if (strlen(text) >= sizeof arguments->nodes)
         argp_error(state, "--from is too long");
     (void)snprintf(arguments->nodes, sizeof arguments->nodes, "%s", text);
     feed->nodes_count = 0;
-    for (char *url = strtok_r(arguments->nodes, ",", &rest); url != NULL;
-         url = strtok_r(NULL, ",", &rest)) {
+    for (char *url; (url = option_next_entry(&rest)) != NULL;) {
         size_t length = strlen(url);
         while (length > 0 && url[length - 1] == '/')
             url[--length] = '\0';

@@ -164,7 +164,11 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
     relay.settings = settings;
     relay.sink = sink;
     (void)snprintf(relay.begin, sizeof relay.begin, "%s", settings->begin);
-    relay.feed = feed_new(&settings->feed);
+    /* A table has no row without a player, and tells runs apart by its epochs. */
+    static struct feed_settings feed;
+    feed = settings->feed;
+    feed.announces_runs = sink->drop == NULL;
+    relay.feed = feed_new(&feed);
     if (relay.feed == NULL)
         return EXIT_FAILURE;
     while (goes_on && !stop_asked()) {

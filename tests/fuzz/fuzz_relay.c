@@ -2,6 +2,7 @@
  * accepted event must be forwardable. The first byte selects the split. */
 #include "cluster/base/hash.h"
 #include "node/relay/event.h"
+#include "node/relay/new_run.h"
 #include "node/relay/place.h"
 #include "node/relay/sse.h"
 #include "tests/fuzz/fuzz.h"
@@ -12,12 +13,24 @@ struct heard {
     enum sse_news last;
 };
 
+static void check_new_run(struct sse_bytes data)
+{
+    static struct relay_batch batch;
+    static struct relay_position place;
+    struct relay_event event;
+    place = (struct relay_position){.last = {1}};
+    batch_clear(&batch);
+    if (new_run_announce(&batch, &place, data.data, data.bytes))
+        CHECK(event_read(&event, batch.events[0].text, batch.events[0].bytes) == STATUS_OK);
+}
+
 static void note(struct heard *heard, const struct sse *sse, struct sse_bytes data)
 {
     struct relay_event event;
     heard->count++;
     heard->sum = hash_chain(heard->sum, data.data, data.bytes);
     heard->sum = hash_chain(heard->sum, sse->id, strlen(sse->id));
+    check_new_run(data);
     if (event_read(&event, data.data, data.bytes) != STATUS_OK)
         return;
     CHECK(event.bytes >= 2);

@@ -40,6 +40,13 @@ void routes_write_hunt_state(struct json_text *text, const struct routes *routes
     const uint64_t present = routes_present_epoch(routes, settings);
     event_json_write_state(text, hunt, present, cluster_hunt_paused(cluster, hunt, present));
     routes_write_epoch_before(text, "epoch", settings, complete ? epoch + 1 : 0);
+    const struct hunt_version *version = hunt_newest_active(hunt);
+    if (hunt->began_plus_1 == 0 || version == NULL || version->definition == NULL ||
+        version->definition->instance == 0)
+        return;
+    json_text_add_quoted(text, "first_hlc",
+                         epoch_start(hunt->began_plus_1 - 1, settings->epoch_ms));
+    json_text_add_hex(text, "instance", version->definition->instance);
 }
 
 /* --- Callbacks of the feeds */

@@ -8,6 +8,7 @@
 
 #include "node/relay/erasure_group.h"
 #include "node/relay/event.h"
+#include "node/relay/new_run.h"
 #include "node/relay/place.h"
 #include "node/relay/place_file.h"
 #include "node/relay/sse.h"
@@ -371,4 +372,48 @@ TEST(dead_letters_can_be_redelivered_until_a_restore)
         assert_string_equal(seen, "3-1{\"b\":{}};4-1{};");
     }
     assert_int_equal(folder_remove(folder), 0);
+}
+
+/* --- New runs --------------------------------------------------------------------------------- */
+
+static struct relay_batch announcements;
+
+static bool announces(struct relay_position *place, const char *first_hlc, const char *instance)
+{
+    char state[128];
+    (void)snprintf(state, sizeof state,
+                   "{\"type\":\"state\",\"first_hlc\":\"%s\",\"instance\":\"%s\"}", first_hlc,
+                   instance);
+    batch_clear(&announcements);
+    const bool announced = new_run_announce(&announcements, place, state, strlen(state));
+    assert_int_equal(announcements.count, announced);
+    return announced;
+}
+
+#define INSTANCE "00000000000000ab"
+
+TEST(a_new_run_is_announced_once_to_a_consumer_of_an_earlier_one)
+{
+    static struct relay_position place = {.last = {0, 500}};
+    assert_false(announces(&place, "100", INSTANCE));
+    assert_true(announces(&place, "1000", INSTANCE));
+    assert_string_equal(announcements.events[0].id, "0-999");
+    assert_string_equal(announcements.events[0].type, "new_run");
+    assert_false(announces(&place, "1000", INSTANCE));
+    assert_true(announces(&place, "2000", INSTANCE));
+}
+
+TEST(a_new_consumer_and_one_well_into_the_run_get_no_announcement)
+{
+    static struct relay_position fresh, ahead = {.cursor = "c.1500", .last = {0, 500, 1500}};
+    assert_false(announces(&fresh, "1000", INSTANCE));
+    assert_false(announces(&ahead, "1000", INSTANCE));
+}
+
+TEST(an_invalid_state_announces_nothing)
+{
+    static struct relay_position place = {.last = {0, 500}};
+    assert_false(announces(&place, "", INSTANCE));
+    assert_false(announces(&place, "1000", "ab"));
+    assert_false(announces(&place, "1000", "000000000000000\\\""));
 }
