@@ -112,10 +112,8 @@ static const struct argp_option choices[] = {
 
 static void take_targets(struct load_arguments *arguments, char *text, struct argp_state *state)
 {
-    char *rest = NULL;
     arguments->load.targets_count = 0;
-    for (const char *url = strtok_r(text, ",", &rest); url != NULL;
-         url = strtok_r(NULL, ",", &rest)) {
+    for (const char *url; (url = option_next_entry(&text)) != NULL;) {
         if (arguments->load.targets_count == LOAD_TARGETS_MAX)
             argp_error(state, "more than %d targets", LOAD_TARGETS_MAX);
         const enum status status =

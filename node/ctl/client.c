@@ -15,6 +15,7 @@
 
 /* Publishing a hunt version alone can take five seconds. */
 #define ANSWER_MS 15000
+#define PROBE_MS  2000
 
 /* A change that exceeds the organiser's rate is repeated, if the wait is this short. */
 #define THROTTLED_WAIT_S 3
@@ -46,6 +47,22 @@ void ctl_close(struct ctl *ctl)
     ctl->client = NULL;
     ctl->base = NULL;
     ctl->trust = NULL;
+}
+
+int ctl_probe(struct ctl *ctl)
+{
+    struct http_client *client =
+        http_client_new(&(struct http_client_settings){.base = ctl->base,
+                                                       .url = &ctl->url,
+                                                       .answer_ms = PROBE_MS,
+                                                       .body_bytes_max = CTL_BYTES_MAX});
+    struct http_response response = {.failure = HTTP_FAILURE_MEMORY};
+    if (client != NULL)
+        http_client_wait(client, &(struct http_call){.method = "GET", .target = "/readyz"},
+                         &response);
+    const int status = response.failure == HTTP_FAILURE_NONE ? response.status : 0;
+    http_client_free(client);
+    return status;
 }
 
 struct ctl_answer ctl_problem(const char *detail)

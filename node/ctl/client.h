@@ -26,9 +26,12 @@ struct ctl {
     struct http_trust *trust; /* for https, otherwise NULL; freed by ctl_close */
 };
 
-/* Set url, token, json and trust first; `ctl` must not move afterwards. STATUS_NO_MEMORY. */
+/* Set url and trust first; `ctl` must not move afterwards. STATUS_NO_MEMORY. */
 MUST_USE enum status ctl_open(struct ctl *ctl);
 void ctl_close(struct ctl *ctl);
+
+/* Returns the status of the node's /readyz, or 0 if it does not respond soon. */
+int ctl_probe(struct ctl *ctl);
 
 struct ctl_request {
     const char *method;

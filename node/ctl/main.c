@@ -240,12 +240,9 @@ static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *give
 }
 
 /* Returns 0 or an exit code. */
-static int take_url(struct ctl *ctl, const struct options *options)
+static int take_url(struct ctl *ctl, const struct options *options, const char *node)
 {
-    const char *node = given_or_default(options->node, DEFAULT_NODE);
     const char *connect_to = given_or_default(options->connect_to, DEFAULT_CONNECT_TO);
-    if (node == NULL)
-        node = CTL_NODE_DEFAULT;
     const enum status status = http_url_parse_via(&ctl->url, node, connect_to);
     if (status == STATUS_OK)
         return 0;
@@ -261,12 +258,10 @@ static int take_url(struct ctl *ctl, const struct options *options)
 }
 
 /* Returns 0 or an exit code. */
-static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct options *options)
+static int open_node(struct ctl *ctl, const struct options *options, const char *node)
 {
     struct http_trust *trust;
-    if (given_or_default(options->node, DEFAULT_NODE) == NULL && !defaults_load_file())
-        return EXIT_FAILURE;
-    int code = take_url(ctl, options);
+    int code = take_url(ctl, options, node);
     if (code != 0)
         return code;
     const char *ca_file =
@@ -275,10 +270,40 @@ static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct option
     if (code != 0)
         return code;
     ctl->trust = trust;
-    code = take_token(ctl, token, options->token_file);
-    if (code != 0)
-        return code;
-    return ctl_open(ctl) == STATUS_OK ? 0 : 1;
+    return ctl_open(ctl) == STATUS_OK ? 0 : EXIT_FAILURE;
+}
+
+/* Opens the first node of a list that is ready, or else the first that responds. The whole command
+ * then goes to that node, because most are not safe to repeat on another. Returns 0 or an exit
+ * code. */
+static int open_best(struct ctl *ctl, const struct options *options, char *list)
+{
+    const char *node = option_next_entry(&list), *next = option_next_entry(&list);
+    const char *first = node != NULL ? node : "", *responding = NULL;
+    if (next == NULL)
+        return open_node(ctl, options, first);
+    for (; node != NULL; node = next, next = option_next_entry(&list)) {
+        const int code = open_node(ctl, options, node);
+        const int status = code == 0 ? ctl_probe(ctl) : 0;
+        if (status == 200 || code == EXIT_USAGE)
+            return code;
+        if (status != 0 && responding == NULL)
+            responding = node;
+        ctl_close(ctl);
+    }
+    return open_node(ctl, options, responding != NULL ? responding : first);
+}
+
+/* Returns 0 or an exit code. */
+static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct options *options)
+{
+    if (given_or_default(options->node, DEFAULT_NODE) == NULL && !defaults_load_file())
+        return EXIT_FAILURE;
+    const char *nodes = given_or_default(options->node, DEFAULT_NODE);
+    char *list = strdup(nodes != NULL ? nodes : CTL_NODE_DEFAULT);
+    const int code = list != NULL ? open_best(ctl, options, list) : EXIT_FAILURE;
+    free(list);
+    return code != 0 ? code : take_token(ctl, token, options->token_file);
 }
 
 /* An offline command must work without a network, whatever the node and the token are set to. */

@@ -14,6 +14,7 @@ It keeps one client object for each distinct `client`. Values are spelt as in th
     claim           hunt, claim or claims
     claim_next      hunt, player, attempt
     react           hunt, reaction
+    react_next      hunt, player, reaction
     receipt         hunt, player, seq
     wait_for_prize  hunt, player, seq, timeout_ms
     player          hunt, player, consistent?, neighbours?

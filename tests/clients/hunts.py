@@ -45,6 +45,7 @@ HUNTS = [{"hunt": name, "plane": "flat", **keys} for name, keys in {
                            {"id": "bell", "at": CHAIN[0]["at"], "radius": 5, "points": 1,
                             "taps": {"count": 3, "within_ms": 3600000}}]},
     "hourly": {"rate": {"claims": 1, "per_ms": 3600000}, "treasures": [GATE]},
+    "fresh": {"claim_ttl_ms": 3600000, "clock_tolerance_ms": 3600000, "treasures": [GATE]},
     "quiet": {"treasures": [GATE]},
     # Each claim at the origin finds one more, so a player's score counts their claims.
     "pile": {"treasures": [{"id": f"coin-{at}", "at": {"x": 0, "y": 0}, "radius": 5, "points": 1}

@@ -54,6 +54,29 @@ def test_a_recent_player_costs_one_request(driver, proxy):
     expect(results, [{"outcome": "found", "seq": str(seq)} for seq in seqs_sent(proxy)[1:]])
 
 
+def test_reactions_share_the_numbers_of_claims(processes, proxy):
+    clients, (sender, friend) = [one.client([proxy.url], BACKEND) for one in processes[:2]], new_players(2)
+    miss_directly(proxy.node, "park", [sender, friend], range(1001, 1001 + WINDOW))
+    for at in range(20):
+        calls = [client.start("react_next", hunt="park", player=sender.id, reaction={"to": friend.id, "emoji": "🔥"})
+                 for client in clients]
+        expect([value_of(call) for call in calls], [{"outcome": "reacted"}] * 2)
+        if at % 5 == 0:
+            expect(claim_next(clients[0], "park", sender, link(at // 5)), {"outcome": "found"})
+
+
+def test_the_time_defaults_to_now_and_another_unit_is_named(driver, proxy):
+    def claim(**time):
+        return client.call("claim_next", hunt="fresh", player=player.id, attempt={**GATE["at"], **time})
+
+    client, player = driver.client([proxy.url], BACKEND), Player()
+    expect(claim(time_ms=now_ms() // 1000), {"outcome": "expired", "why": "not_milliseconds"})
+    expect(claim(time_ms=now_ms() * 1000), {"outcome": "clock_skew", "why": "not_milliseconds"})
+    late = claim(time_ms=now_ms() - 7200000)
+    assert (late["outcome"], late.get("why")) == ("expired", None), late
+    expect(claim(), {"outcome": "found"})
+
+
 def test_only_a_refusal_changes_the_number(driver, proxy):
     def taken_meanwhile(exchange):
         miss_directly(proxy.node, "pile", [player], [exchange.actions[0]["seq"]])

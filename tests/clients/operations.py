@@ -54,7 +54,7 @@ def outcomes(results):
 
 @only_if(VARIANT in ("node", "sync", "dotnet"))
 def test_the_readme_examples_find_the_gate(project, nodes):
-    environment = {**project.env, "CAIRN_NODE": nodes[1].url, "CAIRN_TOKEN": BACKEND}
+    environment = {**project.env, "CAIRN_NODE": f"{nodes[1].url}, {nodes[2].url}", "CAIRN_TOKEN": BACKEND}
     assert project.examples
     for example in project.examples:
         publish(nodes, {"harbour": (SOURCE / "configs/hunts/harbour.yaml").read_bytes()})

@@ -1,10 +1,12 @@
 """A real node that is configured by environment variables alone, and cairnctl in the same environment."""
 
+import contextlib
 import os
 import re
 import socket
 import subprocess
 
+from harness import Node, reserve_port
 from harness.cases import main, unshared_fixture
 from integration.environment import KEY, assert_has_no_secret, node_with, run_with
 
@@ -77,6 +79,15 @@ def test_a_variable_that_a_setting_overrides_is_named():
 def test_a_missing_or_misspelt_variable_is_named():
     assert "node.name (CAIRN_NODE_NAME): is required" in run_with({}, "cairnd", code=78)
     assert "did you mean `CAIRN_NODE_NAME`?" in run_with({"CAIRN_NODE_NAM": "n1"}, "cairnd", code=78)
+
+
+def test_cairnctl_takes_a_list_of_nodes():
+    with Node() as node, contextlib.ExitStack() as stack:
+        dead = f"http://127.0.0.1:{reserve_port(stack)}"
+        for nodes in (f"{dead},{node.url}", f" {node.url}/ , {dead},\n"):
+            assert "replicas" in run_with({"CAIRN_NODE": nodes}, "cairnctl", "settings")
+        assert dead in run_with({"CAIRN_NODE": f"{dead},{dead}"}, "cairnctl", "settings", code=1)
+        assert "invalid URL 'ftp://a'" in run_with({"CAIRN_NODE": f"{dead},ftp://a"}, "cairnctl", "settings", code=2)
 
 
 def test_a_node_runs_is_restored_and_recovers(environment, folder):

@@ -57,7 +57,7 @@ namespace Cairn.Client
             return With("lat", Require.Finite(lat, nameof(lat))).With("lon", Require.Finite(lon, nameof(lon)));
         }
 
-        /// <summary>Sets the time by the player's clock, in milliseconds since 1970 UTC.</summary>
+        /// <summary>Sets when the player acted, in milliseconds since 1970 UTC.</summary>
         public Attempt WithTime(long timeMs) => With("time_ms", timeMs);
 
         private static Attempt Now() => new Attempt(JsonValue.FromMembers(("time_ms", Clock.UnixMs)));

@@ -48,9 +48,24 @@ namespace Cairn.Client
         public async Task<Result> ClaimNextAsync(string hunt, string player, Attempt attempt,
                                                  CancellationToken cancellationToken = default)
         {
-            var call = new Call(last => new Claim(player, recentSeqs.Next(hunt + " " + player, last), attempt).Json);
+            JsonValue NumberAbove(long last) => new Claim(player, NextSeq(hunt, player, last), attempt).Json;
+            var call = new Call(Call.Claims, NumberAbove);
             return (await batcher.SubmitAsync(hunt, call, cancellationToken).ConfigureAwait(false))[0];
         }
+
+        /// <summary>Like <see cref="ClaimNextAsync"/>, for an emoji to another player.</summary>
+        /// <remarks>After <c>unavailable</c>, another call may count twice.</remarks>
+        public async Task<Result> ReactNextAsync(string hunt, string player, string to, string emoji,
+                                                 CancellationToken cancellationToken = default)
+        {
+            long timeMs = Clock.UnixMs;
+            JsonValue NumberAbove(long last) =>
+                new Reaction(player, NextSeq(hunt, player, last), to, emoji, timeMs).Json;
+            var call = new Call(Call.Reactions, NumberAbove);
+            return (await batcher.SubmitAsync(hunt, call, cancellationToken).ConfigureAwait(false))[0];
+        }
+
+        private long NextSeq(string hunt, string player, long last) => recentSeqs.Next(hunt + " " + player, last);
 
         /// <summary>Submits a claim, which may share a request with concurrent calls.</summary>
         public async Task<Result> ClaimAsync(string hunt, Claim claim, CancellationToken cancellationToken = default)

@@ -3,7 +3,7 @@
  * concurrent claims. This file is the whole package `cairn-client`, and also works if you copy it.
  *
  *     const cairn = new Cairn(["http://127.0.0.1:7801", "http://127.0.0.1:7802"], { token });
- *     const result = await cairn.claimNext("harbour", player, { x: 0, y: 0, time_ms: Date.now() });
+ *     const result = await cairn.claimNext("harbour", player, { x: 0, y: 0 });
  *
  * Every node describes the members of requests and responses at /v1/openapi.yaml. Integers of 64 bits are decimal
  * strings. Names are untrusted text: escape them.
@@ -12,25 +12,33 @@
 // --- Actions and results ---------------------------------------------------------------------------------------------
 
 /** A claim without its player and sequence number. */
-export type Attempt = {
-  time_ms: number; // by the player's clock; a retry must not change it
+export type Attempt = NextAttempt & Timed;
+
+/** When the player acted, in milliseconds since 1970. A retry must not change it. */
+type Timed = { time_ms: number };
+
+/** The same for claimNext(), whose default for the time is now. */
+export type NextAttempt = Optional<Timed> & {
   code?: string; // as the player typed it
   treasure?: string; // the treasure's id, with `answer`, `photo`, `tip` or `skip`
   answer?: string; // as the player typed it, or one of the treasure's `choices`
 } & (
-  | { x: number; y: number }
-  | { lat: number; lon: number }
-  | { code: string }
-  | { treasure: string; answer: string }
-  | { treasure: string; photo: string } // the ticket from uploadPhoto()
-  | { treasure: string; tip: number } // from 1; after `revealed`, its text is on the player's page
-  | { treasure: string; skip: true }
-);
+    | { x: number; y: number }
+    | { lat: number; lon: number }
+    | { code: string }
+    | { treasure: string; answer: string }
+    | { treasure: string; photo: string } // the ticket from uploadPhoto()
+    | { treasure: string; tip: number } // from 1; after `revealed`, its text is on the player's page
+    | { treasure: string; skip: true }
+  );
 
 /** `player` is a UUID. With `seq`, the player's own sequence number, it is the idempotency key. */
 export type Claim = Attempt & { player: string; seq: number };
 
-export type Reaction = { player: string; seq: number; to: string; emoji: string; time_ms: number };
+/** A reaction for reactNext(), whose default for the time is now. */
+export type NextReaction = Optional<Timed> & { to: string; emoji: string };
+
+export type Reaction = NextReaction & Timed & { player: string; seq: number };
 
 // prettier-ignore
 export type Outcome =
@@ -54,9 +62,10 @@ export interface Result<O extends ActionOutcome = Outcome> {
   /**
    * After `paused`, send the action again with the same `seq` when the hunt resumes. After `upload`, do so with the
    * ticket of a new upload. `not_a_number` cost no try. `finished` and `cutoff` come with `ended`: the player's clock
-   * had stopped, or their time had run out. Like `banned`, they leave the `seq` unused.
+   * had stopped, or their time had run out. Like `banned`, they leave the `seq` unused. `not_milliseconds` is about
+   * `time_ms`.
    */
-  why?: "paused" | "banned" | "not_a_number" | "upload" | "finished" | "cutoff";
+  why?: "paused" | "banned" | "not_a_number" | "upload" | "finished" | "cutoff" | "not_milliseconds";
   how?: How;
   treasure?: string;
   points?: number;
@@ -499,7 +508,7 @@ class Transport {
   private readonly causes: (string | undefined)[] = [];
 
   constructor(nodes: string | readonly string[], patienceMs: number, attemptMs: number, token: string) {
-    if (typeof nodes === "string") nodes = nodes.includes(",") ? nodes.split(",").filter((one) => one.trim()) : [nodes];
+    nodes = [nodes].flat().flatMap((list) => (list.includes(",") ? list.split(",").filter((one) => one.trim()) : list));
     this.nodes = nodes.map(cleanAddress);
     this.patienceMs = patienceMs;
     this.attemptMs = attemptMs;
@@ -648,7 +657,7 @@ const RETRIED = Symbol("retried calls");
 
 type List = "claims" | "reactions";
 type Action = { call: Call; index: number; player: string; seq: string; json: string; bytes: number };
-type Renumber = (lastSeq: number) => Claim;
+type Renumber = (lastSeq: number) => Claim | Reaction;
 type Place = { call: Call; player: string; actions: number; ahead: Place | undefined; behind: Place | undefined };
 
 interface Call {
@@ -663,7 +672,7 @@ interface Call {
   round: number;
   deadline: number;
   causes: string[];
-  /** For claimNext(). The call keeps its place and its deadline under a new number. */
+  /** For claimNext() and reactNext(). The call keeps its place and its deadline under a new number. */
   renumber: Renumber | undefined;
   /** Settles the caller's promise. Only the first time counts. */
   end(error?: unknown): void;
@@ -1014,10 +1023,20 @@ export class Cairn {
    * is never `stale` or `conflict`. After `unavailable`, the claim may still count: calling this again is safe for all
    * but a tap, and gives `already` if it did.
    */
-  async claimNext(hunt: string, player: string, attempt: Attempt): Promise<Result> {
-    const [claim, key] = [{ ...attempt, player }, `${hunt} ${player}`.toLowerCase()];
-    const numbered = (lastSeq: number) => ({ ...claim, seq: this.recentSeqs.next(key, lastSeq) });
-    return (await this.submit(hunt, "claims", [numbered(0)], numbered))[0] as Result;
+  async claimNext(hunt: string, player: string, attempt: NextAttempt): Promise<Result> {
+    return (await this.submitNext(hunt, "claims", player, attempt)) as Result;
+  }
+
+  /** Like claimNext(), for an emoji to another player. After `unavailable`, another call may count twice. */
+  async reactNext(hunt: string, player: string, reaction: NextReaction): Promise<Result<ActionOutcome>> {
+    return this.submitNext(hunt, "reactions", player, reaction);
+  }
+
+  private async submitNext(hunt: string, list: List, player: string, members: NextAttempt | NextReaction) {
+    const action = { ...members, player, time_ms: members.time_ms ?? Date.now() };
+    const key = `${hunt} ${player}`.toLowerCase();
+    const numbered = (lastSeq: number) => ({ ...action, seq: this.recentSeqs.next(key, lastSeq) });
+    return (await this.submit(hunt, list, [numbered(0)], numbered))[0] as Result<ActionOutcome>;
   }
 
   /**

@@ -1,7 +1,7 @@
 """The Python client for Cairn. It batches claims, retries idempotently and fails over between nodes.
 
     cairn = Cairn(["http://127.0.0.1:7801", "http://127.0.0.1:7802"])
-    result = cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0, "time_ms": now_ms()})
+    result = cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0})
     if result["outcome"] == "found": ...
 
 Share one client between all threads. This file needs only the standard library, and also works as a copy named
@@ -59,7 +59,7 @@ _Geo = TypedDict("_Geo", {"lat": float, "lon": float})
 class _Action(TypedDict):
     player: str  # a UUID
     seq: int  # the player's own number for this action; a retry reuses it
-    time_ms: int  # when it was made, by the player's clock; a retry reuses that too
+    time_ms: int  # when the player acted, in milliseconds since 1970; a retry reuses that too
 
 
 class FlatClaim(_Action, _Flat):
@@ -125,9 +125,10 @@ class Reaction(_Action):
 
 Claim = Union[FlatClaim, GeoClaim, CodeClaim, AnswerClaim, FlatAnswerClaim, GeoAnswerClaim, TipClaim, SkipClaim,
               FlatCodeClaim, GeoCodeClaim, PhotoClaim, FlatPhotoClaim, GeoPhotoClaim]
-Attempt = TypedDict("Attempt", {  # a claim without `player` and `seq`
-    "time_ms": Required[int], "x": int, "y": int, "lat": float, "lon": float, "code": str, "treasure": str,
+Attempt = TypedDict("Attempt", {  # a claim without `player` and `seq`; `time_ms` defaults to now
+    "time_ms": int, "x": int, "y": int, "lat": float, "lon": float, "code": str, "treasure": str,
     "answer": str, "photo": str, "tip": int, "skip": bool}, total=False)
+NextReaction = TypedDict("NextReaction", {"time_ms": int, "to": Required[str], "emoji": Required[str]}, total=False)
 
 # --- Responses, which /v1/openapi.yaml explains. Later versions may add members and outcomes. -------------------------
 
@@ -634,7 +635,7 @@ class _Call:
         listed = [dict(action) for action in ([actions] if self.is_single else actions)]
         self.hunt, self.kind = _encode(hunt), kind  # the kind is "claims" or "reactions"
         self.texts = [_encode(action) for action in listed]
-        self.unnumbered = listed[0] if is_next else None  # the claim of claim_next()
+        self.unnumbered = listed[0] if is_next else None  # the action of claim_next() or react_next()
         self.results: list[Result] = [
             {"player": str(action.get("player", "")), "seq": str(action.get("seq")), "outcome": "unavailable"}
             for action in listed]
@@ -1034,7 +1035,8 @@ class _Client:
         back end's, a player's, an organiser's or the admin token. `proxies` maps schemes to proxies, and replaces the
         environment's; {} connects directly.
         """
-        addresses = [_strip(node) for node in (nodes.split(",") if isinstance(nodes, str) else nodes)]
+        addresses = [_strip(node) for entry in ([nodes] if isinstance(nodes, str) else nodes)
+                     for node in entry.split(",")]
         self._nodes = [_parse_address(address) for address in addresses if address]
         if not self._nodes and patience_s > 0:  # without patience it never sends, which suits a Device that is offline
             raise ValueError("the client needs the address of at least one node")
@@ -1059,6 +1061,13 @@ class _Client:
 
     def _submit(self, hunt: str, kind: str, actions: object, is_next: bool = False) -> Future[Any]:
         return self._batcher().submit(_Call(hunt, kind, actions, self._patience_s, self._is_batching, is_next))
+
+    def _submit_next(self, hunt: str, kind: str, player: Union[str, uuid.UUID],
+                     members: Mapping[str, object]) -> Future[Result]:
+        action = {**members, "player": player}
+        if action.get("time_ms") is None:
+            action["time_ms"] = int(time.time() * 1000)
+        return self._submit(hunt, kind, action, is_next=True)
 
     def _submit_list(self, hunt: str, claims: Sequence[Claim]) -> Future[List[Result]]:
         if isinstance(claims, Mapping):
@@ -1252,7 +1261,11 @@ class Cairn(_Client):
         The outcome is never `stale` or `conflict`. After `unavailable`, the claim may still count: calling this again
         is safe for all but a tap, and gives `already` if it did.
         """
-        return cast(Result, self._wait(self._submit(hunt, "claims", dict(attempt, player=player), is_next=True)))
+        return self._wait(self._submit_next(hunt, "claims", player, attempt))
+
+    def react_next(self, hunt: str, player: Union[str, uuid.UUID], reaction: NextReaction) -> Result:
+        """Like claim_next(), for an emoji to another player. After `unavailable`, another call may count twice."""
+        return self._wait(self._submit_next(hunt, "reactions", player, reaction))
 
     def claim(self, hunt: str, claims: Sequence[Claim]) -> List[Result]:
         """Returns the results of the claims, in their order.

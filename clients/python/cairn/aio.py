@@ -1,7 +1,7 @@
 """The asyncio client for Cairn. It has the methods of cairn.Cairn, as coroutines.
 
     async with AsyncCairn(["http://127.0.0.1:7801"]) as cairn:
-        result = await cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0, "time_ms": now_ms()})
+        result = await cairn.claim_next("harbour", PLAYER, {"x": 0, "y": 0})
 
 Requests run on the client's own threads, never on the event loop or its default executor. A coroutine that waits for
 a batch, a retry or its next poll holds no thread.
@@ -16,8 +16,8 @@ import uuid
 from contextlib import suppress
 from typing import Any, AsyncIterator, Callable, Dict, List, Optional, Sequence, Union
 
-from . import (_T, Attempt, Claim, Events, Queue, Reaction, Result, _AttemptFailed, _Device, _Feed, _in_thread, _Routes,
-               _Self)
+from . import (_T, Attempt, Claim, Events, NextReaction, Queue, Reaction, Result, _AttemptFailed, _Device, _Feed,
+               _in_thread, _Routes, _Self)
 
 _REQUESTS_MAX = 32  # apart from batches and long polls; further ones wait for their turn
 
@@ -33,7 +33,11 @@ class AsyncCairn(_Routes):
 
     async def claim_next(self, hunt: str, player: Union[str, uuid.UUID], attempt: Attempt) -> Result:
         """See Cairn.claim_next()."""
-        return await asyncio.wrap_future(self._submit(hunt, "claims", dict(attempt, player=player), is_next=True))
+        return await asyncio.wrap_future(self._submit_next(hunt, "claims", player, attempt))
+
+    async def react_next(self, hunt: str, player: Union[str, uuid.UUID], reaction: NextReaction) -> Result:
+        """See Cairn.react_next()."""
+        return await asyncio.wrap_future(self._submit_next(hunt, "reactions", player, reaction))
 
     async def claim(self, hunt: str, claims: Sequence[Claim]) -> List[Result]:
         """See Cairn.claim(). A player's calls keep the order in which their coroutines start to run."""

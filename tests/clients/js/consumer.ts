@@ -25,6 +25,8 @@ export async function play(token: string | undefined, signal: AbortSignal): Prom
   const many: Result[] = await cairn.claim("park", [claim, { player, seq: 2, time_ms: 1, lat: 0, lon: 0 }]);
   // @ts-expect-error A claim needs a position, a code, an answer, a tip or a skip.
   await cairn.claimOne("park", { player, seq: 3, time_ms: 1 });
+  await cairn.claimNext("park", player, { x: 0, y: 0 });
+  await cairn.reactNext("park", player, { to: player, emoji: "🔥" });
   const reacted = (await cairn.react("park", { player, seq: 3, time_ms: 1, to: player, emoji: "🔥" })).outcome;
 
   const title: string | undefined = (await cairn.info("park")).title;

@@ -71,6 +71,7 @@ const bytesOf = (base64) => Uint8Array.from(atob(base64), (one) => one.charCodeA
 const OPERATIONS = {
   claim: (cairn, { hunt, claim, claims }) => (claims ? cairn.claim(hunt, claims) : cairn.claimOne(hunt, claim)),
   claim_next: (cairn, { hunt, player, attempt }) => cairn.claimNext(hunt, player, attempt),
+  react_next: (cairn, { hunt, player, reaction }) => cairn.reactNext(hunt, player, reaction),
   react: (cairn, { hunt, reaction }) => cairn.react(hunt, reaction),
   receipt: (cairn, { hunt, player, seq }) => cairn.receipt(hunt, player, seq),
   wait_for_prize: (cairn, { hunt, player, seq, timeout_ms }) => cairn.waitForPrize(hunt, player, seq, timeout_ms),

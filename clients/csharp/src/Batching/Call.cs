@@ -28,8 +28,8 @@ namespace Cairn.Client
             SetOpen(actions.Select((json, index) => new Item(index, json)).ToList());
         }
 
-        /// <summary>A claim that keeps its place and its deadline when it needs a new number.</summary>
-        public Call(Func<long, JsonValue> numberAbove) : this(Claims, new[] { numberAbove(0) })
+        /// <summary>An action that keeps its place and its deadline when it needs a new number.</summary>
+        public Call(string list, Func<long, JsonValue> numberAbove) : this(list, new[] { numberAbove(0) })
         {
             this.numberAbove = numberAbove;
         }

@@ -12,7 +12,7 @@ namespace Cairn.Client
     {
         public Settings(IEnumerable<string> nodes, CairnOptions options)
         {
-            Nodes = nodes.Select(ParseAddress).ToArray();
+            Nodes = nodes.SelectMany(Split).Select(ParseAddress).ToArray();
             if (Nodes.Count == 0)
                 throw new ArgumentException("no node address was given; pass one such as http://127.0.0.1:7801");
             Token = Trim(options.Token);
@@ -40,6 +40,12 @@ namespace Cairn.Client
 
         /// <summary>Removes the white space and byte-order marks that editors leave around a value.</summary>
         public static string Trim(string? text) => (text ?? "").Replace("\uFEFF", "", StringComparison.Ordinal).Trim();
+
+        private static IEnumerable<string> Split(string list)
+        {
+            string[] entries = Trim(list).Split(',');
+            return entries.Length > 1 ? entries.Where(entry => Trim(entry).Length > 0) : entries;
+        }
 
         private static string ParseAddress(string given)
         {

@@ -18,6 +18,9 @@ internal static class Operations
             return await cairn.ClaimAsync(hunt, ToClaim(args["claim"]));
         case "claim_next":
             return await cairn.ClaimNextAsync(hunt, player, ToAttempt(args["attempt"]));
+        case "react_next":
+            return await cairn.ReactNextAsync(hunt, player, args["reaction"].Text("to"),
+                                              args["reaction"].Text("emoji"));
         case "react":
             return await cairn.ReactAsync(hunt, ToReaction(args["reaction"]));
         case "receipt":
