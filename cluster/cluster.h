@@ -355,6 +355,8 @@ const struct settings *cluster_settings(const struct cluster *cluster);
 uint64_t cluster_system_index(const struct cluster *cluster);
 /* The settings that can change. Never NULL; all values are zero until they are known. */
 const struct live_settings *cluster_live_settings(const struct cluster *cluster);
+/* The replication factor, which is one of them. */
+uint32_t cluster_replicas(const struct cluster *cluster);
 /* Returns the round trip that timeouts allow for: the cluster's setting, or this node's configured
  * value while that setting is unknown or 0, as it is after an upgrade. */
 uint32_t cluster_round_trip_ms(const struct cluster *cluster);

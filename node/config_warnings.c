@@ -17,7 +17,6 @@ static void note_changed_settings(const struct config *config, const struct clus
         uint32_t valid;
     } keys[] = {
         {"cluster.ranges", &config->cluster.ranges, settings->ranges},
-        {"cluster.replicas", &config->cluster.replicas, settings->replicas},
         {"cluster.epoch_ms", &config->cluster.epoch_ms, settings->epoch_ms},
         {"cluster.replace_after_ms", &config->cluster.replace_after_ms, settings->replace_after_ms},
     };
@@ -45,6 +44,9 @@ static void note_live_settings(const struct config *config, const struct cluster
     if (config_is_given(config, &config->cluster.players_max) &&
         config->cluster.players_max != live->players_max)
         note_live_setting("cluster.players_max");
+    if (config_is_given(config, &config->cluster.replicas) &&
+        config->cluster.replicas != live->replicas)
+        note_live_setting("cluster.replicas");
     if (config_is_given(config, &config->cluster.round_trip_ms) &&
         config->cluster.round_trip_ms != cluster_round_trip_ms(cluster))
         note_live_setting("cluster.round_trip_ms");

@@ -174,6 +174,7 @@ static void write_content(const struct message *message, struct writer *writer)
     case MESSAGE_LEARNED:
     case MESSAGE_PAUSED:
     case MESSAGE_LEFT:
+    case MESSAGE_PROMOTED:
     case MESSAGE_QUOTA_REQUEST:
         peer_system_write(message, writer);
         return;
@@ -288,6 +289,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_LEARNED:
     case MESSAGE_PAUSED:
     case MESSAGE_LEFT:
+    case MESSAGE_PROMOTED:
     case MESSAGE_QUOTA_REQUEST:
         return peer_system_read(message, arena, reader);
     case MESSAGE_SNAPSHOT:
@@ -308,7 +310,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
 static bool is_known(uint8_t kind)
 {
     return (kind >= MESSAGE_GROUP && kind <= MESSAGE_SUMMARY_PART_PULL) ||
-           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_DETOURED_REACH);
+           (kind >= MESSAGE_SYSTEM_CHANGES && kind <= MESSAGE_PROMOTED);
 }
 
 enum status peer_message_read(struct message *ret_message, struct arena *arena,

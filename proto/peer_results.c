@@ -18,7 +18,7 @@
 #define FLAG_VOIDED   8
 #define WHY_SHIFT     4
 #define HOW_SHIFT     6
-_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_COUNT == 8 && HOW_COUNT == 4,
+_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_CUTOFF == 7 && WHY_COUNT == 9 && HOW_COUNT == 4,
                "the other reasons fill two bits, and so does `how`");
 
 /* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`:
@@ -92,7 +92,7 @@ static bool read_result(struct result *result, uint8_t flags, struct reader *rea
     const uint8_t coded = take_u8(reader);
     if (coded == (OUTCOME_ENDED | OUTCOME_BIT_SPECIAL)) {
         result->stranger = result->why == WHY_NONE;
-        if (!result->stranger && WHY_UPLOAD + result->why < WHY_COUNT)
+        if (!result->stranger && WHY_UPLOAD + result->why <= WHY_CUTOFF)
             result->why = (enum why)(WHY_UPLOAD + result->why);
     }
     if (coded == (OUTCOME_NOTHING | OUTCOME_BIT_SPECIAL) && result->why == WHY_NONE)

@@ -205,6 +205,7 @@ void peer_system_write(const struct message *message, struct writer *writer)
         write_paused(&message->paused, writer);
         return;
     case MESSAGE_LEFT:
+    case MESSAGE_PROMOTED:
         write_left(&message->left, writer);
         return;
     case MESSAGE_QUOTA_REQUEST:
@@ -238,6 +239,7 @@ bool peer_system_read(struct message *message, struct arena *arena, struct reade
         message->paused.number = take_u32(reader);
         return true;
     case MESSAGE_LEFT:
+    case MESSAGE_PROMOTED:
         message->left.group = take_u32(reader);
         message->left.replica = take_u64(reader);
         return true;

@@ -122,7 +122,7 @@ enum status bench_ranges_init(struct bench_ranges *ranges, const struct bench_hu
         .settings = {.cluster_id = 1,
                      .first_epoch = FIRST_EPOCH,
                      .ranges = BENCH_RANGES,
-                     .replicas = 1,
+                     .founding_replicas = 1,
                      .epoch_ms = EPOCH_MS,
                      .players_max = capacity_for(players, hunt)},
         .us = hlc_us(epoch_start(FIRST_EPOCH, EPOCH_MS)),

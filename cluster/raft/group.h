@@ -287,6 +287,7 @@ struct group_view {
 };
 
 void group_view(const struct group *group, struct group_view *ret_view);
+bool group_view_votes(const struct group_view *view, uint64_t replica);
 /* Cheap accessors for the hot path. The leader's node is 0 if unknown. */
 uint64_t group_leader_node(const struct group *group);
 enum group_role group_role(const struct group *group);
@@ -302,6 +303,8 @@ uint64_t group_match(const struct group *group, uint64_t replica);
  * those of the last round trip. Under steady load, a replica that is further away than the quorum
  * always lacks these. */
 bool group_caught_up(const struct group *group, uint64_t replica);
+/* Returns true if we lead and the replica has acknowledged the newest configuration. */
+bool group_knows_configuration(const struct group *group, uint64_t replica);
 
 /* Returns true if we lead and the replica needs a snapshot, because the entries it lacks are
  * compacted or too many. */

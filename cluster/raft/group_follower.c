@@ -95,6 +95,12 @@ bool group_caught_up(const struct group *group, uint64_t replica)
     return lag->close && group->now_ms - lag->target_ms <= group->timeouts.ping_ms;
 }
 
+bool group_knows_configuration(const struct group *group, uint64_t replica)
+{
+    return group_role(group) == GROUP_LEADER &&
+           libraft_match(group, replica) >= libraft_last_change(group);
+}
+
 bool group_lags(const struct group *group, uint64_t replica)
 {
     const uint32_t at = place_of(group, replica);

@@ -434,3 +434,12 @@ void group_view(const struct group *group, struct group_view *ret_view)
     ret_view->last_replica = replica_set_last(&group->replicas_applied);
     ret_view->leader_node = group_leader_node(group);
 }
+
+bool group_view_votes(const struct group_view *view, uint64_t replica)
+{
+    for (uint32_t i = 0; i < view->replica_count; i++) {
+        if (view->replicas[i].number == replica)
+            return view->replicas[i].role == REPLICA_VOTER;
+    }
+    return false;
+}

@@ -138,7 +138,8 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_SUMMARY_PART_PULL:
         return receive_for_hunts(cluster, from, message);
     case MESSAGE_LEFT:
-        moves_received(cluster, &message->left);
+    case MESSAGE_PROMOTED:
+        moves_received(cluster, message);
         break;
     case MESSAGE_JOIN:
     case MESSAGE_REFUSED:

@@ -5,6 +5,9 @@
 
 #include <string.h>
 
+#define FLAG_LEAVING 1
+#define FLAG_VOTES   2
+
 void placement_bootstrap(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
                          uint32_t count)
 {
@@ -149,6 +152,39 @@ bool placement_remove(struct placement *placement, uint32_t place, uint64_t numb
     return true;
 }
 
+bool placement_mark_voter(struct placement *placement, uint32_t place, uint64_t number)
+{
+    const struct placed_replica *replica =
+        place < placement->group_count ? placement_replica(placement, place, number) : NULL;
+    if (replica == NULL || replica->votes)
+        return false;
+    struct placed *placed = &placement->groups[place];
+    placed->list[replica - placed->list].votes = true;
+    return true;
+}
+
+uint32_t placement_voter_bits(const struct placement *placement, uint32_t place, uint32_t replicas)
+{
+    const struct placed *placed = &placement->groups[place];
+    uint32_t bits = 0;
+    for (uint32_t i = 0; i < placed->count; i++)
+        bits |= (uint32_t)placed->list[i].votes << i;
+    if (bits != 0)
+        return bits;
+    const uint32_t staying = placement_staying(placement, place);
+    return (UINT32_C(1) << placement_voters(replicas, staying > 0 ? staying : 1)) - 1;
+}
+
+void placement_guess_voters(struct placement *placement, uint32_t replicas)
+{
+    for (uint32_t place = 0; place < placement->group_count; place++) {
+        struct placed *placed = &placement->groups[place];
+        const uint32_t bits = placement_voter_bits(placement, place, replicas);
+        for (uint32_t i = 0; i < placed->count; i++)
+            placed->list[i].votes = (bits >> i & 1) != 0;
+    }
+}
+
 bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number)
 {
     const struct placed_replica *replica =
@@ -244,7 +280,8 @@ void placement_encode(const struct placement *placement, uint32_t rules, struct 
             put_u64(writer, placed->list[i].number);
             put_u64(writer, placed->list[i].node);
             if (rules >= LEVEL_MOVES)
-                put_u8(writer, placed->list[i].leaving);
+                put_u8(writer, (placed->list[i].leaving ? FLAG_LEAVING : 0) |
+                                   (placed->list[i].votes ? FLAG_VOTES : 0));
         }
         if (rules >= LEVEL_MOVES)
             put_u64(writer, placed->leader);
@@ -263,21 +300,24 @@ static bool leader_fits(const struct placed *placed)
 static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t rules,
                           struct reader *reader)
 {
+    const unsigned flags_max = FLAG_LEAVING | (rules >= LEVEL_MORE_REPLICAS ? FLAG_VOTES : 0);
     placed->count = take_u8(reader);
     if (placed->count < 1 || placed->count > (rules >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
         return false;
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint64_t number = take_u64(reader);
         const uint64_t node = take_u64(reader);
-        const uint8_t leaving = rules >= LEVEL_MOVES ? take_u8(reader) : 0;
-        if (number == 0 || number >= next_number || node == 0 || leaving > 1)
+        const uint8_t flags = rules >= LEVEL_MOVES ? take_u8(reader) : 0;
+        if (number == 0 || number >= next_number || node == 0 || flags > flags_max)
             return false;
         for (uint32_t j = 0; j < i; j++) {
             if (placed->list[j].number == number || placed->list[j].node == node)
                 return false;
         }
-        placed->list[i] =
-            (struct placed_replica){.number = number, .node = node, .leaving = leaving == 1};
+        placed->list[i] = (struct placed_replica){.number = number,
+                                                  .node = node,
+                                                  .leaving = (flags & FLAG_LEAVING) != 0,
+                                                  .votes = (flags & FLAG_VOTES) != 0};
     }
     placed->leader = rules >= LEVEL_MOVES ? take_u64(reader) : 0;
     return reader_ok(reader) && leader_fits(placed);

@@ -8,6 +8,9 @@
  * LEAVING replica is to be removed from the configuration. A GONE replica is unlisted: its group
  * will never need it again, and its node deletes its data.
  *
+ * From LEVEL_MORE_REPLICAS, it also records which replicas vote, as their leaders report it. Nodes
+ * without a replica of a group could otherwise only guess, and would count learners.
+ *
  * Replica numbers are allocated here. They increase and are never reused, because votes are
  * recorded by number. So an allocated number that is not listed is gone. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_PLACEMENT_H
@@ -27,6 +30,7 @@
 struct placed_replica {
     uint64_t number, node;
     bool leaving;
+    bool votes; /* it has been promoted; a voter is never demoted */
 };
 
 /* New replicas are added before old ones are removed, so both must fit. */
@@ -65,6 +69,15 @@ MUST_USE enum status placement_put(struct placement *placement, uint32_t place, 
 MUST_USE bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_t number);
 /* Makes a replica GONE by unlisting it. Returns false if it is not listed or is the last one. */
 MUST_USE bool placement_remove(struct placement *placement, uint32_t place, uint64_t number);
+
+/* Records that a replica votes. Returns false if it is not listed, or that is known already. */
+MUST_USE bool placement_mark_voter(struct placement *placement, uint32_t place, uint64_t number);
+/* Returns the group's voters, as bits by their position in `list`. If none is recorded, it guesses
+ * the oldest replicas: a leaving one votes until the others can do without it, which may be never.
+ */
+uint32_t placement_voter_bits(const struct placement *placement, uint32_t place, uint32_t replicas);
+/* Records those guesses, where the record begins. */
+void placement_guess_voters(struct placement *placement, uint32_t replicas);
 
 /* Sets the preferred leader. Returns false if the replica is not PLACED, or already preferred. */
 MUST_USE bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number);
@@ -105,7 +118,7 @@ bool placement_find(const struct placement *placement, uint32_t place, uint64_t 
                     uint64_t *ret_number);
 
 /* Encoding: u64 next number, u32 groups, each: u8 count, each: u64 number, u64 node and, from level
- * 3 on, u8 leaving; then, from level 3 on, u64 leader. */
+ * 3 on, u8 flags (1: leaving; from level 14, 2: votes); then, from level 3 on, u64 leader. */
 #define PLACEMENT_BYTES_MAX (8 + 4 + PLACEMENT_GROUPS_MAX * (1 + PLACED_MAX * 17 + 8))
 void placement_encode(const struct placement *placement, uint32_t rules, struct writer *writer);
 /* Returns false if the input is malformed or has a different range count. *placement may then be

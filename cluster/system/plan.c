@@ -224,6 +224,25 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
     return 0;
 }
 
+/* Returns the replicas that the group keeps, even if some are on unusable nodes. One that could not
+ * grow to `whole` yet is repaired at its present size, or the replacement for a dead voter would
+ * wait for a second learner, for which there is no node. */
+static uint32_t whole_of(const struct plan *plan, uint32_t place)
+{
+    const struct placed *placed = &plan->placement->groups[place];
+    uint32_t voters = 0;
+    bool recorded = false;
+    for (uint32_t i = 0; i < placed->count; i++) {
+        voters += placed->list[i].votes && !placed->list[i].leaving;
+        recorded |= placed->list[i].votes;
+    }
+    if (voters < plan->wanted)
+        voters = plan->wanted;
+    if (voters < MOVED_REPLICAS_MIN)
+        voters = MOVED_REPLICAS_MIN;
+    return recorded && voters < plan->whole ? voters : plan->whole;
+}
+
 static bool next_place(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     /* If all the group's replicas are down, none could add a new one, which would stay empty. */
@@ -240,7 +259,7 @@ static bool next_place(const struct plan *plan, uint32_t place, struct plan_step
         .kind = PLAN_PLACE,
         .place = place,
         .what = plan->nodes->list[node].id,
-        .leaves = moves && plan->wanted >= plan->whole ? find_draining(plan, place) : 0,
+        .leaves = moves && plan->wanted >= whole_of(plan, place) ? find_draining(plan, place) : 0,
     };
     return true;
 }
@@ -268,12 +287,13 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
 }
 
 /* A replica on an absent node may be the last copy of some data. It is removed only when the group
- * has as many others as the full membership could hold. */
+ * has as many others as it keeps. */
 static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     const uint32_t kept = node_count(plan->staying[place] & plan->usable);
     const bool others = placement_staying(plan->placement, place) > kept;
-    if (plan->nodes->leaderless[place] || (others ? kept < plan->whole : kept <= plan->whole))
+    const uint32_t whole = whole_of(plan, place);
+    if (plan->nodes->leaderless[place] || (others ? kept < whole : kept <= whole))
         return false;
     *ret_step =
         (struct plan_step){.kind = PLAN_LEAVE, .place = place, .what = choose_leaving(plan, place)};

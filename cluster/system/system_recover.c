@@ -16,7 +16,7 @@ struct system_state *system_recover_new(const struct settings *settings, uint32_
     if (state == NULL)
         return NULL;
     state->settings = *settings;
-    state->live.players_max = settings->players_max;
+    state->live = settings_initial(settings);
     state->rules = rules;
     state->founded = true;
     return state;
@@ -240,6 +240,8 @@ void system_recover_bootstrap(struct system_state *state, const struct settings 
     for (uint32_t place = 0; place < state->placement.group_count; place++)
         state->placement.groups[place].list[0].number += above;
     state->placement.next_number += above;
+    if (state->rules >= LEVEL_MORE_REPLICAS)
+        placement_guess_voters(&state->placement, state->live.replicas);
     state->digest = hash_chain(state->digest, &settings->cluster_id, sizeof(uint64_t));
 }
 

@@ -40,6 +40,11 @@ static void put_public_addresses(const struct system_state *state, struct writer
         public_encode(&state->members[i], writer);
 }
 
+static unsigned stored_settings(const struct system_state *state)
+{
+    return state->rules >= LEVEL_MORE_REPLICAS ? SETTINGS_ALL : SETTINGS_ALL & ~SETTING_REPLICAS;
+}
+
 static enum status add_head(const struct system_state *state, const struct snapshot_head *head,
                             struct snapshot_writer *snapshot)
 {
@@ -67,7 +72,7 @@ static enum status add_head(const struct system_state *state, const struct snaps
         put_bytes(&writer, state->secret, state->has_secret ? sizeof state->secret : 0);
     }
     if (state->rules >= LEVEL_SETTINGS)
-        live_settings_encode(&state->live, &writer);
+        live_settings_encode(&state->live, stored_settings(state), &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
 }
@@ -440,9 +445,11 @@ static bool take_secret(struct system_state *state, struct reader *reader)
 
 static bool take_live_settings(struct system_state *state, struct reader *reader)
 {
-    state->live.players_max = state->settings.players_max;
+    state->live = settings_initial(&state->settings);
     return state->rules < LEVEL_SETTINGS ||
-           (live_settings_decode(&state->live, reader) &&
+           (live_settings_decode(&state->live, stored_settings(state), reader) &&
+            state->live.replicas >= state->settings.founding_replicas &&
+            state->live.replicas % 2 == 1 &&
             state->live.players_max >= state->settings.players_max);
 }
 

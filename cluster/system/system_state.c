@@ -91,11 +91,13 @@ const struct member *system_state_find_member(const struct system_state *state, 
 }
 
 /* Applies an encoded change that fills the rest of the reader. */
-static bool change_settings(struct live_settings *live, struct reader *reader)
+static bool change_settings(const struct system_state *state, struct live_settings *live,
+                            struct reader *reader)
 {
     struct settings_change change;
     if (!settings_change_decode(&change, reader) || !reader_done(reader) ||
-        !settings_change_allowed(&change, live))
+        state->rules < settings_change_level(&change) ||
+        settings_change_refused(&change, live, state->member_count) != 0)
         return false;
     settings_change_apply(&change, live);
     return true;
@@ -104,9 +106,8 @@ static bool change_settings(struct live_settings *live, struct reader *reader)
 static bool take_initial_settings(const struct system_state *state, struct reader *reader,
                                   struct live_settings *ret_live)
 {
-    *ret_live = (struct live_settings){.players_max = state->settings.players_max};
-    return reader_done(reader) ||
-           (state->rules >= LEVEL_SETTINGS && change_settings(ret_live, reader));
+    *ret_live = settings_initial(&state->settings);
+    return reader_done(reader) || change_settings(state, ret_live, reader);
 }
 
 static bool apply_found(struct system_state *state, const struct record *record)
@@ -130,6 +131,8 @@ static bool apply_found(struct system_state *state, const struct record *record)
         nodes[i] = state->members[i].id;
     placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
     state->live = live;
+    if (state->rules >= LEVEL_MORE_REPLICAS)
+        placement_guess_voters(&state->placement, live.replicas);
     state->founded = true;
     return true;
 }
@@ -171,7 +174,7 @@ static enum status apply_join(struct system_state *state, const struct record *r
     return status;
 }
 
-/* Decodes the body of PLACE, LEAVE, GONE and LEAD: a group, and a node or replica number. */
+/* Decodes the body of PLACE, LEAVE, GONE, VOTER and LEAD: a group, and a node or replica number. */
 static bool read_place(const struct system_state *state, const struct record *record,
                        uint32_t *ret_place, uint64_t *ret_what)
 {
@@ -211,6 +214,14 @@ static bool apply_gone(struct system_state *state, const struct record *record)
     uint64_t number;
     return read_place(state, record, &place, &number) &&
            placement_remove(&state->placement, place, number);
+}
+
+static bool apply_voter(struct system_state *state, const struct record *record)
+{
+    uint32_t place;
+    uint64_t number;
+    return read_place(state, record, &place, &number) &&
+           placement_mark_voter(&state->placement, place, number);
 }
 
 static bool apply_lead(struct system_state *state, const struct record *record)
@@ -295,7 +306,7 @@ static bool apply_settings(struct system_state *state, const struct record *reco
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    return change_settings(&state->live, &reader);
+    return change_settings(state, &state->live, &reader);
 }
 
 /* The new level is the record's version, which the caller has already stored. Exclusion is
@@ -333,6 +344,8 @@ static enum status apply_record(struct system_state *state, const struct record 
         return status_of(apply_leave(state, record));
     case RECORD_GONE:
         return status_of(apply_gone(state, record));
+    case RECORD_VOTER:
+        return status_of(apply_voter(state, record));
     case RECORD_LEAD:
         return status_of(apply_lead(state, record));
     case RECORD_MEMBER_STATE:
@@ -395,6 +408,8 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         state->rules = record.rules;
     if (rules_before < LEVEL_VERSIONS && state->rules >= LEVEL_VERSIONS)
         system_hunts_rise(state);
+    if (rules_before < LEVEL_MORE_REPLICAS && state->rules >= LEVEL_MORE_REPLICAS)
+        placement_guess_voters(&state->placement, state->live.replicas);
     const enum status status = apply_record(state, &record, rules_before, ret_change);
     if (status == STATUS_UNSUPPORTED)
         return;

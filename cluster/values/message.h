@@ -102,7 +102,8 @@ struct quota_request_message {
     struct join_report counts;
 };
 
-/* From a group's leader to the system group's: this replica has left the configuration for good. */
+/* From a group's leader to the system group's: this replica has left the configuration for good.
+ * With MESSAGE_PROMOTED (LEVEL_MORE_REPLICAS), it has become a voter instead. */
 struct left_message {
     uint32_t group;
     uint64_t replica; /* its number */
@@ -364,6 +365,7 @@ enum message_kind {
     MESSAGE_ERASED_START = 34,
     MESSAGE_REACH = 35,
     MESSAGE_DETOURED_REACH = 36, /* a reach_message, of which only the list counts */
+    MESSAGE_PROMOTED = 37,       /* a left_message */
 };
 
 /* Kinds accepted from a sender that does not know our boot number (count of starts) yet. */

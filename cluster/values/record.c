@@ -74,6 +74,7 @@ static const struct {
     [RECORD_TIME] = {LEVEL_TIMERS, HAS_HUNT | HAS_PLAYER | HAS_BODY},
     [RECORD_LAPSE] = {LEVEL_LATE_PAUSES, HAS_HUNT | HAS_BODY},
     [RECORD_END_DESKS] = {LEVEL_DESK_ENDS, HAS_HUNT},
+    [RECORD_VOTER] = {LEVEL_MORE_REPLICAS, HAS_BODY},
 };
 
 /* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */

@@ -105,6 +105,7 @@ enum record_kind {
      * which therefore ends (system/hunt_command.c); body: u32 the pause's number. */
     RECORD_LAPSE = 54,
     RECORD_END_DESKS = 57, /* LEVEL_DESK_ENDS; hunt. Ends its desk tokens */
+    RECORD_VOTER = 58,     /* LEVEL_MORE_REPLICAS; body: a replica that has become a voter */
 };
 
 struct record {

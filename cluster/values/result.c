@@ -8,7 +8,7 @@ const char *why_name(enum why why)
         [WHY_PAUSED] = "paused", [WHY_BANNED] = "banned",
         [WHY_TOKEN] = "token",   [WHY_NOT_A_NUMBER] = "not_a_number",
         [WHY_UPLOAD] = "upload", [WHY_FINISHED] = "finished",
-        [WHY_CUTOFF] = "cutoff"};
+        [WHY_CUTOFF] = "cutoff", [WHY_NOT_MILLISECONDS] = "not_milliseconds"};
     CHECK(why < WHY_COUNT);
     return names[why];
 }

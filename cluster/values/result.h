@@ -17,10 +17,12 @@ enum why {
     WHY_BANNED = 2, /* ended */
     WHY_TOKEN = 3, /* invalid: the token is not the player's current one. The client's whole request
                     * is rejected */
-    WHY_NOT_A_NUMBER = 4, /* nothing: it cost no try. Unlike the others, it consumes the seq */
-    WHY_UPLOAD = 5,       /* expired: the photo must be uploaded again (photo_claimable()) */
-    WHY_FINISHED = 6,     /* ended: the player's timer had stopped */
-    WHY_CUTOFF = 7,       /* ended: the player's time had run out */
+    WHY_NOT_A_NUMBER = 4,     /* nothing: it cost no try. Unlike the others, it consumes the seq */
+    WHY_UPLOAD = 5,           /* expired: the photo must be uploaded again (photo_claimable()) */
+    WHY_FINISHED = 6,         /* ended: the player's timer had stopped */
+    WHY_CUTOFF = 7,           /* ended: the player's time had run out */
+    WHY_NOT_MILLISECONDS = 8, /* expired, clock_skew: `time_ms` seems to be in another unit. Only
+                               * the node that has the request sets it */
     WHY_COUNT,
 };
 

@@ -10,8 +10,8 @@
 bool settings_valid(const struct settings *settings)
 {
     return settings->cluster_id != 0 && settings->ranges >= 1 && settings->ranges <= RANGES_MAX &&
-           settings->replicas >= 1 && settings->replicas <= REPLICAS_MAX &&
-           settings->replicas % 2 == 1 && settings->epoch_ms >= EPOCH_MS_MIN &&
+           settings->founding_replicas >= 1 && settings->founding_replicas <= REPLICAS_MAX &&
+           settings->founding_replicas % 2 == 1 && settings->epoch_ms >= EPOCH_MS_MIN &&
            settings->epoch_ms <= EPOCH_MS_MAX && settings->players_max >= 1 &&
            settings->players_max <= PLAYERS_MAX_LIMIT;
 }
@@ -147,7 +147,7 @@ void settings_encode(const struct settings *settings, struct writer *writer)
     put_u64(writer, settings->cluster_id);
     put_u64(writer, settings->first_epoch);
     put_u32(writer, settings->ranges);
-    put_u32(writer, settings->replicas);
+    put_u32(writer, settings->founding_replicas);
     put_u32(writer, settings->epoch_ms);
     put_u32(writer, settings->replace_after_ms);
     put_u32(writer, settings->players_max);
@@ -159,7 +159,7 @@ bool settings_decode(struct settings *settings, struct reader *reader)
     decoded.cluster_id = take_u64(reader);
     decoded.first_epoch = take_u64(reader);
     decoded.ranges = take_u32(reader);
-    decoded.replicas = take_u32(reader);
+    decoded.founding_replicas = take_u32(reader);
     decoded.epoch_ms = take_u32(reader);
     decoded.replace_after_ms = take_u32(reader);
     decoded.players_max = take_u32(reader);
@@ -169,11 +169,18 @@ bool settings_decode(struct settings *settings, struct reader *reader)
     return true;
 }
 
+struct live_settings settings_initial(const struct settings *settings)
+{
+    return (struct live_settings){.players_max = settings->players_max,
+                                  .replicas = settings->founding_replicas};
+}
+
 bool settings_equal(const struct settings *a, const struct settings *b)
 {
     return a->cluster_id == b->cluster_id && a->first_epoch == b->first_epoch &&
-           a->ranges == b->ranges && a->replicas == b->replicas && a->epoch_ms == b->epoch_ms &&
-           a->replace_after_ms == b->replace_after_ms && a->players_max == b->players_max;
+           a->ranges == b->ranges && a->founding_replicas == b->founding_replicas &&
+           a->epoch_ms == b->epoch_ms && a->replace_after_ms == b->replace_after_ms &&
+           a->players_max == b->players_max;
 }
 
 void found_encode(const struct settings *settings, const struct member *members, uint32_t count,

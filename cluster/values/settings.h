@@ -11,12 +11,13 @@
 #include "cluster/base/ids.h"
 #include "cluster/values/live_settings.h"
 
-/* Fixed when the cluster is founded. `players_max` is its initial value (live_settings.h). */
+/* Fixed when the cluster is founded. `founding_replicas` and `players_max` are initial values
+ * (live_settings.h). */
 struct settings {
     uint64_t cluster_id;
     uint64_t first_epoch; /* no epoch before it exists */
     uint32_t ranges;
-    uint32_t replicas;
+    uint32_t founding_replicas;
     uint32_t epoch_ms;
     uint32_t replace_after_ms; /* downtime after which a member's replicas are rebuilt elsewhere */
     uint32_t players_max;
@@ -43,6 +44,9 @@ struct member {
 
 /* Returns true if the settings are within the documented limits. */
 bool settings_valid(const struct settings *settings);
+
+/* Returns the live settings of a cluster that has changed none. */
+struct live_settings settings_initial(const struct settings *settings);
 
 bool settings_equal(const struct settings *a, const struct settings *b);
 

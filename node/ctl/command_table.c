@@ -8,7 +8,9 @@
 #define LONG(option, name, value, doc)       SHORT(option, CTL_LONG_KEY + CTL_##option, name, value, doc)
 
 const struct argp_option ctl_options[] = {
-    SHORT(NODE, 'n', "node", "URL", "The node to connect to (default: " CTL_NODE_DEFAULT ")"),
+    SHORT(NODE, 'n', "node", "URL",
+          "The node to connect to, or a list with commas, of which the first that is ready is used "
+          "(default: " CTL_NODE_DEFAULT ")"),
     SHORT(TOKEN_FILE, 'T', "token-file", "FILE", "Read the admin or organiser token from FILE"),
     LONG(CA, "ca", "FILE", HTTP_OPTION_CA_DOC),
     LONG(CONNECT_TO, "connect-to", "HOST",
@@ -123,8 +125,9 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "A FILE of - is standard output, or standard input with --verify."},
     {"settings", "", ctl_settings, 0, 0, .summary = "Show the cluster's settings"},
     {"settings set", "KEY VALUE", ctl_set_setting, 2, 2, "Change a setting of the running cluster",
-     .details = "KEY is players_max, which can only be raised, round_trip_ms or preferred_zone. "
-                "An empty VALUE clears the preferred zone."},
+     .options = TAKES(YES),
+     .details = "KEY is players_max, replicas, round_trip_ms or preferred_zone. The first two can "
+                "only be raised. An empty VALUE clears the preferred zone."},
     {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
      .details = "The level determines which record types nodes may write."},
     {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",

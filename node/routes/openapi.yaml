@@ -3101,9 +3101,10 @@ paths:
       tags: [cluster]
       summary: Change settings of the running cluster
       description: |
-        Changes the settings that the body names, all or none. It is idempotent. `players_max` can only be raised, and a
-        new `preferred_zone` must be the zone of a member; a fixed setting is accepted only with its current value
-        (otherwise 422). Requires level 9.
+        Changes the settings that the body names, all or none. It is idempotent. `players_max` and `replicas` can only
+        be raised, the latter to an odd number up to that of the members. A new `preferred_zone` must be the zone of a
+        member, and a fixed setting is accepted only with its current value (otherwise 422). Requires level 9, and 14 to
+        raise `replicas`.
       security: [{ admin: [] }, {}]
       requestBody:
         required: true
@@ -4149,7 +4150,7 @@ components:
         - required: [skip]
           properties: { skip: { const: true } }
           patternProperties: { "^(x|y|lat|lon)$": { enum: [null, 0] } }
-    ClientTime: { type: [integer, string], pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "The time on the client's clock, in milliseconds since 1970." }
+    ClientTime: { type: [integer, string], pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "When the player acted, in milliseconds since 1970, by the clock of the device or back end that first saw it. A retry must not change it." }
     TreasureCode:
       type: string
       description: 1 to 24 letters (A-Z) and digits. Case, width, accents, spaces and punctuation are ignored, and the digits of other scripts count as 0-9.
@@ -4262,14 +4263,15 @@ components:
         seq: { $ref: "#/components/schemas/Quoted" }
         outcome: { $ref: "#/components/schemas/Outcome" }
         why:
-          enum: [paused, banned, not_a_number, upload, finished, cutoff]
+          enum: [paused, banned, not_a_number, upload, finished, cutoff, not_milliseconds]
           description: |
             `paused` (with `not_open`): the hunt is paused, or a version that extends it is not active yet. The same
             `seq` can be retried later. `banned` (with `ended`): the player is banned. `upload` (with `expired`): upload
             the photo again, and retry the same `seq` with the new ticket. `not_a_number` (with `nothing`):
             the question asks for a number, and the answer is none. It uses its `seq`, but no try and no points. A
             replayed result lacks it. `finished`, `cutoff` (with `ended`): the claim's time is at or after the player's
-            finish, or beyond `timer.cutoff_ms`. As with `banned`, the `seq` is not used up.
+            finish, or beyond `timer.cutoff_ms`. As with `banned`, the `seq` is not used up. `not_milliseconds` (with
+            `expired` or `clock_skew`): `time_ms` seems to be in seconds, or in a smaller unit.
         how: { $ref: "#/components/schemas/How" }
         treasure: { $ref: "#/components/schemas/Id", description: "With `nothing`: present if the wrong answer used a try or lowered the treasure's value." }
         points: { type: integer, minimum: 0, maximum: 1000000, description: "The points earned; with `pending`, those that a win would earn." }
@@ -4325,6 +4327,8 @@ components:
           then: { properties: { outcome: { const: ended } } }
         - if: { required: [why], properties: { why: { const: upload } } }
           then: { properties: { outcome: { const: expired } } }
+        - if: { required: [why], properties: { why: { const: not_milliseconds } } }
+          then: { properties: { outcome: { enum: [expired, clock_skew] } } }
         - if: { required: [why], properties: { why: { const: not_a_number } } }
           then: { properties: { outcome: { const: nothing }, treasure: false } }
         - if: { properties: { outcome: { not: { const: conflict } } } }
@@ -5190,12 +5194,15 @@ components:
           type: object
           additionalProperties: false
           required: [play, epoch]
+          dependentRequired: { first_hlc: [instance], instance: [first_hlc] }
           properties:
             play: { $ref: "#/components/schemas/Play" }
             paused_since_ms: { type: integer, minimum: 0 }
             version: { type: integer, description: The active version of the hunt. Absent until the first one is active., minimum: 1 }
             message: { $ref: "#/components/schemas/Text" }
             epoch: { $ref: "#/components/schemas/Quoted", description: The latest epoch with a complete leaderboard. }
+            first_hlc: { $ref: "#/components/schemas/Quoted", description: "No event of this run of the hunt has a lower `hlc`, and every event of an earlier run has." }
+            instance: { type: string, pattern: "^[0-9a-f]{16}$", description: "Identifies that run, as in the hunt's `info`." }
         events: { type: array, maxItems: 1000, items: { anyOf: [{ $ref: "#/components/schemas/Event" }, { $ref: "#/components/schemas/Find" }] } }
         told_through_epoch:
           $ref: "#/components/schemas/Quoted"
@@ -6309,7 +6316,7 @@ components:
       required: [ranges, replicas, epoch_ms, replace_after_ms, players_max, round_trip_ms, preferred_zone]
       properties:
         ranges: { type: integer, minimum: 1, maximum: 1024, description: Fixed. }
-        replicas: { type: integer, minimum: 1, maximum: 7, description: Fixed. }
+        replicas: { type: integer, minimum: 1, maximum: 7, description: The voting replicas of each range. }
         epoch_ms: { type: integer, minimum: 100, maximum: 600000, description: Fixed. }
         replace_after_ms: { type: integer, minimum: 0, description: Fixed. }
         players_max: { type: integer, minimum: 1, maximum: 100000000, description: The maximum number of players over all hunts. }
@@ -6321,7 +6328,7 @@ components:
       additionalProperties: false
       properties:
         ranges: { type: [integer, "null"], minimum: 1, maximum: 1024, description: Fixed. }
-        replicas: { type: [integer, "null"], minimum: 1, maximum: 7, description: Fixed. }
+        replicas: { type: [integer, "null"], minimum: 1, maximum: 7, description: The voting replicas of each range. }
         epoch_ms: { type: [integer, "null"], minimum: 100, maximum: 600000, description: Fixed. }
         replace_after_ms: { type: [integer, "null"], minimum: 0, description: Fixed. }
         players_max: { type: [integer, "null"], minimum: 1, maximum: 100000000, description: The maximum number of players over all hunts. }
@@ -6584,6 +6591,7 @@ x-protobuf: |
     UPLOAD = 5;      // EXPIRED: upload the photo again, and retry the same seq with the new ticket
     FINISHED = 6;    // ENDED: the player's timer had stopped
     CUTOFF = 7;      // ENDED: the player's time had run out
+    NOT_MILLISECONDS = 8; // EXPIRED, CLOCK_SKEW: time_ms seems to be in seconds, or in a smaller unit
   }
 
   // The stored result of the action that already has this seq.

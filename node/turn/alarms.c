@@ -262,14 +262,17 @@ static void add_few_ranges(char text[ALARM_BYTES], const struct system_state *sy
     uint32_t nodes = 0;
     for (uint32_t i = 0; settings != NULL && i < system_state_members(system); i++)
         nodes += system_state_member(system, i)->member_state == MEMBER_STATE_FULL;
-    /* Up to the number of replicas, a node is needed for redundancy. */
-    if (settings == NULL || nodes <= settings->ranges || nodes <= settings->replicas)
+    /* Followers share the work, and any node can take requests, so each is useful while it has a
+     * replica. */
+    const uint32_t replicas =
+        settings != NULL ? settings->ranges * system_state_live_settings(system)->replicas : 0;
+    if (nodes <= replicas)
         return;
     alarm_add(text,
-              "nodes outnumber ranges (%" PRIu32 " to %" PRIu32
-              "), so some nodes lead no range and add no write throughput; cluster.ranges can "
+              "nodes outnumber the ranges' replicas (%" PRIu32 " to %" PRIu32
+              "), so some nodes hold none and only forward requests; cluster.ranges can "
               "only be chosen when a cluster is founded",
-              nodes, settings->ranges);
+              nodes, replicas);
 }
 
 void alarms_add_links(char text[ALARM_BYTES], const struct broken_links *links)

@@ -27,7 +27,7 @@ enum alarm_kind {
     ALARM_CERTIFICATE,    /* the HTTPS certificate expires soon, or has expired */
     ALARM_CAPACITY_LOW,   /* a range is nearly full */
     ALARM_CAPACITY_FULL,  /* a range is full */
-    ALARM_FEW_RANGES,     /* nodes outnumber ranges */
+    ALARM_FEW_RANGES,     /* nodes outnumber the ranges' replicas */
     ALARM_MEMORY,         /* this node's share of players_max does not fit its memory */
     ALARM_DISK_SLOW,      /* the disk is too slow for the load */
     ALARM_ZONE_QUORUM,    /* one of several zones holds a quorum of some group */

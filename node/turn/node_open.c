@@ -218,7 +218,7 @@ void node_bootstrap(struct node *node)
     const struct now now = node_now(node);
     struct settings settings = {
         .ranges = config->cluster.ranges,
-        .replicas = config->cluster.replicas,
+        .founding_replicas = config->cluster.replicas,
         .epoch_ms = config->cluster.epoch_ms,
         .replace_after_ms = config->cluster.replace_after_ms,
         .players_max = config->cluster.players_max,

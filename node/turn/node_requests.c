@@ -184,6 +184,12 @@ static bool allocate_results(struct requests *requests, struct request *request,
     return true;
 }
 
+/* The years 1973 to 5138. Today's time is below them in seconds, and above them in microseconds. */
+static bool is_in_milliseconds(int64_t time_ms)
+{
+    return time_ms >= INT64_C(100000000000) && time_ms < INT64_C(100000000000000);
+}
+
 uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
                               const struct action *actions, uint32_t count)
 {
@@ -200,6 +206,9 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
     for (uint32_t i = 0; i < count; i++) {
         request->results[i] = result_unavailable(&actions[i]);
         request->results[i].outcome = OUTCOME_NONE; /* no result yet */
+        /* Kept only if the time is what the rules object to. */
+        request->results[i].why =
+            is_in_milliseconds(actions[i].time_ms) ? WHY_NONE : WHY_NOT_MILLISECONDS;
     }
     request->kind = REQUEST_RESULTS;
     request->count = count;
@@ -248,7 +257,11 @@ void requests_result(struct requests *requests, const struct reply *reply)
     CHECK(request->results[reply->place].outcome == OUTCOME_NONE);
     CHECK(reply->result.outcome != OUTCOME_NONE);
     struct result *result = &request->results[reply->place];
+    const enum why suspected = result->why;
     *result = reply->result;
+    if (result->why == WHY_NONE &&
+        (result->outcome == OUTCOME_EXPIRED || result->outcome == OUTCOME_CLOCK_SKEW))
+        result->why = suspected;
     if (result->treasure_id != NULL) {
         const size_t bytes = strlen(result->treasure_id) + 1;
         CHECK(bytes <= sizeof request->names->text);
@@ -281,8 +294,10 @@ void requests_defined(struct requests *requests, const struct effect *defined)
 static void time_out(struct requests *requests, struct request *request)
 {
     for (uint32_t i = 0; i < request->count; i++) {
-        if (request->results[i].outcome == OUTCOME_NONE)
-            request->results[i].outcome = OUTCOME_UNAVAILABLE;
+        if (request->results[i].outcome != OUTCOME_NONE)
+            continue;
+        request->results[i].outcome = OUTCOME_UNAVAILABLE;
+        request->results[i].why = WHY_NONE;
     }
     request->reply = &requests->unknown;
     request->defined = (struct effect){

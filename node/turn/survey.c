@@ -4,13 +4,13 @@
 
 #include "cluster/system/plan.h"
 
-/* A group's oldest replicas are its voters, until a newer one has caught up and replaces one. */
-static bool has_old_replica(const struct placement *placement, uint32_t copies, uint64_t node)
+static bool has_voter(const struct placement *placement, uint32_t copies, uint64_t node)
 {
     for (uint32_t place = 0; place < placement->group_count; place++) {
         const struct placed *placed = &placement->groups[place];
-        for (uint32_t i = 0; i < placed->count && i < copies; i++) {
-            if (placed->list[i].node == node)
+        for (uint32_t i = 0; i < placed->count; i++) {
+            if (placed->list[i].node == node &&
+                (placement_voter_bits(placement, place, copies) >> i & 1) != 0)
                 return true;
         }
     }
@@ -34,7 +34,7 @@ static void survey_members(struct survey *survey, const struct cluster *cluster)
             .broken = broken[i],
             .drains = members[i].member_state == MEMBER_STATE_DRAINING,
             .placed = placement_has_node(placement, members[i].id),
-            .votes = has_old_replica(placement, survey->copies_wanted, members[i].id),
+            .votes = has_voter(placement, survey->copies_wanted, members[i].id),
         };
         (void)snprintf(member->name.text, sizeof member->name.text, "%s", members[i].name);
         survey->actions_per_s += survey_member_rate(&members[i]);
@@ -122,6 +122,6 @@ void survey_take(struct survey *ret_survey, const struct cluster *cluster, uint6
     ret_survey->spare_voters = health.spare_voters;
     survey_members(ret_survey, cluster);
     survey_ranges(ret_survey, cluster);
-    if (cluster_level(cluster) >= LEVEL_MOVES && settings->replicas >= MOVED_REPLICAS_MIN)
+    if (cluster_level(cluster) >= LEVEL_MOVES && cluster_replicas(cluster) >= MOVED_REPLICAS_MIN)
         find_replacements(ret_survey, system_state_placement(cluster_system(cluster)));
 }

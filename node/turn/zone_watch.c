@@ -23,7 +23,7 @@ static bool is_moving(const struct system_state *system, uint32_t place)
     const struct placement *placement = system_state_placement(system);
     const uint32_t count = placement->groups[place].count;
     return placement_staying(placement, place) < count ||
-           placement_voters(system_state_settings(system)->replicas, count) < count;
+           placement_voters(system_state_live_settings(system)->replicas, count) < count;
 }
 
 /* Returns the zone with a majority of the replicas, or an empty name. */

@@ -22,7 +22,7 @@ static inline struct settings fuzz_settings(void)
     return (struct settings){.cluster_id = 1,
                              .first_epoch = FUZZ_FIRST_EPOCH,
                              .ranges = 1,
-                             .replicas = 1,
+                             .founding_replicas = 1,
                              .epoch_ms = FUZZ_EPOCH_MS,
                              .players_max = 12};
 }

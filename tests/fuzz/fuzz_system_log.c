@@ -29,17 +29,21 @@ static void step_raw(struct system_state *const states[2], struct fuzz_input *in
     free(data);
 }
 
-/* PLACE, LEAVE and GONE over a small set of groups, nodes and replicas. */
+/* PLACE, LEAVE, GONE and VOTER over a small set of groups, nodes and replicas. */
 static void step_move(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_PLACE, RECORD_LEAVE, RECORD_GONE};
     uint8_t body[PLACE_BYTES], data[RECORD_HEADER_BYTES + PLACE_BYTES + 8];
     const uint8_t how = fuzz_u8(input);
+    const bool promotes = how % 16 == 15;
     struct writer writer;
     writer_init(&writer, body, sizeof body);
     place_encode(how >= 0xc0 ? UINT32_MAX : how / 3 % 4, fuzz_u8(input) % 16, &writer);
-    const struct record record = {
-        .kind = kinds[how % 3], .rules = 3, .stamp = 1, .body = body, .body_bytes = writer.used};
+    const struct record record = {.kind = promotes ? RECORD_VOTER : kinds[how % 3],
+                                  .rules = promotes ? LEVEL_MORE_REPLICAS : 3,
+                                  .stamp = 1,
+                                  .body = body,
+                                  .body_bytes = writer.used};
     CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);
     apply(states, data, record_bytes(&record));
 }
@@ -273,6 +277,8 @@ static void check_state(const struct system_state *state)
     CHECK(settings == NULL || settings_valid(settings));
     const struct live_settings *live = system_state_live_settings(state);
     CHECK(settings == NULL || live->players_max >= settings->players_max);
+    CHECK(settings == NULL || (live->replicas >= settings->founding_replicas &&
+                               live->replicas % 2 == 1 && live->replicas <= REPLICAS_MAX));
     CHECK(live->players_max <= PLAYERS_MAX_LIMIT && live->round_trip_ms <= ROUND_TRIP_MS_MAX);
     CHECK(system_state_members(state) <= NODES_MAX);
     CHECK(system_state_hunts(state) <= HUNTS_MAX);

@@ -44,7 +44,7 @@ def test_a_full_cluster_warns_and_takes_more_after_a_raise() -> None:
         both = [first, second]
         wait_until("the hunt", lambda: send(first, "PUT", "/v1/hunts/fair", JSON, json.dumps(HUNT).encode()).status
                    in (200, 201))
-        await_status(both, "nodes outnumber ranges (2 to 1)")
+        await_status(both, "nodes outnumber the ranges' replicas (2 to 1)")
 
         for treasure in range(TREASURES):
             assert claim(first, range(136), treasure) == {"found": 136}

@@ -18,6 +18,7 @@ from stored.make import put
 
 ROTATE, ENCRYPT = blocks("maintain.md", "Rotating and streaming backups")
 ADD, = blocks("maintain.md", "Add a node")
+SURVIVE, = blocks("maintain.md", "Survive two failures")
 REMOVE, = blocks("maintain.md", "Remove a node")
 PREFER, = blocks("maintain.md", "Prefer a zone")
 VERIFY, = blocks("replay.md", "Verifying a backup")
@@ -136,6 +137,14 @@ def test_a_node_is_added_and_removed_and_the_leaders_move_to_a_zone(site: Site) 
 
     site.type(PREFER)
     wait_until("the leaders", lambda: {one.get("leader") for one in first.get("/v1/cluster")[1]["ranges"]} == {"n1"})
+
+
+def test_five_nodes_come_to_survive_two_failures() -> None:
+    raise_replicas, status = SURVIVE.splitlines()
+    with Cluster(5) as cluster:
+        typed("echo 5 | " + raise_replicas, CAIRN_NODE=cluster.nodes[0].url)
+        wait_until("the new replicas to vote", lambda: status.split('"')[1] in cairnctl(
+            cluster.nodes[0], *status.partition("#")[0].split()[1:], code=None).stdout)
 
 
 def test_variables_alone_configure_a_node(folder: str) -> None:

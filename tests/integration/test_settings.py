@@ -42,6 +42,9 @@ def mistakes_change_nothing(node):
                                ("round_trip_ms", "501", "integer from 0 to 500"),
                                ("preferred_zone", "wets", "did you mean `west`?"),
                                ("preferred_zone", "West", "a-z 0-9 -"),
+                               ("replicas", "1", "can only be raised, and is 3"),
+                               ("replicas", "4", "must be odd"),
+                               ("replicas", "9", "integer from 1 to 7"),
                                ("ranges", "8", "cannot be changed"),
                                ("player_max", "2000", "expected one of: players_max")):
         assert reason in ctl(node, "set", key, value, code=1), (key, value)
@@ -72,6 +75,33 @@ def test_any_node_changes_them():
         park.succeed(nodes[1], "PATCH", SETTINGS, **{**FIXED, "round_trip_ms": 30, "preferred_zone": "west"})
         await_settings(nodes, **CHANGED)
         assert "ranges            4 (fixed)\n" in ctl(first)
+
+
+def test_replicas_rise_survive_two_failures_and_are_restored(folder):
+    def survives(node):
+        return node.get("/v1/cluster")[1]["health"]["survives"]
+
+    with Cluster(4) as cluster:
+        nodes = cluster.nodes
+        assert "needs 5 members, and the cluster has 4" in ctl(nodes[1], "set", "replicas", "5", "--yes", code=1)
+        cluster.add()
+        refused = ctl(nodes[1], "set", "replicas", "5", code=1)
+        assert all(words in refused for words in ("permanent", "66% more memory", "nothing was changed")), refused
+        assert "replicas          5\n" in cairnctl(nodes[1], "settings", "set", "replicas", "5", stdin="5\n").stdout
+        wait_until("two spare voters", lambda: survives(nodes[4]) == 2)
+        for node in nodes[:2]:
+            node.kill()
+        wait_until("a change", lambda: park.request(nodes[4], "PATCH", SETTINGS, players_max=2000)[0] == 200)
+        wait_until("a backup", lambda: cairnctl(nodes[4], "backup", folder + "/backup", code=None).returncode == 0)
+    stored_node(folder).run_once("--restore", folder + "/backup")
+    with stored_node(folder) as node:
+        assert settings(node)["replicas"] == 5, settings(node)
+
+
+def test_replicas_need_their_level_only_to_rise():
+    with Node(level=13) as node:
+        assert "requires cluster level 14" in ctl(node, "set", "replicas", "5", "--yes", code=1)
+        assert "replicas          3\n" in ctl(node, "set", "replicas", "3")
 
 
 def test_a_restart_and_a_restore_keep_them(folder):

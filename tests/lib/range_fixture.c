@@ -11,7 +11,7 @@ struct settings range_fixture_settings(uint32_t ranges, uint32_t players_max)
     return (struct settings){.cluster_id = 1,
                              .first_epoch = FIRST_EPOCH,
                              .ranges = ranges,
-                             .replicas = 1,
+                             .founding_replicas = 1,
                              .epoch_ms = EPOCH_MS,
                              .players_max = players_max};
 }

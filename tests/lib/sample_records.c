@@ -63,7 +63,7 @@ struct record sample_found(void)
     static const struct settings settings = {.cluster_id = 7,
                                              .first_epoch = 100,
                                              .ranges = 1,
-                                             .replicas = 3,
+                                             .founding_replicas = 3,
                                              .epoch_ms = 1000,
                                              .replace_after_ms = 30000,
                                              .players_max = 10};

@@ -86,7 +86,7 @@ cairn_sim_tests(cluster/step/hunts backlog deleting exchange files following fro
 cairn_sim_tests(cluster/step/hunts capacity LINKS cairn_node)
 cairn_sim_tests(cluster/step/nodes churn directories discovery grow leftovers level membership readiness rejoin
     restarts system_changes time_jump traffic detours)
-cairn_sim_tests(cluster/step/replicas catch_up rebalance replace slow_disks unled worklists)
+cairn_sim_tests(cluster/step/replicas catch_up raise rebalance replace slow_disks unled worklists)
 cairn_sim_tests(cluster/step/replicas zones LINKS cairn_node)
 cairn_sim_tests(cluster/step/snapshots backup purge snapshot_send snapshots)
 cairn_sim_tests(cluster/recovery recover recover_hunts recover_random recover_stale)

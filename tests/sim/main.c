@@ -26,7 +26,7 @@ struct options {
     bool json, trace, plain, routes, questions, noisy, promises, strict;
     uint32_t level;
     enum world_outage outage;
-    enum world_feature photos, timers, gifts;
+    enum world_feature photos, timers, gifts, raise;
 };
 
 /* A process that runs one seed. No two seeds share one, because the memory that a world is measured
@@ -73,6 +73,10 @@ static const struct argp_option choices[] = {
     {"gifts", 'g', NULL, 0,
      "Also give prizes away, and list sold-out claims (default: in half of the seeds)", 0},
     {"no-gifts", 'G', NULL, 0, "Give no prize away", 0},
+    {"raise", 'R', NULL, 0,
+     "Raise replicas from 3 to 5, and then kill two nodes; needs five nodes or more (default: in "
+     "some seeds)",
+     0},
     {"level", 'l', "N", 0,
      "Highest level that the nodes support; 1 is the first release's (default: the newest)", 0},
     {"promises", 'e', NULL, 0, "Check P1 to P4 also below level 13, whose rules break them", 0},
@@ -144,6 +148,9 @@ static error_t parse(int key, char *text, struct argp_state *state)
     case 'm':
     case 'M':
         options->timers = key == 'm' ? FEATURE_ALWAYS : FEATURE_NEVER;
+        return 0;
+    case 'R':
+        options->raise = FEATURE_ALWAYS;
         return 0;
     case 'g':
     case 'G':
@@ -246,6 +253,8 @@ static void add_report(struct world_report *total, const struct world_report *re
     total->late_pauses += report->late_pauses;
     total->lapses += report->lapses;
     total->passed_on += report->passed_on;
+    total->raised += report->raised;
+    total->raised_with_node_down += report->raised_with_node_down;
     total->accepted += report->accepted;
     total->broken_links += report->broken_links;
     total->relayed += report->relayed;
@@ -279,6 +288,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .photos = options->photos,
         .timers = options->timers,
         .gifts = options->gifts,
+        .raise = options->raise,
     };
     world_run(&world, ret_report);
     if (ret_report->failed) {
@@ -458,6 +468,9 @@ static void print_promises(const struct world_report *total)
                  "on %llu, answers accepted %llu\n",
                  (unsigned long long)total->sides, (unsigned long long)total->passed_on,
                  (unsigned long long)total->accepted);
+    (void)printf("  replicas raised %llu, with a node down for long %llu\n",
+                 (unsigned long long)total->raised,
+                 (unsigned long long)total->raised_with_node_down);
     (void)printf("  gifts that won %llu, that lost %llu; grants as of a sold-out claim %llu\n",
                  (unsigned long long)total->paths.counts[MODEL_PATH_GIFT_WON],
                  (unsigned long long)total->paths.counts[MODEL_PATH_GIFT_LOST],
@@ -550,6 +563,7 @@ int main(int argc, char **argv)
         .photos = FEATURE_ANY,
         .timers = FEATURE_ANY,
         .gifts = FEATURE_ANY,
+        .raise = FEATURE_ANY,
     };
     const struct argp argp = {
         .options = choices,

@@ -69,8 +69,9 @@ static uint32_t ranges_per_node(const struct cluster *cluster)
 {
     const struct settings *settings = cluster_settings(cluster);
     const uint32_t nodes = system_state_members(cluster->system);
-    return nodes > settings->replicas ? (settings->ranges * settings->replicas + nodes - 1) / nodes
-                                      : settings->ranges;
+    return nodes > cluster_replicas(cluster)
+               ? (settings->ranges * cluster_replicas(cluster) + nodes - 1) / nodes
+               : settings->ranges;
 }
 
 /* Such a record would be logged without effect. A pause would be free, and a publication would cost

@@ -4,8 +4,13 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-/* Uses the local replica's configuration, or else the oldest placed replicas: a leaving replica
- * votes until the others can do without it, which may be never. */
+static uint32_t placed_voters(const struct cluster *cluster, uint32_t place)
+{
+    return placement_voter_bits(system_state_placement(cluster->system), place,
+                                cluster_replicas(cluster));
+}
+
+/* Uses the local replica's configuration, or else the placement. */
 uint32_t health_voters(const struct cluster *cluster, uint32_t place,
                        uint64_t nodes[REPLICA_SET_MAX])
 {
@@ -23,10 +28,11 @@ uint32_t health_voters(const struct cluster *cluster, uint32_t place,
         return count;
     const struct placement *placement = system_state_placement(cluster->system);
     const struct placed *placed = &placement->groups[place];
-    const uint32_t voters =
-        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, place));
-    for (uint32_t i = 0; i < placed->count && count < voters; i++)
-        nodes[count++] = placed->list[i].node;
+    const uint32_t voters = placed_voters(cluster, place);
+    for (uint32_t i = 0; i < placed->count; i++) {
+        if ((voters >> i & 1) != 0)
+            nodes[count++] = placed->list[i].node;
+    }
     return count;
 }
 
@@ -80,9 +86,17 @@ void cluster_health(const struct cluster *cluster, struct cluster_health *ret_he
     *ret_health = (struct cluster_health){0};
     if (settings == NULL)
         return;
-    ret_health->copies_wanted = placement_voters(settings->replicas, settings->replicas);
+    ret_health->copies_wanted = cluster_replicas(cluster);
     for (uint32_t range = 0; range < settings->ranges; range++)
         look_at_range(cluster, range, ret_health);
+    /* A local configuration may be ahead of the voters that it names. The system group grows too.
+     */
+    for (uint32_t place = 0; place <= settings->ranges; place++) {
+        const uint32_t spare =
+            ((uint32_t)__builtin_popcount(placed_voters(cluster, place)) - 1) / 2;
+        if (spare < ret_health->spare_voters)
+            ret_health->spare_voters = spare;
+    }
 }
 
 static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
@@ -149,38 +163,31 @@ enum status cluster_check_spare(const struct cluster *cluster, const uint64_t *n
     return status;
 }
 
-static bool votes(const struct group_view *view, uint64_t number)
-{
-    for (uint32_t i = 0; i < view->replica_count; i++) {
-        if (view->replicas[i].number == number)
-            return view->replicas[i].role == REPLICA_VOTER;
-    }
-    return false;
-}
-
 void cluster_range_move(const struct cluster *cluster, uint32_t range,
                         struct cluster_move *ret_move)
 {
     const struct placement *placement = system_state_placement(cluster->system);
     const struct placed *placed = &placement->groups[range];
     const uint32_t wanted =
-        placement_voters(cluster_settings(cluster)->replicas, placement_staying(placement, range));
+        placement_voters(cluster_replicas(cluster), placement_staying(placement, range));
     const struct group *group = replicas_group(cluster, range);
     struct group_view view = {0};
     if (group != NULL)
         group_view(group, &view);
     *ret_move = (struct cluster_move){0};
+    const uint32_t recorded = placed_voters(cluster, range);
     uint32_t voters = 0;
     for (uint32_t i = 0; i < placed->count; i++) {
         const struct placed_replica *replica = &placed->list[i];
         if (replica->leaving)
             ret_move->leaving[ret_move->leaving_count++] = replica->node;
-        else if (votes(&view, replica->number))
+        else if (view.replica_count > 0 ? group_view_votes(&view, replica->number)
+                                        : (recorded >> i & 1) != 0)
             voters++;
         else
             ret_move->joining[ret_move->joining_count++] = replica->node;
     }
     /* The second of two replicas is never promoted. */
-    if (view.replica_count == 0 || voters >= wanted)
+    if (voters >= wanted)
         ret_move->joining_count = 0;
 }

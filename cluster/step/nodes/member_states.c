@@ -79,11 +79,11 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
     if (command->member_state != MEMBER_STATE_DRAINING ||
         member_state_of(cluster, member) == MEMBER_STATE_DRAINING)
         return STATUS_OK;
-    if (settings->replicas < MOVED_REPLICAS_MIN)
+    if (cluster_replicas(cluster) < MOVED_REPLICAS_MIN)
         return placement_has_node(system_state_placement(cluster->system), command->node)
                    ? STATUS_FULL
                    : STATUS_OK;
-    if (count_others(cluster, command->node, false) >= settings->replicas)
+    if (count_others(cluster, command->node, false) >= cluster_replicas(cluster))
         return STATUS_OK;
     /* With two remaining members only one votes, so leadership could not move. */
     *ret_member_state = MEMBER_STATE_PASSIVE;

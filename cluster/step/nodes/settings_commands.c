@@ -6,7 +6,7 @@
 
 void settings_commands_take(struct cluster *cluster, const struct settings_command *command)
 {
-    if (cluster_level(cluster) < LEVEL_SETTINGS) {
+    if (cluster_level(cluster) < settings_change_level(&command->change)) {
         rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
         return;
     }

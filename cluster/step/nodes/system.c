@@ -31,6 +31,11 @@ const struct live_settings *cluster_live_settings(const struct cluster *cluster)
     return system_state_live_settings(cluster->system);
 }
 
+uint32_t cluster_replicas(const struct cluster *cluster)
+{
+    return cluster_live_settings(cluster)->replicas;
+}
+
 uint32_t cluster_round_trip_ms(const struct cluster *cluster)
 {
     const uint32_t set = cluster_live_settings(cluster)->round_trip_ms;
@@ -61,7 +66,7 @@ void system_enter_term(struct cluster *cluster)
     group_view(cluster->system_replica->group, &view);
     cluster->system_term = view.term;
     uint64_t *const logged[] = {&cluster->planning.index,     &cluster->joining.index,
-                                &cluster->levels.index,       &cluster->moves.gone_index,
+                                &cluster->levels.index,       &cluster->moves.reported_index,
                                 &cluster->rollout.free_index, &cluster->secret_index};
     for (uint32_t i = 0; i < sizeof logged / sizeof logged[0]; i++) {
         if (*logged[i] > view.last_index)

@@ -110,8 +110,7 @@ static void look_at(const struct cluster *cluster, const struct group *group,
 {
     const struct placement *placement = system_state_placement(cluster->system);
     *ret_reshape = (struct reshape){
-        .voters = placement_voters(cluster_settings(cluster)->replicas,
-                                   placement_staying(placement, place)),
+        .voters = placement_voters(cluster_replicas(cluster), placement_staying(placement, place)),
         .count = view->replica_count,
         .last = view->last_replica,
         .placed = &placement->groups[place],
@@ -180,7 +179,7 @@ static bool is_as_placed(const struct cluster *cluster, const struct group_view 
         if (placement_replica(placement, place, view->replicas[i].number) == NULL)
             return false;
     }
-    return voters_of(view) >= placement_voters(cluster_settings(cluster)->replicas, staying);
+    return voters_of(view) >= placement_voters(cluster_replicas(cluster), staying);
 }
 
 /* Returns true if the configuration already matches the placement and has enough voters. */

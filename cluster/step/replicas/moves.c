@@ -8,7 +8,7 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/system/reshape.h"
 
-/* The interval at which LEFT is repeated until it is in the Raft log. */
+/* The interval at which a report is repeated until it is in the Raft log. */
 #define REPORT_MS 200
 
 /* Longer than several elections. */
@@ -33,20 +33,28 @@ bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, u
 
 /* --- On a group's leader ---------------------------------------------------------------------- */
 
-static void send_left(struct cluster *cluster, uint64_t node, const struct left_message *left)
+static void send_report(struct cluster *cluster, uint64_t node, const struct message *message)
 {
     if (node != 0 && node != cluster->config.node)
-        cluster_send(cluster, node, &(struct message){.kind = MESSAGE_LEFT, .left = *left});
+        cluster_send(cluster, node, message);
 }
 
 /* A node without a system replica does not know the leader. A follower passes the report on. */
-static void report_left(struct cluster *cluster, uint32_t group, uint64_t replica)
+static void report(struct cluster *cluster, enum message_kind kind, uint32_t group,
+                   uint64_t replica)
 {
-    const struct left_message left = {.group = group, .replica = replica};
+    const struct message message = {.kind = kind, .left = {.group = group, .replica = replica}};
     if (system_leads(cluster))
-        moves_received(cluster, &left);
+        moves_received(cluster, &message);
     else
-        send_left(cluster, cluster_system_leader(cluster), &left);
+        send_report(cluster, cluster_system_leader(cluster), &message);
+}
+
+/* A replica grants no vote until its own log has the promotion. */
+static bool can_vote(const struct group *group, const struct group_view *view, uint64_t number)
+{
+    return group_view_votes(view, number) &&
+           (number == group_replica(group) || group_knows_configuration(group, number));
 }
 
 static void report_group(struct cluster *cluster, const struct local_replica *replica)
@@ -61,7 +69,10 @@ static void report_group(struct cluster *cluster, const struct local_replica *re
     for (uint32_t i = 0; i < placed->count && cluster_has_capacity(cluster); i++) {
         const uint64_t number = placed->list[i].number;
         if (reshape_is_out(&view, number))
-            report_left(cluster, replica->number, number);
+            report(cluster, MESSAGE_LEFT, replica->number, number);
+        else if (!placed->list[i].votes && cluster_level(cluster) >= LEVEL_MORE_REPLICAS &&
+                 can_vote(replica->group, &view, number))
+            report(cluster, MESSAGE_PROMOTED, replica->number, number);
     }
 }
 
@@ -88,35 +99,39 @@ void moves_tick(struct cluster *cluster)
 
 static bool is_logged(const struct moves *moves, uint64_t replica)
 {
-    for (uint32_t i = 0; i < moves->gone_count; i++) {
-        if (moves->gone[i] == replica)
+    for (uint32_t i = 0; i < moves->reported_count; i++) {
+        if (moves->reported[i] == replica)
             return true;
     }
     return false;
 }
 
-void moves_received(struct cluster *cluster, const struct left_message *message)
+void moves_received(struct cluster *cluster, const struct message *message)
 {
     struct moves *moves = &cluster->moves;
+    const struct left_message *about = &message->left;
+    const bool promoted = message->kind == MESSAGE_PROMOTED;
     const struct settings *settings = cluster_settings(cluster);
     const struct local_replica *system = cluster->system_replica;
-    if (settings == NULL || system == NULL || cluster_level(cluster) < LEVEL_MOVES ||
-        (message->group >= settings->ranges && message->group != GROUP_SYSTEM))
+    if (settings == NULL || system == NULL ||
+        cluster_level(cluster) < (promoted ? LEVEL_MORE_REPLICAS : LEVEL_MOVES) ||
+        (about->group >= settings->ranges && about->group != GROUP_SYSTEM))
         return;
     if (!group_leads(system->group)) {
-        send_left(cluster, group_leader_node(system->group), message);
+        send_report(cluster, group_leader_node(system->group), message);
         return;
     }
-    if (moves->gone_index <= group_applied(system->group))
-        moves->gone_count = 0;
-    const uint32_t place = replicas_placement_index(cluster, message->group);
-    if (placement_replica(system_state_placement(cluster->system), place, message->replica) ==
-            NULL ||
-        is_logged(moves, message->replica) ||
-        moves->gone_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE))
+    if (moves->reported_index <= group_applied(system->group))
+        moves->reported_count = 0;
+    const struct placed_replica *placed =
+        placement_replica(system_state_placement(cluster->system),
+                          replicas_placement_index(cluster, about->group), about->replica);
+    if (placed == NULL || (promoted && placed->votes) || is_logged(moves, about->replica) ||
+        moves->reported_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE))
         return;
-    if (moves_log(cluster, RECORD_GONE, message->group, message->replica, &moves->gone_index))
-        moves->gone[moves->gone_count++] = message->replica;
+    if (moves_log(cluster, promoted ? RECORD_VOTER : RECORD_GONE, about->group, about->replica,
+                  &moves->reported_index))
+        moves->reported[moves->reported_count++] = about->replica;
 }
 
 /* --- Dropping local replicas ------------------------------------------------------------------ */

@@ -6,6 +6,8 @@
  *   GONE   the system group's leader proposes it
  *   DROP   the replica's node learns of it and deletes the replica in one write
  *
+ * A promotion is reported in the same way, as PROMOTED and VOTER.
+ *
  * A replica that has voted must never return empty under the same number. The deleting write
  * therefore records the system log index. A restarted node that replays older entries, or receives
  * an older state, creates no replicas until it has reached that index. */
@@ -21,15 +23,16 @@
 
 struct cluster;
 
-/* The limit on unapplied GONE records, and on replicas dropped per turn. */
+/* The limit on unapplied GONE and VOTER records, and on replicas dropped per turn. */
 #define MOVES_AT_ONCE 64
 
 struct moves {
-    uint64_t report_ms; /* when to send the next LEFT reports */
-    /* On the system group's leader: the GONE records proposed, up to this index. */
-    uint64_t gone_index;
-    uint32_t gone_count;
-    uint64_t gone[MOVES_AT_ONCE];
+    uint64_t report_ms; /* when to send the next reports */
+    /* On the system group's leader: the replicas whose reports it has proposed, up to this index.
+     */
+    uint64_t reported_index;
+    uint32_t reported_count;
+    uint64_t reported[MOVES_AT_ONCE];
 
     uint64_t led_ms;        /* when the local system replica last knew a leader */
     uint64_t dropped_index; /* the system log index of the last drop */
@@ -42,9 +45,9 @@ struct moves {
 
 void moves_begin(struct cluster *cluster);
 void moves_tick(struct cluster *cluster);
-void moves_received(struct cluster *cluster, const struct left_message *message);
+void moves_received(struct cluster *cluster, const struct message *message);
 
-/* Proposes PLACE, LEAVE, LEAD or GONE; `what` is the record's node or replica number
+/* Proposes PLACE, LEAVE, LEAD, VOTER or GONE; `what` is the record's node or replica number
  * (values/record.h). Returns false if Raft does not accept it. */
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
                uint64_t *ret_index);

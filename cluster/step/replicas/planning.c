@@ -185,7 +185,7 @@ static uint32_t add_replicas(struct placement *placement, const struct plan_node
 static uint32_t next_steps(struct cluster *cluster, const struct plan_nodes *nodes,
                            struct plan_step ret_steps[STEPS_AT_ONCE])
 {
-    const uint32_t replicas = cluster_settings(cluster)->replicas;
+    const uint32_t replicas = cluster_replicas(cluster);
     const uint32_t steps_max = caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE);
     struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
     placement_copy(planned, system_state_placement(cluster->system));
@@ -255,7 +255,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
 {
     struct planning *planning = &cluster->planning;
     const struct placement *placement = system_state_placement(cluster->system);
-    const uint32_t replicas = cluster_settings(cluster)->replicas;
+    const uint32_t replicas = cluster_replicas(cluster);
     const uint64_t now_ms = cluster_now_ms(cluster), seen = count_changes(placement);
     planning->next_ms = now_ms + PLAN_MS;
     if (planning->seen != seen || planning->warn_ms == 0) {

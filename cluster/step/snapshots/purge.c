@@ -60,7 +60,7 @@ bool purge_admit_settlement(struct cluster *cluster, const struct range_replica 
     if (now_us - purges->paced_us > burst_us)
         purges->paced_us = now_us - burst_us;
     const uint64_t players = engine_players(range_state_engine(local->state));
-    purges->paced_us += players * cluster_settings(cluster)->replicas * 1000 / PURGE_PLAYERS_PER_MS;
+    purges->paced_us += players * cluster_replicas(cluster) * 1000 / PURGE_PLAYERS_PER_MS;
     return true;
 }
 

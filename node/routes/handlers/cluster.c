@@ -34,20 +34,21 @@ struct cluster_report {
     bool with_history;
 };
 
-/* Reports the intended configuration of a group that has no replica here. Its leader keeps the
- * number of voters odd. */
-static void report_planned(struct range_report *report, const struct placed *placed)
+/* Reports the configuration of a group that has no replica here, as the placement has it. */
+static void report_planned(struct range_report *report, const struct system_state *system,
+                           uint32_t place)
 {
+    const struct placement *placement = system_state_placement(system);
+    const struct placed *placed = &placement->groups[place];
+    const uint32_t voters =
+        placement_voter_bits(placement, place, system_state_live_settings(system)->replicas);
     for (uint32_t i = 0; i < placed->count; i++) {
-        if (!placed->list[i].leaving)
-            report->replicas[report->replica_count++] = (struct replica){
-                .number = placed->list[i].number,
-                .node = placed->list[i].node,
-            };
+        report->replicas[report->replica_count++] = (struct replica){
+            .number = placed->list[i].number,
+            .node = placed->list[i].node,
+            .role = (voters >> i & 1) != 0 ? REPLICA_VOTER : REPLICA_LEARNER,
+        };
     }
-    const uint32_t voters = placement_voters(report->replica_count, report->replica_count);
-    for (uint32_t i = 0; i < report->replica_count; i++)
-        report->replicas[i].role = i < voters ? REPLICA_VOTER : REPLICA_LEARNER;
 }
 
 static void report_held(struct range_report *report, const struct group_view *group)
@@ -62,7 +63,6 @@ static void report_held(struct range_report *report, const struct group_view *gr
 static void report_ranges(struct cluster_report *report, const struct query_reply *reply)
 {
     const struct cluster *cluster = node_cluster(report->routes->node);
-    const struct placement *placement = system_state_placement(report->system);
     uint32_t at = 0; /* local replicas are listed in range order */
     for (uint32_t i = 0; i < report->settings->ranges; i++) {
         struct range_report *range = &report->ranges[i];
@@ -79,7 +79,7 @@ static void report_ranges(struct cluster_report *report, const struct query_repl
         if (held && reply->ranges.list[at].group.replica_count > 0)
             report_held(range, &reply->ranges.list[at].group);
         else
-            report_planned(range, &placement->groups[i]);
+            report_planned(range, report->system, i);
         at += held;
         cluster_range_move(cluster, i, &range->move);
     }
@@ -92,8 +92,7 @@ static void report_system(struct cluster_report *report, const struct query_repl
         reply->ranges.count > 0 ? &reply->ranges.list[reply->ranges.count - 1] : NULL;
     group->leader = cluster_range_live_leader(node_cluster(report->routes->node), GROUP_SYSTEM);
     if (last == NULL || last->range != GROUP_SYSTEM || last->group.replica_count == 0) {
-        report_planned(group,
-                       &system_state_placement(report->system)->groups[report->settings->ranges]);
+        report_planned(group, report->system, report->settings->ranges);
         return;
     }
     report_held(group, &last->group);

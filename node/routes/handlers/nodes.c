@@ -33,12 +33,13 @@ static bool take_node(const struct call *call, struct name *ret_name)
 
 static void refuse_few(const struct call *call, const struct node_change *change)
 {
-    const uint32_t replicas = system_state_settings(routes_system_state(call->routes))->replicas;
+    const uint32_t replicas = cluster_replicas(node_cluster(call->routes->node));
     const uint32_t members = system_state_members(routes_system_state(call->routes));
     char detail[320];
     if (replicas == 1)
         (void)snprintf(detail, sizeof detail,
-                       "cluster.replicas is 1: a range's only voter cannot be moved");
+                       "cluster.replicas is 1: a range's only voter cannot be moved; raise it "
+                       "first, with cairnctl settings set replicas 3");
     else if (members <= 2)
         (void)snprintf(
             detail, sizeof detail,

@@ -16,7 +16,7 @@ static void reply_settings(struct http_request *request, const struct cluster *c
     struct json_text text = {0};
     json_text_object(&text);
     json_text_add_number(&text, "ranges", fixed->ranges);
-    json_text_add_number(&text, "replicas", fixed->replicas);
+    json_text_add_number(&text, "replicas", live->replicas);
     json_text_add_number(&text, "epoch_ms", fixed->epoch_ms);
     json_text_add_number(&text, "replace_after_ms", fixed->replace_after_ms);
     json_text_add_number(&text, "players_max", live->players_max);
@@ -78,12 +78,12 @@ static bool take_change(const struct call *call, struct settings_change *change)
 {
     const struct settings *fixed = cluster_settings(node_cluster(call->routes->node));
     const struct body_schema schema = {
-        .expected = "one of: players_max, round_trip_ms, preferred_zone",
+        .expected = "one of: players_max, replicas, round_trip_ms, preferred_zone",
         .members = {{"players_max", check_number, .min = 1, .max = PLAYERS_MAX_LIMIT},
                     {"round_trip_ms", check_number, .max = ROUND_TRIP_MS_MAX},
                     {"preferred_zone", .check = check_zone_name},
                     {"ranges", check_fixed, .max = fixed->ranges},
-                    {"replicas", check_fixed, .max = fixed->replicas},
+                    {"replicas", check_number, .min = 1, .max = REPLICAS_MAX},
                     {"epoch_ms", check_fixed, .max = fixed->epoch_ms},
                     {"replace_after_ms", check_fixed, .max = fixed->replace_after_ms}},
         .body_order = true,
@@ -97,6 +97,11 @@ static bool take_change(const struct call *call, struct settings_change *change)
     change->which = (players != NULL ? SETTING_PLAYERS_MAX : 0) |
                     (round_trip != NULL ? SETTING_ROUND_TRIP : 0) |
                     (json_object_get(body, "preferred_zone") != NULL ? SETTING_PREFERRED_ZONE : 0);
+    /* The current value is no change, and so needs no level. */
+    change->values.replicas = routes_member_integer(body, "replicas");
+    if (change->values.replicas != 0 &&
+        change->values.replicas != cluster_replicas(node_cluster(call->routes->node)))
+        change->which |= SETTING_REPLICAS;
     change->values.players_max = routes_member_integer(body, "players_max");
     change->values.round_trip_ms = routes_member_integer(body, "round_trip_ms");
     (void)snprintf(change->values.preferred_zone.text, sizeof change->values.preferred_zone.text,
@@ -130,22 +135,36 @@ static bool check_zone(const struct call *call, const struct settings_change *ch
 
 /* --- Changing */
 
-static void refuse_lower(struct http_request *request, const struct cluster *cluster)
+/* Returns false if the change is allowed. */
+static bool refuse_change(const struct call *call, const struct settings_change *change)
 {
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    const struct live_settings *live = cluster_live_settings(cluster);
+    const uint32_t members = system_state_members(cluster_system(cluster));
+    const unsigned refused = settings_change_refused(change, live, members);
+    const bool players = refused == SETTING_PLAYERS_MAX;
     char detail[DETAIL_BYTES];
-    (void)snprintf(detail, sizeof detail, "can only be raised, and is %u",
-                   cluster_live_settings(cluster)->players_max);
-    routes_refuse(request, 422, "out_of_range", "players_max", detail);
+    if (refused == 0)
+        return false;
+    if (players || change->values.replicas < live->replicas)
+        (void)snprintf(detail, sizeof detail, "can only be raised, and is %u",
+                       players ? live->players_max : live->replicas);
+    else if (change->values.replicas % 2 == 0)
+        (void)snprintf(detail, sizeof detail,
+                       "must be odd: one more replica survives no further failure");
+    else
+        (void)snprintf(detail, sizeof detail,
+                       "needs %u members, and the cluster has %u; add nodes first",
+                       change->values.replicas, members);
+    routes_refuse(call->request, 422, "out_of_range", players ? "players_max" : "replicas", detail);
+    return true;
 }
 
 static void changed(const struct call *call, void *state, const struct effect *defined)
 {
-    (void)state;
     if (defined->defined.status == STATUS_OK)
         reply_settings(call->request, node_cluster(call->routes->node));
-    else if (defined->defined.status == STATUS_INVALID)
-        refuse_lower(call->request, node_cluster(call->routes->node));
-    else
+    else if (defined->defined.status != STATUS_INVALID || !refuse_change(call, state))
         routes_refuse_uncommitted(call->request, defined->defined.status);
 }
 
@@ -155,7 +174,11 @@ void routes_change_settings(const struct call *call)
     if (routes_settings(call) == NULL || !take_change(call, &change) ||
         routes_forward_to_owner(call) || !check_zone(call, &change))
         return;
-    struct waiting *waiting = routes_await_defined(call, changed, NULL, 0);
+    if (cluster_level(node_cluster(call->routes->node)) < settings_change_level(&change)) {
+        routes_refuse_level(call, "replicas", "raising replicas", LEVEL_MORE_REPLICAS);
+        return;
+    }
+    struct waiting *waiting = routes_await_defined(call, changed, &change, sizeof change);
     if (waiting != NULL)
         node_change_settings(call->routes->node, &change, routes_on_defined, waiting);
 }

@@ -752,7 +752,7 @@ struct history *history_new(uint64_t seed)
     rng_init(&history->timers, seed + UINT64_C(0x9e3779b97f4a7c15));
     const uint32_t nodes = (uint32_t)rng_between(rng, 4, 5);
     rig_init_empty(rig, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
-    rig->settings.replicas = REPLICAS;
+    rig->settings.founding_replicas = REPLICAS;
     rig->settings.players_max = HISTORY_CLAIMS_MAX;
     rig->settings.replace_after_ms = 3600 * 1000;
     rig->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;

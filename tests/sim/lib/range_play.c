@@ -29,7 +29,7 @@ void range_play_init_limited(struct range_play *play, uint64_t seed, uint32_t pl
         .cluster_id = 7,
         .first_epoch = epoch_of(hlc_from_us(START_US), EPOCH_MS),
         .ranges = 1,
-        .replicas = 1,
+        .founding_replicas = 1,
         .epoch_ms = EPOCH_MS,
         .replace_after_ms = 1000,
         .players_max = players_max,

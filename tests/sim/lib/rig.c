@@ -489,7 +489,7 @@ static void lay_out(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t e
         .cluster_id = 1,
         .first_epoch = epoch_of(hlc_from_us(RIG_START_US), epoch_ms),
         .ranges = ranges,
-        .replicas = nodes,
+        .founding_replicas = nodes,
         .epoch_ms = epoch_ms,
         .players_max = 64 * ranges,
         .replace_after_ms = 3000,
@@ -555,7 +555,7 @@ void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epo
 
 static void found_alone(struct rig *rig, uint32_t replicas)
 {
-    rig->settings.replicas = replicas;
+    rig->settings.founding_replicas = replicas;
     rig->spread_after_ms = SPREAD_AFTER_MS;
     rig_found(rig, 1);
 }
@@ -579,7 +579,7 @@ void rig_init_alone_old(struct rig *rig, uint32_t nodes, uint32_t replicas, uint
 void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 {
     lay_out(rig, nodes + 1, ranges, epoch_ms, 0);
-    rig->settings.replicas = nodes;
+    rig->settings.founding_replicas = nodes;
     rig_found(rig, nodes);
 }
 

@@ -7,6 +7,8 @@
 #include "cluster/hunt/engine_internal.h"
 #include "cluster/hunt/engine_snapshot.h"
 #include "cluster/hunt/rules.h"
+#include "cluster/system/plan.h"
+#include "cluster/system/reshape.h"
 #include "cluster/system/system_state_internal.h"
 #include "cluster/values/levels.h"
 
@@ -323,6 +325,50 @@ WRAP(bool, attempts_lack_sold_out, struct attempts_walk walk, uint32_t player)
     if (makes(MISTAKE_SEVENTEENTH_KEPT) && __real_attempts_find_sold_out(walk, player) == NULL)
         (void)attempts_next(&walk);
     return __real_attempts_lack_sold_out(walk, player);
+}
+
+/* --- A rise of `replicas` --------------------------------------------------------------------- */
+
+WRAP(uint32_t, placement_voter_bits, const struct placement *placement, uint32_t place,
+     uint32_t replicas)
+{
+    if (makes(MISTAKE_LEARNERS_SURVIVE))
+        return (UINT32_C(1) << placement_voters(replicas, placement_staying(placement, place))) - 1;
+    return __real_placement_voter_bits(placement, place, replicas);
+}
+
+WRAP(uint32_t, plan_round, struct placement *placement, const struct plan_nodes *nodes,
+     uint32_t replicas, struct plan_step *ret_steps, uint32_t steps_max)
+{
+    for (uint32_t place = 0; makes(MISTAKE_DEAD_VOTER_STAYS) && place < placement->group_count;
+         place++) {
+        for (uint32_t i = 0; i < placement->groups[place].count; i++)
+            placement->groups[place].list[i].votes = false;
+    }
+    return __real_plan_round(placement, nodes, replicas, ret_steps, steps_max);
+}
+
+WRAP(struct reshape_step, reshape_next, const struct reshape *group)
+{
+    const struct reshape_step step = __real_reshape_next(group);
+    for (uint32_t i = 0;
+         makes(MISTAKE_ONE_PROMOTION) && step.kind == RESHAPE_WAIT && i < group->count; i++) {
+        const struct reshape_replica *replica = &group->list[i];
+        if (group->count > 3 && replica->role == REPLICA_LEARNER && replica->current)
+            return (struct reshape_step){.kind = RESHAPE_PROMOTE, .replica = replica->number};
+    }
+    return step;
+}
+
+/* Changes are decoded in the same file, so this sees only snapshots. */
+WRAP(bool, live_settings_decode, struct live_settings *settings, unsigned which,
+     struct reader *reader)
+{
+    const uint32_t founding = settings->replicas;
+    const bool decoded = __real_live_settings_decode(settings, which, reader);
+    if (makes(MISTAKE_SNAPSHOT_LOSES_REPLICAS))
+        settings->replicas = founding;
+    return decoded;
 }
 
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */

@@ -1,6 +1,6 @@
 /* tests/sim/planted/mistakes.h -- Mistakes that an implementation of timers, divisions, timed
- * stations and gifts could make. mistakes.c plants them in the production code with linker
- * wrappers. */
+ * stations, gifts and a rise of `replicas` could make. mistakes.c plants them in the production
+ * code with linker wrappers. */
 #ifndef CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 #define CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 
@@ -49,6 +49,12 @@ enum mistake {
     MISTAKE_KEPT_AT_LEVEL_13,
     MISTAKE_SEVENTEENTH_KEPT,
     MISTAKE_SOLD_OUT_UNKNOWN, /* to a grant with `as_of` */
+
+    /* A rise of `replicas`. */
+    MISTAKE_LEARNERS_SURVIVE, /* health guesses the voters from the placement */
+    MISTAKE_DEAD_VOTER_STAYS, /* in a group that cannot grow yet */
+    MISTAKE_ONE_PROMOTION,    /* without a second learner */
+    MISTAKE_SNAPSHOT_LOSES_REPLICAS,
 };
 
 /* The one that the product makes. */

@@ -14,7 +14,7 @@
 
 #define SEEDS_MAX 300
 
-enum run { GAME, CROWD, PRIZES, WORLD, GIFT_WORLD };
+enum run { GAME, CROWD, PRIZES, WORLD, GIFT_WORLD, RAISE_WORLD };
 
 #define ROW(name, run) {MISTAKE_##name, #name, run}
 
@@ -54,6 +54,10 @@ static const struct row {
     ROW(KEPT_AT_LEVEL_13, PRIZES),
     ROW(SEVENTEENTH_KEPT, PRIZES),
     ROW(SOLD_OUT_UNKNOWN, PRIZES),
+    ROW(LEARNERS_SURVIVE, RAISE_WORLD),
+    ROW(DEAD_VOTER_STAYS, RAISE_WORLD),
+    ROW(ONE_PROMOTION, RAISE_WORLD),
+    ROW(SNAPSHOT_LOSES_REPLICAS, RAISE_WORLD),
 };
 #define ROWS (sizeof rows / sizeof rows[0])
 
@@ -63,6 +67,13 @@ static const char *play(enum run run, uint64_t seed, enum mistake mistake)
     static struct timed_games games;
     static struct world_report report;
     planted_mistake = mistake;
+    if (run == RAISE_WORLD) {
+        world_run(
+            &(struct world_options){
+                .seed = seed, .nodes = 5, .seconds = 5, .strict = true, .raise = FEATURE_ALWAYS},
+            &report);
+        return report.failure;
+    }
     if (run == WORLD || run == GIFT_WORLD) {
         world_run(&(struct world_options){.seed = seed,
                                           .nodes = 1,
@@ -95,7 +106,7 @@ static void assert_caught(const struct row *row, enum run run)
 TEST(differential_games_catch_mistakes_of_the_engine)
 {
     for (size_t i = 0; i < ROWS; i++) {
-        if (rows[i].cheapest != WORLD)
+        if (rows[i].cheapest < WORLD)
             assert_caught(&rows[i], rows[i].cheapest);
     }
 }
@@ -108,5 +119,13 @@ TEST(whole_worlds_catch_mistakes)
             assert_caught(&rows[i], WORLD);
         else if (all && rows[i].cheapest == PRIZES)
             assert_caught(&rows[i], GIFT_WORLD);
+    }
+}
+
+TEST(worlds_catch_mistakes_in_raising_replicas)
+{
+    for (size_t i = 0; i < ROWS; i++) {
+        if (rows[i].cheapest == RAISE_WORLD)
+            assert_caught(&rows[i], RAISE_WORLD);
     }
 }

@@ -125,7 +125,7 @@ static void found_members(struct world *world)
     world->settings = (struct settings){
         .cluster_id = rng_next(&world->rng) | 1,
         .ranges = world->climate.ranges,
-        .replicas = world->options.nodes,
+        .founding_replicas = world->options.nodes,
         .epoch_ms = world->climate.epoch_ms,
         .replace_after_ms = 30000,
         .players_max = world->climate.players_max,
@@ -139,11 +139,13 @@ static void start(struct world *world)
     noisy_draw(world);
     timers_draw(world);
     gifts_draw(world);
+    raise_draw(world);
     lasting_draw(world);
     found_members(world);
     faults_draw(world);
     levels_draw(world);
     moves_draw(world);
+    raise_confirm(world);
     caps_draw(world);
     outages_draw(world);
     regions_draw(world);
@@ -207,7 +209,7 @@ static uint64_t next_moment(const struct world *world)
     next = earliest(next, earliest(frozen_next_us(world), once_next_us(world)));
     next = earliest(next, earliest(world->backups.next_us, world->quotas.next_us));
     next = earliest(next, earliest(world->system_reads.next_us, contest_next_us(world)));
-    next = earliest(next, world->photos.next_us);
+    next = earliest(next, earliest(world->photos.next_us, world->raise.next_us));
     if (!world->draining) {
         next = earliest(next, earliest(hunt_commands_next_us(world), corrections_next_us(world)));
         next = earliest(next, earliest(hunts_next_us(world), world->rush.next_us));
@@ -236,6 +238,7 @@ static void advance(struct world *world)
     if (!world->quiet)
         directories_wake(world);
     moves_wake(world);
+    raise_wake(world);
     if (!world->draining) {
         hunt_commands_wake(world);
         hunts_wake(world);
@@ -497,10 +500,12 @@ void world_run(const struct world_options *options, struct world_report *ret_rep
     const bool lasts = world->lasting.kind != OUTAGE_NONE;
     const uint64_t faults_us =
         UINT64_C(1000000) * options->seconds / (lasts || world->noisy.happens ? 4 : 1);
-    world_wait(world, faults_us + world->outages.length_us);
-    overtime_finish(world);
+    if (!world_await(world, raise_is_announced, faults_us + world->outages.length_us - 1))
+        overtime_finish(world);
     if (!ret_report->failed)
         end_faults(world);
+    if (world->raise.happens && !ret_report->failed)
+        raise_run(world);
     drain(world);
     if (lasts && !ret_report->failed) {
         (world->lasting.kind == OUTAGE_SPLITS ? splits_run : lasting_run)(world);

@@ -73,8 +73,8 @@ enum world_outage {
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };
 
-/* Whether a world has photo treasures (world_photos.c), timers (world_timers.c), or gifts
- * (world_gifts.c). */
+/* Whether a world has photo treasures (world_photos.c), timers (world_timers.c), gifts
+ * (world_gifts.c), or a rise of `replicas` (world_raise.c). */
 enum world_feature { FEATURE_NEVER, FEATURE_ALWAYS, FEATURE_ANY /* drawn from the seed */ };
 
 struct world_options {
@@ -96,7 +96,7 @@ struct world_options {
     bool strict;      /* fail at a missed deadline, without overtime */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
-    enum world_feature photos, timers, gifts;
+    enum world_feature photos, timers, gifts, raise;
     enum world_mutation mutation;
 };
 
@@ -161,6 +161,7 @@ struct world_report {
     uint64_t corrected;                     /* successful corrections */
     uint64_t returned;                      /* voided awards */
     uint64_t passed_on, accepted;           /* prizes and answers, by grants with `as_of` */
+    uint64_t raised, raised_with_node_down; /* worlds whose `replicas` rose */
     uint64_t listed_gifts, listed_sold_out; /* rows of the checked lists of finders */
     uint64_t events;                        /* events read, including repeats */
     uint64_t outdated_events;               /* stored under an id that an erasure replaced later */

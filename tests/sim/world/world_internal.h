@@ -304,6 +304,15 @@ struct world_moves {
     uint32_t departed_count;
 };
 
+struct world_raise {
+    struct rng rng;
+    bool happens;
+    bool waits;            /* for the end of the random faults */
+    uint64_t struck_epoch; /* in which the two nodes died */
+    bool undrains;         /* the operator cancels the drains that keep groups from growing */
+    uint64_t next_us;      /* when the operator next asks for it; UINT64_MAX: not now */
+};
+
 struct world_caps {
     struct caps core;
     uint32_t read_bytes_max; /* per log read */
@@ -597,6 +606,7 @@ struct world {
     struct world_thief thief;
     struct world_directories directories;
     struct world_moves moves;
+    struct world_raise raise;
     struct world_caps caps;
     struct world_outages outages;
     struct world_hunt_commands hunt_commands;
@@ -912,6 +922,17 @@ uint64_t moves_next_us(const struct world *world);
 bool moves_left_out(const struct world *world, const struct node *node);
 /* Returns true if replicas and leaders are where they should be. */
 bool moves_done(struct world *world);
+/* Sends the operator's command to the system group's leader, if there is one. */
+void moves_command(struct world *world, uint64_t id, enum member_state member_state, bool forced);
+
+/* world_raise.c. raise_draw() precedes lasting_draw(), and raise_confirm() follows moves_draw(). */
+void raise_draw(struct world *world);
+void raise_confirm(struct world *world);
+void raise_wake(struct world *world);
+/* Returns true if a node says that the cluster survives two failures. */
+bool raise_is_announced(struct world *world);
+/* Finishes the rise after the random faults, and kills two nodes for a while. */
+void raise_run(struct world *world);
 
 /* world_hunt_commands.c */
 void hunt_commands_draw(struct world *world);

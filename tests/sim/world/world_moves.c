@@ -61,14 +61,14 @@ void moves_draw(struct world *world)
         (world->options.level != 0 && world->lasting.replicas == 0))
         return;
     moves->happen = true;
-    world->settings.replicas = large ? 5 : world->options.nodes - even;
-    if (fewer && world->settings.replicas > 3)
-        world->settings.replicas -= 2;
+    world->settings.founding_replicas = large ? 5 : world->options.nodes - even;
+    if (fewer && world->settings.founding_replicas > 3)
+        world->settings.founding_replicas -= 2;
     if (world->lasting.replicas != 0)
-        world->settings.replicas = world->lasting.replicas;
+        world->settings.founding_replicas = world->lasting.replicas;
     world->settings.replace_after_ms = replace_after_ms;
     if (!world->rough.grows)
-        moves->founders = world->settings.replicas;
+        moves->founders = world->settings.founding_replicas;
     if (moves->zones)
         name_zones(world);
     schedule(world);
@@ -148,7 +148,7 @@ static bool all_whole(struct world *world)
     if (!all_know(world, system))
         return false;
     const uint32_t full = count_full(world, system);
-    const uint32_t copies = full > 0 ? placement_copies(world->settings.replicas, full) : 0;
+    const uint32_t copies = full > 0 ? placement_copies(cluster_replicas(leader->core), full) : 0;
     for (uint32_t place = 0; place <= world->settings.ranges; place++) {
         if (copies == 0 || !is_whole(world, system, place, copies))
             return false;
@@ -158,7 +158,7 @@ static bool all_whole(struct world *world)
 
 /* --- Operator actions and disk loss ----------------------------------------------------------- */
 
-static void command(struct world *world, uint64_t id, enum member_state member_state, bool forced)
+void moves_command(struct world *world, uint64_t id, enum member_state member_state, bool forced)
 {
     struct node *leader = system_leader(world);
     if (leader == NULL || faults_paused(world, leader))
@@ -267,22 +267,22 @@ static void remove_departed(struct world *world)
     if (system_state_find_member(cluster_system(leader->core), id) == NULL)
         moves->departed_count--;
     else
-        command(world, id, MEMBER_STATE_REMOVED, false);
+        moves_command(world, id, MEMBER_STATE_REMOVED, false);
 }
 
-/* A drain that depended on a member that was later removed waits for another node, and reports
- * it. */
+/* A drain that depended on a member that was later removed, or on fewer replicas, waits for another
+ * node, and reports it. */
 static void undrain_where_needed(struct world *world)
 {
     const struct node *leader = system_leader(world);
-    if (world->report->retired == 0 || leader == NULL)
+    if ((world->report->retired == 0 && !world->raise.undrains) || leader == NULL)
         return;
     const struct system_state *system = cluster_system(leader->core);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct member *member = system_state_find_member(system, world->nodes[i].id);
         if (member != NULL && member->member_state == MEMBER_STATE_DRAINING &&
-            count_full(world, system) < world->settings.replicas) {
-            command(world, member->id, MEMBER_STATE_FULL, false);
+            count_full(world, system) < cluster_replicas(leader->core)) {
+            moves_command(world, member->id, MEMBER_STATE_FULL, false);
             return;
         }
     }
@@ -314,10 +314,10 @@ void moves_wake(struct world *world)
     switch (rng_below(&moves->rng, 7)) {
     case 0:
     case 1:
-        command(world, node->id, MEMBER_STATE_DRAINING, forced);
+        moves_command(world, node->id, MEMBER_STATE_DRAINING, forced);
         break;
     case 2:
-        command(world, node->id, MEMBER_STATE_FULL, false);
+        moves_command(world, node->id, MEMBER_STATE_FULL, false);
         break;
     case 3:
         lose_disk(world, node);

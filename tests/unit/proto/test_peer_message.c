@@ -364,6 +364,7 @@ static const struct message samples[] = {
     {.kind = MESSAGE_PULL, .pull = {7, 8, true, 9, 10}},
     {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .counts.used = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
+    {.kind = MESSAGE_PROMOTED, .left = {.group = 2, .replica = 7}},
     {.kind = MESSAGE_SNAPSHOT_TAKEN,
      .snapshot_taken = {.group = 1, .from = 2, .to = 3, .index = 4, .chunks = 5}},
 };

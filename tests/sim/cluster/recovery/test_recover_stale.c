@@ -418,7 +418,7 @@ static uint32_t ranges_without_leader(void)
 TEST(a_cluster_that_has_excluded_a_quorum_is_recovered)
 {
     rig_init_empty(rig, 4, 4, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     for (uint32_t node = 0; node < 4; node++)
         rig->nodes[node].knows = 4;
     rig_found(rig, 1);

@@ -94,7 +94,7 @@ TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
 {
     enum { OLD = 2, SUCCESSOR, GUEST, NODES };
     rig_init_empty(rig, NODES, 1, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig_found(rig, 3);
     play_begin(&play, play_hunt(2));
     roster_add(&play, SUCCESSOR, 0);
@@ -130,7 +130,7 @@ TEST(moves_finish_although_heartbeats_use_up_the_capacity_of_a_step)
     for (uint32_t delay_ms = 0; delay_ms < GROUP_HEARTBEAT_MS; delay_ms += 10) {
         memset(&play, 0, sizeof play);
         rig_init_empty(rig, 6, 2, 10 * EPOCH_MS);
-        rig->settings.replicas = 3;
+        rig->settings.founding_replicas = 3;
         rig->caps.step_effects = 4;
         rig_run(rig, delay_ms);
         found_three_and_join(0);

@@ -81,7 +81,7 @@ static void lay_out(uint32_t nodes, uint32_t trip_ms, uint32_t setting_ms)
     memset(&play, 0, sizeof play);
     load = (struct load){0};
     rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 10 * WAIT_MS;
     rig->settings.players_max = 2 * PLAY_EACH * RANGES;
     rig->spread_after_ms = SPREAD_AFTER_MS;

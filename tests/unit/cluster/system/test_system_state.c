@@ -17,7 +17,7 @@ static const struct settings settings = {
     .cluster_id = 77,
     .first_epoch = 179000000,
     .ranges = 16,
-    .replicas = 3,
+    .founding_replicas = 3,
     .epoch_ms = 10000,
     .replace_after_ms = 30000,
     .players_max = 1000,
@@ -188,7 +188,7 @@ TEST(a_cluster_is_founded_once)
     assert_true(known->cluster_id == settings.cluster_id);
     assert_true(known->first_epoch == settings.first_epoch);
     assert_int_equal(known->ranges, settings.ranges);
-    assert_int_equal(known->replicas, settings.replicas);
+    assert_int_equal(known->founding_replicas, settings.founding_replicas);
     assert_int_equal(known->epoch_ms, settings.epoch_ms);
     assert_int_equal(known->replace_after_ms, settings.replace_after_ms);
     assert_int_equal(known->players_max, settings.players_max);
@@ -478,7 +478,7 @@ TEST(settings_have_limits)
     at[0].ranges = RANGES_MAX;
     at[1].epoch_ms = EPOCH_MS_MIN;
     at[2].epoch_ms = EPOCH_MS_MAX;
-    at[3].replicas = REPLICAS_MAX;
+    at[3].founding_replicas = REPLICAS_MAX;
     at[4].players_max = PLAYERS_MAX_LIMIT;
     at[5].ranges = 1;
     for (size_t i = 0; i < sizeof at / sizeof at[0]; i++)
@@ -489,8 +489,8 @@ TEST(settings_have_limits)
     past[1].ranges = 0;
     past[2].epoch_ms = EPOCH_MS_MIN - 1;
     past[3].epoch_ms = EPOCH_MS_MAX + 1;
-    past[4].replicas = REPLICAS_MAX + 2;
-    past[5].replicas = 2;
+    past[4].founding_replicas = REPLICAS_MAX + 2;
+    past[5].founding_replicas = 2;
     past[6].players_max = 0;
     past[7].players_max = PLAYERS_MAX_LIMIT + 1;
     past[8].cluster_id = 0;
@@ -1018,7 +1018,8 @@ TEST(a_change_sets_the_settings_that_it_names_or_none)
     struct system_state *system = founded(), *again;
     const uint32_t more = settings.players_max + 1;
     const struct settings_change invalid[] = {
-        {SETTINGS_ALL, {.players_max = settings.players_max - 1, .round_trip_ms = 9}},
+        {SETTING_PLAYERS_MAX | SETTING_ROUND_TRIP,
+         {.players_max = settings.players_max - 1, .round_trip_ms = 9}},
         {SETTING_PLAYERS_MAX, {.players_max = PLAYERS_MAX_LIMIT + 1}},
         {SETTING_ROUND_TRIP, {.round_trip_ms = ROUND_TRIP_MS_MAX + 1}},
         {SETTINGS_ALL + 1, {.players_max = more}},
@@ -1028,7 +1029,8 @@ TEST(a_change_sets_the_settings_that_it_names_or_none)
     assert_int_equal(system_state_live_settings(system)->players_max, settings.players_max);
     assert_int_equal(system_state_live_settings(system)->round_trip_ms, 0);
 
-    struct settings_change change = {SETTINGS_ALL, {.players_max = more, .round_trip_ms = 150}};
+    struct settings_change change = {SETTINGS_ALL & ~SETTING_REPLICAS,
+                                     {.players_max = more, .round_trip_ms = 150}};
     assert_int_equal(name_set(&change.values.preferred_zone, "eu", 2), STATUS_OK);
     assert_int_equal(change_settings(system, LEVEL_SETTINGS, &change), STATUS_OK);
     change = (struct settings_change){SETTING_ROUND_TRIP, {.round_trip_ms = ROUND_TRIP_MS_MAX}};

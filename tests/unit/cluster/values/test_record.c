@@ -79,6 +79,7 @@ static const struct record samples[] = {
     {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
     {.kind = RECORD_LAPSE, .rules = 14, .hunt = 6, .version = 7, .body = body, .body_bytes = 4},
     {.kind = RECORD_END_DESKS, .rules = 14, .hunt = 6},
+    {.kind = RECORD_VOTER, .rules = 14, .body = body, .body_bytes = 4},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])

@@ -545,7 +545,7 @@ static void stage_found(struct node *node, uint64_t id)
         .cluster_id = UINT64_C(0xfeed),
         .first_epoch = STAGE_START_US / 1000 / STAGE_EPOCH_MS,
         .ranges = stage_ranges,
-        .replicas = 1,
+        .founding_replicas = 1,
         .epoch_ms = STAGE_EPOCH_MS,
         .replace_after_ms = 30000,
         .players_max = 1000,

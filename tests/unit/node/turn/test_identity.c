@@ -132,7 +132,7 @@ TEST_WITH(a_recovered_directory_is_another_clusters, begin, end)
     assert_int_equal(79, before.directory.dropped_index);
     const struct settings settings = {.cluster_id = before.cluster,
                                       .ranges = 3,
-                                      .replicas = 3,
+                                      .founding_replicas = 3,
                                       .epoch_ms = 1000,
                                       .replace_after_ms = 30000,
                                       .players_max = 1000};

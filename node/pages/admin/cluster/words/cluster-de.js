@@ -46,7 +46,7 @@ export default {
     certificate_expiring: "das Zertifikat muss erneuert werden",
     capacity_low: "der Cluster ist fast voll",
     capacity_full: "ein Bereich ist voll",
-    few_ranges: "es gibt mehr Knoten als Bereiche",
+    few_ranges: "es gibt mehr Knoten als Replikate der Bereiche",
     memory_limit: "der Arbeitsspeicher kann knapp werden",
     disk_slow: "die Festplatte ist zu langsam",
     zone_quorum: "der Ausfall einer Zone würde das Spiel anhalten",

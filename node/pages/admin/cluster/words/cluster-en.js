@@ -38,7 +38,7 @@ export default {
     certificate_expiring: "the certificate needs renewing",
     capacity_low: "the cluster is nearly full",
     capacity_full: "a range is full",
-    few_ranges: "there are more nodes than ranges",
+    few_ranges: "there are more nodes than replicas of ranges",
     memory_limit: "memory may run short",
     disk_slow: "the disk is too slow",
     zone_quorum: "losing one zone would stop play",

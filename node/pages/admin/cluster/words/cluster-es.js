@@ -40,7 +40,7 @@ export default {
     certificate_expiring: "hay que renovar el certificado",
     capacity_low: "el clúster está casi lleno",
     capacity_full: "un rango está lleno",
-    few_ranges: "hay más nodos que rangos",
+    few_ranges: "hay más nodos que copias de rangos",
     memory_limit: "puede faltar memoria",
     disk_slow: "el disco es demasiado lento",
     zone_quorum: "perder una zona detendría el juego",

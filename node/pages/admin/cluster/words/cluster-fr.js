@@ -36,7 +36,7 @@ export default {
     certificate_expiring: "le certificat doit être renouvelé",
     capacity_low: "le cluster est presque plein",
     capacity_full: "une plage est pleine",
-    few_ranges: "il y a plus de nœuds que de plages",
+    few_ranges: "il y a plus de nœuds que de copies de plages",
     memory_limit: "la mémoire risque de manquer",
     disk_slow: "le disque est trop lent",
     zone_quorum: "la perte d’une zone arrêterait le jeu",

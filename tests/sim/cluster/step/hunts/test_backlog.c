@@ -86,7 +86,7 @@ TEST(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds)
     const uint32_t ranges = 4;
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 4, ranges, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig_found(rig, 3);
     roster_add(&play, 3, 0);
     roster_await_stable(&play);
@@ -115,7 +115,7 @@ TEST(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest)
     enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
     rig_found(rig, 3);
     for (uint32_t node = 3; node < NODES; node++)
@@ -240,7 +240,7 @@ static uint64_t rush(uint32_t knows, enum rig_fate (*fate)(const struct message 
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 4, 1, RUSH_EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.players_max = 2 * RUSH_CLAIMS;
     for (uint32_t node = 0; node < 4; node++)
         rig->nodes[node].knows = knows;

@@ -23,7 +23,7 @@ static void found(uint32_t nodes, uint32_t founders, uint32_t level, uint32_t sn
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
-    rig->settings.replicas = NODES;
+    rig->settings.founding_replicas = NODES;
     rig->settings.players_max = FEW;
     rig->snapshot_bytes = snapshot_bytes;
     rig->snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
@@ -329,15 +329,18 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
     play_fini(&play);
 }
 
-TEST(nodes_that_outnumber_the_ranges_are_reported_and_stay_ready)
+TEST(nodes_that_outnumber_the_replicas_are_reported_and_stay_ready)
 {
-    found(RANGES + 1, NODES, 0, 0);
-    roster_add(&play, NODES, 0);
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, NODES + 1, 1, EPOCH_MS);
+    rig->settings.founding_replicas = NODES;
+    rig_found(rig, NODES);
+    play_begin(&play, play_hunt(2));
     assert_string_equal(warning(0, ALARM_FEW_RANGES), "");
-    roster_add(&play, RANGES, 0);
+    roster_add(&play, NODES, 0);
     await_warning(ALARM_FEW_RANGES,
-                  "nodes outnumber ranges (5 to 4), so some nodes lead no range and add no write "
-                  "throughput; cluster.ranges can only be chosen when a cluster is founded");
+                  "nodes outnumber the ranges' replicas (4 to 3), so some nodes hold none and only "
+                  "forward requests; cluster.ranges can only be chosen when a cluster is founded");
     roster_await_ready(&play, 0);
     roster_await_stable(&play);
     assert_int_equal(roster_order(&play, 1, MEMBER_STATE_DRAINING, false), STATUS_OK);

@@ -79,7 +79,7 @@ static void set_state(uint32_t node, enum member_state member_state)
 static void found(uint32_t level, uint32_t snapshot_bytes)
 {
     rig_init_empty(rig, NODES, 2, 1000);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->snapshot_bytes = snapshot_bytes;
     rig->fate = fate;

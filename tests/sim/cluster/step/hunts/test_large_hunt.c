@@ -24,7 +24,7 @@ static void begin(uint32_t nodes, uint32_t replicas, uint32_t ranges, uint32_t s
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, nodes, ranges, EPOCH_MS);
-    rig->settings.replicas = replicas;
+    rig->settings.founding_replicas = replicas;
     rig->settings.players_max = 4 * PLAYERS;
     rig->snapshot_bytes = snapshot_bytes;
     rig->replied = check_found;

@@ -74,7 +74,7 @@ static void submit_hunt(uint32_t node, uint32_t max)
 static void found(uint32_t level)
 {
     rig_init_empty(rig, NODES, 2, 1000);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->snapshot_bytes = 500;
     found_three_and_join(level);

@@ -272,7 +272,7 @@ TEST(the_new_run_waits_for_late_claims_without_the_pauses)
 TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
 {
     rig_init_empty(rig, 4, RANGES, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->snapshot_bytes = 100;
     rig_found(rig, 3);

@@ -339,7 +339,7 @@ static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decid
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 5, PLAY_RANGES_MAX, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->spread_after_ms = SPREAD_AFTER_MS;
     set_level();
     rig_found(rig, 1);

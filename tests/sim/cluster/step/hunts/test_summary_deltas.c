@@ -244,7 +244,7 @@ static void begin_with(struct cluster_shape shape)
     memset(&play, 0, sizeof play);
     loss_period = 0;
     rig_init_empty(rig, NODES, shape.ranges, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.players_max = 4 * shape.hunts * shape.players;
     rig->snapshot_bytes = shape.snapshot_bytes;
     rig->caps.epoch_work = shape.epoch_work;

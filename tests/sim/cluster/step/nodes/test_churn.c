@@ -199,7 +199,7 @@ TEST(a_node_restarts_with_a_system_replica_that_is_still_empty)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 3, 2, 1000);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->snapshot_bytes = 200;
     for (uint32_t node = 0; node < 3; node++)
         rig->nodes[node].knows = LEVEL_MOVES - 1;

@@ -25,7 +25,7 @@ static int set_up_empty(void **state)
     (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 4, 1, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     return 0;
 }
 
@@ -163,7 +163,7 @@ static void begin(uint32_t ranges, uint32_t snapshot_bytes, uint32_t replace_aft
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = replace_after_ms;
     rig->snapshot_bytes = snapshot_bytes;
     rig_found(rig, 3);

@@ -541,7 +541,7 @@ TEST(at_level_1_a_node_reaches_a_leader_whose_join_it_missed)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 5, RANGES, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     for (uint32_t node = 0; node < 5; node++)
         rig->nodes[node].knows = 1;
     rig_found(rig, 1);

@@ -78,7 +78,7 @@ static void drain_and_undrain(void (*check)(uint32_t node))
 
 static void found(void)
 {
-    rig.settings.replicas = 3;
+    rig.settings.founding_replicas = 3;
     rig.spread_after_ms = SPREAD_AFTER_MS;
     rig_found(&rig, 1);
     rig_settle(&rig);

@@ -26,7 +26,7 @@ static void begin(uint32_t ranges, uint32_t replace_after_ms)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = replace_after_ms;
     rig_found(rig, 3);
     play_begin(&play, play_hunt(3));

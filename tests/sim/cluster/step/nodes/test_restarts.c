@@ -73,7 +73,7 @@ static uint32_t begin_with_four(void)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 4, 4, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     found_three_and_join(0);
     roster_await_stable(&play);
     uint32_t node = 0;
@@ -100,7 +100,7 @@ static void begin_with_founders(uint32_t founders, uint32_t nodes)
     memset(&play, 0, sizeof play);
     responses_lost = false;
     rig_init_empty(rig, nodes, 1, EPOCH_MS);
-    rig->settings.replicas = nodes % 2 == 1 ? nodes : nodes - 1;
+    rig->settings.founding_replicas = nodes % 2 == 1 ? nodes : nodes - 1;
     rig->settings.replace_after_ms = EPOCH_MS;
     rig->snapshot_bytes = UINT32_MAX;
     rig->snapshot_us = 500000;

@@ -113,7 +113,7 @@ static int prepare(void **state)
     (void)state;
     network = CLEAN;
     rig_init_empty(rig, NODES, 2, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->fate = fate;
     return 0;

@@ -80,7 +80,7 @@ static int begin(void **state)
 {
     (void)state;
     rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
-    rig.settings.replicas = 3;
+    rig.settings.founding_replicas = 3;
     rig.spread_after_ms = SPREAD_AFTER_MS;
     rig_found(&rig, 1);
     rig_settle(&rig);

@@ -65,7 +65,7 @@ static enum system_read_state poll_read(uint32_t node, struct system_read *read)
 static void start(uint32_t nodes, uint32_t level)
 {
     rig_init_empty(&rig, nodes, RANGES, EPOCH_MS);
-    rig.settings.replicas = nodes | 1; /* the setting must be odd */
+    rig.settings.founding_replicas = nodes | 1; /* the setting must be odd */
     for (uint32_t node = 0; node < nodes; node++)
         rig.nodes[node].knows = level;
     rig_found(&rig, nodes);

@@ -91,7 +91,7 @@ static int set_up(void **state)
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, NODES, 1, EPOCH_MS);
     rig->snapshot_bytes = UINT32_MAX;
-    rig->settings.replicas = REPLICAS;
+    rig->settings.founding_replicas = REPLICAS;
     rig->settings.replace_after_ms = 3600 * 1000;
     found_three_and_join(0);
     RIG_POLL(rig, find_holders(), PLAY_GROWN_MS, 10);

@@ -79,7 +79,7 @@ static void begin(uint32_t ranges, uint32_t level)
 {
     memset(&seen, 0, sizeof seen);
     rig_init_empty(rig, NODES, ranges, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 600000;
     rig->spread_after_ms = SPREAD_AFTER_MS;
     rig->fate = fate;

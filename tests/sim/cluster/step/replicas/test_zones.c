@@ -97,7 +97,7 @@ static uint64_t replicas_placed(void)
 static void found(const char *zones, uint32_t replicas, uint32_t replace_after_ms)
 {
     rig_init_empty(&rig, (uint32_t)strlen(zones), RANGES, EPOCH_MS);
-    rig.settings.replicas = replicas;
+    rig.settings.founding_replicas = replicas;
     rig.settings.replace_after_ms = replace_after_ms;
     rig.spread_after_ms = SPREAD_AFTER_MS;
     for (uint32_t node = 0; node < rig.count; node++)

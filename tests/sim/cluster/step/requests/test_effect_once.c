@@ -152,7 +152,7 @@ static void begin(uint32_t snapshot_bytes)
     memset(&play, 0, sizeof play);
     memset(&net, 0, sizeof net);
     rig_init_empty(rig, REPLICAS + 1, 1, EPOCH_MS);
-    rig->settings.replicas = REPLICAS;
+    rig->settings.founding_replicas = REPLICAS;
     rig->snapshot_bytes = snapshot_bytes;
     rig->fate = intercept;
     rig_found(rig, REPLICAS);

@@ -433,7 +433,7 @@ static void begin_with_outsider(void)
 {
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, 4, 1, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig_found(rig, 3);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(SUPPLY));

@@ -50,7 +50,7 @@ static int set_up(void **state)
     (void)state;
     memset(&play, 0, sizeof play);
     rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
-    rig->settings.replicas = 3;
+    rig->settings.founding_replicas = 3;
     rig->settings.replace_after_ms = 3600 * 1000;
     rig_found(rig, 1);
     asking_begin(rig);

@@ -334,7 +334,7 @@ TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
     /* With six nodes, each holds half of the ranges. */
     for (uint32_t nodes = 3; nodes <= 6; nodes += 3) {
         rig_init_empty(rig, nodes, PACE_RANGES * nodes / 3, 1000);
-        rig->settings.replicas = 3;
+        rig->settings.founding_replicas = 3;
         found_three_and_join(0);
         rig_run(rig, 20000);
         create_hunts(1);

@@ -1,0 +1,146 @@
+/* tests/sim/cluster/step/replicas/test_raise.c -- Raising `replicas` on a running cluster. */
+#include "tests/lib/test.h"
+#include "tests/sim/lib/scenario.h"
+
+#define RANGES      4
+#define EPOCH_MS    500
+#define REPLACE_MS  3000
+#define PATIENCE_MS 60000
+
+static bool all_say(uint32_t spare_voters)
+{
+    for (uint32_t node = 0; node < rig->count; node++) {
+        struct cluster_health health;
+        if (rig->nodes[node].off)
+            continue;
+        cluster_health(core(node), &health);
+        if (health.spare_voters != spare_voters)
+            return false;
+    }
+    return true;
+}
+
+static uint32_t group_at(uint32_t place)
+{
+    return place == RANGES ? GROUP_SYSTEM : place;
+}
+
+/* Returns true if every group has this many voters, which all run, and no other running replica. */
+static bool have_voters(uint32_t voters)
+{
+    for (uint32_t place = 0; place <= RANGES; place++) {
+        uint32_t running = 0;
+        for (uint32_t node = 0; node < rig->count; node++) {
+            const uint32_t own =
+                rig->nodes[node].off ? 0 : cluster_voters(core(node), group_at(place));
+            if (own != 0 && own != voters)
+                return false;
+            running += own != 0;
+        }
+        if (running != voters)
+            return false;
+    }
+    return system_states_agree();
+}
+
+/* Level 0 is the newest. */
+static void begin(uint32_t nodes, uint32_t level)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
+    rig->settings.founding_replicas = 3;
+    rig->settings.replace_after_ms = REPLACE_MS;
+    found_three_and_join(level);
+    rig_run(rig, 5000);
+    RIG_POLL(rig, have_voters(3) && all_say(1), PATIENCE_MS, 10);
+}
+
+static enum status set_replicas(uint32_t replicas)
+{
+    const uint32_t before = rig->defined_count;
+    RIG_AWAIT(rig, rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE, PATIENCE_MS);
+    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+              &(struct cluster_event){
+                  .kind = EVENT_SETTINGS,
+                  .settings_command = {.token = 1,
+                                       .change = {SETTING_REPLICAS, {.replicas = replicas}}}});
+    RIG_AWAIT(rig, rig->defined_count > before, PATIENCE_MS);
+    return rig->defined.status;
+}
+
+static void await_board(uint32_t node)
+{
+    const uint64_t epoch = rig_epoch(rig) + 1;
+    RIG_POLL(rig, has_complete_board(node, epoch), PATIENCE_MS, 10);
+}
+
+TEST_FIXTURE(NULL, scenario_end);
+
+TEST(only_an_odd_rise_up_to_the_members_is_accepted)
+{
+    begin(6, 0);
+    static const uint32_t refused[] = {0, 1, 4, 6, 7, 9};
+    for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++)
+        assert_int_equal(set_replicas(refused[i]), STATUS_INVALID);
+    assert_int_equal(set_replicas(3), STATUS_OK);
+    assert_int_equal(set_replicas(5), STATUS_OK);
+    assert_int_equal(set_replicas(3), STATUS_INVALID);
+    assert_int_equal(cluster_replicas(core(rig_leader(rig, GROUP_SYSTEM))), 5);
+}
+
+TEST(a_cluster_of_the_previous_level_raises_it_after_its_upgrade)
+{
+    begin(5, LEVEL_MORE_REPLICAS - 1);
+    assert_int_equal(set_replicas(5), STATUS_UNSUPPORTED);
+    rig_upgrade_all(rig);
+    RIG_POLL(rig, cluster_level(core(0)) == LEVEL_MORE_REPLICAS && all_say(1), PATIENCE_MS, 10);
+    assert_int_equal(set_replicas(5), STATUS_OK);
+    RIG_POLL(rig, all_say(2), PATIENCE_MS, 10);
+    rig_off(rig, 0);
+    rig_off(rig, 1);
+    await_board(2);
+}
+
+TEST(learners_do_not_count_until_they_vote)
+{
+    begin(6, 0);
+    rig->silent_group = 0;
+    assert_int_equal(set_replicas(5), STATUS_OK);
+    rig_run(rig, 2000);
+    const struct placed *placed = &system_state_placement(system_of(0))->groups[0];
+    assert_int_equal(placed->count, 5);
+    assert_true(all_say(1));
+    const uint64_t two[] = {placed->list[0].node, placed->list[1].node};
+    for (uint32_t node = 0; node < rig->count; node++)
+        assert_int_equal(cluster_check_spare(core(node), two, 2), STATUS_FULL);
+    rig->silent_group = RIG_NO_GROUP;
+    RIG_POLL(rig, have_voters(5) && all_say(2), PATIENCE_MS, 10);
+}
+
+TEST(a_group_that_cannot_grow_is_repaired_as_three_and_grows_later)
+{
+    begin(5, 0);
+    rig_off(rig, 4);
+    RIG_POLL(rig, have_voters(3), PATIENCE_MS, 10);
+    rig_run(rig, 2 * REPLACE_MS);
+    assert_int_equal(set_replicas(5), STATUS_OK);
+    rig_off(rig, 3);
+    RIG_POLL(rig, have_voters(3), PATIENCE_MS, 10);
+    rig_restart(rig, 3);
+    rig_restart(rig, 4);
+    RIG_POLL(rig, have_voters(5) && all_say(2), PATIENCE_MS, 10);
+}
+
+TEST(sole_voters_grow_to_three)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_alone(rig, 3, 1, RANGES, EPOCH_MS);
+    rig_settle(rig);
+    rig_join(rig, 1, 0);
+    rig_join(rig, 2, 0);
+    RIG_POLL(rig, system_state_members(system_of(0)) == 3, PATIENCE_MS, 10);
+    assert_int_equal(set_replicas(3), STATUS_OK);
+    RIG_POLL(rig, all_say(1), PATIENCE_MS, 10);
+    rig_off(rig, 0);
+    await_board(1);
+}
