@@ -7,6 +7,7 @@
 
 The cluster has five nodes (`nodes 3`: three) and is aged before the first fault (`aged 0`: it is
 new). `joiners 3`: so many more nodes are there, and come in by the fault `join`.
+`waves 4`: in the first half of the run, as many players again arrive three times, and use the nodes that run then.
 `organiser 1`: somebody bans, corrects, names and pauses meanwhile.
 `editor 1`: instead, somebody publishes new versions and pauses (play/editor.py).
 `routes 1`: the hunt has routes, groups, typed answers and late claims.
@@ -33,15 +34,16 @@ from pathlib import Path
 from host import Failure
 from stage.zones import ZONES
 
-SETTINGS = {"nodes": (1, 9), "seconds": (8, 3600), "players": (1, 10000), "rate": (10, 5000),
-            "joiners": (0, 6), "organiser": (0, 1), "reactions": (0, 90), "epoch_ms": (400, 60000), "ranges": (1, 64),
+NODES_MAX = 12
+SETTINGS = {"nodes": (1, NODES_MAX), "seconds": (8, 3600), "players": (1, 10000), "rate": (10, 5000),
+            "joiners": (0, NODES_MAX - 1), "waves": (1, 8), "organiser": (0, 1), "reactions": (0, 90),
+            "epoch_ms": (400, 60000), "ranges": (1, 64),
             "aged": (0, 1), "zones": (0, 1), "threads": (0, 64), "routes": (0, 1), "teams": (0, 1),
             "editor": (0, 1), "questions": (0, 1), "contests": (0, 1), "photos": (0, 1), "deletions": (0, 1),
             "timers": (0, 1), "release": (1, 4)}
 WHOM = ("any", "busiest", "all", "two", "others", *(f"zone-{zone}" for zone in ZONES))
 RANDOM = "random"
 REQUIRED = "required"
-NODES_MAX = 9
 PRELUDE_SEEDS = 1 << 40  # so that it has other random faults than the main scenario
 QUIET_S = 3  # before the end: what is broken then is healed while they still play
 
@@ -82,7 +84,7 @@ class Scenario:
     settings: dict[str, int] = field(default_factory=lambda: {
         "nodes": 5, "joiners": 0, "seconds": 30, "players": 150, "rate": 200, "reactions": 15, "epoch_ms": 1000,
         "ranges": 16, "organiser": 0, "aged": 1, "zones": 0, "threads": 0, "routes": 0, "teams": 0,
-        "editor": 0, "questions": 0, "contests": 0, "photos": 0, "deletions": 0, "timers": 0})
+        "editor": 0, "questions": 0, "contests": 0, "photos": 0, "deletions": 0, "timers": 0, "waves": 1})
     lines: list[Line] = field(default_factory=list)
     after: str = ""
     prelude: "Scenario | None" = None

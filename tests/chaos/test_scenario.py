@@ -45,8 +45,8 @@ class Scenarios(unittest.TestCase):
                 ("kill|stp any from 3", "'kill|stp' is neither"),
                 ("kill|random any from 3", "'kill|random' is neither"),
                 ("random any from 3 required", "a random fault cannot be required"),
-                ("nodes 99", "nodes takes a number from 1 to 9"),
-                ("nodes many", "nodes takes a number from 1 to 9"),
+                ("nodes 99", "nodes takes a number from 1 to 12"),
+                ("nodes many", "nodes takes a number from 1 to 12"),
                 ("kill any", "'from' is missing"),
                 ("kill any from", "a time is missing"),
                 ("kill any from 3 every 0", "'every 0' is out of bounds"),
@@ -65,7 +65,7 @@ class Scenarios(unittest.TestCase):
                 ("timers 1", "'timers 1' needs 'organiser 1'"),
                 ("slow-store all from 3", "slow-store needs the setting 'photos 1'"),
                 ("photos 1\nregion-down two from 3", "region-down cannot be combined"),
-                ("nodes 6\njoiners 4", "there are at most 9 nodes")):
+                ("nodes 9\njoiners 4", "there are at most 12 nodes")):
             with self.subTest(text), self.assertRaises(Failure) as raised:
                 parse(text)
             self.assertIn(words, str(raised.exception))
@@ -87,7 +87,7 @@ class Scenarios(unittest.TestCase):
         made = read(SCENARIOS / "everything", sorted(KINDS))
         kinds = {step.kind for seed in range(10) for part in (made.prelude, made) for step in part.plan(seed, MIX)}
         self.assertEqual(set(KINDS) - kinds, {"region-down", "lost-system", "lost-system-restarts",
-                                              "lost-both-restarts", "noisy-neighbour"})
+                                              "lost-both-restarts", "noisy-neighbour", "raise-replicas", "lose-two"})
 
     def test_every_run_of_everything_requires_a_throttle_an_organiser_a_broken_link_and_an_outage(self) -> None:
         made = read(SCENARIOS / "everything", sorted(KINDS))

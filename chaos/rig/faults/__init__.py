@@ -16,6 +16,7 @@ from faults.programs import Downgrade, RaiseLevel, Upgrade
 from faults.quorums import (CutOffNode, CutOffRange, LostBoth, LostBothRestarts, LostRange, LostSystem,
                             LostSystemRestarts)
 from faults.regions import RegionDown
+from faults.replicas import LoseTwo, RaiseReplicas
 from faults.scarcity import (Descriptors, Flood, Garbage, Memory, PeerGarbage, SlowClients,
                              Starved)
 from faults.sizes import Drain, Join, Replace
@@ -84,6 +85,9 @@ KINDS: dict[str, type[Fault]] = {
     "lost-system-restarts": LostSystemRestarts,
     # regions
     "region-down": RegionDown,
+    # replicas
+    "lose-two": LoseTwo,
+    "raise-replicas": RaiseReplicas,
     # scarcity
     "descriptors": Descriptors,
     "flood": Flood,

@@ -24,6 +24,7 @@ from play.rehearsal import ROSTER, Rehearsal
 from play.script import Script
 from play.timekeeper import Timekeeper
 from play.watch import Watch
+from play.waves import Waves
 from stage.server import Server
 
 Json = dict[str, Any]
@@ -150,15 +151,18 @@ class Game:
         self.begun_us = now_us()
         if self.script:
             self.script.play_opening()
-        load = self.start_load({
-            "hunt": rules.hunt, "seed": rules.seed, **{key: rules.settings[key] for key in (
-                "players", "rate", "seconds", "reactions")}},
-            self.rehearsal.load_flags(rules.folder) if self.rehearsal else [])
+        options: dict[str, int | str] = {"hunt": rules.hunt, "seed": rules.seed, **{
+            key: rules.settings[key] for key in ("players", "rate", "seconds", "reactions")}}
+        load = self.start_load(options, self.rehearsal.load_flags(rules.folder) if self.rehearsal else [])
+        # A hunt file's players come from one roster, and a target's load is what its owner has asked for.
+        count = rules.settings.get("waves", 1) if self.script else 1
+        waves = Waves(rules.load, rules.folder, self._running, options, count)
         # Without a token of its own, a node may take the rig for the administrator, who sees through a freeze.
         visits = self.by_hand or ("frozen_at" in self.hunt and bool(self.servers[0].token))
         rallies = Rallies(self._running, rules.seed, self.facts, self.level)
         contests = Contests(self.servers, rules.folder, rules.seed, self.epoch_ms, self.level)
-        beside = ThreadPoolExecutor(3)
+        beside = ThreadPoolExecutor(4)
+        arriving = beside.submit(waves.run)
         contesting = beside.submit(contests.run) if rules.settings.get("contests") else None
         late = beside.submit(self.script.play_late, rules.settings["seconds"]) if self.script else None
         rallying = beside.submit(rallies.run) if rules.settings["teams"] else None
@@ -168,7 +172,7 @@ class Game:
                 if self.by_hand:
                     organiser.start(self.level)
                 self.attempt(meanwhile)
-                self.history = load.end()
+                self.history = load.end() + arriving.result()
                 if self.direct and self.level >= VERSIONS_LEVEL:  # so no node runs an earlier release
                     self.history = [{**line, "single_attempt": "failed_at" not in line} for line in self.history]
                 rules.say(self.AFTER_PLAY)
@@ -196,6 +200,7 @@ class Game:
             rallies.over.set()
             contests.over.set()
             contests.cancelled.set()
+            waves.cancelled.set()
             if self.script:
                 self.script.cancelled.set()
             beside.shutdown(wait=False)

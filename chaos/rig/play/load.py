@@ -18,9 +18,9 @@ class Load:
     """Each player has a connection, up to CONNECTIONS_MAX: those who wait for a slow node take none from the others."""
 
     def __init__(self, program: Path, folder: Path, servers: list[Server],
-                 options: dict[str, int | str], flags: Sequence[str] = ()) -> None:
-        self.record = folder / "play.record"
-        self.log = folder / "play.log"
+                 options: dict[str, int | str], flags: Sequence[str] = (), name: str = "play") -> None:
+        self.record = folder / f"{name}.record"
+        self.log = folder / f"{name}.log"
         self.seconds = int(options["seconds"])
         self.stopped = False
         chosen = [f"--{key}={value}" for key, value in options.items()]

@@ -2,7 +2,8 @@
 
 from bisect import bisect_left
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import groupby, pairwise
+from statistics import median_high
 from typing import Sequence
 
 from judge.evidence import Evidence, Json
@@ -73,6 +74,17 @@ def strips(evidence: Evidence) -> list[Strip]:
         else:
             done.append(Strip(page["at_us"], until, leaders))
     return done
+
+
+def live_nodes(evidence: Evidence) -> list[tuple[int, int]]:
+    """(since when, how many members are alive), whenever that changes. Nodes may disagree, so it is their median."""
+    counts: dict[int, list[int]] = {}
+    for page in evidence.shown("cluster"):
+        if members := page["body"].get("members"):
+            slot_us = page["at_us"] - page["at_us"] % (1000 * SLOT_MS)
+            counts.setdefault(slot_us, []).append(sum(member.get("state") == "alive" for member in members))
+    steps = [(at_us, median_high(counts[at_us])) for at_us in sorted(counts)]
+    return [next(same) for _, same in groupby(steps, key=lambda step: step[1])]
 
 
 def epochs_behind(evidence: Evidence) -> list[tuple[int, float]]:

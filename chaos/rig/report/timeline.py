@@ -1,4 +1,4 @@
-"""The timeline: four rows over one time, with the faults shaded behind all of them. Shapes are SVG that
+"""The timeline: rows over one time, with the faults shaded behind all of them. Shapes are SVG that
 stretches to any width; words are HTML, so that they stay readable on a phone."""
 
 import math
@@ -7,12 +7,12 @@ from typing import Iterable
 
 from judge.evidence import Evidence, Json
 from report.layout import ended_us, failure_name, placed
-from report.series import SLOT_MS, epochs_behind, slots, strips
+from report.series import SLOT_MS, epochs_behind, live_nodes, slots, strips
 from report.violations import begun_us, numbered
 
 WIDE = 1000.0  # units from left to right
 COLOURS = ("#3b6fb6", "#d98a29", "#3f9c6d", "#a65aa8", "#c4524a", "#6d7f2f", "#2f8f9c", "#8a6a4f",
-           "#777777")
+           "#777777", "#d06f9e", "#b3a325", "#5a54c4")
 APART = WIDE / 10  # on a phone, marks that are nearer would overlap
 
 
@@ -74,6 +74,17 @@ class Timeline:
                        f'y="{70 - 66 * slot.answers / most:.1f}" '
                        f'height="{66 * slot.answers / most:.1f}"/>' for at, slot in enumerate(seen))
         return self.row("Throughput", f"answered actions; peak: {most * 1000 // SLOT_MS} per second", 70, bars)
+
+    def nodes(self) -> str:
+        """Omitted if their number never changes."""
+        steps = live_nodes(self.evidence)
+        if len(steps) < 2:
+            return ""
+        most = max(count for _, count in steps)
+        ends = [self.at(at) for at, _ in steps[1:]] + [WIDE]
+        points = [(x, 56 - 52 * count / most) for (at, count), end in zip(steps, ends) for x in (self.at(at), end)]
+        return self.row("Nodes", f"alive; {steps[0][1]} at first, at most {most}, {steps[-1][1]} at the end", 56,
+                        self.line(points, "median"))
 
     def waits(self) -> str:
         """Logarithmic: 1 ms is the ground, each decade a step."""
@@ -165,8 +176,8 @@ class Timeline:
         ticks = "".join(f'<span style="left:{100 * at / seconds:.2f}%">{at} s</span>'
                         for at in range(0, int(seconds * 0.9) + 1, step))
         labels = self.flags() + self.labels(self.injected, "fault", "") + self.labels(self.observed, "observed", "O")
-        return (f'{self.legend()}<div class="timeline">{labels}{self.answers()}{self.waits()}{self.leaders()}'
-                f'{self.settling()}{self.lateness()}<div class="ticks">{ticks}</div></div>')
+        return (f'{self.legend()}<div class="timeline">{labels}{self.answers()}{self.nodes()}{self.waits()}'
+                f'{self.leaders()}{self.settling()}{self.lateness()}<div class="ticks">{ticks}</div></div>')
 
 
 def _log10(value: float) -> float:

@@ -46,6 +46,7 @@ class Cluster:
         self.draining: set[str] = set()
         self.throttled: set[str] = set()
         self.lock = threading.Lock()  # for choosing a node by those, and by `outside`
+        self.replicas = 3
         self.damaged = False  # replicas were lost, and may not have been rebuilt yet
         self.whole_since: float | None = None
         self.key = folder / "cluster.key"
@@ -163,7 +164,7 @@ class Cluster:
     def is_whole(self) -> bool:
         """Each range has its leader and all its voters, as all see it who have a copy of it."""
         nodes = self.members_now
-        voters = min(3, len(nodes) - 1 + len(nodes) % 2)
+        voters = min(self.replicas, len(nodes) - 1 + len(nodes) % 2)
         seen = set()
         for node in nodes:
             view = node.page("/v1/cluster")
@@ -190,7 +191,7 @@ class Cluster:
         views = [view for view in views if view is not None]
         if 2 * len(views) <= len(names) or not all(
                 sorted(member["name"] for member in view["members"]) == names and not view["ranges_moving"]
-                and all(len(set(one["voters"])) >= 3 for one in view["ranges"]) for view in views):
+                and all(len(set(one["voters"])) >= self.replicas for one in view["ranges"]) for view in views):
             self.whole_since = None
             return False
         self.whole_since = self.whole_since or time.monotonic()
@@ -242,10 +243,10 @@ class Cluster:
             if node.runs:
                 exits[node.name] = node.stop()
 
-    def order(self, method: str, path: str) -> bool:
+    def order(self, method: str, path: str, body: dict[str, int] | None = None) -> bool:
         """An administrator's request, which any member that answers passes on. True: it succeeded."""
         for node in self.members_now:
-            answer = ask(node.http, method, path, token=node.token, wait_s=QUICK_S) if node.runs else None
+            answer = ask(node.http, method, path, body, token=node.token, wait_s=QUICK_S) if node.runs else None
             if answer is not None and answer.status == 200:
                 return True
         return False
