@@ -42,7 +42,7 @@ class Rounds(unittest.TestCase):
         """Our side reaches 16 000, 8000 and 16 000 claims/s in its rounds, and sustains 13 500. The other reaches 4000,
         4000 and 2000, and sustains 4000."""
         def side(name, limits):
-            def start():
+            def start(filled):
                 self.order.append(name)
                 limit = limits.pop(0) if len(limits) > 1 else limits[0]
                 return nullcontext(lambda options: report(5.0 if options["rate"] <= limit else 500.0))
@@ -69,7 +69,7 @@ class Rounds(unittest.TestCase):
         self.assertEqual(self.result.raw[-1]["what"], "ours, single, 13000 claims/s for 60 s")
 
     def test_a_side_that_never_holds_fails(self):
-        stalled = {"ours": lambda: nullcontext(lambda options: report(500.0))}
+        stalled = {"ours": lambda filled: nullcontext(lambda options: report(500.0))}
         with tempfile.TemporaryDirectory() as out, mock.patch("os.sync"), self.assertRaisesRegex(Failure, "none of 12"):
             versus.sustain(Run("", Path(out), False, 1, 1, None), stalled, versus.ROWS["single"], {"ours": 1000})
 

@@ -9,8 +9,9 @@ Each side is offered rising rates, for two seconds each, until it has twice miss
 halfway between its highest success and the next step. The machine's speed drifts, so the sides take turns for three
 rounds, in alternating order, each on new servers and alone on the machine, and a ratio is taken within a round.
 
-Each side must then sustain its median for a minute, on new servers. After a miss it is offered a tenth less. The
-machine's other load and the longest fsync of an independent probe are recorded beside every trial.
+Each side must then sustain its median for a minute, on new servers. After a miss it is offered a tenth less. Cairn's
+log is filled first, so that the minute includes a compaction and snapshots. The machine's other load and the longest
+fsync of an independent probe are recorded beside every trial.
 
 Claims go to any of Cairn's nodes, but straight to the Valkey primary that owns their player.
 
@@ -42,6 +43,8 @@ MISSES_MAX = 2
 SUSTAINED_S = 60
 STEP_DOWN = 0.9
 SUSTAINED_TRIALS_MAX = 12
+SNAPSHOTS, LEVEL0 = "cairn_snapshots_stored_total", "cairn_store_level0_files"
+FILLED_FILES = 28  # the first compaction and snapshots come at about 36
 # Every trial thus includes the end of an epoch.
 EPOCH_MS = 1000
 # A side gets the connections for this long a response, as far as the usual limit of 1024 descriptors allows.
@@ -72,26 +75,36 @@ SMOKE_RATES = (300, 600)
 
 Curve = dict[int, float]  # p99 in ms, by rate
 Offer = Callable[[Json], Json]  # runs a load generator with these options, and returns its report
-Side = Callable[[], AbstractContextManager[Offer]]
+Side = Callable[[bool], AbstractContextManager[Offer]]  # starts servers, with a filled log if the argument is true
 
 
 @contextmanager
-def cairn(run: Run, bin_folder: str) -> Iterator[Offer]:
+def cairn(run: Run, bin_folder: str, filled: bool) -> Iterator[Offer]:
     """Every build gets this one's cairn-load."""
-    def offer(options: Json) -> Json:
+    def load(options: Json) -> Json:
         wire = {"format": "protobuf" if options["batch"] == 1 else "protobuf+lz4", "connect-first": None}
         report: Json = run_json(load_command(run.bin, cluster.nodes, options | wire), options["seconds"] + 60)
+        return report
+
+    def offer(options: Json) -> Json:
+        before = cluster.nodes[0].metrics()
+        report = load(options)
+        after = cluster.nodes[0].metrics()
+        report |= {"snapshots": after[SNAPSHOTS] - before[SNAPSHOTS], "level0_files": [before[LEVEL0], after[LEVEL0]]}
         # A claim with any other outcome would have been less work.
         if not report["outcomes"].keys() <= {"nothing", "already", "found"}:
             raise Failure(f"Cairn returned outcomes that the hunt does not have: {report['outcomes']}")
         return report
 
     with BenchCluster(bin_folder, str(run.out), EPOCH_MS) as cluster:
+        while filled and cluster.nodes[0].metrics()[LEVEL0] < FILLED_FILES:
+            check_report(load({"rate": 0, "batch": 100, "connections": 12, "seconds": 1, "players": 1000}))
         yield offer
 
 
 @contextmanager
-def rival(run: Run, program: str) -> Iterator[Offer]:
+def rival(run: Run, program: str, _filled: bool) -> Iterator[Offer]:
+    """It never rewrites its log, so a long one would cost it nothing."""
     def offer(options: Json) -> Json:
         report: Json = run_json(cluster.command(options), options["seconds"] + 60)
         cluster.check(report, options["batch"])
@@ -132,7 +145,7 @@ def trial(run: Run, name: str, offer: Offer, workload: Workload, seconds: int, r
 
 def play(run: Run, name: str, side: Side, workload: Workload) -> Curve:
     os.sync()  # or the previous side's writeback would delay this one's fsyncs
-    with side() as offer:
+    with side(False) as offer:
         curve = climb(run.size(SMOKE_RATES, workload.rates),
                       lambda rate: p99_ms(trial(run, name, offer, workload, run.seconds, rate)))
     bench.say(f"{name}, {workload.title}: {highest(curve)} claims/s")
@@ -143,17 +156,18 @@ def sustain(run: Run, sides: dict[str, Side], workload: Workload, rates: dict[st
     """Returns the rate that each side held, which is at most that in `rates`."""
     seconds = run.size(run.seconds, SUSTAINED_S)
     lines = [[f"{workload.title}, for {seconds} s", "claims/s", "p99, ms", "longest, ms", "longest fsync, ms",
-              "other load, cores"]]
+              "other load, cores", "snapshots"]]
     run.tables.append(lines)
     held: dict[str, int] = {}
     for step in range(SUSTAINED_TRIALS_MAX):
         for name in [name for name in sides if name not in held]:
             rate = int(float(f"{rates[name] * STEP_DOWN ** step:.2g}")) or SMOKE_RATES[0]
             os.sync()
-            with sides[name]() as offer:
+            with sides[name](not run.short) as offer:
                 report = trial(run, name, offer, workload, seconds, rate)
             lines.append([name, bench.number(rate, 0), f"{p99_ms(report):.1f}", f"{report['max_ms']:.0f}",
-                          f"{report['longest_fsync_ms']:.0f}", f"{report['other_cores'] + report['stolen_cores']:.2f}"])
+                          f"{report['longest_fsync_ms']:.0f}", f"{report['other_cores'] + report['stolen_cores']:.2f}",
+                          f"{report.get('snapshots', 0):.0f}"])
             bench.say(f"{name}, {workload.title}: p99 of {lines[-1][2]} ms at {rate} claims/s for {seconds} s")
             if p99_ms(report) < P99_MAX_MS or run.short:
                 held[name] = rate
