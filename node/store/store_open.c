@@ -19,7 +19,7 @@
 #define CACHE_BYTES      (UINT32_C(4) << 20) /* only lagging followers and restarts read */
 #define MEMTABLES_MAX    6                   /* they absorb a burst while the budget rises */
 #define JOBS_MAX         2
-#define LEVEL1_MEMTABLES 32
+#define LEVEL1_MEMTABLES 40 /* see STORE_LEVEL0_COMPACT */
 #define INFO_LOG_BYTES   (UINT32_C(1) << 20)
 #define INFO_LOGS_MAX    2
 #define INFO_LOG_HEADER  5 /* rocksdb::InfoLogLevel::HEADER_LEVEL */

@@ -12,8 +12,10 @@
 #include "node/store/store_pace.h"
 
 /* Level 0 tables overlap, as each holds all groups, so a compaction rewrites every live entry. It
- * is put off until snapshots have replaced most of them. It then needs room for levels 0 and 1,
- * which the default disk.reserve_bytes leaves. */
+ * is put off until snapshots have replaced most of them: RocksDB starts it at this many tables, or
+ * when they are as large as level 1 may be. That size is therefore above the log that 16 ranges
+ * write between snapshots. It then needs room for both levels, which the default
+ * disk.reserve_bytes leaves. */
 #define STORE_LEVEL0_COMPACT 48
 #define STORE_LEVEL0_SLOW    128
 #define STORE_LEVEL0_STOP    160

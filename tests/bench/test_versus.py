@@ -45,7 +45,8 @@ class Rounds(unittest.TestCase):
             def start(filled):
                 self.order.append(name)
                 limit = limits.pop(0) if len(limits) > 1 else limits[0]
-                return nullcontext(lambda options: report(5.0 if options["rate"] <= limit else 500.0))
+                return nullcontext(lambda options: report(5.0 if options["rate"] <= limit else 500.0,
+                                                          acknowledged=options["rate"] * options["seconds"]))
             return start
 
         self.order = []
@@ -63,15 +64,15 @@ class Rounds(unittest.TestCase):
 
     def test_a_side_steps_down_from_its_median_until_it_holds_for_a_minute(self):
         self.assertEqual([line[:3] for line in self.result.tables[0][1:]],
-                         [["ours", "16 000", "500.0"], ["other", "4 000", "5.0"], ["ours", "14 000", "500.0"],
-                          ["ours", "13 000", "5.0"]])
-        self.assertEqual(self.result.figures[1].pairs, [(4000, 13000)])
+                         [["ours", "14 000", "500.0"], ["other", "3 600", "5.0"], ["ours", "13 000", "5.0"]])
+        self.assertEqual(self.result.figures[1].pairs, [(3600, 13000)])
         self.assertEqual(self.result.raw[-1]["what"], "ours, single, 13000 claims/s for 60 s")
 
-    def test_a_side_that_never_holds_fails(self):
-        stalled = {"ours": lambda filled: nullcontext(lambda options: report(500.0))}
-        with tempfile.TemporaryDirectory() as out, mock.patch("os.sync"), self.assertRaisesRegex(Failure, "none of 12"):
-            versus.sustain(Run("", Path(out), False, 1, 1, None), stalled, versus.ROWS["single"], {"ours": 1000})
+    def test_a_side_that_never_holds_or_ends_early_fails(self):
+        for result, message in ((report(500.0, acknowledged=60000), "none of 12"), (report(), "ended early")):
+            sides = {"ours": lambda filled, result=result: nullcontext(lambda options: result)}
+            with tempfile.TemporaryDirectory() as out, mock.patch("os.sync"), self.assertRaisesRegex(Failure, message):
+                versus.sustain(Run("", Path(out), False, 1, 1, None), sides, versus.ROWS["single"], {"ours": 1000})
 
     def test_the_table_has_the_medians_of_the_steps_that_most_rounds_reached(self):
         self.assertEqual(self.result.tables[1][3:], [["4 000", "5.0", "5.0"], ["8 000", "5.0", "500.0"],

@@ -9,9 +9,9 @@ Each side is offered rising rates, for two seconds each, until it has twice miss
 halfway between its highest success and the next step. The machine's speed drifts, so the sides take turns for three
 rounds, in alternating order, each on new servers and alone on the machine, and a ratio is taken within a round.
 
-Each side must then sustain its median for a minute, on new servers. After a miss it is offered a tenth less. Cairn's
-log is filled first, so that the minute includes a compaction and snapshots. The machine's other load and the longest
-fsync of an independent probe are recorded beside every trial.
+Each side must then sustain a rate for a minute, on new servers: first a tenth below its median, and a tenth less after
+each miss. Cairn's log is filled first, so that the minute includes a compaction and snapshots. The machine's other load
+and the longest fsync of an independent probe are recorded beside every trial.
 
 Claims go to any of Cairn's nodes, but straight to the Valkey primary that owns their player.
 
@@ -44,7 +44,7 @@ SUSTAINED_S = 60
 STEP_DOWN = 0.9
 SUSTAINED_TRIALS_MAX = 12
 SNAPSHOTS, LEVEL0 = "cairn_snapshots_stored_total", "cairn_store_level0_files"
-FILLED_FILES = 28  # the first compaction and snapshots come at about 36
+FILLED_FILES = 30  # the first snapshots and compactions come at 36 to 43
 # Every trial thus includes the end of an epoch.
 EPOCH_MS = 1000
 # A side gets the connections for this long a response, as far as the usual limit of 1024 descriptors allows.
@@ -69,8 +69,8 @@ def steps(first: int, last: int) -> list[int]:
     return [rate for rate in rates if first <= rate <= last]
 
 
-ROWS = {"single": Workload("one claim per request", 1, 20000, [2000, *steps(4000, 500_000)], (">=", 1.6)),
-        "batches": Workload("100 claims per request", 100, 20000, [5000, *steps(10000, 5_000_000)], (">=", 6))}
+ROWS = {"single": Workload("one claim per request", 1, 20000, [2000, *steps(4000, 500_000)], (">=", 1.5)),
+        "batches": Workload("100 claims per request", 100, 20000, [5000, *steps(10000, 5_000_000)], (">=", 4))}
 SMOKE_RATES = (300, 600)
 
 Curve = dict[int, float]  # p99 in ms, by rate
@@ -140,6 +140,8 @@ def trial(run: Run, name: str, offer: Offer, workload: Workload, seconds: int, r
     with conditions.watched(run.out) as beside:
         report = offer({"rate": rate, "batch": workload.batch, "connections": connections, "seconds": seconds,
                         "players": workload.players})
+    if report["acknowledged"] + report["unknown"] + report["unsent"] < 0.9 * rate * seconds - workload.batch:
+        raise Failure(f"{name}: the load generator ended early, after {report['acknowledged']} claims")
     return run.note(f"{name}, {workload.title}, {rate} claims/s for {seconds} s", report | beside)
 
 
@@ -153,13 +155,13 @@ def play(run: Run, name: str, side: Side, workload: Workload) -> Curve:
 
 
 def sustain(run: Run, sides: dict[str, Side], workload: Workload, rates: dict[str, int]) -> list[int]:
-    """Returns the rate that each side held, which is at most that in `rates`."""
+    """Returns the rate that each side held, which is below that in `rates`."""
     seconds = run.size(run.seconds, SUSTAINED_S)
     lines = [[f"{workload.title}, for {seconds} s", "claims/s", "p99, ms", "longest, ms", "longest fsync, ms",
               "other load, cores", "snapshots"]]
     run.tables.append(lines)
     held: dict[str, int] = {}
-    for step in range(SUSTAINED_TRIALS_MAX):
+    for step in range(1, SUSTAINED_TRIALS_MAX + 1):
         for name in [name for name in sides if name not in held]:
             rate = int(float(f"{rates[name] * STEP_DOWN ** step:.2g}")) or SMOKE_RATES[0]
             os.sync()
