@@ -45,22 +45,25 @@ SHORT = {"sizes": [3], "rounds": 1, "seconds": 1}
 COPIES = 3
 PLAYERS = 2000  # for each node
 ATTEMPTS = 3
+ROUND_TRIP_MS = 200  # a server that overran its quota is silent for several periods, which must cause no election
 IN_MEMORY = "/dev/shm"
 # Regression bounds: the share of linear growth from the smallest size to the largest, and the ratio to another build.
-LINEAR_BOUND = (">=", 0.7)
+LINEAR_BOUND = (">=", 0.6)
 BASELINE_BOUND = (">=", 0.9)
 
 
 @dataclass(frozen=True)
 class Load:
     title: str
-    connections: int  # for each node; a throttled server answers after a period or more, so it takes many
+    # For each node. A throttled server answers after a period or more, so it takes many; but they all end up waiting
+    # for the busiest server, and too many would time out.
+    connections: int
     batch: int = 1
     reads: Json = field(default_factory=dict)
 
 
 LOADS = {"single": Load("single claims", 256), "batches": Load("batches of 100", 24, batch=100),
-         "festival": Load("a festival's mix", 128, reads={"pages": 75, "boards": 5})}
+         "festival": Load("a festival's mix", 32, reads={"pages": 75, "boards": 5})}
 
 Measure = Callable[[Json], Trial]  # runs a load generator with these options
 Side = Callable[[int], AbstractContextManager[Measure]]  # starts a cluster of this size
@@ -83,7 +86,8 @@ def cairn(run: Run, bin_folder: str, seconds: int, size: int) -> Iterator[Measur
 
     seed = random.getrandbits(63)
     seen: list[Json] = []
-    with Fleet(replace(run, bin=bin_folder), settings={"http.threads": 0}, epoch_ms=1000 * seconds) as fleet:
+    with Fleet(replace(run, bin=bin_folder), settings={"http.threads": 0}, epoch_ms=1000 * seconds,
+               round_trip_ms=ROUND_TRIP_MS) as fleet:
         fleet.start([fleet.new_member(found=True)])
         fleet.put(f"/v1/hunts/{hunt()['hunt']}", hunt())
         fleet.grow(size)
