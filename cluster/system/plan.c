@@ -20,6 +20,7 @@ struct plan {
     uint64_t steady;                        /* nodes that are not unsteady */
     uint32_t wanted;                        /* desired replicas per group */
     uint32_t whole;                         /* the same if all nodes were usable */
+    uint32_t present;                       /* the same without the nodes that are away */
     uint32_t zone_most;                     /* limit of a group's replicas per zone */
     uint64_t zones[NODES_MAX];              /* the nodes in each node's zone */
     uint32_t load[NODES_MAX];               /* staying range replicas per node */
@@ -142,6 +143,8 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
         return false;
     plan->wanted = placement_copies(replicas, node_count(plan->usable));
     plan->whole = placement_copies(replicas, nodes->count);
+    const uint32_t present = node_count(plan->usable & plan->there);
+    plan->present = present > 0 ? placement_copies(replicas, present) : 0;
     index_zones(plan);
     for (uint32_t place = 0; place < placement->group_count; place++)
         index_group(plan, place);
@@ -224,10 +227,8 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
     return 0;
 }
 
-/* Returns the replicas that the group keeps, even if some are on unusable nodes. One that could not
- * grow to `whole` yet is repaired at its present size, or the replacement for a dead voter would
- * wait for a second learner, for which there is no node. */
-static uint32_t whole_of(const struct plan *plan, uint32_t place)
+/* Returns the group's size in voters, at least `least`, and at most `whole`. */
+static uint32_t size_of(const struct plan *plan, uint32_t place, uint32_t least)
 {
     const struct placed *placed = &plan->placement->groups[place];
     uint32_t voters = 0;
@@ -236,18 +237,33 @@ static uint32_t whole_of(const struct plan *plan, uint32_t place)
         voters += placed->list[i].votes && !placed->list[i].leaving;
         recorded |= placed->list[i].votes;
     }
-    if (voters < plan->wanted)
-        voters = plan->wanted;
+    if (voters < least)
+        voters = least;
     if (voters < MOVED_REPLICAS_MIN)
         voters = MOVED_REPLICAS_MIN;
     return recorded && voters < plan->whole ? voters : plan->whole;
 }
 
+/* Returns the replicas that the group keeps, even if some are on unusable nodes. One that could not
+ * grow to `whole` yet is repaired at its present size, or the replacement for a dead voter would
+ * wait for a second learner, for which there is no node. */
+static uint32_t whole_of(const struct plan *plan, uint32_t place)
+{
+    return size_of(plan, place, plan->wanted);
+}
+
+/* A group does not grow on the strength of a node that is away. Each new leader of the system group
+ * waits anew for such a node, so groups would otherwise grow and shrink again and again. */
+static bool lacks_replica(const struct plan *plan, uint32_t place)
+{
+    const uint32_t kept = node_count(plan->staying[place] & plan->usable);
+    return kept < plan->wanted && kept < size_of(plan, place, plan->present);
+}
+
 static bool next_place(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
 {
     /* If all the group's replicas are down, none could add a new one, which would stay empty. */
-    if (plan->nodes->leaderless[place] ||
-        node_count(plan->staying[place] & plan->usable) >= plan->wanted ||
+    if (plan->nodes->leaderless[place] || !lacks_replica(plan, place) ||
         (plan->placed[place] & plan->there) == 0)
         return false;
     /* If a replica on a draining node still serves, this is an ordinary move. */

@@ -714,3 +714,18 @@ TEST(the_stored_form_has_who_leaves_and_leads_from_level_3_on)
     reader_init(&reader, data, writer.used);
     assert_false(placement_decode(&read, RANGES, 3, &reader));
 }
+
+TEST(groups_do_not_grow_to_five_while_the_fifth_node_is_away)
+{
+    begin(5, 3);
+    placement_guess_voters(&placement, 3);
+    replicas = 5;
+    nodes.list[4].away = true;
+    (void)carry_out();
+    for (uint32_t place = 0; place < placement.group_count; place++)
+        assert_int_equal(placement_staying(&placement, place), 3);
+    nodes.list[4].away = false;
+    (void)carry_out();
+    for (uint32_t place = 0; place < placement.group_count; place++)
+        assert_int_equal(placement_staying(&placement, place), 5);
+}
