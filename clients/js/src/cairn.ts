@@ -353,7 +353,15 @@ export interface HuntEvent {
 
 export interface Page {
   hunt?: string;
-  state?: { play: Play; paused_since_ms?: number; version?: number; message?: string; epoch: string };
+  state?: {
+    play: Play;
+    paused_since_ms?: number;
+    version?: number;
+    message?: string;
+    epoch: string;
+    first_hlc?: string; // events of earlier runs have a lower `hlc`
+    instance?: string;
+  };
   events: HuntEvent[];
   told_through_epoch?: string;
   more?: true;

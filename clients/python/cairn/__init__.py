@@ -227,7 +227,8 @@ Event = TypedDict("Event", {
     "key": str, "was_hash": str, "points": int, "definition_version": int, "place": int, "claim_hlc": str,
     "uncertainty_us": int, "reason": str, "show_reason": bool, "by": str, "elapsed_ms": int}, total=False)
 HuntState = TypedDict("HuntState", {
-    "play": Required[str], "epoch": Required[str], "paused_since_ms": int, "version": int, "message": str}, total=False)
+    "play": Required[str], "epoch": Required[str], "paused_since_ms": int, "version": int, "message": str,
+    "first_hlc": str, "instance": str}, total=False)
 Events = TypedDict("Events", {
     "hunt": Required[str], "state": Required[HuntState], "events": Required[List[Event]],
     "told_through_epoch": Required[str], "next_cursor": Required[str], "more": bool}, total=False)
@@ -1064,7 +1065,7 @@ class _Client:
 
     def _submit_next(self, hunt: str, kind: str, player: Union[str, uuid.UUID],
                      members: Mapping[str, object]) -> Future[Result]:
-        action = {**members, "player": player}
+        action: Dict[str, object] = {**members, "player": player}
         if action.get("time_ms") is None:
             action["time_ms"] = int(time.time() * 1000)
         return self._submit(hunt, kind, action, is_next=True)

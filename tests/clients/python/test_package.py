@@ -41,7 +41,7 @@ def blocking(cairn: Cairn, claim: Claim, queue: Queue) -> List[Result]:
 
 def outcomes(cairn: Cairn, text: str) -> Result:
     result = cairn.claim_next("park", uuid4(), {"x": 0, "y": 0, "time_ms": 1})
-    cairn.claim_next("park", "id", {"x": 0, "y": 0})  # type: ignore
+    cairn.claim_next("park", "id", {"x": 0, "y": 0, "time_ms": "now"})  # type: ignore
     flags = [outcome_of(result) == "found", result["outcome"] == "from_a_later_release"]
     flags.append(outcome_of(result) == "fuond")  # type: ignore
     label = result["outcome"]
