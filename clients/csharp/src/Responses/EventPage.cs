@@ -53,6 +53,12 @@ namespace Cairn.Client
 
         /// <summary>The latest epoch with a complete leaderboard.</summary>
         public ulong Epoch => Json["epoch"].AsUInt64() ?? 0;
+
+        /// <summary>Identifies the run. It changes when the organiser runs the hunt again.</summary>
+        public string? Instance => Json["instance"].AsString();
+
+        /// <summary>Events with a lower <c>hlc</c> belong to earlier runs.</summary>
+        public ulong? FirstHlc => Json["first_hlc"].AsUInt64();
     }
 
     /// <summary>A claim, a correction or an erasure. The public feed leaves out most members.</summary>
