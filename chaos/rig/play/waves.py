@@ -31,8 +31,8 @@ class Waves:
                 if self.cancelled.wait(began + at_s - time.monotonic()):
                     return []
                 ready = [server for server in self.running() if server.page("/readyz") is not None]
-                options = {**self.options, "seed": int(self.options["seed"]) + number * SEEDS_APART,
-                           "seconds": seconds - at_s}
+                options = dict(self.options, seed=int(self.options["seed"]) + number * SEEDS_APART,
+                               seconds=seconds - at_s)
                 loads.append(Load(self.program, self.folder, ready or self.running(), options, ["--no-resume"],
                                   f"wave-{number + 1}"))
             while any(load.runs for load in loads):
