@@ -553,8 +553,12 @@ void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epo
     rig_init_at(rig, 1, nodes, ranges, epoch_ms);
 }
 
-static void found_alone(struct rig *rig, uint32_t replicas)
+void rig_init_alone_at(struct rig *rig, uint32_t level, uint32_t nodes, uint32_t replicas,
+                       uint32_t ranges, uint32_t epoch_ms)
 {
+    lay_out(rig, nodes, ranges, epoch_ms, 0);
+    for (uint32_t i = 0; i < nodes; i++)
+        rig->nodes[i].knows = level;
     rig->settings.founding_replicas = replicas;
     rig->spread_after_ms = SPREAD_AFTER_MS;
     rig_found(rig, 1);
@@ -563,17 +567,7 @@ static void found_alone(struct rig *rig, uint32_t replicas)
 void rig_init_alone(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                     uint32_t epoch_ms)
 {
-    lay_out(rig, nodes, ranges, epoch_ms, 0);
-    found_alone(rig, replicas);
-}
-
-void rig_init_alone_old(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
-                        uint32_t epoch_ms)
-{
-    lay_out(rig, nodes, ranges, epoch_ms, 0);
-    for (uint32_t i = 0; i < nodes; i++)
-        rig->nodes[i].knows = 2;
-    found_alone(rig, replicas);
+    rig_init_alone_at(rig, 0, nodes, replicas, ranges, epoch_ms);
 }
 
 void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)

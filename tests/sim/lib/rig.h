@@ -153,9 +153,9 @@ void rig_init_old(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epo
 /* Founds a cluster on the first node alone. The others are off until rig_join. */
 void rig_init_alone(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
                     uint32_t epoch_ms);
-/* Like rig_init_alone, with nodes that support only up to level 2. */
-void rig_init_alone_old(struct rig *rig, uint32_t nodes, uint32_t replicas, uint32_t ranges,
-                        uint32_t epoch_ms);
+/* Like rig_init_alone, with nodes that support only up to `level`. */
+void rig_init_alone_at(struct rig *rig, uint32_t level, uint32_t nodes, uint32_t replicas,
+                       uint32_t ranges, uint32_t epoch_ms);
 void rig_join(struct rig *rig, uint32_t node, uint32_t contact);
 /* Like rig_init, with one spare node that is off, for the test's own use. */
 void rig_init_beside(struct rig *rig, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms);

@@ -1101,3 +1101,20 @@ TEST(the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte)
     system_state_free(again);
     system_state_free(system);
 }
+
+TEST(a_change_of_every_setting_with_the_longest_zone_fills_its_buffer_exactly)
+{
+    struct settings_change change = {SETTINGS_ALL, {.players_max = 9, .replicas = 5}}, decoded;
+    memset(change.values.preferred_zone.text, 'z', NAME_LENGTH_MAX);
+    uint8_t body[SETTINGS_CHANGE_BYTES_MAX];
+    struct writer writer;
+    writer_init(&writer, body, sizeof body);
+    settings_change_encode(&change, &writer);
+    assert_true(writer_ok(&writer));
+    assert_int_equal(writer.used, sizeof body);
+    struct reader reader;
+    reader_init(&reader, body, writer.used);
+    assert_true(settings_change_decode(&decoded, &reader));
+    assert_string_equal(decoded.values.preferred_zone.text, change.values.preferred_zone.text);
+    assert_int_equal(decoded.values.replicas, 5);
+}

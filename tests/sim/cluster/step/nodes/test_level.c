@@ -476,7 +476,7 @@ TEST(a_node_that_a_quorum_needs_is_not_excluded)
 TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
 {
     struct play play;
-    rig_init_alone_old(&play.rig, NODES, NODES, RANGES, EPOCH_MS);
+    rig_init_alone_at(&play.rig, 2, NODES, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     play.rig.level_wait_ms = 100 * WAIT_MS;
     run_program(&play, 0, OLD);
@@ -683,7 +683,7 @@ TEST(the_previous_release_is_upgraded_node_by_node_at_the_first_level)
 TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
 {
     struct rig rig;
-    rig_init_alone_old(&rig, 2, 3, 1, EPOCH_MS);
+    rig_init_alone_at(&rig, 2, 2, 3, 1, EPOCH_MS);
     rig_settle(&rig);
     rig.level_wait_ms = 100 * WAIT_MS;
     rig.nodes[0].knows = 0;
@@ -704,7 +704,7 @@ TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
 TEST(an_empty_node_takes_no_state_from_an_outdated_cluster)
 {
     struct rig rig;
-    rig_init_alone_old(&rig, 2, 3, 1, EPOCH_MS);
+    rig_init_alone_at(&rig, 2, 2, 3, 1, EPOCH_MS);
     rig_settle(&rig);
     rig.nodes[1].knows = 0;
     rig_join(&rig, 1, 0);

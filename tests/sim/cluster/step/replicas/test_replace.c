@@ -588,11 +588,12 @@ TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
     play_fini(&play);
 }
 
-/* The founder dies when the system group has three voters, but range 0 has not been copied yet. */
-static void lose_the_only_copy(void)
+/* The founder dies when the system group has three voters, but range 0 has not been copied yet.
+ * Level 0 is the newest. */
+static void lose_the_only_copy(uint32_t level)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_init_alone_at(rig, level, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     claim_all(1);
     rig->silent_group = 0;
@@ -606,10 +607,10 @@ static void lose_the_only_copy(void)
     rig_run(rig, 1500);
 }
 
-TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
+static void the_only_copy_stays(uint32_t level, enum status first_answer)
 {
-    lose_the_only_copy();
-    assert_int_equal(STATUS_NOT_LEADER, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
+    lose_the_only_copy(level);
+    assert_int_equal(first_answer, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
     rig_run(rig, 5000);
     assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
     rig_restart(rig, 0);
@@ -618,10 +619,21 @@ TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
     play_fini(&play);
 }
 
+TEST(the_only_copy_is_not_removed_in_favour_of_empty_replicas)
+{
+    the_only_copy_stays(0, STATUS_FULL);
+}
+
+/* Such a placement does not say who votes, so the answer is "retry" until the range is overdue. */
+TEST(the_only_copy_is_not_removed_at_a_level_that_records_no_voters)
+{
+    the_only_copy_stays(LEVEL_MORE_REPLICAS - 1, STATUS_NOT_LEADER);
+}
+
 /* As when the founder restarts without its volume. */
 TEST(the_only_copy_is_not_replaced_by_an_empty_namesake)
 {
-    lose_the_only_copy();
+    lose_the_only_copy(0);
     const uint64_t founder = rig->members[0].id;
     rig_replace_disk(rig, 0);
     rig_join(rig, 0, 1);

@@ -47,13 +47,11 @@ static void drain_stranger(void)
     rig_run(rig, 3000); /* leaders spread */
 }
 
-typedef void init_fn(struct rig *empty, uint32_t nodes, uint32_t replicas, uint32_t ranges,
-                     uint32_t epoch_ms);
-
-static void begin(init_fn *init)
+/* Level 0 is the newest. */
+static void begin(uint32_t level)
 {
     memset(&play, 0, sizeof play);
-    init(rig, NODES, 3, RANGES, EPOCH_MS);
+    rig_init_alone_at(rig, level, NODES, 3, RANGES, EPOCH_MS);
     rig_settle(rig);
     play_find_players(&play);
     for (uint32_t node = 1; node < STRANGER; node++)
@@ -78,7 +76,7 @@ static uint64_t id_of(uint32_t node)
  * claim is sent. */
 TEST(a_new_leader_is_found_without_a_claim)
 {
-    begin(rig_init_alone);
+    begin(0);
     const uint32_t range = 1;
     const uint32_t home = rig_leader(rig, range);
     rig_off(rig, home);
@@ -110,7 +108,7 @@ static uint32_t first_held(void)
 
 TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
 {
-    begin(rig_init_alone);
+    begin(0);
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
     RIG_AWAIT(rig, first_held() < RANGES, GROWN_MS);
     const uint32_t range = first_held();
@@ -134,7 +132,7 @@ static void assert_second_hop_reaches_the_leader(void)
 
 TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
 {
-    begin(rig_init_alone);
+    begin(0);
     assert_null(replicas_group(stranger(), GROUP_SYSTEM));
     assert_second_hop_reaches_the_leader();
 
@@ -151,7 +149,7 @@ TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
 /* Applies while the cluster's level allows nodes that do not support queries to single ranges. */
 TEST(queries_go_to_a_live_node_that_holds_every_range)
 {
-    begin(rig_init_alone_old);
+    begin(2);
     for (uint32_t round = 0; round < STRANGER; round++) {
         const uint64_t asked = cluster_scatter_node(stranger(), 0);
         uint32_t node = 0;
@@ -177,7 +175,7 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
 
 TEST(a_node_without_replicas_learns_that_all_ranges_have_leaders)
 {
-    begin(rig_init_alone);
+    begin(0);
     rig_run(rig, 5000);
     assert_true(cluster_all_behind_since_ms(stranger()) == 0);
     play_fini(&play);
