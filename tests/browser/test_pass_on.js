@@ -27,6 +27,23 @@ const dialogOf = (page) => page.getByRole("dialog");
 const heirMenu = (page) => page.getByLabel("Who gets it");
 const chosenIn = (page) => heirMenu(page).evaluate((menu) => menu.selectedOptions[0].text.split(" · ")[0]);
 const suggests = (page, name) => waitUntil(`the suggestion ${name}`, async () => (await chosenIn(page)) === name);
+
+/** For two of the dialog's polls, changes the choice between each rendering and its effects, which wait for a frame. */
+const choicesUndoneByPolls = (page, players) =>
+  heirMenu(page).evaluate(async (menu, [one, other]) => {
+    const request = window.requestAnimationFrame;
+    let [chosen, undone] = [menu.value, 0];
+    const change = () => {
+      if (menu.value !== chosen) undone++;
+      menu.value = chosen = chosen === one ? other : one;
+      menu.dispatchEvent(new Event("change"));
+    };
+    window.requestAnimationFrame = (callback) => (queueMicrotask(change), request(callback));
+    await new Promise((resolve) => setTimeout(resolve, 6000));
+    window.requestAnimationFrame = request;
+    return undone + (menu.value === chosen ? 0 : 1);
+  }, players);
+
 const optionsOf = async (page) =>
   (await heirMenu(page).locator("option").allTextContents()).map((one) => one.split(" · ")[0]);
 
@@ -179,6 +196,7 @@ export const tests = {
     await said(first, /Headphones given to .Cleo/);
     await press(dialogOf(second), "Give");
     await second.getByText(/Cleo. already has it/).waitFor();
+    assert.equal(await choicesUndoneByPolls(second, [ranked[0].id, ranked[3].id]), 0);
     await heirMenu(second).selectOption(ranked[3].id);
     await press(dialogOf(second), "Give");
     await said(second, /Headphones given to .Dan/);

@@ -149,7 +149,9 @@ function useFetchedNeighbours() {
 function Division({ id }) {
   const [board, setBoard] = useState(/** @type {Around | "failed" | undefined} */ (undefined));
   useEffect(() => {
-    ask(`/v1/hunts/${game.hunt}/leaderboard?limit=${LISTED_MAX}`).then(setBoard, () => setBoard(board ?? "failed"));
+    ask(`/v1/hunts/${game.hunt}/leaderboard?limit=${LISTED_MAX}`).then(setBoard, () =>
+      setBoard((shown) => shown ?? "failed"),
+    );
   }, [game.around]);
   if (typeof board !== "object") return html`<p class="quiet">${board ? words.noNeighbours : words.loading}</p>`;
   const entries = board.entries

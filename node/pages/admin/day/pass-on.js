@@ -122,7 +122,7 @@ export function Give(props) {
   const [given, setGiven] = useState(/** @type {{ heir: Heir, seq: string } | undefined} */ (undefined));
   const isOpen = useRef(true);
   useEffect(() => () => void (isOpen.current = false), []);
-  useEffect(() => choose(heir ?? prize?.runnersUp[0]), [prize]);
+  useEffect(() => choose((chosen) => chosen ?? prize?.runnersUp[0]), [prize]);
   // A void frees its unit only once its epoch is settled. Closing the dialog ends the wait.
   const giveOnceFree = async (/** @type {Heir} */ chosen, /** @type {import("../api.js").Reason} */ reason) => {
     for (; isOpen.current; await sleep(RETRY_MS)) {
