@@ -227,7 +227,8 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
     return 0;
 }
 
-/* Returns the group's size in voters, at least `least`, and at most `whole`. */
+/* Returns the group's size in voters, at least `least`, and at most `whole`. An even number is
+ * rounded down, since the last voter adds no tolerance of failures. */
 static uint32_t size_of(const struct plan *plan, uint32_t place, uint32_t least)
 {
     const struct placed *placed = &plan->placement->groups[place];
@@ -237,6 +238,8 @@ static uint32_t size_of(const struct plan *plan, uint32_t place, uint32_t least)
         voters += placed->list[i].votes && !placed->list[i].leaving;
         recorded |= placed->list[i].votes;
     }
+    if (voters % 2 == 0 && voters > 0)
+        voters--;
     if (voters < least)
         voters = least;
     if (voters < MOVED_REPLICAS_MIN)

@@ -729,3 +729,19 @@ TEST(groups_do_not_grow_to_five_while_the_fifth_node_is_away)
     for (uint32_t place = 0; place < placement.group_count; place++)
         assert_int_equal(placement_staying(&placement, place), 5);
 }
+
+TEST(a_group_of_four_voters_without_a_fifth_node_shrinks_to_three)
+{
+    begin(5, 3);
+    replicas = 5;
+    (void)carry_out();
+    lose(nodes.list[4].id, true);
+    for (uint32_t place = 0; place < placement.group_count; place++) {
+        struct placed *placed = &placement.groups[place];
+        for (uint32_t i = 0; i < placed->count; i++)
+            placed->list[i].votes = placed->list[i].node != nodes.list[4].id;
+    }
+    (void)carry_out();
+    for (uint32_t place = 0; place < placement.group_count; place++)
+        assert_int_equal(placement_staying(&placement, place), 3);
+}
