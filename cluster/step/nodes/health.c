@@ -89,8 +89,7 @@ void cluster_health(const struct cluster *cluster, struct cluster_health *ret_he
     ret_health->copies_wanted = cluster_replicas(cluster);
     for (uint32_t range = 0; range < settings->ranges; range++)
         look_at_range(cluster, range, ret_health);
-    /* A local configuration may be ahead of the voters that it names. The system group grows too.
-     */
+    /* A local configuration may name voters that do not know it yet, so the placement counts. */
     for (uint32_t place = 0; place <= settings->ranges; place++) {
         const uint32_t spare =
             ((uint32_t)__builtin_popcount(placed_voters(cluster, place)) - 1) / 2;
@@ -108,11 +107,28 @@ static bool is_among(uint64_t node, const uint64_t *nodes, uint32_t count)
     return false;
 }
 
+/* Counts the group's replicas on these nodes that are not among its voters yet. */
+static uint32_t count_learners(const struct placed *placed, const uint64_t *voters,
+                               uint32_t voter_count, const uint64_t *nodes, uint32_t count)
+{
+    uint32_t learners = 0;
+    for (uint32_t i = 0; i < placed->count; i++) {
+        const uint64_t node = placed->list[i].node;
+        learners += !placed->list[i].leaving && is_among(node, nodes, count) &&
+                    !is_among(node, voters, voter_count);
+    }
+    return learners;
+}
+
+/* The nodes may return before the group hears of their exclusion, and their learners be promoted
+ * meanwhile. One such promotion is harmless if the group loses nothing else. */
 static bool keeps_quorum(const struct cluster *cluster, uint32_t place, const uint64_t *nodes,
                          uint32_t count)
 {
     uint64_t voters[REPLICA_SET_MAX];
     const uint32_t voter_count = health_voters(cluster, place, voters);
+    const uint32_t learners = count_learners(
+        &system_state_placement(cluster->system)->groups[place], voters, voter_count, nodes, count);
     uint32_t spared = 0, left = 0;
     for (uint32_t i = 0; i < voter_count; i++) {
         if (is_among(voters[i], nodes, count))
@@ -121,7 +137,7 @@ static bool keeps_quorum(const struct cluster *cluster, uint32_t place, const ui
             left += !membership_gone(cluster, voters[i]) &&
                     !system_state_left_out(cluster->system, voters[i]);
     }
-    return spared == 0 || 2 * left > voter_count;
+    return (spared == 0 && learners <= 1) || 2 * left > voter_count + learners;
 }
 
 static bool is_placed_on(const struct cluster *cluster, uint32_t range, const uint64_t *nodes,

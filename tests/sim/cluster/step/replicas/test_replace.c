@@ -588,6 +588,26 @@ TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
     play_fini(&play);
 }
 
+/* If both returned, the learner could be promoted beside the voter, which leaves two of four. */
+TEST(a_voter_and_the_learner_that_replaces_it_cannot_both_be_excluded)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_beside(rig, 3, 1, EPOCH_MS);
+    rig_settle(rig);
+    rig_join(rig, 3, 0);
+    rig_run(rig, 5000);
+    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM), old = (leader + 1) % 3;
+    const struct placed *placed = &system_state_placement(cluster_system(core(leader)))->groups[0];
+    assert_int_equal(STATUS_OK, roster_order(&play, old, MEMBER_STATE_DRAINING, false));
+    RIG_AWAIT(rig, placed->count == 4, 5000);
+    rig_off(rig, 3);
+    const uint64_t both[] = {rig->members[old].id, rig->members[3].id};
+    assert_int_equal(STATUS_OK, cluster_check_spare(core(leader), &both[0], 1));
+    assert_int_equal(STATUS_OK, cluster_check_spare(core(leader), &both[1], 1));
+    assert_int_equal(STATUS_FULL, cluster_check_spare(core(leader), both, 2));
+    play_fini(&play);
+}
+
 /* The founder dies when the system group has three voters, but range 0 has not been copied yet.
  * Level 0 is the newest. */
 static void lose_the_only_copy(uint32_t level)
