@@ -6,6 +6,7 @@
  * two old voters die. Every group must go on committing.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
+#include "cluster/step/replicas/replicas.h"
 #include "cluster/system/placement.h"
 #include "tests/sim/world/world_internal.h"
 
@@ -136,6 +137,26 @@ static void bring_back(struct world *world)
 
 /* --- With a node down ------------------------------------------------------------------------- */
 
+/* The planner would take such a fourth voter away again, so the final state does not show it. */
+static void check_promotions(struct world *world, uint32_t place, const struct cluster *core)
+{
+    const struct placement *placement = system_state_placement(cluster_system(core));
+    struct group_view view;
+    group_view(replicas_group(core, group_at(world, place)), &view);
+    uint32_t staying_voters = 0, dead_learners = 0;
+    for (uint32_t i = 0; i < view.replica_count; i++) {
+        const struct replica *replica = &view.replicas[i];
+        const struct placed_replica *placed = placement_replica(placement, place, replica->number);
+        const struct node *node = find_node(world, replica->node);
+        if (replica->role == REPLICA_VOTER)
+            staying_voters += placed != NULL && !placed->leaving;
+        else
+            dead_learners += node != NULL && stays_down(node);
+    }
+    if (view.replica_count == AFTER && staying_voters == BEFORE + 1 && dead_learners == 1)
+        world_fail(world, "a group got a fourth voter, although the fifth is down");
+}
+
 static const char *why_unrepaired(struct world *world)
 {
     for (uint32_t place = 0; place <= world->settings.ranges; place++) {
@@ -145,8 +166,10 @@ static const char *why_unrepaired(struct world *world)
             const struct cluster *core = world->nodes[i].core;
             uint64_t term;
             running += core != NULL && cluster_voters(core, group) > 0;
-            if (core != NULL && cluster_leads(core, group, &term))
-                voters = cluster_voters(core, group);
+            if (core == NULL || !cluster_leads(core, group, &term))
+                continue;
+            voters = cluster_voters(core, group);
+            check_promotions(world, place, core);
         }
         if (voters != AFTER && (voters != BEFORE || running != BEFORE))
             return "a group has neither five voters nor three that run";
