@@ -307,10 +307,11 @@ struct world_moves {
 struct world_raise {
     struct rng rng;
     bool happens;
-    bool waits;            /* for the end of the random faults */
-    uint64_t struck_epoch; /* in which the two nodes died */
-    bool undrains;         /* the operator cancels the drains that keep groups from growing */
-    uint64_t next_us;      /* when the operator next asks for it; UINT64_MAX: not now */
+    bool waits;              /* for the end of the random faults */
+    uint64_t struck_epoch;   /* in which the two nodes died */
+    bool undrains;           /* the operator cancels the drains that keep groups from growing */
+    uint64_t next_us;        /* when the operator next asks for it; UINT64_MAX: not now */
+    struct placement before; /* when one node was taken down; empty if unknown */
 };
 
 struct world_caps {

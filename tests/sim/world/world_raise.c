@@ -137,23 +137,29 @@ static void bring_back(struct world *world)
 
 /* --- With a node down ------------------------------------------------------------------------- */
 
-/* The planner would take such a fourth voter away again, so the final state does not show it. */
+/* The planner would take such a fourth voter away again, so the final state does not show it. A
+ * group that also moves a replica passes through four voters anyway, and is not checked. */
 static void check_promotions(struct world *world, uint32_t place, const struct cluster *core)
 {
-    const struct placement *placement = system_state_placement(cluster_system(core));
+    const struct node *planner = world_system_leader(world); /* the range's may not be up to date */
+    if (planner == NULL)
+        return;
+    const struct placement *placement = system_state_placement(cluster_system(planner->core));
     struct group_view view;
     group_view(replicas_group(core, group_at(world, place)), &view);
-    uint32_t staying_voters = 0, dead_learners = 0;
+    uint32_t staying_voters = 0, old_voters = 0, dead_learners = 0;
     for (uint32_t i = 0; i < view.replica_count; i++) {
         const struct replica *replica = &view.replicas[i];
         const struct placed_replica *placed = placement_replica(placement, place, replica->number);
         const struct node *node = find_node(world, replica->node);
-        if (replica->role == REPLICA_VOTER)
-            staying_voters += placed != NULL && !placed->leaving;
-        else
-            dead_learners += node != NULL && stays_down(node);
+        const bool votes = replica->role == REPLICA_VOTER;
+        const bool stays = votes && placed != NULL && !placed->leaving;
+        staying_voters += stays;
+        old_voters += stays && placement_replica(&world->raise.before, place, replica->number);
+        dead_learners += !votes && node != NULL && stays_down(node);
     }
-    if (view.replica_count == AFTER && staying_voters == BEFORE + 1 && dead_learners == 1)
+    const bool rested = world->raise.before.groups[place].count == BEFORE && old_voters == BEFORE;
+    if (rested && view.replica_count == AFTER && staying_voters > BEFORE && dead_learners == 1)
         world_fail(world, "a group got a fourth voter, although the fifth is down");
 }
 
@@ -201,6 +207,9 @@ static void raise_with_node_down(struct world *world)
     world_await_stable(world);
     if (world->report->failed)
         return;
+    const struct node *leader = world_system_leader(world);
+    if (leader != NULL)
+        placement_copy(&world->raise.before, system_state_placement(cluster_system(leader->core)));
     take_down(world, &world->nodes[victim]);
     world->raise.next_us = world->now_us;
     overtime_await(world, why_unrepaired, GROWN_US);
