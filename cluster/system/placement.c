@@ -7,6 +7,7 @@
 
 #define FLAG_LEAVING 1
 #define FLAG_VOTES   2
+#define FLAG_GUESSED 4
 
 void placement_bootstrap(struct placement *placement, uint32_t ranges, const uint64_t *nodes,
                          uint32_t count)
@@ -156,10 +157,11 @@ bool placement_mark_voter(struct placement *placement, uint32_t place, uint64_t 
 {
     const struct placed_replica *replica =
         place < placement->group_count ? placement_replica(placement, place, number) : NULL;
-    if (replica == NULL || replica->votes)
+    if (replica == NULL || placement_is_known_voter(replica))
         return false;
     struct placed *placed = &placement->groups[place];
     placed->list[replica - placed->list].votes = true;
+    placed->list[replica - placed->list].guessed = false;
     return true;
 }
 
@@ -175,13 +177,15 @@ uint32_t placement_voter_bits(const struct placement *placement, uint32_t place,
     return (UINT32_C(1) << placement_voters(replicas, staying > 0 ? staying : 1)) - 1;
 }
 
-void placement_guess_voters(struct placement *placement, uint32_t replicas)
+void placement_guess_voters(struct placement *placement, uint32_t replicas, bool certain)
 {
     for (uint32_t place = 0; place < placement->group_count; place++) {
         struct placed *placed = &placement->groups[place];
         const uint32_t bits = placement_voter_bits(placement, place, replicas);
-        for (uint32_t i = 0; i < placed->count; i++)
+        for (uint32_t i = 0; i < placed->count; i++) {
             placed->list[i].votes = (bits >> i & 1) != 0;
+            placed->list[i].guessed = placed->list[i].votes && !certain;
+        }
     }
 }
 
@@ -281,7 +285,8 @@ void placement_encode(const struct placement *placement, uint32_t rules, struct 
             put_u64(writer, placed->list[i].node);
             if (rules >= LEVEL_MOVES)
                 put_u8(writer, (placed->list[i].leaving ? FLAG_LEAVING : 0) |
-                                   (placed->list[i].votes ? FLAG_VOTES : 0));
+                                   (placed->list[i].votes ? FLAG_VOTES : 0) |
+                                   (placed->list[i].guessed ? FLAG_GUESSED : 0));
         }
         if (rules >= LEVEL_MOVES)
             put_u64(writer, placed->leader);
@@ -300,7 +305,8 @@ static bool leader_fits(const struct placed *placed)
 static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t rules,
                           struct reader *reader)
 {
-    const unsigned flags_max = FLAG_LEAVING | (rules >= LEVEL_MORE_REPLICAS ? FLAG_VOTES : 0);
+    const unsigned flags_max =
+        FLAG_LEAVING | (rules >= LEVEL_MORE_REPLICAS ? FLAG_VOTES | FLAG_GUESSED : 0);
     placed->count = take_u8(reader);
     if (placed->count < 1 || placed->count > (rules >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
         return false;
@@ -317,7 +323,8 @@ static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t 
         placed->list[i] = (struct placed_replica){.number = number,
                                                   .node = node,
                                                   .leaving = (flags & FLAG_LEAVING) != 0,
-                                                  .votes = (flags & FLAG_VOTES) != 0};
+                                                  .votes = (flags & FLAG_VOTES) != 0,
+                                                  .guessed = (flags & FLAG_GUESSED) != 0};
     }
     placed->leader = rules >= LEVEL_MOVES ? take_u64(reader) : 0;
     return reader_ok(reader) && leader_fits(placed);

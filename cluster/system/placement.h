@@ -30,7 +30,8 @@
 struct placed_replica {
     uint64_t number, node;
     bool leaving;
-    bool votes; /* it has been promoted; a voter is never demoted */
+    bool votes;   /* it has been promoted; a voter is never demoted */
+    bool guessed; /* `votes` dates from the rise of the level, and no leader has confirmed it */
 };
 
 /* New replicas are added before old ones are removed, so both must fit. */
@@ -76,8 +77,13 @@ MUST_USE bool placement_mark_voter(struct placement *placement, uint32_t place, 
  * the oldest replicas: a leaving one votes until the others can do without it, which may be never.
  */
 uint32_t placement_voter_bits(const struct placement *placement, uint32_t place, uint32_t replicas);
-/* Records those guesses, where the record begins. */
-void placement_guess_voters(struct placement *placement, uint32_t replicas);
+/* Records those guesses, where the record begins. They are `certain` in a new cluster. */
+void placement_guess_voters(struct placement *placement, uint32_t replicas, bool certain);
+
+static inline bool placement_is_known_voter(const struct placed_replica *replica)
+{
+    return replica->votes && !replica->guessed;
+}
 
 /* Sets the preferred leader. Returns false if the replica is not PLACED, or already preferred. */
 MUST_USE bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number);
@@ -118,7 +124,8 @@ bool placement_find(const struct placement *placement, uint32_t place, uint64_t 
                     uint64_t *ret_number);
 
 /* Encoding: u64 next number, u32 groups, each: u8 count, each: u64 number, u64 node and, from level
- * 3 on, u8 flags (1: leaving; from level 14, 2: votes); then, from level 3 on, u64 leader. */
+ * 3 on, u8 flags (1: leaving; from level 14, 2: votes, 4: guessed); then, from level 3 on, u64
+ * leader. */
 #define PLACEMENT_BYTES_MAX (8 + 4 + PLACEMENT_GROUPS_MAX * (1 + PLACED_MAX * 17 + 8))
 void placement_encode(const struct placement *placement, uint32_t rules, struct writer *writer);
 /* Returns false if the input is malformed or has a different range count. *placement may then be

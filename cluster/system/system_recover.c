@@ -241,7 +241,7 @@ void system_recover_bootstrap(struct system_state *state, const struct settings 
         state->placement.groups[place].list[0].number += above;
     state->placement.next_number += above;
     if (state->rules >= LEVEL_MORE_REPLICAS)
-        placement_guess_voters(&state->placement, state->live.replicas);
+        placement_guess_voters(&state->placement, state->live.replicas, true);
     state->digest = hash_chain(state->digest, &settings->cluster_id, sizeof(uint64_t));
 }
 

@@ -132,7 +132,7 @@ static bool apply_found(struct system_state *state, const struct record *record)
     placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
     state->live = live;
     if (state->rules >= LEVEL_MORE_REPLICAS)
-        placement_guess_voters(&state->placement, live.replicas);
+        placement_guess_voters(&state->placement, live.replicas, true);
     state->founded = true;
     return true;
 }
@@ -409,7 +409,7 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     if (rules_before < LEVEL_VERSIONS && state->rules >= LEVEL_VERSIONS)
         system_hunts_rise(state);
     if (rules_before < LEVEL_MORE_REPLICAS && state->rules >= LEVEL_MORE_REPLICAS)
-        placement_guess_voters(&state->placement, state->live.replicas);
+        placement_guess_voters(&state->placement, state->live.replicas, false);
     const enum status status = apply_record(state, &record, rules_before, ret_change);
     if (status == STATUS_UNSUPPORTED)
         return;

@@ -80,6 +80,18 @@ static void look_at_range(const struct cluster *cluster, uint32_t range,
     }
 }
 
+/* A guessed voter may still be a learner, so it does not count towards the tolerance that a rise of
+ * `replicas` has added. */
+static uint32_t placed_spare(const struct cluster *cluster, uint32_t place)
+{
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[place];
+    const bool risen = cluster_replicas(cluster) > cluster_settings(cluster)->founding_replicas;
+    uint32_t voters = (uint32_t)__builtin_popcount(placed_voters(cluster, place));
+    for (uint32_t i = 0; risen && i < placed->count && voters > 1; i++)
+        voters -= placed->list[i].guessed;
+    return (voters - 1) / 2;
+}
+
 void cluster_health(const struct cluster *cluster, struct cluster_health *ret_health)
 {
     const struct settings *settings = cluster_settings(cluster);
@@ -91,8 +103,7 @@ void cluster_health(const struct cluster *cluster, struct cluster_health *ret_he
         look_at_range(cluster, range, ret_health);
     /* A local configuration may name voters that do not know it yet, so the placement counts. */
     for (uint32_t place = 0; place <= settings->ranges; place++) {
-        const uint32_t spare =
-            ((uint32_t)__builtin_popcount(placed_voters(cluster, place)) - 1) / 2;
+        const uint32_t spare = placed_spare(cluster, place);
         if (spare < ret_health->spare_voters)
             ret_health->spare_voters = spare;
     }

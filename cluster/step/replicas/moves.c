@@ -70,7 +70,8 @@ static void report_group(struct cluster *cluster, const struct local_replica *re
         const uint64_t number = placed->list[i].number;
         if (reshape_is_out(&view, number))
             report(cluster, MESSAGE_LEFT, replica->number, number);
-        else if (!placed->list[i].votes && cluster_level(cluster) >= LEVEL_MORE_REPLICAS &&
+        else if (!placement_is_known_voter(&placed->list[i]) &&
+                 cluster_level(cluster) >= LEVEL_MORE_REPLICAS &&
                  can_vote(replica->group, &view, number))
             report(cluster, MESSAGE_PROMOTED, replica->number, number);
     }
@@ -126,7 +127,8 @@ void moves_received(struct cluster *cluster, const struct message *message)
     const struct placed_replica *placed =
         placement_replica(system_state_placement(cluster->system),
                           replicas_placement_index(cluster, about->group), about->replica);
-    if (placed == NULL || (promoted && placed->votes) || is_logged(moves, about->replica) ||
+    if (placed == NULL || (promoted && placement_is_known_voter(placed)) ||
+        is_logged(moves, about->replica) ||
         moves->reported_count == caps_or(cluster->config.caps.moves, MOVES_AT_ONCE))
         return;
     if (moves_log(cluster, promoted ? RECORD_VOTER : RECORD_GONE, about->group, about->replica,

@@ -4,6 +4,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/system/plan.h"
+#include "cluster/values/levels.h"
 #include "tests/lib/test.h"
 
 #define RANGES 8
@@ -718,7 +719,7 @@ TEST(the_stored_form_has_who_leaves_and_leads_from_level_3_on)
 TEST(groups_do_not_grow_to_five_while_the_fifth_node_is_away)
 {
     begin(5, 3);
-    placement_guess_voters(&placement, 3);
+    placement_guess_voters(&placement, 3, true);
     replicas = 5;
     nodes.list[4].away = true;
     (void)carry_out();
@@ -744,4 +745,24 @@ TEST(a_group_of_four_voters_without_a_fifth_node_shrinks_to_three)
     (void)carry_out();
     for (uint32_t place = 0; place < placement.group_count; place++)
         assert_int_equal(placement_staying(&placement, place), 3);
+}
+
+TEST(a_guessed_voter_is_stored_as_such_until_its_leader_confirms_it)
+{
+    static uint8_t data[PLACEMENT_BYTES_MAX];
+    static struct placement read;
+    begin(3, 3);
+    placement_guess_voters(&placement, 3, false);
+    const struct placed *placed = &placement.groups[0];
+    assert_true(placement_mark_voter(&placement, 0, placed->list[0].number));
+    assert_false(placement_mark_voter(&placement, 0, placed->list[0].number));
+    struct writer writer;
+    struct reader reader;
+    writer_init(&writer, data, sizeof data);
+    placement_encode(&placement, LEVEL_MORE_REPLICAS, &writer);
+    reader_init(&reader, data, writer.used);
+    assert_true(placement_decode(&read, RANGES, LEVEL_MORE_REPLICAS, &reader));
+    assert_true(placement_is_known_voter(&read.groups[0].list[0]));
+    assert_true(read.groups[0].list[1].votes);
+    assert_false(placement_is_known_voter(&read.groups[0].list[1]));
 }
