@@ -326,7 +326,11 @@ void exchange_tick(struct cluster *cluster)
     cluster->exchange.pull_ms = now_ms + PULL_MS;
     summary_parts_tick(cluster);
     find_unsettled(cluster);
-    pull_ledgers(cluster, pull_boards(cluster));
+    /* Boards may use up every round, as when pushes always arrive late. Ledgers then still get one
+     * pull, or a range would never settle again. */
+    const uint32_t asked = pull_boards(cluster);
+    const uint32_t pulls_max = caps_or(cluster->config.caps.summary_pulls, PULL_MAX);
+    pull_ledgers(cluster, asked < pulls_max ? asked : pulls_max - 1);
 }
 
 /* --- Receiving -------------------------------------------------------------------------------- */
