@@ -5,6 +5,7 @@
 
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
+#include "cluster/step/nodes/links.h"
 #include "cluster/step/nodes/watermark.h"
 
 /* The probe interval for the first PRESSING_MS after the start, and afterwards. */
@@ -255,6 +256,16 @@ static bool has_waiting_group(const struct cluster *cluster)
             return true;
     }
     return false;
+}
+
+void inquiry_introduced(struct cluster *cluster, const struct member *member)
+{
+    const struct inquiry *inquiry = &cluster->inquiry;
+    if (!cluster->starting.asks || member->id == cluster->config.node ||
+        find_place(inquiry, member->id) < inquiry->count || !has_waiting_group(cluster))
+        return;
+    links_dial(cluster, member->id, member->peer);
+    inquiry_add_member(cluster, member->id, member->peer);
 }
 
 void inquiry_list_changed(struct cluster *cluster)

@@ -15,6 +15,7 @@
 
 struct cluster;
 struct cluster_event;
+struct member;
 
 /* A competitor that is silent for this long is forgotten. */
 #define INQUIRY_COMPETITOR_MS 10000
@@ -53,6 +54,9 @@ void inquiry_tick(struct cluster *cluster);
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer);
 void inquiry_link(struct cluster *cluster, const struct cluster_event *event);
 
+/* Probes an unknown node that has introduced itself while a replica waits. It may have joined since
+ * the stored log was written, and be a fellow voter now. */
+void inquiry_introduced(struct cluster *cluster, const struct member *member);
 /* Switches from contacts to members after the member list has changed. */
 void inquiry_list_changed(struct cluster *cluster);
 /* Stops probing a node that is not a member. */

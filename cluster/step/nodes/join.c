@@ -384,8 +384,10 @@ static void join_member(struct cluster *cluster, uint64_t from, const struct mem
                         bool needs_copy)
 {
     const bool own = from == member->id;
-    if (own)
+    if (own) {
         last_addresses_heard(cluster, member);
+        inquiry_introduced(cluster, member);
+    }
     if (!cluster->started)
         return;
     if (cluster_settings(cluster) == NULL ||

@@ -150,16 +150,18 @@ bool start_is_replaceable(const struct start_view *view, const struct replica *r
     return others > voters / 2 && listen(view).running == view->count;
 }
 
-bool start_takes_part(const struct start_view *view, const struct replica *replicas, uint32_t count)
+bool start_takes_part(const struct start_view *view, const struct replica *replicas, uint32_t count,
+                      uint64_t candidate)
 {
-    uint32_t voters = 0, others = 0;
+    uint32_t voters = 0, others = candidate != 0 && node_answers(view, candidate);
     bool votes = false;
     for (uint32_t i = 0; i < count; i++) {
         if (replicas[i].role != REPLICA_VOTER)
             continue;
         voters++;
-        votes |= replicas[i].node == view->node;
-        others += replicas[i].node != view->node && node_answers(view, replicas[i].node);
+        const uint64_t node = replicas[i].node;
+        votes |= node == view->node;
+        others += node != view->node && node != candidate && node_answers(view, node);
     }
     /* A learner counts as a voter, since it may have been promoted without knowing. Its
      * acknowledgements count too, so at least one voter must vouch for it. */

@@ -36,11 +36,13 @@
 
 void dispatch_message(struct cluster *cluster, const struct group_message *message)
 {
-    struct group *group = replicas_group(cluster, message->group);
-    if (group == NULL || !cluster->started)
+    struct local_replica *replica = replicas_find(cluster, message->group);
+    if (replica == NULL || !cluster->started)
         return;
+    if (message->type == GROUP_VOTE && !group_started(replica->group))
+        replica->candidate = message->from_node;
     const struct group_turn turn = cluster_group_turn(cluster);
-    group_receive(group, &turn, message);
+    group_receive(replica->group, &turn, message);
 }
 
 void dispatch_log_read(struct cluster *cluster, const struct cluster_event *event)

@@ -31,6 +31,7 @@ struct local_replica {
     uint32_t number;       /* the range, or GROUP_SYSTEM */
     bool readable;         /* group_is_current() has held since the start */
     struct group *group;
+    uint64_t candidate; /* the last node that asked for its vote before it started, or 0 */
     struct hard_state hard_state; /* as restored; unused after the start */
     struct snapshot_mark snapshot;
     struct replica_purge purge;

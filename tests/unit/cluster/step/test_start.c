@@ -239,7 +239,7 @@ static bool takes_part(const char *roles, const struct start_peer *peers, uint32
             .role = roles[i] == 'v' ? REPLICA_VOTER : REPLICA_LEARNER,
         };
     const struct start_view view = {.node = US, .write = WRITE, .peers = peers, .count = count};
-    return start_takes_part(&view, replicas, replica_count);
+    return start_takes_part(&view, replicas, replica_count, 0);
 }
 
 TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
@@ -264,6 +264,23 @@ TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
     /* A learner's acknowledgements count for its leader. */
     assert_false(takes_part("lv", nobody, 2));
     assert_true(takes_part("lv", one, 2));
+}
+
+TEST(a_candidate_counts_as_one_voter_once_it_has_responded)
+{
+    const struct start_peer peers[] = {HEARD(7, 0), FORGOT(8), HEARD(1, 0)};
+    const struct start_view view = {.node = US, .write = WRITE, .peers = peers, .count = 2};
+    struct replica replicas[5];
+    for (uint32_t i = 0; i < 5; i++)
+        replicas[i] =
+            (struct replica){.number = i + 1, .node = i == 0 ? US : i, .role = REPLICA_VOTER};
+    assert_true(start_takes_part(&view, replicas, 3, 7));
+    assert_false(start_takes_part(&view, replicas, 3, 8));
+    assert_false(start_takes_part(&view, replicas, 3, 9));
+    assert_false(start_takes_part(&view, replicas, 5, 7));
+    const struct start_view later = {.node = US, .write = WRITE, .peers = peers, .count = 3};
+    assert_true(start_takes_part(&later, replicas, 5, 7));
+    assert_false(start_takes_part(&later, replicas, 5, 1));
 }
 
 TEST(a_replica_is_not_replaceable_while_another_process_has_its_id)

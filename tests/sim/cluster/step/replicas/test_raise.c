@@ -43,6 +43,15 @@ static bool have_voters(uint32_t voters)
     return system_states_agree();
 }
 
+static bool votes_among_five(uint32_t node)
+{
+    for (uint32_t place = 0; place <= RANGES; place++) {
+        if (cluster_voters(core(node), group_at(place)) != 5)
+            return false;
+    }
+    return true;
+}
+
 /* Level 0 is the newest. */
 static void begin(uint32_t nodes, uint32_t level)
 {
@@ -129,6 +138,26 @@ TEST(a_group_that_cannot_grow_is_repaired_as_three_and_grows_later)
     rig_restart(rig, 3);
     rig_restart(rig, 4);
     RIG_POLL(rig, have_voters(5) && all_say(2), PATIENCE_MS, 10);
+}
+
+TEST(a_voter_forms_a_quorum_with_nodes_that_joined_while_it_was_down)
+{
+    memset(&play, 0, sizeof play);
+    rig_init_empty(rig, 5, RANGES, EPOCH_MS);
+    rig->settings.founding_replicas = 3;
+    rig_found(rig, 3);
+    rig_settle(rig);
+    rig_off(rig, 1);
+    rig_join(rig, 3, 0);
+    rig_join(rig, 4, 0);
+    RIG_AWAIT(rig, system_state_members(system_of(0)) == 5, PATIENCE_MS);
+    assert_int_equal(set_replicas(5), STATUS_OK);
+    RIG_POLL(rig, votes_among_five(3) && votes_among_five(4), PATIENCE_MS, 10);
+    rig_off(rig, 0);
+    rig_off(rig, 2);
+    rig_restart(rig, 1);
+    assert_int_equal(cluster_voters(core(1), GROUP_SYSTEM), 3);
+    await_board(1);
 }
 
 TEST(sole_voters_grow_to_three)
