@@ -127,7 +127,8 @@ def test_every_node_shows_the_same_hunt_without_players(event: Event) -> None:
 @needs(test_every_node_shows_the_same_hunt_without_players)
 def test_the_same_phones_play_again_from_the_start(event: Event) -> None:
     assert REOPENS not in event.dry_run()
-    assert "notes" not in publish(event.last)
+    published = publish(event.last)
+    assert "notes" not in published, published
     again = play(event.last, "b", "a")
     assert again[1]["player"] == event.players[0]["player"]
     assert claim(event.last, event.players[0], "GATE7QXM2P", 401)["why"] == "other_hunt"
@@ -181,6 +182,24 @@ def test_a_backup_has_the_new_run_and_the_archives_the_old_one(event: Event) -> 
         wait_until("the scores", lambda: scores(node) == expected)
         assert ask(node, "GET", f"{PARK}/files/{SHA}") == PNG
         ask(node, "GET", PARK, token=event.organiser)
+
+
+def test_a_missing_range_is_no_sign_that_a_hunt_has_players() -> None:
+    with Cluster(4, {"replicas": 3}, ranges=4, epoch_ms=EPOCH_MS) as cluster:
+        node, board = cluster.nodes[0], PARK + "/leaderboard"
+        publish(node, closes_at="2020-01-01T00:00:00Z")
+
+        def is_balanced() -> bool:
+            view = ask(node, "GET", "/v1/cluster")
+            held = [member["replicas"] for member in view["members"]]
+            return view["ranges_moving"] == 0 and held == [3] * 4 and ask(node, "GET", board)["state"] == "complete"
+
+        wait_until("the balance", is_balanced)
+        cluster.nodes[2].kill()
+        cluster.nodes[3].kill()
+        wait_until("a partial board", lambda: ask(node, "GET", board)["state"] == "partial")
+        said = ctl(node, "hunts", "put", "-", "--dry-run", typed=json.dumps(HUNT))
+        assert "closes_at" in said and REOPENS not in said, said
 
 
 def test_the_last_places_are_kept_from_organisers() -> None:

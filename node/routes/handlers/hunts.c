@@ -70,16 +70,22 @@ struct outcome_of_put {
     bool kept_unlisted;
 };
 
-/* Returns false only if the newest board shows that the hunt has no players. */
-static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
+/* Returns false only if the board shows that the hunt has no players. Releases the board. */
+static bool may_have_players_on(struct global_board *board, const struct hunt *hunt)
 {
-    struct global_board *board = cluster_newest_board(cluster);
     if (board == NULL)
         return true;
     const struct global_hunt *played = global_board_hunt(board, hunt->number);
-    const bool may = !board->complete || (played != NULL && played->players > 0);
+    const bool may = played != NULL && played->players > 0;
     global_board_release(board);
     return may;
+}
+
+/* The newest board may lack a range that is late, for which the last complete one stands in. */
+static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
+{
+    return may_have_players_on(cluster_newest_board(cluster), hunt) ||
+           may_have_players_on(cluster_last_complete_board(cluster), hunt);
 }
 
 /* Warns if the change lets a hunt that has ended with a result go on. `before` may be NULL. */
