@@ -203,10 +203,23 @@ static bool is_led(struct world *world, uint32_t range)
     return false;
 }
 
-static uint32_t machine_bit(const struct world *world, uint64_t id)
+static bool was_removed(const struct cluster *core, uint32_t range, uint64_t replica)
+{
+    if (core == NULL || cluster_settings(core) == NULL)
+        return false;
+    const struct group *group = replicas_group(core, range);
+    const struct placement *placement = system_state_placement(cluster_system(core));
+    return (group == NULL || group_replica(group) != replica) &&
+           placement_was_allocated(placement, replica) &&
+           placement_replica(placement, range, replica) == NULL;
+}
+
+/* A replica that lags may name a voter that has since been removed from its machine. */
+static uint32_t machine_bit(const struct world *world, uint32_t range, const struct replica *voter)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        if (world->nodes[i].id == id)
+        const struct node *node = &world->nodes[i];
+        if (node->id == voter->node && !was_removed(node->core, range, voter->number))
             return UINT32_C(1) << i;
     }
     return 0;
@@ -229,7 +242,7 @@ static uint64_t quorum_since(const struct world *world, uint32_t range)
             if (view.replicas[at].role != REPLICA_VOTER)
                 continue;
             voters++;
-            among |= machine_bit(world, view.replicas[at].node);
+            among |= machine_bit(world, range, &view.replicas[at]);
         }
         if (voters > 0)
             since_us = later(since_us, majority_since(world, among, voters, 0));
