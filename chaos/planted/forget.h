@@ -1,6 +1,6 @@
-/* chaos/planted/forget.h -- Planted bug that the rig must detect: lost writes. After some leader
- * changes of a range, the first accepted claims are acknowledged and then dropped by every replica,
- * as if their entry had been lost.
+/* chaos/planted/forget.h -- Planted bug that the chaos rig must detect: lost writes. After some
+ * leader changes of a range, the first accepted claims are acknowledged and then dropped by every
+ * replica, as if their entry had been lost.
  *
  * Set CAIRN_FORGET=N:SEED on every node: one in N leader changes is affected, chosen by SEED. Runs
  * on the event loop. */

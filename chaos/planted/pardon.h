@@ -1,5 +1,5 @@
-/* chaos/planted/pardon.h -- Planted bug that the rig must detect: some bans, unbans and adjustments
- * are acknowledged but ignored by every replica.
+/* chaos/planted/pardon.h -- Planted bug that the chaos rig must detect: some bans, unbans and
+ * adjustments are acknowledged but ignored by every replica.
  *
  * Set CAIRN_PARDON=N:SEED on every node: one in N is affected, chosen by SEED. Runs on the event
  * loop. */

@@ -1,5 +1,5 @@
-/* tests/sim/lib/asking.h -- Helpers for scatter queries on the rig. They keep the latest reply with
- * copies of its lists, which are otherwise freed with the turn. */
+/* tests/sim/lib/asking.h -- Helpers for scatter queries on the simulation. They keep the latest
+ * reply with copies of its lists, which are otherwise freed with the turn. */
 #ifndef CAIRN_TESTS_SIM_LIB_ASKING_H
 #define CAIRN_TESTS_SIM_LIB_ASKING_H
 
@@ -26,7 +26,8 @@ struct asking {
     enum query_kind kind;
 };
 
-/* Global because the rig's callback has no context argument. A test has only one rig. */
+/* Global because the simulation's callback has no context argument. A test has only one simulation.
+ */
 static struct asking heard;
 
 static inline void asking_hear_list(const struct list_answer *list)
@@ -74,21 +75,21 @@ static inline void asking_hear(const struct query_reply *reply)
     }
 }
 
-static inline void asking_begin(struct rig *rig)
+static inline void asking_begin(struct sim *sim)
 {
     memset(&heard, 0, sizeof heard);
-    rig->answered = asking_hear;
+    sim->answered = asking_hear;
 }
 
 /* Sends the query and runs until it is answered. Returns the time taken. */
-static inline uint32_t asking_ask(struct rig *rig, uint32_t node, const struct query *query)
+static inline uint32_t asking_ask(struct sim *sim, uint32_t node, const struct query *query)
 {
     const uint32_t before = heard.count;
     uint32_t ms = 0;
     heard.kind = query->kind;
-    for (rig_ask(rig, node, query); heard.count == before; ms++) {
+    for (sim_ask(sim, node, query); heard.count == before; ms++) {
         assert_true(ms < ASKING_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     assert_int_equal(heard.count, before + 1);
     return ms;

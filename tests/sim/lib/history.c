@@ -36,7 +36,7 @@ static const char *const ids[HISTORY_HUNTS] = {"park", "harbour", "museum"};
 void history_fail(const struct history *history, const char *file, int line, const char *what)
 {
     (void)fprintf(stderr, "%s:%d: seed %" PRIu64 ", step %u: %s (last error: %s)\n", file, line,
-                  history->seed, (unsigned)history->step, what, history->rig.error);
+                  history->seed, (unsigned)history->step, what, history->sim.error);
     abort();
 }
 
@@ -45,7 +45,7 @@ void history_fail(const struct history *history, const char *file, int line, con
 void history_run(struct history *history, uint32_t ms)
 {
     for (uint32_t i = 0; i < ms; i++) {
-        rig_run(&history->rig, 1);
+        sim_run(&history->sim, 1);
         if (history->each_ms != NULL)
             history->each_ms(history->context);
     }
@@ -53,14 +53,14 @@ void history_run(struct history *history, uint32_t ms)
 
 static uint32_t leader_of(const struct history *history, uint32_t group)
 {
-    const uint32_t leader = rig_leader(&history->rig, group);
-    HISTORY_EXPECT(history, leader != RIG_NO_NODE);
+    const uint32_t leader = sim_leader(&history->sim, group);
+    HISTORY_EXPECT(history, leader != SIM_NO_NODE);
     return leader;
 }
 
 static struct range_state *state_of(const struct history *history, uint32_t range)
 {
-    return cluster_range_state(history->rig.nodes[leader_of(history, range)].core, range);
+    return cluster_range_state(history->sim.nodes[leader_of(history, range)].core, range);
 }
 
 struct engine *history_engine(const struct history *history, uint32_t range)
@@ -70,7 +70,7 @@ struct engine *history_engine(const struct history *history, uint32_t range)
 
 static const struct system_state *system_of(const struct history *history)
 {
-    return cluster_system(history->rig.nodes[leader_of(history, GROUP_SYSTEM)].core);
+    return cluster_system(history->sim.nodes[leader_of(history, GROUP_SYSTEM)].core);
 }
 
 const struct hunt *history_find(const struct history *history, uint32_t id)
@@ -81,7 +81,7 @@ const struct hunt *history_find(const struct history *history, uint32_t id)
 
 static bool all_have_settled(const struct history *history, uint64_t epoch)
 {
-    for (uint32_t range = 0; range < history->rig.settings.ranges; range++) {
+    for (uint32_t range = 0; range < history->sim.settings.ranges; range++) {
         if (range_state_settle_next(state_of(history, range)) <= epoch)
             return false;
     }
@@ -90,57 +90,57 @@ static bool all_have_settled(const struct history *history, uint64_t epoch)
 
 void history_settle(struct history *history)
 {
-    const uint64_t epoch = rig_epoch(&history->rig);
+    const uint64_t epoch = sim_epoch(&history->sim);
     AWAIT(history, all_have_settled(history, epoch));
 }
 
 /* Returns true if every group has exactly its voters, and every node holds a replica. */
-static bool is_balanced(const struct rig *rig)
+static bool is_balanced(const struct sim *sim)
 {
     uint32_t replicas = 0;
-    for (uint32_t node = 0; node < rig->count; node++) {
-        if (rig->nodes[node].disk.group_count == 0)
+    for (uint32_t node = 0; node < sim->count; node++) {
+        if (sim->nodes[node].disk.group_count == 0)
             return false;
-        replicas += rig->nodes[node].disk.group_count;
+        replicas += sim->nodes[node].disk.group_count;
     }
-    for (uint32_t i = 0; i <= rig->settings.ranges; i++) {
-        const uint32_t group = i < rig->settings.ranges ? i : GROUP_SYSTEM;
-        const uint32_t leader = rig_leader(rig, group);
-        if (leader == RIG_NO_NODE || cluster_voters(rig->nodes[leader].core, group) != REPLICAS)
+    for (uint32_t i = 0; i <= sim->settings.ranges; i++) {
+        const uint32_t group = i < sim->settings.ranges ? i : GROUP_SYSTEM;
+        const uint32_t leader = sim_leader(sim, group);
+        if (leader == SIM_NO_NODE || cluster_voters(sim->nodes[leader].core, group) != REPLICAS)
             return false;
     }
-    return replicas == REPLICAS * (rig->settings.ranges + 1);
+    return replicas == REPLICAS * (sim->settings.ranges + 1);
 }
 
-static uint64_t terms_and_holders(const struct rig *rig)
+static uint64_t terms_and_holders(const struct sim *sim)
 {
-    uint64_t digest = cluster_applied(rig->nodes[rig_leader(rig, GROUP_SYSTEM)].core, GROUP_SYSTEM);
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
-        digest = digest * RIG_NODES_MAX + rig_leader(rig, range);
+    uint64_t digest = cluster_applied(sim->nodes[sim_leader(sim, GROUP_SYSTEM)].core, GROUP_SYSTEM);
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
+        digest = digest * SIM_NODES_MAX + sim_leader(sim, range);
     return digest;
 }
 
 /* Returns true if no replica or leader moves for a while. */
 static bool stays_balanced(struct history *history)
 {
-    if (!is_balanced(&history->rig))
+    if (!is_balanced(&history->sim))
         return false;
-    const uint64_t before = terms_and_holders(&history->rig);
+    const uint64_t before = terms_and_holders(&history->sim);
     history_run(history, 700);
-    return is_balanced(&history->rig) && terms_and_holders(&history->rig) == before;
+    return is_balanced(&history->sim) && terms_and_holders(&history->sim) == before;
 }
 
 void history_grow(struct history *history, uint32_t first)
 {
-    struct rig *rig = &history->rig;
-    for (uint32_t node = 0; node < rig->count; node++) {
+    struct sim *sim = &history->sim;
+    for (uint32_t node = 0; node < sim->count; node++) {
         if (node == first)
             continue;
-        rig_replace_disk(rig, node);
-        rig_join(rig, node, first);
+        sim_replace_disk(sim, node);
+        sim_join(sim, node, first);
     }
     AWAIT(history, stays_balanced(history));
-    rig_settle(rig);
+    sim_settle(sim);
 }
 
 /* --- Players ---------------------------------------------------------------------------------- */
@@ -151,13 +151,13 @@ static struct player_id new_player(struct history *history, uint32_t range)
     do {
         history->players++;
         memcpy(&player.bytes[4], &history->players, sizeof history->players);
-    } while (hash_range(hash_player(&player), history->rig.settings.ranges) != range);
+    } while (hash_range(hash_player(&player), history->sim.settings.ranges) != range);
     return player;
 }
 
 static uint32_t any_range(struct history *history)
 {
-    return (uint32_t)rng_below(&history->rng, history->rig.settings.ranges);
+    return (uint32_t)rng_below(&history->rng, history->sim.settings.ranges);
 }
 
 struct history_claim *history_claim_of(struct history *history, const struct player_id *player)
@@ -193,19 +193,19 @@ bool history_is_listed(const struct history *history, const struct history_claim
 static struct result claim(struct history *history, const struct history_hunt *hunt, uint32_t range,
                            uint16_t treasure)
 {
-    struct rig *rig = &history->rig;
+    struct sim *sim = &history->sim;
     const struct action action = {
         .kind = ACTION_CLAIM,
         .hunt = hunt->number,
         .seq = 1,
         .player = new_player(history, range),
-        .time_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000),
+        .time_ms = (int64_t)((SIM_START_US + sim->now_us) / 1000),
         .x = 100 * treasure,
     };
-    rig->reply_count = 0;
-    rig_send(rig, leader_of(history, range), ++history->token, &action, 1);
-    AWAIT(history, rig_result(rig, history->token, 0) != NULL);
-    const struct result *result = rig_result(rig, history->token, 0);
+    sim->reply_count = 0;
+    sim_send(sim, leader_of(history, range), ++history->token, &action, 1);
+    AWAIT(history, sim_result(sim, history->token, 0) != NULL);
+    const struct result *result = sim_result(sim, history->token, 0);
     HISTORY_EXPECT(history, (result->outcome == OUTCOME_NOT_OPEN) == hunt->paused);
     const struct history_claim made = {
         .player = action.player,
@@ -230,7 +230,7 @@ static struct result claim(struct history *history, const struct history_hunt *h
 static void claim_everywhere(struct history *history, const struct history_hunt *hunt,
                              uint16_t treasure)
 {
-    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+    for (uint32_t range = 0; range < history->sim.settings.ranges; range++)
         (void)claim(history, hunt, range, treasure);
 }
 
@@ -239,7 +239,7 @@ uint32_t history_winners(const struct history *history, const struct history_hun
 {
     bool taken[HISTORY_AWARDS_MAX] = {false};
     uint32_t member_state = 0;
-    for (uint32_t range = 0; range < history->rig.settings.ranges; range++) {
+    for (uint32_t range = 0; range < history->sim.settings.ranges; range++) {
         struct engine_award list[HISTORY_AWARDS_MAX];
         const uint32_t count =
             engine_awards(history_engine(history, range), hunt->number,
@@ -259,7 +259,7 @@ static void check_supply(struct history *history, const struct history_hunt *hun
     struct engine_award winners[HISTORY_AWARDS_MAX];
     history_settle(history);
     HISTORY_EXPECT(history, history_winners(history, hunt, winners) <= hunt->supply + hunt->excess);
-    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+    for (uint32_t range = 0; range < history->sim.settings.ranges; range++)
         HISTORY_EXPECT(history,
                        engine_awarded(history_engine(history, range), hunt->number,
                                       HISTORY_PRIZE) <= history->prize_claims[hunt->serial]);
@@ -280,10 +280,10 @@ static void join(struct history *history, const struct history_hunt *hunt, uint3
                                            .bytes = ENTER_NAME_AT};
     const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
                                         .command = {.token = ++history->token, .what = &command}};
-    rig_event(&history->rig, leader_of(history, range), &event);
-    AWAIT(history, history->rig.answer_token == history->token);
+    sim_event(&history->sim, leader_of(history, range), &event);
+    AWAIT(history, history->sim.answer_token == history->token);
     uint32_t entered = 0;
-    for (uint32_t i = 0; i < history->rig.settings.ranges; i++)
+    for (uint32_t i = 0; i < history->sim.settings.ranges; i++)
         entered += engine_join_counts(history_engine(history, i), hunt->number).entered;
     HISTORY_EXPECT(history, entered <= hunt->join_max);
 }
@@ -305,7 +305,7 @@ void history_exercise(struct history *history, const struct history_hunt *hunt)
 void history_check_decay(struct history *history, const struct history_hunt *hunt)
 {
     int64_t first = 0;
-    for (uint32_t range = 0; range < history->rig.settings.ranges && !hunt->paused; range++) {
+    for (uint32_t range = 0; range < history->sim.settings.ranges && !hunt->paused; range++) {
         const struct result result = claim(history, hunt, range, ICE);
         const int64_t melts_at_ms = (int64_t)(hlc_us(result.hlc) / 1000) + result.points;
         first = range == 0 ? melts_at_ms : first;
@@ -317,14 +317,14 @@ void history_check_decay(struct history *history, const struct history_hunt *hun
 
 static int64_t now_ms(const struct history *history)
 {
-    return (int64_t)((RIG_START_US + history->rig.now_us) / 1000);
+    return (int64_t)((SIM_START_US + history->sim.now_us) / 1000);
 }
 
 static void await_reply(struct history *history, uint32_t range, const struct cluster_event *event)
 {
-    rig_event(&history->rig, leader_of(history, range), event);
-    AWAIT(history, history->rig.answer_token == history->token);
-    HISTORY_EXPECT(history, history->rig.answer.status == STATUS_OK);
+    sim_event(&history->sim, leader_of(history, range), event);
+    AWAIT(history, history->sim.answer_token == history->token);
+    HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);
 }
 
 static struct timer_result repair(struct history *history, const struct history_claim *claim,
@@ -339,14 +339,14 @@ static struct timer_result repair(struct history *history, const struct history_
         history, claim->range,
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++history->token, .correction = &correction}});
-    HISTORY_EXPECT(history, history->rig.answer.corrected.status == STATUS_OK);
-    return history->rig.answer.corrected.timer.times;
+    HISTORY_EXPECT(history, history->sim.answer.corrected.status == STATUS_OK);
+    return history->sim.answer.corrected.timer.times;
 }
 
 /* The player of the last claim gets a division and finishes, and their start is repaired. */
 static void finish(struct history *history)
 {
-    struct rig *rig = &history->rig;
+    struct sim *sim = &history->sim;
     struct history_claim *claim = &history->claims[history->claim_count - 1];
     const struct player_command command = {.kind = RECORD_DIVISION,
                                            .hunt = claim->hunt,
@@ -361,9 +361,9 @@ static void finish(struct history *history)
                                   .seq = 2,
                                   .player = claim->player,
                                   .x = 100 * HOME};
-    rig_send(rig, leader_of(history, claim->range), ++history->token, &action, 1);
-    AWAIT(history, rig_result(rig, history->token, 0) != NULL);
-    HISTORY_EXPECT(history, rig_result(rig, history->token, 0)->outcome == OUTCOME_FOUND);
+    sim_send(sim, leader_of(history, claim->range), ++history->token, &action, 1);
+    AWAIT(history, sim_result(sim, history->token, 0) != NULL);
+    HISTORY_EXPECT(history, sim_result(sim, history->token, 0)->outcome == OUTCOME_FOUND);
     claim->seconds = repair(history, claim, now_ms(history) - 60000, 0).elapsed_s;
     HISTORY_EXPECT(history, claim->seconds > 1);
 }
@@ -386,7 +386,7 @@ void history_check_pauses(struct history *history, const struct history_hunt *hu
     int64_t paused_ms = 0;
     for (uint32_t i = 0; i < pauses.count; i++)
         paused_ms += pauses.list[i].to_ms - pauses.list[i].from_ms;
-    for (uint32_t range = 0; range < history->rig.settings.ranges && hunt->timed && !hunt->paused;
+    for (uint32_t range = 0; range < history->sim.settings.ranges && hunt->timed && !hunt->paused;
          range++) {
         (void)claim(history, hunt, range, HISTORY_COIN);
         const struct timer_result times =
@@ -418,7 +418,7 @@ static bool check_frozen_on(struct history *history, const struct history_hunt *
     const struct hunt *known = system_state_hunt(cluster_system(core), hunt->number);
     uint64_t epoch;
     struct global_board *board =
-        known != NULL ? cluster_public_board(core, known, rig_epoch(&history->rig), &epoch) : NULL;
+        known != NULL ? cluster_public_board(core, known, sim_epoch(&history->sim), &epoch) : NULL;
     if (board == NULL)
         return false;
     HISTORY_EXPECT(history, epoch < (uint64_t)hunt->frozen_at_ms / EPOCH_MS);
@@ -432,9 +432,9 @@ void history_check_frozen(struct history *history)
 {
     for (uint32_t id = 0; id < HISTORY_HUNTS; id++) {
         const struct history_hunt *hunt = &history->now.hunts[id];
-        for (uint32_t node = 0; hunt->frozen_at_ms != 0 && node < history->rig.count; node++) {
-            const struct cluster *core = history->rig.nodes[node].core;
-            if (!history->rig.nodes[node].off && cluster_settings(core) != NULL)
+        for (uint32_t node = 0; hunt->frozen_at_ms != 0 && node < history->sim.count; node++) {
+            const struct cluster *core = history->sim.nodes[node].core;
+            if (!history->sim.nodes[node].off && cluster_settings(core) != NULL)
                 history->frozen_boards += check_frozen_on(history, hunt, core);
         }
     }
@@ -453,9 +453,9 @@ void history_void(struct history *history, struct history_hunt *hunt,
         .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
     claim->voided = true;
     history->voided_places[hunt->serial][award->place] = true;
-    rig_event(&history->rig, leader_of(history, claim->range), &event);
-    AWAIT(history, history->rig.answer_token == history->token);
-    HISTORY_EXPECT(history, history->rig.answer.status == STATUS_OK);
+    sim_event(&history->sim, leader_of(history, claim->range), &event);
+    AWAIT(history, history->sim.answer_token == history->token);
+    HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);
     hunt->excess -= hunt->excess > 0;
 }
 
@@ -474,7 +474,7 @@ static void give(struct history *history, const struct history_hunt *hunt)
         history, range,
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++history->token, .correction = &gift}});
-    HISTORY_EXPECT(history, history->rig.answer.corrected.refusal ==
+    HISTORY_EXPECT(history, history->sim.answer.corrected.refusal ==
                                 (is_free ? GRANT_ALLOWED : GRANT_SOLD_OUT));
     history->claims[history->claim_count - 1].given = is_free;
     history->prize_claims[hunt->serial] += is_free;
@@ -524,20 +524,20 @@ static void send_definition(struct history *history, const char *id,
         definition->timer.finish = definition->treasures[HOME].id;
     if (hunt->join_max > 0 || hunt->timed)
         CHECK(code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
-    rig_define(&history->rig, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
+    sim_define(&history->sim, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
     definition_free(definition);
 }
 
 static void send_order(struct history *history, struct hunt_command order)
 {
     order.token = ++history->token;
-    rig_event(&history->rig, leader_of(history, GROUP_SYSTEM),
+    sim_event(&history->sim, leader_of(history, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
 }
 
 static void await_answer(struct history *history)
 {
-    const struct rig_defined *answer = &history->rig.defined;
+    const struct sim_defined *answer = &history->sim.defined;
     AWAIT(history, answer->token == history->token);
     HISTORY_EXPECT(history, answer->status == STATUS_OK && answer->missing_count == 0);
 }
@@ -546,15 +546,15 @@ static void await_answer(struct history *history)
 static uint32_t await_version(struct history *history)
 {
     await_answer(history);
-    AWAIT(history, rig_epoch(&history->rig) >= history->rig.defined.active_from_epoch);
-    return history->rig.defined.version;
+    AWAIT(history, sim_epoch(&history->sim) >= history->sim.defined.active_from_epoch);
+    return history->sim.defined.version;
 }
 
 /* A freeze begins at once, and so has always passed when a later pause begins. */
 static void freeze_or_reveal(struct history *history, struct history_hunt *hunt)
 {
     if (hunt->frozen_at_ms == 0 && !hunt->paused && rng_chance(&history->freezes, 1, 2))
-        hunt->frozen_at_ms = (int64_t)((RIG_START_US + history->rig.now_us) / 1000);
+        hunt->frozen_at_ms = (int64_t)((SIM_START_US + history->sim.now_us) / 1000);
     else if (rng_chance(&history->freezes, 1, 6))
         hunt->frozen_at_ms = 0;
 }
@@ -599,7 +599,7 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
     (void)await_version(history);
     /* The answer means only that the system group has decided. After other versions, the step's
      * claims wait for the ranges to log the decision. */
-    for (uint32_t range = 0; range < history->rig.settings.ranges; range++)
+    for (uint32_t range = 0; range < history->sim.settings.ranges; range++)
         AWAIT(history, range_state_hunt_ended(state_of(history, range), hunt->number));
     /* Once all numbers have been used, the next hunt needs a freed one. */
     if (rng_chance(&history->rng, 1, 3) || system_state_hunts(system_of(history)) == HUNTS_MAX)
@@ -607,10 +607,10 @@ static void delete_hunt(struct history *history, struct history_hunt *hunt)
     *hunt = (struct history_hunt){0};
 }
 
-static bool is_on_a_disk(const struct rig *rig, const struct player_id *player)
+static bool is_on_a_disk(const struct sim *sim, const struct player_id *player)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
-        if (!rig->nodes[node].off && disk_holds(&rig->nodes[node].disk, player, sizeof *player))
+    for (uint32_t node = 0; node < sim->count; node++) {
+        if (!sim->nodes[node].off && disk_holds(&sim->nodes[node].disk, player, sizeof *player))
             return true;
     }
     return false;
@@ -618,10 +618,10 @@ static bool is_on_a_disk(const struct rig *rig, const struct player_id *player)
 
 void history_check_erasure(struct history *history, struct history_hunt *hunt)
 {
-    history->rig.snapshot_bytes = UINT32_MAX; /* so that only a purge takes a snapshot */
-    for (uint32_t node = 0; node < history->rig.count; node++)
-        rig_restart(&history->rig, node);
-    rig_settle(&history->rig);
+    history->sim.snapshot_bytes = UINT32_MAX; /* so that only a purge takes a snapshot */
+    for (uint32_t node = 0; node < history->sim.count; node++)
+        sim_restart(&history->sim, node);
+    sim_settle(&history->sim);
     if (!hunt->paused && rng_chance(&history->rng, 2, 3))
         pause_or_resume(history, hunt);
     const uint32_t range = any_range(history), claims = history->claim_count;
@@ -633,11 +633,11 @@ void history_check_erasure(struct history *history, struct history_hunt *hunt)
     history->claim_count = claims;
     memcpy(command.body, &other, sizeof other);
     history_run(history, SPREAD_MS);
-    HISTORY_EXPECT(history, is_on_a_disk(&history->rig, &command.player));
-    rig_event(&history->rig, leader_of(history, range),
+    HISTORY_EXPECT(history, is_on_a_disk(&history->sim, &command.player));
+    sim_event(&history->sim, leader_of(history, range),
               &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
                                       .command = {.token = ++history->token, .what = &command}});
-    for (uint32_t ms = 0; is_on_a_disk(&history->rig, &command.player); ms += EPOCH_MS) {
+    for (uint32_t ms = 0; is_on_a_disk(&history->sim, &command.player); ms += EPOCH_MS) {
         HISTORY_EXPECT(history, ms < PURGE_MS);
         history_run(history, EPOCH_MS);
     }
@@ -715,7 +715,7 @@ void history_step(struct history *history)
         finish(history);
     history_run(history, SPREAD_MS);
     history_check_frozen(history);
-    HISTORY_EXPECT(history, history->rig.error_count == 0);
+    HISTORY_EXPECT(history, history->sim.error_count == 0);
     history->before[++history->step] = history->now;
 }
 
@@ -725,17 +725,17 @@ void history_step(struct history *history)
 static void use_all_numbers(struct history *history)
 {
     for (uint16_t first = 0; first < HUNTS_MAX; first += 16) {
-        const uint32_t answers = history->rig.defined_count;
+        const uint32_t answers = history->sim.defined_count;
         for (uint32_t i = 0; i < 16; i++) {
             char id[16];
             (void)snprintf(id, sizeof id, "old-%u", (unsigned)(first + i));
             send_definition(history, id, &(struct history_hunt){0});
         }
-        AWAIT(history, history->rig.defined_count == answers + 16);
+        AWAIT(history, history->sim.defined_count == answers + 16);
         for (uint16_t i = 0; i < 16; i++)
             send_order(history,
                        (struct hunt_command){.kind = HUNT_DELETE, .hunt = (uint16_t)(first + i)});
-        AWAIT(history, history->rig.defined_count == answers + 32);
+        AWAIT(history, history->sim.defined_count == answers + 32);
     }
     AWAIT(history, system_state_hunt(system_of(history), HUNTS_MAX - 1)->freed);
 }
@@ -744,24 +744,24 @@ struct history *history_new(uint64_t seed)
 {
     struct history *history = calloc(1, sizeof *history);
     CHECK(history != NULL);
-    struct rig *rig = &history->rig;
+    struct sim *sim = &history->sim;
     struct rng *rng = &history->rng;
     history->seed = seed;
     rng_init(rng, seed);
     rng_init(&history->freezes, ~seed);
     rng_init(&history->timers, seed + UINT64_C(0x9e3779b97f4a7c15));
     const uint32_t nodes = (uint32_t)rng_between(rng, 4, 5);
-    rig_init_empty(rig, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
-    rig->settings.founding_replicas = REPLICAS;
-    rig->settings.players_max = HISTORY_CLAIMS_MAX;
-    rig->settings.replace_after_ms = 3600 * 1000;
-    rig->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
+    sim_init_empty(sim, nodes, (uint32_t)rng_between(rng, 3, 5), EPOCH_MS);
+    sim->settings.founding_replicas = REPLICAS;
+    sim->settings.players_max = HISTORY_CLAIMS_MAX;
+    sim->settings.replace_after_ms = 3600 * 1000;
+    sim->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
     const uint32_t level =
         rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, RULES_NEWEST) : 0;
     for (uint32_t node = 0; node < nodes; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 1);
-    rig_settle(rig);
+        sim->nodes[node].knows = level;
+    sim_found(sim, 1);
+    sim_settle(sim);
     if (rng_chance(rng, seed % THEMES == LIFETIMES ? 6 : 1, 10))
         use_all_numbers(history);
     history_grow(history, 0);
@@ -770,6 +770,6 @@ struct history *history_new(uint64_t seed)
 
 void history_free(struct history *history)
 {
-    rig_fini(&history->rig);
+    sim_fini(&history->sim);
     free(history);
 }

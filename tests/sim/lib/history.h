@@ -1,5 +1,5 @@
-/* tests/sim/lib/history.h -- Random histories on the rig: an organiser and players, with a record
- * of everything that the cluster has acknowledged.
+/* tests/sim/lib/history.h -- Random histories on the simulation: an organiser and players, with a
+ * record of everything that the cluster has acknowledged.
  *
  * A history is a sequence of steps. Each step runs until it has taken effect on every running
  * replica, and checks that effect in every range. A disk that is copied during step n therefore has
@@ -9,7 +9,7 @@
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/engine.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define HISTORY_HUNTS      3 /* hunt ids in use */
 #define HISTORY_STEPS_MAX  256
@@ -49,7 +49,7 @@ struct history_claim {
 };
 
 struct history {
-    struct rig rig;
+    struct sim sim;
     struct rng rng;
     struct rng freezes,
         timers; /* streams of their own, so that a seed's other draws are unaffected */

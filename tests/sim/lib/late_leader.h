@@ -16,12 +16,12 @@ static uint32_t late_node, late_range, prompt_range;
 
 static inline const struct hunt *system_hunt(uint16_t number)
 {
-    return system_state_hunt(core(rig_leader(rig, GROUP_SYSTEM))->system, number);
+    return system_state_hunt(core(sim_leader(sim, GROUP_SYSTEM))->system, number);
 }
 
 static inline struct range_state *leading(uint32_t range)
 {
-    return cluster_range_state(core(rig_leader(rig, range)), range);
+    return cluster_range_state(core(sim_leader(sim, range)), range);
 }
 
 /* Frees the definition. */
@@ -30,27 +30,27 @@ static inline void start_publishing(struct definition *hunt, bool allow_missing)
     const struct cluster_event event = {
         .kind = EVENT_DEFINE,
         .define = {.token = ++play.token, .definition = hunt, .allow_missing = allow_missing}};
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
     definition_free(hunt);
 }
 
-static inline const struct rig_defined *await_reply(uint32_t count_before)
+static inline const struct sim_defined *await_reply(uint32_t count_before)
 {
-    for (uint32_t ms = 0; rig->defined_count == count_before; ms++) {
+    for (uint32_t ms = 0; sim->defined_count == count_before; ms++) {
         assert_true(ms <= ROLLOUT_ANSWER_MS + 100);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    return &rig->defined;
+    return &sim->defined;
 }
 
-static inline const struct rig_defined *publish(struct definition *hunt, bool allow_missing)
+static inline const struct sim_defined *publish(struct definition *hunt, bool allow_missing)
 {
-    const uint32_t before = rig->defined_count;
+    const uint32_t before = sim->defined_count;
     start_publishing(hunt, allow_missing);
     return await_reply(before);
 }
 
-static inline const struct rig_defined *command(enum hunt_command_kind kind, bool extends)
+static inline const struct sim_defined *command(enum hunt_command_kind kind, bool extends)
 {
     return play_ordered(&play, &(struct hunt_command){.kind = kind, .extends = extends});
 }
@@ -58,9 +58,9 @@ static inline const struct rig_defined *command(enum hunt_command_kind kind, boo
 /* Runs to just after the start of the newest version's epoch. */
 static inline void run_until_in_force(uint16_t hunt)
 {
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_run_to_epoch(&play, hunt_newest_active(system_hunt(hunt))->active_from_epoch);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
 }
 
 static inline struct result claim_in(uint16_t hunt, uint32_t range, uint32_t player,
@@ -69,7 +69,7 @@ static inline struct result claim_in(uint16_t hunt, uint32_t range, uint32_t pla
     struct play_sent *sent = play_next_claim(&play, range, player, treasure);
     sent->action.hunt = hunt;
     (void)play_send(&play, sent);
-    rig_run(rig, 30);
+    sim_run(sim, 30);
     return *play_answer(&play, sent);
 }
 
@@ -77,44 +77,44 @@ static inline void cut_a_leader_off_from_the_system(void)
 {
     late_range = prompt_range = RANGES;
     for (uint32_t range = 0; range < RANGES; range++)
-        *(rig_leader(rig, range) != rig_leader(rig, GROUP_SYSTEM) ? &late_range : &prompt_range) =
+        *(sim_leader(sim, range) != sim_leader(sim, GROUP_SYSTEM) ? &late_range : &prompt_range) =
             range;
     assert_true(late_range < RANGES && prompt_range < RANGES);
-    late_node = rig_leader(rig, late_range);
-    rig->nodes[late_node].deaf_to = GROUP_SYSTEM;
-    rig->fate = rig_lose_system_pulls;
+    late_node = sim_leader(sim, late_range);
+    sim->nodes[late_node].deaf_to = GROUP_SYSTEM;
+    sim->fate = sim_lose_system_pulls;
 }
 
 static inline void let_the_leader_hear(void)
 {
-    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
-    rig->fate = NULL;
-    rig_run(rig, 200);
+    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->fate = NULL;
+    sim_run(sim, 200);
 }
 
 /* `level` is the highest that the nodes support; 0: the newest. */
 static inline void begin_at(uint32_t level, struct definition *hunt)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
-    rig->spread_after_ms = 100;
+    sim_init_empty(sim, 3, RANGES, EPOCH_MS);
+    sim->spread_after_ms = 100;
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
+        sim->nodes[node].knows = level;
+    sim_found(sim, 3);
     play_begin(&play, hunt);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
 }
 
 /* Restarts the nodes with the newest program. The level rises some seconds later. */
 static inline void upgrade(void)
 {
-    rig->level_wait_ms = 5000;
+    sim->level_wait_ms = 5000;
     for (uint32_t node = 0; node < 3; node++) {
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
+        sim->nodes[node].knows = 0;
+        sim_restart(sim, node);
     }
-    rig_settle(rig);
-    rig_run(rig, 2000);
+    sim_settle(sim);
+    sim_run(sim, 2000);
     assert_true(cluster_level(core(0)) < RULES_NEWEST);
 }
 

@@ -1,5 +1,5 @@
-/* tests/sim/lib/play.h -- Test fixture: a small hunt on the rig, with helpers to send claims and to
- * check winners and scores. */
+/* tests/sim/lib/play.h -- Test fixture: a small hunt on the simulation, with helpers to send claims
+ * and to check winners and scores. */
 #ifndef CAIRN_TESTS_SIM_LIB_PLAY_H
 #define CAIRN_TESTS_SIM_LIB_PLAY_H
 
@@ -13,7 +13,7 @@
 #include "tests/lib/engine_checks.h"
 #include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define PLAY_HUNT       0 /* the first hunt that is defined */
 #define PLAY_RANGES_MAX 8
@@ -49,7 +49,7 @@ struct play_sent {
 };
 
 struct play {
-    struct rig rig;
+    struct sim sim;
     struct player_id players[PLAY_RANGES_MAX][PLAY_EACH];
     uint32_t seqs[PLAY_RANGES_MAX][PLAY_EACH];
     uint64_t token;
@@ -60,7 +60,7 @@ struct play {
 /* Finds player ids that hash to each range, by trial. */
 static inline void play_find_players(struct play *play)
 {
-    const uint32_t ranges = play->rig.settings.ranges;
+    const uint32_t ranges = play->sim.settings.ranges;
     uint32_t found[PLAY_RANGES_MAX] = {0};
     uint32_t missing = ranges * PLAY_EACH;
     for (uint32_t i = 0; missing > 0; i++) {
@@ -95,62 +95,62 @@ static inline struct definition *play_hunt(uint32_t supply)
 /* Uploads and frees the definition, and waits for the reply, which must be OK. */
 static inline void play_define(struct play *play, struct definition *definition)
 {
-    const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
-    assert_true(leader != RIG_NO_NODE);
-    const uint32_t before = play->rig.defined_count;
-    rig_define(&play->rig, leader, ++play->token, definition);
+    const uint32_t leader = sim_leader(&play->sim, GROUP_SYSTEM);
+    assert_true(leader != SIM_NO_NODE);
+    const uint32_t before = play->sim.defined_count;
+    sim_define(&play->sim, leader, ++play->token, definition);
     definition_free(definition);
-    RIG_AWAIT(&play->rig, play->rig.defined_count != before, 12000);
-    assert_int_equal(play->rig.defined.status, STATUS_OK);
+    SIM_AWAIT(&play->sim, play->sim.defined_count != before, 12000);
+    assert_int_equal(play->sim.defined.status, STATUS_OK);
 }
 
 /* Sends a hunt command and waits for the reply. */
-static inline const struct rig_defined *play_ordered(struct play *play,
+static inline const struct sim_defined *play_ordered(struct play *play,
                                                      const struct hunt_command *order)
 {
-    const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
-    const uint32_t before = play->rig.defined_count;
+    const uint32_t leader = sim_leader(&play->sim, GROUP_SYSTEM);
+    const uint32_t before = play->sim.defined_count;
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
     event.hunt_command.token = ++play->token;
-    assert_true(leader != RIG_NO_NODE);
-    rig_event(&play->rig, leader, &event);
-    RIG_AWAIT(&play->rig, play->rig.defined_count != before, 12000);
-    return &play->rig.defined;
+    assert_true(leader != SIM_NO_NODE);
+    sim_event(&play->sim, leader, &event);
+    SIM_AWAIT(&play->sim, play->sim.defined_count != before, 12000);
+    return &play->sim.defined;
 }
 
 static inline void play_run_to_epoch(struct play *play, uint64_t epoch)
 {
-    while (rig_epoch(&play->rig) < epoch)
-        rig_run(&play->rig, 1);
+    while (sim_epoch(&play->sim) < epoch)
+        sim_run(&play->sim, 1);
 }
 
 /* Runs until `ms` before the end of the current epoch. Returns at once if that time has passed. */
 static inline void play_run_before_end(struct play *play, uint32_t ms)
 {
-    const uint64_t length_us = UINT64_C(1000) * play->rig.settings.epoch_ms;
-    while ((RIG_START_US + play->rig.now_us) % length_us + UINT64_C(1000) * ms < length_us)
-        rig_run(&play->rig, 1);
+    const uint64_t length_us = UINT64_C(1000) * play->sim.settings.epoch_ms;
+    while ((SIM_START_US + play->sim.now_us) % length_us + UINT64_C(1000) * ms < length_us)
+        sim_run(&play->sim, 1);
 }
 
 /* Runs a newly founded cluster to the start of an epoch in which the definition is active. Frees
  * the definition. */
 static inline void play_begin(struct play *play, struct definition *definition)
 {
-    assert_true(play->rig.settings.ranges <= PLAY_RANGES_MAX);
+    assert_true(play->sim.settings.ranges <= PLAY_RANGES_MAX);
     play->sent_count = 0;
     play->token = 0;
     memset(play->seqs, 0, sizeof play->seqs);
     play_find_players(play);
-    rig_settle(&play->rig);
+    sim_settle(&play->sim);
     play_define(play, definition);
-    play_run_to_epoch(play, play->rig.defined.active_from_epoch);
-    rig_run(&play->rig, 20);
+    play_run_to_epoch(play, play->sim.defined.active_from_epoch);
+    sim_run(&play->sim, 20);
 }
 
 static inline void play_init_with(struct play *play, uint32_t nodes, uint32_t ranges,
                                   uint32_t epoch_ms, struct definition *definition)
 {
-    rig_init(&play->rig, nodes, ranges, epoch_ms);
+    sim_init(&play->sim, nodes, ranges, epoch_ms);
     play_begin(play, definition);
 }
 
@@ -162,15 +162,15 @@ static inline void play_init(struct play *play, uint32_t nodes, uint32_t ranges,
 
 static inline void play_fini(struct play *play)
 {
-    rig_fini(&play->rig);
+    sim_fini(&play->sim);
 }
 
 /* Returns true if every range has a leader and three voters. */
 static inline bool play_grown(const struct play *play)
 {
-    for (uint32_t range = 0; range < play->rig.settings.ranges; range++) {
-        const uint32_t leader = rig_leader(&play->rig, range);
-        if (leader == RIG_NO_NODE || cluster_voters(play->rig.nodes[leader].core, range) != 3)
+    for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
+        const uint32_t leader = sim_leader(&play->sim, range);
+        if (leader == SIM_NO_NODE || cluster_voters(play->sim.nodes[leader].core, range) != 3)
             return false;
     }
     return true;
@@ -180,14 +180,14 @@ static inline bool play_grown(const struct play *play)
 static inline void play_grow(struct play *play, uint32_t nodes)
 {
     for (uint32_t node = 1; node < nodes; node++)
-        rig_join(&play->rig, node, 0);
-    RIG_POLL(&play->rig, play_grown(play), PLAY_GROWN_MS, 10);
+        sim_join(&play->sim, node, 0);
+    SIM_POLL(&play->sim, play_grown(play), PLAY_GROWN_MS, 10);
 }
 
 /* Returns the engine of a range on a node. */
 static inline struct engine *play_engine(const struct play *play, uint32_t node, uint32_t range)
 {
-    struct range_state *state = cluster_range_state(play->rig.nodes[node].core, range);
+    struct range_state *state = cluster_range_state(play->sim.nodes[node].core, range);
     assert_non_null(state);
     return range_state_engine(state);
 }
@@ -195,8 +195,8 @@ static inline struct engine *play_engine(const struct play *play, uint32_t node,
 /* Returns the engine of a range's leader. */
 static inline struct engine *play_leading(const struct play *play, uint32_t range)
 {
-    const uint32_t leader = rig_leader(&play->rig, range);
-    assert_true(leader != RIG_NO_NODE);
+    const uint32_t leader = sim_leader(&play->sim, range);
+    assert_true(leader != SIM_NO_NODE);
     return play_engine(play, leader, range);
 }
 
@@ -211,7 +211,7 @@ static inline struct play_sent *play_next(struct play *play, uint32_t range, uin
         .hunt = PLAY_HUNT,
         .seq = ++play->seqs[range][number],
         .player = play->players[range][number],
-        .time_ms = (int64_t)(RIG_START_US / 1000),
+        .time_ms = (int64_t)(SIM_START_US / 1000),
     };
     return sent;
 }
@@ -228,10 +228,10 @@ static inline struct play_sent *play_next_claim(struct play *play, uint32_t rang
 
 static inline const struct play_sent *play_send(struct play *play, struct play_sent *sent)
 {
-    const uint32_t leader = rig_leader(&play->rig, sent->range);
-    assert_true(leader != RIG_NO_NODE);
+    const uint32_t leader = sim_leader(&play->sim, sent->range);
+    assert_true(leader != SIM_NO_NODE);
     sent->token = ++play->token;
-    rig_send(&play->rig, leader, sent->token, &sent->action, 1);
+    sim_send(&play->sim, leader, sent->token, &sent->action, 1);
     return sent;
 }
 
@@ -252,13 +252,13 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
     return play_send(play, sent);
 }
 
-/* Sends a player command to a node. The reply goes to rig.answer. */
+/* Sends a player command to a node. The reply goes to sim.answer. */
 static inline void play_ask_player_command(struct play *play, uint32_t node,
                                            const struct player_command *command)
 {
     const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
                                         .command = {.token = ++play->token, .what = command}};
-    rig_event(&play->rig, node, &event);
+    sim_event(&play->sim, node, &event);
 }
 
 static inline struct player_command play_naming(const struct player_id *player, const char *name)
@@ -282,23 +282,23 @@ static inline struct player_command play_erasure(const struct player_id *player,
 static inline void play_claim_everywhere(struct play *play, uint32_t first, uint32_t count,
                                          uint16_t treasure)
 {
-    for (uint32_t node = 0; node < play->rig.count; node++) {
+    for (uint32_t node = 0; node < play->sim.count; node++) {
         const uint64_t token = ++play->token;
         struct action *actions = calloc(PLAY_RANGES_MAX * PLAY_EACH, sizeof *actions);
         assert_non_null(actions);
         uint32_t places = 0;
-        for (uint32_t i = 0; i < count * play->rig.settings.ranges; i++) {
-            const uint32_t range = i % play->rig.settings.ranges;
-            if (rig_leader(&play->rig, range) != node)
+        for (uint32_t i = 0; i < count * play->sim.settings.ranges; i++) {
+            const uint32_t range = i % play->sim.settings.ranges;
+            if (sim_leader(&play->sim, range) != node)
                 continue;
-            const uint32_t number = first + i / play->rig.settings.ranges;
+            const uint32_t number = first + i / play->sim.settings.ranges;
             struct play_sent *sent = play_next_claim(play, range, number, treasure);
             sent->token = token;
             sent->place = places;
             actions[places++] = sent->action;
         }
         if (places > 0)
-            rig_send(&play->rig, node, token, actions, places);
+            sim_send(&play->sim, node, token, actions, places);
         free(actions);
     }
 }
@@ -309,7 +309,7 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
 static inline const struct result *play_answer(const struct play *play,
                                                const struct play_sent *sent)
 {
-    const struct result *result = rig_result(&play->rig, sent->token, sent->place);
+    const struct result *result = sim_result(&play->sim, sent->token, sent->place);
     assert_non_null(result);
     return result;
 }
@@ -319,7 +319,7 @@ static inline struct result play_now(struct play *play, uint32_t range, uint32_t
                                      uint16_t treasure)
 {
     const struct play_sent *sent = play_claim(play, range, number, treasure);
-    rig_run(&play->rig, 50);
+    sim_run(&play->sim, 50);
     return *play_answer(play, sent);
 }
 
@@ -337,11 +337,11 @@ static inline const struct player_page *play_page(const struct play *play, uint3
                                                   uint32_t number)
 {
     static struct player_page page;
-    const uint32_t leader = rig_leader(&play->rig, range);
-    assert_true(leader != RIG_NO_NODE);
+    const uint32_t leader = sim_leader(&play->sim, range);
+    assert_true(leader != SIM_NO_NODE);
     const struct moment moment = {
-        .hlc = hlc_from_us(RIG_START_US + play->rig.now_us),
-        .rules = range_state_rules(cluster_range_state(play->rig.nodes[leader].core, range)),
+        .hlc = hlc_from_us(SIM_START_US + play->sim.now_us),
+        .rules = range_state_rules(cluster_range_state(play->sim.nodes[leader].core, range)),
     };
     engine_player(play_engine(play, leader, range), PLAY_HUNT, &play->players[range][number],
                   &moment, &page);
@@ -351,9 +351,9 @@ static inline const struct player_page *play_page(const struct play *play, uint3
 /* Returns true if every range has settled through the epoch on every running node. */
 static inline bool play_settles(const struct play *play, uint64_t epoch)
 {
-    for (uint32_t node = 0; node < play->rig.count; node++) {
-        for (uint32_t i = 0; !play->rig.nodes[node].off && i < play->rig.settings.ranges; i++) {
-            const struct range_state *state = cluster_range_state(play->rig.nodes[node].core, i);
+    for (uint32_t node = 0; node < play->sim.count; node++) {
+        for (uint32_t i = 0; !play->sim.nodes[node].off && i < play->sim.settings.ranges; i++) {
+            const struct range_state *state = cluster_range_state(play->sim.nodes[node].core, i);
             if (state == NULL || range_state_settle_next(state) <= epoch)
                 return false;
         }
@@ -363,16 +363,16 @@ static inline bool play_settles(const struct play *play, uint64_t epoch)
 
 static inline void play_settle(struct play *play, uint64_t epoch)
 {
-    const uint32_t most = 20000 + 2 * play->rig.settings.epoch_ms;
-    RIG_AWAIT(&play->rig, play_settles(play, epoch), most);
+    const uint32_t most = 20000 + 2 * play->sim.settings.epoch_ms;
+    SIM_AWAIT(&play->sim, play_settles(play, epoch), most);
 }
 
 static inline bool play_level(const struct play *play)
 {
-    for (uint32_t node = 1; node < play->rig.count; node++) {
-        for (uint32_t i = 0; i < play->rig.settings.ranges; i++) {
-            if (cluster_applied(play->rig.nodes[node].core, i) !=
-                cluster_applied(play->rig.nodes[0].core, i))
+    for (uint32_t node = 1; node < play->sim.count; node++) {
+        for (uint32_t i = 0; i < play->sim.settings.ranges; i++) {
+            if (cluster_applied(play->sim.nodes[node].core, i) !=
+                cluster_applied(play->sim.nodes[0].core, i))
                 return false;
         }
     }
@@ -383,11 +383,11 @@ static inline bool play_level(const struct play *play)
  * running. */
 static inline void play_assert_replicas_agree(struct play *play)
 {
-    RIG_AWAIT(&play->rig, play_level(play), 5000);
-    for (uint32_t node = 1; node < play->rig.count; node++) {
-        for (uint32_t i = 0; i < play->rig.settings.ranges; i++) {
-            assert_true(range_state_digest(cluster_range_state(play->rig.nodes[node].core, i)) ==
-                        range_state_digest(cluster_range_state(play->rig.nodes[0].core, i)));
+    SIM_AWAIT(&play->sim, play_level(play), 5000);
+    for (uint32_t node = 1; node < play->sim.count; node++) {
+        for (uint32_t i = 0; i < play->sim.settings.ranges; i++) {
+            assert_true(range_state_digest(cluster_range_state(play->sim.nodes[node].core, i)) ==
+                        range_state_digest(cluster_range_state(play->sim.nodes[0].core, i)));
             assert_true(engine_digest(play_engine(play, node, i)) ==
                         engine_digest(play_engine(play, 0, i)));
         }
@@ -422,7 +422,7 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
     uint32_t count = 0;
     for (uint32_t i = 0; i < play->sent_count; i++) {
         const struct play_sent *sent = &play->sent[i];
-        const struct result *result = rig_result(&play->rig, sent->token, sent->place);
+        const struct result *result = sim_result(&play->sim, sent->token, sent->place);
         if (sent->treasure == treasure && result != NULL && result->outcome == OUTCOME_PENDING)
             list[count++] = (struct play_pending){sent, result};
     }
@@ -436,7 +436,7 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
 static inline bool play_award(const struct play *play, uint32_t node, uint16_t treasure,
                               uint32_t place, struct engine_award *ret_award)
 {
-    for (uint32_t range = 0; range < play->rig.settings.ranges; range++) {
+    for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
         const struct engine_award_position before = {treasure, place - 1};
         struct engine_award award;
         const uint32_t count =
@@ -453,7 +453,7 @@ static inline bool play_award(const struct play *play, uint32_t node, uint16_t t
 static inline uint32_t play_awards(const struct play *play, uint32_t node, uint16_t treasure)
 {
     uint32_t count = 0;
-    for (uint32_t range = 0; range < play->rig.settings.ranges; range++) {
+    for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
         struct engine_award list[PLAY_EACH * PLAY_TREASURES];
         const struct engine_award_position start = {0};
         const uint32_t all = engine_awards(play_engine(play, node, range), PLAY_HUNT, start, list,
@@ -468,7 +468,7 @@ static inline void play_assert_award(const struct play *play, uint32_t place,
                                      const struct play_pending *winner)
 {
     const struct result *result = winner->result;
-    for (uint32_t node = 0; node < play->rig.count; node++) {
+    for (uint32_t node = 0; node < play->sim.count; node++) {
         struct engine_award award = {0};
         assert_true(play_award(play, node, winner->sent->treasure, place, &award));
         assert_true(player_id_equal(&award.player, &winner->sent->action.player));
@@ -499,9 +499,9 @@ static inline uint32_t play_assert_earliest_won(const struct play *play, uint16_
             play_assert_award(play, i + 1, &list[i]);
     }
     free(list);
-    for (uint32_t node = 0; node < play->rig.count; node++) {
+    for (uint32_t node = 0; node < play->sim.count; node++) {
         assert_int_equal(play_awards(play, node, treasure), won);
-        for (uint32_t range = 0; range < play->rig.settings.ranges; range++)
+        for (uint32_t range = 0; range < play->sim.settings.ranges; range++)
             assert_int_equal(engine_awarded(play_engine(play, node, range), PLAY_HUNT, treasure),
                              won);
     }
@@ -512,7 +512,7 @@ static inline uint32_t play_assert_earliest_won(const struct play *play, uint16_
 static inline int64_t play_points(const struct play *play, uint32_t node)
 {
     int64_t sum = 0;
-    for (uint32_t range = 0; range < play->rig.settings.ranges; range++) {
+    for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
         for (uint32_t i = 0; i < PLAY_EACH; i++) {
             struct board_entry place;
             if (engine_place(play_engine(play, node, range), PLAY_HUNT, &play->players[range][i],
@@ -525,7 +525,7 @@ static inline int64_t play_points(const struct play *play, uint32_t node)
 
 static inline void play_assert_points(const struct play *play, int64_t points)
 {
-    for (uint32_t node = 0; node < play->rig.count; node++)
+    for (uint32_t node = 0; node < play->sim.count; node++)
         assert_true(play_points(play, node) == points);
 }
 
@@ -535,7 +535,7 @@ static inline void play_assert_points(const struct play *play, int64_t points)
 static inline uint32_t play_count_records(const struct play *play, uint32_t node, uint32_t range,
                                           uint64_t first, enum record_kind kind)
 {
-    const struct disk_group *group = disk_find(&play->rig.nodes[node].disk, range);
+    const struct disk_group *group = disk_find(&play->sim.nodes[node].disk, range);
     assert_non_null(group);
     uint32_t count = 0;
     for (uint64_t i = first; i <= group->count; i++) {
@@ -550,7 +550,7 @@ static inline uint32_t play_count_records(const struct play *play, uint32_t node
 
 static inline uint64_t play_log_end(const struct play *play, uint32_t node, uint32_t range)
 {
-    const struct disk_group *group = disk_find(&play->rig.nodes[node].disk, range);
+    const struct disk_group *group = disk_find(&play->sim.nodes[node].disk, range);
     assert_non_null(group);
     return group->count;
 }
@@ -558,11 +558,11 @@ static inline uint64_t play_log_end(const struct play *play, uint32_t node, uint
 /* Tampers with the log on the disk of a node that is off. */
 static inline void play_forge(struct play *play, uint32_t node, const struct effect *effect)
 {
-    struct disk *disk = &play->rig.nodes[node].disk;
-    assert_true(play->rig.nodes[node].off);
+    struct disk *disk = &play->sim.nodes[node].disk;
+    assert_true(play->sim.nodes[node].off);
     disk_add(disk, effect);
-    assert_true(disk_submit(disk, 1, play->rig.now_us));
-    assert_true(disk_sync(disk, play->rig.now_us) > 0);
+    assert_true(disk_submit(disk, 1, play->sim.now_us));
+    assert_true(disk_sync(disk, play->sim.now_us) > 0);
 }
 
 static inline void play_forge_entry(struct play *play, uint32_t node, uint32_t range,
@@ -579,7 +579,7 @@ static inline void play_forge_entry(struct play *play, uint32_t node, uint32_t r
 static inline void play_forge_record(struct play *play, uint32_t node, uint32_t range,
                                      const struct record *record)
 {
-    const struct disk_group *group = disk_find(&play->rig.nodes[node].disk, range);
+    const struct disk_group *group = disk_find(&play->sim.nodes[node].disk, range);
     assert_non_null(group);
     const struct log_entry entry = sample_entry(record, group->entries[group->count - 1].term);
     play_forge_entry(play, node, range, &entry);
@@ -588,16 +588,16 @@ static inline void play_forge_record(struct play *play, uint32_t node, uint32_t 
 
 static inline void play_power_off(struct play *play)
 {
-    for (uint32_t node = 0; node < play->rig.count; node++)
-        rig_off(&play->rig, node);
+    for (uint32_t node = 0; node < play->sim.count; node++)
+        sim_off(&play->sim, node);
 }
 
 /* Starts all nodes and runs until every group has a leader. */
 static inline void play_power_on(struct play *play)
 {
-    for (uint32_t node = 0; node < play->rig.count; node++)
-        rig_restart(&play->rig, node);
-    rig_settle(&play->rig);
+    for (uint32_t node = 0; node < play->sim.count; node++)
+        sim_restart(&play->sim, node);
+    sim_settle(&play->sim);
 }
 
 #endif

@@ -8,19 +8,19 @@
 #include "tests/sim/lib/recover_disks.h"
 
 static struct play play;
-static struct rig *const rig = &play.rig;
+static struct sim *const sim = &play.sim;
 
 /* A teardown function. */
 static inline int scenario_end(void **state)
 {
     (void)state;
-    rig_fini(rig);
+    sim_fini(sim);
     return 0;
 }
 
 static inline struct cluster *core(uint32_t node)
 {
-    return rig->nodes[node].core;
+    return sim->nodes[node].core;
 }
 
 static inline const struct system_state *system_of(uint32_t node)
@@ -31,10 +31,10 @@ static inline const struct system_state *system_of(uint32_t node)
 /* Returns true if all running nodes have the system state of the group's leader. */
 static inline bool system_states_agree(void)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    bool agree = leader != RIG_NO_NODE;
-    for (uint32_t node = 0; agree && node < rig->count; node++)
-        agree = rig->nodes[node].off ||
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    bool agree = leader != SIM_NO_NODE;
+    for (uint32_t node = 0; agree && node < sim->count; node++)
+        agree = sim->nodes[node].off ||
                 system_state_digest(system_of(node)) == system_state_digest(system_of(leader));
     return agree;
 }
@@ -48,33 +48,33 @@ static inline bool has_complete_board(uint32_t node, uint64_t epoch)
     return complete;
 }
 
-/* Founds a cluster on three nodes of an empty rig, and has the others join. The nodes support this
- * level; 0: the newest. */
+/* Founds a cluster on three nodes of an empty simulation, and has the others join. The nodes
+ * support this level; 0: the newest. */
 static inline void found_three_and_join(uint32_t level)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    for (uint32_t node = 3; node < rig->count; node++)
-        rig_join(rig, node, 0);
-    rig_run(rig, 5000);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim->nodes[node].knows = level;
+    sim_found(sim, 3);
+    sim_settle(sim);
+    for (uint32_t node = 3; node < sim->count; node++)
+        sim_join(sim, node, 0);
+    sim_run(sim, 5000);
 }
 
 /* Recovers the cluster `from` as `to`, from the disk of one node that is off, and starts it. */
 static inline void recover_alone(uint32_t node, uint64_t from, uint64_t to)
 {
     const struct recover_disk left = {
-        .disk = &rig->nodes[node].disk, .cluster = from, .node = rig->members[node].id};
+        .disk = &sim->nodes[node].disk, .cluster = from, .node = sim->members[node].id};
     const struct recovery_config config = {
-        .cluster = to, .self = rig->members[node], .index_secret = 5};
+        .cluster = to, .self = sim->members[node], .index_secret = 5};
     struct disk disk;
     disk_init(&disk);
     assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(rig, node, &disk);
+    sim_put_back(sim, node, &disk);
     disk_fini(&disk);
-    rig_restart(rig, node);
-    rig_settle(rig);
+    sim_restart(sim, node);
+    sim_settle(sim);
 }
 
 #endif

@@ -19,7 +19,7 @@
 static void lose(uint32_t nodes)
 {
     for (uint32_t node = 0; node < nodes; node++)
-        rig_off(rig, node);
+        sim_off(sim, node);
 }
 
 /* Removes a group from a disk, as if it had never been placed there. */
@@ -32,18 +32,18 @@ static void drop(uint32_t node, uint32_t group)
 static enum recovery_verdict recover(void)
 {
     const struct recover_disk left[] = {
-        {.disk = &rig->nodes[FIRST].disk, .cluster = OLD_CLUSTER, .node = rig->members[FIRST].id},
-        {.disk = &rig->nodes[SECOND].disk, .cluster = OLD_CLUSTER, .node = rig->members[SECOND].id},
+        {.disk = &sim->nodes[FIRST].disk, .cluster = OLD_CLUSTER, .node = sim->members[FIRST].id},
+        {.disk = &sim->nodes[SECOND].disk, .cluster = OLD_CLUSTER, .node = sim->members[SECOND].id},
     };
     const struct recovery_config config = {
-        .cluster = NEW_CLUSTER, .self = rig->members[FIRST], .index_secret = 5};
+        .cluster = NEW_CLUSTER, .self = sim->members[FIRST], .index_secret = 5};
     struct disk disk;
     disk_init(&disk);
-    rig_off(rig, FIRST);
-    rig_off(rig, SECOND);
+    sim_off(sim, FIRST);
+    sim_off(sim, SECOND);
     const enum recovery_verdict verdict = recover_disks(left, 2, &config, &disk);
     if (verdict == RECOVERY_POSSIBLE)
-        rig_put_back(rig, FIRST, &disk);
+        sim_put_back(sim, FIRST, &disk);
     disk_fini(&disk);
     return verdict;
 }
@@ -51,8 +51,8 @@ static enum recovery_verdict recover(void)
 static void recover_and_start(void)
 {
     assert_int_equal(RECOVERY_POSSIBLE, recover());
-    rig_restart(rig, FIRST);
-    rig_settle(rig);
+    sim_restart(sim, FIRST);
+    sim_settle(sim);
     assert_true(cluster_settings(core(FIRST))->cluster_id == NEW_CLUSTER);
     assert_int_equal(1, system_state_members(cluster_system(core(FIRST))));
 }
@@ -77,9 +77,9 @@ static const struct query_reply *ask_about(uint32_t node, enum query_kind kind, 
         .seq = seq,
         .limit = 10,
     };
-    rig_ask(rig, node, &query);
-    assert_true(rig->answer_token == query.token);
-    return &rig->answer;
+    sim_ask(sim, node, &query);
+    assert_true(sim->answer_token == query.token);
+    return &sim->answer;
 }
 
 static const struct query_reply *ask(uint32_t node, enum query_kind kind)
@@ -92,15 +92,15 @@ TEST(survivors_serve_stale_reads)
     static const enum query_kind kinds[] = {QUERY_PLAYER, QUERY_RECEIPT, QUERY_AWARDS};
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
-    rig_run(rig, 5000);
-    const struct query_reply *reply = ask(rig_leader(rig, 0), QUERY_PLAYER);
+    sim_run(sim, 5000);
+    const struct query_reply *reply = ask(sim_leader(sim, 0), QUERY_PLAYER);
     assert_int_equal(STATUS_OK, reply->status);
     assert_true(reply->behind_since_ms == 0);
-    const uint64_t lost_ms = (RIG_START_US + rig->now_us) / 1000;
+    const uint64_t lost_ms = (SIM_START_US + sim->now_us) / 1000;
     lose(3);
-    rig_run(rig, 1500);
+    sim_run(sim, 1500);
     assert_int_equal(STATUS_NOT_LEADER, ask(FIRST, QUERY_PLAYER)->status);
-    rig_run(rig, 3500);
+    sim_run(sim, 3500);
     for (uint32_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         for (uint32_t node = FIRST; node <= SECOND; node++) {
             reply = ask(node, kinds[i]);
@@ -111,9 +111,9 @@ TEST(survivors_serve_stale_reads)
     }
     /* The action may have been judged without this node knowing. */
     assert_int_equal(STATUS_NOT_LEADER, ask_about(SECOND, QUERY_RECEIPT, 2)->status);
-    rig_restart(rig, 0);
-    rig_run(rig, 3000);
-    assert_true(ask(rig_leader(rig, 0), QUERY_PLAYER)->behind_since_ms == 0);
+    sim_restart(sim, 0);
+    sim_run(sim, 3000);
+    assert_true(ask(sim_leader(sim, 0), QUERY_PLAYER)->behind_since_ms == 0);
     play_fini(&play);
 }
 
@@ -123,14 +123,14 @@ TEST(recovery_keeps_everything_that_the_survivors_had)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 20, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     /* The last claims are in flight when the nodes die. */
     play_claim_everywhere(&play, 20, 10, PLAY_OWN);
-    rig_run(rig, 2);
+    sim_run(sim, 2);
     lose(3);
-    rig_run(rig, 3000);
-    rig_off(rig, FIRST);
-    rig_off(rig, SECOND);
+    sim_run(sim, 3000);
+    sim_off(sim, FIRST);
+    sim_off(sim, SECOND);
     uint64_t ends[RANGES];
     for (uint32_t range = 0; range < RANGES; range++)
         ends[range] = was_left(range);
@@ -138,7 +138,7 @@ TEST(recovery_keeps_everything_that_the_survivors_had)
     uint32_t acknowledged = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = rig_result(rig, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->token, sent->place);
         if (result == NULL || !outcome_accepted(result->outcome) ||
             result->log_index > ends[sent->range])
             continue;
@@ -156,8 +156,8 @@ TEST(recovery_keeps_everything_that_the_survivors_had)
 /* Runs until the new cluster has settled an epoch that is open now. */
 static void settle_here(void)
 {
-    const uint64_t epoch = rig_epoch(rig);
-    RIG_AWAIT(rig, play_settles(&play, epoch), 20000);
+    const uint64_t epoch = sim_epoch(sim);
+    SIM_AWAIT(sim, play_settles(&play, epoch), 20000);
 }
 
 /* Asserts that no place is awarded twice and that the supply is not exceeded. */
@@ -180,10 +180,10 @@ TEST(limited_treasures_still_go_to_the_earliest)
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         play_run_before_end(&play, 100);
         play_claim_everywhere(&play, 0, 4, PLAY_RARE);
-        rig_run(rig, 70);
-        const uint64_t epoch = rig_epoch(rig);
+        sim_run(sim, 70);
+        const uint64_t epoch = sim_epoch(sim);
         play_run_to_epoch(&play, epoch + 1);
-        rig_run(rig, after);
+        sim_run(sim, after);
         lose(3);
         recover_and_start();
         settle_here();
@@ -204,16 +204,16 @@ TEST(what_a_lost_claim_has_won_is_not_given_away_again)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct play_sent *kept = play_claim(&play, 0, 0, PLAY_RARE);
-    rig_run(rig, 10);
+    sim_run(sim, 10);
     const struct play_sent *lost = play_claim(&play, 1, 0, PLAY_RARE);
-    rig_run(rig, 50);
-    play_settle(&play, rig_epoch(rig));
+    sim_run(sim, 50);
+    play_settle(&play, sim_epoch(sim));
     const uint64_t end = play_answer(&play, lost)->log_index;
     play_claim_everywhere(&play, 1, 2, PLAY_RARE);
-    rig_run(rig, 70);
+    sim_run(sim, 70);
     lose(3);
     for (uint32_t node = FIRST; node <= SECOND; node++) {
-        rig_off(rig, node);
+        sim_off(sim, node);
         play_forge(
             &play, node,
             &(struct effect){.kind = EFFECT_TRUNCATE, .group = 1, .truncate = {.from = end}});
@@ -235,8 +235,8 @@ TEST(final_awards_survive_recovery)
     struct engine_award before[SUPPLY], after;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_RARE);
-    rig_run(rig, 70);
-    play_settle(&play, rig_epoch(rig));
+    sim_run(sim, 70);
+    play_settle(&play, sim_epoch(sim));
     for (uint32_t i = 0; i < SUPPLY; i++)
         assert_true(play_award(&play, FIRST, PLAY_RARE, i + 1, &before[i]));
     lose(3);
@@ -266,9 +266,9 @@ TEST(undelivered_reactions_arrive_once)
         play_run_before_end(&play, 100);
         for (uint32_t range = 0; range < RANGES; range++)
             (void)play_react(&play, range, 1, to, &PLAY_FIRE);
-        rig_run(rig, 70);
-        play_run_to_epoch(&play, rig_epoch(rig) + 1);
-        rig_run(rig, after);
+        sim_run(sim, 70);
+        play_run_to_epoch(&play, sim_epoch(sim) + 1);
+        sim_run(sim, after);
         lose(3);
         recover_and_start();
         settle_here();
@@ -282,10 +282,10 @@ TEST(a_completely_lost_range_starts_empty)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     play_claim_everywhere(&play, 4, 1, PLAY_RARE);
-    rig_run(rig, 2500);
+    sim_run(sim, 2500);
     lose(3);
-    rig_off(rig, FIRST);
-    rig_off(rig, SECOND);
+    sim_off(sim, FIRST);
+    sim_off(sim, SECOND);
     drop(FIRST, 2);
     drop(SECOND, 2);
     recover_and_start();
@@ -297,7 +297,7 @@ TEST(a_completely_lost_range_starts_empty)
                          engine_awarded(play_engine(&play, FIRST, range), PLAY_HUNT, PLAY_RARE));
     }
     settle_here();
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
     play_fini(&play);
 }
 
@@ -311,33 +311,33 @@ TEST(without_the_system_group_hunts_are_as_ranges_know_them)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     const uint64_t instance = instance_at(FIRST);
     assert_int_not_equal(0, instance);
     lose(3);
     /* The settings are then available only from a snapshot. */
     for (uint32_t node = FIRST; node <= SECOND; node++)
-        rig_off(rig, node);
+        sim_off(sim, node);
     recover_and_start();
-    rig_off(rig, FIRST);
+    sim_off(sim, FIRST);
     drop(FIRST, GROUP_SYSTEM);
     const struct recover_disk left = {
-        .disk = &rig->nodes[FIRST].disk, .cluster = NEW_CLUSTER, .node = rig->members[FIRST].id};
+        .disk = &sim->nodes[FIRST].disk, .cluster = NEW_CLUSTER, .node = sim->members[FIRST].id};
     const struct recovery_config config = {
-        .cluster = NEW_CLUSTER + 1, .self = rig->members[FIRST], .index_secret = 5};
+        .cluster = NEW_CLUSTER + 1, .self = sim->members[FIRST], .index_secret = 5};
     struct disk disk;
     disk_init(&disk);
     assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
-    rig_put_back(rig, FIRST, &disk);
+    sim_put_back(sim, FIRST, &disk);
     disk_fini(&disk);
-    rig_restart(rig, FIRST);
-    rig_settle(rig);
+    sim_restart(sim, FIRST);
+    sim_settle(sim);
     const struct hunt *hunt = system_state_find_hunt(cluster_system(core(FIRST)), "harbour");
     assert_non_null(hunt);
     assert_int_equal(1, hunt->newest);
     assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
     play_define(&play, play_hunt(SUPPLY + 1));
-    assert_int_equal(2, rig->defined.version);
+    assert_int_equal(2, sim->defined.version);
     assert_int_equal(instance, instance_at(FIRST));
     play_fini(&play);
 }
@@ -354,35 +354,35 @@ TEST(a_paused_hunt_is_paused_in_the_new_cluster)
     recover_and_start();
     assert_int_equal(WHY_PAUSED, play_now(&play, 0, 0, PLAY_OWN).why);
     assert_int_equal(WHY_PAUSED, play_now(&play, 1, 0, PLAY_OWN).why);
-    const struct rig_defined *resumed = play_ordered(&play, &resume);
+    const struct sim_defined *resumed = play_ordered(&play, &resume);
     assert_int_equal(STATUS_OK, resumed->status);
     play_run_to_epoch(&play, resumed->active_from_epoch);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 0, PLAY_OWN).outcome);
     play_fini(&play);
 }
 
 TEST(a_level_1_cluster_is_recovered_at_level_1)
 {
-    rig_init_old(rig, NODES, RANGES, EPOCH_MS);
+    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     play_claim_everywhere(&play, 0, 4, PLAY_RARE);
     play_claim_everywhere(&play, 4, 4, PLAY_OWN);
-    rig_run(rig, 70);
+    sim_run(sim, 70);
     lose(3);
     recover_and_start();
-    assert_int_equal(1, rig->nodes[FIRST].disk.level);
+    assert_int_equal(1, sim->nodes[FIRST].disk.level);
     assert_int_equal(1, cluster_level(core(FIRST)));
     settle_here();
     assert_int_equal(SUPPLY, assert_awards_are_sound(PLAY_RARE, SUPPLY));
 
-    rig->level_wait_ms = 2000;
-    rig->nodes[FIRST].knows = 0;
-    rig_restart(rig, FIRST);
-    rig_settle(rig);
-    RIG_AWAIT(rig, cluster_level(core(FIRST)) >= RULES_NEWEST, 10000);
+    sim->level_wait_ms = 2000;
+    sim->nodes[FIRST].knows = 0;
+    sim_restart(sim, FIRST);
+    sim_settle(sim);
+    SIM_AWAIT(sim, cluster_level(core(FIRST)) >= RULES_NEWEST, 10000);
     assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
     play_fini(&play);
 }
 
@@ -391,55 +391,55 @@ TEST(old_nodes_are_notified_and_stay_out)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     lose(3);
     recover_and_start();
     const struct cluster_event speaks = {
         .kind = EVENT_FORMER,
-        .former = {.node = rig->members[0].id, .address = rig->members[0].peer},
+        .former = {.node = sim->members[0].id, .address = sim->members[0].peer},
     };
-    rig_off(rig, FIRST);
+    sim_off(sim, FIRST);
     for (uint32_t node = 0; node < 3; node++)
-        rig_restart(rig, node);
-    rig_run(rig, 3000);
+        sim_restart(sim, node);
+    sim_run(sim, 3000);
     assert_true(cluster_may_use_id(core(0)));
-    rig->nodes[FIRST].off = false;
-    rig->nodes[FIRST].deaf = true; /* their messages belong to another cluster */
+    sim->nodes[FIRST].off = false;
+    sim->nodes[FIRST].deaf = true; /* their messages belong to another cluster */
     struct cluster_event again = speaks;
-    again.former.boot = rig->nodes[0].boot;
+    again.former.boot = sim->nodes[0].boot;
     /* Without the others there is no leader, so a query waits for one. */
-    rig_off(rig, 1);
-    rig_off(rig, 2);
-    rig_run(rig, 1500);
+    sim_off(sim, 1);
+    sim_off(sim, 2);
+    sim_run(sim, 1500);
     const struct query waits = {
         .kind = QUERY_AWARDS, .token = ++play.token, .hunt = PLAY_HUNT, .limit = 10};
-    rig_ask(rig, 0, &waits);
-    assert_true(rig->answer_token != waits.token);
+    sim_ask(sim, 0, &waits);
+    assert_true(sim->answer_token != waits.token);
     /* Notifications are limited, but one for another node in the same instant is no obstacle. */
     const struct cluster_event other = {
         .kind = EVENT_FORMER,
-        .former = {.node = rig->members[1].id, .address = rig->members[1].peer},
+        .former = {.node = sim->members[1].id, .address = sim->members[1].peer},
     };
     for (uint32_t i = 0; i < NODES_MAX; i++)
-        rig_event(rig, FIRST, &other);
-    rig_event(rig, FIRST, &again);
-    rig_run(rig, 200);
-    assert_true(rig->answer_token != waits.token);
-    rig_event(rig, FIRST, &other);
-    rig_event(rig, FIRST, &again);
-    rig_run(rig, 100);
-    assert_true(rig->answer_token == waits.token);
-    assert_int_equal(STATUS_NOT_LEADER, rig->answer.status);
+        sim_event(sim, FIRST, &other);
+    sim_event(sim, FIRST, &again);
+    sim_run(sim, 200);
+    assert_true(sim->answer_token != waits.token);
+    sim_event(sim, FIRST, &other);
+    sim_event(sim, FIRST, &again);
+    sim_run(sim, 100);
+    assert_true(sim->answer_token == waits.token);
+    assert_int_equal(STATUS_NOT_LEADER, sim->answer.status);
     const char *reason;
     assert_false(cluster_may_use_id(core(0)));
     assert_false(cluster_ready(core(0), &reason));
     assert_non_null(strstr(reason, "was recovered from it without this node"));
     /* Its state is permanently out of date. */
-    rig_run(rig, 4000);
+    sim_run(sim, 4000);
     assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_PLAYER)->status);
     assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_AWARDS)->status);
-    rig_restart(rig, 0);
-    rig_run(rig, 1000);
+    sim_restart(sim, 0);
+    sim_run(sim, 1000);
     assert_false(cluster_may_use_id(core(0)));
     play_fini(&play);
 }

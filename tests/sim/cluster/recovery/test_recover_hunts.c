@@ -18,7 +18,7 @@ static const struct system_state *system_left(void)
 static uint64_t delete_hunt(void)
 {
     const struct hunt_command order = {.kind = HUNT_DELETE, .hunt = PLAY_HUNT};
-    const struct rig_defined *deleted = play_ordered(&play, &order);
+    const struct sim_defined *deleted = play_ordered(&play, &order);
     assert_int_equal(deleted->status, STATUS_OK);
     return deleted->active_from_epoch;
 }
@@ -33,17 +33,17 @@ static void cut_log(uint32_t group, uint64_t from)
 
 static void lose_all(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_off(rig, node);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_off(sim, node);
 }
 
 static void begin_at(uint32_t level)
 {
-    rig_init_at(rig, level, 3, RANGES, EPOCH_MS);
+    sim_init_at(sim, level, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
-    rig_run(rig, 50);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    sim_run(sim, 50);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
 }
 
 static uint32_t players_left(void)
@@ -60,14 +60,14 @@ TEST(a_pending_deletion_completes)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     (void)delete_hunt();
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     lose_all();
     cut_log(GROUP_SYSTEM, end + 1);
     recover_alone(LEFT, 1, 77);
     assert_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), PLAYERS * RANGES);
-    RIG_AWAIT(rig, players_left() == 0, 10000);
-    assert_int_equal(rig->error_count, 0);
+    SIM_AWAIT(sim, players_left() == 0, 10000);
+    assert_int_equal(sim->error_count, 0);
     play_fini(&play);
 }
 
@@ -78,13 +78,13 @@ static void recover_with_late_ranges(void (*change)(void))
     for (uint32_t range = 0; range < RANGES; range++)
         ends[range] = play_log_end(&play, LEFT, range);
     change();
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     lose_all();
     for (uint32_t range = 0; range < RANGES; range++)
         cut_log(range, ends[range] + 1);
     recover_alone(LEFT, 1, 77);
-    rig_run(rig, 5 * EPOCH_MS);
-    assert_int_equal(rig->error_count, 0);
+    sim_run(sim, 5 * EPOCH_MS);
+    assert_int_equal(sim->error_count, 0);
 }
 
 static void order_deletion(void)
@@ -130,7 +130,7 @@ static void add_a_decaying_treasure(void)
         added->decay_per_ms = EPOCH_MS;
         added->decay_points = 1;
         play_define(&play, hunt);
-        play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+        play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
     }
 }
 
@@ -144,7 +144,7 @@ static void assert_equal_decay_after_recovery(uint32_t stale)
     cut_log(0, range_end + 1);
     cut_log(stale, end + 1);
     recover_alone(LEFT, 1, 77);
-    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(sim) + 2);
     const uint32_t points = play_now(&play, RANGES - 1, 0, PLAY_OWN).points;
     assert_in_range(points, 980, 996);
     assert_int_equal(points, play_now(&play, 0, 0, PLAY_OWN).points);
@@ -165,15 +165,15 @@ TEST(the_ranges_date_the_treasures_that_the_system_group_missed)
 TEST(pending_claims_are_settled_by_the_supply_table_and_the_new_cluster_announces_it_again)
 {
     begin_at(0);
-    rig_run(rig, (BOARDS_KEPT + 2) * EPOCH_MS);
+    sim_run(sim, (BOARDS_KEPT + 2) * EPOCH_MS);
     assert_int_equal(OUTCOME_PENDING, play_now(&play, 0, 0, PLAY_RARE).outcome);
     lose_all();
     recover_alone(LEFT, 1, 77);
     assert_int_equal(1, play_awards(&play, LEFT, PLAY_RARE));
-    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(sim) + 2);
     for (uint32_t range = 1; range < RANGES; range++)
         assert_int_equal(OUTCOME_PENDING, play_now(&play, range, 0, PLAY_RARE).outcome);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(2, play_awards(&play, LEFT, PLAY_RARE));
     play_fini(&play);
 }
@@ -181,7 +181,7 @@ TEST(pending_claims_are_settled_by_the_supply_table_and_the_new_cluster_announce
 /* Returns the index of the RESOLVE for this epoch in the survivor's log of a range. */
 static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 {
-    const struct disk_group *group = disk_find(&rig->nodes[LEFT].disk, range);
+    const struct disk_group *group = disk_find(&sim->nodes[LEFT].disk, range);
     for (uint64_t index = group->count;; index--) {
         assert_true(index > group->compacted);
         const struct log_entry *entry = &group->entries[index - 1];
@@ -196,7 +196,7 @@ static uint64_t resolve_index(uint32_t range, uint64_t epoch)
 /* The ranges have learned the deletion, but only the lost logs say whether it was cancelled. */
 TEST(an_undecided_deletion_is_cancelled)
 {
-    begin_at(RIG_TWO_PHASE);
+    begin_at(SIM_TWO_PHASE);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     const uint64_t from = delete_hunt();
     play_run_to_epoch(&play, from);
@@ -205,13 +205,13 @@ TEST(an_undecided_deletion_is_cancelled)
         cut_log(range, resolve_index(range, from));
     cut_log(GROUP_SYSTEM, end + 1);
     recover_alone(LEFT, 1, 77);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_non_null(system_state_find_hunt(system_left(), "harbour"));
     assert_int_equal(players_left(), PLAYERS * RANGES);
     /* It can be repeated. */
     play_run_to_epoch(&play, delete_hunt() + 3);
     assert_int_equal(players_left(), 0);
-    assert_int_equal(rig->error_count, 0);
+    assert_int_equal(sim->error_count, 0);
     play_fini(&play);
 }
 
@@ -221,7 +221,7 @@ TEST(a_purged_hunt_does_not_reappear)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, 1);
     (void)delete_hunt();
-    RIG_AWAIT(rig, system_state_hunt(system_left(), PLAY_HUNT)->freed,
+    SIM_AWAIT(sim, system_state_hunt(system_left(), PLAY_HUNT)->freed,
               (BOARDS_KEPT + 5) * EPOCH_MS);
     lose_all();
     cut_log(1, end + 1);
@@ -231,9 +231,9 @@ TEST(a_purged_hunt_does_not_reappear)
     /* A hunt created under its name is a new hunt. */
     play_define(&play, play_hunt(2));
     assert_int_equal(system_state_find_hunt(system_left(), "harbour")->number, PLAY_HUNT + 1);
-    rig_restart(rig, LEFT);
-    rig_settle(rig);
-    assert_int_equal(rig->error_count, 0);
+    sim_restart(sim, LEFT);
+    sim_settle(sim);
+    assert_int_equal(sim->error_count, 0);
     play_fini(&play);
 }
 
@@ -253,7 +253,7 @@ TEST(a_hunt_deleted_only_in_the_ranges_stays_deleted)
     begin_at(0);
     const uint64_t end = play_log_end(&play, LEFT, GROUP_SYSTEM);
     play_run_to_epoch(&play, delete_hunt());
-    RIG_AWAIT(rig, all_have_ended(), EPOCH_MS);
+    SIM_AWAIT(sim, all_have_ended(), EPOCH_MS);
     assert_int_equal(players_left(), PLAYERS * RANGES);
     lose_all();
     cut_log(GROUP_SYSTEM, end + 1);
@@ -269,7 +269,7 @@ static struct global_board *frozen_board(void)
     const struct hunt *hunt = system_state_find_hunt(system_left(), "harbour");
     uint64_t last;
     assert_non_null(hunt);
-    assert_true(cluster_frozen(core(LEFT), hunt, rig_epoch(rig), &last));
+    assert_true(cluster_frozen(core(LEFT), hunt, sim_epoch(sim), &last));
     return cluster_frozen_board(core(LEFT), hunt->number, last);
 }
 
@@ -286,17 +286,17 @@ TEST(a_frozen_board_is_unchanged_by_recovery)
 {
     struct definition *definition = play_hunt(2);
     definition->has_frozen_at = true;
-    definition->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 8 * EPOCH_MS;
+    definition->frozen_at_ms = (int64_t)(SIM_START_US / 1000) + 8 * EPOCH_MS;
     play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
-    while (rig->now_us < UINT64_C(9000) * EPOCH_MS)
-        rig_run(rig, 1);
+    while (sim->now_us < UINT64_C(9000) * EPOCH_MS)
+        sim_run(sim, 1);
     play_claim_everywhere(&play, PLAYERS, PLAYERS, PLAY_OWN);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_int_equal(players_seen(), PLAYERS * RANGES);
     lose_all();
     recover_alone(LEFT, 1, 77);
-    rig_run(rig, 4 * EPOCH_MS);
+    sim_run(sim, 4 * EPOCH_MS);
     assert_int_equal(players_seen(), PLAYERS * RANGES);
     assert_int_equal(players_left(), 2 * PLAYERS * RANGES);
     play_fini(&play);

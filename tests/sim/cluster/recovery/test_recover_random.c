@@ -31,7 +31,7 @@ struct survivor {
 
 struct disaster {
     struct history *history;
-    struct survivor survivors[RIG_NODES_MAX];
+    struct survivor survivors[SIM_NODES_MAX];
     uint32_t count;
     uint32_t down;        /* a node that is really off from its survivor's step on; NEVER: none */
     uint64_t backed_up;   /* the last epoch of the backup; 0: it is a recovery */
@@ -47,7 +47,7 @@ static void copy_disks(struct disaster *disaster, bool step_ends)
         const uint32_t step = disaster->history->step - step_ends;
         if (survivor->copied || survivor->step != step || (!step_ends && survivor->after_ms-- > 0))
             continue;
-        disk_copy(&survivor->disk, &disaster->history->rig.nodes[survivor->node].disk);
+        disk_copy(&survivor->disk, &disaster->history->sim.nodes[survivor->node].disk);
         survivor->copied = true;
     }
 }
@@ -76,11 +76,11 @@ static void choose_survivors(struct disaster *disaster, uint32_t last_step)
 {
     struct history *history = disaster->history;
     struct rng *rng = &history->rng;
-    const uint32_t first = (uint32_t)rng_below(rng, history->rig.count);
+    const uint32_t first = (uint32_t)rng_below(rng, history->sim.count);
     const uint32_t count = (uint32_t)rng_between(rng, 1, 7) / 2 + 1;
     for (uint32_t i = 0; i < count; i++) {
         const bool stale = rng_chance(rng, i % 2 == 0 ? 1 : 7, 8);
-        add_survivor(disaster, (first + i) % history->rig.count,
+        add_survivor(disaster, (first + i) % history->sim.count,
                      stale ? (uint32_t)rng_between(rng, history->step, last_step) : last_step);
     }
     if (count > 1 && rng_chance(rng, 1, 2))
@@ -91,7 +91,7 @@ static void choose_survivors(struct disaster *disaster, uint32_t last_step)
  * groups are left only on a stale disk. */
 static void thin_out(struct disaster *disaster, uint32_t last_step)
 {
-    for (uint32_t at = 0; at <= disaster->history->rig.settings.ranges; at++) {
+    for (uint32_t at = 0; at <= disaster->history->sim.settings.ranges; at++) {
         const uint32_t group = at > 0 ? at - 1 : GROUP_SYSTEM;
         const uint64_t dice = rng_below(&disaster->history->rng, 10);
         for (uint32_t i = 0; i < disaster->count; i++) {
@@ -116,10 +116,10 @@ static void play_until_loss(struct disaster *disaster, uint32_t last_step)
         history_step(history);
         copy_disks(disaster, true);
         if (disaster->down != NEVER && disaster->survivors[disaster->down].copied) {
-            rig_off(&history->rig, disaster->survivors[disaster->down].node);
+            sim_off(&history->sim, disaster->survivors[disaster->down].node);
             disaster->down = NEVER;
             history_run(history, 1500);
-            rig_settle(&history->rig);
+            sim_settle(&history->sim);
         }
     }
     history->each_ms = NULL;
@@ -130,21 +130,21 @@ static void play_until_loss(struct disaster *disaster, uint32_t last_step)
 static void play_until_backup(struct disaster *disaster, uint32_t last_step)
 {
     struct history *history = disaster->history;
-    struct rig *rig = &history->rig;
+    struct sim *sim = &history->sim;
     while (history->step <= last_step)
         history_step(history);
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_event(rig, node, &(struct cluster_event){.kind = EVENT_BACKUP});
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_event(sim, node, &(struct cluster_event){.kind = EVENT_BACKUP});
     history_run(history, 20);
-    disaster->backed_up = rig_epoch(rig);
+    disaster->backed_up = sim_epoch(sim);
     disaster->backup_step = history->step;
     history_settle(history);
     for (uint64_t more = rng_below(&history->rng, 4); more > 0; more--)
         history_step(history);
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         add_survivor(disaster, node, history->step - 1);
     copy_disks(disaster, true);
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         disaster->survivors[node].step = history->step;
 }
 
@@ -152,27 +152,27 @@ static void play_until_backup(struct disaster *disaster, uint32_t last_step)
 
 static struct recovery *recover(const struct disaster *disaster)
 {
-    struct rig *rig = &disaster->history->rig;
+    struct sim *sim = &disaster->history->sim;
     const uint32_t first = disaster->survivors[0].node;
-    const struct settings settings = *cluster_settings(rig->nodes[first].core);
-    struct recover_disk left[RIG_NODES_MAX];
+    const struct settings settings = *cluster_settings(sim->nodes[first].core);
+    struct recover_disk left[SIM_NODES_MAX];
     for (uint32_t i = 0; i < disaster->count; i++)
         left[i] = (struct recover_disk){
             .disk = &disaster->survivors[i].disk,
             .cluster = settings.cluster_id,
-            .node = rig->members[disaster->survivors[i].node].id,
+            .node = sim->members[disaster->survivors[i].node].id,
             .settings = &settings,
         };
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_off(rig, node);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_off(sim, node);
     if (disaster->backed_up != 0)
-        rig_replace_disk(rig, first);
+        sim_replace_disk(sim, first);
     const struct recovery_config config = {
         .cluster = settings.cluster_id + 1,
-        .self = rig->members[first],
+        .self = sim->members[first],
         .index_secret = 5,
         .last_epoch = disaster->backed_up,
-        .first_epoch = disaster->backed_up != 0 ? rig_epoch(rig) : 0,
+        .first_epoch = disaster->backed_up != 0 ? sim_epoch(sim) : 0,
     };
     return recover_build(left, disaster->count, &config);
 }
@@ -180,17 +180,17 @@ static struct recovery *recover(const struct disaster *disaster)
 static void start(const struct disaster *disaster, struct recovery *recovery)
 {
     struct history *history = disaster->history;
-    struct rig *rig = &history->rig;
+    struct sim *sim = &history->sim;
     struct disk disk;
     disk_init(&disk);
     recover_write(recovery, &disk);
-    rig_put_back(rig, disaster->survivors[0].node, &disk);
+    sim_put_back(sim, disaster->survivors[0].node, &disk);
     disk_fini(&disk);
-    history_run(history, 2 * rig->settings.epoch_ms);
-    rig_restart(rig, disaster->survivors[0].node);
-    rig_settle(rig);
+    history_run(history, 2 * sim->settings.epoch_ms);
+    sim_restart(sim, disaster->survivors[0].node);
+    sim_settle(sim);
     /* Pending versions become active, and deleted hunts are dropped. */
-    history_run(history, 2 * rig->settings.epoch_ms);
+    history_run(history, 2 * sim->settings.epoch_ms);
     history_settle(history);
 }
 
@@ -203,7 +203,7 @@ static bool is_as(const struct history *history, uint32_t id, const struct histo
         return hunt == NULL && expected->serial == 0;
     return hunt->number == expected->number &&
            hunt_newest_active(hunt)->version == expected->version &&
-           hunt_paused(hunt, rig_epoch(&history->rig)) == expected->paused;
+           hunt_paused(hunt, sim_epoch(&history->sim)) == expected->paused;
 }
 
 /* Hunts are as the newest disk knew them: as before the step that was under way, or as after it. */

@@ -23,8 +23,8 @@ static const struct hunt *harbour(void)
 
 static void await_active(void)
 {
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, 50);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, 50);
 }
 
 static void upload(uint32_t supply)
@@ -65,24 +65,24 @@ static void lose_system_group(void)
 /* Builds a recovery from the disks of the first nodes. The caller owns it. */
 static struct recovery *recover_from(uint32_t count)
 {
-    struct recover_disk left[RIG_NODES_MAX];
+    struct recover_disk left[SIM_NODES_MAX];
     for (uint32_t i = 0; i < count; i++)
-        left[i] = (struct recover_disk){.disk = &rig->nodes[i].disk,
+        left[i] = (struct recover_disk){.disk = &sim->nodes[i].disk,
                                         .cluster = 1,
-                                        .node = rig->members[i].id,
-                                        .settings = &rig->settings};
+                                        .node = sim->members[i].id,
+                                        .settings = &sim->settings};
     const struct recovery_config config = {
-        .cluster = 77, .self = rig->members[LEFT], .index_secret = 5};
+        .cluster = 77, .self = sim->members[LEFT], .index_secret = 5};
     assert_false(recover_is_needless(left, count, &config));
     struct recovery *recovery = recover_build(left, count, &config);
     struct disk disk;
     disk_init(&disk);
     recover_write(recovery, &disk);
-    rig_put_back(rig, LEFT, &disk);
+    sim_put_back(sim, LEFT, &disk);
     disk_fini(&disk);
-    rig_run(rig, EPOCH_MS);
-    rig_restart(rig, LEFT);
-    rig_settle(rig);
+    sim_run(sim, EPOCH_MS);
+    sim_restart(sim, LEFT);
+    sim_settle(sim);
     return recovery;
 }
 
@@ -96,44 +96,44 @@ static void assert_everywhere(enum outcome outcome)
 {
     static uint32_t number;
     number = (number + 1) % 30;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+    for (uint32_t range = 0; range < sim->settings.ranges; range++) {
         struct play_sent *sent = play_next_claim(&play, range, 30 + number, PLAY_OWN);
         sent->action.hunt = harbour()->number;
         (void)play_send(&play, sent);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
         assert_int_equal(play_answer(&play, sent)->outcome, outcome);
     }
 }
 
 static bool has_three_voters(uint32_t group)
 {
-    const uint32_t leader = rig_leader(rig, group);
-    return leader != RIG_NO_NODE && cluster_voters(core(leader), group) == 3;
+    const uint32_t leader = sim_leader(sim, group);
+    return leader != SIM_NO_NODE && cluster_voters(core(leader), group) == 3;
 }
 
 static void await_three_voters(void)
 {
-    const uint32_t ranges = rig->settings.ranges;
+    const uint32_t ranges = sim->settings.ranges;
     for (uint32_t i = 0; i <= ranges; i++) {
-        RIG_AWAIT(rig, has_three_voters(i < ranges ? i : GROUP_SYSTEM), 20000);
+        SIM_AWAIT(sim, has_three_voters(i < ranges ? i : GROUP_SYSTEM), 20000);
     }
 }
 
 static void grow(void)
 {
-    for (uint32_t node = LEFT + 1; node < rig->count; node++) {
-        rig_replace_disk(rig, node);
-        rig_join(rig, node, LEFT);
+    for (uint32_t node = LEFT + 1; node < sim->count; node++) {
+        sim_replace_disk(sim, node);
+        sim_join(sim, node, LEFT);
     }
     await_three_voters();
-    rig_run(rig, 5000); /* replicas move to a fourth node */
-    rig_settle(rig);
+    sim_run(sim, 5000); /* replicas move to a fourth node */
+    sim_settle(sim);
 }
 
 static int end(void **state)
 {
     (void)state;
-    const uint32_t errors = rig->error_count;
+    const uint32_t errors = sim->error_count;
     play_fini(&play);
     return (int)errors;
 }
@@ -160,16 +160,16 @@ TEST(a_stale_system_group_gives_way_to_a_recreated_hunt)
 /* As far as the system group knows it never became active, so no range can report its deletion. */
 TEST(a_hunt_without_a_version_gives_way_to_its_namesake)
 {
-    rig_init(rig, NODES, RANGES, EPOCH_MS);
+    sim_init(sim, NODES, RANGES, EPOCH_MS);
     play_find_players(&play);
-    rig_settle(rig);
+    sim_settle(sim);
     struct definition *definition = play_hunt(1);
-    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, definition);
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, definition);
     definition_free(definition);
     while (harbour() == NULL)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     note_old_ends();
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     order(HUNT_DELETE);
     upload(1);
     make_stale(GROUP_SYSTEM);
@@ -184,16 +184,16 @@ static void void_claim(uint32_t range)
         .kind = CORRECTION_VOID, .hunt = PLAY_HUNT, .player = play.players[range][0], .seq = 1};
     const struct cluster_event event = {
         .kind = EVENT_CORRECT, .correct = {.token = ++play.token, .correction = &correction}};
-    rig_event(rig, rig_leader(rig, range), &event);
-    play_settle(&play, rig_epoch(rig) + 1);
-    assert_int_equal(rig->answer_token, play.token);
-    assert_int_equal(rig->answer.status, STATUS_OK);
+    sim_event(sim, sim_leader(sim, range), &event);
+    play_settle(&play, sim_epoch(sim) + 1);
+    assert_int_equal(sim->answer_token, play.token);
+    assert_int_equal(sim->answer.status, STATUS_OK);
 }
 
 static void win(uint32_t range)
 {
     const struct play_sent *sent = play_claim(&play, range, 0, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig) + 1);
+    play_settle(&play, sim_epoch(sim) + 1);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_WON);
 }
 
@@ -248,16 +248,16 @@ TEST(a_hunt_inherits_nothing_from_an_earlier_one_with_its_number)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     use_other_numbers();
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     assert_int_equal(play_now(&play, 1, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
     /* The claim is in a ledger, and not settled yet. */
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     while (range_state_open_epoch(cluster_range_state(core(LEFT), 1)) <= epoch)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     note_old_ends();
     old_ends[1] = cluster_applied(core(LEFT), 1);
     order(HUNT_DELETE);
-    rig_run(rig, (BOARDS_KEPT + 3) * EPOCH_MS);
+    sim_run(sim, (BOARDS_KEPT + 3) * EPOCH_MS);
     upload(1);
     assert_int_equal(harbour()->number, PLAY_HUNT);
     make_stale(1);
@@ -277,7 +277,7 @@ TEST(a_resumed_hunt_stays_open)
     make_stale(1);
     lose_system_group();
     recover();
-    assert_false(hunt_paused(harbour(), rig_epoch(rig)));
+    assert_false(hunt_paused(harbour(), sim_epoch(sim)));
     assert_everywhere(OUTCOME_FOUND);
 }
 
@@ -301,9 +301,9 @@ static uint32_t enter_some(uint32_t range, uint32_t count)
                                 &(struct player_command){.kind = RECORD_ENTER,
                                                          .player = play.players[range][i],
                                                          .bytes = ENTER_NAME_AT});
-        rig_run(rig, 150);
-        assert_int_equal(rig->answer_token, play.token);
-        entered += rig->answer.done.status == STATUS_OK;
+        sim_run(sim, 150);
+        assert_int_equal(sim->answer_token, play.token);
+        entered += sim->answer.done.status == STATUS_OK;
     }
     return entered;
 }
@@ -339,7 +339,7 @@ TEST(places_that_were_returned_count_once)
         assert_int_equal(enter_some(0, 3), 3);
         make_stale(stale[i]);
         recover();
-        rig_run(rig, 3 * EPOCH_MS);
+        sim_run(sim, 3 * EPOCH_MS);
         assert_int_equal(enter_some(2, 1) + enter_some(1, 5), 2);
         assert_int_equal(enter_some(2, 5), 1);
     }
@@ -356,24 +356,24 @@ TEST(a_lost_system_group_is_replicated_again)
 
 static void raise_level(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig->nodes[node].knows = 0;
-    rig->level_wait_ms = 500;
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim->nodes[node].knows = 0;
+    sim->level_wait_ms = 500;
     play_power_on(&play);
-    RIG_AWAIT(rig, cluster_level(core(LEFT)) >= RULES_NEWEST, 20000);
+    SIM_AWAIT(sim, cluster_level(core(LEFT)) >= RULES_NEWEST, 20000);
 }
 
 /* Snapshots of the earlier level cannot represent a pause. */
 TEST(a_stale_system_group_takes_the_level_of_the_ranges)
 {
-    rig_init_old(rig, NODES, RANGES, EPOCH_MS);
+    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     note_old_ends();
     raise_level();
     order(HUNT_PAUSE);
     make_stale(GROUP_SYSTEM);
     recover();
-    assert_true(hunt_paused(harbour(), rig_epoch(rig)));
+    assert_true(hunt_paused(harbour(), sim_epoch(sim)));
     order(HUNT_RESUME);
     assert_everywhere(OUTCOME_FOUND);
 }
@@ -382,11 +382,11 @@ TEST(a_stale_system_group_takes_the_level_of_the_ranges)
 TEST(a_state_that_a_node_could_not_read_is_rejected)
 {
     static const struct recovery_log above[RECOVERY_PLACES];
-    rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
     struct recovery *recovery =
         recovery_new(&(struct recovery_config){.cluster = 77, .self = {.id = 1, .boot = 1}});
     assert_non_null(recovery);
-    assert_int_equal(recovery_stored_settings(recovery, &rig->settings), STATUS_OK);
+    assert_int_equal(recovery_stored_settings(recovery, &sim->settings), STATUS_OK);
     assert_int_equal(recovery_finish(recovery, above), STATUS_CORRUPT);
     assert_int_equal(recovery_invalid_group(recovery), RECOVERY_SYSTEM);
     recovery_free(recovery);
@@ -410,37 +410,37 @@ static void exclude(uint32_t node, const struct left_out *left_out)
 static uint32_t ranges_without_leader(void)
 {
     uint32_t count = 0;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
-        count += rig_leader(rig, range) == RIG_NO_NODE;
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
+        count += sim_leader(sim, range) == SIM_NO_NODE;
     return count;
 }
 
 TEST(a_cluster_that_has_excluded_a_quorum_is_recovered)
 {
-    rig_init_empty(rig, 4, 4, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
+    sim_init_empty(sim, 4, 4, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
     for (uint32_t node = 0; node < 4; node++)
-        rig->nodes[node].knows = 4;
-    rig_found(rig, 1);
+        sim->nodes[node].knows = 4;
+    sim_found(sim, 1);
     grow();
     play_begin(&play, play_hunt(1));
     assert_everywhere(OUTCOME_FOUND);
     play_power_off(&play);
     /* The first two keep the system group going. */
-    assert_null(disk_find(&rig->nodes[3].disk, GROUP_SYSTEM));
-    const struct left_out left_out = {2, {rig->members[2].id, rig->members[3].id}};
+    assert_null(disk_find(&sim->nodes[3].disk, GROUP_SYSTEM));
+    const struct left_out left_out = {2, {sim->members[2].id, sim->members[3].id}};
     for (uint32_t node = 0; node < 4; node++) {
         if (node < 2)
             exclude(node, &left_out);
-        rig->nodes[node].knows = 0;
+        sim->nodes[node].knows = 0;
     }
     for (uint32_t node = 0; node < 4; node++) {
-        rig_restart(rig, node);
-        rig_run(rig, node == 1 ? 5000 : 0);
+        sim_restart(sim, node);
+        sim_run(sim, node == 1 ? 5000 : 0);
     }
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_true(ranges_without_leader() > 0);
-    rig->error_count = 0; /* the excluded nodes have logged errors */
+    sim->error_count = 0; /* the excluded nodes have logged errors */
 
     play_power_off(&play);
     recovery_free(recover_from(4));

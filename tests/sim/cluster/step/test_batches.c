@@ -35,10 +35,10 @@ static void note_reply(const struct reply *reply)
 
 static void begin(uint32_t nodes, uint32_t ranges)
 {
-    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
-    rig->settings.players_max = ranges * PLAYERS_MAX;
-    rig->replied = note_reply;
-    rig_found(rig, nodes);
+    sim_init_empty(sim, nodes, ranges, EPOCH_MS);
+    sim->settings.players_max = ranges * PLAYERS_MAX;
+    sim->replied = note_reply;
+    sim_found(sim, nodes);
     play_begin(&play, play_hunt(1));
 }
 
@@ -50,7 +50,7 @@ static void make_claims(uint32_t count, uint32_t ranges)
         struct action claim = {
             .kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}, .x = 100 * PLAY_OWN};
         memcpy(&claim.player.bytes[8], &tried, sizeof tried);
-        if (hash_range(hash_player(&claim.player), rig->settings.ranges) < ranges)
+        if (hash_range(hash_player(&claim.player), sim->settings.ranges) < ranges)
             claims[made++] = claim;
     }
 }
@@ -70,7 +70,7 @@ static void send_claims(uint32_t node, uint32_t first, uint32_t end)
             .actions = {.token = at + 1, .list = &claims[at], .count = size},
         };
     }
-    rig_turn(rig, node, requests, count);
+    sim_turn(sim, node, requests, count);
 }
 
 /* The wait is shorter than that of any retry. */
@@ -79,7 +79,7 @@ static void await_outcome(uint32_t first, uint32_t end, enum outcome outcome)
     for (uint32_t i = first, ms = 0; i < end; i++) {
         for (; outcomes[i] == OUTCOME_NONE; ms++) {
             assert_true(ms < 200);
-            rig_run(rig, 1);
+            sim_run(sim, 1);
         }
         assert_int_equal(outcomes[i], outcome);
     }
@@ -99,7 +99,7 @@ static void claim_all(uint32_t node, uint32_t count)
 /* Returns the largest number of actions in one entry of range 0. */
 static uint32_t largest_entry(uint32_t node)
 {
-    const struct disk_group *group = disk_find(&rig->nodes[node].disk, 0);
+    const struct disk_group *group = disk_find(&sim->nodes[node].disk, 0);
     uint32_t largest = 0;
     for (uint64_t i = 0; i < group->count; i++) {
         const struct log_entry *entry = &group->entries[i];
@@ -116,7 +116,7 @@ TEST(actions_beyond_one_entry_go_into_the_next)
 {
     const uint32_t count = ENTRY_ACTIONS_MAX + 1;
     begin(3, 1);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     make_claims(count, 1);
     send_claims(leader, 0, count);
     await_outcome(0, count, OUTCOME_FOUND);
@@ -129,7 +129,7 @@ TEST(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried)
 {
     const uint32_t count = WAITING_MAX + 10;
     begin(3, 1);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     make_claims(count, 1);
     send_claims(leader, 0, count);
     assert_int_equal(reply_count, count - WAITING_MAX);
@@ -146,21 +146,21 @@ TEST(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried)
 
 static uint32_t largest_forward, largest_results;
 
-static enum rig_fate measure_forwarding(const struct message *message)
+static enum sim_fate measure_forwarding(const struct message *message)
 {
     if (message->kind == MESSAGE_FORWARD && message->forward.count > largest_forward)
         largest_forward = message->forward.count;
     if (message->kind == MESSAGE_RESULTS && message->results.count > largest_results)
         largest_results = message->results.count;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 TEST(forwarded_actions_and_their_results_are_split_into_messages)
 {
     const uint32_t count = 3 * FORWARD_ACTIONS_MAX + 1;
     begin(3, 1);
-    const uint32_t leader = rig_leader(rig, 0);
-    rig->fate = measure_forwarding;
+    const uint32_t leader = sim_leader(sim, 0);
+    sim->fate = measure_forwarding;
     make_claims(count, 1);
     send_claims((leader + 1) % 3, 0, count);
     await_outcome(0, count, OUTCOME_FOUND);
@@ -183,16 +183,16 @@ TEST(a_query_beyond_the_cap_is_rejected_and_can_be_retried)
 {
     const struct query query = {.kind = QUERY_FINDERS, .limit = 10, .treasure = PLAY_OWN};
     begin(3, 1);
-    const uint32_t follower = (rig_leader(rig, 0) + 1) % 3;
-    rig->answered = count_ok;
+    const uint32_t follower = (sim_leader(sim, 0) + 1) % 3;
+    sim->answered = count_ok;
     for (uint32_t i = 0; i <= QUERIES_MAX; i++)
-        rig_ask(rig, follower, &query);
-    assert_int_equal(rig->answer_count, 1);
-    assert_int_equal(rig->answer.status, STATUS_FULL);
-    rig_run(rig, 50);
+        sim_ask(sim, follower, &query);
+    assert_int_equal(sim->answer_count, 1);
+    assert_int_equal(sim->answer.status, STATUS_FULL);
+    sim_run(sim, 50);
     assert_int_equal(answers_ok, QUERIES_MAX);
-    rig_ask(rig, follower, &query);
-    rig_run(rig, 50);
+    sim_ask(sim, follower, &query);
+    sim_run(sim, 50);
     assert_int_equal(answers_ok, QUERIES_MAX + 1);
     play_fini(&play);
 }
@@ -252,12 +252,12 @@ static void list_all(struct query query)
 {
     listing = (struct listing){.query = query, .more = true};
     listing.query.limit = QUERY_LIMIT_MAX;
-    rig->answered = take_page;
+    sim->answered = take_page;
     for (uint32_t asked = 1; listing.more; asked++) {
         assert_true(asked < 10);
         const struct query next = listing.query;
-        rig_ask(rig, 0, &next);
-        rig_run(rig, 10);
+        sim_ask(sim, 0, &next);
+        sim_run(sim, 10);
         assert_int_equal(listing.pages, asked);
     }
 }
@@ -265,8 +265,8 @@ static void list_all(struct query query)
 /* Lists of players show what the newest board counts. */
 static void await_board(void)
 {
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_run(rig, 100);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_run(sim, 100);
 }
 
 /* The sparse hunt has one player in each block of records, so that no block is skipped. A node
@@ -284,7 +284,7 @@ static int begin_sparse(void **state)
     struct definition *definition = play_hunt(1);
     assert_int_equal(name_set(&definition->hunt, "sparse", 6), STATUS_OK);
     play_define(&play, definition);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     make_claims(PLAYERS_MAX, 1);
     for (uint32_t i = 0; i < PLAYERS_MAX; i += SPARSE_STEP)
         claims[i].hunt = SPARSE_HUNT;
@@ -334,7 +334,7 @@ TEST_WITH(the_newest_events_reach_back_only_as_far_as_the_scan_budget, begin_spa
  * duplicates. */
 static void list_players_with_many_treasures(void)
 {
-    make_claims(QUERY_LIMIT_MAX, rig->settings.ranges);
+    make_claims(QUERY_LIMIT_MAX, sim->settings.ranges);
     for (uint32_t treasure = 0; treasure < PLAY_OWN_MAX; treasure++) {
         claim_all(0, QUERY_LIMIT_MAX);
         for (uint32_t i = 0; i < QUERY_LIMIT_MAX; i++) {
@@ -359,7 +359,7 @@ TEST(a_page_ends_where_the_treasures_of_one_node_exceed_the_cap)
 TEST(a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap)
 {
     begin(3, 3);
-    assert_int_not_equal(rig_leader(rig, 0), rig_leader(rig, 1));
+    assert_int_not_equal(sim_leader(sim, 0), sim_leader(sim, 1));
     list_players_with_many_treasures();
     play_fini(&play);
 }
@@ -369,26 +369,26 @@ TEST(a_page_ends_where_the_treasures_of_several_nodes_exceed_the_cap)
 static uint64_t pull_round_us;
 static uint32_t round_pulls, most_pulls;
 
-static enum rig_fate count_pulls(const struct message *message)
+static enum sim_fate count_pulls(const struct message *message)
 {
     if (message->kind != MESSAGE_PULL)
-        return RIG_ARRIVES;
-    round_pulls = rig->now_us == pull_round_us ? round_pulls + 1 : 1;
-    pull_round_us = rig->now_us;
+        return SIM_ARRIVES;
+    round_pulls = sim->now_us == pull_round_us ? round_pulls + 1 : 1;
+    pull_round_us = sim->now_us;
     most_pulls = round_pulls > most_pulls ? round_pulls : most_pulls;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 /* The node joins after the summaries were pushed. */
 TEST(summaries_beyond_one_round_of_pulls_come_in_the_next)
 {
-    rig_init_alone(rig, 2, 1, PULL_MAX + 8, 5 * EPOCH_MS);
-    rig_settle(rig);
-    const uint64_t epoch = rig_epoch(rig);
+    sim_init_alone(sim, 2, 1, PULL_MAX + 8, 5 * EPOCH_MS);
+    sim_settle(sim);
+    const uint64_t epoch = sim_epoch(sim);
     await_board();
-    rig->fate = count_pulls;
-    rig_join(rig, 1, 0);
-    rig_run(rig, 1000);
+    sim->fate = count_pulls;
+    sim_join(sim, 1, 0);
+    sim_run(sim, 1000);
     assert_int_equal(most_pulls, PULL_MAX);
     assert_true(has_complete_board(1, epoch));
     play_fini(&play);
@@ -399,7 +399,7 @@ TEST(summaries_beyond_one_round_of_pulls_come_in_the_next)
 /* Returns the snapshot of range 0 on node 0, or NULL if none has begun. */
 static const struct disk_snapshot *find_snapshot(void)
 {
-    const struct disk_snapshot *snapshot = rig->nodes[0].disk.snapshots;
+    const struct disk_snapshot *snapshot = sim->nodes[0].disk.snapshots;
     while (snapshot != NULL && snapshot->group != 0)
         snapshot = snapshot->next;
     return snapshot;
@@ -411,8 +411,8 @@ TEST(a_busy_turn_writes_only_its_share_of_a_snapshot)
     begin(1, 1);
     make_claims(count, 1);
     claim_all(0, count);
-    rig_restart_taking(rig, 0, 100000);
-    RIG_AWAIT(rig, find_snapshot() != NULL, 1000);
+    sim_restart_with_snapshots(sim, 0, 100000);
+    SIM_AWAIT(sim, find_snapshot() != NULL, 1000);
 
     /* Every step of a turn may write a chunk. */
     struct cluster_event steps[2 * TURN_CHUNKS_MAX];
@@ -420,14 +420,14 @@ TEST(a_busy_turn_writes_only_its_share_of_a_snapshot)
         steps[i] = (struct cluster_event){.kind = EVENT_FLUSH};
     const uint32_t before = find_snapshot()->count;
     for (uint32_t turn = 1; turn <= 2; turn++) {
-        rig_turn(rig, 0, steps, 2 * TURN_CHUNKS_MAX);
+        sim_turn(sim, 0, steps, 2 * TURN_CHUNKS_MAX);
         assert_int_equal(find_snapshot()->count, before + turn * TURN_CHUNKS_MAX);
     }
 
-    rig_run(rig, 100);
-    assert_true(disk_find(&rig->nodes[0].disk, 0)->snapshot_index > 0);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_run(sim, 100);
+    assert_true(disk_find(&sim->nodes[0].disk, 0)->snapshot_index > 0);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     struct board_entry place;
     for (uint32_t i = 0; i < count; i++)
         assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));

@@ -11,13 +11,13 @@
 #include "cluster/step/hunts/learning.h"
 #include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define HUNT      0 /* the first hunt that is defined */
 #define TREASURES 40
 #define SOON_MS   50 /* bound for an undelayed reply */
 
-static struct rig rig;
+static struct sim sim;
 
 /* Returns the n-th player whose id hashes to the range. */
 static struct player_id player_in(uint32_t range, uint32_t number)
@@ -28,7 +28,7 @@ static struct player_id player_in(uint32_t range, uint32_t number)
         player.bytes[8] = (uint8_t)(i >> 16);
         player.bytes[9] = (uint8_t)(i >> 8);
         player.bytes[10] = (uint8_t)i;
-        if (hash_range(hash_player(&player), rig.settings.ranges) == range && found++ == number)
+        if (hash_range(hash_player(&player), sim.settings.ranges) == range && found++ == number)
             return player;
     }
 }
@@ -41,7 +41,7 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq, uint32
         .hunt = HUNT,
         .seq = seq,
         .player = player_in(range, number),
-        .time_ms = (int64_t)(RIG_START_US / 1000),
+        .time_ms = (int64_t)(SIM_START_US / 1000),
         .x = 100 * (int32_t)treasure,
     };
 }
@@ -49,9 +49,9 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq, uint32
 /* Frees the definition. */
 static void put(uint64_t token, struct definition *definition)
 {
-    const uint32_t leader = rig_leader(&rig, GROUP_SYSTEM);
-    assert_true(leader != RIG_NO_NODE);
-    rig_define(&rig, leader, token, definition);
+    const uint32_t leader = sim_leader(&sim, GROUP_SYSTEM);
+    assert_true(leader != SIM_NO_NODE);
+    sim_define(&sim, leader, token, definition);
     definition_free(definition);
 }
 
@@ -63,14 +63,14 @@ static void define(uint64_t token, uint32_t points)
 /* Starts a cluster with version 1 of the hunt active. */
 static void play_at(uint32_t level, uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 {
-    rig_init_at(&rig, level, nodes, ranges, epoch_ms);
-    rig_settle(&rig);
+    sim_init_at(&sim, level, nodes, ranges, epoch_ms);
+    sim_settle(&sim);
     define(1, 10);
-    RIG_AWAIT(&rig, rig.defined_count != 0, 2000);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    while (rig_epoch(&rig) < rig.defined.active_from_epoch)
-        rig_run(&rig, 10);
-    rig_run(&rig, 20);
+    SIM_AWAIT(&sim, sim.defined_count != 0, 2000);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    while (sim_epoch(&sim) < sim.defined.active_from_epoch)
+        sim_run(&sim, 10);
+    sim_run(&sim, 20);
 }
 
 static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
@@ -80,18 +80,18 @@ static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
 
 static void send_to_leader(uint64_t token, const struct action *action)
 {
-    const uint32_t range = hash_range(hash_player(&action->player), rig.settings.ranges);
-    const uint32_t leader = rig_leader(&rig, range);
-    assert_true(leader != RIG_NO_NODE);
-    rig_send(&rig, leader, token, action, 1);
+    const uint32_t range = hash_range(hash_player(&action->player), sim.settings.ranges);
+    const uint32_t leader = sim_leader(&sim, range);
+    assert_true(leader != SIM_NO_NODE);
+    sim_send(&sim, leader, token, action, 1);
 }
 
 /* Sends one action to its leader and returns the result. */
 static struct result answer_to(uint64_t token, const struct action *action)
 {
     send_to_leader(token, action);
-    rig_run(&rig, SOON_MS);
-    const struct result *result = rig_result(&rig, token, 0);
+    sim_run(&sim, SOON_MS);
+    const struct result *result = sim_result(&sim, token, 0);
     assert_non_null(result);
     return *result;
 }
@@ -102,39 +102,39 @@ TEST(nothing_is_acknowledged_before_its_entry_is_on_disk)
 {
     play(1, 4, 10000);
     const struct action action = click(2, 0, 1, 5);
-    rig.nodes[0].stuck = true;
-    rig_send(&rig, 0, 100, &action, 1);
-    rig_run(&rig, 700);
-    assert_null(rig_result(&rig, 100, 0));
-    assert_true(cluster_busy(rig.nodes[0].core));
+    sim.nodes[0].stuck = true;
+    sim_send(&sim, 0, 100, &action, 1);
+    sim_run(&sim, 700);
+    assert_null(sim_result(&sim, 100, 0));
+    assert_true(cluster_busy(sim.nodes[0].core));
 
-    rig.nodes[0].stuck = false;
-    rig_run(&rig, 3);
-    const struct result *result = rig_result(&rig, 100, 0);
+    sim.nodes[0].stuck = false;
+    sim_run(&sim, 3);
+    const struct result *result = sim_result(&sim, 100, 0);
     assert_non_null(result);
     assert_int_equal(result->outcome, OUTCOME_FOUND);
     assert_int_equal(result->range, 2);
-    assert_true(disk_find(&rig.nodes[0].disk, 2)->count >= result->log_index);
-    assert_false(cluster_busy(rig.nodes[0].core));
-    rig_fini(&rig);
+    assert_true(disk_find(&sim.nodes[0].disk, 2)->count >= result->log_index);
+    assert_false(cluster_busy(sim.nodes[0].core));
+    sim_fini(&sim);
 }
 
 TEST(three_nodes_acknowledge_what_two_disks_hold)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
-    const uint32_t leader = rig_leader(&rig, 1);
+    const uint32_t leader = sim_leader(&sim, 1);
     /* Both followers' disks are stalled, and the leader's alone is not a quorum. */
-    rig.nodes[(leader + 1) % 3].stuck = true;
-    rig.nodes[(leader + 2) % 3].stuck = true;
+    sim.nodes[(leader + 1) % 3].stuck = true;
+    sim.nodes[(leader + 2) % 3].stuck = true;
     send_to_leader(100, &action);
-    rig_run(&rig, 100);
-    assert_null(rig_result(&rig, 100, 0));
-    rig.nodes[(leader + 1) % 3].stuck = false;
-    rig_run(&rig, SOON_MS);
-    assert_non_null(rig_result(&rig, 100, 0));
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_FOUND);
-    rig_fini(&rig);
+    sim_run(&sim, 100);
+    assert_null(sim_result(&sim, 100, 0));
+    sim.nodes[(leader + 1) % 3].stuck = false;
+    sim_run(&sim, SOON_MS);
+    assert_non_null(sim_result(&sim, 100, 0));
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_FOUND);
+    sim_fini(&sim);
 }
 
 TEST(a_request_over_all_ranges_gets_every_answer_once)
@@ -144,34 +144,34 @@ TEST(a_request_over_all_ranges_gets_every_answer_once)
     struct action actions[RANGES * EACH];
     for (uint32_t i = 0; i < RANGES * EACH; i++)
         actions[i] = click(i % RANGES, i / RANGES, 1, i % TREASURES);
-    const uint32_t before = rig.reply_count;
-    rig_send(&rig, 0, 100, actions, RANGES * EACH);
-    rig_run(&rig, SOON_MS);
-    assert_int_equal(rig.reply_count - before, RANGES * EACH);
+    const uint32_t before = sim.reply_count;
+    sim_send(&sim, 0, 100, actions, RANGES * EACH);
+    sim_run(&sim, SOON_MS);
+    assert_int_equal(sim.reply_count - before, RANGES * EACH);
     for (uint32_t i = 0; i < RANGES * EACH; i++) {
-        const struct result *result = rig_result(&rig, 100, i);
+        const struct result *result = sim_result(&sim, 100, i);
         assert_non_null(result);
         assert_int_equal(result->outcome, OUTCOME_FOUND);
         assert_int_equal(result->range, i % RANGES);
         assert_int_equal(result->treasure, i % TREASURES);
         assert_true(player_id_equal(&result->player, &actions[i].player));
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(a_node_that_says_it_is_ready_takes_claims_and_changes)
 {
-    rig_init(&rig, 1, 4, 10000);
+    sim_init(&sim, 1, 4, 10000);
     const char *reason;
-    RIG_AWAIT(&rig, cluster_ready(rig.nodes[0].core, &reason), 1000);
+    SIM_AWAIT(&sim, cluster_ready(sim.nodes[0].core, &reason), 1000);
     const struct action action = click(3, 0, 1, 5);
-    rig_send(&rig, 0, 100, &action, 1);
+    sim_send(&sim, 0, 100, &action, 1);
     define(1, 10);
-    assert_int_equal(rig.reply_count, 0); /* not refused */
-    assert_int_equal(rig.defined_count, 0);
-    rig_run(&rig, SOON_MS);
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_NOT_OPEN);
-    rig_fini(&rig);
+    assert_int_equal(sim.reply_count, 0); /* not refused */
+    assert_int_equal(sim.defined_count, 0);
+    sim_run(&sim, SOON_MS);
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_NOT_OPEN);
+    sim_fini(&sim);
 }
 
 /* ---- Loss of leadership or power. */
@@ -180,52 +180,52 @@ TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
-    const uint32_t old = rig_leader(&rig, 1);
-    rig.nodes[old].mute = true;
-    rig.nodes[old].deaf = true;
-    rig_send(&rig, old, 100, &action, 1);
-    rig_run(&rig, 100);
-    assert_null(rig_result(&rig, 100, 0));
-    rig_run(&rig, 3000);
-    assert_non_null(rig_result(&rig, 100, 0));
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_UNAVAILABLE);
-    assert_false(cluster_busy(rig.nodes[old].core));
+    const uint32_t old = sim_leader(&sim, 1);
+    sim.nodes[old].mute = true;
+    sim.nodes[old].deaf = true;
+    sim_send(&sim, old, 100, &action, 1);
+    sim_run(&sim, 100);
+    assert_null(sim_result(&sim, 100, 0));
+    sim_run(&sim, 3000);
+    assert_non_null(sim_result(&sim, 100, 0));
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_UNAVAILABLE);
+    assert_false(cluster_busy(sim.nodes[old].core));
 
-    const uint32_t leader = rig_leader(&rig, 1);
-    assert_true(leader != RIG_NO_NODE && leader != old);
+    const uint32_t leader = sim_leader(&sim, 1);
+    assert_true(leader != SIM_NO_NODE && leader != old);
     const struct result first = answer_to(101, &action);
     assert_int_equal(first.outcome, OUTCOME_FOUND);
     assert_false(first.replayed);
 
     /* The old leader comes back; its entry does not. */
-    rig.nodes[old].mute = false;
-    rig.nodes[old].deaf = false;
-    rig_run(&rig, 2000);
+    sim.nodes[old].mute = false;
+    sim.nodes[old].deaf = false;
+    sim_run(&sim, 2000);
     const struct result again = answer_to(102, &action);
     assert_true(again.replayed);
     assert_true(again.log_index == first.log_index);
     assert_true(again.hlc == first.hlc);
     assert_true(again.score == 10);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(a_claim_that_was_committed_unseen_counts_once)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
-    const uint32_t old = rig_leader(&rig, 1);
+    const uint32_t old = sim_leader(&sim, 1);
     /* The followers have the entry, but their acknowledgements never reach the leader. */
-    rig.nodes[old].deaf = true;
-    rig_send(&rig, old, 100, &action, 1);
-    rig_run(&rig, 20);
-    rig.nodes[old].mute = true;
-    rig_run(&rig, 3000);
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_UNAVAILABLE);
+    sim.nodes[old].deaf = true;
+    sim_send(&sim, old, 100, &action, 1);
+    sim_run(&sim, 20);
+    sim.nodes[old].mute = true;
+    sim_run(&sim, 3000);
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_UNAVAILABLE);
     const struct result again = answer_to(101, &action);
     assert_int_equal(again.outcome, OUTCOME_FOUND);
     assert_true(again.replayed);
     assert_true(again.score == 10);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(power_loss_of_every_node_loses_nothing_that_was_acknowledged)
@@ -239,8 +239,8 @@ TEST(power_loss_of_every_node_loses_nothing_that_was_acknowledged)
             assert_int_equal(original[range].outcome, OUTCOME_FOUND);
         }
         for (uint32_t i = 0; i < nodes; i++)
-            rig_restart(&rig, i);
-        rig_settle(&rig);
+            sim_restart(&sim, i);
+        sim_settle(&sim);
         for (uint32_t range = 0; range < 4; range++) {
             const struct action action = click(range, 0, 1, range);
             const struct result again = answer_to(200 + range, &action);
@@ -249,7 +249,7 @@ TEST(power_loss_of_every_node_loses_nothing_that_was_acknowledged)
             assert_true(again.log_index == original[range].log_index);
             assert_int_equal(again.definition_version, 1);
         }
-        rig_fini(&rig);
+        sim_fini(&sim);
     }
 }
 
@@ -257,17 +257,17 @@ TEST(what_was_not_on_disk_was_not_acknowledged_and_is_gone)
 {
     play(1, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
-    rig.nodes[0].stuck = true;
-    rig_send(&rig, 0, 100, &action, 1);
-    rig_run(&rig, 20);
-    assert_null(rig_result(&rig, 100, 0));
-    rig_restart(&rig, 0);
-    rig.nodes[0].stuck = false;
-    rig_settle(&rig);
+    sim.nodes[0].stuck = true;
+    sim_send(&sim, 0, 100, &action, 1);
+    sim_run(&sim, 20);
+    assert_null(sim_result(&sim, 100, 0));
+    sim_restart(&sim, 0);
+    sim.nodes[0].stuck = false;
+    sim_settle(&sim);
     const struct result again = answer_to(101, &action);
     assert_int_equal(again.outcome, OUTCOME_FOUND);
     assert_false(again.replayed);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* ---- Reading. */
@@ -287,27 +287,27 @@ TEST(a_consistent_read_waits_for_its_barrier)
     const struct action action = click(1, 0, 1, 5);
     assert_int_equal(answer_to(100, &action).outcome, OUTCOME_FOUND);
 
-    rig.nodes[0].stuck = true;
+    sim.nodes[0].stuck = true;
     const struct query consistent = page_query(7, &action.player, true);
-    rig_ask(&rig, 0, &consistent);
-    assert_int_equal(rig.answer_count, 0);
+    sim_ask(&sim, 0, &consistent);
+    assert_int_equal(sim.answer_count, 0);
     /* Another read does not wait. */
     const struct query plain = page_query(8, &action.player, false);
-    rig_ask(&rig, 0, &plain);
-    assert_int_equal(rig.answer_count, 1);
-    assert_true(rig.answer_token == 8);
-    assert_true(rig.answer.player.page.score == 10);
-    rig_run(&rig, 100);
-    assert_int_equal(rig.answer_count, 1);
-    assert_true(cluster_busy(rig.nodes[0].core));
+    sim_ask(&sim, 0, &plain);
+    assert_int_equal(sim.answer_count, 1);
+    assert_true(sim.answer_token == 8);
+    assert_true(sim.answer.player.page.score == 10);
+    sim_run(&sim, 100);
+    assert_int_equal(sim.answer_count, 1);
+    assert_true(cluster_busy(sim.nodes[0].core));
 
-    rig.nodes[0].stuck = false;
-    rig_run(&rig, 3);
-    assert_int_equal(rig.answer_count, 2);
-    assert_true(rig.answer_token == 7);
-    assert_int_equal(rig.answer.status, STATUS_OK);
-    assert_true(rig.answer.player.page.score == 10);
-    rig_fini(&rig);
+    sim.nodes[0].stuck = false;
+    sim_run(&sim, 3);
+    assert_int_equal(sim.answer_count, 2);
+    assert_true(sim.answer_token == 7);
+    assert_int_equal(sim.answer.status, STATUS_OK);
+    assert_true(sim.answer.player.page.score == 10);
+    sim_fini(&sim);
 }
 
 static const struct player_answer *answered_page(const struct effects *effects)
@@ -324,24 +324,24 @@ TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
 {
     play(1, 1, 1000);
     define(2, 20);
-    RIG_AWAIT(&rig, rig.defined_count != 1, 2000);
-    while (rig_epoch(&rig) + 1 < rig.defined.active_from_epoch)
-        rig_run(&rig, 10);
-    rig_run(&rig, 500);
-    assert_true(rig_epoch(&rig) + 1 == rig.defined.active_from_epoch);
-    struct cluster *core = rig.nodes[0].core;
+    SIM_AWAIT(&sim, sim.defined_count != 1, 2000);
+    while (sim_epoch(&sim) + 1 < sim.defined.active_from_epoch)
+        sim_run(&sim, 10);
+    sim_run(&sim, 500);
+    assert_true(sim_epoch(&sim) + 1 == sim.defined.active_from_epoch);
+    struct cluster *core = sim.nodes[0].core;
     const struct player_id player = player_in(0, 0);
     const struct query consistent = page_query(7, &player, true);
-    rig.nodes[0].stuck = true;
-    rig_ask(&rig, 0, &consistent);
-    rig_run(&rig, 1000); /* the epoch ends while the disk is stalled */
-    assert_int_equal(rig.answer_count, 0);
+    sim.nodes[0].stuck = true;
+    sim_ask(&sim, 0, &consistent);
+    sim_run(&sim, 1000); /* the epoch ends while the disk is stalled */
+    assert_int_equal(sim.answer_count, 0);
 
-    const uint64_t ticket = disk_sync(&rig.nodes[0].disk, UINT64_MAX);
+    const uint64_t ticket = disk_sync(&sim.nodes[0].disk, UINT64_MAX);
     assert_true(ticket > 0);
     const struct cluster_event event = {.kind = EVENT_PERSISTED, .ticket = ticket};
-    const struct now now = {.monotonic_us = 1000000 + rig.now_us,
-                            .physical_us = RIG_START_US + rig.now_us};
+    const struct now now = {.monotonic_us = 1000000 + sim.now_us,
+                            .physical_us = SIM_START_US + sim.now_us};
     static struct effects effects;
     assert_int_equal(cluster_step(core, &now, &event, &effects), STATUS_OK);
     const struct player_answer *page = answered_page(&effects);
@@ -356,23 +356,23 @@ TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
     assert_int_equal(cluster_step(core, &now, &go_on, &effects), STATUS_OK);
     cluster_turn_end(core);
     assert_true(range_state_open_epoch(cluster_range_state(core, 0)) ==
-                rig.defined.active_from_epoch);
-    rig_fini(&rig);
+                sim.defined.active_from_epoch);
+    sim_fini(&sim);
 }
 
 TEST(a_leader_that_is_cut_off_answers_no_consistent_read)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
-    const uint32_t old = rig_leader(&rig, 1);
-    rig.nodes[old].mute = true;
-    rig.nodes[old].deaf = true;
+    const uint32_t old = sim_leader(&sim, 1);
+    sim.nodes[old].mute = true;
+    sim.nodes[old].deaf = true;
     const struct query consistent = page_query(7, &action.player, true);
-    rig_ask(&rig, old, &consistent);
-    rig_run(&rig, 3000);
-    assert_int_equal(rig.answer_count, 1);
-    assert_int_equal(rig.answer.status, STATUS_NOT_LEADER);
-    rig_fini(&rig);
+    sim_ask(&sim, old, &consistent);
+    sim_run(&sim, 3000);
+    assert_int_equal(sim.answer_count, 1);
+    assert_int_equal(sim.answer.status, STATUS_NOT_LEADER);
+    sim_fini(&sim);
 }
 
 TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
@@ -382,24 +382,24 @@ TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
     const struct result original = answer_to(100, &action);
     struct query query = {
         .kind = QUERY_RECEIPT, .token = 9, .hunt = HUNT, .player = action.player, .seq = 4};
-    rig_ask(&rig, 0, &query);
-    assert_int_equal(rig.answer.status, STATUS_OK);
-    assert_true(rig.answer.receipt.log_index == original.log_index);
+    sim_ask(&sim, 0, &query);
+    assert_int_equal(sim.answer.status, STATUS_OK);
+    assert_true(sim.answer.receipt.log_index == original.log_index);
     query.seq = 5;
-    rig_ask(&rig, 0, &query);
-    assert_int_equal(rig.answer.status, STATUS_NOT_FOUND);
-    rig_fini(&rig);
+    sim_ask(&sim, 0, &query);
+    assert_int_equal(sim.answer.status, STATUS_NOT_FOUND);
+    sim_fini(&sim);
 }
 
 /* ---- Hunts. */
 
 TEST(a_hunt_is_not_open_before_its_first_version)
 {
-    rig_init(&rig, 1, 4, 10000);
-    rig_settle(&rig);
+    sim_init(&sim, 1, 4, 10000);
+    sim_settle(&sim);
     const struct action action = click(1, 0, 1, 5);
     assert_int_equal(answer_to(100, &action).outcome, OUTCOME_NOT_OPEN);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Players keep claiming while version 2 is activated. Each result shows which version judged it. */
@@ -407,7 +407,7 @@ TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
 {
     enum { RANGES = 8, ROUNDS = 30 };
     play(3, RANGES, 1000);
-    const uint64_t asked = rig.now_us;
+    const uint64_t asked = sim.now_us;
     uint64_t answered = 0;
     define(2, 20);
     for (uint32_t round = 0; round < ROUNDS; round++) {
@@ -415,19 +415,19 @@ TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
             const struct action action = click(range, 0, round + 1, round);
             send_to_leader(1000 + round * RANGES + range, &action);
         }
-        rig_run(&rig, 90);
-        if (answered == 0 && rig.defined_count == 2)
-            answered = rig_epoch(&rig);
+        sim_run(&sim, 90);
+        if (answered == 0 && sim.defined_count == 2)
+            answered = sim_epoch(&sim);
     }
-    rig_run(&rig, 1000);
-    assert_true(asked < rig.now_us);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    assert_int_equal(rig.defined.version, 2);
-    const uint64_t from = rig.defined.active_from_epoch;
+    sim_run(&sim, 1000);
+    assert_true(asked < sim.now_us);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    assert_int_equal(sim.defined.version, 2);
+    const uint64_t from = sim.defined.active_from_epoch;
     assert_true(answered != 0 && from <= answered + 2);
     uint32_t judged[3] = {0};
     for (uint32_t i = 0; i < ROUNDS * RANGES; i++) {
-        const struct result *result = rig_result(&rig, 1000 + i, 0);
+        const struct result *result = sim_result(&sim, 1000 + i, 0);
         assert_non_null(result);
         assert_int_equal(result->outcome, OUTCOME_FOUND);
         const uint32_t version = result->epoch < from ? 1 : 2;
@@ -445,16 +445,16 @@ TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
         assert_int_equal(again.definition_version, 1);
         assert_int_equal(again.points, 10);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Runs until the DEFINE is answered, and returns the time taken in ms. */
 static uint32_t run_until_defined(uint32_t count)
 {
     uint32_t ms = 0;
-    for (; rig.defined_count < count; ms++) {
+    for (; sim.defined_count < count; ms++) {
         assert_true(ms < 12000);
-        rig_run(&rig, 1);
+        sim_run(&sim, 1);
     }
     return ms;
 }
@@ -462,54 +462,54 @@ static uint32_t run_until_defined(uint32_t count)
 TEST(a_range_without_quorum_cancels_a_change_and_is_named)
 {
     enum { RANGES = 4, SILENT = 2 };
-    play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
-    rig.silent_group = SILENT;
-    rig_run(&rig, 1500);
-    assert_int_equal(rig_leader(&rig, SILENT), RIG_NO_NODE);
+    play_at(SIM_TWO_PHASE, 3, RANGES, 1000);
+    sim.silent_group = SILENT;
+    sim_run(&sim, 1500);
+    assert_int_equal(sim_leader(&sim, SILENT), SIM_NO_NODE);
 
     define(2, 20);
-    rig_run(&rig, 2500);
-    assert_int_equal(rig.defined_count, 1);
+    sim_run(&sim, 2500);
+    assert_int_equal(sim.defined_count, 1);
     /* The promised epochs have ended, so claims are held, not rejected. */
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct action action = click(range, 0, 1, 5);
         if (range != SILENT)
             send_to_leader(100 + range, &action);
     }
-    rig_run(&rig, 500);
+    sim_run(&sim, 500);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_null(rig_result(&rig, 100 + range, 0));
+        assert_null(sim_result(&sim, 100 + range, 0));
 
     const uint32_t ms = 3000 + run_until_defined(2);
     assert_true(ms >= 4900 && ms < 5500);
-    assert_int_equal(rig.defined.status, STATUS_NOT_FOUND);
-    assert_int_equal(rig.defined.missing_count, 1);
-    assert_int_equal(rig.defined.missing[0], SILENT);
-    rig_run(&rig, 100);
+    assert_int_equal(sim.defined.status, STATUS_NOT_FOUND);
+    assert_int_equal(sim.defined.missing_count, 1);
+    assert_int_equal(sim.defined.missing[0], SILENT);
+    sim_run(&sim, 100);
     for (uint32_t range = 0; range < RANGES; range++) {
         if (range == SILENT)
             continue;
-        const struct result *result = rig_result(&rig, 100 + range, 0);
+        const struct result *result = sim_result(&sim, 100 + range, 0);
         assert_non_null(result);
         assert_int_equal(result->outcome, OUTCOME_FOUND);
         assert_int_equal(result->definition_version, 1);
     }
 
     /* The range is back, and the same change is made. */
-    rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&rig);
+    sim.silent_group = SIM_NO_GROUP;
+    sim_settle(&sim);
     define(3, 20);
     (void)run_until_defined(3);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    assert_int_equal(rig.defined.version, 3);
-    rig_run(&rig, 3000);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    assert_int_equal(sim.defined.version, 3);
+    sim_run(&sim, 3000);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct action action = click(range, 1, 1, 6);
         const struct result result = answer_to(200 + range, &action);
         assert_int_equal(result.outcome, OUTCOME_FOUND);
         assert_int_equal(result.definition_version, 3);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* The range logged the change before it was cut off, and more changes are then cancelled than are
@@ -517,28 +517,28 @@ TEST(a_range_without_quorum_cancels_a_change_and_is_named)
 TEST(a_range_that_missed_many_cancelled_changes_goes_on)
 {
     enum { RANGES = 2, SILENT = 1 };
-    play_at(RIG_TWO_PHASE, 3, RANGES, 1000);
-    const uint32_t old = rig_leader(&rig, SILENT);
+    play_at(SIM_TWO_PHASE, 3, RANGES, 1000);
+    const uint32_t old = sim_leader(&sim, SILENT);
     define(2, 20);
-    RIG_AWAIT(&rig,
-              range_state_learned(cluster_range_state(rig.nodes[old].core, SILENT), HUNT) >= 2,
+    SIM_AWAIT(&sim,
+              range_state_learned(cluster_range_state(sim.nodes[old].core, SILENT), HUNT) >= 2,
               100);
-    rig.silent_group = SILENT;
-    if (rig.defined_count == 1)
+    sim.silent_group = SILENT;
+    if (sim.defined_count == 1)
         (void)run_until_defined(2);
     for (uint32_t i = 0; i < HUNT_VERSIONS_KEPT + 2; i++) {
         define(3 + i, 20);
-        (void)run_until_defined(rig.defined_count + 1);
-        assert_int_equal(rig.defined.status, STATUS_NOT_FOUND);
+        (void)run_until_defined(sim.defined_count + 1);
+        assert_int_equal(sim.defined.status, STATUS_NOT_FOUND);
     }
-    rig.silent_group = RIG_NO_GROUP;
-    rig_settle(&rig);
-    rig_run(&rig, 3000);
+    sim.silent_group = SIM_NO_GROUP;
+    sim_settle(&sim);
+    sim_run(&sim, 3000);
     const struct action action = click(SILENT, 0, 1, 5);
     assert_int_equal(answer_to(100, &action).outcome, OUTCOME_FOUND);
-    assert_true(range_state_promise(cluster_range_state(rig.nodes[rig_leader(&rig, SILENT)].core,
+    assert_true(range_state_promise(cluster_range_state(sim.nodes[sim_leader(&sim, SILENT)].core,
                                                         SILENT)) == PROMISE_NONE);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Uploads a version in which equal scores share a rank. */
@@ -555,8 +555,8 @@ static void assert_same_boards(uint64_t from, uint64_t through, uint64_t shared_
 {
     for (uint64_t epoch = from; epoch <= through; epoch++) {
         uint64_t digest = 0;
-        for (uint32_t node = 0; node < rig.count; node++) {
-            struct global_board *board = cluster_board(rig.nodes[node].core, epoch);
+        for (uint32_t node = 0; node < sim.count; node++) {
+            struct global_board *board = cluster_board(sim.nodes[node].core, epoch);
             assert_non_null(board);
             assert_true(board->complete);
             const struct global_hunt *hunt = global_board_hunt(board, HUNT);
@@ -571,26 +571,26 @@ static void assert_same_boards(uint64_t from, uint64_t through, uint64_t shared_
 
 static void run_until_complete(uint64_t epoch)
 {
-    for (uint32_t node = 0; node < rig.count; node++) {
+    for (uint32_t node = 0; node < sim.count; node++) {
         uint64_t complete = 0;
         for (uint32_t ms = 0; complete < epoch; ms += 10) {
             assert_true(ms < 20000);
-            rig_run(&rig, 10);
-            (void)merge_complete(cluster_merge(rig.nodes[node].core), &complete);
+            sim_run(&sim, 10);
+            (void)merge_complete(cluster_merge(sim.nodes[node].core), &complete);
         }
     }
 }
 
 static uint32_t node_that_leads_nothing(void)
 {
-    for (uint32_t node = 0; node < rig.count; node++) {
-        bool leads = rig_leader(&rig, GROUP_SYSTEM) == node;
-        for (uint32_t range = 0; range < rig.settings.ranges; range++)
-            leads = leads || rig_leader(&rig, range) == node;
+    for (uint32_t node = 0; node < sim.count; node++) {
+        bool leads = sim_leader(&sim, GROUP_SYSTEM) == node;
+        for (uint32_t range = 0; range < sim.settings.ranges; range++)
+            leads = leads || sim_leader(&sim, range) == node;
         if (!leads)
             return node;
     }
-    return RIG_NO_NODE;
+    return SIM_NO_NODE;
 }
 
 /* A node takes the tie rule from its ranges' logs, however stale its system state is. */
@@ -602,24 +602,24 @@ TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
     assert_int_equal(answer_to(101, &second).outcome, OUTCOME_FOUND);
 
     const uint32_t behind = node_that_leads_nothing();
-    assert_true(behind != RIG_NO_NODE);
-    rig.nodes[behind].deaf_to = GROUP_SYSTEM;
-    rig.fate = rig_lose_system_pulls; /* or it would pull the state from others */
+    assert_true(behind != SIM_NO_NODE);
+    sim.nodes[behind].deaf_to = GROUP_SYSTEM;
+    sim.fate = sim_lose_system_pulls; /* or it would pull the state from others */
     share_ties(2);
     (void)run_until_defined(2);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    const uint64_t from = rig.defined.active_from_epoch;
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    const uint64_t from = sim.defined.active_from_epoch;
     run_until_complete(from + 2);
-    const struct hunt *hunt = system_state_hunt(cluster_system(rig.nodes[behind].core), HUNT);
+    const struct hunt *hunt = system_state_hunt(cluster_system(sim.nodes[behind].core), HUNT);
     assert_int_equal(hunt->newest, 1);
     assert_same_boards(from - 1, from + 2, from);
 
-    rig.nodes[behind].deaf_to = RIG_NO_GROUP;
-    rig.fate = NULL;
-    rig_run(&rig, 1000);
+    sim.nodes[behind].deaf_to = SIM_NO_GROUP;
+    sim.fate = NULL;
+    sim_run(&sim, 1000);
     assert_int_equal(hunt->newest, 2);
     assert_same_boards(from - 1, from + 2, from);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* One range closes its epochs one by one. The other has no quorum, and later closes them all at
@@ -633,61 +633,61 @@ TEST(a_range_that_was_down_during_a_change_makes_the_same_boards)
     }
     share_ties(2);
     (void)run_until_defined(2);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    const uint64_t from = rig.defined.active_from_epoch;
-    rig_run(&rig, 100); /* both ranges have it in their logs */
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    const uint64_t from = sim.defined.active_from_epoch;
+    sim_run(&sim, 100); /* both ranges have it in their logs */
 
-    rig.silent_group = 1;
-    rig_run(&rig, 1500);
-    assert_true(rig_epoch(&rig) < from);
-    assert_int_equal(rig_leader(&rig, 1), RIG_NO_NODE);
-    while (rig_epoch(&rig) < from + 3)
-        rig_run(&rig, 100);
+    sim.silent_group = 1;
+    sim_run(&sim, 1500);
+    assert_true(sim_epoch(&sim) < from);
+    assert_int_equal(sim_leader(&sim, 1), SIM_NO_NODE);
+    while (sim_epoch(&sim) < from + 3)
+        sim_run(&sim, 100);
     for (uint32_t node = 0; node < 3; node++) {
-        const struct cluster *core = rig.nodes[node].core;
+        const struct cluster *core = sim.nodes[node].core;
         assert_true(range_state_open_epoch(cluster_range_state(core, 0)) > from + 1);
         assert_true(range_state_open_epoch(cluster_range_state(core, 1)) < from);
         assert_int_equal(range_state_promise(cluster_range_state(core, 1)), PROMISE_NONE);
     }
 
-    rig.silent_group = RIG_NO_GROUP;
+    sim.silent_group = SIM_NO_GROUP;
     run_until_complete(from + 2);
     assert_same_boards(from - 1, from + 2, from);
-    assert_int_equal(rig.error_count, 0);
-    rig_fini(&rig);
+    assert_int_equal(sim.error_count, 0);
+    sim_fini(&sim);
 }
 
 TEST(a_concurrent_second_change_is_a_conflict)
 {
     play(1, 4, 10000);
-    rig.nodes[0].stuck = true;
+    sim.nodes[0].stuck = true;
     define(2, 20);
     define(3, 30);
-    assert_int_equal(rig.defined_count, 1);
-    rig.nodes[0].stuck = false;
-    rig_run(&rig, 5);
+    assert_int_equal(sim.defined_count, 1);
+    sim.nodes[0].stuck = false;
+    sim_run(&sim, 5);
     /* Both are in the log, but the second had no effect. */
-    assert_int_equal(rig.defined_count, 2);
-    assert_true(rig.defined.token == 3);
-    assert_int_equal(rig.defined.status, STATUS_CONFLICT);
+    assert_int_equal(sim.defined_count, 2);
+    assert_true(sim.defined.token == 3);
+    assert_int_equal(sim.defined.status, STATUS_CONFLICT);
     (void)run_until_defined(3);
-    assert_true(rig.defined.token == 2);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    rig_fini(&rig);
+    assert_true(sim.defined.token == 2);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    sim_fini(&sim);
 }
 
 TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
 {
     play(3, 4, 10000);
-    const uint32_t old = rig_leader(&rig, GROUP_SYSTEM);
-    rig.nodes[old].mute = true;
-    rig.nodes[old].deaf = true;
+    const uint32_t old = sim_leader(&sim, GROUP_SYSTEM);
+    sim.nodes[old].mute = true;
+    sim.nodes[old].deaf = true;
     define(2, 20);
-    rig_run(&rig, 3000);
-    assert_int_equal(rig.defined_count, 2);
-    assert_int_equal(rig.defined.status, STATUS_UNKNOWN);
-    assert_false(cluster_busy(rig.nodes[old].core));
-    rig_fini(&rig);
+    sim_run(&sim, 3000);
+    assert_int_equal(sim.defined_count, 2);
+    assert_int_equal(sim.defined.status, STATUS_UNKNOWN);
+    assert_false(cluster_busy(sim.nodes[old].core));
+    sim_fini(&sim);
 }
 
 /* ---- Many ranges. */
@@ -703,46 +703,46 @@ TEST(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn)
         definition->treasures[i].hint = definition_text(definition, hint, sizeof hint);
     put(2, definition);
     (void)run_until_defined(2);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    assert_in_range(rig.nodes[0].disk.turn_bytes_max, LEARN_WINDOW_BYTES_MAX,
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    assert_in_range(sim.nodes[0].disk.turn_bytes_max, LEARN_WINDOW_BYTES_MAX,
                     2 * LEARN_WINDOW_BYTES_MAX);
-    while (rig_epoch(&rig) < rig.defined.active_from_epoch)
-        rig_run(&rig, 100);
+    while (sim_epoch(&sim) < sim.defined.active_from_epoch)
+        sim_run(&sim, 100);
 
     struct action actions[200];
     for (uint32_t i = 0; i < 200; i++) {
         actions[i] = click(0, 0, 1, i % TREASURES);
         actions[i].player.bytes[15] = (uint8_t)(i + 1); /* in any range */
     }
-    rig_send(&rig, 0, 100, actions, 200);
-    rig_run(&rig, SOON_MS);
+    sim_send(&sim, 0, 100, actions, 200);
+    sim_run(&sim, SOON_MS);
     for (uint32_t i = 0; i < 200; i++) {
-        const struct result *result = rig_result(&rig, 100, i);
+        const struct result *result = sim_result(&sim, 100, i);
         assert_non_null(result);
         assert_int_equal(result->outcome, OUTCOME_FOUND);
         assert_int_equal(result->definition_version, 2);
     }
-    const uint64_t epoch = rig_epoch(&rig);
-    while (rig_epoch(&rig) == epoch)
-        rig_run(&rig, 100);
-    rig_run(&rig, 500);
+    const uint64_t epoch = sim_epoch(&sim);
+    while (sim_epoch(&sim) == epoch)
+        sim_run(&sim, 100);
+    sim_run(&sim, 500);
     uint64_t complete;
-    assert_true(merge_complete(cluster_merge(rig.nodes[0].core), &complete));
+    assert_true(merge_complete(cluster_merge(sim.nodes[0].core), &complete));
     assert_true(complete == epoch);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(three_nodes_find_leaders_for_a_thousand_ranges)
 {
-    rig_init(&rig, 3, RANGES_MAX, 60000);
-    rig_settle(&rig);
-    const uint32_t leader = rig_leader(&rig, 700);
+    sim_init(&sim, 3, RANGES_MAX, 60000);
+    sim_settle(&sim);
+    const uint32_t leader = sim_leader(&sim, 700);
     const struct action action = click(700, 0, 1, 5);
-    rig_send(&rig, leader, 100, &action, 1);
-    rig_run(&rig, SOON_MS);
-    assert_non_null(rig_result(&rig, 100, 0));
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_NOT_OPEN);
-    rig_fini(&rig);
+    sim_send(&sim, leader, 100, &action, 1);
+    sim_run(&sim, SOON_MS);
+    assert_non_null(sim_result(&sim, 100, 0));
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_NOT_OPEN);
+    sim_fini(&sim);
 }
 
 /* ---- Stopping. */
@@ -752,26 +752,26 @@ TEST(stop_finishes_what_was_accepted_and_takes_nothing_new)
     play(1, 4, 10000);
     const struct action in_log = click(1, 0, 1, 5);
     const struct action gathered = click(2, 0, 1, 6);
-    rig.nodes[0].stuck = true;
-    rig_send(&rig, 0, 100, &in_log, 1);
-    rig_send(&rig, 0, 101, &gathered, 1);
+    sim.nodes[0].stuck = true;
+    sim_send(&sim, 0, 100, &in_log, 1);
+    sim_send(&sim, 0, 101, &gathered, 1);
     const struct cluster_event stop = {.kind = EVENT_STOP};
-    rig_event(&rig, 0, &stop);
+    sim_event(&sim, 0, &stop);
     const struct action late = click(3, 0, 1, 7);
-    rig_send(&rig, 0, 102, &late, 1);
-    assert_int_equal(rig_result(&rig, 102, 0)->outcome, OUTCOME_UNAVAILABLE);
+    sim_send(&sim, 0, 102, &late, 1);
+    assert_int_equal(sim_result(&sim, 102, 0)->outcome, OUTCOME_UNAVAILABLE);
     const char *reason;
-    assert_false(cluster_ready(rig.nodes[0].core, &reason));
+    assert_false(cluster_ready(sim.nodes[0].core, &reason));
     assert_string_equal(reason, "stopping");
-    assert_true(cluster_busy(rig.nodes[0].core));
+    assert_true(cluster_busy(sim.nodes[0].core));
 
-    rig.nodes[0].stuck = false;
-    rig_run(&rig, 10);
-    assert_int_equal(rig_result(&rig, 100, 0)->outcome, OUTCOME_FOUND);
-    assert_int_equal(rig_result(&rig, 101, 0)->outcome, OUTCOME_FOUND);
-    rig_run(&rig, 150); /* while it announces its departure */
-    assert_false(cluster_busy(rig.nodes[0].core));
-    rig_fini(&rig);
+    sim.nodes[0].stuck = false;
+    sim_run(&sim, 10);
+    assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_FOUND);
+    assert_int_equal(sim_result(&sim, 101, 0)->outcome, OUTCOME_FOUND);
+    sim_run(&sim, 150); /* while it announces its departure */
+    assert_false(cluster_busy(sim.nodes[0].core));
+    sim_fini(&sim);
 }
 
 TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
@@ -779,14 +779,14 @@ TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
     play(1, 4, 10000);
     define(2, 20);
     const struct cluster_event stop = {.kind = EVENT_STOP};
-    rig_event(&rig, 0, &stop);
+    sim_event(&sim, 0, &stop);
     define(3, 30);
-    assert_int_equal(rig.defined_count, 2);
-    assert_true(rig.defined.token == 3);
-    assert_int_equal(rig.defined.status, STATUS_NOT_LEADER);
+    assert_int_equal(sim.defined_count, 2);
+    assert_true(sim.defined.token == 3);
+    assert_int_equal(sim.defined.status, STATUS_NOT_LEADER);
     (void)run_until_defined(3);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    rig_fini(&rig);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    sim_fini(&sim);
 }
 
 /* ---- Clocks. */
@@ -801,53 +801,53 @@ static void ask_for_vote(uint32_t node, uint64_t term, uint64_t ahead_us)
                   .type = GROUP_VOTE,
                   .from = 1 * 3 + from + 1,
                   .to = 1 * 3 + node + 1,
-                  .from_node = rig.members[from].id,
+                  .from_node = sim.members[from].id,
                   .term = term,
                   .vote = {.last_index = 1000, .last_term = term - 1, .disrupt_leader = true}},
     };
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = rig.members[from].id,
-                     .boot = rig.nodes[from].boot,
-                     .stamp = hlc_from_us(RIG_START_US + rig.now_us + ahead_us),
+        .received = {.node = sim.members[from].id,
+                     .boot = sim.nodes[from].boot,
+                     .stamp = hlc_from_us(SIM_START_US + sim.now_us + ahead_us),
                      .message = &message},
     };
-    rig_event(&rig, node, &event);
+    sim_event(&sim, node, &event);
 }
 
 TEST(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock)
 {
     play(3, 4, 10000);
-    const uint32_t leader = rig_leader(&rig, 1);
+    const uint32_t leader = sim_leader(&sim, 1);
     uint64_t term;
-    assert_true(cluster_leads(rig.nodes[leader].core, 1, &term));
+    assert_true(cluster_leads(sim.nodes[leader].core, 1, &term));
 
     ask_for_vote(leader, term + 10, HLC_MAX_OFFSET_US + 1);
     uint64_t after = 0;
-    assert_true(cluster_leads(rig.nodes[leader].core, 1, &after));
+    assert_true(cluster_leads(sim.nodes[leader].core, 1, &after));
     assert_true(after == term);
-    const uint64_t now = hlc_from_us(RIG_START_US + rig.now_us);
-    assert_true(rig.effects.stamp < now + hlc_from_us(1000));
+    const uint64_t now = hlc_from_us(SIM_START_US + sim.now_us);
+    assert_true(sim.effects.stamp < now + hlc_from_us(1000));
 
     /* At the bound it is accepted: the clock advances, and Raft sees the later term. */
     ask_for_vote(leader, term + 10, HLC_MAX_OFFSET_US);
-    assert_false(cluster_leads(rig.nodes[leader].core, 1, &after));
-    assert_true(rig.effects.stamp > now + hlc_from_us(HLC_MAX_OFFSET_US) - 1);
-    rig_fini(&rig);
+    assert_false(cluster_leads(sim.nodes[leader].core, 1, &after));
+    assert_true(sim.effects.stamp > now + hlc_from_us(HLC_MAX_OFFSET_US) - 1);
+    sim_fini(&sim);
 }
 
 TEST(a_fast_clock_does_not_affect_the_stamps_of_other_nodes)
 {
     play(3, 4, 10000);
-    const uint32_t fast = (rig_leader(&rig, 1) + 1) % 3;
-    rig.nodes[fast].offset_us = 60000000;
-    rig_run(&rig, 3000);
+    const uint32_t fast = (sim_leader(&sim, 1) + 1) % 3;
+    sim.nodes[fast].offset_us = 60000000;
+    sim_run(&sim, 3000);
     const struct action action = click(1, 0, 1, 5);
-    const uint32_t leader = rig_leader(&rig, 1);
-    assert_true(leader != RIG_NO_NODE && leader != fast);
+    const uint32_t leader = sim_leader(&sim, 1);
+    assert_true(leader != SIM_NO_NODE && leader != fast);
     const struct result result = answer_to(100, &action);
     assert_int_equal(result.outcome, OUTCOME_FOUND);
-    assert_true(hlc_us(result.hlc) <= RIG_START_US + rig.now_us);
-    assert_true(hlc_us(result.hlc) + 1000 * SOON_MS >= RIG_START_US + rig.now_us);
-    rig_fini(&rig);
+    assert_true(hlc_us(result.hlc) <= SIM_START_US + sim.now_us);
+    assert_true(hlc_us(result.hlc) + 1000 * SOON_MS >= SIM_START_US + sim.now_us);
+    sim_fini(&sim);
 }

@@ -30,10 +30,10 @@ static void begin(void)
 static void count_ticks(uint32_t ms, uint64_t ticks[NODES])
 {
     for (uint32_t node = 0; node < NODES; node++)
-        ticks[node] = rig->nodes[node].ticks;
-    rig_run(rig, ms);
+        ticks[node] = sim->nodes[node].ticks;
+    sim_run(sim, ms);
     for (uint32_t node = 0; node < NODES; node++)
-        ticks[node] = rig->nodes[node].ticks - ticks[node];
+        ticks[node] = sim->nodes[node].ticks - ticks[node];
 }
 
 TEST(an_idle_node_ticks_only_for_heartbeats_and_probes)
@@ -60,11 +60,11 @@ TEST(a_claim_wakes_every_node_involved)
 TEST(an_idle_cluster_closes_its_epoch_on_time)
 {
     begin();
-    const uint64_t next = rig_epoch(rig) + 1;
+    const uint64_t next = sim_epoch(sim) + 1;
     play_run_to_epoch(&play, next);
-    rig_run(rig, CLOSED_MS);
+    sim_run(sim, CLOSED_MS);
     for (uint32_t range = 0; range < RANGES; range++) {
-        const struct cluster *leader = rig->nodes[rig_leader(rig, range)].core;
+        const struct cluster *leader = sim->nodes[sim_leader(sim, range)].core;
         assert_int_equal(range_state_open_epoch(cluster_range_state(leader, range)), next);
     }
     play_fini(&play);

@@ -37,7 +37,7 @@ static void count_reply(const struct reply *reply)
 
 static void run_loaded(uint32_t ms)
 {
-    rig->replied = count_reply;
+    sim->replied = count_reply;
     for (uint32_t passed = 0; passed < ms; passed += LOAD_MS) {
         struct action actions[RANGES];
         play.sent_count = 0;
@@ -45,8 +45,8 @@ static void run_loaded(uint32_t ms)
             actions[range] =
                 play_next_claim(&play, range, load.rounds % PLAY_EACH, PLAY_OWN)->action;
         load.rounds++;
-        rig_send(rig, load.node, ++play.token, actions, RANGES);
-        rig_run(rig, LOAD_MS);
+        sim_send(sim, load.node, ++play.token, actions, RANGES);
+        sim_run(sim, LOAD_MS);
     }
 }
 
@@ -65,12 +65,12 @@ static uint32_t ms_until_all_answer(void)
 
 static void set_trip(uint32_t a, uint32_t b, uint32_t ms)
 {
-    rig->trips_ms[a][b] = rig->trips_ms[b][a] = ms;
+    sim->trips_ms[a][b] = sim->trips_ms[b][a] = ms;
 }
 
 static void set_all_trips(uint32_t ms)
 {
-    for (uint32_t a = 0; a < RIG_NODES_MAX; a++) {
+    for (uint32_t a = 0; a < SIM_NODES_MAX; a++) {
         for (uint32_t b = 0; b < a; b++)
             set_trip(a, b, ms);
     }
@@ -80,12 +80,12 @@ static void lay_out(uint32_t nodes, uint32_t trip_ms, uint32_t setting_ms)
 {
     memset(&play, 0, sizeof play);
     load = (struct load){0};
-    rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 10 * WAIT_MS;
-    rig->settings.players_max = 2 * PLAY_EACH * RANGES;
-    rig->spread_after_ms = SPREAD_AFTER_MS;
-    rig->round_trip_ms = setting_ms;
+    sim_init_empty(sim, nodes, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 10 * WAIT_MS;
+    sim->settings.players_max = 2 * PLAY_EACH * RANGES;
+    sim->spread_after_ms = SPREAD_AFTER_MS;
+    sim->round_trip_ms = setting_ms;
     set_all_trips(trip_ms);
 }
 
@@ -94,8 +94,8 @@ static bool leaders_are_as_planned(void)
     const struct placement *placement = system_state_placement(cluster_system(core(load.node)));
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct placed_replica *planned = placement_leader(placement, range);
-        const uint32_t leader = rig_leader(rig, range);
-        if (planned == NULL || leader == RIG_NO_NODE || rig->members[leader].id != planned->node)
+        const uint32_t leader = sim_leader(sim, range);
+        if (planned == NULL || leader == SIM_NO_NODE || sim->members[leader].id != planned->node)
             return false;
     }
     return true;
@@ -112,7 +112,7 @@ static void await(bool (*holds)(void))
 /* Founds a cluster on the first three nodes, and waits until its leaders are spread. */
 static void found(void)
 {
-    rig_found(rig, 3);
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(1));
     await(leaders_are_as_planned);
     run_loaded(3000);
@@ -126,11 +126,11 @@ static void set_round_trip(uint32_t ms)
         .settings_command = {.token = ++play.token,
                              .change = {.which = SETTING_ROUND_TRIP, .values.round_trip_ms = ms}},
     };
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    assert_true(leader != RIG_NO_NODE);
-    rig_event(rig, leader, &event);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    assert_true(leader != SIM_NO_NODE);
+    sim_event(sim, leader, &event);
     run_loaded(2000);
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         assert_int_equal(cluster_timeouts(core(node))->round_trip_ms, ms);
 }
 
@@ -145,8 +145,8 @@ static uint64_t sum_of_terms(void)
 static uint32_t suspicions(void)
 {
     uint32_t count = 0;
-    for (uint32_t node = 0; node < rig->count; node++)
-        count += rig->nodes[node].suspicions;
+    for (uint32_t node = 0; node < sim->count; node++)
+        count += sim->nodes[node].suspicions;
     return count;
 }
 
@@ -162,7 +162,7 @@ static const struct alarms *alarms_of(uint32_t node)
 
 static void assert_healthy(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
         const char *reason;
         if (!cluster_ready(core(node), &reason))
             fail_msg("node %u is not ready: %s", node, reason);
@@ -206,15 +206,15 @@ TEST(a_cluster_is_healthy_at_the_longest_round_trip)
     assert_undisturbed_for(MEASURE_MS);
     assert_int_equal(suspicions(), 0);
     for (uint32_t node = 0; node < 3; node++)
-        assert_int_equal(rig->nodes[node].clock_notes, 0);
+        assert_int_equal(sim->nodes[node].clock_notes, 0);
 }
 
 TEST(a_wrong_clock_is_still_detected)
 {
     lay_out(3, 400, 400);
     found();
-    rig->nodes[2].offset_us = -(SKEW_OUT_US + 400 * 1000 / 2 + 50000);
-    rig_run(rig, 10000);
+    sim->nodes[2].offset_us = -(SKEW_OUT_US + 400 * 1000 / 2 + 50000);
+    sim_run(sim, 10000);
     for (uint32_t node = 0; node < 3; node++) {
         struct cluster_membership membership;
         cluster_membership(core(node), &membership);
@@ -230,14 +230,14 @@ static uint32_t longest_failover_ms(bool silent)
 {
     uint32_t longest_ms = 0;
     for (uint32_t node = 0; node < 3; node++) {
-        struct rig_node *victim = &rig->nodes[node];
+        struct sim_node *victim = &sim->nodes[node];
         load.node = (node + 1) % 3;
-        rig_off(rig, node);
+        sim_off(sim, node);
         victim->deaf = silent;
         const uint32_t ms = ms_until_all_answer();
         longest_ms = ms > longest_ms ? ms : longest_ms;
         victim->deaf = false;
-        rig_restart(rig, node);
+        sim_restart(sim, node);
         run_loaded(5000);
         await(leaders_are_as_planned);
         run_loaded(2000);
@@ -267,15 +267,15 @@ TEST(simultaneous_candidates_do_not_split_the_vote)
 {
     lay_out(3, 2, 400);
     found();
-    rig_run(rig, 1000);
-    const uint32_t victim = rig_leader(rig, 0);
+    sim_run(sim, 1000);
+    const uint32_t victim = sim_leader(sim, 0);
     uint64_t expected = 0;
     load.node = (victim + 1) % 3;
     for (uint32_t range = 0; range < RANGES; range++)
-        expected += rig_leader(rig, range) == victim;
+        expected += sim_leader(sim, range) == victim;
     expected += sum_of_terms();
     set_trip(load.node, (victim + 2) % 3, 400);
-    rig_off(rig, victim);
+    sim_off(sim, victim);
     (void)ms_until_all_answer();
     assert_int_equal(sum_of_terms(), expected);
 }
@@ -284,7 +284,7 @@ TEST(a_stopping_node_hands_over_to_distant_ones)
 {
     lay_out(3, 400, 400);
     found();
-    rig_event(rig, 2, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_event(sim, 2, &(struct cluster_event){.kind = EVENT_STOP});
     for (uint32_t ms = 0; cluster_busy(core(2)); ms += LOAD_MS) {
         assert_true(ms < 10000);
         run_loaded(LOAD_MS);
@@ -311,7 +311,7 @@ TEST(the_setting_changes_under_load_in_both_directions)
 
     for (uint32_t ms = 500; ms-- > 0;) { /* slowly, so that messages stay in order */
         set_all_trips(ms);
-        rig_run(rig, 2);
+        sim_run(sim, 2);
     }
     const uint64_t later_terms = sum_of_terms();
     set_round_trip(0);
@@ -324,20 +324,20 @@ TEST(the_setting_changes_under_load_in_both_directions)
 
 static void restart_all(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_off(rig, node);
-    rig_run(rig, 1000);
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_restart(rig, node);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_off(sim, node);
+    sim_run(sim, 1000);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_restart(sim, node);
 }
 
 TEST(a_full_restart_finds_the_founding_value_in_the_log)
 {
     lay_out(3, 500, 500);
     found();
-    rig->round_trip_ms = 0;
+    sim->round_trip_ms = 0;
     restart_all();
-    rig_settle(rig);
+    sim_settle(sim);
     (void)ms_until_all_answer();
 }
 
@@ -348,7 +348,7 @@ TEST(a_full_restart_finds_a_changed_value_in_the_log)
     set_round_trip(500);
     set_all_trips(500);
     restart_all();
-    rig_settle(rig);
+    sim_settle(sim);
     (void)ms_until_all_answer();
 }
 
@@ -357,10 +357,10 @@ TEST(the_configured_value_rescues_a_cluster_whose_setting_is_too_low)
     lay_out(3, 0, 10);
     found();
     set_all_trips(500);
-    rig->round_trip_ms = 500;
+    sim->round_trip_ms = 500;
     restart_all();
-    RIG_POLL(rig, rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE, 10000, 10);
-    rig_run(rig, 5000);
+    SIM_POLL(sim, sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE, 10000, 10);
+    sim_run(sim, 5000);
     assert_int_equal(cluster_timeouts(core(0))->round_trip_ms, 10);
     set_round_trip(500);
     (void)ms_until_all_answer();
@@ -370,11 +370,11 @@ TEST(a_cluster_forms_at_the_longest_round_trip)
 {
     lay_out(3, ROUND_TRIP_MS_MAX, ROUND_TRIP_MS_MAX);
     for (uint32_t node = 0; node < 3; node++)
-        rig_start_founder(rig, node);
+        sim_start_founder(sim, node);
     for (uint32_t node = 0; node < 3; node++)
         roster_await_ready(&play, node);
     roster_await_stable(&play);
-    assert_int_equal(rig->founded, 1);
+    assert_int_equal(sim->founded, 1);
     assert_int_equal(suspicions(), 0);
 }
 
@@ -386,7 +386,7 @@ static bool is_stable(void)
 static bool the_last_node_leads(void)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        if (rig_leader(rig, range) == rig->count - 1)
+        if (sim_leader(sim, range) == sim->count - 1)
             return true;
     }
     return false;
@@ -399,8 +399,8 @@ TEST(a_distant_node_joins_and_takes_its_share_under_load)
     for (uint32_t node = 0; node < 3; node++)
         set_trip(node, 3, 400);
     found();
-    rig->round_trip_ms = 0;
-    rig_join(rig, 3, 1);
+    sim->round_trip_ms = 0;
+    sim_join(sim, 3, 1);
     await(the_last_node_leads);
     await(is_stable);
     assert_int_equal(cluster_timeouts(core(3))->round_trip_ms, 400);
@@ -413,17 +413,17 @@ TEST(a_node_without_replicas_reads_the_events_of_distant_ranges)
     static const struct event_positions start;
     lay_out(4, 500, 500);
     found();
-    rig_join(rig, 3, 0);
-    RIG_POLL(rig, cluster_settings(core(3)) != NULL, WAIT_MS, 10);
-    rig_run(rig, 2000);
+    sim_join(sim, 3, 0);
+    SIM_POLL(sim, cluster_settings(core(3)) != NULL, WAIT_MS, 10);
+    sim_run(sim, 2000);
     assert_null(cluster_range_state(core(3), RANGES - 1));
     const struct query query = {.kind = QUERY_EVENTS,
                                 .hunt = PLAY_HUNT,
                                 .limit = 10,
                                 .types = HUNT_EVENTS_ALL,
                                 .cursor = &start};
-    asking_begin(rig);
-    (void)asking_ask(rig, 3, &query);
+    asking_begin(sim);
+    (void)asking_ask(sim, 3, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_true(range_set_empty(&heard.reply.events.silent));
 }
@@ -442,7 +442,7 @@ TEST(slow_pings_are_reported_with_a_remedy_that_works)
     set_trip(0, 1, 148);
     set_trip(0, 2, 348);
     set_trip(1, 2, 198);
-    rig_run(rig, 2 * MEASURE_MS);
+    sim_run(sim, 2 * MEASURE_MS);
     assert_true(suspicions() > 0); /* the pings time out */
     assert_string_equal(slow_pings(0),
                         "pings to n3 take at least 350 ms, but timeouts allow for 80 ms, so "
@@ -459,11 +459,11 @@ TEST(pings_beyond_the_limit_are_reported_as_such)
     found();
     set_trip(0, 2, 1498);
     set_trip(1, 2, 1498);
-    rig_run(rig, 2 * MEASURE_MS);
+    sim_run(sim, 2 * MEASURE_MS);
     assert_non_null(strstr(slow_pings(0), "pings to n3 take at least 1500 ms"));
     assert_non_null(strstr(slow_pings(2), "round_trip_ms is at most 500"));
     set_all_trips(0);
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_string_equal(slow_pings(0), "");
 }
 
@@ -471,13 +471,13 @@ TEST(an_older_cluster_is_told_to_configure_the_round_trip)
 {
     lay_out(3, 148, 0);
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = LEVEL_SETTINGS - 1;
-    rig_found(rig, 3);
-    rig_run(rig, MEASURE_MS);
+        sim->nodes[node].knows = LEVEL_SETTINGS - 1;
+    sim_found(sim, 3);
+    sim_run(sim, MEASURE_MS);
     assert_non_null(strstr(slow_pings(0), "set cluster.round_trip_ms to 170 on every node"));
-    rig->round_trip_ms = 170;
-    rig_restart(rig, 0);
-    rig_run(rig, MEASURE_MS);
+    sim->round_trip_ms = 170;
+    sim_restart(sim, 0);
+    sim_run(sim, MEASURE_MS);
     assert_string_equal(slow_pings(0), "");
 }
 
@@ -487,7 +487,7 @@ TEST(pings_that_are_mostly_slow_raise_no_warning)
     found();
     for (uint32_t ms = 0; ms < 2 * MEASURE_MS; ms += 100) {
         set_all_trips(ms % 8000 < 6000 ? 150 : 0);
-        rig_run(rig, 100);
+        sim_run(sim, 100);
         assert_string_equal(slow_pings(0), "");
     }
 }

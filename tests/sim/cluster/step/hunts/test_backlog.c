@@ -19,10 +19,10 @@ enum { DOWN, UP };
 static void begin_small(uint32_t ledgers_bytes_max, uint32_t backlog_bytes_max)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, 2, EPOCH_MS);
-    rig->caps.ledgers_bytes = ledgers_bytes_max;
-    rig->caps.backlog_bytes = backlog_bytes_max;
-    rig_found(rig, 3);
+    sim_init_empty(sim, 3, 2, EPOCH_MS);
+    sim->caps.ledgers_bytes = ledgers_bytes_max;
+    sim->caps.backlog_bytes = backlog_bytes_max;
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(1));
 }
 
@@ -33,34 +33,34 @@ static const struct play_sent *react_for_an_epoch(void)
     const struct play_sent *sent = NULL;
     for (uint32_t i = 0; i < PLAY_EACH; i++)
         sent = play_react(&play, UP, i, &play.players[UP][(i + 1) % PLAY_EACH], &PLAY_FIRE);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     return sent;
 }
 
 static enum outcome claim(uint32_t player, uint16_t treasure)
 {
     const struct play_sent *sent = play_claim(&play, UP, player, treasure);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     return play_answer(&play, sent)->outcome;
 }
 
 TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
 {
     begin_small(SMALL_BYTES, 0);
-    rig->silent_group = DOWN;
+    sim->silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 3 * BOARDS_KEPT; epoch++)
         assert_int_equal(OUTCOME_REACTED, play_answer(&play, react_for_an_epoch())->outcome);
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
-    const uint32_t leader = rig_leader(rig, UP);
+    const uint32_t leader = sim_leader(sim, UP);
     struct cluster_memory memory;
     cluster_memory(core(leader), &memory);
     assert_in_range(memory.ledgers_bytes, SMALL_BYTES / 2, SMALL_BYTES);
 
-    rig->silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(rig));
-    assert_int_equal(leader, rig_leader(rig, UP));
+    sim->silent_group = SIM_NO_GROUP;
+    play_settle(&play, sim_epoch(sim));
+    assert_int_equal(leader, sim_leader(sim, UP));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[play.sent_count - 1]).outcome);
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
     play_fini(&play);
 }
 
@@ -68,14 +68,14 @@ TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
 TEST(settling_resumes_after_a_thousand_epochs)
 {
     begin_small(5 * SMALL_BYTES, 0);
-    rig->silent_group = DOWN;
+    sim->silent_group = DOWN;
     for (uint32_t epoch = 0; epoch < 1000; epoch++) {
         (void)play_react(&play, UP, epoch % PLAY_EACH, &play.players[DOWN][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(rig) + 1);
+        play_run_to_epoch(&play, sim_epoch(sim) + 1);
     }
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
-    rig->silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(rig));
+    sim->silent_group = SIM_NO_GROUP;
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[play.sent_count - 1]).outcome);
     play_fini(&play);
 }
@@ -85,25 +85,25 @@ TEST(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds)
 {
     const uint32_t ranges = 4;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 4, ranges, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig_found(rig, 3);
+    sim_init_empty(sim, 4, ranges, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim_found(sim, 3);
     roster_add(&play, 3, 0);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
-    const uint64_t first = rig_epoch(rig);
-    rig->fate = rig_lose_summaries;
+    const uint64_t first = sim_epoch(sim);
+    sim->fate = sim_lose_summaries;
     for (uint32_t epoch = 0; epoch < 100; epoch++) {
         for (uint32_t range = 0; range < ranges; range++)
             (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(rig) + 1);
+        play_run_to_epoch(&play, sim_epoch(sim) + 1);
     }
     uint64_t settled = 0;
     (void)cluster_settled(core(0), &settled);
     assert_true(settled <= first);
 
-    rig->fate = NULL;
-    rig_run(rig, 2000);
+    sim->fate = NULL;
+    sim_run(sim, 2000);
     assert_true(cluster_settled(core(0), &settled));
     assert_true(settled >= first + 100);
     play_fini(&play);
@@ -114,26 +114,26 @@ TEST(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest)
 {
     enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
-    rig_found(rig, 3);
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->caps = (struct caps){.ledgers_bytes = 1, .summary_pulls = 1};
+    sim_found(sim, 3);
     for (uint32_t node = 3; node < NODES; node++)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
-    const uint64_t first = rig_epoch(rig);
-    rig->fate = rig_lose_summaries;
+    const uint64_t first = sim_epoch(sim);
+    sim->fate = sim_lose_summaries;
     for (uint32_t epoch = 0; epoch < EPOCHS; epoch++) {
         for (uint32_t range = 0; range < RANGES; range++)
             (void)play_react(&play, range, epoch % PLAY_EACH, &play.players[0][0], &PLAY_FIRE);
-        play_run_to_epoch(&play, rig_epoch(rig) + 1);
+        play_run_to_epoch(&play, sim_epoch(sim) + 1);
     }
-    rig->fate = NULL;
+    sim->fate = NULL;
     uint64_t settled = 0;
     for (uint32_t ms = 0; settled < first + 4; ms += 100) {
         assert_true(ms < 30000);
-        rig_run(rig, 100);
+        sim_run(sim, 100);
         (void)cluster_settled(core(0), &settled);
     }
     play_fini(&play);
@@ -144,7 +144,7 @@ TEST(one_epoch_above_the_ledger_budget_is_settled)
     begin_small(1000, 0);
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
     (void)react_for_an_epoch();
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(OUTCOME_WON, play_receipt(&play, &play.sent[0]).outcome);
     play_fini(&play);
 }
@@ -152,7 +152,7 @@ TEST(one_epoch_above_the_ledger_budget_is_settled)
 TEST(a_full_backlog_rejects_reactions_first)
 {
     begin_small(0, SMALL_BYTES);
-    rig->silent_group = DOWN;
+    sim->silent_group = DOWN;
     assert_int_equal(OUTCOME_PENDING, claim(0, PLAY_RARE));
     for (uint32_t i = 0; play_answer(&play, react_for_an_epoch())->outcome == OUTCOME_REACTED; i++)
         assert_true(i < 10);
@@ -162,13 +162,13 @@ TEST(a_full_backlog_rejects_reactions_first)
 
     /* The count is rebuilt from the stored state. */
     for (uint32_t node = 0; node < 3; node++) {
-        rig_restart(rig, node);
-        rig_run(rig, 2000);
+        sim_restart(sim, node);
+        sim_run(sim, 2000);
     }
     assert_int_equal(OUTCOME_UNAVAILABLE, play_answer(&play, react_for_an_epoch())->outcome);
 
-    rig->silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(rig) + 3);
+    sim->silent_group = SIM_NO_GROUP;
+    play_settle(&play, sim_epoch(sim) + 3);
     assert_int_equal(OUTCOME_REACTED, play_answer(&play, react_for_an_epoch())->outcome);
     play_fini(&play);
 }
@@ -177,17 +177,17 @@ TEST(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries)
 {
     const uint32_t fitting = 10;
     begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
-    rig->silent_group = DOWN;
+    sim->silent_group = DOWN;
     for (uint32_t player = 0; player < fitting; player++)
         assert_int_equal(OUTCOME_PENDING, claim(player, PLAY_RARE));
     assert_int_equal(OUTCOME_UNAVAILABLE, claim(fitting, PLAY_BELL));
     assert_int_equal(OUTCOME_FOUND, claim(fitting, PLAY_OWN));
     const struct play_sent *retry = play_send(&play, &play.sent[0]);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     assert_true(play_answer(&play, retry)->replayed);
 
-    rig->silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(rig) + 3);
+    sim->silent_group = SIM_NO_GROUP;
+    play_settle(&play, sim_epoch(sim) + 3);
     assert_int_equal(OUTCOME_PENDING, claim(fitting, PLAY_BELL));
     play_fini(&play);
 }
@@ -197,11 +197,11 @@ static enum status pass_on(const struct result *lost)
     struct correction grant = {
         .kind = CORRECTION_GRANT, .hunt = PLAY_HUNT, .player = lost->player, .as_of = lost->hlc};
     assert_int_equal(name_set(&grant.key, lost->treasure_id, strlen(lost->treasure_id)), STATUS_OK);
-    rig_event(rig, rig_leader(rig, UP),
+    sim_event(sim, sim_leader(sim, UP),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &grant}});
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
-    return rig->answer.status;
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    return sim->answer.status;
 }
 
 TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
@@ -210,9 +210,9 @@ TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
     begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
     (void)claim(0, PLAY_RARE);
     const struct play_sent *second = play_claim(&play, UP, fitting, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig) + 3);
+    play_settle(&play, sim_epoch(sim) + 3);
     const struct result lost = play_receipt(&play, second);
-    rig->silent_group = DOWN;
+    sim->silent_group = DOWN;
     for (uint32_t player = 0; player < fitting; player++) {
         assert_int_equal(pass_on(&lost), STATUS_OK); /* admitted, whatever the engine then says */
         assert_int_equal(claim(player, PLAY_BELL), OUTCOME_PENDING);
@@ -235,69 +235,69 @@ TEST(a_full_backlog_rejects_a_prize_that_is_passed_on)
 static uint32_t parts_sent;
 
 /* Four nodes and one range; returns the epoch in which all claims were made. */
-static uint64_t rush(uint32_t knows, enum rig_fate (*fate)(const struct message *message))
+static uint64_t rush(uint32_t knows, enum sim_fate (*fate)(const struct message *message))
 {
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 4, 1, RUSH_EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.players_max = 2 * RUSH_CLAIMS;
+    sim_init_empty(sim, 4, 1, RUSH_EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.players_max = 2 * RUSH_CLAIMS;
     for (uint32_t node = 0; node < 4; node++)
-        rig->nodes[node].knows = knows;
-    rig->level_wait_ms = 600000;
-    rig_found(rig, 3);
+        sim->nodes[node].knows = knows;
+    sim->level_wait_ms = 600000;
+    sim_found(sim, 3);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(SUPPLY_MAX));
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     for (uint32_t made = 0; made < RUSH_CLAIMS;) {
         for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++, made++) {
             actions[i] = (struct action){.kind = ACTION_CLAIM, .seq = 1, .player = {.bytes = {1}}};
             memcpy(&actions[i].player.bytes[8], &made, sizeof made);
         }
-        rig->reply_count = 0;
-        rig_send(rig, rig_leader(rig, 0), 1, actions, ACTIONS_PER_REQUEST_MAX);
-        rig_run(rig, 10);
-        assert_int_equal(OUTCOME_PENDING, rig_result(rig, 1, 0)->outcome);
+        sim->reply_count = 0;
+        sim_send(sim, sim_leader(sim, 0), 1, actions, ACTIONS_PER_REQUEST_MAX);
+        sim_run(sim, 10);
+        assert_int_equal(OUTCOME_PENDING, sim_result(sim, 1, 0)->outcome);
     }
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
     parts_sent = 0;
-    rig->fate = fate;
+    sim->fate = fate;
     return epoch;
 }
 
 static void await_board(uint64_t epoch)
 {
-    RIG_POLL(rig, has_complete_board(OUTSIDER, epoch), 4 * RUSH_EPOCH_MS, 10);
+    SIM_POLL(sim, has_complete_board(OUTSIDER, epoch), 4 * RUSH_EPOCH_MS, 10);
     const struct summary *summary = merge_summary(cluster_merge(core(OUTSIDER)), epoch, 0);
     assert_true(summary->size > ENVELOPE_BODY_MAX);
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
 }
 
 TEST(a_summary_above_the_size_of_a_message_arrives_at_once)
 {
     const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, NULL);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_true(has_complete_board(OUTSIDER, epoch));
     await_board(epoch);
-    assert_int_equal(0, rig->oversized);
+    assert_int_equal(0, sim->oversized);
     play_fini(&play);
 }
 
 TEST(a_complete_ledger_takes_about_a_byte_for_each_claim_of_a_batch)
 {
     const uint64_t epoch = rush(0, NULL);
-    RIG_POLL(rig, has_complete_board(OUTSIDER, epoch), 2 * RUSH_EPOCH_MS, 10);
+    SIM_POLL(sim, has_complete_board(OUTSIDER, epoch), 2 * RUSH_EPOCH_MS, 10);
     const struct summary *summary = merge_summary(cluster_merge(core(OUTSIDER)), epoch, 0);
     assert_in_range(summary->ledger_bytes, RUSH_CLAIMS, RUSH_CLAIMS + RUSH_CLAIMS / 10);
     play_fini(&play);
 }
 
-static enum rig_fate lose_and_repeat_parts(const struct message *message)
+static enum sim_fate lose_and_repeat_parts(const struct message *message)
 {
     if (message->kind != MESSAGE_SUMMARY_PART && message->kind != MESSAGE_SUMMARY_PART_PULL)
-        return RIG_ARRIVES;
-    return ++parts_sent % 5 == 0 ? RIG_LOST : RIG_TWICE;
+        return SIM_ARRIVES;
+    return ++parts_sent % 5 == 0 ? SIM_LOST : SIM_TWICE;
 }
 
 TEST(parts_may_be_lost_and_repeated)
@@ -306,23 +306,23 @@ TEST(parts_may_be_lost_and_repeated)
     play_fini(&play);
 }
 
-static enum rig_fate lose_later_parts(const struct message *message)
+static enum sim_fate lose_later_parts(const struct message *message)
 {
     const bool later =
         message->kind == MESSAGE_SUMMARY_PART && message->summary_part.place.offset > 0;
     parts_sent += later;
-    return later ? RIG_LOST : RIG_ARRIVES;
+    return later ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(a_transfer_restarts_when_its_sender_dies)
 {
     const uint64_t epoch = rush(FULL_CLAIMS_LEVEL, lose_later_parts);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_true(parts_sent > 0);
     assert_false(has_complete_board(OUTSIDER, epoch));
-    rig_off(rig, rig_leader(rig, 0));
-    rig->fate = NULL;
+    sim_off(sim, sim_leader(sim, 0));
+    sim->fate = NULL;
     await_board(epoch);
     play_fini(&play);
 }
@@ -330,14 +330,14 @@ TEST(a_transfer_restarts_when_its_sender_dies)
 static uint32_t first_parts_sent;
 
 /* The first transfer never gets beyond its first part, however often that is retried. */
-static enum rig_fate stall_first_transfer(const struct message *message)
+static enum sim_fate stall_first_transfer(const struct message *message)
 {
     if (message->kind != MESSAGE_SUMMARY_PART)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     const bool first = message->summary_part.place.offset == 0;
     first_parts_sent += first;
     /* The push goes to the three other nodes; a further first part answers a pull. */
-    return first || first_parts_sent > 3 ? RIG_ARRIVES : RIG_LOST;
+    return first || first_parts_sent > 3 ? SIM_ARRIVES : SIM_LOST;
 }
 
 TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
@@ -351,6 +351,6 @@ TEST(a_transfer_is_dropped_and_pulled_again_when_its_retries_are_used_up)
 TEST(a_summary_is_sent_in_parts_at_an_early_level_too)
 {
     await_board(rush(LEVEL_WAL_PREALLOCATION, NULL));
-    assert_int_equal(0, rig->oversized);
+    assert_int_equal(0, sim->oversized);
     play_fini(&play);
 }

@@ -22,35 +22,35 @@
 static void found(uint32_t nodes, uint32_t founders, uint32_t level, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = NODES;
-    rig->settings.players_max = FEW;
-    rig->snapshot_bytes = snapshot_bytes;
-    rig->snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
+    sim_init_empty(sim, nodes, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = NODES;
+    sim->settings.players_max = FEW;
+    sim->snapshot_bytes = snapshot_bytes;
+    sim->snapshot_us = snapshot_bytes != 0 ? 1000 * EPOCH_MS : 0;
     for (uint32_t node = 0; node < nodes; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, founders);
+        sim->nodes[node].knows = level;
+    sim_found(sim, founders);
     play_begin(&play, play_hunt(2));
 }
 
 static void set_players_max(uint32_t players_max)
 {
-    const uint32_t before = rig->defined_count;
+    const uint32_t before = sim->defined_count;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
         .settings_command = {.token = ++play.token,
                              .change = {SETTING_PLAYERS_MAX, {.players_max = players_max}}}};
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    RIG_AWAIT(rig, rig->defined_count != before, WAIT_MS);
-    assert_int_equal(rig->defined.status, STATUS_OK);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
+    SIM_AWAIT(sim, sim->defined_count != before, WAIT_MS);
+    assert_int_equal(sim->defined.status, STATUS_OK);
 }
 
 /* Returns true if every replica on a running node has the capacity for this setting. */
 static bool all_follow(uint32_t players_max)
 {
     const uint32_t players = range_capacity_of(players_max, RANGES, LEVEL_CAPACITY).players;
-    for (uint32_t node = 0; node < rig->count; node++) {
-        for (uint32_t range = 0; !rig->nodes[node].off && range < RANGES; range++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
+        for (uint32_t range = 0; !sim->nodes[node].off && range < RANGES; range++) {
             struct range_state *state = cluster_range_state(core(node), range);
             if (state != NULL &&
                 engine_usage(range_state_engine(state), RESOURCE_PLAYERS).capacity != players)
@@ -62,7 +62,7 @@ static bool all_follow(uint32_t players_max)
 
 static void await_all_follow(uint32_t players_max)
 {
-    RIG_POLL(rig, all_follow(players_max), WAIT_MS, 10);
+    SIM_POLL(sim, all_follow(players_max), WAIT_MS, 10);
 }
 
 /* Retries, as a client does. */
@@ -70,10 +70,10 @@ static enum outcome join(uint32_t range, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
     for (uint32_t ms = 0; ms < WAIT_MS; ms += 50) {
-        rig_settle(rig);
+        sim_settle(sim);
         (void)play_send(&play, sent);
-        rig_run(rig, 50);
-        const struct result *result = rig_result(rig, sent->token, 0);
+        sim_run(sim, 50);
+        const struct result *result = sim_result(sim, sent->token, 0);
         if (result != NULL && result->outcome != OUTCOME_UNAVAILABLE)
             return result->outcome;
     }
@@ -83,7 +83,7 @@ static enum outcome join(uint32_t range, uint32_t number)
 /* Adds players until the range has `count`. */
 static void fill(uint32_t range, uint32_t count)
 {
-    rig_settle(rig);
+    sim_settle(sim);
     for (uint32_t n = engine_players(play_leading(&play, range)); n < count; n++)
         assert_int_equal(join(range, n), OUTCOME_FOUND);
 }
@@ -101,12 +101,12 @@ static const char *warning(uint32_t node, enum alarm_kind kind)
 /* Waits until every running node has this text, or none for "". */
 static void await_warning(enum alarm_kind kind, const char *text)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
-        for (uint32_t ms = 0; !rig->nodes[node].off && strcmp(warning(node, kind), text) != 0;
+    for (uint32_t node = 0; node < sim->count; node++) {
+        for (uint32_t ms = 0; !sim->nodes[node].off && strcmp(warning(node, kind), text) != 0;
              ms += 50) {
             if (ms >= WAIT_MS)
                 fail_msg("node %u says \"%s\", not \"%s\"", node, warning(node, kind), text);
-            rig_run(rig, 50);
+            sim_run(sim, 50);
         }
     }
 }
@@ -123,7 +123,7 @@ TEST(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss)
     fill(1, 2 * FEW);
     play_power_off(&play);
     play_power_on(&play);
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     assert_true(all_follow(2 * FEW));
     assert_int_equal(join(1, 2 * FEW), OUTCOME_FULL);
     for (uint32_t range = 0; range < RANGES; range++)
@@ -132,35 +132,35 @@ TEST(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss)
     play_fini(&play);
 }
 
-static enum rig_fate lose_capacity_records(const struct message *message)
+static enum sim_fate lose_capacity_records(const struct message *message)
 {
     if (message->kind != MESSAGE_GROUP || message->group.type != GROUP_APPEND)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     for (uint32_t i = 0; i < message->group.append.count; i++) {
         const struct log_entry *entry = &message->group.append.entries[i];
         struct record record;
         if (record_decode(&record, entry->data, entry->bytes) == STATUS_OK &&
             record.kind == RECORD_CAPACITY)
-            return RIG_LOST;
+            return SIM_LOST;
     }
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 TEST(a_new_leader_proposes_a_raise_that_was_lost_with_the_old_one)
 {
     found(NODES, NODES, 0, 0);
-    const uint32_t old = rig_leader(rig, 0);
-    rig->fate = lose_capacity_records;
+    const uint32_t old = sim_leader(sim, 0);
+    sim->fate = lose_capacity_records;
     set_players_max(2 * FEW);
-    rig_run(rig, 150);
+    sim_run(sim, 150);
     assert_int_equal(play_count_records(&play, old, 0, 1, RECORD_CAPACITY), 1);
     assert_int_equal(range_capacity_players_max(cluster_range_state(core(old), 0)), FEW);
-    rig_off(rig, old);
-    rig->fate = NULL;
+    sim_off(sim, old);
+    sim->fate = NULL;
     await_all_follow(2 * FEW);
     fill(0, 2 * FEW);
-    rig_restart(rig, old);
-    rig_settle(rig);
+    sim_restart(sim, old);
+    sim_settle(sim);
     play_assert_replicas_agree(&play);
     play_fini(&play);
 }
@@ -172,11 +172,11 @@ TEST(a_moved_replica_has_the_raised_capacity)
     await_all_follow(3 * FEW);
     for (uint32_t range = 0; range < RANGES; range++)
         fill(range, 3 * FEW);
-    const uint32_t chunks = rig->chunks;
+    const uint32_t chunks = sim->chunks;
     roster_add(&play, NODES, 0);
     assert_int_equal(roster_order(&play, 0, MEMBER_STATE_DRAINING, false), STATUS_OK);
     roster_await_stable(&play);
-    assert_true(rig->chunks >= chunks + RANGES);
+    assert_true(sim->chunks >= chunks + RANGES);
     assert_true(all_follow(3 * FEW));
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(engine_players(play_engine(&play, NODES, range)), 3 * FEW);
@@ -192,18 +192,18 @@ TEST(a_recovery_takes_the_raise_from_the_ranges_that_are_left)
     play_power_off(&play);
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = 2});
-    const struct recover_disk left = {.disk = &rig->nodes[0].disk,
-                                      .cluster = rig->settings.cluster_id,
-                                      .node = rig->members[0].id,
-                                      .settings = &rig->settings};
-    const struct recovery_config config = {.cluster = 77, .self = rig->members[0]};
+    const struct recover_disk left = {.disk = &sim->nodes[0].disk,
+                                      .cluster = sim->settings.cluster_id,
+                                      .node = sim->members[0].id,
+                                      .settings = &sim->settings};
+    const struct recovery_config config = {.cluster = 77, .self = sim->members[0]};
     struct disk disk;
     disk_init(&disk);
     assert_int_equal(recover_disks(&left, 1, &config, &disk), RECOVERY_POSSIBLE);
-    rig_put_back(rig, 0, &disk);
+    sim_put_back(sim, 0, &disk);
     disk_fini(&disk);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     assert_int_equal(cluster_live_settings(core(0))->players_max, 2 * FEW);
     await_all_follow(2 * FEW);
     assert_int_equal(engine_players(play_leading(&play, 1)), FEW + 5);
@@ -212,11 +212,11 @@ TEST(a_recovery_takes_the_raise_from_the_ranges_that_are_left)
 
 static struct rng weather;
 
-static enum rig_fate unreliably(const struct message *message)
+static enum sim_fate unreliably(const struct message *message)
 {
-    static const enum rig_fate faults[] = {RIG_LOST, RIG_TWICE, RIG_LATE};
+    static const enum sim_fate faults[] = {SIM_LOST, SIM_TWICE, SIM_LATE};
     const bool hit = message->kind == MESSAGE_GROUP && rng_chance(&weather, 1, 20);
-    return hit ? faults[rng_below(&weather, 3)] : RIG_ARRIVES;
+    return hit ? faults[rng_below(&weather, 3)] : SIM_ARRIVES;
 }
 
 /* In each round a node fails within milliseconds of a raise, and may need a snapshot later. */
@@ -230,21 +230,21 @@ static void raise_under_faults(uint64_t seed)
         const uint32_t victim = (uint32_t)rng_below(&rng, NODES);
         const uint32_t range = (uint32_t)rng_below(&rng, RANGES);
         set_players_max(players_max);
-        rig->fate = unreliably;
-        rig_run(rig, (uint32_t)rng_below(&rng, 15));
-        rig_off(rig, victim);
+        sim->fate = unreliably;
+        sim_run(sim, (uint32_t)rng_below(&rng, 15));
+        sim_off(sim, victim);
         await_all_follow(players_max);
         fill(range, players_max);
         assert_int_equal(join(range, players_max), OUTCOME_FULL);
-        rig_run(rig, (uint32_t)rng_below(&rng, 6 * EPOCH_MS));
-        rig_restart(rig, victim);
-        rig->fate = NULL;
-        rig_run(rig, 1000);
-        rig_settle(rig);
+        sim_run(sim, (uint32_t)rng_below(&rng, 6 * EPOCH_MS));
+        sim_restart(sim, victim);
+        sim->fate = NULL;
+        sim_run(sim, 1000);
+        sim_settle(sim);
         play_assert_replicas_agree(&play);
         assert_true(all_follow(players_max));
     }
-    assert_true(rig->chunks > 0);
+    assert_true(sim->chunks > 0);
     play_fini(&play);
 }
 
@@ -266,7 +266,7 @@ TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
                   "raise players_max, now 10, with `cairnctl settings set players_max 20`, or "
                   "delete a hunt");
     assert_int_equal(join(2, OLD_SHARE), OUTCOME_FULL);
-    rig_upgrade_all(rig);
+    sim_upgrade_all(sim);
     await_all_follow(FEW);
     fill(2, FEW);
     assert_int_equal(play_count_records(&play, 0, 2, 1, RECORD_CAPACITY), 1);
@@ -282,13 +282,13 @@ TEST(a_full_range_gets_its_new_share_as_soon_as_the_level_rises)
 
 TEST(nodes_without_a_replica_of_the_range_warn_too)
 {
-    found(RIG_NODES_MAX, NODES, 0, 0);
-    for (uint32_t node = NODES; node < RIG_NODES_MAX; node++)
+    found(SIM_NODES_MAX, NODES, 0, 0);
+    for (uint32_t node = NODES; node < SIM_NODES_MAX; node++)
         roster_add(&play, node, 0);
     roster_await_stable(&play);
     fill(3, 7);
-    rig_run(rig, 3000);
-    for (uint32_t node = 0; node < RIG_NODES_MAX; node++)
+    sim_run(sim, 3000);
+    for (uint32_t node = 0; node < SIM_NODES_MAX; node++)
         assert_string_equal(warning(node, ALARM_CAPACITY_LOW), "");
     fill(3, 8);
     await_warning(ALARM_CAPACITY_LOW,
@@ -298,9 +298,9 @@ TEST(nodes_without_a_replica_of_the_range_warn_too)
     await_warning(ALARM_CAPACITY_LOW, "");
 
     /* The last word of a failed node does not keep the warning alive. */
-    rig_off(rig, rig_leader(rig, 3));
-    rig_run(rig, 1000);
-    rig_settle(rig);
+    sim_off(sim, sim_leader(sim, 3));
+    sim_run(sim, 1000);
+    sim_settle(sim);
     set_players_max(2 * FEW);
     await_warning(ALARM_CAPACITY_FULL, "");
     await_warning(ALARM_CAPACITY_LOW, "");
@@ -314,13 +314,13 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
     found(NODES, NODES, 0, 0);
     set_players_max(PLAYERS_MAX_LIMIT - 1);
     await_all_follow(PLAYERS_MAX_LIMIT - 1);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     alarms_add_stalls(&alarms, core(0), &stalls);
     assert_non_null(
         strstr(alarms.text[ALARM_CAPACITY_LOW], "for finds, corrections and attempts: "));
     assert_non_null(strstr(alarms.text[ALARM_CAPACITY_LOW], "set players_max 100000000`"));
     set_players_max(PLAYERS_MAX_LIMIT);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     memset(&alarms, 0, sizeof alarms);
     alarms_add_stalls(&alarms, core(0), &(struct cluster_stalls){.moves = "", .shortages.full = 7});
     assert_string_equal(alarms.text[ALARM_CAPACITY_FULL],
@@ -332,9 +332,9 @@ TEST(a_warning_lists_its_resources_and_offers_no_raise_beyond_the_limit)
 TEST(nodes_that_outnumber_the_replicas_are_reported_and_stay_ready)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, NODES + 1, 1, EPOCH_MS);
-    rig->settings.founding_replicas = NODES;
-    rig_found(rig, NODES);
+    sim_init_empty(sim, NODES + 1, 1, EPOCH_MS);
+    sim->settings.founding_replicas = NODES;
+    sim_found(sim, NODES);
     play_begin(&play, play_hunt(2));
     assert_string_equal(warning(0, ALARM_FEW_RANGES), "");
     roster_add(&play, NODES, 0);

@@ -7,7 +7,7 @@
 #define EPOCH_MS 1000
 #define RANGES   3
 
-static const struct rig_defined *delete_hunt(uint16_t hunt)
+static const struct sim_defined *delete_hunt(uint16_t hunt)
 {
     return play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE, .hunt = hunt});
 }
@@ -16,8 +16,8 @@ static const struct rig_defined *delete_hunt(uint16_t hunt)
 static uint32_t players_left(void)
 {
     uint32_t players = 0;
-    for (uint32_t node = 0; node < rig->count; node++) {
-        for (uint32_t range = 0; !rig->nodes[node].off && range < RANGES; range++)
+    for (uint32_t node = 0; node < sim->count; node++) {
+        for (uint32_t range = 0; !sim->nodes[node].off && range < RANGES; range++)
             players += engine_players(play_engine(&play, node, range)) +
                        engine_receipts(play_engine(&play, node, range));
     }
@@ -26,14 +26,14 @@ static uint32_t players_left(void)
 
 static void run_until_forgotten(void)
 {
-    RIG_AWAIT(rig, players_left() == 0, 20000);
+    SIM_AWAIT(sim, players_left() == 0, 20000);
 }
 
 static void rehearse(void)
 {
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
     play_claim_everywhere(&play, 0, 5, PLAY_RARE);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_true(players_left() > 0);
 }
 
@@ -41,7 +41,7 @@ TEST(nothing_is_left_in_any_range)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     rehearse();
-    const struct rig_defined *deleted = delete_hunt(PLAY_HUNT);
+    const struct sim_defined *deleted = delete_hunt(PLAY_HUNT);
     assert_int_equal(deleted->status, STATUS_OK);
     play_run_to_epoch(&play, deleted->active_from_epoch);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN + 1).outcome, OUTCOME_NOT_OPEN);
@@ -60,7 +60,7 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     struct play_sent *sent = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, sent);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
     assert_null(system_state_find_hunt(system_of(0), "harbour"));
     play_define(&play, play_hunt(2));
@@ -68,22 +68,22 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
     assert_non_null(again);
     assert_int_equal(again->number, PLAY_HUNT + 1);
     assert_int_equal(again->newest, 1);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, 20);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, 20);
     sent->action.hunt = again->number;
     (void)play_send(&play, sent);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
     assert_false(play_answer(&play, sent)->replayed);
     assert_int_equal(play_answer(&play, sent)->score, PLAY_OWN_POINTS);
     /* The old hunt is purged, and the new one is unaffected. */
-    rig_run(rig, 4000);
+    sim_run(sim, 4000);
     for (uint32_t node = 0; node < 3; node++) {
         assert_int_equal(engine_players(play_engine(&play, node, 1)), 1);
         assert_int_equal(engine_receipts(play_engine(&play, node, 1)), 1);
     }
     (void)play_send(&play, sent);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_true(play_answer(&play, sent)->replayed);
     play_assert_replicas_agree(&play);
     play_fini(&play);
@@ -92,12 +92,12 @@ TEST(a_deleted_id_is_reusable_at_once_and_inherits_nothing)
 /* Snapshots are taken meanwhile, and nodes restart from them. */
 TEST(deletion_completes_despite_node_failures)
 {
-    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 4096);
+    sim_init_with_snapshots(sim, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(2));
     rehearse();
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    rig_off(rig, rig_leader(rig, GROUP_SYSTEM));
-    rig_settle(rig);
+    sim_off(sim, sim_leader(sim, GROUP_SYSTEM));
+    sim_settle(sim);
     run_until_forgotten();
     play_power_off(&play);
     play_power_on(&play);
@@ -120,11 +120,11 @@ TEST(deletion_frees_capacity_for_another_hunt)
     assert_false(system_state_has_capacity(system_of(0)));
     rehearse();
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    RIG_AWAIT(rig, system_state_has_capacity(system_of(0)), (BOARDS_KEPT + 5) * EPOCH_MS);
+    SIM_AWAIT(sim, system_state_has_capacity(system_of(0)), (BOARDS_KEPT + 5) * EPOCH_MS);
     play_define(&play, play_hunt(1));
     const struct hunt *next = system_state_find_hunt(system_of(0), "harbour");
     assert_int_equal(next->number, PLAY_HUNT);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
     play_power_off(&play);
     play_power_on(&play);
     const struct result result = play_now(&play, 0, 0, PLAY_RARE);
@@ -138,7 +138,7 @@ TEST(deletion_frees_capacity_for_another_hunt)
 
 static void await_defined(uint32_t count)
 {
-    RIG_AWAIT(rig, rig->defined_count >= count, 12000);
+    SIM_AWAIT(sim, sim->defined_count >= count, 12000);
 }
 
 static struct definition *hunt_named(const char *id)
@@ -150,24 +150,24 @@ static struct definition *hunt_named(const char *id)
 
 TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 {
-    rig_init_at(rig, RIG_TWO_PHASE, 3, RANGES, 200);
+    sim_init_at(sim, SIM_TWO_PHASE, 3, RANGES, 200);
     play_begin(&play, play_hunt(2));
     const uint16_t number = PLAY_HUNT + 1;
     struct definition *definition = hunt_named("park");
-    rig->silent_group = 1;
-    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, definition);
+    sim->silent_group = 1;
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, definition);
     definition_free(definition);
-    await_defined(rig->defined_count + 1);
-    assert_int_equal(rig->defined.status, STATUS_NOT_FOUND);
+    await_defined(sim->defined_count + 1);
+    assert_int_equal(sim->defined.status, STATUS_NOT_FOUND);
     /* Like any deletion, it needs all ranges. */
     assert_int_equal(delete_hunt(number)->status, STATUS_NOT_FOUND);
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     assert_true(hunt_cancelled(system_state_hunt(system_of(0), number)));
     assert_non_null(engine_treasure_id(play_engine(&play, 0, 0), number, PLAY_OWN));
 
     assert_int_equal(delete_hunt(number)->status, STATUS_OK);
-    RIG_AWAIT(rig, system_state_hunt(system_of(0), number)->freed, 10000);
+    SIM_AWAIT(sim, system_state_hunt(system_of(0), number)->freed, 10000);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(engine_treasure_id(play_engine(&play, 0, range), number, PLAY_OWN));
     play_assert_replicas_agree(&play);
@@ -178,8 +178,8 @@ TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 
 static const struct query_reply *await_answer(void)
 {
-    RIG_AWAIT(rig, rig->answer_token == play.token, 8000);
-    return &rig->answer;
+    SIM_AWAIT(sim, sim->answer_token == play.token, 8000);
+    return &sim->answer;
 }
 
 static void assert_old_number_is_rejected(void)
@@ -190,12 +190,12 @@ static void assert_old_number_is_rejected(void)
         {.kind = RECORD_ENTER, .player = play.players[0][0], .bytes = ENTER_NAME_AT},
         {.kind = RECORD_RENEW, .player = play.players[0][0], .bytes = RENEW_BYTES},
     };
-    const uint32_t follower = (rig_leader(rig, 0) + 1) % 3;
+    const uint32_t follower = (sim_leader(sim, 0) + 1) % 3;
     for (uint32_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         play_ask_player_command(&play, follower, &commands[i]);
         assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
     }
-    rig_ask(rig, follower,
+    sim_ask(sim, follower,
             &(struct query){.kind = QUERY_AWARDS, .token = ++play.token, .limit = 10});
     assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
 }
@@ -228,10 +228,10 @@ static bool may_hold_write(uint32_t node)
 /* It leads nothing, so that versions are rolled out without it. */
 static uint32_t make_follower(void)
 {
-    rig_off(rig, 2);
-    rig_settle(rig);
-    rig_restart(rig, 2);
-    rig_settle(rig);
+    sim_off(sim, 2);
+    sim_settle(sim);
+    sim_restart(sim, 2);
+    sim_settle(sim);
     return 2;
 }
 
@@ -239,25 +239,25 @@ TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     const uint32_t node = make_follower();
-    rig->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].deaf_to = GROUP_SYSTEM;
     play_define(&play, play_hunt(3));
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_false(is_outdated(node));
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
     play_define(&play, play_hunt(2));
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_true(is_outdated(node));
-    rig->nodes[node].deaf_to = RIG_NO_GROUP;
-    rig_settle(rig);
-    rig_run(rig, 500);
+    sim->nodes[node].deaf_to = SIM_NO_GROUP;
+    sim_settle(sim);
+    sim_run(sim, 500);
     assert_false(is_outdated(node));
     play_fini(&play);
 }
 
 static void cut_off(uint32_t node, bool cut)
 {
-    rig->nodes[node].deaf = cut;
-    rig->nodes[node].mute = cut;
+    sim->nodes[node].deaf = cut;
+    sim->nodes[node].mute = cut;
 }
 
 /* In time for the earliest moment at which another hunt could get the number. */
@@ -265,11 +265,11 @@ static void assert_lease_expires_before_reuse(uint32_t node)
 {
     cut_off(node, true);
     assert_int_equal(delete_hunt(PLAY_HUNT)->status, STATUS_OK);
-    rig_run(rig, 4000);
+    sim_run(sim, 4000);
     assert_true(may_hold_write(node));
     while (may_hold_write(node)) {
         assert_false(system_state_hunt(system_of(0), PLAY_HUNT)->freed);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     assert_false(cluster_system_current(core(node)));
     /* It still serves stale reads, with the time since which it is behind. */
@@ -278,7 +278,7 @@ static void assert_lease_expires_before_reuse(uint32_t node)
     for (uint32_t ms = 0; system_state_find_hunt(system_of(node), "harbour") != NULL; ms++) {
         assert_true(ms < 20000);
         assert_true(!may_hold_write(node) || is_outdated(node));
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
 }
 
@@ -291,13 +291,13 @@ TEST(a_partitioned_node_stops_using_a_number_before_it_can_be_reused)
 
 TEST(a_partitioned_node_without_replicas_stops_using_a_number_too)
 {
-    rig_init_beside(rig, 3, 1, EPOCH_MS);
+    sim_init_beside(sim, 3, 1, EPOCH_MS);
     play_begin(&play, play_hunt(2));
-    rig_join(rig, 3, 0);
-    rig_settle(rig);
+    sim_join(sim, 3, 0);
+    sim_settle(sim);
     assert_false(is_outdated(3));
     assert_true(may_hold_write(3));
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     assert_lease_expires_before_reuse(3);
     play_fini(&play);
 }
@@ -305,9 +305,9 @@ TEST(a_partitioned_node_without_replicas_stops_using_a_number_too)
 TEST(numbers_stay_usable_while_only_the_system_group_is_down)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
-    rig->silent_group = GROUP_SYSTEM;
+    sim->silent_group = GROUP_SYSTEM;
     for (uint32_t ms = 0; ms < BOARDS_KEPT * EPOCH_MS; ms += 100) {
-        rig_run(rig, 100);
+        sim_run(sim, 100);
         for (uint32_t node = 0; node < 3; node++)
             assert_true(may_hold_write(node) && !is_outdated(node));
     }

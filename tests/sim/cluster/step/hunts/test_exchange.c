@@ -30,14 +30,14 @@ static uint32_t stranger_to(uint32_t range)
             return node;
     }
     fail_msg("every node holds range %u", range);
-    return RIG_NO_NODE;
+    return SIM_NO_NODE;
 }
 
 /* ---- A cluster of five. */
 
 static bool grown(void)
 {
-    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+    for (uint32_t range = 0; range < sim->settings.ranges; range++) {
         uint32_t holders = 0;
         for (uint32_t node = 0; node < NODES; node++) {
             const uint32_t voters = cluster_voters(core(node), range);
@@ -58,11 +58,11 @@ static void wait_for_rest(void)
     uint32_t quiet_ms = 0;
     for (uint32_t ms = 0; quiet_ms < REST_MS; ms += 10) {
         assert_true(ms < GROWN_MS);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
         quiet_ms += 10;
-        for (uint32_t range = 0; range < rig->settings.ranges; range++) {
-            const uint32_t leader = rig_leader(rig, range);
-            if (leader == RIG_NO_NODE || leader != leaders[range])
+        for (uint32_t range = 0; range < sim->settings.ranges; range++) {
+            const uint32_t leader = sim_leader(sim, range);
+            if (leader == SIM_NO_NODE || leader != leaders[range])
                 quiet_ms = 0;
             leaders[range] = leader;
         }
@@ -73,38 +73,38 @@ static void wait_for_rest(void)
  * placed on all of them. */
 static void enter_all(void)
 {
-    rig_off(rig, 0);
+    sim_off(sim, 0);
     for (uint32_t node = 1; node < NODES; node++) {
         uint8_t body[MEMBER_BYTES_MAX];
         struct writer writer;
         writer_init(&writer, body, sizeof body);
-        member_encode(&rig->members[node], &writer);
+        member_encode(&sim->members[node], &writer);
         const struct record record = {
             .kind = RECORD_JOIN,
-            .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+            .stamp = hlc_from_us(SIM_START_US + sim->now_us),
             .body = body,
             .body_bytes = writer.used,
         };
         play_forge_record(&play, 0, GROUP_SYSTEM, &record);
     }
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    sim_settle(sim);
 }
 
 static void begin_with(uint32_t ranges, uint32_t epoch_ms)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, ranges, epoch_ms);
-    rig_settle(rig);
+    sim_init_alone(sim, NODES, 3, ranges, epoch_ms);
+    sim_settle(sim);
     play_find_players(&play);
     enter_all();
     for (uint32_t node = 1; node < NODES; node++)
-        rig_join(rig, node, 0);
-    RIG_POLL(rig, grown(), GROWN_MS, 10);
+        sim_join(sim, node, 0);
+    SIM_POLL(sim, grown(), GROWN_MS, 10);
     wait_for_rest();
     play_define(&play, play_hunt(SUPPLY));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, 20);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, 20);
 }
 
 static void begin(void)
@@ -115,9 +115,9 @@ static void begin(void)
 /* Asserts that no divergence was reported. */
 static void end(void)
 {
-    if (rig->error_count > 0)
-        fail_msg("an alarm: %s", rig->error);
-    rig_fini(rig);
+    if (sim->error_count > 0)
+        fail_msg("an alarm: %s", sim->error);
+    sim_fini(sim);
 }
 
 /* ---- Boards. */
@@ -136,7 +136,7 @@ static uint64_t board_digest(uint32_t node, uint64_t epoch)
 static bool have_board(uint64_t epoch)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (!rig->nodes[node].off && board_digest(node, epoch) == 0)
+        if (!sim->nodes[node].off && board_digest(node, epoch) == 0)
             return false;
     }
     return true;
@@ -146,7 +146,7 @@ static void assert_same_board(uint64_t epoch)
 {
     uint64_t digest = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         const uint64_t own = board_digest(node, epoch);
         assert_int_not_equal(0, own);
@@ -158,7 +158,7 @@ static void assert_same_board(uint64_t epoch)
 
 static void wait_for_board(uint64_t epoch)
 {
-    RIG_POLL(rig, have_board(epoch), QUIET_MS, 10);
+    SIM_POLL(sim, have_board(epoch), QUIET_MS, 10);
     assert_same_board(epoch);
 }
 
@@ -167,7 +167,7 @@ static void run_through(uint64_t epoch, uint32_t bound_ms)
 {
     play_run_to_epoch(&play, epoch + 1);
     for (uint32_t ms = 0; ms < bound_ms && !have_board(epoch); ms++)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     assert_same_board(epoch);
 }
 
@@ -187,9 +187,9 @@ static uint64_t players_of(uint32_t node, uint64_t epoch)
 static bool settled(uint64_t epoch)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+        for (uint32_t range = 0; range < sim->settings.ranges; range++) {
             const struct range_state *state = cluster_range_state(core(node), range);
-            if (!rig->nodes[node].off && state != NULL && range_state_settle_next(state) <= epoch)
+            if (!sim->nodes[node].off && state != NULL && range_state_settle_next(state) <= epoch)
                 return false;
         }
     }
@@ -201,7 +201,7 @@ static void run_until_settled(uint64_t epoch, uint32_t ms_max)
     for (uint32_t ms = 0; !settled(epoch); ms += 10) {
         if (ms >= ms_max)
             fail_msg("epoch %llu is not settled after %u ms", (unsigned long long)epoch, ms_max);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
 }
 
@@ -231,7 +231,7 @@ TEST(a_node_without_all_ranges_builds_the_same_boards)
         assert_in_range(held, 1, RANGES - 1);
     }
     for (uint32_t i = 0; i < 8; i++) {
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_claim_everywhere(&play, i, 1, PLAY_OWN);
         run_through(epoch, PUSHED_MS);
         assert_int_equal((i + 1) * RANGES, players_of(i % NODES, epoch));
@@ -242,9 +242,9 @@ TEST(a_node_without_all_ranges_builds_the_same_boards)
 TEST(lost_pushes_are_pulled)
 {
     begin();
-    rig->pushes_lost = true;
+    sim->pushes_lost = true;
     for (uint32_t i = 0; i < 8; i++) {
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_claim_everywhere(&play, i, 1, PLAY_OWN);
         run_through(epoch, PULLED_MS);
         assert_int_equal((i + 1) * RANGES, players_of(i % NODES, epoch));
@@ -260,19 +260,19 @@ TEST(summaries_are_pulled_from_others_when_the_leader_is_dead)
     const uint32_t stranger = stranger_to(range);
     struct play_sent *sent = play_next_claim(&play, range, 1, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, stranger, sent->token, &sent->action, 1);
-    rig_run(rig, 50);
+    sim_send(sim, stranger, sent->token, &sent->action, 1);
+    sim_run(sim, 50);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
-    const uint32_t leader = rig_leader(rig, range);
-    assert_int_equal(rig->members[leader].id, cluster_range_leader(core(stranger), range));
+    const uint32_t leader = sim_leader(sim, range);
+    assert_int_equal(sim->members[leader].id, cluster_range_leader(core(stranger), range));
 
-    rig->pushes_lost = true;
-    rig_off(rig, leader);
-    rig_run(rig, 3000);
-    rig_settle(rig);
-    run_through(rig_epoch(rig), PULLED_MS);
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim->pushes_lost = true;
+    sim_off(sim, leader);
+    sim_run(sim, 3000);
+    sim_settle(sim);
+    run_through(sim_epoch(sim), PULLED_MS);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     end();
 }
 
@@ -282,16 +282,16 @@ TEST(a_node_that_was_deaf_completes_what_it_missed)
 {
     begin_with(1, EPOCH_MS);
     const uint32_t deaf = stranger_to(0);
-    const uint64_t first = rig_epoch(rig);
-    rig->nodes[deaf].deaf = true;
+    const uint64_t first = sim_epoch(sim);
+    sim->nodes[deaf].deaf = true;
     for (uint32_t i = 0; i < 5; i++) {
         play_claim_everywhere(&play, i, 1, PLAY_OWN);
         play_run_to_epoch(&play, first + i + 1);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
     }
     assert_int_equal(0, board_digest(deaf, first + 2));
-    rig->nodes[deaf].deaf = false;
-    rig_run(rig, 3000);
+    sim->nodes[deaf].deaf = false;
+    sim_run(sim, 3000);
     for (uint32_t i = 0; i < 5; i++)
         assert_same_board(first + i);
     end();
@@ -325,12 +325,12 @@ static void find_split(uint32_t *ret_a, uint32_t *ret_b, bool *ret_dead)
 static void wait_for_other_leaders(const bool *dead)
 {
     for (uint32_t ms = 0; ms < QUIET_MS; ms += 10) {
-        bool all = rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE;
+        bool all = sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE;
         for (uint32_t range = 0; range < RANGES; range++)
-            all = all && (dead[range] || rig_leader(rig, range) != RIG_NO_NODE);
+            all = all && (dead[range] || sim_leader(sim, range) != SIM_NO_NODE);
         if (all)
             return;
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     fail_msg("a range with a quorum has no leader");
 }
@@ -339,7 +339,7 @@ static void wait_for_other_leaders(const bool *dead)
 static void assert_names_missing(uint64_t epoch, const bool *dead)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         struct global_board *board = cluster_board(core(node), epoch);
         assert_non_null(board);
@@ -359,10 +359,10 @@ static void assert_names_missing(uint64_t epoch, const bool *dead)
 static void claim_where_it_lives(const bool *dead, uint32_t number, uint16_t treasure)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        if (!dead[range] && rig_leader(rig, range) != RIG_NO_NODE)
+        if (!dead[range] && sim_leader(sim, range) != SIM_NO_NODE)
             play_claim(&play, range, number, treasure);
     }
-    rig_run(rig, 50);
+    sim_run(sim, 50);
 }
 
 /* Two nodes fail, leaving some ranges without a quorum for `epochs`. Boards report that, limited
@@ -379,12 +379,12 @@ static void go_without_a_quorum(uint32_t epochs)
         alive++;
     play_claim_everywhere(&play, 20, 1, PLAY_OWN);
     play_claim_everywhere(&play, 0, 1, PLAY_RARE);
-    rig_run(rig, 30);
-    rig_off(rig, a);
-    rig_off(rig, b);
+    sim_run(sim, 30);
+    sim_off(sim, a);
+    sim_off(sim, b);
     wait_for_other_leaders(dead);
 
-    const uint64_t first = rig_epoch(rig);
+    const uint64_t first = sim_epoch(sim);
     play_run_to_epoch(&play, first + 2);
     claim_where_it_lives(dead, 1, PLAY_RARE);
     const uint32_t claimed = play.sent_count - 1;
@@ -393,7 +393,7 @@ static void go_without_a_quorum(uint32_t epochs)
     claim_where_it_lives(dead, 2, PLAY_OWN);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[play.sent_count - 1])->outcome);
     play_run_to_epoch(&play, first + 4);
-    rig_run(rig, 700);
+    sim_run(sim, 700);
     assert_names_missing(first + 3, dead);
 
     play_run_to_epoch(&play, first + epochs);
@@ -402,10 +402,10 @@ static void go_without_a_quorum(uint32_t epochs)
     claim_where_it_lives(dead, 3, PLAY_OWN);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[play.sent_count - 1])->outcome);
 
-    rig_restart(rig, a);
-    rig_restart(rig, b);
-    rig_settle(rig);
-    const uint64_t back = rig_epoch(rig);
+    sim_restart(sim, a);
+    sim_restart(sim, b);
+    sim_settle(sim);
+    const uint64_t back = sim_epoch(sim);
     run_until_settled(back, QUIET_MS);
     assert_same_board(back);
     assert_earliest_won(PLAY_RARE, SUPPLY);
@@ -426,26 +426,26 @@ TEST(settling_goes_on_after_360_epochs_without_a_quorum)
 TEST(a_node_that_was_away_for_360_epochs_comes_back)
 {
     begin();
-    const uint32_t away = rig_leader(rig, 0);
+    const uint32_t away = sim_leader(sim, 0);
     play_claim_everywhere(&play, 20, 1, PLAY_OWN);
     play_claim_everywhere(&play, 0, 1, PLAY_RARE);
     play_claim_everywhere(&play, 6, 1, PLAY_OWN);
-    rig_run(rig, 30);
-    rig_off(rig, away);
-    rig_run(rig, 3000);
-    rig_settle(rig);
+    sim_run(sim, 30);
+    sim_off(sim, away);
+    sim_run(sim, 3000);
+    sim_settle(sim);
     play_claim_everywhere(&play, 1, 1, PLAY_RARE);
     play_react(&play, 0, 5, &play.players[3][6], &PLAY_CLAP);
-    const uint64_t left = rig_epoch(rig);
+    const uint64_t left = sim_epoch(sim);
     for (uint64_t epoch = left; epoch < left + 360; epoch += 40) {
         play_claim_everywhere(&play, 10 + (uint32_t)(epoch - left) / 40, 1, PLAY_OWN);
         play_run_to_epoch(&play, epoch + 40);
         /* The others do not wait for it. */
         assert_true(settled(epoch + 37));
     }
-    rig_restart(rig, away);
-    rig_settle(rig);
-    const uint64_t back = rig_epoch(rig);
+    sim_restart(sim, away);
+    sim_settle(sim);
+    const uint64_t back = sim_epoch(sim);
     run_until_settled(back, QUIET_MS);
     for (uint64_t epoch = back - 2; epoch <= back; epoch++)
         assert_same_board(epoch);
@@ -458,17 +458,17 @@ TEST(a_new_leader_closes_what_the_one_before_left_open)
 {
     begin();
     const uint32_t range = 4;
-    const uint32_t leader = rig_leader(rig, range);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint32_t leader = sim_leader(sim, range);
+    const uint64_t epoch = sim_epoch(sim);
     play_claim_everywhere(&play, 0, 1, PLAY_OWN);
     play_run_before_end(&play, 30);
-    rig_off(rig, leader);
+    sim_off(sim, leader);
     play_run_to_epoch(&play, epoch + 1);
     assert_false(have_board(epoch));
     wait_for_board(epoch);
     assert_int_equal(RANGES, players_of((leader + 1) % NODES, epoch));
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     run_until_settled(epoch, QUIET_MS);
     wait_for_board(epoch);
     end();
@@ -482,15 +482,15 @@ TEST(a_term_has_one_leader_in_all_that_nodes_say)
     memset(leaders, 0, sizeof leaders);
     begin();
     play_claim_everywhere(&play, 0, 1, PLAY_OWN);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     for (uint32_t ms = 0; ms < 3000; ms++) {
         if (ms == 100)
-            rig_off(rig, leader);
+            sim_off(sim, leader);
         if (ms == 1500)
-            rig_restart(rig, leader);
+            sim_restart(sim, leader);
         if (ms % 300 == 0)
             play_claim_everywhere(&play, 1 + ms / 300, 1, PLAY_OWN);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
         for (uint32_t i = 0; i < NODES * RANGES; i++) {
             const uint32_t node = i / RANGES, range = i % RANGES;
             if (core(node) == NULL)
@@ -514,8 +514,8 @@ TEST(a_new_version_begins_in_the_same_epoch_everywhere)
     struct definition *second = play_hunt(SUPPLY);
     second->treasures[PLAY_OWN].points = 99;
     play_define(&play, second);
-    const uint64_t from = rig->defined.active_from_epoch;
-    rig_run(rig, 500); /* nodes outside the system group poll it */
+    const uint64_t from = sim->defined.active_from_epoch;
+    sim_run(sim, 500); /* nodes outside the system group poll it */
     uint32_t without = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         without += cluster_voters(core(node), GROUP_SYSTEM) == 0;
@@ -528,9 +528,9 @@ TEST(a_new_version_begins_in_the_same_epoch_everywhere)
     }
     assert_int_equal(2, without);
     uint32_t number = 0;
-    while (rig_epoch(rig) <= from + 1) {
+    while (sim_epoch(sim) <= from + 1) {
         play_claim_everywhere(&play, number++, 1, PLAY_OWN);
-        rig_run(rig, EPOCH_MS / 5);
+        sim_run(sim, EPOCH_MS / 5);
     }
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct result *result = play_answer(&play, &play.sent[i]);
@@ -549,13 +549,13 @@ TEST(a_node_without_replicas_keeps_only_unsettled_ledgers)
     for (uint32_t i = 0; i < 50; i++) {
         play_react(&play, 0, i, &play.players[0][(i + 1) % PLAY_EACH], &PLAY_FIRE);
         play_claim(&play, 0, i, PLAY_RARE);
-        run_through(rig_epoch(rig), PUSHED_MS);
+        run_through(sim_epoch(sim), PUSHED_MS);
         struct cluster_memory memory;
         cluster_memory(core(router), &memory);
         most = memory.ledgers_bytes > most ? memory.ledgers_bytes : most;
     }
     assert_in_range(most, 1, 4000);
-    run_until_settled(rig_epoch(rig) - 1, QUIET_MS);
+    run_until_settled(sim_epoch(sim) - 1, QUIET_MS);
     assert_earliest_won(PLAY_RARE, SUPPLY);
     end();
 }
@@ -590,37 +590,37 @@ static void deliver_summary(uint32_t node, uint32_t sender, const uint8_t *data,
                                     .summary = {.whole = true, .data = data, .bytes = bytes}};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = rig->members[sender].id,
-                     .boot = rig->nodes[sender].boot,
+        .received = {.node = sim->members[sender].id,
+                     .boot = sim->nodes[sender].boot,
                      .message = &message},
     };
-    rig_event(rig, node, &event);
+    sim_event(sim, node, &event);
 }
 
 TEST(a_summary_with_another_score_is_noticed_and_settling_stops)
 {
     begin();
     const uint32_t range = 3;
-    const uint32_t leader = rig_leader(rig, range);
+    const uint32_t leader = sim_leader(sim, range);
     play_claim_everywhere(&play, 0, 1, PLAY_OWN);
-    run_through(rig_epoch(rig), PUSHED_MS);
-    assert_int_equal(0, rig->error_count);
+    run_through(sim_epoch(sim), PUSHED_MS);
+    assert_int_equal(0, sim->error_count);
     uint32_t bytes;
     uint8_t *data = altered_summary(leader, range, &bytes);
     /* Detected by nodes with a replica, and by those that already received the real summary. */
     for (uint32_t node = 0; node < NODES; node++) {
-        const uint32_t before = rig->error_count;
+        const uint32_t before = sim->error_count;
         deliver_summary(node, (node + 1) % NODES, data, bytes);
-        assert_true(rig->error_count > before);
-        assert_non_null(strstr(rig->error, "range 3 has diverged"));
+        assert_true(sim->error_count > before);
+        assert_non_null(strstr(sim->error, "range 3 has diverged"));
     }
     free(data);
-    const uint32_t errors = rig->error_count;
-    const uint64_t epoch = rig_epoch(rig);
+    const uint32_t errors = sim->error_count;
+    const uint64_t epoch = sim_epoch(sim);
     play_claim_everywhere(&play, 1, 1, PLAY_RARE);
     play_run_to_epoch(&play, epoch + 3);
     /* It is logged once and settlement stops, while everything else continues. */
-    assert_int_equal(errors, rig->error_count);
+    assert_int_equal(errors, sim->error_count);
     assert_same_board(epoch + 1);
     for (uint32_t node = 0; node < NODES; node++) {
         for (uint32_t each = 0; each < RANGES; each++) {
@@ -629,5 +629,5 @@ TEST(a_summary_with_another_score_is_noticed_and_settling_stops)
                             epoch);
         }
     }
-    rig_fini(rig);
+    sim_fini(sim);
 }

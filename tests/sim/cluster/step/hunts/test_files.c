@@ -19,20 +19,20 @@
 static uint64_t worlds = 6;
 static size_t copied_bytes; /* of copies and changes */
 
-static enum rig_fate fate(const struct message *message)
+static enum sim_fate fate(const struct message *message)
 {
     if ((message->kind == MESSAGE_SNAPSHOT && message->snapshot.to == 0) ||
         message->kind == MESSAGE_SYSTEM_CHANGES)
         copied_bytes += peer_message_bytes_max(message);
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
-#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 10)
+#define AWAIT(condition) SIM_POLL(sim, condition, PATIENCE_MS, 10)
 
 static enum status put(uint32_t number)
 {
     const struct file_info info = sample_file(number, FILE_BYTES_MAX - number);
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
+    AWAIT(sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE);
     const struct hunt_command command = {
         .kind = HUNT_PUT_FILE, .hunt = PLAY_HUNT, .file = info, .content = sample_content(&info)};
     return play_ordered(&play, &command)->status;
@@ -50,7 +50,7 @@ static uint32_t assert_files(uint32_t count)
     uint32_t holders = 0;
     AWAIT(system_states_agree());
     for (uint32_t node = 0; node < NODES; node++) {
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         const struct hunt_files *files = &system_state_hunt(system_of(node), PLAY_HUNT)->files;
         const bool holds = system_is_ours(core(node));
@@ -66,23 +66,23 @@ static void set_state(uint32_t node, enum member_state member_state)
 {
     const struct cluster_event event = {.kind = EVENT_MEMBER_STATE,
                                         .member_state = {.token = ++play.token,
-                                                         .node = rig->members[node].id,
+                                                         .node = sim->members[node].id,
                                                          .member_state = member_state}};
-    const uint32_t before = rig->defined_count;
+    const uint32_t before = sim->defined_count;
     AWAIT(system_states_agree());
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    AWAIT(rig->defined_count > before);
-    assert_int_equal(rig->defined.status, STATUS_OK);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
+    AWAIT(sim->defined_count > before);
+    assert_int_equal(sim->defined.status, STATUS_OK);
 }
 
 /* The nodes support this level; 0: the newest. */
 static void found(uint32_t level, uint32_t snapshot_bytes)
 {
-    rig_init_empty(rig, NODES, 2, 1000);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 600000;
-    rig->snapshot_bytes = snapshot_bytes;
-    rig->fate = fate;
+    sim_init_empty(sim, NODES, 2, 1000);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 600000;
+    sim->snapshot_bytes = snapshot_bytes;
+    sim->fate = fate;
     found_three_and_join(level);
     play_define(&play, play_hunt(1));
     AWAIT(system_states_agree());
@@ -101,7 +101,7 @@ TEST(contents_are_in_neither_changes_nor_copies)
     play_power_on(&play);
     assert_int_equal(assert_files(FILES), 3);
     assert_in_range(copied_bytes, 1, 50000);
-    assert_true(disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->snapshot_index > 0);
+    assert_true(disk_find(&sim->nodes[0].disk, GROUP_SYSTEM)->snapshot_index > 0);
 }
 
 /* Every node loses its replica in turn, so each gets one again. */
@@ -117,7 +117,7 @@ static void move_the_group_round(void)
     }
     assert_true(system_is_ours(core(0)) || system_is_ours(core(1)));
     assert_in_range(copied_bytes, 1, 100000);
-    assert_int_equal(rig->oversized, 0);
+    assert_int_equal(sim->oversized, 0);
 }
 
 TEST(contents_follow_the_replicas_through_the_log)
@@ -130,14 +130,14 @@ TEST(contents_follow_the_replicas_through_snapshots)
 {
     found(0, 100000);
     move_the_group_round();
-    assert_true(rig->chunks > 2 * FILES);
+    assert_true(sim->chunks > 2 * FILES);
 }
 
 TEST(files_wait_for_the_level)
 {
     found(LEVEL_FILES - 1, 500);
     assert_int_equal(put(0), STATUS_UNSUPPORTED);
-    rig_upgrade_all(rig);
+    sim_upgrade_all(sim);
     AWAIT(system_states_agree() && cluster_level(core(0)) >= LEVEL_FILES);
     put_files(0, 2);
     assert_int_equal(assert_files(2), 3);
@@ -147,7 +147,7 @@ static bool disk_has_content(uint32_t node)
 {
     const struct file_info info = sample_file(0, 256);
     const uint8_t *needle = sample_content(&info);
-    const struct disk *disk = &rig->nodes[node].disk;
+    const struct disk *disk = &sim->nodes[node].disk;
     const struct disk_group *log = disk_find(disk, GROUP_SYSTEM);
     bool found = false;
     for (uint64_t at = log->compacted; at < log->count; at++)
@@ -165,14 +165,14 @@ TEST(the_files_of_a_deleted_hunt_are_purged)
 {
     found(0, 100000);
     put_files(0, 1);
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_true(disk_has_content(0) && disk_has_content(1) && disk_has_content(2));
     assert_int_equal(play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status,
                      STATUS_OK);
     (void)assert_files(0);
     for (uint32_t node = 0; node < 3; node++)
         AWAIT(cluster_purge(core(node)).replicas == 0);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_false(disk_has_content(0) || disk_has_content(1) || disk_has_content(2));
 }
 
@@ -180,7 +180,7 @@ TEST(a_recovery_keeps_the_files)
 {
     play_init(&play, 3, 2, 1000, 1);
     put_files(0, 2);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_power_off(&play);
     recover_alone(0, 1, 77);
     const struct hunt_files *files = &system_state_hunt(system_of(0), PLAY_HUNT)->files;
@@ -192,11 +192,11 @@ TEST(a_recovery_drops_the_files_of_a_hunt_that_the_ranges_know_is_deleted)
 {
     play_init(&play, 3, 2, 1000, 1);
     put_files(0, 2);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     const uint64_t from = play_log_end(&play, 0, GROUP_SYSTEM) + 1;
     assert_int_equal(play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status,
                      STATUS_OK);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_power_off(&play);
     play_forge(
         &play, 0,

@@ -15,11 +15,11 @@ static struct definition *other_hunt(uint32_t supply)
 
 static void run_until_confirmed(uint16_t hunt)
 {
-    RIG_AWAIT(rig, hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))),
+    SIM_AWAIT(sim, hunt_version_confirmed(hunt_newest_active(system_hunt(hunt))),
               2 * FOLLOWING_REPORT_MS_MAX);
 }
 
-static bool is_missing(const struct rig_defined *reply, uint32_t range)
+static bool is_missing(const struct sim_defined *reply, uint32_t range)
 {
     for (uint32_t i = 0; i < reply->missing_count; i++) {
         if (reply->missing[i] == range)
@@ -43,11 +43,11 @@ static bool loses_quorum(uint32_t group)
 static void grow_to_five(struct definition *hunt, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 5, 3, RANGES, EPOCH_MS);
-    rig->snapshot_bytes = snapshot_bytes; /* for all but the founder */
+    sim_init_alone(sim, 5, 3, RANGES, EPOCH_MS);
+    sim->snapshot_bytes = snapshot_bytes; /* for all but the founder */
     play_begin(&play, hunt);
     play_grow(&play, 5);
-    rig_run(rig, 20000);
+    sim_run(sim, 20000);
 }
 
 /* Returns true if some ranges would lose their quorum with this pair of nodes, and the system group
@@ -66,9 +66,9 @@ static bool choose_down(uint32_t pair)
 
 static void stop_down(void)
 {
-    rig_off(rig, down[0]);
-    rig_off(rig, down[1]);
-    rig_run(rig, 5000);
+    sim_off(sim, down[0]);
+    sim_off(sim, down[1]);
+    sim_run(sim, 5000);
 }
 
 static void lose_a_range(struct definition *hunt)
@@ -82,9 +82,9 @@ static void lose_a_range(struct definition *hunt)
 /* Returns as soon as the range has a leader. */
 static void regain_the_range(void)
 {
-    rig_restart(rig, down[0]);
-    rig_restart(rig, down[1]);
-    RIG_AWAIT(rig, rig_leader(rig, late_range) != RIG_NO_NODE, 10000);
+    sim_restart(sim, down[0]);
+    sim_restart(sim, down[1]);
+    SIM_AWAIT(sim, sim_leader(sim, late_range) != SIM_NO_NODE, 10000);
 }
 
 /* Claims in the returned range as a client would, until the claim is judged. */
@@ -93,11 +93,11 @@ static struct result claim_until_judged(uint32_t player, uint16_t treasure)
     struct play_sent *sent = play_next_claim(&play, late_range, player, treasure);
     for (uint32_t tries = 0; tries < 100; tries++) {
         (void)play_send(&play, sent);
-        while (rig_result(rig, sent->token, 0) == NULL)
-            rig_run(rig, 1);
+        while (sim_result(sim, sent->token, 0) == NULL)
+            sim_run(sim, 1);
         if (play_answer(&play, sent)->outcome != OUTCOME_UNAVAILABLE)
             break;
-        rig_run(rig, 20);
+        sim_run(sim, 20);
     }
     return *play_answer(&play, sent);
 }
@@ -105,26 +105,26 @@ static struct result claim_until_judged(uint32_t player, uint16_t treasure)
 TEST(a_publication_that_needs_every_range_changes_nothing_while_one_is_lost)
 {
     lose_a_range(play_hunt(1));
-    const uint64_t began_us = rig->now_us;
-    const struct rig_defined *reply = publish(play_hunt(2), false);
+    const uint64_t began_us = sim->now_us;
+    const struct sim_defined *reply = publish(play_hunt(2), false);
     assert_int_equal(STATUS_NOT_FOUND, reply->status);
-    assert_int_equal(began_us, rig->now_us);
+    assert_int_equal(began_us, sim->now_us);
     assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_int_equal(1, system_hunt(PLAY_HUNT)->newest);
 }
 
 TEST(a_hunt_is_published_paused_and_resumed_while_a_range_is_lost)
 {
     lose_a_range(play_hunt(1));
-    const uint64_t began_us = rig->now_us;
+    const uint64_t began_us = sim->now_us;
     assert_int_equal(STATUS_OK, publish(play_hunt(2), true)->status);
-    assert_true(is_missing(&rig->defined, late_range) && !is_missing(&rig->defined, prompt_range));
+    assert_true(is_missing(&sim->defined, late_range) && !is_missing(&sim->defined, prompt_range));
     assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
     assert_int_equal(WHY_PAUSED, claim_in(PLAY_HUNT, prompt_range, 0, PLAY_OWN).why);
     assert_int_equal(STATUS_OK, command(HUNT_RESUME, false)->status);
-    assert_true(is_missing(&rig->defined, late_range) && !is_missing(&rig->defined, prompt_range));
-    assert_true(rig->now_us - began_us < 1000000);
+    assert_true(is_missing(&sim->defined, late_range) && !is_missing(&sim->defined, prompt_range));
+    assert_true(sim->now_us - began_us < 1000000);
     run_until_in_force(PLAY_HUNT);
     const struct result result = claim_in(PLAY_HUNT, prompt_range, 1, PLAY_OWN);
     assert_int_equal(OUTCOME_FOUND, result.outcome);
@@ -145,18 +145,18 @@ TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
     run_until_in_force(OTHER);
     const struct hunt_command deletion = {
         .token = ++play.token, .kind = HUNT_DELETE, .hunt = OTHER};
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = deletion});
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     regain_the_range();
-    const uint32_t leader = rig_leader(rig, late_range);
+    const uint32_t leader = sim_leader(sim, late_range);
     assert_int_equal(0, range_state_learned(leading(late_range), OTHER));
     assert_int_not_equal(0, system_state_hunt(core(leader)->system, OTHER)->ended_from);
     struct player_command naming = play_naming(&play.players[late_range][0], "late");
     naming.hunt = OTHER;
     play_ask_player_command(&play, leader, &naming);
-    assert_int_equal(play.token, rig->answer_token);
-    assert_int_equal(STATUS_NOT_LEADER, rig->answer.done.status);
+    assert_int_equal(play.token, sim->answer_token);
+    assert_int_equal(STATUS_NOT_LEADER, sim->answer.done.status);
 }
 
 TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
@@ -175,17 +175,17 @@ static void regain_a_range_with_an_outdated_leader(void)
     for (uint32_t pair = 0; !choose_down(pair) || down[0] == 0 || !system_is_ours(core(down[0]));)
         pair++;
     stop_down();
-    rig_run(rig, rig->settings.replace_after_ms + 10000);
+    sim_run(sim, sim->settings.replace_after_ms + 10000);
     assert_int_equal(STATUS_OK, publish(play_hunt(2), true)->status);
     run_until_in_force(PLAY_HUNT);
 
     /* The range's third voter knows the version, and would win the election. */
-    for (uint32_t node = 0; node < rig->count; node++) {
-        if (!rig->nodes[node].off && replicas_group(core(node), late_range) != NULL)
-            rig_off(rig, node);
+    for (uint32_t node = 0; node < sim->count; node++) {
+        if (!sim->nodes[node].off && replicas_group(core(node), late_range) != NULL)
+            sim_off(sim, node);
     }
     regain_the_range();
-    for (uint32_t tries = 0; rig_leader(rig, late_range) != down[0]; tries++) {
+    for (uint32_t tries = 0; sim_leader(sim, late_range) != down[0]; tries++) {
         assert_in_range(tries, 0, 20);
         stop_down();
         regain_the_range();
@@ -200,21 +200,21 @@ TEST(a_returning_range_waits_for_a_leader_whose_system_replica_was_replaced)
     assert_int_equal(2, claim_until_judged(0, PLAY_OWN).definition_version);
 }
 
-static enum rig_fate lose_system_copies(const struct message *message)
+static enum sim_fate lose_system_copies(const struct message *message)
 {
     const bool copy = message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == GROUP_SYSTEM;
-    return copy ? RIG_LOST : RIG_ARRIVES;
+    return copy ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(a_returning_range_serves_after_three_seconds_if_the_system_state_does_not_come)
 {
     regain_a_range_with_an_outdated_leader();
-    rig->fate = lose_system_copies;
-    const uint64_t began_us = rig->now_us;
+    sim->fate = lose_system_copies;
+    const uint64_t began_us = sim->now_us;
     const struct result result = claim_until_judged(0, PLAY_OWN);
     assert_int_equal(OUTCOME_FOUND, result.outcome);
     assert_int_equal(1, result.definition_version);
-    assert_in_range((rig->now_us - began_us) / 1000, 2500, 3500);
+    assert_in_range((sim->now_us - began_us) / 1000, 2500, 3500);
 }
 
 static struct definition *decaying_hunt(uint32_t supply)
@@ -232,26 +232,26 @@ TEST(a_range_that_skips_versions_ends_their_pause_and_dates_their_treasures)
 {
     lose_a_range(play_hunt(1));
     regain_the_range();
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
-    rig_off(rig, down[0]);
-    rig_off(rig, down[1]);
-    rig_run(rig, 5000);
+    sim_off(sim, down[0]);
+    sim_off(sim, down[1]);
+    sim_run(sim, 5000);
     assert_int_equal(STATUS_OK, publish(decaying_hunt(1), true)->status);
     assert_int_equal(STATUS_OK, command(HUNT_RESUME, false)->status);
     for (uint32_t supply = 2; supply < HUNT_VERSIONS_KEPT + 4; supply++) {
         assert_int_equal(STATUS_OK, publish(decaying_hunt(supply), true)->status);
-        rig_run(rig, EPOCH_MS / 2);
+        sim_run(sim, EPOCH_MS / 2);
     }
     run_until_in_force(PLAY_HUNT);
     regain_the_range();
     assert_int_equal(OUTCOME_FOUND, claim_until_judged(0, PLAY_OWN + 1).outcome);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     const uint32_t points = claim_in(PLAY_HUNT, prompt_range, 0, PLAY_OWN).points;
     assert_in_range(points, 900, 995);
     assert_int_equal(points, claim_in(PLAY_HUNT, late_range, 0, PLAY_OWN).points);
     assert_int_equal(
-        2, play_count_records(&play, rig_leader(rig, late_range), late_range, 1, RECORD_VERSION));
+        2, play_count_records(&play, sim_leader(sim, late_range), late_range, 1, RECORD_VERSION));
 }
 
 /* --- A leader that has not heard -------------------------------------------------------------- */
@@ -260,18 +260,18 @@ TEST(a_late_range_is_reported_and_the_new_supply_counts)
 {
     begin_at(0, play_hunt(3));
     cut_a_leader_off_from_the_system();
-    const uint32_t before = rig->defined_count;
+    const uint32_t before = sim->defined_count;
     start_publishing(play_hunt(1), false);
     run_until_in_force(PLAY_HUNT);
     assert_int_equal(2, claim_in(PLAY_HUNT, prompt_range, 0, PLAY_RARE).definition_version);
     assert_int_equal(1, claim_in(PLAY_HUNT, late_range, 0, PLAY_RARE).definition_version);
     assert_int_equal(1, claim_in(PLAY_HUNT, late_range, 1, PLAY_RARE).definition_version);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_settle(&play, epoch);
     assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
 
     let_the_leader_hear();
-    const struct rig_defined *reply = await_reply(before);
+    const struct sim_defined *reply = await_reply(before);
     assert_int_equal(STATUS_OK, reply->status);
     assert_int_equal(1, reply->missing_count);
     assert_int_equal(late_range, reply->missing[0]);
@@ -284,7 +284,7 @@ TEST(a_silent_leader_delays_the_reply_only_until_the_deadline)
 {
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
-    const struct rig_defined *reply = publish(play_hunt(2), false);
+    const struct sim_defined *reply = publish(play_hunt(2), false);
     assert_int_equal(STATUS_OK, reply->status);
     assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
 }
@@ -296,26 +296,26 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
     hunt->join.max = 1;
     assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "HAFEN", 5));
     start_publishing(hunt, true);
-    const uint32_t deaf = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3;
+    const uint32_t deaf = (sim_leader(sim, GROUP_SYSTEM) + 1) % 3;
     while (system_state_hunt(core(deaf)->system, OTHER) == NULL)
-        rig_run(rig, 1);
-    rig->nodes[deaf].deaf_to = GROUP_SYSTEM;
-    rig->fate = rig_lose_system_pulls;
-    rig_run(rig, 2 * EPOCH_MS);
+        sim_run(sim, 1);
+    sim->nodes[deaf].deaf_to = GROUP_SYSTEM;
+    sim->fate = sim_lose_system_pulls;
+    sim_run(sim, 2 * EPOCH_MS);
     assert_null(hunt_newest_active(system_state_hunt(core(deaf)->system, OTHER)));
 
     /* It takes over a range whose former leader has logged the hunt. */
     uint32_t range = 0;
-    while (rig_leader(rig, range) == deaf)
+    while (sim_leader(sim, range) == deaf)
         assert_true(++range < RANGES);
-    for (uint32_t tries = 0; rig_leader(rig, range) != deaf; tries++) {
+    for (uint32_t tries = 0; sim_leader(sim, range) != deaf; tries++) {
         assert_true(tries < 20);
-        const uint32_t leader = rig_leader(rig, range);
-        rig_off(rig, leader);
-        rig_restart(rig, leader);
+        const uint32_t leader = sim_leader(sim, range);
+        sim_off(sim, leader);
+        sim_restart(sim, leader);
         do
-            rig_run(rig, 1);
-        while (rig_leader(rig, range) == RIG_NO_NODE);
+            sim_run(sim, 1);
+        while (sim_leader(sim, range) == SIM_NO_NODE);
     }
     assert_int_equal(1, range_state_learned(leading(range), OTHER));
     for (uint32_t i = 0; i < 2; i++)
@@ -326,7 +326,7 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
                                                          .bytes = ENTER_NAME_AT});
     late_node = deaf;
     let_the_leader_hear();
-    rig_run(rig, EPOCH_MS);
+    sim_run(sim, EPOCH_MS);
     assert_int_equal(1, engine_join_counts(play_engine(&play, deaf, range), OTHER).entered);
 }
 
@@ -335,10 +335,10 @@ TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
-    rig_run(rig, 20000);
+    sim_run(sim, 20000);
     assert_true(is_missing(command(HUNT_PAUSE, false), late_range));
-    assert_false(is_missing(&rig->defined, prompt_range));
-    rig_run(rig, 20000);
+    assert_false(is_missing(&sim->defined, prompt_range));
+    sim_run(sim, 20000);
     let_the_leader_hear();
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
 }
@@ -353,12 +353,12 @@ TEST(below_supply_tables_a_late_removal_of_a_prize_waits_for_its_pending_claims)
     without->treasures[PLAY_RARE].supply = 0;
     start_publishing(without, true);
     run_until_in_force(PLAY_HUNT);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 0, PLAY_RARE).outcome);
     let_the_leader_hear();
     assert_int_equal(OUTCOME_UNAVAILABLE, claim_in(PLAY_HUNT, late_range, 1, PLAY_OWN).outcome);
     assert_int_equal(OUTCOME_FOUND, claim_in(OTHER, late_range, 2, PLAY_OWN).outcome);
-    assert_int_equal(epoch, rig_epoch(rig));
+    assert_int_equal(epoch, sim_epoch(sim));
     play_run_to_epoch(&play, epoch + 1);
     assert_int_equal(2, claim_in(PLAY_HUNT, late_range, 3, PLAY_OWN).definition_version);
     play_settle(&play, epoch);
@@ -369,7 +369,7 @@ static void set_followers_deaf_to(uint32_t group)
 {
     for (uint32_t node = 0; node < 3; node++) {
         if (node != late_node)
-            rig->nodes[node].deaf_to = group;
+            sim->nodes[node].deaf_to = group;
     }
 }
 
@@ -378,31 +378,31 @@ static void set_followers_deaf_to(uint32_t group)
 TEST(below_supply_tables_a_late_version_may_be_deferred_by_entries_in_flight)
 {
     begin_at(LEVEL_SUPPLY_TABLES - 1, play_hunt(3));
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    const uint64_t epoch = rig_epoch(rig) + 1;
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    const uint64_t epoch = sim_epoch(sim) + 1;
     start_publishing(play_hunt(1), true);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     cut_a_leader_off_from_the_system();
     start_publishing(play_hunt(3), true);
-    while ((rig->now_us / 1000 + 10) % EPOCH_MS != 0)
-        rig_run(rig, 1);
+    while ((sim->now_us / 1000 + 10) % EPOCH_MS != 0)
+        sim_run(sim, 1);
     assert_int_equal(epoch, hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch);
 
     set_followers_deaf_to(late_range);
-    rig_run(rig, 30);
+    sim_run(sim, 30);
     struct play_sent *early = play_next_claim(&play, late_range, 0, PLAY_RARE);
     (void)play_send(&play, early);
-    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
-    rig->fate = NULL;
+    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->fate = NULL;
     const struct range_replica *leader = cluster_range_replica(core(late_node), late_range);
-    RIG_AWAIT(rig, leader->logged.learning.versions[PLAY_HUNT] == 3, 200);
+    SIM_AWAIT(sim, leader->logged.learning.versions[PLAY_HUNT] == 3, 200);
     assert_int_equal(epoch - 1, range_state_open_epoch(leader->state));
     struct play_sent *late = play_next_claim(&play, late_range, 1, PLAY_OWN);
     (void)play_send(&play, late);
 
-    set_followers_deaf_to(RIG_NO_GROUP);
-    RIG_AWAIT(rig, range_state_defers_version(leader->state, PLAY_HUNT), 300);
-    rig_run(rig, 100);
+    set_followers_deaf_to(SIM_NO_GROUP);
+    SIM_AWAIT(sim, range_state_defers_version(leader->state, PLAY_HUNT), 300);
+    sim_run(sim, 100);
     assert_int_equal(2, play_answer(&play, early)->definition_version);
     assert_int_equal(OUTCOME_UNAVAILABLE, play_answer(&play, late)->outcome);
     play_run_to_epoch(&play, epoch + 1);
@@ -415,22 +415,22 @@ static void award_behind_the_late_range(void)
     start_publishing(other_hunt(2), true);
     run_until_in_force(OTHER);
     assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, prompt_range, 0, PLAY_RARE).outcome);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_null(range_state_hunt_id(leading(late_range), OTHER));
 }
 
 static void assert_that_the_late_range_awards_the_last_prize(void)
 {
     run_until_confirmed(OTHER);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, late_range, 0, PLAY_RARE).outcome);
     assert_int_equal(OUTCOME_PENDING, claim_in(OTHER, late_range, 1, PLAY_RARE).outcome);
-    play_settle(&play, rig_epoch(rig) + 2);
+    play_settle(&play, sim_epoch(sim) + 2);
     struct engine_award awards[2];
     assert_int_equal(1, engine_awards(play_leading(&play, late_range), OTHER,
                                       (struct engine_award_position){0}, awards, 2));
     assert_int_equal(2, awards[0].place);
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
     play_assert_replicas_agree(&play);
 }
 
@@ -450,21 +450,21 @@ TEST(a_deleted_hunt_keeps_its_totals_until_the_late_range_has_stopped)
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, 0, 0, PLAY_BELL).outcome);
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(command(HUNT_DELETE, false), late_range));
-    rig_run(rig, 2 * BOARDS_KEPT * EPOCH_MS);
+    sim_run(sim, 2 * BOARDS_KEPT * EPOCH_MS);
     assert_false(system_hunt(PLAY_HUNT)->freed);
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 1, PLAY_BELL).outcome);
     assert_int_equal(OUTCOME_PENDING, claim_in(PLAY_HUNT, late_range, 2, PLAY_BELL).outcome);
-    play_settle(&play, rig_epoch(rig) + 2);
+    play_settle(&play, sim_epoch(sim) + 2);
     assert_int_equal(2, play_assert_earliest_won(&play, PLAY_BELL, 2));
 
     let_the_leader_hear();
-    rig_run(rig, BOARDS_KEPT * EPOCH_MS);
+    sim_run(sim, BOARDS_KEPT * EPOCH_MS);
     assert_false(system_hunt(PLAY_HUNT)->freed);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(engine_board(play_leading(&play, range), PLAY_HUNT));
-    rig_run(rig, 6 * EPOCH_MS);
+    sim_run(sim, 6 * EPOCH_MS);
     assert_true(system_hunt(PLAY_HUNT)->freed);
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
 }
 
 TEST(a_new_system_leader_confirms_what_its_predecessor_could_not)
@@ -472,10 +472,10 @@ TEST(a_new_system_leader_confirms_what_its_predecessor_could_not)
     begin_at(0, play_hunt(1));
     cut_a_leader_off_from_the_system();
     assert_true(is_missing(publish(play_hunt(2), true), late_range));
-    rig_run(rig, 10 * FOLLOWING_REPORT_MS_MAX);
-    rig_restart(rig, rig_leader(rig, GROUP_SYSTEM));
+    sim_run(sim, 10 * FOLLOWING_REPORT_MS_MAX);
+    sim_restart(sim, sim_leader(sim, GROUP_SYSTEM));
     let_the_leader_hear();
-    rig_settle(rig);
+    sim_settle(sim);
     run_until_confirmed(PLAY_HUNT);
 }
 
@@ -488,10 +488,10 @@ TEST(no_claim_waits_wherever_the_system_group_fails_in_a_publication)
             play_fini(&play);
         begin_at(0, play_hunt(1));
         start_publishing(other_hunt(1), false);
-        rig_run(rig, ms);
-        rig->silent_group = GROUP_SYSTEM;
+        sim_run(sim, ms);
+        sim->silent_group = GROUP_SYSTEM;
         for (uint32_t player = 0; player < 5; player++) {
-            rig_run(rig, EPOCH_MS);
+            sim_run(sim, EPOCH_MS);
             for (uint32_t range = 0; range < RANGES; range++)
                 assert_int_equal(OUTCOME_FOUND,
                                  claim_in(PLAY_HUNT, range, player, PLAY_OWN).outcome);
@@ -510,7 +510,7 @@ static struct definition *large_hunt(const char *name)
     assert_int_equal(STATUS_OK, name_set(&hunt->hunt, name, strlen(name)));
     assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "OPEN", 4));
     hunt->has_closes_at = hunt->has_frozen_at = true;
-    hunt->closes_at_ms = hunt->frozen_at_ms = (int64_t)(RIG_START_US / 1000) + 3600000;
+    hunt->closes_at_ms = hunt->frozen_at_ms = (int64_t)(SIM_START_US / 1000) + 3600000;
     for (uint16_t i = 0; i < hunt->treasure_count; i++) {
         struct treasure *treasure = &hunt->treasures[i];
         *treasure = (struct treasure){.x = 100 * i, .radius = 10, .points = 1};
@@ -522,7 +522,7 @@ static struct definition *large_hunt(const char *name)
 
 static size_t logged_bytes(uint32_t number)
 {
-    const struct disk_group *group = disk_find(&rig->nodes[0].disk, number);
+    const struct disk_group *group = disk_find(&sim->nodes[0].disk, number);
     size_t bytes = 0;
     for (uint64_t i = 0; i < group->count; i++)
         bytes += group->entries[i].bytes;
@@ -531,7 +531,7 @@ static size_t logged_bytes(uint32_t number)
 
 static void assert_that_the_ranges_have_the_newest_definition(void)
 {
-    assert_int_equal(STATUS_OK, rig->defined.status);
+    assert_int_equal(STATUS_OK, sim->defined.status);
     run_until_in_force(PLAY_HUNT);
     size_t bytes, own_bytes;
     uint32_t version;
@@ -572,13 +572,13 @@ TEST(resuming_revealing_closing_and_deleting_log_small_records)
 TEST(a_small_hunt_does_not_wait_for_a_large_one)
 {
     memset(&play, 0, sizeof play);
-    rig_init(rig, 1, 64, EPOCH_MS);
-    rig_settle(rig);
+    sim_init(sim, 1, 64, EPOCH_MS);
+    sim_settle(sim);
     start_publishing(large_hunt("large"), false);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     const uint64_t large_token = play.token;
     assert_int_not_equal(large_token, publish(other_hunt(1), false)->token);
-    assert_int_equal(STATUS_OK, rig->defined.status);
+    assert_int_equal(STATUS_OK, sim->defined.status);
     assert_true(range_state_learned(leading(63), 0) == 0);
     assert_int_equal(0, await_reply(1)->missing_count);
 }
@@ -589,10 +589,10 @@ TEST(a_burst_of_versions_never_displaces_the_one_in_force)
     play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
     for (uint32_t round = 0; round < 4 * HUNT_VERSIONS_KEPT; round++) {
         assert_int_equal(0, publish(play_hunt(2 + round), false)->missing_count);
-        assert_int_equal(STATUS_OK, rig->defined.status);
+        assert_int_equal(STATUS_OK, sim->defined.status);
         const struct hunt *hunt = system_hunt(PLAY_HUNT);
         uint32_t scheduled = 0;
-        uint64_t last = rig_epoch(rig);
+        uint64_t last = sim_epoch(sim);
         for (uint32_t i = 0; i < hunt->version_count; i++) {
             scheduled += hunt->versions[i].active_from_epoch > last;
             last = scheduled > 0 ? hunt->versions[i].active_from_epoch : last;
@@ -608,29 +608,29 @@ TEST(a_backup_that_follows_a_deletion_sees_its_purge_pending)
 {
     memset(&play, 0, sizeof play);
     play_init(&play, 3, RANGES, EPOCH_MS_MIN, 1);
-    assert_true(command(HUNT_DELETE, false)->active_from_epoch > rig_epoch(rig) + 3);
+    assert_true(command(HUNT_DELETE, false)->active_from_epoch > sim_epoch(sim) + 3);
     struct cluster_backup backup;
-    while (!cluster_backup(core(rig_leader(rig, GROUP_SYSTEM)), GROUP_SYSTEM, 0, &backup))
-        rig_run(rig, 1);
-    assert_in_range(backup.purge_epoch, 1, rig_epoch(rig));
+    while (!cluster_backup(core(sim_leader(sim, GROUP_SYSTEM)), GROUP_SYSTEM, 0, &backup))
+        sim_run(sim, 1);
+    assert_in_range(backup.purge_epoch, 1, sim_epoch(sim));
 }
 
 /* --- The rise to LEVEL_VERSIONS --------------------------------------------------------------- */
 
-static enum rig_fate lose_promises(const struct message *message)
+static enum sim_fate lose_promises(const struct message *message)
 {
-    return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_LEARNED ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises)
 {
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
-    rig->fate = lose_promises;
+    sim->fate = lose_promises;
     assert_int_equal(STATUS_NOT_FOUND, publish(play_hunt(2), false)->status);
-    assert_true(cluster_level(core(rig_leader(rig, GROUP_SYSTEM))) >= LEVEL_VERSIONS);
-    rig->fate = NULL;
-    rig_run(rig, 100);
+    assert_true(cluster_level(core(sim_leader(sim, GROUP_SYSTEM))) >= LEVEL_VERSIONS);
+    sim->fate = NULL;
+    sim_run(sim, 100);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(1, claim_in(PLAY_HUNT, range, 0, PLAY_OWN).definition_version);
     assert_int_equal(0, publish(play_hunt(2), false)->missing_count);
@@ -644,8 +644,8 @@ TEST(the_rise_dates_the_treasures_of_earlier_versions)
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
     upgrade();
-    rig_run(rig, 6000);
-    assert_int_equal(RULES_NEWEST, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    sim_run(sim, 6000);
+    assert_int_equal(RULES_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
     assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
     assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
 }
@@ -655,8 +655,8 @@ TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget)
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
     cut_a_leader_off_from_the_system();
-    rig_run(rig, 6000);
-    assert_int_equal(RULES_NEWEST, cluster_level(core(rig_leader(rig, GROUP_SYSTEM))));
+    sim_run(sim, 6000);
+    assert_int_equal(RULES_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
     award_behind_the_late_range();
     assert_true(range_state_rules(leading(late_range)) < LEVEL_VERSIONS);
     let_the_leader_hear();

@@ -13,14 +13,14 @@ static const struct hunt *hunt_on(uint32_t node)
 
 static void pass_epochs(uint32_t epochs)
 {
-    rig_run(rig, epochs * EPOCH_MS);
+    sim_run(sim, epochs * EPOCH_MS);
 }
 
 /* Publishes a freeze a few epochs ahead, and returns its time. */
 static uint64_t publish_freeze(void)
 {
     struct definition *definition = play_hunt(2);
-    const uint64_t at_ms = (rig_epoch(rig) + 4) * EPOCH_MS + EPOCH_MS / 2;
+    const uint64_t at_ms = (sim_epoch(sim) + 4) * EPOCH_MS + EPOCH_MS / 2;
     definition->has_frozen_at = true;
     definition->frozen_at_ms = (int64_t)at_ms;
     play_define(&play, definition);
@@ -40,7 +40,7 @@ static struct global_board *public_board(uint32_t node)
 {
     uint64_t epoch;
     struct global_board *board =
-        cluster_public_board(core(node), hunt_on(node), rig_epoch(rig), &epoch);
+        cluster_public_board(core(node), hunt_on(node), sim_epoch(sim), &epoch);
     assert_non_null(board);
     return board;
 }
@@ -48,17 +48,17 @@ static struct global_board *public_board(uint32_t node)
 static void assert_frozen_on(uint32_t node)
 {
     struct global_board *board = public_board(node);
-    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS * rig->settings.ranges);
+    assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS * sim->settings.ranges);
     global_board_release(board);
-    assert_true(cluster_frozen_since(core(node), hunt_on(node), RIG_START_US + rig->now_us) != 0);
+    assert_true(cluster_frozen_since(core(node), hunt_on(node), SIM_START_US + sim->now_us) != 0);
 }
 
 static void begin(uint32_t ranges, uint32_t level)
 {
-    rig_init_empty(rig, 3, ranges, EPOCH_MS);
+    sim_init_empty(sim, 3, ranges, EPOCH_MS);
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
+        sim->nodes[node].knows = level;
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(2));
 }
 
@@ -67,9 +67,9 @@ static uint32_t find_follower(void)
 {
     for (uint32_t node = 0;; node++) {
         uint64_t term;
-        assert_true(node < rig->count);
+        assert_true(node < sim->count);
         bool leads = cluster_leads(core(node), GROUP_SYSTEM, &term);
-        for (uint32_t range = 0; range < rig->settings.ranges; range++)
+        for (uint32_t range = 0; range < sim->settings.ranges; range++)
             leads = leads || cluster_leads(core(node), range, &term);
         if (!leads)
             return node;
@@ -80,7 +80,7 @@ TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 {
     begin(1, LEVEL_FROZEN_FIXED - 1);
     const uint32_t node = find_follower();
-    rig->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].deaf_to = GROUP_SYSTEM;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
@@ -89,16 +89,16 @@ TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 
 TEST(a_node_without_replicas_learns_it_from_the_summaries)
 {
-    rig_init_alone(rig, 3, 1, 1, EPOCH_MS);
-    rig_settle(rig);
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    rig_run(rig, 5000);
+    sim_init_alone(sim, 3, 1, 1, EPOCH_MS);
+    sim_settle(sim);
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    sim_run(sim, 5000);
     play_begin(&play, play_hunt(2));
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     const uint32_t node = find_follower();
     assert_null(cluster_range_state(core(node), 0));
-    rig->fate = rig_lose_system_pulls;
+    sim->fate = sim_lose_system_pulls;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
@@ -109,20 +109,20 @@ TEST(a_node_without_replicas_learns_it_from_the_summaries)
 TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
 {
     const uint32_t node = 3;
-    rig_init_alone(rig, 4, 3, 2, EPOCH_MS);
-    rig_settle(rig);
+    sim_init_alone(sim, 4, 3, 2, EPOCH_MS);
+    sim_settle(sim);
     play_grow(&play, 3);
-    rig_join(rig, node, 0);
-    rig_run(rig, 20000);
+    sim_join(sim, node, 0);
+    sim_run(sim, 20000);
     play_begin(&play, play_hunt(2));
     const uint32_t late = cluster_range_state(core(node), 0) != NULL ? 0 : 1;
     assert_null(cluster_range_state(core(node), 1 - late));
-    const uint32_t leader = rig_leader(rig, late);
-    assert_int_not_equal(leader, rig_leader(rig, GROUP_SYSTEM));
-    assert_int_not_equal(leader, rig_leader(rig, 1 - late));
-    rig->nodes[leader].deaf_to = GROUP_SYSTEM;
-    rig->nodes[leader].offset_us = 20000;
-    rig->fate = rig_lose_system_pulls;
+    const uint32_t leader = sim_leader(sim, late);
+    assert_int_not_equal(leader, sim_leader(sim, GROUP_SYSTEM));
+    assert_int_not_equal(leader, sim_leader(sim, 1 - late));
+    sim->nodes[leader].deaf_to = GROUP_SYSTEM;
+    sim->nodes[leader].offset_us = 20000;
+    sim->fate = sim_lose_system_pulls;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     for (uint32_t ms = 0; ms < 2 * EPOCH_MS; ms++) {
@@ -131,7 +131,7 @@ TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
         assert_int_equal(board->missing[0], late);
         assert_int_equal(global_board_hunt(board, PLAY_HUNT)->players, PLAYERS);
         global_board_release(board);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     play_fini(&play);
 }
@@ -141,31 +141,31 @@ TEST(a_slow_clock_does_not_delay_the_freeze)
     begin(1, 0);
     const uint32_t node = find_follower();
     const uint64_t at_ms = publish_freeze(), slow_us = UINT64_C(1000) * (at_ms - 150);
-    while (RIG_START_US + rig->now_us < slow_us)
-        rig_run(rig, 1);
+    while (SIM_START_US + sim->now_us < slow_us)
+        sim_run(sim, 1);
     assert_int_equal(cluster_frozen_since(core(node), hunt_on(node), slow_us), 0);
-    rig_run(rig, 151);
+    sim_run(sim, 151);
     (void)play_claim(&play, 0, 0, PLAY_OWN);
-    rig_run(rig, 90);
+    sim_run(sim, 90);
     assert_true(cluster_frozen_since(core(node), hunt_on(node), slow_us) != 0);
     play_fini(&play);
 }
 
 TEST(a_restarted_node_knows_that_it_may_have_missed_a_freeze)
 {
-    rig_init_taking(rig, 3, 1, EPOCH_MS, 200);
+    sim_init_with_snapshots(sim, 3, 1, EPOCH_MS, 200);
     play_begin(&play, play_hunt(2));
     pass_epochs(5);
     const uint32_t node = find_follower();
-    rig_off(rig, node);
+    sim_off(sim, node);
     play_through_freeze();
-    rig_restart(rig, node);
+    sim_restart(sim, node);
     assert_non_null(cluster_settings(core(node)));
     for (uint32_t ms = 0; !cluster_freezes_known(core(node)); ms++) {
         assert_in_range(ms, 0, 2000);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    assert_true(cluster_frozen_since(core(node), hunt_on(node), RIG_START_US + rig->now_us) != 0);
+    assert_true(cluster_frozen_since(core(node), hunt_on(node), SIM_START_US + sim->now_us) != 0);
     play_fini(&play);
 }
 
@@ -175,15 +175,15 @@ TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
     begin(2, LEVEL_FROZEN_FIXED - 1);
     play_through_freeze();
     pass_epochs(2 * BOARDS_KEPT);
-    assert_true(cluster_frozen(core(0), hunt_on(0), rig_epoch(rig), &last));
+    assert_true(cluster_frozen(core(0), hunt_on(0), sim_epoch(sim), &last));
     assert_non_null(range_state_frozen(cluster_range_state(core(0), 0), last));
-    rig->level_wait_ms = 4000;
-    rig_upgrade_all(rig);
-    rig_run(rig, 2000);
+    sim->level_wait_ms = 4000;
+    sim_upgrade_all(sim);
+    sim_run(sim, 2000);
     for (uint32_t ms = 0; ms < 2000 || cluster_level(core(0)) < LEVEL_FROZEN_FIXED; ms++) {
         assert_in_range(ms, 0, 60000);
         assert_frozen_on(0);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     pass_epochs(3);
     for (uint32_t node = 0; node < 3; node++) {
@@ -197,7 +197,7 @@ TEST(an_upgrade_keeps_the_board_and_drops_the_retained_summary)
 
 static void lose_range(void)
 {
-    rig->silent_group = LOST;
+    sim->silent_group = LOST;
     pass_epochs(2 * BOARDS_KEPT);
 }
 
@@ -228,20 +228,20 @@ TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
     const struct player_command erasure =
         play_erasure(&play.players[2][0], &play.players[2][2 * PLAYERS]);
     assert_true(is_listed(0, &ban.player) && is_listed(0, &erasure.player));
-    rig_event(rig, rig_leader(rig, 0),
+    sim_event(sim, sim_leader(sim, 0),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     play_ask_player_command(&play, 0, &erasure);
     pass_epochs(3);
-    rig_off(rig, 2);
-    rig_restart(rig, 2);
-    rig_run(rig, 4000);
+    sim_off(sim, 2);
+    sim_restart(sim, 2);
+    sim_run(sim, 4000);
     for (uint32_t node = 0; node < 3; node++) {
         assert_partial_on(node, 2 * PLAYERS - 1);
         assert_false(is_listed(node, &ban.player) || is_listed(node, &erasure.player));
     }
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     pass_epochs(5);
     struct global_board *board = public_board(0);
     assert_true(board->complete);
@@ -255,18 +255,18 @@ TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
     begin(3, 0);
     play_claim_everywhere(&play, 0, PLAYERS, PLAY_OWN);
     const uint64_t at_ms = publish_freeze();
-    rig->silent_group = LOST;
+    sim->silent_group = LOST;
     for (uint32_t epochs = 6; epochs <= 2 * BOARDS_KEPT; epochs += BOARDS_KEPT) {
         pass_epochs(epochs);
         assert_partial_on(0, 2 * PLAYERS);
-        rig_ask(rig, rig_leader(rig, 0),
+        sim_ask(sim, sim_leader(sim, 0),
                 &(struct query){.kind = QUERY_PLAYER,
                                 .token = ++play.token,
                                 .hunt = PLAY_HUNT,
                                 .player = play.players[0][0],
                                 .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
-        assert_int_equal(rig->answer.player.page.score, PLAY_OWN_POINTS);
-        assert_false(rig->answer.player.ranked);
+        assert_int_equal(sim->answer.player.page.score, PLAY_OWN_POINTS);
+        assert_false(sim->answer.player.ranked);
     }
     assert_int_equal(play_now(&play, 0, PLAYERS, PLAY_OWN).outcome, OUTCOME_FOUND);
     pass_epochs(3);
@@ -279,19 +279,19 @@ TEST(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal)
     const uint32_t epoch_ms = 5000;
     struct definition *frozen = play_hunt(2);
     frozen->has_frozen_at = true;
-    frozen->frozen_at_ms = (int64_t)(RIG_START_US / 1000);
+    frozen->frozen_at_ms = (int64_t)(SIM_START_US / 1000);
     play_init_with(&play, 3, 1, epoch_ms, definition_copy(frozen));
     const uint32_t node = find_follower();
     play_define(&play, play_hunt(2));
-    const uint64_t reveals = rig->defined.active_from_epoch;
-    rig_run(rig, 100);
-    rig->nodes[node].deaf = rig->nodes[node].mute = true;
+    const uint64_t reveals = sim->defined.active_from_epoch;
+    sim_run(sim, 100);
+    sim->nodes[node].deaf = sim->nodes[node].mute = true;
     play_define(&play, frozen);
-    assert_int_equal(rig->defined.active_from_epoch, reveals);
+    assert_int_equal(sim->defined.active_from_epoch, reveals);
     assert_int_equal(hunt_on(node)->newest, 2);
     play_run_to_epoch(&play, reveals + 1);
     uint64_t last;
-    assert_true(cluster_frozen(core(node), hunt_on(node), rig_epoch(rig), &last));
+    assert_true(cluster_frozen(core(node), hunt_on(node), sim_epoch(sim), &last));
     play_fini(&play);
 }
 
@@ -305,28 +305,28 @@ static void claim_as(uint32_t number, uint32_t seq, uint16_t treasure)
     const struct action action = {.kind = ACTION_CLAIM,
                                   .seq = seq,
                                   .player = numbered(number),
-                                  .time_ms = (int64_t)(RIG_START_US / 1000),
+                                  .time_ms = (int64_t)(SIM_START_US / 1000),
                                   .x = 100 * treasure};
-    rig_send(rig, 0, ++play.token, &action, 1);
+    sim_send(sim, 0, ++play.token, &action, 1);
 }
 
 /* The player who moves up was on no list at the freeze, and has taken the lead since. */
 TEST(a_ban_moves_the_next_player_onto_a_full_board)
 {
-    rig_init_empty(rig, 1, 1, EPOCH_MS);
-    rig->settings.players_max = 2 * BOARD_TOP;
-    rig_found(rig, 1);
+    sim_init_empty(sim, 1, 1, EPOCH_MS);
+    sim->settings.players_max = 2 * BOARD_TOP;
+    sim_found(sim, 1);
     play_begin(&play, play_hunt(2));
     for (uint32_t number = 0; number < BOARD_TOP + 2; number++) {
         claim_as(number, 1, PLAY_OWN);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     (void)publish_freeze();
     pass_epochs(5);
     claim_as(BOARD_TOP, 2, PLAY_OWN + 1);
     pass_epochs(2);
     const struct correction ban = {.kind = CORRECTION_BAN, .player = numbered(0)};
-    rig_event(rig, 0,
+    sim_event(sim, 0,
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     pass_epochs(2);

@@ -23,15 +23,15 @@ static void check_found(const struct reply *reply)
 static void begin(uint32_t nodes, uint32_t replicas, uint32_t ranges, uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
-    rig->settings.founding_replicas = replicas;
-    rig->settings.players_max = 4 * PLAYERS;
-    rig->snapshot_bytes = snapshot_bytes;
-    rig->replied = check_found;
-    rig_found(rig, nodes);
-    rig_settle(rig);
+    sim_init_empty(sim, nodes, ranges, EPOCH_MS);
+    sim->settings.founding_replicas = replicas;
+    sim->settings.players_max = 4 * PLAYERS;
+    sim->snapshot_bytes = snapshot_bytes;
+    sim->replied = check_found;
+    sim_found(sim, nodes);
+    sim_settle(sim);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
 }
 
 /* Each of the first `players` makes their find number `seq`, in one batch per millisecond. */
@@ -44,8 +44,8 @@ static void load(uint16_t hunt, uint32_t players, uint32_t seq)
             .kind = ACTION_CLAIM, .hunt = hunt, .seq = seq, .x = 100 * (int32_t)(PLAY_OWN + seq)};
         memcpy(action->player.bytes, &number, sizeof number);
         if (number % BATCH == BATCH - 1) {
-            rig_send(rig, 0, ++play.token, actions, BATCH);
-            rig_run(rig, 1);
+            sim_send(sim, 0, ++play.token, actions, BATCH);
+            sim_run(sim, 1);
         }
     }
 }
@@ -53,7 +53,7 @@ static void load(uint16_t hunt, uint32_t players, uint32_t seq)
 static uint32_t sum(uint32_t node, uint32_t (*of)(const struct engine *))
 {
     uint32_t total = 0;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
         total += of(play_engine(&play, node, range));
     return total;
 }
@@ -65,7 +65,7 @@ static void assert_queries_are_cheap(uint32_t node)
 {
     enum { LIMIT = 5 };
     assert_int_equal(PLAYERS, sum(node, engine_players));
-    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+    for (uint32_t range = 0; range < sim->settings.ranges; range++) {
         struct board_entry above[LIMIT], below[LIMIT];
         struct nearest nearest = {
             .place = {.score = PLAY_OWN_POINTS},
@@ -80,20 +80,20 @@ static void assert_queries_are_cheap(uint32_t node)
 TEST(the_first_query_is_cheap_after_loading_a_restart_or_a_snapshot_transfer)
 {
     begin(3, 3, 2, 100000);
-    rig_off(rig, 2);
-    rig_settle(rig);
+    sim_off(sim, 2);
+    sim_settle(sim);
     for (uint32_t seq = 1; seq <= 8; seq++) {
         load(PLAY_HUNT, PLAYERS, seq);
-        rig_run(rig, 300);
+        sim_run(sim, 300);
         assert_queries_are_cheap(0);
         assert_queries_are_cheap(1);
     }
-    rig_restart(rig, 1);
-    rig_run(rig, 2000);
+    sim_restart(sim, 1);
+    sim_run(sim, 2000);
     assert_queries_are_cheap(1);
-    rig_restart(rig, 2);
-    rig_run(rig, 2000);
-    assert_true(rig->nodes[2].disk.adopted >= 2);
+    sim_restart(sim, 2);
+    sim_run(sim, 2000);
+    assert_true(sim->nodes[2].disk.adopted >= 2);
     assert_queries_are_cheap(2);
     play_fini(&play);
 }
@@ -105,7 +105,7 @@ TEST(indexing_waits_for_a_busy_node_and_is_limited_per_tick)
     assert_true(sum(0, engine_rank_backlog) > PLAYERS - 2 * RANK_UPKEEP_BUSY_ACTIONS);
     for (uint32_t ms = 0; ms < 150; ms++) {
         const uint32_t before = sum(0, engine_rank_backlog);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
         assert_true(sum(0, engine_rank_backlog) + RANK_UPKEEP_PLAYERS >= before);
     }
     assert_queries_are_cheap(0);
@@ -122,7 +122,7 @@ static void delete_hunt(uint16_t hunt)
 
 static size_t stored_bytes(uint32_t node)
 {
-    const struct disk *disk = &rig->nodes[node].disk;
+    const struct disk *disk = &sim->nodes[node].disk;
     size_t bytes = 0;
     for (const struct disk_snapshot *file = disk->snapshots; file != NULL; file = file->next) {
         for (uint32_t i = 0; i < file->count; i++)
@@ -141,17 +141,17 @@ TEST(the_disk_space_is_released_before_the_boards_expire)
     for (uint32_t i = 0; i < 2; i++) {
         begin(3, 3, 2, thresholds[i]);
         load(PLAY_HUNT, PLAYERS, 1);
-        rig_run(rig, 300);
+        sim_run(sim, 300);
         const size_t before = stored_bytes(1);
         delete_hunt(PLAY_HUNT);
-        rig_run(rig, 4 * EPOCH_MS);
+        sim_run(sim, 4 * EPOCH_MS);
         for (uint32_t node = 0; node < 3; node++) {
             const struct cluster_purge purge = cluster_purge(core(node));
             assert_true(stored_bytes(node) < before / 3);
             assert_true(purge.deletions >= 2); /* makes the node rewrite its log store */
             assert_int_equal(3, purge.replicas);
         }
-        rig_run(rig, (BOARDS_KEPT + 2) * EPOCH_MS);
+        sim_run(sim, (BOARDS_KEPT + 2) * EPOCH_MS);
         for (uint32_t node = 0; node < 3; node++)
             assert_int_equal(0, cluster_purge(core(node)).replicas);
         play_fini(&play);
@@ -164,13 +164,13 @@ TEST(deleting_a_small_hunt_takes_no_early_snapshot)
     struct definition *other = play_hunt(3);
     other->hunt = (struct name){"other"};
     play_define(&play, other);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     load(PLAY_HUNT, PURGE_SHRINK_PART * BATCH, 1);
     load(1, BATCH, 1);
     delete_hunt(1);
-    rig_run(rig, 4 * EPOCH_MS);
+    sim_run(sim, 4 * EPOCH_MS);
     assert_int_equal(PURGE_SHRINK_PART * BATCH, sum(0, engine_players));
-    assert_int_equal(0, disk_find(&rig->nodes[0].disk, 0)->snapshot_index);
+    assert_int_equal(0, disk_find(&sim->nodes[0].disk, 0)->snapshot_index);
     play_fini(&play);
 }
 
@@ -187,20 +187,20 @@ TEST(a_deletion_copies_the_other_hunts_over_several_ticks)
     struct definition *other = play_hunt(3);
     other->hunt = (struct name){"other"};
     play_define(&play, other);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     load(PLAY_HUNT, PLAYERS, 1);
     load(1, BATCH, 1);
     delete_hunt(1);
-    const uint32_t leader = rig_leader(rig, 0), killed = (leader + 1) % 3;
-    RIG_AWAIT(rig, deleting_players(leader) == PLAYERS + BATCH, 6 * EPOCH_MS);
-    const uint64_t ticks = rig->nodes[leader].ticks;
+    const uint32_t leader = sim_leader(sim, 0), killed = (leader + 1) % 3;
+    SIM_AWAIT(sim, deleting_players(leader) == PLAYERS + BATCH, 6 * EPOCH_MS);
+    const uint64_t ticks = sim->nodes[leader].ticks;
     load(PLAY_HUNT, BATCH, 2);
-    RIG_AWAIT(rig, deleting_players(leader) == 0, 100);
-    assert_in_range(rig->nodes[leader].ticks - ticks, PLAYERS * WORK_COPY * 4 / WORK_MAX, 20);
+    SIM_AWAIT(sim, deleting_players(leader) == 0, 100);
+    assert_in_range(sim->nodes[leader].ticks - ticks, PLAYERS * WORK_COPY * 4 / WORK_MAX, 20);
     assert_int_equal(PLAYERS + BATCH, deleting_players(killed));
-    rig_restart(rig, killed);
-    rig_run(rig, 5 * EPOCH_MS / 2); /* to the middle of an epoch, where the logs are at rest */
-    assert_int_equal(leader, rig_leader(rig, 0));
+    sim_restart(sim, killed);
+    sim_run(sim, 5 * EPOCH_MS / 2); /* to the middle of an epoch, where the logs are at rest */
+    assert_int_equal(leader, sim_leader(sim, 0));
     for (uint32_t node = 0; node < 3; node++) {
         assert_int_equal(PLAYERS, sum(node, engine_players));
         assert_int_equal(PLAYERS + BATCH, sum(node, engine_receipts));
@@ -218,8 +218,8 @@ static void delete_a_few_at_a_time(uint32_t sync_every_ms, uint32_t epochs)
     delete_hunt(PLAY_HUNT);
     for (uint32_t ms = 0; ms < epochs * EPOCH_MS; ms++) {
         const uint32_t before = sum(0, engine_players);
-        rig->nodes[0].stuck = ms % sync_every_ms != 0;
-        rig_run(rig, 1);
+        sim->nodes[0].stuck = ms % sync_every_ms != 0;
+        sim_run(sim, 1);
         assert_true(sum(0, engine_players) + BURST + 2 * PLAYERS / RANGES >= before);
     }
     assert_int_equal(0, sum(0, engine_players));

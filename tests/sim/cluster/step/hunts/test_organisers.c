@@ -11,7 +11,7 @@
 #define QUOTA       30
 #define PATIENCE_MS 60000
 
-#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 10)
+#define AWAIT(condition) SIM_POLL(sim, condition, PATIENCE_MS, 10)
 
 static const struct hunt *hunt_on(uint32_t node)
 {
@@ -20,8 +20,8 @@ static const struct hunt *hunt_on(uint32_t node)
 
 static uint32_t await_leader(void)
 {
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
-    return rig_leader(rig, GROUP_SYSTEM);
+    AWAIT(sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE);
+    return sim_leader(sim, GROUP_SYSTEM);
 }
 
 /* Organiser n has a quota of QUOTA + n. 0 stands for none. */
@@ -42,14 +42,14 @@ static enum status appoint(uint8_t number)
 static void submit(uint32_t node, struct hunt_command command)
 {
     command.token = ++play.token;
-    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
 static void assert_organiser(uint8_t number)
 {
     AWAIT(system_states_agree());
-    for (uint32_t node = 0; node < rig->count; node++) {
-        if (rig->nodes[node].off)
+    for (uint32_t node = 0; node < sim->count; node++) {
+        if (sim->nodes[node].off)
             continue;
         assert_int_equal(hunt_on(node)->organiser.players_max, number != 0 ? QUOTA + number : 0);
         assert_int_equal(sample_organises(number, hunt_on(node)), number != 0);
@@ -66,21 +66,21 @@ static struct definition *hunt_for(uint32_t max)
 static void submit_hunt(uint32_t node, uint32_t max)
 {
     struct definition *definition = hunt_for(max);
-    rig_define(rig, node, ++play.token, definition);
+    sim_define(sim, node, ++play.token, definition);
     definition_free(definition);
 }
 
 /* The nodes support this level; 0: the newest. */
 static void found(uint32_t level)
 {
-    rig_init_empty(rig, NODES, 2, 1000);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 600000;
-    rig->snapshot_bytes = 500;
+    sim_init_empty(sim, NODES, 2, 1000);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 600000;
+    sim->snapshot_bytes = 500;
     found_three_and_join(level);
     play_define(&play, hunt_for(QUOTA));
     AWAIT(system_states_agree());
-    assert_false(system_is_ours(rig->nodes[NODES - 1].core));
+    assert_false(system_is_ours(sim->nodes[NODES - 1].core));
 }
 
 TEST_FIXTURE(NULL, scenario_end);
@@ -89,12 +89,12 @@ TEST_FIXTURE(NULL, scenario_end);
 static void compact(uint32_t node)
 {
     const uint64_t index = play_log_end(&play, node, GROUP_SYSTEM);
-    for (int time = 0; disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted < index; time++) {
+    for (int time = 0; disk_find(&sim->nodes[node].disk, GROUP_SYSTEM)->compacted < index; time++) {
         assert_true(time < 50);
         struct definition *changed = hunt_for(QUOTA);
         changed->treasures[PLAY_OWN].points += (uint32_t)time;
         play_define(&play, changed);
-        rig_run(rig, 200);
+        sim_run(sim, 200);
     }
 }
 
@@ -104,13 +104,13 @@ TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
     assert_int_equal(appoint(1), STATUS_OK);
     assert_organiser(1);
     const uint32_t leader = await_leader(), follower = (leader + 1) % 3;
-    rig_off(rig, follower);
-    rig_off(rig, NODES - 1);
+    sim_off(sim, follower);
+    sim_off(sim, NODES - 1);
     AWAIT(appoint(2) == STATUS_OK);
-    rig_settle(rig);
+    sim_settle(sim);
     compact(leader);
-    rig_restart(rig, follower);
-    rig_restart(rig, NODES - 1);
+    sim_restart(sim, follower);
+    sim_restart(sim, NODES - 1);
     assert_organiser(2);
     play_power_off(&play);
     play_power_on(&play);
@@ -124,7 +124,7 @@ TEST(organisers_wait_for_the_level)
     found(LEVEL_ORGANISERS - 1);
     assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
     assert_int_equal(appoint(0), STATUS_UNSUPPORTED);
-    rig_upgrade_all(rig);
+    sim_upgrade_all(sim);
     AWAIT(appoint(1) == STATUS_OK);
     assert_organiser(1);
 }
@@ -137,11 +137,11 @@ TEST(a_retry_after_a_change_of_leader_wins)
         const uint32_t leader = await_leader();
         const uint8_t retried = ms % 3 == 2 ? 0 : 100 + ms;
         submit(leader, command_for(1 + ms));
-        rig_run(rig, ms);
-        rig_off(rig, leader);
+        sim_run(sim, ms);
+        sim_off(sim, leader);
         AWAIT(appoint(retried) == STATUS_OK);
-        rig_restart(rig, leader);
-        rig_run(rig, 1000);
+        sim_restart(sim, leader);
+        sim_run(sim, 1000);
         assert_organiser(retried);
     }
 }
@@ -152,8 +152,8 @@ TEST(of_a_token_and_a_larger_limit_only_the_first_applies)
     found(0);
     submit(await_leader(), command_for(1));
     submit_hunt(await_leader(), 1000);
-    AWAIT(rig->defined.token == play.token);
-    assert_int_equal(rig->defined.status, STATUS_INVALID);
+    AWAIT(sim->defined.token == play.token);
+    assert_int_equal(sim->defined.status, STATUS_INVALID);
     assert_organiser(1);
     assert_int_equal(appoint(0), STATUS_OK);
     submit_hunt(await_leader(), 1000);
@@ -174,7 +174,7 @@ TEST(an_upload_during_the_deletion_does_not_create_the_hunt_again)
             submit_hunt(leader, QUOTA);
             uploads++;
         }
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     assert_true(uploads > 0);
     assert_null(hunt_on(leader));
@@ -186,11 +186,11 @@ TEST(a_recovery_keeps_the_organiser_only_with_the_system_group)
 {
     play_init_with(&play, 3, 2, 1000, hunt_for(QUOTA));
     assert_int_equal(appoint(1), STATUS_OK);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_power_off(&play);
     recover_alone(0, 1, 77);
     assert_organiser(1);
-    rig_off(rig, 0);
+    sim_off(sim, 0);
     play_forge(&play, 0, &(struct effect){.kind = EFFECT_DROP, .group = GROUP_SYSTEM});
     recover_alone(0, 77, 78);
     assert_organiser(0);

@@ -5,7 +5,7 @@
 #define EPOCH_MS 1000
 #define RANGES   3
 
-static const struct rig_defined *order(enum hunt_command_kind kind, bool extends)
+static const struct sim_defined *order(enum hunt_command_kind kind, bool extends)
 {
     return play_ordered(
         &play, &(struct hunt_command){.kind = kind, .hunt = PLAY_HUNT, .extends = extends});
@@ -13,7 +13,7 @@ static const struct rig_defined *order(enum hunt_command_kind kind, bool extends
 
 static void pause_hunt(void)
 {
-    const struct rig_defined *defined = order(HUNT_PAUSE, false);
+    const struct sim_defined *defined = order(HUNT_PAUSE, false);
     assert_int_equal(defined->status, STATUS_OK);
     assert_int_equal(defined->missing_count, 0);
 }
@@ -21,11 +21,11 @@ static void pause_hunt(void)
 /* Resumes the hunt, and returns once it is running. */
 static void resume_hunt(bool extends)
 {
-    const struct rig_defined *defined = order(HUNT_RESUME, extends);
+    const struct sim_defined *defined = order(HUNT_RESUME, extends);
     assert_int_equal(defined->status, STATUS_OK);
-    assert_true(defined->active_from_epoch <= rig_epoch(rig) + 2);
+    assert_true(defined->active_from_epoch <= sim_epoch(sim) + 2);
     play_run_to_epoch(&play, defined->active_from_epoch);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
 }
 
 static const struct hunt *known_hunt(uint32_t node)
@@ -53,13 +53,13 @@ TEST(a_claim_rejected_in_a_pause_can_be_retried_with_its_seq)
         sent[range] = play_next_claim(&play, range, 0, PLAY_OWN);
         (void)play_send(&play, sent[range]);
     }
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_paused(play_answer(&play, sent[range]));
     resume_hunt(false);
     for (uint32_t range = 0; range < RANGES; range++)
         (void)play_send(&play, sent[range]);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_int_equal(play_answer(&play, sent[range])->outcome, OUTCOME_FOUND);
         assert_false(play_answer(&play, sent[range])->replayed);
@@ -73,10 +73,10 @@ TEST(a_retry_in_a_pause_returns_the_earlier_result)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     struct play_sent *found = play_next_claim(&play, 1, 0, PLAY_OWN);
     (void)play_send(&play, found);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     pause_hunt();
     (void)play_send(&play, found);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_int_equal(play_answer(&play, found)->outcome, OUTCOME_FOUND);
     assert_true(play_answer(&play, found)->replayed);
     play_fini(&play);
@@ -86,7 +86,7 @@ TEST(what_was_pending_is_settled_in_a_pause)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct play_sent *sent = play_claim(&play, 2, 0, PLAY_RARE);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     const uint64_t epoch = play_answer(&play, sent)->epoch;
     pause_hunt();
     play_settle(&play, epoch);
@@ -97,15 +97,15 @@ TEST(what_was_pending_is_settled_in_a_pause)
 TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
-    rig->silent_group = 1;
-    rig_run(rig, 3000);
-    const struct rig_defined *defined = order(HUNT_PAUSE, false);
+    sim->silent_group = 1;
+    sim_run(sim, 3000);
+    const struct sim_defined *defined = order(HUNT_PAUSE, false);
     assert_int_equal(defined->status, STATUS_OK);
     assert_int_equal(defined->missing_count, 1);
     assert_int_equal(defined->missing[0], 1);
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
-    rig_run(rig, 100);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
+    sim_run(sim, 100);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct result result = play_now(&play, range, 0, PLAY_OWN);
         assert_paused(&result);
@@ -116,19 +116,19 @@ TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
 TEST(every_pause_is_confirmed_although_the_reports_exceed_one_step)
 {
     enum { STEP_EFFECTS = 4, HUNTS = 2 * STEP_EFFECTS };
-    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
-    rig->caps.step_effects = STEP_EFFECTS;
-    rig->spread_after_ms = 100;
-    rig_found(rig, 3);
+    sim_init_empty(sim, 3, RANGES, EPOCH_MS);
+    sim->caps.step_effects = STEP_EFFECTS;
+    sim->spread_after_ms = 100;
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 1; i < HUNTS; i++) {
         struct definition *hunt = play_hunt(1);
         (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "other-%u", i);
         play_define(&play, hunt);
     }
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
     for (uint32_t i = 0; i < HUNTS; i++) {
-        const struct rig_defined *defined =
+        const struct sim_defined *defined =
             play_ordered(&play, &(struct hunt_command){.kind = HUNT_PAUSE, .hunt = (uint16_t)i});
         assert_int_equal(defined->status, STATUS_OK);
         assert_int_equal(defined->missing_count, 0);
@@ -138,12 +138,12 @@ TEST(every_pause_is_confirmed_although_the_reports_exceed_one_step)
 
 TEST(a_pause_survives_leader_changes_and_restarts)
 {
-    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 4096);
+    sim_init_with_snapshots(sim, 3, RANGES, EPOCH_MS, 4096);
     play_begin(&play, play_hunt(1));
     pause_hunt();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    rig_off(rig, leader);
-    rig_settle(rig);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    sim_off(sim, leader);
+    sim_settle(sim);
     for (uint32_t range = 0; range < RANGES; range++) {
         const struct result result = play_now(&play, range, 1, PLAY_OWN);
         assert_paused(&result);
@@ -151,12 +151,12 @@ TEST(a_pause_survives_leader_changes_and_restarts)
     /* A repeated request returns the start of the pause. A new leader lists no range as having
      * it. */
     const uint64_t since_us = known_hunt((leader + 1) % 3)->pause.since_us;
-    rig_run(rig, 11000);
+    sim_run(sim, 11000);
     pause_hunt();
     assert_true(known_hunt((leader + 1) % 3)->pause.since_us == since_us);
 
-    rig_restart(rig, leader);
-    rig_run(rig, 5000); /* snapshots are taken meanwhile */
+    sim_restart(sim, leader);
+    sim_run(sim, 5000); /* snapshots are taken meanwhile */
     play_power_off(&play);
     play_power_on(&play);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -174,7 +174,7 @@ TEST(a_pause_survives_leader_changes_and_restarts)
 static struct definition *timed_hunt(void)
 {
     struct definition *definition = play_hunt(1);
-    const int64_t start_ms = (int64_t)(RIG_START_US / 1000);
+    const int64_t start_ms = (int64_t)(SIM_START_US / 1000);
     struct treasure *treasures = definition->treasures;
     definition->has_closes_at = definition->has_frozen_at = true;
     definition->closes_at_ms = start_ms + 20000;
@@ -189,12 +189,12 @@ static struct definition *timed_hunt(void)
 
 TEST(every_time_of_the_hunt_moves_by_the_pause)
 {
-    const int64_t start_ms = (int64_t)(RIG_START_US / 1000);
+    const int64_t start_ms = (int64_t)(SIM_START_US / 1000);
     play_init_with(&play, 3, RANGES, EPOCH_MS, timed_hunt());
     const uint32_t points = play_now(&play, 0, 0, PLAY_OWN + 1).points;
     pause_hunt();
     const uint64_t since_us = known_hunt(0)->pause.since_us;
-    rig_run(rig, 30000);
+    sim_run(sim, 30000);
     resume_hunt(true);
     const struct hunt *hunt = known_hunt(1);
     const uint64_t resumed_ms = hunt->pause.until_epoch * EPOCH_MS;
@@ -221,13 +221,13 @@ static enum outcome claim_made_at(uint32_t number, int64_t time_ms)
     struct play_sent *sent = play_next_claim(&play, 0, number, PLAY_OWN);
     sent->action.time_ms = time_ms;
     (void)play_send(&play, sent);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     return play_answer(&play, sent)->outcome;
 }
 
 TEST(extending_a_late_hunt_counts_only_finds_made_before_it_closed)
 {
-    const int64_t closes_ms = (int64_t)(RIG_START_US / 1000) + 8000;
+    const int64_t closes_ms = (int64_t)(SIM_START_US / 1000) + 8000;
     struct definition *definition = play_hunt(1);
     definition->has_closes_at = true;
     definition->closes_at_ms = closes_ms;
@@ -235,7 +235,7 @@ TEST(extending_a_late_hunt_counts_only_finds_made_before_it_closed)
     play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
     play_run_to_epoch(&play, (uint64_t)closes_ms / EPOCH_MS + 2);
     pause_hunt();
-    rig_run(rig, 10000);
+    sim_run(sim, 10000);
     resume_hunt(true);
     assert_int_equal(claim_made_at(0, closes_ms + 1000), OUTCOME_ENDED);
     assert_int_equal(claim_made_at(1, closes_ms - 1000), OUTCOME_FOUND);
@@ -248,7 +248,7 @@ TEST(no_time_moves_unless_a_shift_is_requested)
 {
     play_init_with(&play, 1, RANGES, EPOCH_MS, timed_hunt());
     pause_hunt();
-    rig_run(rig, 30000);
+    sim_run(sim, 30000);
     resume_hunt(false);
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_ENDED);
     play_fini(&play);
@@ -259,7 +259,7 @@ TEST(a_pause_during_a_pending_resume_starts_at_the_resume)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     const uint64_t resumes = order(HUNT_RESUME, false)->active_from_epoch;
-    assert_true(resumes > rig_epoch(rig));
+    assert_true(resumes > sim_epoch(sim));
     pause_hunt();
     assert_true(known_hunt(0)->pause.since_us == resumes * EPOCH_MS * 1000);
     play_run_to_epoch(&play, resumes + 1);
@@ -280,9 +280,9 @@ TEST(a_pause_is_rejected_while_a_resume_is_undecided)
         .kind = EVENT_HUNT,
         .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT},
     };
-    rig_event(rig, 0, &resume);
+    sim_event(sim, 0, &resume);
     assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_CONFLICT);
-    RIG_AWAIT(rig, known_hunt(0)->pause.until_epoch != RECORD_NO_EPOCH, 1000);
+    SIM_AWAIT(sim, known_hunt(0)->pause.until_epoch != RECORD_NO_EPOCH, 1000);
     assert_int_equal(known_hunt(0)->pause.number, 1);
     play_fini(&play);
 }
@@ -290,25 +290,25 @@ TEST(a_pause_is_rejected_while_a_resume_is_undecided)
 /* The first reply may have been lost while the resume is in progress. */
 TEST(a_retried_resume_waits_for_the_same_version)
 {
-    rig_init_at(rig, RIG_TWO_PHASE, 3, RANGES, EPOCH_MS);
+    sim_init_at(sim, SIM_TWO_PHASE, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     pause_hunt();
     const struct cluster_event event = {
         .kind = EVENT_HUNT,
         .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
     };
-    const uint32_t answers = rig->defined_count;
-    rig->silent_group = 1; /* so that it cannot be decided yet */
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    rig_run(rig, 1000);
-    assert_int_equal(rig->defined_count, answers);
+    const uint32_t answers = sim->defined_count;
+    sim->silent_group = 1; /* so that it cannot be decided yet */
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
+    sim_run(sim, 1000);
+    assert_int_equal(sim->defined_count, answers);
     /* The pending resume shifts the times, and this request does not ask for that. */
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_CONFLICT);
-    rig->silent_group = RIG_NO_GROUP;
-    const struct rig_defined *again = order(HUNT_RESUME, true);
+    sim->silent_group = SIM_NO_GROUP;
+    const struct sim_defined *again = order(HUNT_RESUME, true);
     assert_int_equal(again->status, STATUS_OK);
     assert_int_equal(again->version, 2);
-    assert_int_equal(rig->defined_count, answers + 3);
+    assert_int_equal(sim->defined_count, answers + 3);
     assert_true(known_hunt(0)->pause.until_epoch == again->active_from_epoch);
     play_fini(&play);
 }
@@ -318,7 +318,7 @@ TEST(an_upload_does_not_end_a_pause)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     pause_hunt();
     play_define(&play, play_hunt(2));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
     const struct result result = play_now(&play, 0, 0, PLAY_OWN);
     assert_paused(&result);
     assert_int_equal(result.definition_version, 2);
@@ -331,7 +331,7 @@ TEST(an_upload_does_not_end_a_pause)
 
 TEST(a_pause_is_rejected_at_an_older_level)
 {
-    rig_init_old(rig, 3, RANGES, EPOCH_MS);
+    sim_init_old(sim, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_UNSUPPORTED);
     assert_int_equal(order(HUNT_RESUME, false)->status, STATUS_UNSUPPORTED);

@@ -15,12 +15,12 @@
 #define FILE_BYTES  1000
 #define PATIENCE_MS 60000
 
-#define AWAIT(condition) RIG_POLL(rig, condition, PATIENCE_MS, 5)
+#define AWAIT(condition) SIM_POLL(sim, condition, PATIENCE_MS, 5)
 
 static uint32_t leader(void)
 {
-    AWAIT(rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE);
-    return rig_leader(rig, GROUP_SYSTEM);
+    AWAIT(sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE);
+    return sim_leader(sim, GROUP_SYSTEM);
 }
 
 static const struct hunt *find(const char *id)
@@ -42,8 +42,8 @@ static bool all_agree(void)
 {
     const uint64_t digest = system_state_digest(system_of(leader()));
     bool agree = true;
-    for (uint32_t node = 0; agree && node < rig->count; node++)
-        agree = rig->nodes[node].off || system_state_digest(system_of(node)) == digest;
+    for (uint32_t node = 0; agree && node < sim->count; node++)
+        agree = sim->nodes[node].off || system_state_digest(system_of(node)) == digest;
     return agree;
 }
 
@@ -64,13 +64,13 @@ static enum status command(struct hunt_command given)
 static void submit(struct hunt_command given)
 {
     given.token = ++play.token;
-    rig_event(rig, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = given});
+    sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = given});
 }
 
 static void run_until_in_force(void)
 {
     play_run_to_epoch(&play, hunt_newest_active(harbour())->active_from_epoch);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
 }
 
 static void run_again(void)
@@ -86,7 +86,7 @@ static struct result first_claim(uint16_t hunt, uint32_t range, uint16_t treasur
     struct play_sent *sent = play_next_claim(&play, range, 0, treasure);
     sent->action.hunt = hunt;
     (void)play_send(&play, sent);
-    AWAIT(rig_result(rig, sent->token, 0) != NULL);
+    AWAIT(sim_result(sim, sent->token, 0) != NULL);
     return *play_answer(&play, sent);
 }
 
@@ -132,7 +132,7 @@ static void assert_second_run_is_furnished(uint32_t node)
 static int end(void **state)
 {
     (void)state;
-    const uint32_t errors = rig->error_count;
+    const uint32_t errors = sim->error_count;
     play_fini(&play);
     memset(&play, 0, sizeof play);
     return (int)errors;
@@ -147,7 +147,7 @@ TEST(the_new_run_has_no_scores_prizes_pause_or_message)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
     (void)play_claim(&play, 0, 1, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig) + 1);
+    play_settle(&play, sim_epoch(sim) + 1);
     assert_int_equal(1, play_awards(&play, 0, PLAY_RARE));
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE}));
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_RESUME}));
@@ -157,20 +157,20 @@ TEST(the_new_run_has_no_scores_prizes_pause_or_message)
                          .kind = HUNT_TELL, .text = (const uint8_t *)"Bye", .text_bytes = 3}));
     const uint64_t instance = definition_of(harbour())->instance;
     run_again();
-    assert_int_equal(3, rig->defined.version);
-    assert_int_equal(0, rig->defined.missing_count);
+    assert_int_equal(3, sim->defined.version);
+    assert_int_equal(0, sim->defined.missing_count);
     assert_int_not_equal(instance, definition_of(harbour())->instance);
     assert_string_equal("", harbour()->message);
-    assert_false(hunt_paused(harbour(), rig_epoch(rig)));
+    assert_false(hunt_paused(harbour(), sim_epoch(sim)));
 
     const uint16_t number = harbour()->number;
     assert_int_equal(OUTCOME_PENDING, first_claim(number, 0, PLAY_RARE).outcome);
     assert_int_equal(OUTCOME_FOUND, first_claim(number, 1, PLAY_OWN).outcome);
-    play_settle(&play, rig_epoch(rig) + 1);
+    play_settle(&play, sim_epoch(sim) + 1);
     assert_int_equal(1, engine_awarded(play_leading(&play, 1), number, PLAY_RARE));
     /* The previous run's last version resumed pause 1, which must not end this one's. */
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE, .hunt = number}));
-    assert_true(hunt_paused(harbour(), rig_epoch(rig)));
+    assert_true(hunt_paused(harbour(), sim_epoch(sim)));
     assert_int_equal(0, definition_of(harbour())->resumes);
 
     AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
@@ -225,7 +225,7 @@ static struct definition *decaying_hunt(int64_t delay_ms)
 static void pause_and_extend(void)
 {
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE}));
-    rig_run(rig, EPOCH_MS);
+    sim_run(sim, EPOCH_MS);
     assert_int_equal(STATUS_OK,
                      command((struct hunt_command){.kind = HUNT_RESUME, .extends = true}));
     run_until_in_force();
@@ -238,7 +238,7 @@ static int64_t delay_ms(uint16_t treasure)
 
 TEST(the_new_run_decays_without_the_pauses_unless_an_upload_changed_the_delay)
 {
-    rig_init_taking(rig, 3, RANGES, EPOCH_MS, 100);
+    sim_init_with_snapshots(sim, 3, RANGES, EPOCH_MS, 100);
     play_begin(&play, decaying_hunt(500));
     pause_and_extend();
     pause_and_extend();
@@ -247,7 +247,7 @@ TEST(the_new_run_decays_without_the_pauses_unless_an_upload_changed_the_delay)
     edited->treasures[PLAY_OWN + 1].decay_delay_ms = 60000;
     play_define(&play, edited);
     run_until_in_force();
-    assert_true(disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->compacted > 0);
+    assert_true(disk_find(&sim->nodes[0].disk, GROUP_SYSTEM)->compacted > 0);
     play_power_off(&play);
     play_power_on(&play);
     run_again();
@@ -259,7 +259,7 @@ TEST(the_new_run_waits_for_late_claims_without_the_pauses)
 {
     struct definition *definition = play_hunt(1);
     definition->has_closes_at = true;
-    definition->closes_at_ms = (int64_t)(RIG_START_US / 1000);
+    definition->closes_at_ms = (int64_t)(SIM_START_US / 1000);
     definition->late_ms = 60000;
     play_init_with(&play, 3, RANGES, EPOCH_MS, definition);
     pause_and_extend();
@@ -271,30 +271,30 @@ TEST(the_new_run_waits_for_late_claims_without_the_pauses)
 /* The first three nodes hold the system group, and the fourth a copy. */
 TEST(replicas_copies_and_snapshots_keep_the_pictures_and_the_organiser)
 {
-    rig_init_empty(rig, 4, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 600000;
-    rig->snapshot_bytes = 100;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    rig_join(rig, 3, 0);
-    rig_run(rig, 5000);
+    sim_init_empty(sim, 4, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 600000;
+    sim->snapshot_bytes = 100;
+    sim_found(sim, 3);
+    sim_settle(sim);
+    sim_join(sim, 3, 0);
+    sim_run(sim, 5000);
     play_define(&play, joinable_hunt());
     furnish();
     const uint64_t index = play_log_end(&play, leader(), GROUP_SYSTEM) + 1;
     run_again();
     AWAIT(all_agree());
     assert_false(system_is_ours(core(3)));
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         assert_second_run_is_furnished(node);
 
     /* The purge of the previous run replaces the log by a snapshot. */
     for (uint32_t node = 0; node < 3; node++)
-        AWAIT(disk_find(&rig->nodes[node].disk, GROUP_SYSTEM)->compacted >= index);
+        AWAIT(disk_find(&sim->nodes[node].disk, GROUP_SYSTEM)->compacted >= index);
     play_power_off(&play);
     play_power_on(&play);
     AWAIT(all_agree());
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         assert_second_run_is_furnished(node);
 }
 
@@ -303,22 +303,22 @@ TEST(the_system_group_purges_the_previous_run)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_int_equal(STATUS_OK, command(rerun_of(harbour(), false)));
     struct cluster_backup backup;
-    AWAIT(cluster_backup(rig->nodes[leader()].core, GROUP_SYSTEM, 0, &backup));
-    assert_in_range(backup.purge_epoch, 1, rig_epoch(rig));
+    AWAIT(cluster_backup(sim->nodes[leader()].core, GROUP_SYSTEM, 0, &backup));
+    assert_in_range(backup.purge_epoch, 1, sim_epoch(sim));
 }
 
 TEST(a_hunt_from_an_earlier_level_runs_again_once_the_level_has_risen)
 {
-    rig_init_at(rig, LEVEL_HUNT_INSTANCE - 1, 3, RANGES, EPOCH_MS);
+    sim_init_at(sim, LEVEL_HUNT_INSTANCE - 1, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
     assert_int_equal(0, definition_of(harbour())->instance);
     assert_int_equal(STATUS_UNSUPPORTED, command(rerun_of(harbour(), false)));
-    for (uint32_t node = 0; node < rig->count; node++) {
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
+    for (uint32_t node = 0; node < sim->count; node++) {
+        sim->nodes[node].knows = 0;
+        sim_restart(sim, node);
     }
-    rig_settle(rig);
+    sim_settle(sim);
     AWAIT(system_state_level(system_of(leader())) >= LEVEL_RERUN);
     run_again();
     assert_true(definition_of(harbour())->instance != 0 && definition_of(harbour())->binds_tokens);
@@ -339,10 +339,10 @@ TEST(a_repeated_request_starts_one_run)
     const struct hunt_command rerun = rerun_of(harbour(), true);
     submit(rerun);
     submit(rerun);
-    assert_int_equal(STATUS_CONFLICT, rig->defined.status);
-    AWAIT(rig->defined.status == STATUS_OK);
+    assert_int_equal(STATUS_CONFLICT, sim->defined.status);
+    AWAIT(sim->defined.status == STATUS_OK);
     submit(rerun);
-    assert_int_equal(STATUS_INVALID, rig->defined.status);
+    assert_int_equal(STATUS_INVALID, sim->defined.status);
     assert_int_equal(1, count_reruns());
 }
 
@@ -351,19 +351,19 @@ TEST(a_publication_and_a_rerun_from_the_same_version_exclude_each_other)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct hunt_command outdated = rerun_of(harbour(), true);
     struct definition *changed = play_hunt(2);
-    rig_define(rig, leader(), ++play.token, changed);
+    sim_define(sim, leader(), ++play.token, changed);
     assert_int_equal(STATUS_CONFLICT, command(outdated));
     run_until_in_force();
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     submit(outdated);
-    assert_int_equal(STATUS_CONFLICT, rig->defined.status);
+    assert_int_equal(STATUS_CONFLICT, sim->defined.status);
     assert_int_equal(PLAY_HUNT, harbour()->number);
 
     submit(rerun_of(harbour(), true));
     changed->treasures[PLAY_RARE].supply = 3;
-    rig_define(rig, leader(), ++play.token, changed);
+    sim_define(sim, leader(), ++play.token, changed);
     definition_free(changed);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_int_equal(PLAY_HUNT + 1, harbour()->number);
     assert_int_equal(2, definition_of(harbour())->treasures[PLAY_RARE].supply);
 }
@@ -377,8 +377,8 @@ TEST(a_hunt_runs_again_only_once_its_previous_run_is_freed)
     for (uint32_t tries = 0; !system_state_hunt(system_of(0), PLAY_HUNT)->freed; tries++) {
         assert_true(tries < 4 * BOARDS_KEPT);
         submit(rerun_of(harbour(), false));
-        assert_int_equal(STATUS_CONFLICT, rig->defined.status);
-        rig_run(rig, EPOCH_MS);
+        assert_int_equal(STATUS_CONFLICT, sim->defined.status);
+        sim_run(sim, EPOCH_MS);
     }
     run_again();
     assert_int_equal(PLAY_HUNT + 2, harbour()->number);
@@ -396,10 +396,10 @@ static void add_hunts_until_free(uint32_t free_numbers)
 
 static enum status rerun_status(const char *id, bool by_organiser)
 {
-    const uint32_t replies = rig->defined_count;
+    const uint32_t replies = sim->defined_count;
     submit(rerun_of(find(id), by_organiser));
-    AWAIT(rig->defined_count > replies);
-    return rig->defined.status;
+    AWAIT(sim->defined_count > replies);
+    return sim->defined.status;
 }
 
 TEST(organisers_leave_the_last_numbers_to_others)
@@ -409,19 +409,19 @@ TEST(organisers_leave_the_last_numbers_to_others)
     /* The leader sees enough numbers for each of the two, and the log decides. */
     submit(rerun_of(find("h1"), true));
     submit(rerun_of(find("h2"), true));
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_int_equal(HUNTS_MAX - RERUN_SPARE_YOUNG - 1, find("h1")->number);
     assert_int_equal(2, find("h2")->number);
     assert_int_equal(STATUS_FULL, rerun_status("h2", true));
     assert_int_equal(2, count_reruns());
 
     add_hunts_until_free(RERUN_SPARE);
-    rig_run(rig, (BOARDS_KEPT + 8) * rig->settings.epoch_ms);
+    sim_run(sim, (BOARDS_KEPT + 8) * sim->settings.epoch_ms);
     assert_true(system_state_hunt(system_of(0), 1)->freed);
-    rig_off(rig, 0);
-    rig->nodes[0].offset_us = INT64_C(1000) * (RERUN_YOUNG_MS + 60000);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_off(sim, 0);
+    sim->nodes[0].offset_us = INT64_C(1000) * (RERUN_YOUNG_MS + 60000);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     assert_int_equal(STATUS_OK, rerun_status("h1", true));
     assert_int_equal(STATUS_FULL, rerun_status("h2", true));
     assert_int_equal(STATUS_OK, rerun_status("h2", false));
@@ -435,17 +435,17 @@ TEST(a_lost_range_joins_the_new_run_when_it_returns)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     assert_first_claims(PLAY_HUNT, OUTCOME_FOUND, false);
-    rig->silent_group = 1;
-    rig_run(rig, 5000);
+    sim->silent_group = 1;
+    sim_run(sim, 5000);
     run_again();
-    assert_int_equal(1, rig->defined.missing_count);
-    assert_int_equal(1, rig->defined.missing[0]);
+    assert_int_equal(1, sim->defined.missing_count);
+    assert_int_equal(1, sim->defined.missing[0]);
     assert_int_equal(OUTCOME_FOUND, first_claim(harbour()->number, 0, PLAY_OWN).outcome);
-    rig_run(rig, 2 * BOARDS_KEPT * EPOCH_MS);
+    sim_run(sim, 2 * BOARDS_KEPT * EPOCH_MS);
     assert_int_equal(STATUS_CONFLICT, rerun_status("harbour", false));
 
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     AWAIT(first_claim(harbour()->number, 1, PLAY_OWN).outcome == OUTCOME_FOUND);
     AWAIT(system_state_hunt(system_of(leader()), PLAY_HUNT)->freed);
     assert_first_claims(harbour()->number, OUTCOME_FOUND, true);
@@ -462,11 +462,11 @@ TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
         const uint32_t failing = leader();
         const struct hunt_command rerun = rerun_of(harbour(), true);
         if (ms == 0)
-            rig->nodes[failing].mute = true;
+            sim->nodes[failing].mute = true;
         submit(rerun);
-        rig_run(rig, ms);
-        rig_off(rig, failing);
-        rig_settle(rig);
+        sim_run(sim, ms);
+        sim_off(sim, failing);
+        sim_settle(sim);
         if (harbour()->number == PLAY_HUNT)
             assert_int_equal(STATUS_OK, command(rerun));
         else
@@ -480,20 +480,20 @@ TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
 
 static void recover(void)
 {
-    const struct recover_disk left = {.disk = &rig->nodes[0].disk,
+    const struct recover_disk left = {.disk = &sim->nodes[0].disk,
                                       .cluster = 1,
-                                      .node = rig->members[0].id,
-                                      .settings = &rig->settings};
+                                      .node = sim->members[0].id,
+                                      .settings = &sim->settings};
     const struct recovery_config config = {
-        .cluster = 77, .self = rig->members[0], .index_secret = 5};
+        .cluster = 77, .self = sim->members[0], .index_secret = 5};
     struct disk disk;
     disk_init(&disk);
     assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
-    rig_put_back(rig, 0, &disk);
+    sim_put_back(sim, 0, &disk);
     disk_fini(&disk);
-    rig_run(rig, EPOCH_MS);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_run(sim, EPOCH_MS);
+    sim_restart(sim, 0);
+    sim_settle(sim);
 }
 
 enum damage { INTACT, STALE_RANGES, STALE_SYSTEM, NO_SYSTEM, DAMAGES };
@@ -516,7 +516,7 @@ static void recover_after_a_rerun(enum damage damage, bool in_force)
     const uint64_t instance = definition_of(harbour())->instance;
     if (in_force)
         run_until_in_force();
-    rig_run(rig, 10);
+    sim_run(sim, 10);
     play_power_off(&play);
     for (uint32_t range = 0; damage == STALE_RANGES && range < RANGES; range++)
         truncate_log(range, range_ends[range]);
@@ -528,7 +528,7 @@ static void recover_after_a_rerun(enum damage damage, bool in_force)
     assert_int_equal(instance, definition_of(harbour())->instance);
     if (damage == INTACT || damage == STALE_RANGES)
         assert_second_run_is_furnished(0);
-    rig_run(rig, 4 * EPOCH_MS);
+    sim_run(sim, 4 * EPOCH_MS);
     assert_first_claims(harbour()->number, OUTCOME_FOUND, false);
     AWAIT(system_state_hunt(system_of(0), PLAY_HUNT)->freed);
     assert_int_equal(1, engine_players(play_leading(&play, 0)));

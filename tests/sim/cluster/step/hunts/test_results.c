@@ -6,13 +6,13 @@ TEST_FIXTURE(NULL, scenario_end);
 
 static int64_t now_ms(void)
 {
-    return (int64_t)((RIG_START_US + rig->now_us) / 1000);
+    return (int64_t)((SIM_START_US + sim->now_us) / 1000);
 }
 
 static void run_until_ms(int64_t ms)
 {
     assert_true(now_ms() <= ms);
-    rig_run(rig, (uint32_t)(ms - now_ms()));
+    sim_run(sim, (uint32_t)(ms - now_ms()));
 }
 
 /* --- Supplies --------------------------------------------------------------------------------- */
@@ -28,9 +28,9 @@ static void claim_prize(uint32_t range, uint32_t players, uint32_t version)
 
 static void assert_winners(uint32_t supply)
 {
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(supply, play_assert_earliest_won(&play, PLAY_RARE, supply));
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
 }
 
 static void publish_behind_the_late_range(struct definition *before, struct definition *after)
@@ -45,7 +45,7 @@ TEST(a_lowered_supply_governs_a_range_that_has_not_heard_of_it)
 {
     publish_behind_the_late_range(play_hunt(5), play_hunt(1));
     /* No ledger of the claims' epoch announces it any more. */
-    rig_run(rig, 5 * EPOCH_MS);
+    sim_run(sim, 5 * EPOCH_MS);
     claim_prize(late_range, 4, 1);
     assert_winners(1);
 }
@@ -64,11 +64,11 @@ TEST(a_removed_prize_is_not_awarded_and_the_late_range_plays_on)
     without->treasures[PLAY_RARE].id = (struct name){"plain"};
     without->treasures[PLAY_RARE].supply = 0;
     publish_behind_the_late_range(play_hunt(1), without);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     claim_prize(late_range, 1, 1);
     let_the_leader_hear();
     assert_int_equal(2, claim_in(PLAY_HUNT, late_range, 1, PLAY_OWN).definition_version);
-    assert_int_equal(epoch, rig_epoch(rig));
+    assert_int_equal(epoch, sim_epoch(sim));
     play_settle(&play, epoch);
     assert_int_equal(OUTCOME_LOST, play_receipt(&play, &play.sent[0]).outcome);
 }
@@ -76,7 +76,7 @@ TEST(a_removed_prize_is_not_awarded_and_the_late_range_plays_on)
 TEST(a_supply_is_announced_if_an_amendment_replaces_its_version_before_its_epoch)
 {
     begin_at(0, play_hunt(5));
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     const uint64_t epoch = publish(play_hunt(1), false)->active_from_epoch;
     struct definition *amended = play_hunt(1);
     amended->has_closes_at = true;
@@ -91,11 +91,11 @@ TEST(a_supply_is_announced_if_an_amendment_replaces_its_version_before_its_epoch
 static void restart_from_snapshots(void)
 {
     for (uint32_t node = 0; node < 3; node++)
-        rig_restart_taking(rig, node, 1);
-    rig_settle(rig);
-    rig_run(rig, 3 * EPOCH_MS);
+        sim_restart_with_snapshots(sim, node, 1);
+    sim_settle(sim);
+    sim_run(sim, 3 * EPOCH_MS);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_true(disk_find(&rig->nodes[0].disk, range)->compacted > 0);
+        assert_true(disk_find(&sim->nodes[0].disk, range)->compacted > 0);
     play_power_off(&play);
     play_power_on(&play);
 }
@@ -116,14 +116,14 @@ static void rise_from_level_12(struct definition *hunt)
 
 static bool has_risen(void)
 {
-    return cluster_level(core(rig_leader(rig, GROUP_SYSTEM))) >= LEVEL_SUPPLY_TABLES;
+    return cluster_level(core(sim_leader(sim, GROUP_SYSTEM))) >= LEVEL_SUPPLY_TABLES;
 }
 
 TEST(the_rise_announces_the_active_version)
 {
     rise_from_level_12(play_hunt(2));
-    RIG_AWAIT(rig, has_risen(), 10000);
-    rig_run(rig, 3 * EPOCH_MS);
+    SIM_AWAIT(sim, has_risen(), 10000);
+    sim_run(sim, 3 * EPOCH_MS);
     claim_prize(0, 3, 1);
     assert_winners(2);
 }
@@ -136,9 +136,9 @@ TEST(the_rise_announces_a_waiting_version)
     while (!has_risen()) {
         assert_int_equal(STATUS_OK, publish(play_hunt(++supply), false)->status);
         for (uint32_t ms = 0; ms < EPOCH_MS / 2 && !has_risen(); ms++)
-            rig_run(rig, 1);
+            sim_run(sim, 1);
     }
-    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
     run_until_in_force(PLAY_HUNT);
     claim_prize(0, supply + 1, supply);
     assert_winners(supply);
@@ -148,13 +148,13 @@ TEST(a_range_that_has_not_risen_settles_no_table_that_it_would_forget)
 {
     rise_from_level_12(play_hunt(2));
     cut_a_leader_off_from_the_system();
-    RIG_AWAIT(rig, has_risen(), 10000);
-    rig_run(rig, 3 * EPOCH_MS);
+    SIM_AWAIT(sim, has_risen(), 10000);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_true(range_state_rules(leading(late_range)) < LEVEL_SUPPLY_TABLES);
     const uint64_t log_end = play_log_end(&play, late_node, late_range);
     claim_prize(late_range, 1, 1);
     claim_prize(prompt_range, 2, 1);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_int_equal(0, play_count_records(&play, late_node, late_range, log_end, RECORD_SETTLE));
     let_the_leader_hear();
     assert_winners(2);
@@ -174,7 +174,7 @@ static struct definition *closing_hunt(int64_t closes_at_ms)
 static int64_t begin_closing(uint32_t level)
 {
     begin_at(level, play_hunt(1));
-    const int64_t end_ms = (int64_t)(rig_epoch(rig) + 6) * EPOCH_MS + EPOCH_MS / 2;
+    const int64_t end_ms = (int64_t)(sim_epoch(sim) + 6) * EPOCH_MS + EPOCH_MS / 2;
     play_define(&play, closing_hunt(end_ms));
     run_until_in_force(PLAY_HUNT);
     return end_ms;
@@ -192,7 +192,7 @@ static bool is_final(uint32_t node)
 
 static void assert_not_final_until(int64_t ms)
 {
-    for (; now_ms() < ms; rig_run(rig, 50)) {
+    for (; now_ms() < ms; sim_run(sim, 50)) {
         for (uint32_t node = 0; node < 3; node++)
             assert_false(is_final(node));
     }
@@ -200,7 +200,7 @@ static void assert_not_final_until(int64_t ms)
 
 static void await_final(void)
 {
-    RIG_POLL(rig, is_final(0) && is_final(1) && is_final(2), 4 * EPOCH_MS, 10);
+    SIM_POLL(sim, is_final(0) && is_final(1) && is_final(2), 4 * EPOCH_MS, 10);
 }
 
 static void miss_an_extension(uint32_t level)
@@ -250,7 +250,7 @@ TEST(no_board_is_final_while_a_range_has_missed_the_end)
 TEST(a_board_becomes_final_without_the_system_group)
 {
     const int64_t end_ms = begin_closing(0);
-    rig->silent_group = GROUP_SYSTEM;
+    sim->silent_group = GROUP_SYSTEM;
     assert_not_final_until(end_ms);
     await_final();
 }
@@ -260,7 +260,7 @@ TEST(a_board_is_final_only_once_it_counts_the_last_award)
     const int64_t end_ms = begin_closing(0);
     run_until_ms(end_ms - 100);
     claim_prize(0, 1, 2);
-    RIG_AWAIT(rig, is_final(0), 4 * EPOCH_MS);
+    SIM_AWAIT(sim, is_final(0), 4 * EPOCH_MS);
     uint64_t epoch;
     assert_true(merge_complete(cluster_merge(core(0)), &epoch));
     assert_int_equal(epoch, play_receipt(&play, &play.sent[0]).final_epoch);
@@ -272,9 +272,9 @@ static bool stays_final_with(struct definition *hunt)
 {
     play_run_before_end(&play, 200);
     play_define(&play, hunt);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_run(rig, 200);
-    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_run(sim, 200);
+    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
     return is_final(0);
 }
 
@@ -296,7 +296,7 @@ TEST(a_waiting_version_withdraws_the_flag_only_if_it_can_change_the_result)
 static struct result resend(struct play_sent *sent)
 {
     (void)play_send(&play, sent);
-    rig_run(rig, 30);
+    sim_run(sim, 30);
     return *play_answer(&play, sent);
 }
 
@@ -306,7 +306,7 @@ TEST(an_earlier_end_applies_once_it_is_confirmed)
     assert_int_equal(0, publish(closing_hunt(now_ms()), false)->missing_count);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(OUTCOME_ENDED, claim_in(PLAY_HUNT, range, 0, PLAY_RARE).outcome);
-    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
 }
 
 TEST(an_earlier_end_takes_late_claims_at_once_but_gives_them_no_prize)
@@ -321,7 +321,7 @@ TEST(an_earlier_end_takes_late_claims_at_once_but_gives_them_no_prize)
         sent->action.time_ms = now_ms() - 1000;
         assert_int_equal(expected[treasure], resend(sent).outcome);
     }
-    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
 }
 
 TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
@@ -344,9 +344,9 @@ TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
 static struct player_command_result execute(struct player_command command)
 {
     play_ask_player_command(&play, 0, &command);
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
-    assert_int_equal(STATUS_OK, rig->answer.status);
-    return rig->answer.done;
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, sim->answer.status);
+    return sim->answer.done;
 }
 
 static struct player_command joining(uint32_t player, const char *name, bool by_admin)
@@ -387,7 +387,7 @@ TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
 
 static void start_pausing(void)
 {
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_HUNT,
                                       .hunt_command = {.token = ++play.token, .kind = HUNT_PAUSE}});
 }
@@ -412,12 +412,12 @@ static void assert_all_claims(enum outcome outcome)
 static bool shows_pause(uint32_t node)
 {
     return cluster_hunt_paused(core(node), system_state_hunt(system_of(node), PLAY_HUNT),
-                               rig_epoch(rig));
+                               sim_epoch(sim));
 }
 
 static void assert_final_until(int64_t ms)
 {
-    for (; now_ms() < ms; rig_run(rig, 1)) {
+    for (; now_ms() < ms; sim_run(sim, 1)) {
         for (uint32_t node = 0; node < 3; node++) {
             assert_true(is_final(node));
             assert_false(shows_pause(node));
@@ -430,15 +430,15 @@ static void assert_final_until(int64_t ms)
 static void commit_a_pause_after_the_end(uint32_t level)
 {
     const int64_t end_ms = begin_closing(level);
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     assert_int_equal(STATUS_OK, execute(joining(0, "Foxes", false)).status);
-    rig->silent_group = GROUP_SYSTEM;
+    sim->silent_group = GROUP_SYSTEM;
     start_pausing();
-    assert_int_equal(STATUS_UNKNOWN, await_reply(rig->defined_count)->status);
+    assert_int_equal(STATUS_UNKNOWN, await_reply(sim->defined_count)->status);
     run_until_ms(end_ms);
     await_final();
-    rig->silent_group = RIG_NO_GROUP;
-    rig->nodes[(leader + 1) % 3].deaf_to = GROUP_SYSTEM;
+    sim->silent_group = SIM_NO_GROUP;
+    sim->nodes[(leader + 1) % 3].deaf_to = GROUP_SYSTEM;
 }
 
 static enum status rename_first_player(void)
@@ -452,10 +452,10 @@ static void assert_lapsed(void)
 {
     const struct hunt *hunt = system_hunt(PLAY_HUNT);
     assert_int_equal(1, hunt->pause.number);
-    assert_false(hunt_paused(hunt, rig_epoch(rig)));
+    assert_false(hunt_paused(hunt, sim_epoch(sim)));
     assert_int_equal(2, hunt->newest);
     assert_int_equal(
-        1, play_count_records(&play, rig_leader(rig, GROUP_SYSTEM), GROUP_SYSTEM, 1, RECORD_LAPSE));
+        1, play_count_records(&play, sim_leader(sim, GROUP_SYSTEM), GROUP_SYSTEM, 1, RECORD_LAPSE));
 }
 
 TEST(a_pause_that_commits_after_the_end_lapses_and_the_board_stays_final)
@@ -473,7 +473,7 @@ TEST(a_pause_that_commits_after_the_end_lapses_and_the_board_stays_final)
 TEST(at_level_13_a_pause_that_commits_after_the_end_reopens_the_hunt)
 {
     commit_a_pause_after_the_end(LEVEL_LATE_PAUSES - 1);
-    RIG_AWAIT(rig, !is_final(0) && !is_final(1) && !is_final(2), 4 * EPOCH_MS);
+    SIM_AWAIT(sim, !is_final(0) && !is_final(1) && !is_final(2), 4 * EPOCH_MS);
     assert_not_final_until(now_ms() + 2 * EPOCH_MS);
     assert_int_equal(STATUS_OK, rename_first_player());
     assert_all_claims(OUTCOME_NOT_OPEN);
@@ -483,7 +483,7 @@ TEST(at_level_13_a_pause_that_commits_after_the_end_reopens_the_hunt)
 static void pause_at_the_last_moment(void)
 {
     run_until_ms(begin_closing(0) - 1);
-    const struct rig_defined *paused = command(HUNT_PAUSE, false);
+    const struct sim_defined *paused = command(HUNT_PAUSE, false);
     assert_int_equal(STATUS_OK, paused->status);
     assert_int_equal(0, paused->missing_count);
 }
@@ -565,10 +565,10 @@ TEST(a_later_end_pauses_the_range_that_had_the_pause_too_late)
 
 static void recover_from_first_node(void)
 {
-    rig->nodes[late_node].deaf_to = RIG_NO_GROUP;
-    rig->fate = NULL;
+    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->fate = NULL;
     play_power_off(&play);
-    rig_run(rig, EPOCH_MS);
+    sim_run(sim, EPOCH_MS);
     recover_alone(0, 1, 77);
 }
 
@@ -593,20 +593,20 @@ TEST(a_pause_from_level_13_does_not_lapse)
     const int64_t end_ms = begin_closing(LEVEL_LATE_PAUSES - 1);
     assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
     upgrade();
-    RIG_AWAIT(rig, cluster_level(core(0)) >= LEVEL_LATE_PAUSES, 10000);
+    SIM_AWAIT(sim, cluster_level(core(0)) >= LEVEL_LATE_PAUSES, 10000);
     assert_false(system_hunt(PLAY_HUNT)->pause.may_lapse);
     assert_not_final_until(end_ms + 8 * EPOCH_MS);
 }
 
 static struct engine_corrected correct(struct correction correction)
 {
-    rig_event(
-        rig, rig_leader(rig, 0),
+    sim_event(
+        sim, sim_leader(sim, 0),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
-    assert_int_equal(STATUS_OK, rig->answer.status);
-    return rig->answer.corrected;
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, sim->answer.status);
+    return sim->answer.corrected;
 }
 
 TEST(a_pause_after_the_end_does_not_keep_a_prize_from_being_passed_on)
@@ -619,14 +619,14 @@ TEST(a_pause_after_the_end_does_not_keep_a_prize_from_being_passed_on)
     assert_int_equal(0, command(HUNT_PAUSE, false)->missing_count);
     (void)correct(
         (struct correction){.kind = CORRECTION_VOID, .player = play.players[0][0], .seq = 1});
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     const struct correction grant = {
         .kind = CORRECTION_GRANT,
         .player = play.players[0][1],
         .key = hunt_newest_active(system_hunt(PLAY_HUNT))->definition->treasures[PLAY_RARE].id,
         .as_of = as_of};
     assert_int_equal(STATUS_OK, correct(grant).status);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     struct board_entry place;
     assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &grant.player, &place));
     assert_int_equal(PLAY_RARE_POINTS, place.score);

@@ -14,7 +14,7 @@ static uint32_t level; /* that the nodes support; 0: the newest */
 static int two_phase(void **state)
 {
     (void)state;
-    level = RIG_TWO_PHASE;
+    level = SIM_TWO_PHASE;
     return 0;
 }
 
@@ -27,8 +27,8 @@ static int newest_level(void **state)
 
 static void set_level(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig->nodes[node].knows = level;
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim->nodes[node].knows = level;
 }
 
 /* Every treasure has a hint of the maximum length. */
@@ -48,7 +48,7 @@ static size_t start_rollout(uint32_t number, uint16_t treasures)
 {
     struct definition *hunt = hunt_new(number, treasures);
     const size_t bytes = definition_bytes(hunt);
-    rig_define(rig, rig_leader(rig, GROUP_SYSTEM), ++play.token, hunt);
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, hunt);
     definition_free(hunt);
     return bytes;
 }
@@ -56,11 +56,11 @@ static size_t start_rollout(uint32_t number, uint16_t treasures)
 static void begin(uint32_t nodes, uint32_t ranges, uint32_t learn_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, nodes, ranges, EPOCH_MS);
-    rig->caps.learn_bytes = learn_bytes;
+    sim_init_empty(sim, nodes, ranges, EPOCH_MS);
+    sim->caps.learn_bytes = learn_bytes;
     set_level();
-    rig_found(rig, nodes);
-    rig_settle(rig);
+    sim_found(sim, nodes);
+    sim_settle(sim);
 }
 
 static const struct definition *active(uint32_t node, uint32_t range, uint16_t hunt)
@@ -74,7 +74,7 @@ static void assert_one_copy(uint32_t node, size_t bytes)
 {
     assert_non_null(active(node, 0, 0));
     assert_in_range(core(node)->hunt_pool.bytes, bytes, 2 * bytes);
-    for (uint32_t range = 0; range < rig->settings.ranges; range++) {
+    for (uint32_t range = 0; range < sim->settings.ranges; range++) {
         const struct group *group = replicas_group(core(node), range);
         assert_ptr_equal(active(node, 0, 0), active(node, range, 0));
         assert_true(tail_bytes(&group->tail) < bytes);
@@ -86,33 +86,33 @@ static void assert_one_copy(uint32_t node, size_t bytes)
 TEST(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders)
 {
     begin(3, 6, 0);
-    const uint32_t away = (rig_leader(rig, GROUP_SYSTEM) + 1) % 3, other = (away + 1) % 3;
-    rig_off(rig, away);
-    rig_settle(rig);
+    const uint32_t away = (sim_leader(sim, GROUP_SYSTEM) + 1) % 3, other = (away + 1) % 3;
+    sim_off(sim, away);
+    sim_settle(sim);
     const size_t bytes = start_rollout(0, 100);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_one_copy(other, bytes);
 
-    rig_restart(rig, other);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_restart(sim, other);
+    sim_run(sim, 3 * EPOCH_MS);
     assert_one_copy(other, bytes);
 
     /* Two snapshots strand the replicas that are away. */
     for (uint32_t round = 0; round < 3; round++) {
-        rig_restart_taking(rig, other, 100);
-        rig_restart_taking(rig, 3 - away - other, 100);
-        rig_settle(rig);
+        sim_restart_with_snapshots(sim, other, 100);
+        sim_restart_with_snapshots(sim, 3 - away - other, 100);
+        sim_settle(sim);
         struct definition *changed = hunt_new(0, 100);
         changed->treasures[0].points += round + 1;
         play_define(&play, changed);
-        rig_run(rig, 2 * EPOCH_MS);
+        sim_run(sim, 2 * EPOCH_MS);
     }
-    assert_true(disk_find(&rig->nodes[other].disk, 0)->snapshot_index > 0);
+    assert_true(disk_find(&sim->nodes[other].disk, 0)->snapshot_index > 0);
     assert_one_copy(other, bytes);
 
-    rig_restart(rig, away);
-    rig_run(rig, 3 * EPOCH_MS);
-    assert_true(rig->nodes[away].disk.adopted >= rig->settings.ranges);
+    sim_restart(sim, away);
+    sim_run(sim, 3 * EPOCH_MS);
+    assert_true(sim->nodes[away].disk.adopted >= sim->settings.ranges);
     assert_one_copy(away, bytes);
     play_assert_replicas_agree(&play);
     play_fini(&play);
@@ -124,7 +124,7 @@ TEST_AGAIN(a_node_keeps_one_copy_from_its_log_its_snapshots_or_its_leaders, two_
 static uint32_t count_learning(void)
 {
     uint32_t count = 0;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
         count += cluster_range_replica(core(0), range)->logged.learning.index != 0;
     return count;
 }
@@ -134,14 +134,14 @@ TEST(a_rollout_waits_for_the_disk_with_one_window_in_flight)
     begin(1, 32, 0);
     const size_t bytes = start_rollout(0, 200);
     while (count_learning() == 0)
-        rig_run(rig, 1);
-    rig->nodes[0].stuck = true;
-    rig_run(rig, 500);
+        sim_run(sim, 1);
+    sim->nodes[0].stuck = true;
+    sim_run(sim, 500);
     assert_int_equal(LEARN_WINDOW_BYTES_MIN / bytes + 1, count_learning());
-    rig->nodes[0].stuck = false;
-    rig_run(rig, 500);
-    assert_int_equal(1, rig->defined_count);
-    assert_int_equal(STATUS_OK, rig->defined.status);
+    sim->nodes[0].stuck = false;
+    sim_run(sim, 500);
+    assert_int_equal(1, sim->defined_count);
+    assert_int_equal(STATUS_OK, sim->defined.status);
     play_fini(&play);
 }
 
@@ -152,8 +152,8 @@ static uint32_t run_on_disk(uint32_t write_ms, uint32_t writes)
 {
     uint32_t most = 0;
     for (uint32_t ms = 1; ms <= writes * write_ms; ms++) {
-        rig->nodes[0].stuck = ms % write_ms != 0;
-        rig_run(rig, 1);
+        sim->nodes[0].stuck = ms % write_ms != 0;
+        sim_run(sim, 1);
         most = count_learning() > most ? count_learning() : most;
     }
     return most;
@@ -165,15 +165,15 @@ TEST(the_window_grows_on_a_fast_disk_and_shrinks_on_a_slow_one)
     const size_t bytes = start_rollout(0, 200);
     const uint32_t least = (uint32_t)(LEARN_WINDOW_BYTES_MIN / bytes + 1);
     const uint32_t most = (uint32_t)(LEARN_WINDOW_BYTES_MAX / bytes + 1);
-    RIG_AWAIT(rig, count_learning() > 0, 1000);
+    SIM_AWAIT(sim, count_learning() > 0, 1000);
     assert_int_equal(least, run_on_disk(2 * LEARN_PROMPT_MS, 4));
     assert_int_equal(most, run_on_disk(LEARN_PROMPT_MS / 2, 5));
     (void)run_on_disk(2 * LEARN_PROMPT_MS, 4);
     assert_int_equal(least, run_on_disk(2 * LEARN_PROMPT_MS, 2));
-    RIG_AWAIT(rig, rig->defined_count == 1, 1000);
+    SIM_AWAIT(sim, sim->defined_count == 1, 1000);
 
     start_rollout(1, 200);
-    RIG_AWAIT(rig, count_learning() > 0, 1000);
+    SIM_AWAIT(sim, count_learning() > 0, 1000);
     assert_int_equal(least, count_learning());
     play_fini(&play);
 }
@@ -184,49 +184,49 @@ static uint32_t roll_out_slowly(uint32_t write_ms, uint32_t claim_ms)
 {
     begin(1, 16, 1);
     play_define(&play, hunt_new(0, 1));
-    rig_run(rig, 2 * EPOCH_MS);
+    sim_run(sim, 2 * EPOCH_MS);
     start_rollout(1, 1);
     while (count_learning() == 0)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     struct action claim = {.kind = ACTION_CLAIM, .seq = 1};
     while (hash_range(hash_player(&claim.player), 16) != 0)
         claim.player.bytes[0]++;
     uint32_t ms = 1;
-    for (; rig->defined_count == 1; ms++) {
+    for (; sim->defined_count == 1; ms++) {
         assert_true(ms < 2 * PROMISES_MS_MAX);
-        rig->nodes[0].stuck = ms % write_ms != 0;
+        sim->nodes[0].stuck = ms % write_ms != 0;
         if (ms == claim_ms)
-            rig_send(rig, 0, 1000, &claim, 1);
-        rig_run(rig, 1);
+            sim_send(sim, 0, 1000, &claim, 1);
+        sim_run(sim, 1);
     }
-    rig->nodes[0].stuck = false;
+    sim->nodes[0].stuck = false;
     return ms;
 }
 
 TEST_WITH(a_slow_rollout_gets_more_time_while_it_makes_progress, two_phase, newest_level)
 {
     assert_true(roll_out_slowly(500, 0) > PROMISES_PATIENCE_MS + 2000);
-    assert_int_equal(STATUS_OK, rig->defined.status);
+    assert_int_equal(STATUS_OK, sim->defined.status);
     play_fini(&play);
 }
 
 TEST_WITH(a_slow_rollout_is_cancelled_when_it_holds_up_a_claim, two_phase, newest_level)
 {
     assert_in_range(roll_out_slowly(500, 5200), 5200, 6200);
-    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
-    assert_in_range(rig->defined.missing_count, 1, 15);
-    assert_non_null(strstr(rig->warning, "cancelled version 1 of hunt h1"));
-    assert_non_null(strstr(rig->warning, "it delays claims"));
-    rig_run(rig, 200);
-    assert_int_equal(OUTCOME_FOUND, rig_result(rig, 1000, 0)->outcome);
+    assert_int_equal(STATUS_NOT_FOUND, sim->defined.status);
+    assert_in_range(sim->defined.missing_count, 1, 15);
+    assert_non_null(strstr(sim->warning, "cancelled version 1 of hunt h1"));
+    assert_non_null(strstr(sim->warning, "it delays claims"));
+    sim_run(sim, 200);
+    assert_int_equal(OUTCOME_FOUND, sim_result(sim, 1000, 0)->outcome);
     play_fini(&play);
 }
 
 TEST_WITH(a_slow_rollout_is_cancelled_after_a_minute, two_phase, newest_level)
 {
     assert_in_range(roll_out_slowly(4500, 0), PROMISES_MS_MAX, PROMISES_MS_MAX + 4600);
-    assert_int_equal(STATUS_NOT_FOUND, rig->defined.status);
-    assert_non_null(strstr(rig->warning, "it takes too long"));
+    assert_int_equal(STATUS_NOT_FOUND, sim->defined.status);
+    assert_non_null(strstr(sim->warning, "it takes too long"));
     play_fini(&play);
 }
 
@@ -235,10 +235,10 @@ TEST(the_most_hunts_can_be_published_at_once_to_the_most_ranges)
     begin(1, RANGES_MAX, 0);
     for (uint32_t i = 0; i < HUNTS_MAX; i++)
         start_rollout(i, 1);
-    while (rig->defined_count < HUNTS_MAX)
-        rig_run(rig, 1);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, 100);
+    while (sim->defined_count < HUNTS_MAX)
+        sim_run(sim, 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, 100);
     for (uint16_t hunt = 0; hunt < HUNTS_MAX; hunt++) {
         assert_non_null(active(0, 0, hunt));
         assert_ptr_equal(active(0, 0, hunt), active(0, RANGES_MAX - 1, hunt));
@@ -252,13 +252,13 @@ TEST_AGAIN(the_most_hunts_can_be_published_at_once_to_the_most_ranges, two_phase
 static void move_a_range_leader_away(uint32_t trip_ms)
 {
     uint32_t range = 0;
-    while (rig_leader(rig, range) == rig_leader(rig, GROUP_SYSTEM)) {
+    while (sim_leader(sim, range) == sim_leader(sim, GROUP_SYSTEM)) {
         range++;
-        assert_true(range < rig->settings.ranges);
+        assert_true(range < sim->settings.ranges);
     }
-    const uint32_t far = rig_leader(rig, range);
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig->trips_ms[node][far] = rig->trips_ms[far][node] = node != far ? trip_ms : 0;
+    const uint32_t far = sim_leader(sim, range);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim->trips_ms[node][far] = sim->trips_ms[far][node] = node != far ? trip_ms : 0;
 }
 
 /* One leader is two epochs away, so its promises are out of date once they are applied.
@@ -267,15 +267,15 @@ static void claim_during_endless_rollouts(uint32_t hunts)
 {
     enum { RANGES = 6, TRIP_MS = 200, ROUNDS = 5, WAIT_MS_MAX = 4000 };
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, RANGES, TRIP_MS / 2);
-    rig->round_trip_ms = TRIP_MS;
+    sim_init_empty(sim, 3, RANGES, TRIP_MS / 2);
+    sim->round_trip_ms = TRIP_MS;
     set_level();
-    rig_found(rig, 3);
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 1; i <= hunts; i++)
         play_define(&play, hunt_new(i, 1));
     move_a_range_leader_away(TRIP_MS);
-    const struct system_state *system = core(rig_leader(rig, GROUP_SYSTEM))->system;
+    const struct system_state *system = core(sim_leader(sim, GROUP_SYSTEM))->system;
     for (uint32_t round = 0; round < ROUNDS; round++) {
         const struct play_sent *sent[RANGES];
         for (uint32_t range = 0; range < RANGES; range++)
@@ -285,16 +285,16 @@ static void claim_during_endless_rollouts(uint32_t hunts)
                 if (hunt_undecided(system_state_hunt(system, i)) == NULL)
                     start_rollout(i, 1);
             }
-            rig_run(rig, 10);
+            sim_run(sim, 10);
         }
         for (uint32_t range = 0; range < RANGES; range++) {
-            assert_non_null(rig_result(rig, sent[range]->token, 0));
-            assert_int_equal(OUTCOME_FOUND, rig_result(rig, sent[range]->token, 0)->outcome);
+            assert_non_null(sim_result(sim, sent[range]->token, 0));
+            assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent[range]->token, 0)->outcome);
         }
     }
     for (uint32_t i = 1; i <= hunts; i++)
         assert_true(hunt_newest_active(system_state_hunt(system, i))->version > ROUNDS);
-    assert_null(strstr(rig->warning, "cancelled"));
+    assert_null(strstr(sim->warning, "cancelled"));
     play_fini(&play);
 }
 
@@ -312,9 +312,9 @@ TEST(overlapping_rollouts_starve_neither_claims_nor_each_other)
 
 TEST_AGAIN(overlapping_rollouts_starve_neither_claims_nor_each_other, two_phase, newest_level);
 
-static enum rig_fate lose_promises(const struct message *message)
+static enum sim_fate lose_promises(const struct message *message)
 {
-    return message->kind == MESSAGE_LEARNED ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_LEARNED ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* Runs until a range is led by a node with, or without, a replica of the system group, other than
@@ -323,10 +323,10 @@ static uint32_t await_range_leader(bool has_system_replica)
 {
     for (uint32_t ms = 0;; ms += 1000) {
         assert_true(ms < PLAY_GROWN_MS);
-        rig_run(rig, 1000);
-        for (uint32_t range = 0; range < rig->settings.ranges; range++) {
-            const uint32_t node = rig_leader(rig, range);
-            if (node != RIG_NO_NODE && node != rig_leader(rig, GROUP_SYSTEM) &&
+        sim_run(sim, 1000);
+        for (uint32_t range = 0; range < sim->settings.ranges; range++) {
+            const uint32_t node = sim_leader(sim, range);
+            if (node != SIM_NO_NODE && node != sim_leader(sim, GROUP_SYSTEM) &&
                 (core(node)->system_replica != NULL) == has_system_replica)
                 return range;
         }
@@ -338,29 +338,29 @@ static uint32_t await_range_leader(bool has_system_replica)
 static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decided)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 5, PLAY_RANGES_MAX, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->spread_after_ms = SPREAD_AFTER_MS;
+    sim_init_empty(sim, 5, PLAY_RANGES_MAX, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->spread_after_ms = SPREAD_AFTER_MS;
     set_level();
-    rig_found(rig, 1);
+    sim_found(sim, 1);
     play_begin(&play, play_hunt(1));
     play_grow(&play, 5);
-    rig_run(rig, 10000);
-    const uint32_t range = await_range_leader(has_system_replica), node = rig_leader(rig, range);
-    rig->fate = lose_promises;
+    sim_run(sim, 10000);
+    const uint32_t range = await_range_leader(has_system_replica), node = sim_leader(sim, range);
+    sim->fate = lose_promises;
     start_rollout(1, 1);
-    rig_run(rig, 5 * EPOCH_MS / 2);
+    sim_run(sim, 5 * EPOCH_MS / 2);
     const struct play_sent *sent = play_claim(&play, range, 0, PLAY_OWN);
-    rig_run(rig, 100);
-    assert_null(rig_result(rig, sent->token, 0));
+    sim_run(sim, 100);
+    assert_null(sim_result(sim, sent->token, 0));
 
-    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_STOP});
     if (gets_decided)
-        rig->fate = NULL;
-    rig_run(rig, 2000);
+        sim->fate = NULL;
+    sim_run(sim, 2000);
     assert_false(cluster_busy(core(node)));
-    assert_int_not_equal(node, rig_leader(rig, range));
-    assert_int_not_equal(RIG_NO_NODE, rig_leader(rig, range));
+    assert_int_not_equal(node, sim_leader(sim, range));
+    assert_int_not_equal(SIM_NO_NODE, sim_leader(sim, range));
     const enum outcome outcome = play_answer(&play, sent)->outcome;
     play_fini(&play);
     return outcome;

@@ -13,7 +13,7 @@
 static void play_an_epoch(void)
 {
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
     play_claim_everywhere(&play, 2, 2, PLAY_BELL);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -21,7 +21,7 @@ static void play_an_epoch(void)
         play_react(&play, range, 1, to, &PLAY_FIRE);
         play_react(&play, (range + 1) % RANGES, 1, to, &PLAY_FIRE);
     }
-    rig_run(rig, 40);
+    sim_run(sim, 40);
 }
 
 /* Asserts on every node the expected results of play_an_epoch with a PLAY_RARE supply of three,
@@ -42,11 +42,11 @@ static void assert_goes_on(void)
 {
     const int64_t before = play_points(&play, 0);
     play_define(&play, play_hunt(4)); /* one more */
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     const struct play_sent *fourth = play_claim(&play, 3, 20, PLAY_RARE);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     const struct play_sent *fifth = play_claim(&play, 0, 20, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_receipt(&play, fourth).outcome, OUTCOME_WON);
     assert_int_equal(play_receipt(&play, fifth).outcome, OUTCOME_LOST);
     play_assert_points(&play, before + PLAY_RARE_POINTS);
@@ -56,11 +56,11 @@ static void assert_goes_on(void)
 /* Runs until no write or message is in flight. */
 static void come_to_rest(void)
 {
-    const uint64_t epoch = rig_epoch(rig);
-    rig_run(rig, 500);
-    assert_true(rig_epoch(rig) == epoch);
-    for (uint32_t node = 0; node < rig->count; node++) {
-        assert_true(disk_next_us(&rig->nodes[node].disk) == UINT64_MAX);
+    const uint64_t epoch = sim_epoch(sim);
+    sim_run(sim, 500);
+    assert_true(sim_epoch(sim) == epoch);
+    for (uint32_t node = 0; node < sim->count; node++) {
+        assert_true(disk_next_us(&sim->nodes[node].disk) == UINT64_MAX);
         for (uint32_t range = 0; range < RANGES; range++)
             assert_true(play_log_end(&play, node, range) == play_log_end(&play, 0, range));
     }
@@ -71,7 +71,7 @@ static void come_to_rest(void)
 /* The index of the first SETTLE of an epoch's settlement in a log; 0: there is none. */
 static uint64_t find_settle(uint32_t range, uint64_t epoch, uint32_t *ret_parts)
 {
-    const struct disk_group *group = disk_find(&rig->nodes[0].disk, range);
+    const struct disk_group *group = disk_find(&sim->nodes[0].disk, range);
     for (uint64_t index = 1; index <= group->count; index++) {
         const struct log_entry *entry = &group->entries[index - 1];
         struct record record;
@@ -94,7 +94,7 @@ TEST(a_settlement_that_is_logged_twice_counts_once)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 10000, 3);
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_an_epoch();
         play_settle(&play, epoch);
         come_to_rest();
@@ -107,14 +107,14 @@ TEST(a_settlement_that_is_logged_twice_counts_once)
             assert_true(index > 0 && parts == 1);
             for (uint32_t node = 0; node < nodes; node++) {
                 const struct log_entry again =
-                    disk_find(&rig->nodes[node].disk, range)->entries[index - 1];
+                    disk_find(&sim->nodes[node].disk, range)->entries[index - 1];
                 play_forge_entry(&play, node, range, &again);
             }
             end[range] = play_log_end(&play, 0, range);
         }
         play_power_on(&play);
         for (uint32_t range = 0; range < RANGES; range++) {
-            const uint32_t leader = rig_leader(rig, range);
+            const uint32_t leader = sim_leader(sim, range);
             assert_true(cluster_applied(core(leader), range) >= end[range]);
             assert_true(engine_digest(play_leading(&play, range)) == before[range]);
         }
@@ -154,9 +154,9 @@ static void flood_send(struct flood *flood, struct action *actions, uint32_t cou
 {
     if (count == 0)
         return;
-    rig->reply_count = 0;
-    rig_send(rig, 0, ++play.token, actions, count);
-    rig_run(rig, 1);
+    sim->reply_count = 0;
+    sim_send(sim, 0, ++play.token, actions, count);
+    sim_run(sim, 1);
     flood->sent += count;
 }
 
@@ -187,7 +187,7 @@ static void flood_ranges(struct flood *flood)
     }
     flood_send(flood, actions, count);
     free(actions);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
 }
 
 /* Power fails when only the first part is on disk. That leftover part must not affect the next
@@ -196,10 +196,10 @@ TEST(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole)
 {
     struct flood flood = {.receivers = 700};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     flood_ranges(&flood);
     play_an_epoch();
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
     play_settle(&play, epoch);
     come_to_rest();
     const uint64_t whole = engine_digest(play_engine(&play, 0, 0));
@@ -229,13 +229,13 @@ TEST(a_share_larger_than_what_may_wait_for_the_disk_is_settled)
 {
     struct flood flood = {.receivers = 6000};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     flood_ranges(&flood);
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
     play_run_to_epoch(&play, epoch + 1);
     const uint64_t before = play_log_end(&play, 0, 0);
-    RIG_AWAIT(rig, play_settles(&play, epoch), 400);
-    rig_run(rig, 50);
+    SIM_AWAIT(sim, play_settles(&play, epoch), 400);
+    sim_run(sim, 50);
     uint32_t parts = 0;
     assert_true(find_settle(0, epoch, &parts) > 0);
     assert_true(parts * SETTLE_PART_BYTES_MAX > 2 * (size_t)TAIL_BYTES_MAX);
@@ -251,16 +251,16 @@ TEST(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write)
     const size_t write_bytes_max = (size_t)10 << 20;
     struct flood flood = {.receivers = 16000, .everywhere = true};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     flood_ranges(&flood);
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
     assert_true(flood.sent * (size_t)EMOJI_BYTES_MAX > 3 * write_bytes_max / 4);
     play_settle(&play, epoch);
     uint64_t dropped = 0;
     for (uint32_t range = 0; range < RANGES; range++)
         dropped += engine_tally(play_engine(&play, 0, range))->reactions_dropped;
     assert_int_equal(dropped, flood.sent);
-    assert_true(rig->nodes[0].disk.turn_bytes_max < write_bytes_max);
+    assert_true(sim->nodes[0].disk.turn_bytes_max < write_bytes_max);
     play_fini(&play);
 }
 
@@ -270,18 +270,18 @@ static void assert_slept(uint64_t epochs)
 {
     play_init(&play, 1, RANGES, 10000, 3);
     play_an_epoch();
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++) {
         end[range] = play_log_end(&play, 0, range);
         assert_true(engine_pending(play_engine(&play, 0, range)) > 0);
     }
     play_power_off(&play);
-    rig->now_us += UINT64_C(10000000) * epochs;
+    sim->now_us += UINT64_C(10000000) * epochs;
     play_power_on(&play);
-    assert_true(rig_epoch(rig) == epoch + epochs);
-    RIG_AWAIT(rig, play_settles(&play, epoch + epochs - 1), 1000);
-    rig_run(rig, 100);
+    assert_true(sim_epoch(sim) == epoch + epochs);
+    SIM_AWAIT(sim, play_settles(&play, epoch + epochs - 1), 1000);
+    sim_run(sim, 100);
     assert_outcome();
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint64_t first = end[range] + 1;
@@ -310,14 +310,14 @@ TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
 {
     play_init(&play, 3, RANGES, 10000, 3);
     play_an_epoch();
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++)
         end[range] = play_log_end(&play, 0, range);
     play_power_off(&play);
-    rig->now_us += UINT64_C(60) * 3600 * 1000000;
+    sim->now_us += UINT64_C(60) * 3600 * 1000000;
     play_power_on(&play);
-    play_settle(&play, rig_epoch(rig) - 1);
+    play_settle(&play, sim_epoch(sim) - 1);
     assert_outcome();
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(play_log_end(&play, 0, range) <= end[range] + 8);
@@ -329,13 +329,13 @@ TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
 TEST(a_node_that_missed_360_epochs_reaches_the_same_state)
 {
     play_init(&play, 3, RANGES, 200, 3);
-    const uint64_t first = rig_epoch(rig);
-    const uint32_t away = rig_leader(rig, 0);
+    const uint64_t first = sim_epoch(sim);
+    const uint32_t away = sim_leader(sim, 0);
     play_claim(&play, 0, 0, PLAY_RARE);
     play_claim(&play, 1, 0, PLAY_RARE);
-    rig_run(rig, 30);
-    rig_off(rig, away);
-    rig_settle(rig);
+    sim_run(sim, 30);
+    sim_off(sim, away);
+    sim_settle(sim);
     for (uint16_t i = 0; i < 18; i++) {
         play_claim_everywhere(&play, 2, 1, PLAY_OWN + i);
         play_claim(&play, 2, 10 + i, PLAY_RARE);
@@ -345,9 +345,9 @@ TEST(a_node_that_missed_360_epochs_reaches_the_same_state)
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(range_state_settle_next(cluster_range_state(core(away), range)) <= first);
 
-    rig_restart(rig, away);
-    rig_settle(rig);
-    play_settle(&play, rig_epoch(rig));
+    sim_restart(sim, away);
+    sim_settle(sim);
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     play_assert_points(&play, 3 * PLAY_RARE_POINTS + 18 * RANGES * PLAY_OWN_POINTS);
     play_assert_replicas_agree(&play);
@@ -364,7 +364,7 @@ struct disks {
 static struct disks look_at_disks(const uint64_t *end)
 {
     struct disks disks = {0};
-    for (uint32_t node = 0; node < rig->count; node++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
         for (uint32_t range = 0; range < RANGES; range++) {
             const uint64_t first = end[range] + 1;
             disks.closes += play_count_records(&play, node, range, first, RECORD_CLOSE);
@@ -378,14 +378,14 @@ static struct disks look_at_disks(const uint64_t *end)
 static struct disks lose_power_after(uint32_t nodes, uint32_t ms)
 {
     play_init(&play, nodes, RANGES, 1000, 3);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_an_epoch();
     play_run_before_end(&play, 5);
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
     uint64_t end[RANGES];
     for (uint32_t range = 0; range < RANGES; range++)
         end[range] = play_log_end(&play, 0, range);
-    rig_run(rig, 5 + ms);
+    sim_run(sim, 5 + ms);
     const struct disks disks = look_at_disks(end);
     play_power_off(&play);
     play_power_on(&play);
@@ -420,7 +420,7 @@ static bool all_closed(const uint64_t *end)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
         uint32_t closes = 0;
-        for (uint32_t node = 0; node < rig->count; node++)
+        for (uint32_t node = 0; node < sim->count; node++)
             closes += play_count_records(&play, node, range, end[range] + 1, RECORD_CLOSE);
         if (closes == 0)
             return false;
@@ -433,21 +433,21 @@ TEST(a_settlement_that_reached_no_disk_is_made_again)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, RANGES, 1000, 3);
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_an_epoch();
         play_run_before_end(&play, 5);
         uint64_t end[RANGES];
         for (uint32_t range = 0; range < RANGES; range++)
             end[range] = play_log_end(&play, 0, range);
         while (!all_closed(end))
-            rig_run(rig, 1);
-        rig_run(rig, nodes == 1 ? 0 : 2); /* until the leader has heard of a quorum */
+            sim_run(sim, 1);
+        sim_run(sim, nodes == 1 ? 0 : 2); /* until the leader has heard of a quorum */
         for (uint32_t node = 0; node < nodes; node++)
-            rig->nodes[node].stuck = true;
-        rig_run(rig, 60);
+            sim->nodes[node].stuck = true;
+        sim_run(sim, 60);
         bool writing = false;
         for (uint32_t node = 0; node < nodes; node++) {
-            writing |= disk_next_us(&rig->nodes[node].disk) != UINT64_MAX;
+            writing |= disk_next_us(&sim->nodes[node].disk) != UINT64_MAX;
             for (uint32_t range = 0; range < RANGES; range++)
                 assert_int_equal(
                     play_count_records(&play, node, range, end[range] + 1, RECORD_SETTLE), 0);
@@ -455,7 +455,7 @@ TEST(a_settlement_that_reached_no_disk_is_made_again)
         assert_true(writing);
         play_power_off(&play);
         for (uint32_t node = 0; node < nodes; node++)
-            rig->nodes[node].stuck = false;
+            sim->nodes[node].stuck = false;
         play_power_on(&play);
         play_settle(&play, epoch);
         assert_outcome();
@@ -472,7 +472,7 @@ static void forge_settlement(void)
     const struct range_state *range_state = cluster_range_state(core(0), 2);
     const uint64_t epoch = range_state_open_epoch(range_state);
     assert_true(range_state_settle_next(range_state) == epoch);
-    const uint64_t stamp = hlc_from_us(RIG_START_US + rig->now_us);
+    const uint64_t stamp = hlc_from_us(SIM_START_US + sim->now_us);
     const struct record close = {.kind = RECORD_CLOSE, .stamp = stamp, .epoch = epoch};
     play_forge_record(&play, 0, 2, &close);
 
@@ -492,29 +492,29 @@ TEST(ranges_that_settled_differently_stop_settling_with_an_alarm)
 {
     play_init(&play, 1, RANGES, 1000, 3);
     play_an_epoch();
-    play_settle(&play, rig_epoch(rig));
-    assert_int_equal(rig->error_count, 0);
+    play_settle(&play, sim_epoch(sim));
+    assert_int_equal(sim->error_count, 0);
     play_power_off(&play);
     forge_settlement();
     play_power_on(&play);
-    RIG_AWAIT(rig, rig->error_count != 0, 5000);
-    assert_non_null(strstr(rig->error, "range 2 "));
+    SIM_AWAIT(sim, sim->error_count != 0, 5000);
+    assert_non_null(strstr(sim->error, "range 2 "));
 
     const int64_t points = play_points(&play, 0);
     uint64_t next[RANGES];
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     for (uint32_t range = 0; range < RANGES; range++)
         next[range] = range_state_settle_next(cluster_range_state(core(0), range));
     play_define(&play, play_hunt(9));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     const uint32_t sent = play.sent_count;
     play_claim_everywhere(&play, 30, 1, PLAY_RARE);
-    play_run_to_epoch(&play, rig_epoch(rig) + 3);
+    play_run_to_epoch(&play, sim_epoch(sim) + 3);
     for (uint32_t i = sent; i < play.sent_count; i++)
         assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_PENDING);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(range_state_settle_next(cluster_range_state(core(0), range)) == next[range]);
     play_assert_points(&play, points);
-    assert_int_equal(rig->error_count, 1); /* logged once */
+    assert_int_equal(sim->error_count, 1); /* logged once */
     play_fini(&play);
 }

@@ -20,13 +20,13 @@ static bool holds(const uint16_t *list, uint16_t count, uint16_t number)
 /* Ten players of each range at a time, a few milliseconds apart. */
 static void four_hundred_claim(void)
 {
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     for (uint32_t first = 0; first < 50; first += 10) {
         play_claim_everywhere(&play, first, 10, PLAY_RARE);
-        rig_run(rig, 7);
+        sim_run(sim, 7);
     }
-    rig_run(rig, 50);
-    assert_true(rig_epoch(rig) == epoch);
+    sim_run(sim, 50);
+    assert_true(sim_epoch(sim) == epoch);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(play_answer(&play, &play.sent[i])->outcome, OUTCOME_PENDING);
     assert_int_equal(play.sent_count, 400);
@@ -37,7 +37,7 @@ TEST(the_earliest_three_of_four_hundred_win)
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 8, EPOCH_MS, 3);
         four_hundred_claim();
-        play_settle(&play, rig_epoch(rig));
+        play_settle(&play, sim_epoch(sim));
         assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
         play_assert_points(&play, 3 * PLAY_RARE_POINTS);
         play_assert_replicas_agree(&play);
@@ -50,7 +50,7 @@ TEST(of_equal_stamps_the_lower_range_wins)
 {
     play_init(&play, 1, 8, EPOCH_MS, 5);
     play_claim_everywhere(&play, 0, 10, PLAY_RARE);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     struct play_pending *list;
     const uint32_t count = play_list_pending(&play, PLAY_RARE, &list);
     uint32_t equal = 0;
@@ -59,7 +59,7 @@ TEST(of_equal_stamps_the_lower_range_wins)
     free(list);
     assert_int_equal(count, 80);
     assert_true(equal > 0);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 5), 5);
     play_fini(&play);
 }
@@ -85,10 +85,10 @@ TEST(pages_and_retries_show_who_won_and_who_lost)
     play_init(&play, 3, 4, EPOCH_MS, 1);
     struct play_sent *winner = play_next_claim(&play, 2, 0, PLAY_RARE);
     play_send(&play, winner);
-    rig_run(rig, 5);
+    sim_run(sim, 5);
     struct play_sent *loser = play_next_claim(&play, 1, 0, PLAY_RARE);
     play_send(&play, loser);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
 
     const struct player_page *page = play_page(&play, 2, 0);
     assert_true(page->score == PLAY_RARE_POINTS);
@@ -101,7 +101,7 @@ TEST(pages_and_retries_show_who_won_and_who_lost)
 
     play_send(&play, winner);
     play_send(&play, loser);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_true(play_answer(&play, winner)->replayed);
     assert_int_equal(play_answer(&play, winner)->outcome, OUTCOME_WON);
     assert_int_equal(play_answer(&play, winner)->points, PLAY_RARE_POINTS);
@@ -114,14 +114,14 @@ TEST(an_exhausted_treasure_is_sold_out_for_all_but_its_winners)
 {
     play_init(&play, 3, 4, EPOCH_MS, 1);
     play_claim(&play, 2, 0, PLAY_RARE);
-    rig_run(rig, 5);
+    sim_run(sim, 5);
     play_claim(&play, 1, 0, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_now(&play, 2, 0, PLAY_RARE).outcome, OUTCOME_ALREADY);
     assert_int_equal(play_now(&play, 1, 0, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
     for (uint32_t range = 0; range < 4; range++)
         assert_int_equal(play_now(&play, range, 7, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     play_assert_points(&play, PLAY_RARE_POINTS);
     play_fini(&play);
 }
@@ -132,11 +132,11 @@ TEST(a_loser_may_win_remaining_supply_in_a_later_epoch)
     /* Three places are awarded, so a later claim gets the fourth. */
     for (uint32_t i = 0; i < 3; i++)
         play_claim(&play, i, 0, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     const struct play_sent *fourth = play_claim(&play, 3, 1, PLAY_RARE);
-    rig_run(rig, 5);
+    sim_run(sim, 5);
     play_claim(&play, 0, 1, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_receipt(&play, fourth).outcome, OUTCOME_WON);
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 4), 4);
     play_fini(&play);
@@ -148,13 +148,13 @@ TEST(over_many_epochs_no_more_is_awarded_than_there_is)
     enum { EPOCHS = 6, SUPPLY = 11 };
     play_init(&play, 3, 4, EPOCH_MS, SUPPLY);
     for (uint32_t i = 0; i < EPOCHS; i++) {
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_claim_everywhere(&play, 2 * i, 1, PLAY_RARE);
-        rig_run(rig, 200);
+        sim_run(sim, 200);
         play_claim_everywhere(&play, 2 * i + 1, 1, PLAY_BELL);
         play_run_to_epoch(&play, epoch + 1);
     }
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, SUPPLY), SUPPLY);
     assert_int_equal(play_assert_earliest_won(&play, PLAY_BELL, 2), 2);
     play_assert_points(&play, SUPPLY * PLAY_RARE_POINTS + 2 * PLAY_BELL_POINTS);
@@ -169,7 +169,7 @@ static const struct play_sent *claim_at_once(uint32_t range, uint16_t treasure)
 {
     const struct play_sent *sent = play_claim(&play, range, 0, treasure);
     const struct cluster_event flush = {.kind = EVENT_FLUSH};
-    rig_event(rig, rig_leader(rig, range), &flush);
+    sim_event(sim, sim_leader(sim, range), &flush);
     return sent;
 }
 
@@ -177,13 +177,13 @@ TEST(the_last_and_the_first_microsecond_are_settled_apart)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 4, EPOCH_MS, 2);
-        const uint64_t epoch = rig_epoch(rig);
+        const uint64_t epoch = sim_epoch(sim);
         play_run_before_end(&play, 1);
-        rig->now_us += 999;
+        sim->now_us += 999;
         const struct play_sent *last = claim_at_once(3, PLAY_RARE);
-        rig->now_us += 1;
+        sim->now_us += 1;
         const struct play_sent *first = claim_at_once(0, PLAY_RARE);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
         const uint64_t start_us = UINT64_C(1000) * EPOCH_MS * (epoch + 1);
         assert_true(hlc_us(play_answer(&play, last)->hlc) == start_us - 1);
         assert_true(hlc_us(play_answer(&play, first)->hlc) == start_us);
@@ -225,26 +225,26 @@ static void assert_won_in(uint64_t epoch, uint32_t before, uint32_t won)
 TEST(a_supply_counts_as_it_was_in_the_epoch_of_the_claim)
 {
     play_init(&play, 3, 4, EPOCH_MS, 2);
-    const uint64_t first = rig_epoch(rig);
+    const uint64_t first = sim_epoch(sim);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
     play_settle(&play, first);
     assert_won_in(first, 0, 2);
 
     /* Three more. */
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     assert_int_equal(play_now(&play, 0, 5, PLAY_RARE).outcome, OUTCOME_PENDING);
     /* The new supply is below the number awarded, but this epoch still has five. */
     play_define(&play, play_hunt(1));
-    const uint64_t second = rig_epoch(rig);
-    assert_true(rig->defined.active_from_epoch == second + 1);
+    const uint64_t second = sim_epoch(sim);
+    assert_true(sim->defined.active_from_epoch == second + 1);
     play_claim_everywhere(&play, 6, 2, PLAY_RARE);
     play_settle(&play, second);
     assert_won_in(second, 2, 3);
 
     for (uint32_t range = 0; range < 4; range++)
         assert_int_equal(play_now(&play, range, 9, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     play_assert_points(&play, 5 * PLAY_RARE_POINTS);
     play_assert_replicas_agree(&play);
     play_fini(&play);
@@ -254,15 +254,15 @@ TEST(a_supply_lowered_below_what_is_awarded_leaves_none_until_it_is_raised)
 {
     play_init(&play, 1, 4, EPOCH_MS, 3);
     play_claim_everywhere(&play, 0, 1, PLAY_RARE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     const uint32_t supplies[] = {1, 3, 4};
     const enum outcome outcomes[] = {OUTCOME_SOLD_OUT, OUTCOME_SOLD_OUT, OUTCOME_PENDING};
     for (uint32_t i = 0; i < 3; i++) {
         play_define(&play, play_hunt(supplies[i]));
-        play_run_to_epoch(&play, rig->defined.active_from_epoch);
+        play_run_to_epoch(&play, sim->defined.active_from_epoch);
         for (uint32_t range = 0; range < 4; range++)
             assert_int_equal(play_now(&play, range, 1 + i, PLAY_RARE).outcome, outcomes[i]);
-        play_settle(&play, rig_epoch(rig));
+        play_settle(&play, sim_epoch(sim));
     }
     assert_int_equal(play_awards(&play, 0, PLAY_RARE), 4);
     play_assert_points(&play, 4 * PLAY_RARE_POINTS);
@@ -283,15 +283,15 @@ TEST(claims_on_a_treasure_that_is_removed_meanwhile_are_settled)
 {
     play_init(&play, 3, 4, EPOCH_MS, 3);
     play_define(&play, hunt_without_rare());
-    const uint64_t epoch = rig_epoch(rig);
-    assert_true(rig->defined.active_from_epoch == epoch + 1);
+    const uint64_t epoch = sim_epoch(sim);
+    assert_true(sim->defined.active_from_epoch == epoch + 1);
     play_claim_everywhere(&play, 0, 5, PLAY_RARE);
     play_settle(&play, epoch);
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     assert_int_equal(play_now(&play, 0, 20, PLAY_RARE).outcome, OUTCOME_NOTHING);
 
     /* The treasure never returns, and its winners keep their points. */
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 3), 3);
     play_assert_points(&play, 3 * PLAY_RARE_POINTS);
     play_assert_replicas_agree(&play);
@@ -320,16 +320,16 @@ TEST(a_version_that_comes_under_load_judges_every_range_from_one_epoch_on)
 {
     enum { ROUNDS = 50, RANGES = 4, SUPPLY = 120 };
     play_init(&play, 3, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t first = rig_epoch(rig);
+    const uint64_t first = sim_epoch(sim);
     for (uint32_t round = 0; round < ROUNDS; round++) {
         if (round == ROUNDS / 3)
             play_define(&play, hunt_worth_twice(SUPPLY));
         play_claim_everywhere(&play, round, 1, PLAY_RARE);
-        rig_run(rig, 3 * EPOCH_MS / ROUNDS);
+        sim_run(sim, 3 * EPOCH_MS / ROUNDS);
     }
-    const uint64_t active_from = rig->defined.active_from_epoch;
-    assert_true(active_from > first && active_from < rig_epoch(rig));
-    play_settle(&play, rig_epoch(rig));
+    const uint64_t active_from = sim->defined.active_from_epoch;
+    assert_true(active_from > first && active_from < sim_epoch(sim));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, SUPPLY), SUPPLY);
 
     uint32_t judged[2] = {0};
@@ -361,9 +361,9 @@ static uint32_t received(uint32_t range, uint32_t number)
 TEST(reactions_arrive_when_their_epoch_is_settled)
 {
     play_init(&play, 3, 4, EPOCH_MS, 3);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     const struct player_id *near = &play.players[1][1], *far = &play.players[2][0];
     const struct play_sent *sent[] = {
         play_react(&play, 1, 0, near, &PLAY_FIRE), play_react(&play, 1, 0, far, &PLAY_FIRE),
@@ -386,7 +386,7 @@ TEST(reactions_arrive_when_their_epoch_is_settled)
     assert_int_equal(kinds[0].count + kinds[1].count, 3);
 
     /* Once and not again. */
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(received(1, 1), 1);
     assert_int_equal(received(2, 0), 3);
     play_assert_replicas_agree(&play);
@@ -398,14 +398,14 @@ TEST(reactions_to_unknown_players_are_dropped)
     play_init(&play, 1, 4, EPOCH_MS, 3);
     const struct play_sent *sent = play_react(&play, 0, 0, &play.players[3][9], &PLAY_FIRE);
     play_react(&play, 0, 1, &play.players[3][9], &PLAY_FIRE);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_true(play_receipt(&play, sent).final);
     assert_true(engine_tally(play_leading(&play, 3))->reactions_dropped == 2);
     assert_int_equal(engine_players(play_leading(&play, 3)), 0);
 
     /* The player appears later, and has no reactions. */
     assert_int_equal(play_now(&play, 3, 9, PLAY_OWN).outcome, OUTCOME_FOUND);
-    play_settle(&play, rig_epoch(rig));
+    play_settle(&play, sim_epoch(sim));
     assert_int_equal(received(3, 9), 0);
     play_fini(&play);
 }
@@ -414,9 +414,9 @@ TEST(reactions_unlock_treasures_in_all_ranges_once_settled)
 {
     enum { RANGES = 4 };
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_claim_everywhere(&play, 0, 2, PLAY_OWN);
-    rig_run(rig, 20);
+    sim_run(sim, 20);
     /* Player 0 of each range gets one reaction from the same range and one from the next. Player 1
      * gets only one, which is not enough. */
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -427,10 +427,10 @@ TEST(reactions_unlock_treasures_in_all_ranges_once_settled)
     }
     for (uint32_t range = 0; range < RANGES; range++)
         assert_int_equal(play_now(&play, range, 0, PLAY_GATE).outcome, OUTCOME_NOTHING);
-    assert_true(rig_epoch(rig) == epoch);
+    assert_true(sim_epoch(sim) == epoch);
 
     play_settle(&play, epoch);
-    assert_true(rig_epoch(rig) == epoch + 1);
+    assert_true(sim_epoch(sim) == epoch + 1);
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_int_equal(play_now(&play, range, 0, PLAY_GATE).outcome, OUTCOME_FOUND);
         assert_int_equal(play_now(&play, range, 1, PLAY_GATE).outcome, OUTCOME_NOTHING);
@@ -448,21 +448,21 @@ TEST(reactions_unlock_treasures_in_all_ranges_once_settled)
 static uint64_t play_with_a_silent_range(void)
 {
     play_init(&play, 3, 4, EPOCH_MS, 5);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_claim(&play, SILENT, 0, PLAY_RARE);
     play_claim(&play, SILENT, 1, PLAY_RARE);
-    rig_run(rig, 30);
-    rig->silent_group = SILENT;
+    sim_run(sim, 30);
+    sim->silent_group = SILENT;
     for (uint32_t i = 0; i < 3; i++) {
         for (uint32_t range = 0; range < 4; range++) {
             if (range != SILENT)
                 play_claim(&play, range, i, PLAY_RARE);
         }
-        rig_run(rig, 20);
+        sim_run(sim, 20);
         play_run_to_epoch(&play, epoch + 1 + i);
     }
-    rig_run(rig, EPOCH_MS / 2);
-    assert_int_equal(rig_leader(rig, SILENT), RIG_NO_NODE);
+    sim_run(sim, EPOCH_MS / 2);
+    assert_int_equal(sim_leader(sim, SILENT), SIM_NO_NODE);
     return epoch;
 }
 
@@ -491,7 +491,7 @@ TEST(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it)
         if (range != SILENT)
             assert_int_equal(play_now(&play, range, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
     }
-    rig_run(rig, 300); /* until the others have heard that it is committed */
+    sim_run(sim, 300); /* until the others have heard that it is committed */
     play_assert_points(&play, 3 * PLAY_OWN_POINTS);
     const struct merge *merge = cluster_merge(core(0));
     uint64_t newest;
@@ -506,9 +506,9 @@ TEST(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it)
 TEST(when_a_silent_range_is_back_the_earliest_have_won_all_the_same)
 {
     (void)play_with_a_silent_range();
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
-    play_settle(&play, rig_epoch(rig) - 1);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
+    play_settle(&play, sim_epoch(sim) - 1);
     assert_int_equal(play_assert_earliest_won(&play, PLAY_RARE, 5), 5);
     for (uint32_t i = 0; i < 2; i++) /* those of the silent range came first */
         assert_int_equal(play_receipt(&play, &play.sent[i]).outcome, OUTCOME_WON);

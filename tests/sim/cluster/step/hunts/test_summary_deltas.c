@@ -25,7 +25,7 @@ static struct traffic {
 } traffic;
 static uint32_t loss_period, counted; /* every so many messages are lost; 0: none */
 
-static enum rig_fate count(const struct message *message)
+static enum sim_fate count(const struct message *message)
 {
     if (message->kind == MESSAGE_SUMMARY) {
         traffic.summaries++;
@@ -38,16 +38,16 @@ static enum rig_fate count(const struct message *message)
         traffic.pulls++;
         traffic.pulls_with_base += message->pull.has_base;
     } else {
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     }
     if (loss_period == 0)
-        return RIG_ARRIVES;
-    return ++counted % loss_period == 0 ? RIG_LOST : counted % 2 == 0 ? RIG_TWICE : RIG_LATE;
+        return SIM_ARRIVES;
+    return ++counted % loss_period == 0 ? SIM_LOST : counted % 2 == 0 ? SIM_TWICE : SIM_LATE;
 }
 
 static bool runs(uint32_t node)
 {
-    return !rig->nodes[node].off && !rig->nodes[node].deaf;
+    return !sim->nodes[node].off && !sim->nodes[node].deaf;
 }
 
 /* --- Playing ---------------------------------------------------------------------------------- */
@@ -64,8 +64,8 @@ static struct definition *hunt_named(uint16_t hunt)
 static void publish(struct definition *definition)
 {
     play_define(&play, definition);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, 300);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, 300);
 }
 
 static struct player_id player_of(uint32_t number)
@@ -89,13 +89,13 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
                                      .hunt = hunt,
                                      .seq = seq,
                                      .player = player_of(first + i),
-                                     .time_ms = (int64_t)(RIG_START_US / 1000),
+                                     .time_ms = (int64_t)(SIM_START_US / 1000),
                                      .x = 100 * treasure};
     for (uint32_t at = 0; at < players; at += ACTIONS_PER_REQUEST_MAX) {
         const uint32_t left = players - at;
-        rig_send(rig, rig_leader(rig, 0), ++play.token, actions + at,
+        sim_send(sim, sim_leader(sim, 0), ++play.token, actions + at,
                  left < ACTIONS_PER_REQUEST_MAX ? left : ACTIONS_PER_REQUEST_MAX);
-        rig_run(rig, 8);
+        sim_run(sim, 8);
     }
     free(actions);
 }
@@ -103,8 +103,8 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
 static void command(uint16_t hunt, struct player_command what)
 {
     what.hunt = hunt;
-    play_ask_player_command(&play, rig_leader(rig, 0), &what);
-    rig_run(rig, 20);
+    play_ask_player_command(&play, sim_leader(sim, 0), &what);
+    sim_run(sim, 20);
 }
 
 static void name(uint16_t hunt, uint32_t number, const char *text)
@@ -135,7 +135,7 @@ static struct summary *summarise_afresh(uint32_t range)
 static uint64_t digest_afresh(void)
 {
     struct summary *summaries[RANGES];
-    const uint32_t ranges = rig->settings.ranges;
+    const uint32_t ranges = sim->settings.ranges;
     for (uint32_t range = 0; range < ranges; range++)
         summaries[range] = summarise_afresh(range);
     struct global_board *board;
@@ -156,12 +156,12 @@ static bool completed(uint32_t node, uint64_t epoch)
 
 static void await_board(uint64_t epoch, uint64_t digest)
 {
-    for (uint32_t node = 0, ms = 0; node < rig->count; node++) {
+    for (uint32_t node = 0, ms = 0; node < sim->count; node++) {
         if (!runs(node))
             continue;
         for (; !completed(node, epoch); ms++) {
             assert_in_range(ms, 0, 3 * EPOCH_MS);
-            rig_run(rig, 1);
+            sim_run(sim, 1);
         }
         struct global_board *board = cluster_board(core(node), epoch);
         assert_true(board != NULL && board->complete && board->digest == digest);
@@ -173,10 +173,10 @@ static void await_board(uint64_t epoch, uint64_t digest)
 static uint64_t close_epoch(void)
 {
     play_run_before_end(&play, 2);
-    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
+    const uint64_t epoch = sim_epoch(sim), digest = digest_afresh();
     traffic = (struct traffic){0};
     await_board(epoch, digest);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     return epoch;
 }
 
@@ -192,7 +192,7 @@ static uint32_t count_unshared(const struct global_board *board, const struct gl
 /* Asserts how many live and frozen boards each node merged for the epoch. */
 static void assert_merged(uint64_t epoch, uint32_t live, uint32_t frozen)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
         if (!runs(node))
             continue;
         struct global_board *board = cluster_board(core(node), epoch);
@@ -208,7 +208,7 @@ static void assert_merged(uint64_t epoch, uint32_t live, uint32_t frozen)
 static size_t most_encoded(void)
 {
     size_t most = 0;
-    for (uint32_t i = 0; i < rig->count * RANGES; i++) {
+    for (uint32_t i = 0; i < sim->count * RANGES; i++) {
         const struct range_state *state =
             runs(i / RANGES) ? cluster_range_state(core(i / RANGES), i % RANGES) : NULL;
         if (state == NULL)
@@ -226,7 +226,7 @@ static void assert_idle_epoch_is_free(void)
     assert_merged(close_epoch(), 0, 0);
     assert_int_equal(most_encoded(), 0);
     assert_int_equal(traffic.pulls + traffic.parts, 0);
-    assert_true(traffic.summaries >= rig->settings.ranges);
+    assert_true(traffic.summaries >= sim->settings.ranges);
     assert_in_range(traffic.bytes, 1, traffic.summaries * UNCHANGED_BYTES_MAX);
 }
 
@@ -243,17 +243,17 @@ static void begin_with(struct cluster_shape shape)
 {
     memset(&play, 0, sizeof play);
     loss_period = 0;
-    rig_init_empty(rig, NODES, shape.ranges, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.players_max = 4 * shape.hunts * shape.players;
-    rig->snapshot_bytes = shape.snapshot_bytes;
-    rig->caps.epoch_work = shape.epoch_work;
-    rig->replied = ignore;
-    rig->fate = count;
+    sim_init_empty(sim, NODES, shape.ranges, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.players_max = 4 * shape.hunts * shape.players;
+    sim->snapshot_bytes = shape.snapshot_bytes;
+    sim->caps.epoch_work = shape.epoch_work;
+    sim->replied = ignore;
+    sim->fate = count;
     for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].knows = shape.level;
-    rig_found(rig, 3);
-    rig_settle(rig);
+        sim->nodes[node].knows = shape.level;
+    sim_found(sim, 3);
+    sim_settle(sim);
     roster_add(&play, 3, 0);
     roster_await_stable(&play);
     for (uint16_t hunt = 0; hunt + 1U < shape.hunts; hunt++)
@@ -261,7 +261,7 @@ static void begin_with(struct cluster_shape shape)
     publish(hunt_named((uint16_t)(shape.hunts - 1)));
     for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, shape.players, PLAY_OWN);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     (void)close_epoch();
 }
 
@@ -269,8 +269,8 @@ static const struct cluster_shape SMALL = {.ranges = RANGES, .hunts = HUNTS, .pl
 
 static void end(void)
 {
-    if (rig->error_count > 0)
-        fail_msg("an alarm: %s", rig->error);
+    if (sim->error_count > 0)
+        fail_msg("an alarm: %s", sim->error);
     play_fini(&play);
 }
 
@@ -380,7 +380,7 @@ TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
     name(1, 7, "first");
     struct definition *freezing = hunt_named(1);
     freezing->has_frozen_at = true;
-    freezing->frozen_at_ms = (int64_t)(rig_epoch(rig) + 3) * EPOCH_MS;
+    freezing->frozen_at_ms = (int64_t)(sim_epoch(sim) + 3) * EPOCH_MS;
     publish(freezing);
     for (uint32_t i = 0; i < 3; i++)
         (void)close_epoch();
@@ -393,7 +393,7 @@ TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
     assert_merged(close_epoch(), 1, 1);
     assert_frozen_entry(7, "second");
     const struct correction ban = {.kind = CORRECTION_BAN, .hunt = 1, .player = player_of(7)};
-    rig_event(rig, rig_leader(rig, hash_range(hash_player(&ban.player), RANGES)),
+    sim_event(sim, sim_leader(sim, hash_range(hash_player(&ban.player), RANGES)),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &ban}});
     assert_merged(close_epoch(), 1, 1);
@@ -431,11 +431,11 @@ TEST(a_node_that_lacks_the_base_pulls_at_once)
     begin_with(SMALL);
     loss_period = 1;
     claim(0, 0, PLAYERS, PLAY_OWN + 1);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     play_run_before_end(&play, 1);
     loss_period = 0;
     const uint64_t epoch = close_epoch();
-    assert_in_range(RIG_START_US + rig->now_us, 0, (epoch + 1) * EPOCH_MS * 1000 + 200000);
+    assert_in_range(SIM_START_US + sim->now_us, 0, (epoch + 1) * EPOCH_MS * 1000 + 200000);
     assert_true(traffic.pulls_with_base > 0);
     assert_int_equal(traffic.deltas, traffic.summaries);
     end();
@@ -447,12 +447,12 @@ static void restart_each_node(uint32_t snapshot_bytes)
     shape.snapshot_bytes = snapshot_bytes;
     begin_with(shape);
     for (uint32_t node = 0; node < LATE; node++) {
-        rig_off(rig, node);
-        rig_run(rig, 1500);
-        rig_settle(rig);
+        sim_off(sim, node);
+        sim_run(sim, 1500);
+        sim_settle(sim);
         /* The first node stays away for longer than boards are kept. */
         play_epochs(node == 0 ? BOARDS_KEPT + 2 : 2);
-        rig_restart(rig, node);
+        sim_restart(sim, node);
         roster_await_ready(&play, node);
         play_epochs(1);
     }
@@ -478,7 +478,7 @@ TEST(a_node_that_joins_late_gets_each_range_in_full_at_most_twice)
     play_epochs(BOARDS_KEPT);
     traffic = (struct traffic){0};
     roster_add(&play, LATE, 0);
-    rig_run(rig, 6 * EPOCH_MS);
+    sim_run(sim, 6 * EPOCH_MS);
     assert_in_range(traffic.summaries - traffic.deltas, 1, 2 * RANGES);
     roster_await_stable(&play);
     play_epochs(2);
@@ -491,13 +491,13 @@ TEST(deltas_start_when_the_level_rises)
     struct cluster_shape shape = SMALL;
     shape.level = LEVEL_SUMMARY_DIGESTS - 1;
     begin_with(shape);
-    rig->level_wait_ms = 5 * EPOCH_MS;
+    sim->level_wait_ms = 5 * EPOCH_MS;
     for (uint32_t node = 0; node < LATE; node++) {
-        rig->nodes[node].knows = 0;
-        rig_restart(rig, node);
+        sim->nodes[node].knows = 0;
+        sim_restart(sim, node);
     }
-    rig_run(rig, 1500);
-    rig_settle(rig);
+    sim_run(sim, 1500);
+    sim_settle(sim);
     assert_int_equal(cluster_level(core(0)), shape.level);
     play_epochs(1);
     assert_true(traffic.summaries > 0);
@@ -529,12 +529,12 @@ TEST(closing_and_merging_beyond_the_work_of_a_tick_are_spread)
     for (uint16_t hunt = 0; hunt < HUNTS; hunt++)
         claim(hunt, 0, PLAYERS, PLAY_OWN + 1);
     play_run_before_end(&play, 2);
-    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
+    const uint64_t epoch = sim_epoch(sim), digest = digest_afresh();
     uint32_t merging_ms = 0, missing[RANGES_MAX];
     for (uint32_t ms = 0; !completed(0, epoch); ms++) {
         assert_in_range(ms, 0, EPOCH_MS / 2);
         const uint32_t before = count_closed(0, epoch);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
         assert_in_range(count_closed(0, epoch), before, before + 1);
         merging_ms += merge_missing(cluster_merge(core(0)), epoch, missing) == 0;
     }
@@ -557,22 +557,22 @@ TEST(a_partial_board_is_built_in_steps_and_shared_by_the_next)
     struct cluster_shape shape = SMALL;
     shape.epoch_work = 1000;
     begin_with(shape);
-    const uint64_t epoch = rig_epoch(rig);
-    rig->silent_group = 1;
+    const uint64_t epoch = sim_epoch(sim);
+    sim->silent_group = 1;
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, EPOCH_MS / 2 + 10 * (HUNTS - 3));
+    sim_run(sim, EPOCH_MS / 2 + 10 * (HUNTS - 3));
     assert_false(shows_partial(0, epoch, RANGES - 1));
     play_run_before_end(&play, 1);
     assert_true(shows_partial(0, epoch, RANGES - 1));
     struct global_board *first = cluster_newest_board(core(0));
-    rig_run(rig, EPOCH_MS);
+    sim_run(sim, EPOCH_MS);
     assert_true(shows_partial(0, epoch + 1, RANGES - 1));
     struct global_board *second = cluster_newest_board(core(0));
     assert_int_equal(count_unshared(second, first), 0);
     global_board_release(second);
     global_board_release(first);
-    rig->silent_group = RIG_NO_GROUP;
-    rig_run(rig, 2 * EPOCH_MS);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_run(sim, 2 * EPOCH_MS);
     (void)close_epoch();
     assert_idle_epoch_is_free();
     end();
@@ -608,7 +608,7 @@ static uint32_t begin_announcing(void)
     shape.hunts = 4;
     begin_with(shape);
     uint32_t follower = 0;
-    while (follower == rig_leader(rig, 0) || !roster_holds(&play, follower, 0))
+    while (follower == sim_leader(sim, 0) || !roster_holds(&play, follower, 0))
         follower++;
     for (uint16_t hunt = 0; hunt < (uint16_t)shape.hunts; hunt++)
         claim(hunt, 0, 1, PLAY_OWN + 1);
@@ -619,12 +619,12 @@ TEST(a_lagging_replica_pulls_an_announced_summary_only_after_a_second)
 {
     const uint32_t follower = begin_announcing();
     play_run_before_end(&play, 1);
-    const uint64_t epoch = rig_epoch(rig), digest = digest_afresh();
-    rig->nodes[follower].deaf_to = 0;
+    const uint64_t epoch = sim_epoch(sim), digest = digest_afresh();
+    sim->nodes[follower].deaf_to = 0;
     traffic = (struct traffic){0};
-    rig_run(rig, 950);
+    sim_run(sim, 950);
     assert_int_equal(traffic.pulls, 0);
-    rig_run(rig, 700);
+    sim_run(sim, 700);
     await_board(epoch, digest);
     assert_int_equal(range_state_open_epoch(cluster_range_state(core(follower), 0)), epoch);
     end();
@@ -637,14 +637,14 @@ static void diverge(bool announced_first)
     const uint32_t follower = begin_announcing();
     board_join(engine_board(play_engine(&play, follower, 0), 0));
     play_run_before_end(&play, 1);
-    rig->nodes[follower].deaf_to = announced_first ? 0 : RIG_NO_GROUP;
-    rig->pushes_lost = !announced_first;
-    rig_run(rig, 100);
-    assert_int_equal(rig->error_count, 0);
-    rig->nodes[follower].deaf_to = RIG_NO_GROUP;
-    rig->pushes_lost = false;
-    rig_run(rig, announced_first ? 150 : EPOCH_MS);
-    assert_non_null(strstr(rig->error, "range 0 has diverged"));
+    sim->nodes[follower].deaf_to = announced_first ? 0 : SIM_NO_GROUP;
+    sim->pushes_lost = !announced_first;
+    sim_run(sim, 100);
+    assert_int_equal(sim->error_count, 0);
+    sim->nodes[follower].deaf_to = SIM_NO_GROUP;
+    sim->pushes_lost = false;
+    sim_run(sim, announced_first ? 150 : EPOCH_MS);
+    assert_non_null(strstr(sim->error, "range 0 has diverged"));
     play_fini(&play);
 }
 

@@ -17,7 +17,7 @@
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_beside(rig, 3, 1, EPOCH_MS);
+    sim_init_beside(sim, 3, 1, EPOCH_MS);
     play_begin(&play, play_hunt(3));
 }
 
@@ -26,14 +26,14 @@ static void churn(uint32_t members)
     for (uint32_t i = 0; i < members; i++) {
         roster_add(&play, GUEST, 0);
         roster_remove(&play, GUEST);
-        rig_replace_disk(rig, GUEST);
+        sim_replace_disk(sim, GUEST);
     }
 }
 
 static void replace_disk(uint32_t node)
 {
     roster_remove(&play, node);
-    rig_replace_disk(rig, node);
+    sim_replace_disk(sim, node);
     roster_add(&play, node, (node + 1) % 3);
     roster_await_stable(&play);
 }
@@ -41,24 +41,24 @@ static void replace_disk(uint32_t node)
 static void claim(uint32_t player)
 {
     const struct play_sent *sent = play_claim(&play, 0, player, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
 }
 
 static void restart_all(void)
 {
     for (uint32_t node = 0; node < 3; node++)
-        rig_off(rig, node);
+        sim_off(sim, node);
     for (uint32_t node = 0; node < 3; node++)
-        rig_restart(rig, node);
-    rig_settle(rig);
+        sim_restart(sim, node);
+    sim_settle(sim);
 }
 
 static void assert_only_members_are_linked(void)
 {
-    rig_run(rig, LINKS_LINGER_MS + 2000);
+    sim_run(sim, LINKS_LINGER_MS + 2000);
     for (uint32_t node = 0; node < 3; node++)
-        assert_int_equal(2, rig->nodes[node].link_count);
+        assert_int_equal(2, sim->nodes[node].link_count);
 }
 
 static void assert_says(uint32_t node, const char *part)
@@ -72,14 +72,14 @@ static void assert_old_copy_is_detected(uint32_t node)
 {
     struct disk copy;
     disk_init(&copy);
-    disk_copy(&copy, &rig->nodes[node].disk);
+    disk_copy(&copy, &sim->nodes[node].disk);
     claim(1);
     claim(2);
-    rig_off(rig, node);
-    rig_put_back(rig, node, &copy);
+    sim_off(sim, node);
+    sim_put_back(sim, node, &copy);
     disk_fini(&copy);
-    rig_restart(rig, node);
-    rig_run(rig, 1000);
+    sim_restart(sim, node);
+    sim_run(sim, 1000);
     assert_says(node, "this directory is older");
 }
 
@@ -112,8 +112,8 @@ TEST(a_stored_table_full_of_removed_members_is_pruned)
 {
     begin();
     for (uint32_t node = 0; node < 3; node++) {
-        struct cluster_directory *marks = &rig->nodes[node].disk.marks;
-        rig_off(rig, node);
+        struct cluster_directory *marks = &sim->nodes[node].disk.marks;
+        sim_off(sim, node);
         marks->heard_count = NODES_MAX - 1;
         for (uint32_t i = 0; i < marks->heard_count; i++)
             marks->heard[i] = (struct heard_write){.node = 9000 + i, .write = 5};
@@ -121,9 +121,9 @@ TEST(a_stored_table_full_of_removed_members_is_pruned)
     restart_all();
     replace_disk(2);
     claim(0);
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    sim_settle(sim);
     assert_old_copy_is_detected(2);
     play_fini(&play);
 }
@@ -139,19 +139,19 @@ static void ask_to_join(uint32_t node, const struct member *member)
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = member->id, .boot = member->boot, .message = &message}};
-    rig_event(rig, node, &event);
+    sim_event(sim, node, &event);
 }
 
 TEST(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit)
 {
     begin();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint64_t before = play_log_end(&play, leader, GROUP_SYSTEM);
-    struct member moved = rig->members[(leader + 1) % 3];
+    struct member moved = sim->members[(leader + 1) % 3];
     moved.http[0] = 'h';
     for (uint32_t i = 0; i < 2 * NODES_MAX; i++)
         ask_to_join(leader, &moved);
-    rig_run(rig, 2);
+    sim_run(sim, 2);
     assert_int_equal(before + NODES_MAX, play_log_end(&play, leader, GROUP_SYSTEM));
     play_fini(&play);
 }
@@ -159,14 +159,14 @@ TEST(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit)
 TEST(rejected_joiners_do_not_displace_links_to_members)
 {
     begin();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    struct member joiner = rig->members[1]; /* its name is taken */
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    struct member joiner = sim->members[1]; /* its name is taken */
     for (joiner.id = 9000; joiner.id < 9000 + 2 * LINKS_MAX; joiner.id++)
         ask_to_join(leader, &joiner);
-    assert_int_equal(LINKS_MAX, rig->nodes[leader].link_count);
+    assert_int_equal(LINKS_MAX, sim->nodes[leader].link_count);
     for (uint32_t node = 0; node < 3; node++) {
         if (node != leader)
-            assert_string_equal(rig->members[node].peer, rig->nodes[leader].dialled[node]);
+            assert_string_equal(sim->members[node].peer, sim->nodes[leader].dialled[node]);
     }
     assert_only_members_are_linked();
     roster_add(&play, GUEST, leader);
@@ -177,45 +177,45 @@ TEST(a_removed_node_is_notified_after_its_links_were_closed)
 {
     begin();
     roster_add(&play, GUEST, 0);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
     roster_remove(&play, GUEST);
     assert_only_members_are_linked();
-    rig_restart(rig, GUEST);
-    rig_run(rig, 3000);
+    sim_restart(sim, GUEST);
+    sim_run(sim, 3000);
     assert_says(GUEST, "this node was removed");
     play_fini(&play);
 }
 
 /* Heartbeats arrive, so a new replica stores its term. */
-static enum rig_fate lose_system_snapshots(const struct message *message)
+static enum sim_fate lose_system_snapshots(const struct message *message)
 {
     const bool lost = message->kind == MESSAGE_SNAPSHOT &&
                       message->snapshot.group == GROUP_SYSTEM && message->snapshot.to != 0;
-    return lost ? RIG_LOST : RIG_ARRIVES;
+    return lost ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* It needs a snapshot, whose chunks it must acknowledge, and it knows no member's address. */
 TEST(a_node_restarts_with_a_system_replica_that_is_still_empty)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, 2, 1000);
-    rig->settings.founding_replicas = 3;
-    rig->snapshot_bytes = 200;
+    sim_init_empty(sim, 3, 2, 1000);
+    sim->settings.founding_replicas = 3;
+    sim->snapshot_bytes = 200;
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = LEVEL_MOVES - 1;
-    rig_found(rig, 1);
+        sim->nodes[node].knows = LEVEL_MOVES - 1;
+    sim_found(sim, 1);
     play_begin(&play, play_hunt(1));
     for (uint32_t i = 0; i < 5; i++)
         play_define(&play, play_hunt(2 + i));
-    rig->fate = lose_system_snapshots;
-    rig_join(rig, 1, 0);
-    rig_run(rig, 1000);
-    rig_join(rig, 2, 0);
-    RIG_POLL(rig, disk_find(&rig->nodes[1].disk, GROUP_SYSTEM) != NULL, ROSTER_WAIT_MS, 10);
-    assert_int_equal(0, disk_find(&rig->nodes[1].disk, GROUP_SYSTEM)->count);
+    sim->fate = lose_system_snapshots;
+    sim_join(sim, 1, 0);
+    sim_run(sim, 1000);
+    sim_join(sim, 2, 0);
+    SIM_POLL(sim, disk_find(&sim->nodes[1].disk, GROUP_SYSTEM) != NULL, ROSTER_WAIT_MS, 10);
+    assert_int_equal(0, disk_find(&sim->nodes[1].disk, GROUP_SYSTEM)->count);
 
-    rig_restart(rig, 1);
-    rig->fate = NULL;
+    sim_restart(sim, 1);
+    sim->fate = NULL;
     roster_await_ready(&play, 1);
     roster_await_stable(&play);
     play_fini(&play);

@@ -25,13 +25,13 @@ static void assert_says(uint32_t node, const char *part)
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_beside(rig, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
+    sim_init_beside(sim, 3, RANGES, EPOCH_MS);
+    sim_settle(sim);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
 }
 
 static void assert_all_found(void)
@@ -44,7 +44,7 @@ static uint32_t led_by(uint32_t node)
 {
     uint32_t led = 0;
     for (uint32_t range = 0; range < RANGES; range++)
-        led += rig_leader(rig, range) == node;
+        led += sim_leader(sim, range) == node;
     return led;
 }
 
@@ -55,28 +55,28 @@ static void go_back_in_time(uint32_t node)
 {
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &rig->nodes[node].disk);
+    disk_copy(&backup, &sim->nodes[node].disk);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
-    rig_off(rig, node);
-    rig_put_back(rig, node, &backup);
+    sim_run(sim, WATERMARK_MS);
+    sim_off(sim, node);
+    sim_put_back(sim, node, &backup);
     disk_fini(&backup);
-    rig_restart(rig, node);
+    sim_restart(sim, node);
 }
 
 TEST(a_rolled_back_directory_does_not_participate)
 {
     begin();
     go_back_in_time(1);
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_says(1, "this directory is older than what the cluster has heard of this node (write ");
     assert_false(cluster_may_use_id(core(1)));
-    assert_int_equal(1, rig->error_count);
+    assert_int_equal(1, sim->error_count);
     play_claim_everywhere(&play, 6, 2, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_all_found();
     assert_int_equal(0, led_by(1));
-    rig_run(rig, 4000);
+    sim_run(sim, 4000);
     assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
@@ -86,17 +86,17 @@ TEST(an_old_copy_is_detected_although_all_others_have_restarted)
     for (uint32_t phase_ms = 0; phase_ms < 10000; phase_ms += 2500) {
         struct disk backup;
         begin();
-        rig_run(rig, phase_ms);
+        sim_run(sim, phase_ms);
         disk_init(&backup);
-        disk_copy(&backup, &rig->nodes[1].disk);
+        disk_copy(&backup, &sim->nodes[1].disk);
         play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-        rig_run(rig, 2 * WATERMARK_MS);
+        sim_run(sim, 2 * WATERMARK_MS);
         play_power_off(&play);
-        rig_put_back(rig, 1, &backup);
+        sim_put_back(sim, 1, &backup);
         disk_fini(&backup);
-        rig_restart(rig, 0);
-        rig_restart(rig, 1);
-        rig_run(rig, 1000);
+        sim_restart(sim, 0);
+        sim_restart(sim, 1);
+        sim_run(sim, 1000);
         assert_says(1, "this directory is older");
         play_fini(&play);
     }
@@ -109,19 +109,19 @@ TEST(of_two_nodes_rolled_back_together_neither_rejoins_empty)
     struct disk backups[2];
     for (uint32_t i = 0; i < 2; i++) {
         disk_init(&backups[i]);
-        disk_copy(&backups[i], &rig->nodes[1 + i].disk);
+        disk_copy(&backups[i], &sim->nodes[1 + i].disk);
     }
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
     for (uint32_t i = 0; i < 2; i++) {
-        rig_off(rig, 1 + i);
-        rig_put_back(rig, 1 + i, &backups[i]);
+        sim_off(sim, 1 + i);
+        sim_put_back(sim, 1 + i, &backups[i]);
         disk_fini(&backups[i]);
     }
-    rig_restart(rig, 1);
-    rig_restart(rig, 2);
+    sim_restart(sim, 1);
+    sim_restart(sim, 2);
     for (uint32_t i = 0; i < 100; i++) {
-        rig_run(rig, 100);
+        sim_run(sim, 100);
         assert_false(cluster_rejoins(core(1)));
         assert_false(cluster_rejoins(core(2)));
     }
@@ -134,18 +134,18 @@ TEST(of_two_nodes_rolled_back_together_neither_rejoins_empty)
 TEST(an_old_directory_is_kept_while_it_may_be_needed)
 {
     begin();
-    rig_off(rig, 2);
+    sim_off(sim, 2);
     play_claim_everywhere(&play, 9, 1, PLAY_OWN);
-    rig_restart(rig, 2);
-    rig_run(rig, 1000);
+    sim_restart(sim, 2);
+    sim_run(sim, 1000);
     go_back_in_time(1);
-    rig_off(rig, 0);
-    rig_restart(rig, 1);
-    rig_run(rig, 3000);
+    sim_off(sim, 0);
+    sim_restart(sim, 1);
+    sim_run(sim, 3000);
     assert_false(cluster_may_use_id(core(1)));
     assert_false(cluster_rejoins(core(1)));
-    rig_restart(rig, 0);
-    rig_run(rig, 3000);
+    sim_restart(sim, 0);
+    sim_run(sim, 3000);
     assert_true(cluster_rejoins(core(1)));
     play_fini(&play);
 }
@@ -155,13 +155,13 @@ TEST(nothing_is_lost_when_the_others_lack_a_quorum)
 {
     begin();
     go_back_in_time(1);
-    rig_run(rig, 500);
-    rig_off(rig, 0);
-    rig_run(rig, 5000);
+    sim_run(sim, 500);
+    sim_off(sim, 0);
+    sim_run(sim, 5000);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(RIG_NO_NODE, rig_leader(rig, range));
-    rig_restart(rig, 0);
-    rig_run(rig, 3000);
+        assert_int_equal(SIM_NO_NODE, sim_leader(sim, range));
+    sim_restart(sim, 0);
+    sim_run(sim, 3000);
     assert_int_equal(RANGES, led_by(0) + led_by(2));
     assert_all_found();
     for (uint32_t i = 0; i < play.sent_count; i++)
@@ -173,11 +173,11 @@ TEST(a_detected_rollback_is_remembered_without_peers)
 {
     begin();
     go_back_in_time(1);
-    rig_run(rig, 500);
-    rig_off(rig, 0);
-    rig_off(rig, 2);
-    rig_restart(rig, 1);
-    rig_run(rig, 3000);
+    sim_run(sim, 500);
+    sim_off(sim, 0);
+    sim_off(sim, 2);
+    sim_restart(sim, 1);
+    sim_run(sim, 3000);
     assert_says(1, "this directory was found to be older");
     assert_false(cluster_may_use_id(core(1)));
     play_fini(&play);
@@ -185,12 +185,12 @@ TEST(a_detected_rollback_is_remembered_without_peers)
 
 static uint64_t silenced; /* its answers get lost */
 
-static enum rig_fate without_its_answers(const struct message *message)
+static enum sim_fate without_its_answers(const struct message *message)
 {
     return message->kind == MESSAGE_WATERMARK && message->watermark.kind == WATERMARK_RESPONSE &&
                    message->watermark.from == silenced
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 /* The first node was down, knows nothing of the latest writes, and replies at once. The third
@@ -199,25 +199,25 @@ static enum rig_fate without_its_answers(const struct message *message)
 static bool lacks_writes(uint64_t count)
 {
     begin();
-    rig_off(rig, 0);
+    sim_off(sim, 0);
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
-    rig_off(rig, 1);
+    sim_run(sim, WATERMARK_MS);
+    sim_off(sim, 1);
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &rig->nodes[1].disk);
+    disk_copy(&backup, &sim->nodes[1].disk);
     backup.writes -= count;
-    rig_put_back(rig, 1, &backup);
+    sim_put_back(sim, 1, &backup);
     disk_fini(&backup);
-    silenced = rig->members[2].id;
-    rig->fate = without_its_answers;
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    rig_run(rig, 20);
-    rig->fate = NULL;
+    silenced = sim->members[2].id;
+    sim->fate = without_its_answers;
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    sim_run(sim, 20);
+    sim->fate = NULL;
     bool old = false;
     for (uint32_t i = 0; i < 200; i++) {
-        rig_run(rig, 10);
+        sim_run(sim, 10);
         assert_true(!old || !cluster_may_use_id(core(1)));
         old = cluster_stays_out(core(1));
     }
@@ -239,20 +239,20 @@ TEST(starts_do_not_make_a_directory_newer)
     begin();
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &rig->nodes[1].disk);
+    disk_copy(&backup, &sim->nodes[1].disk);
     play_claim_everywhere(&play, 3, 1, PLAY_OWN);
-    rig_run(rig, WATERMARK_MS);
-    const uint64_t written = rig->nodes[1].disk.writes - backup.writes;
-    rig_off(rig, 1);
-    rig_put_back(rig, 1, &backup);
+    sim_run(sim, WATERMARK_MS);
+    const uint64_t written = sim->nodes[1].disk.writes - backup.writes;
+    sim_off(sim, 1);
+    sim_put_back(sim, 1, &backup);
     disk_fini(&backup);
-    rig->nodes[1].deaf = true;
+    sim->nodes[1].deaf = true;
     for (uint64_t i = 0; i <= written; i++) {
-        rig_restart(rig, 1);
-        rig_run(rig, 1);
+        sim_restart(sim, 1);
+        sim_run(sim, 1);
     }
-    rig->nodes[1].deaf = false;
-    rig_run(rig, 1500);
+    sim->nodes[1].deaf = false;
+    sim_run(sim, 1500);
     assert_says(1, "this directory is older");
     play_fini(&play);
 }
@@ -263,14 +263,14 @@ TEST(a_restarted_node_needs_only_a_reply_to_start)
 {
     begin();
     for (uint32_t i = 0; i < 6; i++) {
-        rig_restart(rig, i % 3);
-        rig_run(rig, 10);
+        sim_restart(sim, i % 3);
+        sim_run(sim, 10);
         assert_true(cluster_may_use_id(core(i % 3)));
         play_claim_everywhere(&play, 3 + i, 1, PLAY_OWN);
-        rig_run(rig, 2000);
+        sim_run(sim, 2000);
         assert_string_equal("ready", why_not_ready(i % 3));
     }
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
     play_fini(&play);
 }
 
@@ -278,14 +278,14 @@ TEST(all_nodes_can_restart_at_once)
 {
     begin();
     for (uint32_t i = 0; i < 3; i++)
-        rig_off(rig, i);
+        sim_off(sim, i);
     for (uint32_t i = 0; i < 3; i++)
-        rig_restart(rig, i);
-    rig_run(rig, 10);
+        sim_restart(sim, i);
+    sim_run(sim, 10);
     for (uint32_t i = 0; i < 3; i++)
         assert_true(cluster_may_use_id(core(i)));
-    rig_settle(rig);
-    assert_int_equal(0, rig->error_count);
+    sim_settle(sim);
+    assert_int_equal(0, sim->error_count);
     play_fini(&play);
 }
 
@@ -293,37 +293,37 @@ TEST(a_lone_restarted_node_waits_and_reports_why)
 {
     begin();
     for (uint32_t i = 0; i < 3; i++)
-        rig_off(rig, i);
-    rig_restart(rig, 2);
-    rig_run(rig, 5000);
+        sim_off(sim, i);
+    sim_restart(sim, 2);
+    sim_run(sim, 5000);
     assert_false(cluster_may_use_id(core(2)));
     assert_says(2, "waiting for a peer to confirm that the data directory is current");
     assert_says(2, "peer.keys");
-    rig_restart(rig, 0);
-    rig_run(rig, 2000);
+    sim_restart(sim, 0);
+    sim_run(sim, 2000);
     assert_string_equal("ready", why_not_ready(2));
     play_fini(&play);
 }
 
-static enum rig_fate without_watermark(const struct message *message)
+static enum sim_fate without_watermark(const struct message *message)
 {
-    return message->kind == MESSAGE_WATERMARK ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_WATERMARK ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* Members that do not reply are addressing the last boot that they heard from. */
 static void restart_unanswered(void)
 {
-    rig->fate = without_watermark;
-    rig_restart(rig, 1);
+    sim->fate = without_watermark;
+    sim_restart(sim, 1);
     for (uint32_t ms = 0; ms < 3000; ms += 100) {
         const struct cluster_event event = {
             .kind = EVENT_OVERHEARD,
-            .overheard = {.node = rig->members[0].id, .cluster = 1, .source = "n1", .address = ""},
+            .overheard = {.node = sim->members[0].id, .cluster = 1, .source = "n1", .address = ""},
         };
-        rig_event(rig, 1, &event);
-        rig_run(rig, 100);
+        sim_event(sim, 1, &event);
+        sim_run(sim, 100);
     }
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
 }
 
 /* The request may reach a node that has taken over the member's address. */
@@ -339,13 +339,13 @@ TEST(silence_is_no_answer)
 TEST(a_node_whose_peers_may_predate_probes_says_how_to_upgrade)
 {
     memset(&play, 0, sizeof play);
-    rig_init_old(rig, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
-    rig->nodes[1].knows = 0;
+    sim_init_old(sim, 3, RANGES, EPOCH_MS);
+    sim_settle(sim);
+    sim->nodes[1].knows = 0;
     restart_unanswered();
     assert_false(cluster_may_use_id(core(1)));
     assert_says(1, "upgrade all nodes to 0.4.0 first");
-    rig_fini(rig);
+    sim_fini(sim);
 }
 
 /* --- Copies ----------------------------------------------------------------------------------- */
@@ -353,12 +353,12 @@ TEST(a_node_whose_peers_may_predate_probes_says_how_to_upgrade)
 /* The third node's directory, started a second time under another address. */
 static void start_copy(void)
 {
-    const struct member elsewhere = rig->members[3];
-    rig->members[3] = rig->members[2];
-    memcpy(rig->members[3].peer, elsewhere.peer, sizeof elsewhere.peer);
-    rig->nodes[3].boot = rig->nodes[2].boot;
-    rig_put_back(rig, 3, &rig->nodes[2].disk);
-    rig_restart(rig, 3);
+    const struct member elsewhere = sim->members[3];
+    sim->members[3] = sim->members[2];
+    memcpy(sim->members[3].peer, elsewhere.peer, sizeof elsewhere.peer);
+    sim->nodes[3].boot = sim->nodes[2].boot;
+    sim_put_back(sim, 3, &sim->nodes[2].disk);
+    sim_restart(sim, 3);
 }
 
 TEST(of_two_processes_with_one_directory_the_running_one_stays)
@@ -367,7 +367,7 @@ TEST(of_two_processes_with_one_directory_the_running_one_stays)
     start_copy();
     play_claim_everywhere(&play, 3, 3, PLAY_OWN);
     for (uint32_t i = 0; i < 30; i++) {
-        rig_run(rig, 100);
+        sim_run(sim, 100);
         assert_false(cluster_may_use_id(core(3)));
         assert_false(cluster_rejoins(core(3)));
     }
@@ -379,12 +379,12 @@ TEST(of_two_processes_with_one_directory_the_running_one_stays)
 TEST(an_up_to_date_copy_takes_over_when_the_original_stops)
 {
     begin();
-    rig_run(rig, 2 * WATERMARK_MS); /* until nothing is written any more */
+    sim_run(sim, 2 * WATERMARK_MS); /* until nothing is written any more */
     start_copy();
-    rig_run(rig, 300);
+    sim_run(sim, 300);
     assert_false(cluster_may_use_id(core(3)));
-    rig_off(rig, 2);
-    rig_run(rig, 2 * START_SILENT_MS + 500);
+    sim_off(sim, 2);
+    sim_run(sim, 2 * START_SILENT_MS + 500);
     assert_true(cluster_may_use_id(core(3)));
     play_fini(&play);
 }
@@ -394,29 +394,29 @@ TEST(an_up_to_date_copy_takes_over_when_the_original_stops)
 TEST(three_empty_nodes_with_one_configuration_make_one_cluster)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, RANGES, EPOCH_MS);
-    rig_start_founder(rig, 2);
-    rig_start_founder(rig, 1);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+    sim_init_empty(sim, 3, RANGES, EPOCH_MS);
+    sim_start_founder(sim, 2);
+    sim_start_founder(sim, 1);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_says(2, "tcp://n1:1 does not answer");
-    rig_start_founder(rig, 0);
-    rig_run(rig, 5000);
-    assert_int_equal(1, rig->founded);
+    sim_start_founder(sim, 0);
+    sim_run(sim, 5000);
+    assert_int_equal(1, sim->founded);
     for (uint32_t i = 0; i < 3; i++) {
         assert_string_equal("ready", why_not_ready(i));
         assert_int_equal(3, system_state_members(cluster_system(core(i))));
     }
-    rig_fini(rig);
+    sim_fini(sim);
 }
 
 TEST(a_founder_that_lost_its_disk_founds_no_second_cluster)
 {
     begin();
-    rig_off(rig, 0);
-    rig_start_founder(rig, 3);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+    sim_off(sim, 0);
+    sim_start_founder(sim, 3);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_int_equal(4, system_state_members(cluster_system(core(3))));
     play_fini(&play);
 }

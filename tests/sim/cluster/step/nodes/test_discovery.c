@@ -8,7 +8,7 @@
 #define EPOCH_MS       1000
 #define SNAPSHOT_BYTES 256
 
-/* For rig_resolve. Ids rise with the nodes' numbers. */
+/* For sim_resolve. Ids rise with the nodes' numbers. */
 enum { N0 = 1, N1 = 2, N2 = 4, N3 = 8 };
 
 static void assert_says(uint32_t node, const char *part)
@@ -24,8 +24,8 @@ static int set_up_empty(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 4, 1, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
+    sim_init_empty(sim, 4, 1, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
     return 0;
 }
 
@@ -33,13 +33,13 @@ static int set_up_empty(void **state)
 static void resolve_all(uint32_t count, uint32_t expect)
 {
     for (uint32_t node = 0; node < count; node++)
-        rig_resolve(rig, node, (1U << count) - 1, expect);
+        sim_resolve(sim, node, (1U << count) - 1, expect);
 }
 
 static void assert_one_cluster(uint32_t count)
 {
-    rig_run(rig, 6000);
-    assert_int_equal(1, rig->founded);
+    sim_run(sim, 6000);
+    assert_int_equal(1, sim->founded);
     for (uint32_t node = 0; node < count; node++)
         assert_int_equal(count, system_state_members(cluster_system(core(node))));
 }
@@ -47,9 +47,9 @@ static void assert_one_cluster(uint32_t count)
 TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empty, scenario_end)
 {
     for (uint32_t node = 0; node < 3; node++)
-        rig_resolve(rig, node, 1U << node, 0);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+        sim_resolve(sim, node, 1U << node, 0);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_says(0, "set cluster.expect to 1");
     resolve_all(3, 0);
     assert_one_cluster(3);
@@ -64,8 +64,8 @@ TEST_WITH(a_node_that_expects_one_founds_alone, set_up_empty, scenario_end)
 TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, scenario_end)
 {
     resolve_all(2, 3);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_says(0, "cluster.expect is 3, and the number of empty nodes is 2");
     resolve_all(3, 3);
     assert_one_cluster(3);
@@ -76,17 +76,17 @@ TEST_WITH(founding_waits_for_the_expected_number, set_up_empty, scenario_end)
 TEST_WITH(more_nodes_than_expected_do_not_found, set_up_empty, scenario_end)
 {
     resolve_all(4, 3);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_says(0, "the number of empty nodes is 4");
 }
 
 TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, scenario_end)
 {
     for (uint32_t node = 0; node < 3; node++)
-        rig_resolve(rig, node, N0 | N1 | N2 | N3, 3);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+        sim_resolve(sim, node, N0 | N1 | N2 | N3, 3);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
     assert_says(0, "tcp://n4:1 does not answer; check that it runs and has the same peer.keys");
     resolve_all(3, 3);
     assert_one_cluster(3);
@@ -95,11 +95,11 @@ TEST_WITH(a_silent_address_is_awaited_until_dns_drops_it, set_up_empty, scenario
 /* Nodes 0 and 1 each have the smallest id of those that they know. */
 TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empty, scenario_end)
 {
-    rig_resolve(rig, 0, N0 | N1 | N2, 0);
-    rig_resolve(rig, 1, N1 | N2, 0);
-    rig_resolve(rig, 2, N1 | N2, 0);
-    rig_run(rig, 2 * INQUIRY_COMPETITOR_MS);
-    assert_int_equal(1, rig->founded);
+    sim_resolve(sim, 0, N0 | N1 | N2, 0);
+    sim_resolve(sim, 1, N1 | N2, 0);
+    sim_resolve(sim, 2, N1 | N2, 0);
+    sim_run(sim, 2 * INQUIRY_COMPETITOR_MS);
+    assert_int_equal(1, sim->founded);
     resolve_all(3, 0);
     assert_one_cluster(3);
 }
@@ -107,27 +107,27 @@ TEST_WITH(a_stale_answer_of_the_name_server_makes_no_second_founder, set_up_empt
 /* Node 1 knows of the cluster and cannot join it yet; node 0 knows only node 1. */
 TEST_WITH(a_node_that_is_about_to_join_does_not_count_as_empty, set_up_empty, scenario_end)
 {
-    rig_resolve(rig, 1, N1, 0);
-    rig_event(rig, 1,
+    sim_resolve(sim, 1, N1, 0);
+    sim_event(sim, 1,
               &(struct cluster_event){
                   .kind = EVENT_OVERHEARD,
                   .overheard = {.node = 99, .cluster = 1, .source = "x", .address = ""}});
-    rig_resolve(rig, 0, N0 | N1, 0);
-    rig_run(rig, 5000);
-    assert_int_equal(0, rig->founded);
+    sim_resolve(sim, 0, N0 | N1, 0);
+    sim_run(sim, 5000);
+    assert_int_equal(0, sim->founded);
 }
 
 TEST_WITH(waiting_for_a_vanished_candidate_times_out, set_up_empty, scenario_end)
 {
-    rig_resolve(rig, 0, N0 | N1 | N2 | N3, 0);
-    rig_resolve(rig, 1, N1 | N2, 0);
-    rig_resolve(rig, 2, N1 | N2, 0);
-    rig_run(rig, 3000);
-    rig_off(rig, 0);
-    rig_run(rig, INQUIRY_COMPETITOR_MS - 1000);
-    assert_int_equal(0, rig->founded);
-    rig_run(rig, 2000);
-    assert_int_equal(1, rig->founded);
+    sim_resolve(sim, 0, N0 | N1 | N2 | N3, 0);
+    sim_resolve(sim, 1, N1 | N2, 0);
+    sim_resolve(sim, 2, N1 | N2, 0);
+    sim_run(sim, 3000);
+    sim_off(sim, 0);
+    sim_run(sim, INQUIRY_COMPETITOR_MS - 1000);
+    assert_int_equal(0, sim->founded);
+    sim_run(sim, 2000);
+    assert_int_equal(1, sim->founded);
 }
 
 static bool answers_competitor(uint32_t node, uint64_t competitor)
@@ -140,17 +140,17 @@ static bool answers_competitor(uint32_t node, uint64_t competitor)
                       .founds = true,
                       .address = "tcp://x:1"},
     };
-    rig_event(
-        rig, node,
+    sim_event(
+        sim, node,
         &(struct cluster_event){.kind = EVENT_MESSAGE,
                                 .received = {.node = competitor, .boot = 1, .message = &message}});
-    return rig->effects.count > 0 && rig->effects.list[0].kind == EFFECT_SEND &&
-           rig->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
+    return sim->effects.count > 0 && sim->effects.list[0].kind == EFFECT_SEND &&
+           sim->effects.list[0].send.message->watermark.kind == WATERMARK_RESPONSE;
 }
 
 TEST_WITH(a_candidate_beyond_the_cap_is_not_answered, set_up_empty, scenario_end)
 {
-    rig->members[0].id = 1000;
+    sim->members[0].id = 1000;
     resolve_all(1, 0);
     for (uint32_t i = 0; i <= NODES_MAX; i++)
         assert_int_equal(i < NODES_MAX, answers_competitor(0, 500 + i));
@@ -162,18 +162,18 @@ TEST_WITH(a_candidate_beyond_the_cap_is_not_answered, set_up_empty, scenario_end
 static void begin(uint32_t ranges, uint32_t snapshot_bytes, uint32_t replace_after_ms)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = replace_after_ms;
-    rig->snapshot_bytes = snapshot_bytes;
-    rig_found(rig, 3);
+    sim_init_empty(sim, SIM_NODES_MAX, ranges, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = replace_after_ms;
+    sim->snapshot_bytes = snapshot_bytes;
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(3));
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
 }
 
 static void restart_from_snapshot(uint32_t node)
 {
-    rig_restart(rig, node);
+    sim_restart(sim, node);
     assert_non_null(cluster_settings(core(node)));
 }
 
@@ -181,8 +181,8 @@ TEST(nodes_with_snapshots_find_each_other_when_all_have_moved)
 {
     begin(2, SNAPSHOT_BYTES, 600000);
     for (uint32_t node = 0; node < 3; node++) {
-        rig_off(rig, node);
-        rig_move(rig, node);
+        sim_off(sim, node);
+        sim_move(sim, node);
     }
     for (uint32_t node = 0; node < 3; node++)
         restart_from_snapshot(node);
@@ -199,19 +199,19 @@ TEST(the_old_member_list_does_not_undo_what_moved_nodes_have_said)
     begin(1, 0, 600000);
     for (uint32_t round = 0; round < 3; round++) {
         for (uint32_t node = 0; node < 3; node++) {
-            rig_off(rig, node);
-            rig_move(rig, node);
+            sim_off(sim, node);
+            sim_move(sim, node);
         }
         for (uint32_t node = 0; node < 3; node++) {
-            rig_restart(rig, node);
-            rig_run(rig, 7 * round);
+            sim_restart(sim, node);
+            sim_run(sim, 7 * round);
         }
         for (uint32_t ms = 0; ms < 3000; ms++) {
-            const bool found = strcmp(rig->nodes[0].dialled[1], rig->members[1].peer) == 0;
-            rig_run(rig, 1);
-            assert_true(!found || strcmp(rig->nodes[0].dialled[1], rig->members[1].peer) == 0);
+            const bool found = strcmp(sim->nodes[0].dialled[1], sim->members[1].peer) == 0;
+            sim_run(sim, 1);
+            assert_true(!found || strcmp(sim->nodes[0].dialled[1], sim->members[1].peer) == 0);
         }
-        rig_settle(rig);
+        sim_settle(sim);
     }
     play_fini(&play);
 }
@@ -219,18 +219,18 @@ TEST(the_old_member_list_does_not_undo_what_moved_nodes_have_said)
 TEST(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts)
 {
     begin(1, SNAPSHOT_BYTES, 3000);
-    rig_off(rig, 0);
-    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+    sim_off(sim, 0);
+    for (uint32_t node = 3; node < SIM_NODES_MAX; node++)
         roster_add(&play, node, 1);
-    rig_run(rig, 10000);
+    sim_run(sim, 10000);
     for (uint32_t node = 1; node < 3; node++) {
         assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
-        rig_run(rig, 10000);
+        sim_run(sim, 10000);
         roster_remove(&play, node);
     }
     restart_from_snapshot(0);
     roster_await_ready(&play, 0);
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_int_equal(4, system_state_members(cluster_system(core(0))));
     play_fini(&play);
 }
@@ -247,16 +247,16 @@ static uint32_t put_back_without_system_replica(bool moved)
         node++;
     struct disk backup;
     disk_init(&backup);
-    disk_copy(&backup, &rig->nodes[node].disk);
+    disk_copy(&backup, &sim->nodes[node].disk);
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(rig, 3000);
-    rig_off(rig, node);
-    rig_put_back(rig, node, &backup);
+    sim_run(sim, 3000);
+    sim_off(sim, node);
+    sim_put_back(sim, node, &backup);
     disk_fini(&backup);
     if (moved)
-        rig_move(rig, node);
-    rig_restart(rig, node);
-    rig_run(rig, 6000);
+        sim_move(sim, node);
+    sim_restart(sim, node);
+    sim_run(sim, 6000);
     assert_true(cluster_stays_out(core(node)));
     return node;
 }

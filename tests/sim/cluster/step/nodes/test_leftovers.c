@@ -9,7 +9,7 @@
 #define FOUNDERS 3
 #define LONG_MS  30000 /* beyond every timeout of the start-up */
 
-/* For rig_resolve. */
+/* For sim_resolve. */
 enum { N0 = 1, N1 = 2, N2 = 4, N3 = 8 };
 
 /* A cluster of five, all with replicas. */
@@ -17,7 +17,7 @@ static int begin(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 5, 1, 1000);
+    sim_init_empty(sim, 5, 1, 1000);
     found_three_and_join(0);
     return 0;
 }
@@ -33,21 +33,21 @@ static void assert_says(uint32_t node, const char *part)
 
 static void wipe(uint32_t node)
 {
-    rig_off(rig, node);
-    rig_replace_disk(rig, node);
+    sim_off(sim, node);
+    sim_replace_disk(sim, node);
 }
 
 static void stop_all(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++)
-        rig_off(rig, node);
-    rig_run(rig, 10);
+    for (uint32_t node = 0; node < sim->count; node++)
+        sim_off(sim, node);
+    sim_run(sim, 10);
 }
 
 static void resolve_founders(uint32_t nodes)
 {
     for (uint32_t node = 0; node < FOUNDERS; node++)
-        rig_resolve(rig, node, nodes, FOUNDERS);
+        sim_resolve(sim, node, nodes, FOUNDERS);
 }
 
 /* Stops the cluster, and starts its first three nodes with empty disks. */
@@ -62,26 +62,26 @@ static void start_afresh(uint32_t resolved)
 static void restart_empty(uint32_t node)
 {
     wipe(node);
-    rig_join(rig, node, 0);
+    sim_join(sim, node, 0);
 }
 
 static void assert_no_founding(void)
 {
-    rig_run(rig, LONG_MS);
-    assert_int_equal(0, rig->founded);
+    sim_run(sim, LONG_MS);
+    assert_int_equal(0, sim->founded);
 }
 
 static void await_new_cluster(uint32_t members)
 {
-    RIG_POLL(rig, system_state_members(system_of(0)) == members, 5000, 10);
-    rig_settle(rig);
-    assert_int_equal(1, rig->founded);
+    SIM_POLL(sim, system_state_members(system_of(0)) == members, 5000, 10);
+    sim_settle(sim);
+    assert_int_equal(1, sim->founded);
 }
 
 TEST(founders_name_a_leftover_and_go_on_once_it_is_emptied)
 {
     start_afresh(N0 | N1 | N2);
-    rig_restart(rig, 3);
+    sim_restart(sim, 3);
     assert_no_founding();
     for (uint32_t node = 0; node < FOUNDERS; node++)
         assert_says(node, "not founding a cluster: the node at tcp://n4:1 belongs to an existing");
@@ -94,8 +94,8 @@ TEST(a_leftover_counts_once_however_often_it_restarts)
 {
     start_afresh(N0 | N1 | N2);
     for (uint32_t round = 0; round < 3; round++) {
-        rig_restart(rig, 3);
-        rig_run(rig, 1500);
+        sim_restart(sim, 3);
+        sim_run(sim, 1500);
     }
     assert_says(0, "tcp://n4:1 belongs");
     restart_empty(3);
@@ -105,11 +105,11 @@ TEST(a_leftover_counts_once_however_often_it_restarts)
 TEST(every_member_that_was_heard_must_be_emptied)
 {
     start_afresh(N0 | N1 | N2);
-    rig_restart(rig, 3);
-    rig_restart(rig, 4);
-    rig_run(rig, 3000);
+    sim_restart(sim, 3);
+    sim_restart(sim, 4);
+    sim_run(sim, 3000);
     assert_says(0, "(and 1 more)");
-    rig_off(rig, 4);
+    sim_off(sim, 4);
     restart_empty(3);
     assert_no_founding();
     assert_says(0, "tcp://n5:1 belongs");
@@ -120,10 +120,10 @@ TEST(every_member_that_was_heard_must_be_emptied)
 TEST(a_member_that_only_responded_counts_after_dns_has_dropped_it)
 {
     start_afresh(N0 | N1 | N2 | N3);
-    memset(rig->nodes[3].forgot, true, sizeof rig->nodes[3].forgot);
-    rig_restart(rig, 3);
-    rig_run(rig, 1000);
-    rig_off(rig, 3);
+    memset(sim->nodes[3].forgot, true, sizeof sim->nodes[3].forgot);
+    sim_restart(sim, 3);
+    sim_run(sim, 1000);
+    sim_off(sim, 3);
     resolve_founders(N0 | N1 | N2);
     assert_no_founding();
     restart_empty(3);
@@ -133,8 +133,8 @@ TEST(a_member_that_only_responded_counts_after_dns_has_dropped_it)
 TEST(founders_that_restart_after_the_leftover_has_stopped_go_on)
 {
     start_afresh(N0 | N1 | N2);
-    rig_restart(rig, 3);
-    rig_run(rig, 1000);
+    sim_restart(sim, 3);
+    sim_run(sim, 1000);
     start_afresh(N0 | N1 | N2);
     await_new_cluster(3);
 }
@@ -144,40 +144,40 @@ TEST(a_founder_that_lost_its_disk_waits_out_a_partition_and_a_restart)
 {
     stop_all();
     wipe(0);
-    rig_resolve(rig, 0, N0, 1);
-    rig_restart(rig, 1);
-    rig_run(rig, 1000);
-    rig->nodes[1].mute = rig->nodes[1].deaf = true;
+    sim_resolve(sim, 0, N0, 1);
+    sim_restart(sim, 1);
+    sim_run(sim, 1000);
+    sim->nodes[1].mute = sim->nodes[1].deaf = true;
     assert_no_founding();
-    rig_off(rig, 1);
-    rig->nodes[1].mute = rig->nodes[1].deaf = false;
+    sim_off(sim, 1);
+    sim->nodes[1].mute = sim->nodes[1].deaf = false;
     assert_no_founding();
-    for (uint32_t node = 1; node < rig->count; node++)
-        rig_restart(rig, node);
-    rig_resolve(rig, 0, N0 | N1, 1);
+    for (uint32_t node = 1; node < sim->count; node++)
+        sim_restart(sim, node);
+    sim_resolve(sim, 0, N0 | N1, 1);
     roster_await_ready(&play, 0);
-    rig_settle(rig);
-    assert_int_equal(0, rig->founded);
-    assert_non_null(system_state_find_member(system_of(1), rig->members[0].id));
+    sim_settle(sim);
+    assert_int_equal(0, sim->founded);
+    assert_non_null(system_state_find_member(system_of(1), sim->members[0].id));
 }
 
 static uint32_t addressed_reports;
 
-static enum rig_fate count_addressed_reports(const struct message *message)
+static enum sim_fate count_addressed_reports(const struct message *message)
 {
     addressed_reports += message->kind == MESSAGE_WATERMARK &&
                          message->watermark.kind == WATERMARK_REPORT &&
                          message->watermark.address[0] != '\0';
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 TEST(running_members_tell_their_address_only_to_a_lost_one)
 {
-    rig->fate = count_addressed_reports;
-    rig_run(rig, 5000);
+    sim->fate = count_addressed_reports;
+    sim_run(sim, 5000);
     assert_int_equal(0, addressed_reports);
-    rig_off(rig, 4);
-    RIG_POLL(rig, addressed_reports >= 4, 3000, 10);
+    sim_off(sim, 4);
+    SIM_POLL(sim, addressed_reports >= 4, 3000, 10);
 }
 
 /* --- Single messages -------------------------------------------------------------------------- */
@@ -189,14 +189,14 @@ static void start_alone(void)
 {
     stop_all();
     wipe(0);
-    rig_resolve(rig, 0, N0, 1);
+    sim_resolve(sim, 0, N0, 1);
 }
 
 static void overhear(uint32_t number, bool advertises)
 {
     char address[32];
     (void)snprintf(address, sizeof address, "tcp://old:%u", (unsigned)number);
-    rig_event(rig, 0,
+    sim_event(sim, 0,
               &(struct cluster_event){.kind = EVENT_OVERHEARD,
                                       .overheard = {.node = 1000 + number,
                                                     .cluster = 1,
@@ -207,10 +207,10 @@ static void overhear(uint32_t number, bool advertises)
 /* Ticks node 0 when its next probes are due. */
 static void collect_probes(void)
 {
-    rig->now_us += 1000000;
-    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_TICK});
-    for (uint32_t i = 0; i < rig->effects.count; i++) {
-        const struct effect *effect = &rig->effects.list[i];
+    sim->now_us += 1000000;
+    sim_event(sim, 0, &(struct cluster_event){.kind = EVENT_TICK});
+    for (uint32_t i = 0; i < sim->effects.count; i++) {
+        const struct effect *effect = &sim->effects.list[i];
         unsigned number;
         if (effect->kind == EFFECT_SEND && effect->send.address != NULL &&
             sscanf(effect->send.address, "tcp://old:%2u", &number) == 1)
@@ -223,14 +223,14 @@ static void respond(uint32_t number, bool member)
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
         .watermark = {.kind = WATERMARK_RESPONSE,
-                      .node = rig->members[0].id,
-                      .boot = rig->nodes[0].boot,
+                      .node = sim->members[0].id,
+                      .boot = sim->nodes[0].boot,
                       .place = probe_handles[number],
                       .from = 2000 + number,
                       .member = member,
                       .address = ""},
     };
-    rig_event(rig, 0,
+    sim_event(sim, 0,
               &(struct cluster_event){
                   .kind = EVENT_MESSAGE,
                   .received = {.node = 2000 + number, .boot = 1, .message = &message}});

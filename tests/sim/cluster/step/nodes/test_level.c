@@ -23,21 +23,21 @@
 
 static uint32_t level_of(const struct play *play, uint32_t node)
 {
-    return cluster_level(play->rig.nodes[node].core);
+    return cluster_level(play->sim.nodes[node].core);
 }
 
 static struct cluster_level_view view_of(const struct play *play, uint32_t node)
 {
     struct cluster_level_view view;
-    cluster_level_view(play->rig.nodes[node].core, &view);
+    cluster_level_view(play->sim.nodes[node].core, &view);
     return view;
 }
 
 /* Starts a hunt on nodes that support only this level. */
 static void begin_at(struct play *play, uint32_t level)
 {
-    rig_init_at(&play->rig, level, NODES, RANGES, EPOCH_MS);
-    play->rig.level_wait_ms = WAIT_MS;
+    sim_init_at(&play->sim, level, NODES, RANGES, EPOCH_MS);
+    play->sim.level_wait_ms = WAIT_MS;
     play_begin(play, play_hunt(2));
 }
 
@@ -48,9 +48,9 @@ static void begin(struct play *play)
 
 static void run_program(struct play *play, uint32_t node, uint32_t knows)
 {
-    play->rig.nodes[node].knows = knows;
-    rig_restart(&play->rig, node);
-    rig_settle(&play->rig);
+    play->sim.nodes[node].knows = knows;
+    sim_restart(&play->sim, node);
+    sim_settle(&play->sim);
 }
 
 /* A new player makes a find in each range. */
@@ -59,7 +59,7 @@ static void play_on(struct play *play)
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t number = play->seqs[range][0]; /* claims so far, each by a new player */
         const struct play_sent *sent = play_claim(play, range, 0, (uint16_t)(PLAY_OWN + number));
-        RIG_AWAIT(&play->rig, rig_result(&play->rig, sent->token, 0) != NULL, 1000);
+        SIM_AWAIT(&play->sim, sim_result(&play->sim, sent->token, 0) != NULL, 1000);
         assert_int_equal(play_answer(play, sent)->outcome, OUTCOME_FOUND);
     }
 }
@@ -75,14 +75,14 @@ static void upgrade_all(struct play *play)
 static void run_until_level(struct play *play, uint32_t level)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        RIG_AWAIT(&play->rig, play->rig.nodes[node].off || level_of(play, node) >= level,
+        SIM_AWAIT(&play->sim, play->sim.nodes[node].off || level_of(play, node) >= level,
                   2 * WAIT_MS);
     }
 }
 
 static void command(struct play *play, uint32_t node, const struct level_command *command)
 {
-    rig_event(&play->rig, node,
+    sim_event(&play->sim, node,
               &(struct cluster_event){.kind = EVENT_LEVEL, .level_command = command});
 }
 
@@ -92,7 +92,7 @@ static void raise_without(struct play *play, uint32_t node)
             &(struct level_command){.mode = LEVEL_RAISE,
                                     .level = level_of(play, 0) + 1,
                                     .without_count = 1,
-                                    .without = {play->rig.members[node].id}});
+                                    .without = {play->sim.members[node].id}});
 }
 
 TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
@@ -101,31 +101,31 @@ TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
     begin(&play);
     for (uint32_t node = 0; node < NODES; node++) {
         play_on(&play);
-        rig_run(&play.rig, WAIT_MS + 1000);
+        sim_run(&play.sim, WAIT_MS + 1000);
         assert_int_equal(level_of(&play, 0), OLD);
         run_program(&play, node, 0);
     }
-    rig_run(&play.rig, WAIT_MS / 2);
+    sim_run(&play.sim, WAIT_MS / 2);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(level_of(&play, node), OLD);
-        assert_int_equal(play.rig.nodes[node].disk.level, OLD);
+        assert_int_equal(play.sim.nodes[node].disk.level, OLD);
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_REST);
     }
     run_until_level(&play, RULES_NEWEST);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.rig.nodes[node].disk.level, RULES_NEWEST);
+        assert_int_equal(play.sim.nodes[node].disk.level, RULES_NEWEST);
 
     /* From now on the ranges' logs say so, and the same log gives the same state. */
     play_on(&play);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(&play.sim) + 2);
     play_assert_replicas_agree(&play);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(range_state_rules(cluster_range_state(play.rig.nodes[1].core, range)),
+        assert_int_equal(range_state_rules(cluster_range_state(play.sim.nodes[1].core, range)),
                          RULES_NEWEST);
     for (uint32_t node = 0; node < NODES; node++)
         run_program(&play, node, 0);
     play_on(&play);
-    assert_int_equal(play.rig.error_count, 0);
+    assert_int_equal(play.sim.error_count, 0);
     play_fini(&play);
 }
 
@@ -136,10 +136,10 @@ enum { SUBJECT = 7, FRIEND, BYSTANDER };
 static struct result ask_again(struct play *play, const struct play_sent *sent)
 {
     const uint64_t token = ++play->token;
-    rig_send(&play->rig, rig_leader(&play->rig, sent->range), token, &sent->action, 1);
-    rig_run(&play->rig, 50);
-    assert_non_null(rig_result(&play->rig, token, 0));
-    return *rig_result(&play->rig, token, 0);
+    sim_send(&play->sim, sim_leader(&play->sim, sent->range), token, &sent->action, 1);
+    sim_run(&play->sim, 50);
+    assert_non_null(sim_result(&play->sim, token, 0));
+    return *sim_result(&play->sim, token, 0);
 }
 
 /* Under the first release a player could jump to the last seq. Later releases allow it only in
@@ -159,9 +159,9 @@ static void use_all_seqs(struct play *play, uint32_t player)
 /* Each node takes a snapshot of the range at or after its current state, and restarts from it. */
 static void restart_from_snapshots(struct play *play)
 {
-    const uint64_t now = cluster_applied(play->rig.nodes[0].core, 0);
+    const uint64_t now = cluster_applied(play->sim.nodes[0].core, 0);
     for (uint32_t node = 0; node < NODES; node++) {
-        while (disk_find(&play->rig.nodes[node].disk, 0)->snapshot_index < now)
+        while (disk_find(&play->sim.nodes[node].disk, 0)->snapshot_index < now)
             assert_int_equal(play_now(play, 0, BYSTANDER, PLAY_TREASURES).outcome, OUTCOME_NOTHING);
         run_program(play, node, 0);
     }
@@ -171,8 +171,8 @@ TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
 {
     struct play play;
     begin_at(&play, RULES_FIRST);
-    play.rig.snapshot_bytes = SNAPSHOT_BYTES;
-    rig_upgrade_all(&play.rig);
+    play.sim.snapshot_bytes = SNAPSHOT_BYTES;
+    sim_upgrade_all(&play.sim);
     assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
     const struct play_sent *find = play_claim(&play, 0, SUBJECT, PLAY_OWN);
     const struct play_sent *fire =
@@ -194,7 +194,7 @@ TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
         restart_from_snapshots(&play);
     }
     assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 3);
+    play_run_to_epoch(&play, sim_epoch(&play.sim) + 3);
     assert_true(play_page(&play, 0, SUBJECT)->score == 3 * PLAY_OWN_POINTS);
     assert_int_equal(play_page(&play, 0, FRIEND)->reactions, 1);
     play_assert_replicas_agree(&play);
@@ -207,16 +207,16 @@ TEST(a_node_can_be_downgraded_until_its_directory_is_marked)
     begin(&play);
     upgrade_all(&play);
     run_program(&play, 1, OLD);
-    rig_run(&play.rig, 3 * WAIT_MS);
+    sim_run(&play.sim, 3 * WAIT_MS);
     play_on(&play);
     const struct cluster_level_view view = view_of(&play, 0);
     assert_int_equal(view.level, OLD);
     assert_int_equal(view.next, NEW);
     assert_int_equal(view.waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view.count, 1);
-    assert_int_equal(view.nodes[0], play.rig.members[1].id);
+    assert_int_equal(view.nodes[0], play.sim.members[1].id);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.rig.nodes[node].disk.level, OLD);
+        assert_int_equal(play.sim.nodes[node].disk.level, OLD);
     run_program(&play, 1, 0);
     run_until_level(&play, NEW);
     play_on(&play);
@@ -228,21 +228,21 @@ TEST(a_level_hold_survives_leader_changes)
     struct play play;
     begin(&play);
     upgrade_all(&play);
-    const uint64_t until_us = RIG_START_US + play.rig.now_us + UINT64_C(20000000);
+    const uint64_t until_us = SIM_START_US + play.sim.now_us + UINT64_C(20000000);
     command(&play, 2, &(struct level_command){.mode = LEVEL_HOLD, .until_us = until_us});
-    rig_run(&play.rig, 2 * WAIT_MS);
+    sim_run(&play.sim, 2 * WAIT_MS);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_OPERATOR);
         assert_true(view_of(&play, node).held_until_us == until_us);
-        rig_restart(&play.rig, node);
-        rig_settle(&play.rig);
-        rig_run(&play.rig, 1100);
+        sim_restart(&play.sim, node);
+        sim_settle(&play.sim);
+        sim_run(&play.sim, 1100);
     }
-    rig_run(&play.rig, WAIT_MS);
+    sim_run(&play.sim, WAIT_MS);
     assert_int_equal(level_of(&play, 0), OLD);
     /* The hold expires by itself. */
-    while (RIG_START_US + play.rig.now_us < until_us)
-        rig_run(&play.rig, 1);
+    while (SIM_START_US + play.sim.now_us < until_us)
+        sim_run(&play.sim, 1);
     run_until_level(&play, NEW);
     play_fini(&play);
 }
@@ -251,10 +251,10 @@ TEST(an_operator_can_raise_the_level_at_once)
 {
     struct play play;
     begin(&play);
-    play.rig.level_wait_ms = 100 * WAIT_MS;
+    play.sim.level_wait_ms = 100 * WAIT_MS;
     upgrade_all(&play);
     command(&play, 0, &(struct level_command){.mode = LEVEL_HOLD, .until_us = LEVEL_HELD_FOREVER});
-    rig_run(&play.rig, WAIT_MS);
+    sim_run(&play.sim, WAIT_MS);
     assert_int_equal(level_of(&play, 0), OLD);
     command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = NEW});
     run_until_level(&play, NEW);
@@ -266,7 +266,7 @@ static uint64_t applied(const struct play *play, uint32_t node)
 {
     uint64_t sum = 0;
     for (uint32_t range = 0; range < RANGES; range++)
-        sum += cluster_applied(play->rig.nodes[node].core, range);
+        sum += cluster_applied(play->sim.nodes[node].core, range);
     return sum;
 }
 
@@ -274,22 +274,22 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
 {
     struct play play;
     begin(&play);
-    rig_off(&play.rig, 2);
+    sim_off(&play.sim, 2);
     run_program(&play, 0, 0);
     run_program(&play, 1, 0);
-    rig_run(&play.rig, 2 * WAIT_MS);
+    sim_run(&play.sim, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
-    assert_int_equal(view_of(&play, 0).nodes[0], play.rig.members[2].id);
+    assert_int_equal(view_of(&play, 0).nodes[0], play.sim.members[2].id);
     raise_without(&play, 2);
     run_until_level(&play, NEW);
     play_on(&play);
 
     /* The old release on its old data would skip new records, and report a different state. */
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, START_MS);
+    sim_restart(&play.sim, 2);
+    sim_run(&play.sim, START_MS);
     const uint64_t before = applied(&play, 2);
     for (uint32_t i = 0; i < 5; i++) {
-        rig_run(&play.rig, 1000);
+        sim_run(&play.sim, 1000);
         play_on(&play);
     }
     assert_true(level_of(&play, 2) < NEW);
@@ -297,11 +297,11 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
     assert_true(view_of(&play, 2).left_out);
 
     /* A newer release on the same data stays excluded. */
-    play.rig.nodes[2].knows = 0;
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, START_MS);
+    play.sim.nodes[2].knows = 0;
+    sim_restart(&play.sim, 2);
+    sim_run(&play.sim, START_MS);
     assert_true(view_of(&play, 2).left_out);
-    assert_non_null(strstr(play.rig.error, "empty data directory"));
+    assert_non_null(strstr(play.sim.error, "empty data directory"));
     assert_true(applied(&play, 2) == before);
     play_on(&play);
     play_fini(&play);
@@ -309,19 +309,19 @@ TEST(a_dead_member_can_be_excluded_and_is_then_ignored)
 
 static uint64_t system_entries(const struct play *play, uint32_t node)
 {
-    return disk_find(&play->rig.nodes[node].disk, GROUP_SYSTEM)->count;
+    return disk_find(&play->sim.nodes[node].disk, GROUP_SYSTEM)->count;
 }
 
 /* Runs until LEVEL is proposed without node 2, which is off. Returns the system group's leader. */
 static uint32_t propose_exclusion(struct play *play)
 {
     begin(play);
-    rig_off(&play->rig, 2);
+    sim_off(&play->sim, 2);
     run_program(play, 0, 0);
     run_program(play, 1, 0);
-    const uint32_t leader = rig_leader(&play->rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(&play->sim, GROUP_SYSTEM);
     raise_without(play, 2);
-    RIG_AWAIT(&play->rig, play->rig.nodes[leader].core->levels.index != 0, WAIT_MS);
+    SIM_AWAIT(&play->sim, play->sim.nodes[leader].core->levels.index != 0, WAIT_MS);
     return leader;
 }
 
@@ -329,17 +329,17 @@ TEST(a_member_that_returns_during_its_exclusion_is_not_sent_the_level)
 {
     struct play play;
     const uint32_t leader = propose_exclusion(&play);
-    const uint64_t index = play.rig.nodes[leader].core->levels.index;
-    play.rig.nodes[1 - leader].stuck = true;
-    rig_restart(&play.rig, 2);
-    rig_run(&play.rig, 1000);
+    const uint64_t index = play.sim.nodes[leader].core->levels.index;
+    play.sim.nodes[1 - leader].stuck = true;
+    sim_restart(&play.sim, 2);
+    sim_run(&play.sim, 1000);
     assert_in_range(system_entries(&play, 2), 1, index - 1);
     assert_int_equal(level_of(&play, leader), OLD);
 
-    play.rig.nodes[1 - leader].stuck = false;
-    RIG_AWAIT(&play.rig, level_of(&play, 0) >= NEW && level_of(&play, 1) >= NEW, WAIT_MS);
+    play.sim.nodes[1 - leader].stuck = false;
+    SIM_AWAIT(&play.sim, level_of(&play, 0) >= NEW && level_of(&play, 1) >= NEW, WAIT_MS);
     assert_true(level_of(&play, 2) < NEW);
-    rig_run(&play.rig, START_MS);
+    sim_run(&play.sim, START_MS);
     play_on(&play);
     play_fini(&play);
 }
@@ -348,24 +348,24 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
 {
     struct play play;
     const uint32_t leader = propose_exclusion(&play), behind = 1 - leader;
-    const uint64_t index = play.rig.nodes[leader].core->levels.index;
-    RIG_AWAIT(&play.rig, system_entries(&play, behind) >= index, 100);
-    play.rig.nodes[behind].deaf_to = GROUP_SYSTEM;
+    const uint64_t index = play.sim.nodes[leader].core->levels.index;
+    SIM_AWAIT(&play.sim, system_entries(&play, behind) >= index, 100);
+    play.sim.nodes[behind].deaf_to = GROUP_SYSTEM;
     uint32_t range = 0;
-    while (rig_leader(&play.rig, range) != leader)
+    while (sim_leader(&play.sim, range) != leader)
         assert_true(++range < RANGES);
-    RIG_AWAIT(&play.rig,
-              range_state_rules(cluster_range_state(play.rig.nodes[behind].core, range)) > OLD,
+    SIM_AWAIT(&play.sim,
+              range_state_rules(cluster_range_state(play.sim.nodes[behind].core, range)) > OLD,
               2 * EPOCH_MS);
 
-    rig_off(&play.rig, leader);
-    rig_restart(&play.rig, 2);
+    sim_off(&play.sim, leader);
+    sim_restart(&play.sim, 2);
     uint64_t term;
-    RIG_AWAIT(&play.rig, cluster_leads(play.rig.nodes[behind].core, range, &term), START_MS);
-    rig_run(&play.rig, 1000);
+    SIM_AWAIT(&play.sim, cluster_leads(play.sim.nodes[behind].core, range, &term), START_MS);
+    sim_run(&play.sim, 1000);
     assert_int_equal(level_of(&play, behind), OLD);
-    assert_true(disk_find(&play.rig.nodes[2].disk, range)->count <
-                cluster_applied(play.rig.nodes[behind].core, range));
+    assert_true(disk_find(&play.sim.nodes[2].disk, range)->count <
+                cluster_applied(play.sim.nodes[behind].core, range));
     play_fini(&play);
 }
 
@@ -374,18 +374,18 @@ TEST(a_member_that_is_back_in_time_counts)
 {
     struct play play;
     begin(&play);
-    rig_off(&play.rig, 2);
+    sim_off(&play.sim, 2);
     run_program(&play, 0, 0);
     raise_without(&play, 2);
-    rig_run(&play.rig, 100);
+    sim_run(&play.sim, 100);
     run_program(&play, 2, 0);
     run_program(&play, 1, 0);
     run_until_level(&play, NEW);
     assert_false(view_of(&play, 2).left_out);
     assert_false(
-        system_state_left_out(cluster_system(play.rig.nodes[0].core), play.rig.members[2].id));
+        system_state_left_out(cluster_system(play.sim.nodes[0].core), play.sim.members[2].id));
     play_on(&play);
-    play_run_to_epoch(&play, rig_epoch(&play.rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(&play.sim) + 2);
     play_assert_replicas_agree(&play);
     play_fini(&play);
 }
@@ -397,19 +397,19 @@ TEST(an_older_release_on_an_older_copy_is_ignored)
     begin(&play);
     upgrade_all(&play);
     run_until_level(&play, NEW);
-    rig_off(&play.rig, 1);
-    play.rig.nodes[1].disk.level = OLD;
-    play.rig.nodes[1].knows = OLD;
-    rig_restart(&play.rig, 1);
-    rig_run(&play.rig, START_MS);
+    sim_off(&play.sim, 1);
+    play.sim.nodes[1].disk.level = OLD;
+    play.sim.nodes[1].knows = OLD;
+    sim_restart(&play.sim, 1);
+    sim_run(&play.sim, START_MS);
     const uint64_t before = applied(&play, 1);
     for (uint32_t i = 0; i < 5; i++) {
-        rig_run(&play.rig, 1000);
+        sim_run(&play.sim, 1000);
         play_on(&play);
     }
     assert_true(applied(&play, 1) == before);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_true(rig_leader(&play.rig, range) != 1);
+        assert_true(sim_leader(&play.sim, range) != 1);
     play_fini(&play);
 }
 
@@ -420,12 +420,12 @@ TEST(the_leader_may_die_while_directories_are_marked)
         begin(&play);
         upgrade_all(&play);
         command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = NEW});
-        rig_run(&play.rig, when_ms);
-        rig_restart(&play.rig, rig_leader(&play.rig, GROUP_SYSTEM));
-        rig_settle(&play.rig);
+        sim_run(&play.sim, when_ms);
+        sim_restart(&play.sim, sim_leader(&play.sim, GROUP_SYSTEM));
+        sim_settle(&play.sim);
         run_until_level(&play, NEW);
         play_on(&play);
-        play_run_to_epoch(&play, rig_epoch(&play.rig) + 1);
+        play_run_to_epoch(&play, sim_epoch(&play.sim) + 1);
         play_assert_replicas_agree(&play);
         play_fini(&play);
     }
@@ -433,22 +433,22 @@ TEST(the_leader_may_die_while_directories_are_marked)
 
 TEST(a_new_node_must_know_the_level)
 {
-    struct rig rig;
-    rig_init_alone(&rig, 3, 3, 1, EPOCH_MS);
-    rig_settle(&rig);
-    assert_int_equal(cluster_level(rig.nodes[0].core), RULES_NEWEST);
-    rig.nodes[1].knows = 1;
-    rig_join(&rig, 1, 0);
-    rig_run(&rig, 5000);
-    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 1);
-    assert_non_null(strstr(rig.error, "does not take this node in"));
+    struct sim sim;
+    sim_init_alone(&sim, 3, 3, 1, EPOCH_MS);
+    sim_settle(&sim);
+    assert_int_equal(cluster_level(sim.nodes[0].core), RULES_NEWEST);
+    sim.nodes[1].knows = 1;
+    sim_join(&sim, 1, 0);
+    sim_run(&sim, 5000);
+    assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 1);
+    assert_non_null(strstr(sim.error, "does not take this node in"));
 
-    rig_join(&rig, 2, 0);
-    rig_run(&rig, 2000);
-    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 2);
-    assert_int_equal(cluster_level(rig.nodes[2].core), RULES_NEWEST);
-    assert_int_equal(rig.nodes[2].disk.level, RULES_NEWEST);
-    rig_fini(&rig);
+    sim_join(&sim, 2, 0);
+    sim_run(&sim, 2000);
+    assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 2);
+    assert_int_equal(cluster_level(sim.nodes[2].core), RULES_NEWEST);
+    assert_int_equal(sim.nodes[2].disk.level, RULES_NEWEST);
+    sim_fini(&sim);
 }
 
 /* The command was valid when it was issued, or came from a release that did not validate it. */
@@ -457,18 +457,18 @@ TEST(a_node_that_a_quorum_needs_is_not_excluded)
     struct play play;
     begin(&play);
     run_program(&play, 0, 0);
-    const uint64_t named[] = {play.rig.members[1].id, play.rig.members[2].id};
-    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 1), STATUS_OK);
-    assert_int_equal(cluster_check_spare(play.rig.nodes[0].core, named, 2), STATUS_FULL);
+    const uint64_t named[] = {play.sim.members[1].id, play.sim.members[2].id};
+    assert_int_equal(cluster_check_spare(play.sim.nodes[0].core, named, 1), STATUS_OK);
+    assert_int_equal(cluster_check_spare(play.sim.nodes[0].core, named, 2), STATUS_FULL);
     command(&play, 0,
             &(struct level_command){.mode = LEVEL_RAISE,
                                     .level = NEW,
                                     .without_count = 2,
                                     .without = {named[0], named[1]}});
-    rig_run(&play.rig, 2 * WAIT_MS);
+    sim_run(&play.sim, 2 * WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     assert_int_equal(view_of(&play, 0).count, 2);
-    assert_int_equal(play.rig.nodes[0].disk.level, OLD);
+    assert_int_equal(play.sim.nodes[0].disk.level, OLD);
     play_on(&play);
     play_fini(&play);
 }
@@ -476,25 +476,25 @@ TEST(a_node_that_a_quorum_needs_is_not_excluded)
 TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
 {
     struct play play;
-    rig_init_alone_at(&play.rig, 2, NODES, NODES, RANGES, EPOCH_MS);
+    sim_init_alone_at(&play.sim, 2, NODES, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(2));
-    play.rig.level_wait_ms = 100 * WAIT_MS;
+    play.sim.level_wait_ms = 100 * WAIT_MS;
     run_program(&play, 0, OLD);
-    play.rig.silent_group = 0;
+    play.sim.silent_group = 0;
     for (uint32_t node = 1; node < NODES; node++) {
-        play.rig.nodes[node].knows = 0;
-        rig_join(&play.rig, node, 0);
+        play.sim.nodes[node].knows = 0;
+        sim_join(&play.sim, node, 0);
     }
-    rig_run(&play.rig, WAIT_MS);
-    rig_off(&play.rig, 0);
-    play.rig.silent_group = RIG_NO_GROUP;
+    sim_run(&play.sim, WAIT_MS);
+    sim_off(&play.sim, 0);
+    play.sim.silent_group = SIM_NO_GROUP;
     command(&play, 1,
             &(struct level_command){.mode = LEVEL_RAISE,
                                     .level = 3,
                                     .without_count = 1,
-                                    .without = {play.rig.members[0].id}});
-    rig_run(&play.rig, 2 * WAIT_MS);
-    assert_int_not_equal(rig_leader(&play.rig, GROUP_SYSTEM), RIG_NO_NODE);
+                                    .without = {play.sim.members[0].id}});
+    sim_run(&play.sim, 2 * WAIT_MS);
+    assert_int_not_equal(sim_leader(&play.sim, GROUP_SYSTEM), SIM_NO_NODE);
     assert_int_equal(level_of(&play, 1), 2);
     play_fini(&play);
 }
@@ -502,10 +502,10 @@ TEST(the_only_copy_is_not_excluded_in_favour_of_empty_replicas)
 static bool needs_no_recovery(const struct play *play, uint32_t first, uint32_t second)
 {
     const struct recover_disk disks[] = {
-        {.disk = &play->rig.nodes[first].disk, .cluster = 1, .node = play->rig.members[first].id},
-        {.disk = &play->rig.nodes[second].disk, .cluster = 1, .node = play->rig.members[second].id},
+        {.disk = &play->sim.nodes[first].disk, .cluster = 1, .node = play->sim.members[first].id},
+        {.disk = &play->sim.nodes[second].disk, .cluster = 1, .node = play->sim.members[second].id},
     };
-    const struct recovery_config config = {.cluster = 2, .self = play->rig.members[first]};
+    const struct recovery_config config = {.cluster = 2, .self = play->sim.members[first]};
     return recover_is_needless(disks, 2, &config);
 }
 
@@ -513,7 +513,7 @@ TEST(an_excluded_node_is_no_reason_to_refuse_a_recovery)
 {
     struct play play;
     begin(&play);
-    rig_off(&play.rig, 2);
+    sim_off(&play.sim, 2);
     run_program(&play, 0, 0);
     run_program(&play, 1, 0);
     raise_without(&play, 2);
@@ -527,17 +527,17 @@ TEST(an_excluded_node_is_no_reason_to_refuse_a_recovery)
 
 static bool is_left_out(const struct play *play, uint32_t node)
 {
-    return system_state_left_out(cluster_system(play->rig.nodes[0].core),
-                                 play->rig.members[node].id);
+    return system_state_left_out(cluster_system(play->sim.nodes[0].core),
+                                 play->sim.members[node].id);
 }
 
 /* All nodes are upgraded, and the level would not rise by itself within a test. */
 static void begin_upgraded(struct play *play)
 {
     begin_at(play, RULES_FIRST);
-    play->rig.level_wait_ms = 100 * WAIT_MS;
-    rig_upgrade_all(&play->rig);
-    rig_run(&play->rig, 1100);
+    play->sim.level_wait_ms = 100 * WAIT_MS;
+    sim_upgrade_all(&play->sim);
+    sim_run(&play->sim, 1100);
 }
 
 TEST(one_command_raises_the_level_as_far_as_all_nodes_support)
@@ -557,9 +557,9 @@ TEST(a_command_does_not_raise_the_level_after_a_later_upgrade)
     run_program(&play, 2, OLD);
     command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
     run_until_level(&play, OLD);
-    rig_run(&play.rig, 100);
+    sim_run(&play.sim, 100);
     run_program(&play, 2, 0);
-    rig_run(&play.rig, WAIT_MS);
+    sim_run(&play.sim, WAIT_MS);
     assert_int_equal(level_of(&play, 1), OLD);
     assert_int_equal(view_of(&play, 1).waits, LEVEL_WAITS_FOR_REST);
     play_fini(&play);
@@ -569,10 +569,10 @@ TEST(a_member_that_died_after_its_upgrade_is_excluded_on_request)
 {
     struct play play;
     begin_upgraded(&play);
-    rig_off(&play.rig, 2);
-    rig_run(&play.rig, WAIT_MS);
+    sim_off(&play.sim, 2);
+    sim_run(&play.sim, WAIT_MS);
     command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    rig_run(&play.rig, WAIT_MS);
+    sim_run(&play.sim, WAIT_MS);
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_MARKS);
     raise_without(&play, 2);
     run_until_level(&play, NEW);
@@ -585,11 +585,11 @@ TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
 {
     struct play play;
     begin_upgraded(&play);
-    rig_off(&play.rig, 1);
-    rig_off(&play.rig, 2);
-    rig_run(&play.rig, 2 * WAIT_MS);
+    sim_off(&play.sim, 1);
+    sim_off(&play.sim, 2);
+    sim_run(&play.sim, 2 * WAIT_MS);
     raise_without(&play, 2);
-    rig_run(&play.rig, 100);
+    sim_run(&play.sim, 100);
     assert_int_equal(view_of(&play, 0).count, NODES);
     play_fini(&play);
 }
@@ -599,10 +599,10 @@ TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
 #define OUTDATED (LEVEL_PEERS_MIN - 1)
 #define ADVICE   "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
 
-static const char *why_not_ready(const struct rig *rig, uint32_t node)
+static const char *why_not_ready(const struct sim *sim, uint32_t node)
 {
     const char *reason;
-    return cluster_ready(rig->nodes[node].core, &reason) ? "ready" : reason;
+    return cluster_ready(sim->nodes[node].core, &reason) ? "ready" : reason;
 }
 
 static void assert_advises(const char *text)
@@ -615,19 +615,19 @@ static void assert_advises(const char *text)
 static void begin_held(struct play *play, uint32_t level, uint32_t known)
 {
     begin_at(play, level);
-    play->rig.level_wait_ms = 100 * WAIT_MS;
+    play->sim.level_wait_ms = 100 * WAIT_MS;
     for (uint32_t node = 0; node < NODES; node++) {
-        play->rig.nodes[node].knows = known;
-        rig_restart(&play->rig, node);
+        play->sim.nodes[node].knows = known;
+        sim_restart(&play->sim, node);
     }
-    rig_settle(&play->rig);
+    sim_settle(&play->sim);
 }
 
 static void restart_as(struct play *play, uint32_t node, uint32_t knows)
 {
-    play->rig.nodes[node].knows = knows;
-    rig_restart(&play->rig, node);
-    rig_run(&play->rig, START_MS);
+    play->sim.nodes[node].knows = knows;
+    sim_restart(&play->sim, node);
+    sim_run(&play->sim, START_MS);
 }
 
 TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
@@ -640,10 +640,10 @@ TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
         const uint64_t before = applied(&play, 2);
         play_on(&play);
         command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-        rig_run(&play.rig, WAIT_MS);
+        sim_run(&play.sim, WAIT_MS);
         assert_int_equal(applied(&play, 2), before);
-        assert_advises(why_not_ready(&play.rig, 2));
-        assert_int_equal(play.rig.nodes[2].disk.level, 0);
+        assert_advises(why_not_ready(&play.sim, 2));
+        assert_int_equal(play.sim.nodes[2].disk.level, 0);
         run_program(&play, 2, programs[i]);
         play_on(&play);
         play_fini(&play);
@@ -655,16 +655,16 @@ TEST(an_outdated_member_gets_no_entries_and_holds_back_every_level)
     struct play play;
     begin_held(&play, RULES_FIRST, NEW);
     restart_as(&play, 2, OUTDATED);
-    assert_advises(play.rig.warning);
+    assert_advises(play.sim.warning);
     const uint64_t before = applied(&play, 2);
     play_on(&play);
     command(&play, 0, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    rig_run(&play.rig, WAIT_MS);
+    sim_run(&play.sim, WAIT_MS);
     assert_int_equal(applied(&play, 2), before);
-    assert_string_equal(why_not_ready(&play.rig, 0), "ready");
+    assert_string_equal(why_not_ready(&play.sim, 0), "ready");
     assert_int_equal(view_of(&play, 0).waits, LEVEL_WAITS_FOR_NODES);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.rig.nodes[node].disk.level, 0);
+        assert_int_equal(play.sim.nodes[node].disk.level, 0);
     run_program(&play, 2, OLD);
     run_until_level(&play, 2);
     play_fini(&play);
@@ -676,81 +676,81 @@ TEST(the_previous_release_is_upgraded_node_by_node_at_the_first_level)
     begin_held(&play, RULES_FIRST, OLD);
     upgrade_all(&play);
     assert_int_equal(level_of(&play, 0), RULES_FIRST);
-    assert_null(strstr(play.rig.warning, "is not listened to"));
+    assert_null(strstr(play.sim.warning, "is not listened to"));
     play_fini(&play);
 }
 
 TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
 {
-    struct rig rig;
-    rig_init_alone_at(&rig, 2, 2, 3, 1, EPOCH_MS);
-    rig_settle(&rig);
-    rig.level_wait_ms = 100 * WAIT_MS;
-    rig.nodes[0].knows = 0;
-    rig_restart(&rig, 0);
-    rig_settle(&rig);
-    rig.nodes[1].knows = OUTDATED;
-    rig_join(&rig, 1, 0);
+    struct sim sim;
+    sim_init_alone_at(&sim, 2, 2, 3, 1, EPOCH_MS);
+    sim_settle(&sim);
+    sim.level_wait_ms = 100 * WAIT_MS;
+    sim.nodes[0].knows = 0;
+    sim_restart(&sim, 0);
+    sim_settle(&sim);
+    sim.nodes[1].knows = OUTDATED;
+    sim_join(&sim, 1, 0);
     for (uint32_t ms = 0; ms < START_MS; ms += 10) {
-        rig_run(&rig, 10);
-        assert_string_equal(why_not_ready(&rig, 0), "ready");
+        sim_run(&sim, 10);
+        assert_string_equal(why_not_ready(&sim, 0), "ready");
     }
-    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 1);
-    assert_non_null(strstr(rig.error, "does not take this node in"));
-    assert_advises(rig.warning);
-    rig_fini(&rig);
+    assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 1);
+    assert_non_null(strstr(sim.error, "does not take this node in"));
+    assert_advises(sim.warning);
+    sim_fini(&sim);
 }
 
 TEST(an_empty_node_takes_no_state_from_an_outdated_cluster)
 {
-    struct rig rig;
-    rig_init_alone_at(&rig, 2, 2, 3, 1, EPOCH_MS);
-    rig_settle(&rig);
-    rig.nodes[1].knows = 0;
-    rig_join(&rig, 1, 0);
-    rig_run(&rig, START_MS);
-    assert_null(cluster_settings(rig.nodes[1].core));
-    assert_advises(why_not_ready(&rig, 1));
-    assert_int_equal(rig.nodes[1].disk.level, 0);
-    rig_fini(&rig);
+    struct sim sim;
+    sim_init_alone_at(&sim, 2, 2, 3, 1, EPOCH_MS);
+    sim_settle(&sim);
+    sim.nodes[1].knows = 0;
+    sim_join(&sim, 1, 0);
+    sim_run(&sim, START_MS);
+    assert_null(cluster_settings(sim.nodes[1].core));
+    assert_advises(why_not_ready(&sim, 1));
+    assert_int_equal(sim.nodes[1].disk.level, 0);
+    sim_fini(&sim);
 }
 
 /* --- Advertisements --------------------------------------------------------------------------- */
 
-static enum rig_fate lose_levels(const struct message *message)
+static enum sim_fate lose_levels(const struct message *message)
 {
-    return message->kind == MESSAGE_LEVEL ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_LEVEL ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program)
 {
-    struct rig rig;
-    rig_init_alone(&rig, 2, 3, 1, EPOCH_MS);
-    rig_settle(&rig);
-    rig.fate = lose_levels;
-    rig_join(&rig, 1, 0);
-    rig_run(&rig, 700);
-    rig.nodes[1].mute = true;
-    rig_run(&rig, 3000);
+    struct sim sim;
+    sim_init_alone(&sim, 2, 3, 1, EPOCH_MS);
+    sim_settle(&sim);
+    sim.fate = lose_levels;
+    sim_join(&sim, 1, 0);
+    sim_run(&sim, 700);
+    sim.nodes[1].mute = true;
+    sim_run(&sim, 3000);
     /* Its first JOIN after the pause arrives before it has announced its level. */
-    rig.nodes[1].mute = false;
-    rig_run(&rig, 300);
-    rig.fate = NULL;
-    rig_run(&rig, 2000);
-    assert_int_equal(system_state_members(cluster_system(rig.nodes[0].core)), 2);
-    assert_string_equal(rig.error, "");
-    assert_null(strstr(rig.warning, "is not listened to"));
-    rig_fini(&rig);
+    sim.nodes[1].mute = false;
+    sim_run(&sim, 300);
+    sim.fate = NULL;
+    sim_run(&sim, 2000);
+    assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 2);
+    assert_string_equal(sim.error, "");
+    assert_null(strstr(sim.warning, "is not listened to"));
+    sim_fini(&sim);
 }
 
 /* A non-member announces its level, as a joining node does. */
-static void hear_stranger(struct rig *rig, uint64_t id)
+static void hear_stranger(struct sim *sim, uint64_t id)
 {
     const struct level_command none = {0};
     const struct message message = {
         .kind = MESSAGE_LEVEL,
         .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .command = &none}};
-    rig_event(rig, 0,
+    sim_event(sim, 0,
               &(struct cluster_event){.kind = EVENT_MESSAGE,
                                       .received = {.node = id, .boot = 1, .message = &message}});
 }
@@ -759,13 +759,13 @@ TEST(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners)
 {
     struct play play;
     play_init(&play, NODES, RANGES, EPOCH_MS, 2);
-    const struct cluster *core = play.rig.nodes[0].core;
+    const struct cluster *core = play.sim.nodes[0].core;
     const uint64_t first = 9000, end = first + 2 * LEVEL_PEERS_MAX;
     for (uint64_t id = first; id < end; id++) {
-        hear_stranger(&play.rig, id);
-        rig_run(&play.rig, 1);
+        hear_stranger(&play.sim, id);
+        sim_run(&play.sim, 1);
         for (uint32_t node = 1; node < NODES; node++)
-            assert_int_equal(level_shared(core, play.rig.members[node].id), RULES_NEWEST);
+            assert_int_equal(level_shared(core, play.sim.members[node].id), RULES_NEWEST);
     }
     assert_int_equal(level_shared(core, first), RULES_FIRST);
     for (uint64_t id = end - NODES_MAX; id < end; id++)

@@ -20,7 +20,7 @@ static struct cluster_member member_of(uint32_t at, uint32_t whom)
     struct cluster_member list[NODES_MAX];
     const uint32_t count = cluster_members(core(at), list);
     for (uint32_t i = 0; i < count; i++) {
-        if (list[i].id == rig->members[whom].id)
+        if (list[i].id == sim->members[whom].id)
             return list[i];
     }
     fail_msg("node %u does not list node %u", at, whom);
@@ -30,8 +30,8 @@ static struct cluster_member member_of(uint32_t at, uint32_t whom)
 /* Checks that all other running nodes report this state for the node. */
 static bool all_say(uint32_t whom, enum liveness liveness)
 {
-    for (uint32_t at = 0; at < rig->count; at++) {
-        if (at != whom && !rig->nodes[at].off && member_of(at, whom).liveness != liveness)
+    for (uint32_t at = 0; at < sim->count; at++) {
+        if (at != whom && !sim->nodes[at].off && member_of(at, whom).liveness != liveness)
             return false;
     }
     return true;
@@ -44,7 +44,7 @@ static uint32_t run_until_all_say(uint32_t whom, enum liveness liveness, uint32_
     for (; !all_say(whom, liveness); ms++) {
         if (ms == ms_max)
             fail_msg("node %u is not %s to all in %u ms", whom, liveness_name(liveness), ms_max);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     return ms;
 }
@@ -75,14 +75,14 @@ static uint32_t led_by(uint32_t node)
 TEST(members_are_reported_with_their_announced_details)
 {
     begin(NODES);
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     uint32_t leads = 0;
     for (uint32_t whom = 0; whom < NODES; whom++) {
         const struct cluster_member member = member_of(0, whom);
-        assert_string_equal(rig->members[whom].name.text, member.name);
-        assert_string_equal(rig->members[whom].peer, member.peer);
+        assert_string_equal(sim->members[whom].name.text, member.name);
+        assert_string_equal(sim->members[whom].peer, member.peer);
         assert_int_equal(1, member.boot);
-        assert_int_equal(led_by(whom) - (whom == rig_leader(rig, GROUP_SYSTEM)), member.leads);
+        assert_int_equal(led_by(whom) - (whom == sim_leader(sim, GROUP_SYSTEM)), member.leads);
         assert_true(member.measured);
         assert_in_range(member.clock_offset_us + 2000, 0, 4000);
         leads += member.leads;
@@ -95,7 +95,7 @@ TEST(a_kill_is_known_to_all_in_half_a_second)
 {
     for (uint32_t killed = 0; killed < NODES; killed++) {
         begin(NODES);
-        rig_off(rig, killed);
+        sim_off(sim, killed);
         assert_in_range(run_until_all_say(killed, LIVENESS_FAILED, KILLED_MS), 1, KILLED_MS);
         play_fini(&play);
     }
@@ -104,9 +104,9 @@ TEST(a_kill_is_known_to_all_in_half_a_second)
 TEST(silence_is_detected_in_bounded_time_and_can_be_refuted)
 {
     begin(NODES);
-    rig->nodes[1].deaf = rig->nodes[1].mute = true;
+    sim->nodes[1].deaf = sim->nodes[1].mute = true;
     (void)run_until_all_say(1, LIVENESS_FAILED, SILENT_MS);
-    rig->nodes[1].deaf = rig->nodes[1].mute = false;
+    sim->nodes[1].deaf = sim->nodes[1].mute = false;
     (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
     assert_int_equal(1, member_of(0, 1).boot);
     play_fini(&play);
@@ -116,15 +116,15 @@ TEST(silence_is_detected_in_bounded_time_and_can_be_refuted)
 TEST(a_node_that_died_before_the_others_started_is_detected)
 {
     begin(NODES);
-    rig_off(rig, 2);
+    sim_off(sim, 2);
     (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
-    rig_off(rig, 0);
-    rig_off(rig, 1);
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    rig_run(rig, KNOWN_MS); /* until they know the list again */
+    sim_off(sim, 0);
+    sim_off(sim, 1);
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    sim_run(sim, KNOWN_MS); /* until they know the list again */
     (void)run_until_all_say(2, LIVENESS_FAILED, MISSING_MS);
-    rig_restart(rig, 2);
+    sim_restart(sim, 2);
     (void)run_until_all_say(2, LIVENESS_ALIVE, KNOWN_MS);
     struct cluster_membership membership;
     cluster_membership(core(0), &membership);
@@ -135,16 +135,16 @@ TEST(a_node_that_died_before_the_others_started_is_detected)
 TEST(a_node_that_starts_again_is_known_at_its_new_address)
 {
     begin(NODES);
-    rig_off(rig, 2);
+    sim_off(sim, 2);
     (void)run_until_all_say(2, LIVENESS_FAILED, KILLED_MS);
-    (void)snprintf(rig->members[2].peer, sizeof rig->members[2].peer, "tcp://n3:2");
-    rig_restart(rig, 2);
+    (void)snprintf(sim->members[2].peer, sizeof sim->members[2].peer, "tcp://n3:2");
+    sim_restart(sim, 2);
     (void)run_until_all_say(2, LIVENESS_ALIVE, KNOWN_MS);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     for (uint32_t at = 0; at < 2; at++) {
         assert_int_equal(2, member_of(at, 2).boot);
         assert_string_equal("tcp://n3:2", member_of(at, 2).peer);
-        assert_string_equal("tcp://n3:2", rig->nodes[at].dialled[2]);
+        assert_string_equal("tcp://n3:2", sim->nodes[at].dialled[2]);
     }
     play_fini(&play);
 }
@@ -153,11 +153,11 @@ TEST(a_node_that_starts_again_is_known_at_its_new_address)
 TEST(an_announcement_from_before_a_move_is_ignored)
 {
     begin(NODES);
-    const struct member old = rig->members[2];
-    rig_move(rig, 2);
-    rig_restart(rig, 2);
-    rig_settle(rig);
-    rig_run(rig, 1000);
+    const struct member old = sim->members[2];
+    sim_move(sim, 2);
+    sim_restart(sim, 2);
+    sim_settle(sim);
+    sim_run(sim, 1000);
     uint8_t body[MEMBER_BYTES_MAX];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
@@ -170,17 +170,17 @@ TEST(an_announcement_from_before_a_move_is_ignored)
         const uint32_t other = 1 - at;
         const struct cluster_event event = {
             .kind = EVENT_MESSAGE,
-            .received = {.node = rig->members[other].id,
-                         .boot = rig->nodes[other].boot,
-                         .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+            .received = {.node = sim->members[other].id,
+                         .boot = sim->nodes[other].boot,
+                         .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                          .message = &message},
         };
-        rig_event(rig, at, &event);
-        assert_string_equal(rig->members[2].peer, rig->nodes[at].dialled[2]);
-        rig_run(rig, 100);
+        sim_event(sim, at, &event);
+        assert_string_equal(sim->members[2].peer, sim->nodes[at].dialled[2]);
+        sim_run(sim, 100);
         const struct member *listed = system_state_find_member(cluster_system(core(at)), old.id);
         assert_int_equal(2, listed->boot);
-        assert_string_equal(rig->members[2].peer, listed->peer);
+        assert_string_equal(sim->members[2].peer, listed->peer);
     }
     play_fini(&play);
 }
@@ -188,22 +188,22 @@ TEST(an_announcement_from_before_a_move_is_ignored)
 TEST(claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer)
 {
     begin(NODES);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     const uint32_t other = (leader + 1) % NODES;
     /* It goes to the leader, whose answer never comes. */
-    rig->nodes[leader].mute = true;
+    sim->nodes[leader].mute = true;
     struct play_sent *sent = play_next_claim(&play, 0, 1, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, other, sent->token, &sent->action, 1);
-    rig_run(rig, 2);
-    rig->nodes[leader].mute = false;
-    rig_off(rig, leader);
+    sim_send(sim, other, sent->token, &sent->action, 1);
+    sim_run(sim, 2);
+    sim->nodes[leader].mute = false;
+    sim_off(sim, leader);
     uint32_t ms = 0;
-    for (; rig_result(rig, sent->token, 0) == NULL; ms++) {
+    for (; sim_result(sim, sent->token, 0) == NULL; ms++) {
         assert_true(ms < 2000);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    assert_int_equal(OUTCOME_FOUND, rig_result(rig, sent->token, 0)->outcome);
+    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->token, 0)->outcome);
     play_fini(&play);
 }
 
@@ -211,17 +211,17 @@ TEST(a_node_that_stops_is_not_taken_for_dead)
 {
     begin(NODES);
     const struct cluster_event stop = {.kind = EVENT_STOP};
-    rig_event(rig, 1, &stop);
+    sim_event(sim, 1, &stop);
     uint32_t ms = 0;
     for (; cluster_busy(core(1)); ms++) {
         assert_true(ms < 1000);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    rig_off(rig, 1);
+    sim_off(sim, 1);
     assert_true(all_say(1, LIVENESS_LEFT));
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     assert_true(all_say(1, LIVENESS_LEFT));
-    rig_restart(rig, 1);
+    sim_restart(sim, 1);
     (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
     play_fini(&play);
 }
@@ -231,19 +231,19 @@ TEST(a_node_that_stops_is_not_taken_for_dead)
 static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
 {
     begin(NODES);
-    const uint32_t bad = rig_leader(rig, 0);
-    rig->nodes[bad].offset_us = offset_us;
+    const uint32_t bad = sim_leader(sim, 0);
+    sim->nodes[bad].offset_us = offset_us;
     uint32_t ms = 0;
     for (; verdict_of(bad) == SKEW_NONE || led_by(bad) > 0; ms++) {
         assert_true(ms < SKEWED_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     assert_int_equal(verdict, verdict_of(bad));
     const char *reason = "";
     assert_false(cluster_ready(core(bad), &reason));
     assert_non_null(strstr(reason, "clock is off by"));
     for (uint32_t s = 0; s < 20; s++) {
-        rig_run(rig, 1000);
+        sim_run(sim, 1000);
         assert_int_equal(0, led_by(bad));
         assert_int_equal(verdict, verdict_of(bad));
         for (uint32_t node = 0; node < NODES; node++) {
@@ -254,19 +254,19 @@ static void stand_aside(int64_t offset_us, enum skew_verdict verdict)
         assert_int_equal(LIVENESS_ALIVE, member_of((bad + 1) % NODES, bad).liveness);
     }
     play_claim_everywhere(&play, 30, 1, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     for (uint32_t i = play.sent_count - RANGES; i < play.sent_count; i++) {
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
         /* No other node has adopted its time. */
-        const uint64_t now_us = RIG_START_US + rig->now_us;
+        const uint64_t now_us = SIM_START_US + sim->now_us;
         assert_in_range(play_answer(&play, &play.sent[i])->hlc >> 12, now_us - 200000, now_us + 1);
     }
-    rig->nodes[bad].offset_us = 0;
-    rig_run(rig, 9000);
+    sim->nodes[bad].offset_us = 0;
+    sim_run(sim, 9000);
     assert_int_equal(verdict, verdict_of(bad));
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     assert_int_equal(SKEW_NONE, verdict_of(bad));
-    rig_settle(rig); /* it is ready, too */
+    sim_settle(sim); /* it is ready, too */
     play_fini(&play);
 }
 
@@ -283,11 +283,11 @@ TEST(a_node_with_a_slow_clock_steps_down)
 TEST(skew_within_the_bound_is_tolerated)
 {
     begin(NODES);
-    const uint32_t node = rig_leader(rig, 0);
-    rig->nodes[node].offset_us = 245000;
-    rig_run(rig, 5000);
+    const uint32_t node = sim_leader(sim, 0);
+    sim->nodes[node].offset_us = 245000;
+    sim_run(sim, 5000);
     assert_int_equal(SKEW_NONE, verdict_of(node));
-    assert_int_equal(node, rig_leader(rig, 0));
+    assert_int_equal(node, sim_leader(sim, 0));
     play_fini(&play);
 }
 
@@ -295,27 +295,27 @@ TEST(skew_within_the_bound_is_tolerated)
 TEST(a_node_with_a_bad_clock_starts_no_elections)
 {
     begin(NODES);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     const uint32_t bad = (leader + 1) % NODES, third = (leader + 2) % NODES;
-    rig->nodes[bad].offset_us = -1000000;
-    rig_run(rig, SKEWED_MS);
+    sim->nodes[bad].offset_us = -1000000;
+    sim_run(sim, SKEWED_MS);
     assert_int_equal(SKEW_BEHIND, verdict_of(bad));
-    rig->nodes[bad].offset_us = 0;
-    rig_run(rig, SKEWED_MS);
-    rig_off(rig, leader);
-    rig_run(rig, 3000);
+    sim->nodes[bad].offset_us = 0;
+    sim_run(sim, SKEWED_MS);
+    sim_off(sim, leader);
+    sim_run(sim, 3000);
     assert_int_equal(SKEW_BEHIND, verdict_of(bad));
     assert_int_equal(0, led_by(bad));
     assert_int_equal(RANGES + 1, led_by(third));
     /* Afterwards it campaigns when necessary. */
-    rig_run(rig, 10000);
+    sim_run(sim, 10000);
     assert_int_equal(SKEW_NONE, verdict_of(bad));
-    rig_restart(rig, leader);
-    rig_settle(rig);
-    rig_off(rig, third);
-    rig_off(rig, leader);
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim_restart(sim, leader);
+    sim_settle(sim);
+    sim_off(sim, third);
+    sim_off(sim, leader);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     assert_true(led_by(bad) > 0);
     play_fini(&play);
 }
@@ -323,20 +323,20 @@ TEST(a_node_with_a_bad_clock_starts_no_elections)
 TEST(two_nodes_whose_clocks_differ_both_report)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 2, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
-    rig_join(rig, 1, 0);
-    rig_run(rig, 500);
+    sim_init_alone(sim, 2, 3, RANGES, EPOCH_MS);
+    sim_settle(sim);
+    sim_join(sim, 1, 0);
+    sim_run(sim, 500);
     for (uint32_t node = 0; node < 2; node++)
         (void)run_until_all_say(node, LIVENESS_ALIVE, KNOWN_MS);
-    rig->nodes[1].offset_us = 2000000;
-    rig_run(rig, SKEWED_MS);
+    sim->nodes[1].offset_us = 2000000;
+    sim_run(sim, SKEWED_MS);
     for (uint32_t node = 0; node < 2; node++) {
         struct cluster_membership membership;
         cluster_membership(core(node), &membership);
         assert_int_equal(SKEW_NONE, membership.skew);
         assert_int_equal(1, membership.clocks_apart);
-        assert_int_equal(1, rig->nodes[node].clock_notes);
+        assert_int_equal(1, sim->nodes[node].clock_notes);
     }
     assert_int_equal(RANGES + 1, led_by(0));
     play_fini(&play);
@@ -346,12 +346,12 @@ TEST(two_nodes_whose_clocks_differ_both_report)
 TEST(a_stall_caused_by_skew_is_reported_at_both_nodes)
 {
     memset(&play, 0, sizeof play);
-    rig_init(rig, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
+    sim_init(sim, 3, RANGES, EPOCH_MS);
+    sim_settle(sim);
     (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
-    rig_off(rig, 0);
-    rig->nodes[2].offset_us = 5000000;
-    rig_run(rig, 5000);
+    sim_off(sim, 0);
+    sim->nodes[2].offset_us = 5000000;
+    sim_run(sim, 5000);
     for (uint32_t node = 1; node < 3; node++) {
         const char *reason = "";
         assert_int_equal(0, led_by(node));
@@ -359,10 +359,10 @@ TEST(a_stall_caused_by_skew_is_reported_at_both_nodes)
         if (strstr(reason, node == 1 ? "the clock of node n3 is" : "the clock of node n2 is") ==
             NULL)
             fail_msg("node %u says: %s", (unsigned)node, reason);
-        assert_true(rig->nodes[node].clock_notes >= 2);
+        assert_true(sim->nodes[node].clock_notes >= 2);
     }
-    rig->nodes[2].offset_us = 0;
-    rig_run(rig, 5000); /* its stamps go on from where they were */
-    rig_settle(rig);
+    sim->nodes[2].offset_us = 0;
+    sim_run(sim, 5000); /* its stamps go on from where they were */
+    sim_settle(sim);
     play_fini(&play);
 }

@@ -25,16 +25,16 @@ static void define_hunts(uint32_t count)
 static void begin(uint32_t ranges, uint32_t replace_after_ms)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, RIG_NODES_MAX, ranges, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = replace_after_ms;
-    rig_found(rig, 3);
+    sim_init_empty(sim, SIM_NODES_MAX, ranges, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = replace_after_ms;
+    sim_found(sim, 3);
     play_begin(&play, play_hunt(3));
 }
 
 static void grow(void)
 {
-    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+    for (uint32_t node = 3; node < SIM_NODES_MAX; node++)
         roster_add(&play, node, node - 1);
     roster_await_stable(&play);
 }
@@ -42,17 +42,17 @@ static void grow(void)
 static void assert_all_ranges_take_claims(uint32_t player)
 {
     const uint32_t first = play.sent_count;
-    rig_settle(rig);
+    sim_settle(sim);
     play_claim_everywhere(&play, player, 1, PLAY_OWN);
-    rig_run(rig, 200);
-    assert_int_equal(first + rig->settings.ranges, play.sent_count);
+    sim_run(sim, 200);
+    assert_int_equal(first + sim->settings.ranges, play.sent_count);
     for (uint32_t i = first; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
 
 static void assert_knows_what_the_leader_knows(uint32_t node)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     assert_true(system_state_digest(cluster_system(core(node))) ==
                 system_state_digest(cluster_system(core(leader))));
 }
@@ -65,8 +65,8 @@ TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
     play_power_off(&play);
     play_power_on(&play);
     assert_all_ranges_take_claims(0);
-    for (uint32_t node = 0; node < RIG_NODES_MAX; node++) {
-        rig_restart(rig, node);
+    for (uint32_t node = 0; node < SIM_NODES_MAX; node++) {
+        sim_restart(sim, node);
         assert_all_ranges_take_claims(1 + node);
     }
     play_fini(&play);
@@ -74,33 +74,33 @@ TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
 
 static void forget_all_but(uint32_t node, uint32_t contact)
 {
-    for (uint32_t other = 0; other < RIG_NODES_MAX; other++)
-        rig->nodes[node].forgot[other] = other != contact;
+    for (uint32_t other = 0; other < SIM_NODES_MAX; other++)
+        sim->nodes[node].forgot[other] = other != contact;
 }
 
 TEST(a_node_restarts_through_a_contact_that_cannot_reach_the_leader)
 {
     begin(8, 60000);
     grow();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     uint32_t node = 0, contact = 0;
     while (roster_holds(&play, node, GROUP_SYSTEM))
         node++;
     while (contact == leader || !roster_holds(&play, contact, GROUP_SYSTEM))
         contact++;
     forget_all_but(node, contact);
-    rig->nodes[contact].mute_to[leader] = true;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, join_lists_this_boot(core(node)), 3000);
+    sim->nodes[contact].mute_to[leader] = true;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, join_lists_this_boot(core(node)), 3000);
     play_fini(&play);
 }
 
 /* A node without the system group, and a contact that has no replica of one of its ranges. */
 static void find_stranger(uint32_t *ret_node, uint32_t *ret_contact)
 {
-    for (uint32_t i = 0; i < RIG_NODES_MAX * RIG_NODES_MAX * rig->settings.ranges; i++) {
-        const uint32_t node = i % RIG_NODES_MAX, contact = i / RIG_NODES_MAX % RIG_NODES_MAX;
-        const uint32_t range = i / RIG_NODES_MAX / RIG_NODES_MAX;
+    for (uint32_t i = 0; i < SIM_NODES_MAX * SIM_NODES_MAX * sim->settings.ranges; i++) {
+        const uint32_t node = i % SIM_NODES_MAX, contact = i / SIM_NODES_MAX % SIM_NODES_MAX;
+        const uint32_t range = i / SIM_NODES_MAX / SIM_NODES_MAX;
         *ret_node = node;
         *ret_contact = contact;
         if (!roster_holds(&play, node, GROUP_SYSTEM) && roster_holds(&play, node, range) &&
@@ -117,7 +117,7 @@ TEST(a_replica_starts_although_its_fellow_voters_are_no_contacts)
     grow();
     find_stranger(&node, &contact);
     forget_all_but(node, contact);
-    rig_restart(rig, node);
+    sim_restart(sim, node);
     assert_all_ranges_take_claims(0);
     play_fini(&play);
 }
@@ -127,11 +127,11 @@ TEST(nodes_start_in_any_order_and_far_apart)
 {
     begin(8, 60000);
     grow();
-    for (uint32_t first = 0; first < RIG_NODES_MAX; first++) {
+    for (uint32_t first = 0; first < SIM_NODES_MAX; first++) {
         play_power_off(&play);
-        for (uint32_t i = 0; i < RIG_NODES_MAX; i++) {
-            rig_restart(rig, (first + 5 * i) % RIG_NODES_MAX);
-            rig_run(rig, 1500);
+        for (uint32_t i = 0; i < SIM_NODES_MAX; i++) {
+            sim_restart(sim, (first + 5 * i) % SIM_NODES_MAX);
+            sim_run(sim, 1500);
         }
         assert_all_ranges_take_claims(first);
     }
@@ -141,7 +141,7 @@ TEST(nodes_start_in_any_order_and_far_apart)
 static void drain(uint32_t node)
 {
     assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
-    RIG_POLL(rig, !roster_holds(&play, node, 0) && !roster_holds(&play, node, GROUP_SYSTEM),
+    SIM_POLL(sim, !roster_holds(&play, node, 0) && !roster_holds(&play, node, GROUP_SYSTEM),
              ROSTER_WAIT_MS, 10);
 }
 
@@ -149,30 +149,30 @@ static void drain(uint32_t node)
 TEST(a_replica_starts_although_its_fellow_voters_were_replaced)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 5, 1, EPOCH_MS);
-    rig->settings.replace_after_ms = 600000;
-    rig_found(rig, 5);
+    sim_init_empty(sim, 5, 1, EPOCH_MS);
+    sim->settings.replace_after_ms = 600000;
+    sim_found(sim, 5);
     play_begin(&play, play_hunt(3));
-    rig_off(rig, 0);
+    sim_off(sim, 0);
     for (uint32_t node = 1; node <= 3; node++) {
         roster_remove(&play, node);
-        rig_replace_disk(rig, node);
+        sim_replace_disk(sim, node);
         roster_add(&play, node, 4);
-        rig_run(rig, 5000);
+        sim_run(sim, 5000);
     }
-    rig_restart(rig, 0);
+    sim_restart(sim, 0);
     roster_await_ready(&play, 0);
-    rig_off(rig, 1);
-    rig_off(rig, 2); /* node 0 is needed for the quorum */
-    rig_run(rig, 2000);
+    sim_off(sim, 1);
+    sim_off(sim, 2); /* node 0 is needed for the quorum */
+    sim_run(sim, 2000);
     assert_all_ranges_take_claims(0);
     play_fini(&play);
 }
 
 static void cut_off(uint32_t node, bool cut)
 {
-    rig->nodes[node].deaf = cut;
-    rig->nodes[node].mute = cut;
+    sim->nodes[node].deaf = cut;
+    sim->nodes[node].mute = cut;
 }
 
 /* Node 0 is cut off while the system group moves to nodes that joined later. */
@@ -181,14 +181,14 @@ TEST(a_node_finds_the_system_group_on_members_that_it_never_knew)
     begin(1, 3000);
     define_hunts(HUNTS);
     cut_off(0, true);
-    rig_run(rig, 2000);
-    for (uint32_t node = 3; node < RIG_NODES_MAX; node++)
+    sim_run(sim, 2000);
+    for (uint32_t node = 3; node < SIM_NODES_MAX; node++)
         roster_add(&play, node, 1);
-    rig_run(rig, 10000);
+    sim_run(sim, 10000);
     drain(1);
     drain(2);
     cut_off(0, false);
-    rig_run(rig, 10000);
+    sim_run(sim, 10000);
     roster_await_ready(&play, 0);
     assert_knows_what_the_leader_knows(0);
     play_fini(&play);
@@ -202,15 +202,15 @@ TEST(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone)
     roster_add(&play, 4, 0);
     roster_await_stable(&play);
     cut_off(3, true);
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     for (uint32_t node = 0; node < 3; node++) {
         roster_remove(&play, node);
-        rig_replace_disk(rig, node);
+        sim_replace_disk(sim, node);
         roster_add(&play, node, 4);
         roster_await_stable(&play);
     }
     cut_off(3, false);
-    rig_run(rig, 15000);
+    sim_run(sim, 15000);
     assert_knows_what_the_leader_knows(3);
     play_fini(&play);
 }
@@ -219,11 +219,11 @@ TEST(a_transfer_that_stalls_is_logged_and_retried)
 {
     begin(1, 60000);
     define_hunts(HUNTS);
-    rig->fate = rig_lose_system_pulls;
-    rig_join(rig, 3, 0);
-    RIG_AWAIT(rig, strstr(rig->warning, "state stalled after 8 chunks") != NULL, 5000);
-    assert_non_null(strstr(rig->warning, "can reach tcp://n"));
-    rig->fate = NULL;
+    sim->fate = sim_lose_system_pulls;
+    sim_join(sim, 3, 0);
+    SIM_AWAIT(sim, strstr(sim->warning, "state stalled after 8 chunks") != NULL, 5000);
+    assert_non_null(strstr(sim->warning, "can reach tcp://n"));
+    sim->fate = NULL;
     roster_await_ready(&play, 3);
     play_fini(&play);
 }

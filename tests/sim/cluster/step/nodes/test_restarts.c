@@ -21,7 +21,7 @@
 /* What the nodes have sent. */
 static struct {
     struct watermark_message response; /* the latest */
-    uint32_t probes[RIG_NODES_MAX];    /* by their handle */
+    uint32_t probes[SIM_NODES_MAX];    /* by their handle */
     uint32_t raft_messages, system_pulls;
     uint32_t levels, joins;
     uint64_t request_ids[3]; /* of the latest claim, player command and query */
@@ -29,7 +29,7 @@ static struct {
 
 static bool responses_lost;
 
-static enum rig_fate watch(const struct message *message)
+static enum sim_fate watch(const struct message *message)
 {
     seen.system_pulls += message->kind == MESSAGE_SYSTEM_PULL;
     seen.raft_messages += message->kind == MESSAGE_GROUP;
@@ -42,25 +42,25 @@ static enum rig_fate watch(const struct message *message)
     if (message->kind == MESSAGE_QUERY)
         seen.request_ids[2] = message->query->number;
     if (message->kind != MESSAGE_WATERMARK || message->watermark.kind == WATERMARK_REPORT)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     if (message->watermark.kind == WATERMARK_RESPONSE) {
         seen.response = message->watermark;
-        return responses_lost ? RIG_LOST : RIG_ARRIVES;
+        return responses_lost ? SIM_LOST : SIM_ARRIVES;
     }
-    if (message->watermark.place < RIG_NODES_MAX)
+    if (message->watermark.place < SIM_NODES_MAX)
         seen.probes[message->watermark.place]++;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 static void begin_at(uint32_t level, uint32_t nodes, uint32_t epoch_ms)
 {
     memset(&play, 0, sizeof play);
     responses_lost = false;
-    rig_init_at(rig, level, nodes, 1, epoch_ms);
-    rig->fate = watch;
-    rig_settle(rig);
+    sim_init_at(sim, level, nodes, 1, epoch_ms);
+    sim->fate = watch;
+    sim_settle(sim);
     play_find_players(&play);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
 }
 
 static void begin(uint32_t nodes)
@@ -72,8 +72,8 @@ static void begin(uint32_t nodes)
 static uint32_t begin_with_four(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 4, 4, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
+    sim_init_empty(sim, 4, 4, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
     found_three_and_join(0);
     roster_await_stable(&play);
     uint32_t node = 0;
@@ -84,13 +84,13 @@ static uint32_t begin_with_four(void)
 
 static uint64_t system_snapshot_index(uint32_t node)
 {
-    const struct disk_group *group = disk_find(&rig->nodes[node].disk, GROUP_SYSTEM);
+    const struct disk_group *group = disk_find(&sim->nodes[node].disk, GROUP_SYSTEM);
     return group != NULL ? group->snapshot_index : 0;
 }
 
 static void await_system_snapshot(uint32_t node)
 {
-    RIG_AWAIT(rig, system_snapshot_index(node) == cluster_system_index(core(node)), 5000);
+    SIM_AWAIT(sim, system_snapshot_index(node) == cluster_system_index(core(node)), 5000);
 }
 
 /* Founds a cluster that wants as many voters as `nodes` allows. The founders have snapshots of the
@@ -99,15 +99,15 @@ static void begin_with_founders(uint32_t founders, uint32_t nodes)
 {
     memset(&play, 0, sizeof play);
     responses_lost = false;
-    rig_init_empty(rig, nodes, 1, EPOCH_MS);
-    rig->settings.founding_replicas = nodes % 2 == 1 ? nodes : nodes - 1;
-    rig->settings.replace_after_ms = EPOCH_MS;
-    rig->snapshot_bytes = UINT32_MAX;
-    rig->snapshot_us = 500000;
-    rig->fate = watch;
-    rig_found(rig, founders);
-    rig_settle(rig);
-    rig_run(rig, WATERMARK_MS);
+    sim_init_empty(sim, nodes, 1, EPOCH_MS);
+    sim->settings.founding_replicas = nodes % 2 == 1 ? nodes : nodes - 1;
+    sim->settings.replace_after_ms = EPOCH_MS;
+    sim->snapshot_bytes = UINT32_MAX;
+    sim->snapshot_us = 500000;
+    sim->fate = watch;
+    sim_found(sim, founders);
+    sim_settle(sim);
+    sim_run(sim, WATERMARK_MS);
     for (uint32_t node = 0; node < founders; node++)
         await_system_snapshot(node);
 }
@@ -116,20 +116,20 @@ static void begin_with_founders(uint32_t founders, uint32_t nodes)
 static void restart_two_with_outdated_snapshots(void)
 {
     begin_with_founders(3, 5);
-    rig->snapshot_bytes = 0;
+    sim->snapshot_bytes = 0;
     for (uint32_t node = 0; node < 3; node++)
-        rig_restart(rig, node);
-    rig_settle(rig);
+        sim_restart(sim, node);
+    sim_settle(sim);
     roster_add(&play, 3, 0);
     roster_add(&play, 4, 0);
-    RIG_AWAIT(rig, cluster_voters(core(0), RANGE) + cluster_voters(core(0), GROUP_SYSTEM) == 10,
+    SIM_AWAIT(sim, cluster_voters(core(0), RANGE) + cluster_voters(core(0), GROUP_SYSTEM) == 10,
               10000);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_power_off(&play);
     seen.raft_messages = 0;
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    RIG_AWAIT(rig, cluster_may_use_id(core(0)), 1000);
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    SIM_AWAIT(sim, cluster_may_use_id(core(0)), 1000);
     assert_int_equal(system_state_members(system_of(0)), 3);
 }
 
@@ -137,13 +137,13 @@ TEST_FIXTURE(NULL, scenario_end);
 
 static uint64_t id_of(uint32_t node)
 {
-    return rig->members[node].id;
+    return sim->members[node].id;
 }
 
 static uint32_t find_follower(void)
 {
     uint32_t node = 0;
-    while (node == rig_leader(rig, RANGE) || node == rig_leader(rig, GROUP_SYSTEM))
+    while (node == sim_leader(sim, RANGE) || node == sim_leader(sim, GROUP_SYSTEM))
         node++;
     return node;
 }
@@ -151,8 +151,8 @@ static uint32_t find_follower(void)
 static void receive(uint32_t node, uint64_t sender, uint64_t boot, int64_t offset_us,
                     const struct message *message)
 {
-    const uint64_t stamp = hlc_from_us(RIG_START_US + rig->now_us + (uint64_t)offset_us);
-    rig_event(rig, node,
+    const uint64_t stamp = hlc_from_us(SIM_START_US + sim->now_us + (uint64_t)offset_us);
+    sim_event(sim, node,
               &(struct cluster_event){
                   .kind = EVENT_MESSAGE,
                   .received = {.node = sender, .boot = boot, .stamp = stamp, .message = message}});
@@ -161,7 +161,7 @@ static void receive(uint32_t node, uint64_t sender, uint64_t boot, int64_t offse
 /* The sender's clock is the receiver's. */
 static void deliver(uint32_t node, uint64_t sender, uint64_t boot, struct watermark_message body)
 {
-    receive(node, sender, boot, rig->nodes[node].offset_us,
+    receive(node, sender, boot, sim->nodes[node].offset_us,
             &(struct message){.kind = MESSAGE_WATERMARK, .watermark = body});
 }
 
@@ -184,7 +184,7 @@ static struct watermark_message probe(uint32_t node, uint32_t as, uint64_t boot,
                                        .node = id_of(as),
                                        .boot = boot,
                                        .place = UINT32_MAX,
-                                       .address = rig->members[at].peer});
+                                       .address = sim->members[at].peer});
     assert_int_equal(seen.response.from, id_of(node));
     return seen.response;
 }
@@ -194,7 +194,7 @@ static struct watermark_message response_of(uint32_t from)
 {
     return (struct watermark_message){.kind = WATERMARK_RESPONSE,
                                       .node = id_of(0),
-                                      .boot = rig->nodes[0].boot,
+                                      .boot = sim->nodes[0].boot,
                                       .place = from - 1,
                                       .from = id_of(from),
                                       .member = true,
@@ -223,16 +223,16 @@ TEST(a_leader_has_the_watermark_of_every_acknowledgement)
     play_begin(&play, play_hunt(1));
     const uint32_t follower = find_follower();
     for (uint32_t number = 0; number < 3; number++) {
-        const uint64_t before = rig->nodes[follower].disk.writes;
+        const uint64_t before = sim->nodes[follower].disk.writes;
         assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
-        assert_in_range(probe(rig_leader(rig, RANGE), follower, 2, follower).write, before + 1,
+        assert_in_range(probe(sim_leader(sim, RANGE), follower, 2, follower).write, before + 1,
                         UINT64_MAX);
     }
 }
 
 static uint64_t stored_watermark(uint32_t node, uint32_t of)
 {
-    const struct cluster_directory *stored = &rig->nodes[node].disk.marks;
+    const struct cluster_directory *stored = &sim->nodes[node].disk.marks;
     for (uint32_t i = 0; i < stored->heard_count; i++) {
         if (stored->heard[i].node == id_of(of))
             return stored->heard[i].write;
@@ -244,15 +244,15 @@ TEST(an_idle_node_stores_watermarks_in_the_end_and_when_it_stops)
 {
     begin(3);
     const uint32_t node = find_follower(), peer = (node + 1) % 3;
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     for (uint64_t write = HIGH_WRITE; stored_watermark(node, peer) < HIGH_WRITE; write++) {
         assert_in_range(write, HIGH_WRITE, HIGH_WRITE + 1200);
         report(node, peer, 1, write);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     report(node, peer, 1, 2 * HIGH_WRITE);
-    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_STOP});
-    rig_run(rig, 20);
+    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_run(sim, 20);
     assert_int_equal(stored_watermark(node, peer), 2 * HIGH_WRITE);
 }
 
@@ -269,10 +269,10 @@ TEST(only_another_boot_at_another_address_is_a_second_process)
 TEST(a_delayed_message_of_an_earlier_boot_is_no_sign_of_a_second_process)
 {
     begin(3);
-    rig_restart(rig, 1);
-    rig_run(rig, WATERMARK_MS);
-    rig_off(rig, 1);
-    rig_run(rig, 2 * START_SILENT_MS);
+    sim_restart(sim, 1);
+    sim_run(sim, WATERMARK_MS);
+    sim_off(sim, 1);
+    sim_run(sim, 2 * START_SILENT_MS);
     report(0, 1, 1, 1);
     assert_false(probe(0, 1, 3, 2).hears);
 }
@@ -280,11 +280,11 @@ TEST(a_delayed_message_of_an_earlier_boot_is_no_sign_of_a_second_process)
 TEST(a_node_is_no_second_process_at_an_address_that_only_gossip_knows)
 {
     begin(3);
-    rig->silent_group = GROUP_SYSTEM;
-    rig_off(rig, 1);
-    rig_move(rig, 1);
-    rig_restart(rig, 1);
-    rig_run(rig, 8000);
+    sim->silent_group = GROUP_SYSTEM;
+    sim_off(sim, 1);
+    sim_move(sim, 1);
+    sim_restart(sim, 1);
+    sim_run(sim, 8000);
     assert_true(probe(0, 1, 3, 2).hears);
     assert_false(probe(0, 1, 3, 1).hears);
 }
@@ -292,11 +292,11 @@ TEST(a_node_is_no_second_process_at_an_address_that_only_gossip_knows)
 TEST(a_stored_watermark_is_no_sign_of_a_second_process_on_a_host_that_has_just_booted)
 {
     begin(3);
-    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_STOP});
-    rig_run(rig, 20);
+    sim_event(sim, 0, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_run(sim, 20);
     play_power_off(&play);
-    rig->now_us = -UINT64_C(900000); /* the monotonic clocks read 100 ms */
-    rig_restart(rig, 0);
+    sim->now_us = -UINT64_C(900000); /* the monotonic clocks read 100 ms */
+    sim_restart(sim, 0);
     const struct watermark_message response = probe(0, 1, 2, 1);
     assert_int_not_equal(response.write, 0);
     assert_false(response.hears);
@@ -309,66 +309,66 @@ TEST(a_group_of_five_does_not_start_on_one_response)
     begin(5);
     play_power_off(&play);
     seen.raft_messages = 0;
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    rig_run(rig, 3000);
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    sim_run(sim, 3000);
     assert_true(cluster_may_use_id(core(0)));
     assert_int_equal(seen.raft_messages, 0);
-    rig_restart(rig, 2);
-    rig_settle(rig);
+    sim_restart(sim, 2);
+    sim_settle(sim);
 }
 
 TEST(the_voters_of_an_outdated_placement_do_not_start_a_group)
 {
     restart_two_with_outdated_snapshots();
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     assert_int_equal(seen.raft_messages, 0);
-    rig_restart(rig, 2);
-    rig_settle(rig);
+    sim_restart(sim, 2);
+    sim_settle(sim);
 }
 
 TEST(placed_replicas_that_do_not_vote_yet_do_not_start_a_group)
 {
     begin_with_founders(3, 5);
     for (uint32_t node = 3; node < 5; node++) {
-        rig->nodes[node].deaf_to = RANGE;
-        rig_join(rig, node, 0);
+        sim->nodes[node].deaf_to = RANGE;
+        sim_join(sim, node, 0);
     }
-    RIG_AWAIT(rig, cluster_voters(core(0), GROUP_SYSTEM) == 5, 10000);
-    RIG_AWAIT(rig, system_state_placement(system_of(0))->groups[RANGE].count == 5, 10000);
-    rig_run(rig, WATERMARK_MS);
-    rig->nodes[3].deaf_to = rig->nodes[4].deaf_to = RIG_NO_GROUP;
-    rig_off(rig, 1);
-    rig_off(rig, 2);
-    rig_restart(rig, 0);
+    SIM_AWAIT(sim, cluster_voters(core(0), GROUP_SYSTEM) == 5, 10000);
+    SIM_AWAIT(sim, system_state_placement(system_of(0))->groups[RANGE].count == 5, 10000);
+    sim_run(sim, WATERMARK_MS);
+    sim->nodes[3].deaf_to = sim->nodes[4].deaf_to = SIM_NO_GROUP;
+    sim_off(sim, 1);
+    sim_off(sim, 2);
+    sim_restart(sim, 0);
     assert_int_equal(cluster_voters(core(0), RANGE), 3);
-    RIG_AWAIT(rig, cluster_system_caught_up(core(0)), 10000);
-    rig_run(rig, 100);
+    SIM_AWAIT(sim, cluster_system_caught_up(core(0)), 10000);
+    sim_run(sim, 100);
     assert_false(group_started(replicas_group(core(0), RANGE)));
-    rig_restart(rig, 1);
-    RIG_AWAIT(rig, group_started(replicas_group(core(0), RANGE)), 2000);
+    sim_restart(sim, 1);
+    SIM_AWAIT(sim, group_started(replicas_group(core(0), RANGE)), 2000);
 }
 
 TEST(a_stored_range_that_the_cluster_does_not_have_is_reported_as_corruption)
 {
     begin_with_founders(5, 5); /* so that one response does not start the group */
     play_power_off(&play);
-    disk_find(&rig->nodes[0].disk, RANGE)->group = RANGE + 2;
-    rig_restart(rig, 0);
+    disk_find(&sim->nodes[0].disk, RANGE)->group = RANGE + 2;
+    sim_restart(sim, 0);
     const struct message response = {.kind = MESSAGE_WATERMARK, .watermark = response_of(1)};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE, .received = {.node = id_of(1), .boot = 1, .message = &response}};
-    const struct now now = {.monotonic_us = 1000000 + rig->now_us,
-                            .physical_us = RIG_START_US + rig->now_us};
-    assert_int_equal(cluster_step(core(0), &now, &event, &rig->effects), STATUS_CORRUPT);
+    const struct now now = {.monotonic_us = 1000000 + sim->now_us,
+                            .physical_us = SIM_START_US + sim->now_us};
+    assert_int_equal(cluster_step(core(0), &now, &event, &sim->effects), STATUS_CORRUPT);
 }
 
 TEST(a_node_introduces_itself_on_the_links_that_opened_before_it_started)
 {
     begin_with_founders(3, 3);
     responses_lost = true;
-    rig_restart(rig, 0);
-    rig_run(rig, 200);
+    sim_restart(sim, 0);
+    sim_run(sim, 200);
     seen.levels = seen.joins = 0;
     respond(response_of(1));
     assert_in_range(seen.joins, 2, UINT32_MAX);
@@ -379,33 +379,33 @@ TEST(a_node_introduces_itself_on_the_links_that_opened_before_it_started)
 static void restart_with_an_empty_learner(void)
 {
     begin_with_founders(1, 3);
-    rig->nodes[1].deaf_to = RANGE;
-    rig_join(rig, 1, 0);
-    rig_run(rig, 3000);
+    sim->nodes[1].deaf_to = RANGE;
+    sim_join(sim, 1, 0);
+    sim_run(sim, 3000);
     assert_non_null(cluster_range_state(core(1), RANGE));
     await_system_snapshot(1);
-    assert_null(disk_find(&rig->nodes[1].disk, RANGE));
-    rig_restart(rig, 1);
+    assert_null(disk_find(&sim->nodes[1].disk, RANGE));
+    sim_restart(sim, 1);
 }
 
 TEST(a_replica_that_had_stored_nothing_is_created_again)
 {
     restart_with_an_empty_learner();
-    rig->nodes[1].deaf_to = RIG_NO_GROUP;
-    RIG_AWAIT(rig, cluster_range_readable(core(1), RANGE), 5000);
+    sim->nodes[1].deaf_to = SIM_NO_GROUP;
+    SIM_AWAIT(sim, cluster_range_readable(core(1), RANGE), 5000);
 }
 
 TEST(a_learner_that_lags_is_overlooked_only_once_its_node_has_been_ready)
 {
     const char *reason;
     restart_with_an_empty_learner();
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     assert_false(cluster_stays_ready(core(1), &reason));
-    rig->nodes[1].deaf_to = RIG_NO_GROUP;
+    sim->nodes[1].deaf_to = SIM_NO_GROUP;
     roster_await_ready(&play, 1);
-    rig_run(rig, 100);
-    rig->nodes[1].deaf_to = RANGE;
-    RIG_AWAIT(rig, !cluster_ready(core(1), &reason), 5000);
+    sim_run(sim, 100);
+    sim->nodes[1].deaf_to = RANGE;
+    SIM_AWAIT(sim, !cluster_ready(core(1), &reason), 5000);
     assert_true(cluster_stays_ready(core(1), &reason));
 }
 
@@ -413,7 +413,7 @@ TEST(probing_continues_until_the_member_itself_can_vouch)
 {
     begin(5);
     responses_lost = true;
-    rig_restart(rig, 0);
+    sim_restart(sim, 0);
     struct watermark_message rolled_back = response_of(1), misdirected = response_of(2);
     rolled_back.forgot = true;
     misdirected.from = id_of(3);
@@ -421,7 +421,7 @@ TEST(probing_continues_until_the_member_itself_can_vouch)
     respond(misdirected);
     respond(response_of(3));
     memset(seen.probes, 0, sizeof seen.probes);
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_int_not_equal(seen.probes[0], 0);
     assert_int_not_equal(seen.probes[1], 0);
     assert_int_equal(seen.probes[2], 0);
@@ -431,17 +431,17 @@ TEST(watermarks_are_exchanged_before_the_member_list_is_known)
 {
     begin(5);
     play_power_off(&play);
-    rig->nodes[0].disk.marks.heard_count = 0;
-    rig_restart(rig, 0);
-    rig_restart(rig, 1);
-    rig_run(rig, 2 * WATERMARK_MS);
+    sim->nodes[0].disk.marks.heard_count = 0;
+    sim_restart(sim, 0);
+    sim_restart(sim, 1);
+    sim_run(sim, 2 * WATERMARK_MS);
     assert_int_equal(system_state_members(system_of(0)), 0);
     assert_int_not_equal(probe(0, 1, 3, 1).write, 0);
 }
 
 static void report_first_write(void)
 {
-    rig_event(rig, 0,
+    sim_event(sim, 0,
               &(struct cluster_event){.kind = EVENT_PERSISTED, .ticket = 1, .write = HIGH_WRITE});
 }
 
@@ -449,9 +449,9 @@ TEST(writes_do_not_raise_the_watermark_until_the_check_is_durable)
 {
     begin(3);
     responses_lost = true;
-    rig_restart(rig, 0);
-    rig->nodes[0].stuck = true;
-    rig_run(rig, 100);
+    sim_restart(sim, 0);
+    sim->nodes[0].stuck = true;
+    sim_run(sim, 100);
     report_first_write();
     respond(response_of(1));
     assert_true(cluster_may_use_id(core(0)));
@@ -467,9 +467,9 @@ TEST(a_second_process_that_is_reported_late_does_not_make_a_node_unready)
     const char *reason;
     begin(3);
     responses_lost = true;
-    rig_restart(rig, 0);
+    sim_restart(sim, 0);
     respond(response_of(1));
-    RIG_AWAIT(rig, cluster_ready(core(0), &reason), 5000);
+    SIM_AWAIT(sim, cluster_ready(core(0), &reason), 5000);
     struct watermark_message late = response_of(2);
     late.hears = true;
     respond(late);
@@ -481,28 +481,28 @@ TEST(a_node_pulls_no_state_until_its_directory_is_confirmed)
     const uint32_t node = begin_with_four();
     const struct cluster_event pull = {.kind = EVENT_PULL_SYSTEM,
                                        .pull_from = id_of((node + 1) % 4)};
-    rig->fate = watch;
+    sim->fate = watch;
     responses_lost = true;
     seen.system_pulls = 0;
-    rig_event(rig, node, &pull);
+    sim_event(sim, node, &pull);
     assert_int_equal(seen.system_pulls, 1);
-    rig_restart(rig, node);
-    rig_run(rig, 100);
+    sim_restart(sim, node);
+    sim_run(sim, 100);
     assert_false(cluster_may_use_id(core(node)));
-    rig_event(rig, node, &pull);
-    assert_int_equal(rig->effects.count, 0);
+    sim_event(sim, node, &pull);
+    assert_int_equal(sim->effects.count, 0);
 }
 
 static void set_contacts_again(uint32_t node)
 {
-    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_JOIN, .join.founds = true});
+    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_JOIN, .join.founds = true});
 }
 
 TEST(a_restarted_founder_is_no_candidate_for_founding)
 {
     begin(3);
-    rig_restart(rig, 0);
-    rig_run(rig, WATERMARK_MS);
+    sim_restart(sim, 0);
+    sim_run(sim, WATERMARK_MS);
     set_contacts_again(0);
     assert_false(probe(0, 1, 2, 1).founds);
 }
@@ -513,8 +513,8 @@ TEST(a_restarted_founder_is_no_candidate_for_founding)
 static void roll_back(void)
 {
     report(1, 0, 1, HIGH_WRITE);
-    rig_restart(rig, 0);
-    rig_run(rig, 1000);
+    sim_restart(sim, 0);
+    sim_run(sim, 1000);
     assert_true(cluster_stays_out(core(0)));
 }
 
@@ -523,16 +523,16 @@ TEST(a_rolled_back_node_gives_its_peers_time_before_it_rejoins)
     begin(3);
     roll_back();
     assert_false(cluster_rejoins(core(0)));
-    RIG_AWAIT(rig, cluster_rejoins(core(0)), 4000);
+    SIM_AWAIT(sim, cluster_rejoins(core(0)), 4000);
 }
 
 TEST(a_rolled_back_node_at_another_address_does_not_rejoin)
 {
     begin(3);
-    rig_off(rig, 0);
-    rig_move(rig, 0);
+    sim_off(sim, 0);
+    sim_move(sim, 0);
     roll_back();
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_false(cluster_rejoins(core(0)));
 }
 
@@ -541,25 +541,25 @@ static bool rejoins_after_a_late_response(bool moved)
 {
     const uint32_t node = begin_with_four();
     uint32_t late = 0;
-    while (late == node || late == rig_leader(rig, GROUP_SYSTEM))
+    while (late == node || late == sim_leader(sim, GROUP_SYSTEM))
         late++;
-    rig_off(rig, node);
+    sim_off(sim, node);
     if (moved)
-        rig_move(rig, node);
+        sim_move(sim, node);
     report(late, node, 1, HIGH_WRITE);
-    rig->nodes[late].mute_to[node] = true;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 5000);
-    rig->nodes[late].mute_to[node] = false;
-    RIG_AWAIT(rig, cluster_stays_out(core(node)), 5000);
-    rig_run(rig, 4000);
+    sim->nodes[late].mute_to[node] = true;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, cluster_system_caught_up(core(node)), 5000);
+    sim->nodes[late].mute_to[node] = false;
+    SIM_AWAIT(sim, cluster_stays_out(core(node)), 5000);
+    sim_run(sim, 4000);
     return cluster_rejoins(core(node));
 }
 
 TEST(a_rollback_that_is_reported_late_is_judged_by_the_address_from_before_the_start)
 {
     assert_true(rejoins_after_a_late_response(false));
-    rig_fini(rig);
+    sim_fini(sim);
     assert_false(rejoins_after_a_late_response(true));
 }
 
@@ -567,7 +567,7 @@ TEST(a_rolled_back_node_does_not_rejoin_where_replicas_cannot_move)
 {
     begin_at(LEVEL_MOVES - 1, 3, EPOCH_MS);
     roll_back();
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_false(cluster_rejoins(core(0)));
 }
 
@@ -575,7 +575,7 @@ static struct watermark_message replacement(uint32_t node)
 {
     struct watermark_message notice = response_of(1);
     notice.node = id_of(node);
-    notice.boot = rig->nodes[node].boot;
+    notice.boot = sim->nodes[node].boot;
     notice.replaced = true;
     notice.cluster = RECOVERED;
     return notice;
@@ -585,30 +585,30 @@ TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
 {
     begin_at(0, 3, 1000);
     play_begin(&play, play_hunt(1));
-    const uint32_t node = rig_leader(rig, RANGE);
+    const uint32_t node = sim_leader(sim, RANGE);
     uint64_t term;
-    rig->nodes[node].mute = true;
-    rig_ask(rig, node,
+    sim->nodes[node].mute = true;
+    sim_ask(sim, node,
             &(struct query){.kind = QUERY_PLAYER, .token = ++play.token, .consistent = true});
-    assert_int_not_equal(rig->answer_token, play.token);
+    assert_int_not_equal(sim->answer_token, play.token);
     deliver(node, UINT64_MAX, 1, replacement(node));
     assert_false(cluster_leads(core(node), RANGE, &term));
-    assert_int_equal(rig->answer_token, play.token);
-    assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
+    assert_int_equal(sim->answer_token, play.token);
+    assert_int_equal(sim->answer.status, STATUS_NOT_LEADER);
     set_contacts_again(node);
     assert_false(cluster_may_use_id(core(node)));
-    rig_run(rig, 20);
-    rig->nodes[node].mute = false;
-    rig_restart(rig, node);
-    rig_run(rig, 1000);
+    sim_run(sim, 20);
+    sim->nodes[node].mute = false;
+    sim_restart(sim, node);
+    sim_run(sim, 1000);
     assert_true(cluster_stays_out(core(node)));
 }
 
 TEST(a_notice_of_replacement_is_for_one_boot_of_one_node_which_never_rejoins)
 {
     begin(3);
-    rig_restart(rig, 0);
-    rig_run(rig, WATERMARK_MS);
+    sim_restart(sim, 0);
+    sim_run(sim, WATERMARK_MS);
     struct watermark_message earlier = replacement(0), another = replacement(0);
     earlier.boot--;
     another.node = id_of(2);
@@ -617,7 +617,7 @@ TEST(a_notice_of_replacement_is_for_one_boot_of_one_node_which_never_rejoins)
     assert_false(cluster_stays_out(core(0)));
     respond(replacement(0));
     assert_true(cluster_stays_out(core(0)));
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_false(cluster_rejoins(core(0)));
 }
 
@@ -626,9 +626,9 @@ TEST(a_notice_of_replacement_is_for_one_boot_of_one_node_which_never_rejoins)
 static void restart_a_year_later(bool synchronised)
 {
     play_power_off(&play);
-    rig->nodes[0].offset_us = YEAR_US;
-    rig->nodes[0].unsynchronised = !synchronised;
-    rig_restart(rig, 0);
+    sim->nodes[0].offset_us = YEAR_US;
+    sim->nodes[0].unsynchronised = !synchronised;
+    sim_restart(sim, 0);
 }
 
 static void respond_with_true_time(struct watermark_message response)
@@ -669,15 +669,15 @@ TEST(a_voter_that_has_fallen_silent_no_longer_overrules_the_time_server)
     begin(5);
     restart_a_year_later(true);
     respond_with_true_time(response_of(1));
-    rig_run(rig, TIME_JUMP_FRESH_MS - 100);
+    sim_run(sim, TIME_JUMP_FRESH_MS - 100);
     assert_false(cluster_may_use_id(core(0)));
-    RIG_AWAIT(rig, cluster_may_use_id(core(0)), 200);
+    SIM_AWAIT(sim, cluster_may_use_id(core(0)), 200);
 }
 
 TEST(a_log_without_stamps_shows_no_jump)
 {
     begin(1); /* it has restored none */
-    assert_false(cluster_clock_jumped(core(0), RIG_START_US + YEAR_US));
+    assert_false(cluster_clock_jumped(core(0), SIM_START_US + YEAR_US));
 }
 
 /* --- Addresses -------------------------------------------------------------------------------- */
@@ -688,18 +688,18 @@ TEST(a_delayed_introduction_does_not_replace_a_later_address)
     struct writer writer;
     begin(3);
     writer_init(&writer, bytes, sizeof bytes);
-    member_encode(&rig->members[1], &writer);
-    rig_off(rig, 1);
-    rig_move(rig, 1);
-    rig_restart(rig, 1);
-    rig_run(rig, 5000);
+    member_encode(&sim->members[1], &writer);
+    sim_off(sim, 1);
+    sim_move(sim, 1);
+    sim_restart(sim, 1);
+    sim_run(sim, 5000);
     play_power_off(&play);
-    rig_restart(rig, 0);
-    rig_run(rig, 100);
+    sim_restart(sim, 0);
+    sim_run(sim, 100);
     receive(0, id_of(1), 1, 0,
             &(struct message){.kind = MESSAGE_JOIN,
                               .join = {.member = bytes, .bytes = (uint32_t)writer.used}});
-    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
+    assert_string_equal(sim->nodes[0].dialled[1], sim->members[1].peer);
 }
 
 TEST(a_member_whose_removal_is_in_the_log_is_not_dialled)
@@ -708,10 +708,10 @@ TEST(a_member_whose_removal_is_in_the_log_is_not_dialled)
     roster_remove(&play, removed);
     roster_await_stable(&play);
     play_power_off(&play);
-    rig_restart(rig, node);
-    rig_run(rig, 100);
-    assert_string_equal(rig->nodes[node].dialled[removed], "");
-    assert_string_not_equal(rig->nodes[node].dialled[(node + 1) % 4], "");
+    sim_restart(sim, node);
+    sim_run(sim, 100);
+    assert_string_equal(sim->nodes[node].dialled[removed], "");
+    assert_string_not_equal(sim->nodes[node].dialled[(node + 1) % 4], "");
 }
 
 static void forge_system_record(uint32_t node, enum record_kind kind, const uint8_t *body,
@@ -719,7 +719,7 @@ static void forge_system_record(uint32_t node, enum record_kind kind, const uint
 {
     const struct record record = {.kind = kind,
                                   .rules = RULES_NEWEST,
-                                  .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+                                  .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                                   .body = body,
                                   .body_bytes = (uint32_t)bytes};
     play_forge_record(&play, node, GROUP_SYSTEM, &record);
@@ -734,8 +734,8 @@ TEST(a_voter_whose_removal_may_be_uncommitted_is_dialled)
     writer_init(&writer, body, sizeof body);
     member_state_encode(id_of(1), MEMBER_STATE_REMOVED, &writer);
     forge_system_record(0, RECORD_MEMBER_STATE, body, writer.used);
-    rig_restart(rig, 0);
-    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
+    sim_restart(sim, 0);
+    assert_string_equal(sim->nodes[0].dialled[1], sim->members[1].peer);
 }
 
 TEST(a_node_whose_join_was_rejected_before_the_snapshot_is_not_dialled)
@@ -743,48 +743,48 @@ TEST(a_node_whose_join_was_rejected_before_the_snapshot_is_not_dialled)
     uint8_t body[1024];
     struct writer writer;
     begin_with_founders(1, 2);
-    rig_off(rig, 0);
-    rig->members[1].name = rig->members[0].name;
+    sim_off(sim, 0);
+    sim->members[1].name = sim->members[0].name;
     writer_init(&writer, body, sizeof body);
-    member_encode(&rig->members[1], &writer);
+    member_encode(&sim->members[1], &writer);
     forge_system_record(0, RECORD_JOIN, body, writer.used);
-    rig_restart(rig, 0);
-    assert_string_equal(rig->nodes[0].dialled[1], rig->members[1].peer);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    assert_string_equal(sim->nodes[0].dialled[1], sim->members[1].peer);
+    sim_settle(sim);
     await_system_snapshot(0);
-    rig_off(rig, 0);
-    disk_find(&rig->nodes[0].disk, GROUP_SYSTEM)->compacted = 0; /* as if kept for a follower */
-    rig_restart(rig, 0);
-    assert_string_equal(rig->nodes[0].dialled[1], "");
+    sim_off(sim, 0);
+    disk_find(&sim->nodes[0].disk, GROUP_SYSTEM)->compacted = 0; /* as if kept for a follower */
+    sim_restart(sim, 0);
+    assert_string_equal(sim->nodes[0].dialled[1], "");
 }
 
 TEST(members_that_only_the_log_names_stay_dialled_until_there_is_a_leader)
 {
     restart_two_with_outdated_snapshots();
-    rig_run(rig, LINKS_LINGER_MS + 2000);
-    assert_string_equal(rig->nodes[0].dialled[3], rig->members[3].peer);
-    rig_restart(rig, 3);
-    rig_settle(rig);
+    sim_run(sim, LINKS_LINGER_MS + 2000);
+    assert_string_equal(sim->nodes[0].dialled[3], sim->members[3].peer);
+    sim_restart(sim, 3);
+    sim_settle(sim);
 }
 
-static enum rig_fate lose_gossip(const struct message *message)
+static enum sim_fate lose_gossip(const struct message *message)
 {
-    return message->kind == MESSAGE_GOSSIP ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_GOSSIP ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(the_member_list_overrules_gossip_about_an_earlier_boot)
 {
     begin(3);
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint32_t moved = (leader + 1) % 3, node = (leader + 2) % 3;
-    rig->fate = lose_gossip;
-    rig->nodes[moved].mute_to[node] = true;
-    rig_off(rig, moved);
-    rig_move(rig, moved);
-    rig_restart(rig, moved);
-    RIG_AWAIT(rig, system_state_find_member(system_of(node), id_of(moved))->boot == 2, 5000);
-    rig_run(rig, 100);
-    assert_string_equal(rig->nodes[node].dialled[moved], rig->members[moved].peer);
+    sim->fate = lose_gossip;
+    sim->nodes[moved].mute_to[node] = true;
+    sim_off(sim, moved);
+    sim_move(sim, moved);
+    sim_restart(sim, moved);
+    SIM_AWAIT(sim, system_state_find_member(system_of(node), id_of(moved))->boot == 2, 5000);
+    sim_run(sim, 100);
+    assert_string_equal(sim->nodes[node].dialled[moved], sim->members[moved].peer);
 }
 
 /* The addresses from the start of a node do not include those who joined since. */
@@ -794,18 +794,18 @@ TEST(a_follower_dials_a_later_member_at_the_new_address_that_it_announces)
     struct writer writer;
     begin_with_founders(3, 4);
     roster_add(&play, 3, 0);
-    rig_run(rig, WATERMARK_MS);
+    sim_run(sim, WATERMARK_MS);
     const uint32_t node = find_follower();
-    rig_off(rig, 3);
-    rig_move(rig, 3);
-    struct member moved = rig->members[3];
+    sim_off(sim, 3);
+    sim_move(sim, 3);
+    struct member moved = sim->members[3];
     moved.boot = 2;
     writer_init(&writer, bytes, sizeof bytes);
     member_encode(&moved, &writer);
     receive(node, moved.id, moved.boot, 0,
             &(struct message){.kind = MESSAGE_JOIN,
                               .join = {.member = bytes, .bytes = (uint32_t)writer.used}});
-    assert_string_equal(rig->nodes[node].dialled[3], moved.peer);
+    assert_string_equal(sim->nodes[node].dialled[3], moved.peer);
 }
 
 /* --- Being current ---------------------------------------------------------------------------- */
@@ -813,47 +813,47 @@ TEST(a_follower_dials_a_later_member_at_the_new_address_that_it_announces)
 TEST(a_copy_that_does_not_list_this_boot_is_not_current)
 {
     const uint32_t node = begin_with_four();
-    rig->silent_group = GROUP_SYSTEM;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, cluster_settings(core(node)) != NULL, 10000);
+    sim->silent_group = GROUP_SYSTEM;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, cluster_settings(core(node)) != NULL, 10000);
     assert_false(cluster_system_caught_up(core(node)));
     assert_false(cluster_system_current(core(node)));
-    rig->silent_group = RIG_NO_GROUP;
-    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 10000);
+    sim->silent_group = SIM_NO_GROUP;
+    SIM_AWAIT(sim, cluster_system_caught_up(core(node)), 10000);
 }
 
-static enum rig_fate lose_system_entries(const struct message *message)
+static enum sim_fate lose_system_entries(const struct message *message)
 {
     return message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
                    message->group.type == GROUP_APPEND && message->group.append.count > 0
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 TEST(a_system_replica_that_only_hears_its_leader_has_not_caught_up)
 {
     begin_at(0, 3, 1000);
     const uint32_t node = find_follower();
-    rig_off(rig, node);
+    sim_off(sim, node);
     play_define(&play, play_hunt(1));
-    rig->fate = lose_system_entries;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, cluster_range_live_leader(core(node), GROUP_SYSTEM) != 0, 1000);
+    sim->fate = lose_system_entries;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, cluster_range_live_leader(core(node), GROUP_SYSTEM) != 0, 1000);
     for (uint32_t ms = 0; ms < 1000; ms++) {
         assert_false(cluster_system_caught_up(core(node)));
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    rig->fate = NULL;
-    RIG_AWAIT(rig, cluster_system_caught_up(core(node)), 5000);
+    sim->fate = NULL;
+    SIM_AWAIT(sim, cluster_system_caught_up(core(node)), 5000);
 }
 
 static uint32_t unapplied_steps;
 
 /* A message is sent between two steps, where a real node may serve a request too. */
-static enum rig_fate check_unapplied_entries(const struct message *message)
+static enum sim_fate check_unapplied_entries(const struct message *message)
 {
     (void)message;
-    for (uint32_t node = 0; node < rig->count; node++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
         struct group_view view;
         group_view(replicas_group(core(node), GROUP_SYSTEM), &view);
         if (view.applied_index == view.commit_index)
@@ -861,19 +861,19 @@ static enum rig_fate check_unapplied_entries(const struct message *message)
         unapplied_steps++;
         assert_false(cluster_system_caught_up(core(node)));
     }
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 TEST(a_system_replica_with_committed_entries_to_apply_has_not_caught_up)
 {
     begin_at(0, 3, 1000);
     const uint32_t node = find_follower();
-    rig->caps.step_effects = 1;
-    rig_restart(rig, node);
-    rig_settle(rig);
-    rig->fate = check_unapplied_entries;
+    sim->caps.step_effects = 1;
+    sim_restart(sim, node);
+    sim_settle(sim);
+    sim->fate = check_unapplied_entries;
     play_define(&play, play_hunt(1));
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_int_not_equal(unapplied_steps, 0);
     assert_true(cluster_system_caught_up(core(node)));
 }
@@ -885,9 +885,9 @@ TEST(a_restarted_leader_is_not_ready_while_it_replays_its_log)
     play_begin(&play, play_hunt(1));
     for (uint32_t number = 0; number < 10; number++)
         assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
-    rig->caps.apply_work = 1;
-    rig_restart(rig, 0);
-    RIG_AWAIT(rig, cluster_ready(core(0), &reason), 5000);
+    sim->caps.apply_work = 1;
+    sim_restart(sim, 0);
+    SIM_AWAIT(sim, cluster_ready(core(0), &reason), 5000);
     assert_int_equal(engine_players(play_engine(&play, 0, RANGE)), 10);
 }
 
@@ -896,8 +896,8 @@ TEST(a_restarted_leader_is_not_ready_while_it_replays_its_log)
 static void begin_with_snapshots(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_taking(rig, 3, 1, 1000, 256);
-    rig_settle(rig);
+    sim_init_with_snapshots(sim, 3, 1, 1000, 256);
+    sim_settle(sim);
 }
 
 static void claim_until_compacted(void)
@@ -907,10 +907,10 @@ static void claim_until_compacted(void)
         assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
 }
 
-static enum rig_fate lose_system_state(const struct message *message)
+static enum sim_fate lose_system_state(const struct message *message)
 {
     return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == GROUP_SYSTEM
-               ? RIG_LOST
+               ? SIM_LOST
                : lose_system_entries(message);
 }
 
@@ -918,26 +918,26 @@ TEST(a_range_takes_no_snapshot_before_the_settings_are_known)
 {
     begin_with_snapshots();
     const uint32_t node = find_follower();
-    rig_off(rig, node);
+    sim_off(sim, node);
     claim_until_compacted();
-    rig->fate = lose_system_state;
-    rig->nodes[node].deaf_to = GROUP_SYSTEM;
-    rig_restart(rig, node);
-    rig_run(rig, 3000);
+    sim->fate = lose_system_state;
+    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim_restart(sim, node);
+    sim_run(sim, 3000);
     assert_null(cluster_settings(core(node)));
-    assert_int_equal(rig->nodes[node].disk.adopted, 0);
-    rig->fate = NULL;
-    rig->nodes[node].deaf_to = RIG_NO_GROUP;
-    RIG_AWAIT(rig, cluster_range_readable(core(node), RANGE), 20000);
+    assert_int_equal(sim->nodes[node].disk.adopted, 0);
+    sim->fate = NULL;
+    sim->nodes[node].deaf_to = SIM_NO_GROUP;
+    SIM_AWAIT(sim, cluster_range_readable(core(node), RANGE), 20000);
     assert_int_equal(engine_players(play_engine(&play, node, RANGE)), 40);
 }
 
-static enum rig_fate lose_last_chunks(const struct message *message)
+static enum sim_fate lose_last_chunks(const struct message *message)
 {
     return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == RANGE &&
                    message->snapshot.last
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 static bool receives_snapshot(uint32_t node)
@@ -950,12 +950,12 @@ TEST(a_node_that_stays_out_aborts_its_unfinished_snapshot)
 {
     begin_with_snapshots();
     const uint32_t node = find_follower();
-    rig_off(rig, node);
+    sim_off(sim, node);
     claim_until_compacted();
-    rig->fate = lose_last_chunks;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, receives_snapshot(node), 5000);
-    rig_run(rig, 100);
+    sim->fate = lose_last_chunks;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, receives_snapshot(node), 5000);
+    sim_run(sim, 100);
     assert_true(receives_snapshot(node));
     deliver(node, UINT64_MAX, 1, replacement(node));
     assert_false(receives_snapshot(node));
@@ -966,14 +966,14 @@ TEST(stamps_do_not_fall_below_a_restored_snapshot)
     begin_with_snapshots();
     claim_until_compacted();
     const uint32_t node = find_follower();
-    rig->nodes[node].offset_us = -60000000;
-    rig->nodes[node].deaf_to = RANGE;
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, cluster_range_state(core(node), RANGE) != NULL, 5000);
+    sim->nodes[node].offset_us = -60000000;
+    sim->nodes[node].deaf_to = RANGE;
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, cluster_range_state(core(node), RANGE) != NULL, 5000);
     const uint64_t restored = range_state_last_hlc(cluster_range_state(core(node), RANGE));
     assert_int_not_equal(restored, 0);
-    rig_event(rig, node, &(struct cluster_event){.kind = EVENT_TICK});
-    assert_in_range(rig->effects.stamp, restored, UINT64_MAX);
+    sim_event(sim, node, &(struct cluster_event){.kind = EVENT_TICK});
+    assert_in_range(sim->effects.stamp, restored, UINT64_MAX);
 }
 
 /* --- Request ids ------------------------------------------------------------------------------ */
@@ -986,15 +986,15 @@ TEST(request_ids_differ_between_boots)
     play_begin(&play, play_hunt(1));
     const uint32_t node = find_follower();
     for (uint32_t boot = 0; boot < 2; boot++) {
-        rig_restart(rig, node);
-        rig_run(rig, WATERMARK_MS);
+        sim_restart(sim, node);
+        sim_run(sim, WATERMARK_MS);
         memset(seen.request_ids, 0, sizeof seen.request_ids);
-        rig_send(rig, node, ++play.token, &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action,
+        sim_send(sim, node, ++play.token, &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action,
                  1);
         const struct player_command naming = play_naming(&play.players[RANGE][boot], "Anna");
         play_ask_player_command(&play, node, &naming);
-        rig_ask(rig, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});
-        rig_run(rig, 100);
+        sim_ask(sim, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});
+        sim_run(sim, 100);
         for (uint32_t i = 0; i < 3; i++) {
             assert_int_not_equal(seen.request_ids[i], earlier[i]);
             earlier[i] = seen.request_ids[i];

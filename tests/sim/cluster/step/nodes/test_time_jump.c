@@ -12,13 +12,13 @@
 static void play_a_while(void)
 {
     play_claim_everywhere(&play, 0, 3, PLAY_OWN);
-    rig_run(rig, 2 * EPOCH_MS);
+    sim_run(sim, 2 * EPOCH_MS);
 }
 
 static void switch_off(void)
 {
-    for (uint32_t i = 0; i < rig->count; i++)
-        rig_off(rig, i);
+    for (uint32_t i = 0; i < sim->count; i++)
+        sim_off(sim, i);
 }
 
 static void begin_and_switch_off(uint32_t nodes)
@@ -30,15 +30,15 @@ static void begin_and_switch_off(uint32_t nodes)
 
 static void start(uint32_t node, int64_t offset_us, bool synchronised)
 {
-    rig->nodes[node].offset_us = offset_us;
-    rig->nodes[node].unsynchronised = !synchronised;
-    rig_restart(rig, node);
+    sim->nodes[node].offset_us = offset_us;
+    sim->nodes[node].unsynchronised = !synchronised;
+    sim_restart(sim, node);
 }
 
 static void assert_waits(uint32_t node, const char *awaited)
 {
     const char *reason;
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     assert_false(cluster_ready(core(node), &reason));
     assert_false(cluster_may_use_id(core(node)));
     if (strstr(reason, awaited) == NULL || strstr(reason, "--allow-clock-jump") == NULL)
@@ -49,13 +49,13 @@ static void assert_waits(uint32_t node, const char *awaited)
 static void assert_plays_at(int64_t offset_us)
 {
     uint64_t settled = 0;
-    rig_run(rig, 4000); /* rig_settle() would wait for nodes with wrong clocks too */
+    sim_run(sim, 4000); /* sim_settle() would wait for nodes with wrong clocks too */
     const struct result result = play_now(&play, 0, 5, PLAY_OWN);
-    const uint64_t now_us = RIG_START_US + rig->now_us + (uint64_t)offset_us;
+    const uint64_t now_us = SIM_START_US + sim->now_us + (uint64_t)offset_us;
     assert_int_equal(OUTCOME_FOUND, result.outcome);
     assert_in_range(hlc_us(result.hlc), now_us - 1000000, now_us + 1000000);
-    rig_run(rig, 5 * EPOCH_MS);
-    assert_true(cluster_settled(core(rig_leader(rig, 0)), &settled));
+    sim_run(sim, 5 * EPOCH_MS);
+    assert_true(cluster_settled(core(sim_leader(sim, 0)), &settled));
     assert_true(settled >= epoch_of(result.hlc, EPOCH_MS));
 }
 
@@ -68,7 +68,7 @@ TEST(a_lone_node_waits_until_its_clock_is_synchronised)
     assert_waits(0, "365 days ahead of the log: waiting for NTP synchronisation.");
     start(0, YEAR_US, false); /* waiting has not made the log any newer */
     assert_waits(0, "365 days");
-    rig->nodes[0].unsynchronised = false;
+    sim->nodes[0].unsynchronised = false;
     assert_plays_at(YEAR_US);
 }
 
@@ -86,7 +86,7 @@ TEST(a_corrected_clock_leaves_no_trace_in_the_stamps)
     begin_and_switch_off(1);
     start(0, YEAR_US, false);
     assert_waits(0, "NTP");
-    rig->nodes[0].offset_us = 0;
+    sim->nodes[0].offset_us = 0;
     assert_plays_at(0);
 }
 
@@ -118,8 +118,8 @@ TEST(a_peer_that_has_stopped_no_longer_counts)
     start(0, YEAR_US, false);
     start(1, YEAR_US, false);
     assert_waits(0, "most members");
-    rig_off(rig, 1);
-    rig_run(rig, TIME_JUMP_FRESH_MS);
+    sim_off(sim, 1);
+    sim_run(sim, TIME_JUMP_FRESH_MS);
     start(2, YEAR_US, false);
     assert_waits(0, "most members");
 }

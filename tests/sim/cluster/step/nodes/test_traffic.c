@@ -5,7 +5,7 @@
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/hunt_numbers.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define NODES    5
 #define RANGES   8
@@ -15,7 +15,7 @@
 #define DETECT_MS 5000  /* from the start of a fault until the checks reflect it */
 #define LOOK_MS   10
 
-static struct rig rig;
+static struct sim sim;
 
 /* The voters of a group: two that the test takes away, and one that survives. */
 static struct voters {
@@ -25,21 +25,21 @@ static struct voters {
 static bool takes_traffic(uint32_t node)
 {
     const char *reason;
-    return cluster_takes_traffic(rig.nodes[node].core, &reason);
+    return cluster_takes_traffic(sim.nodes[node].core, &reason);
 }
 
 static bool stays_ready(uint32_t node)
 {
     const char *reason;
-    return cluster_stays_ready(rig.nodes[node].core, &reason);
+    return cluster_stays_ready(sim.nodes[node].core, &reason);
 }
 
 static void choose_voters(uint32_t group)
 {
     uint32_t count = 0;
-    voters.survivor = rig_leader(&rig, group);
+    voters.survivor = sim_leader(&sim, group);
     for (uint32_t node = 0; node < NODES; node++) {
-        if (node == voters.survivor || cluster_voters(rig.nodes[node].core, group) == 0)
+        if (node == voters.survivor || cluster_voters(sim.nodes[node].core, group) == 0)
             continue;
         assert_true(count < 2);
         voters.lost[count++] = node;
@@ -55,7 +55,7 @@ static bool is_lost(uint32_t node)
 static void run_while_the_others_take_traffic(uint32_t ms)
 {
     for (uint32_t i = 0; i < ms; i += LOOK_MS) {
-        rig_run(&rig, LOOK_MS);
+        sim_run(&sim, LOOK_MS);
         for (uint32_t node = 0; node < NODES; node++)
             assert_true(is_lost(node) || takes_traffic(node));
     }
@@ -64,36 +64,36 @@ static void run_while_the_others_take_traffic(uint32_t ms)
 static void lose_quorum(uint32_t group)
 {
     choose_voters(group);
-    rig_off(&rig, voters.lost[0]);
-    rig_off(&rig, voters.lost[1]);
+    sim_off(&sim, voters.lost[0]);
+    sim_off(&sim, voters.lost[1]);
     run_while_the_others_take_traffic(3 * GROUP_LAGGING_MS);
     assert_false(stays_ready(voters.survivor));
 }
 
 static void cut(uint32_t node, bool deaf, bool mute)
 {
-    rig.nodes[node].deaf = deaf;
-    rig.nodes[node].mute = mute;
+    sim.nodes[node].deaf = deaf;
+    sim.nodes[node].mute = mute;
 }
 
 static int begin(void **state)
 {
     (void)state;
-    rig_init_empty(&rig, NODES, RANGES, EPOCH_MS);
-    rig.settings.founding_replicas = 3;
-    rig.spread_after_ms = SPREAD_AFTER_MS;
-    rig_found(&rig, 1);
-    rig_settle(&rig);
+    sim_init_empty(&sim, NODES, RANGES, EPOCH_MS);
+    sim.settings.founding_replicas = 3;
+    sim.spread_after_ms = SPREAD_AFTER_MS;
+    sim_found(&sim, 1);
+    sim_settle(&sim);
     for (uint32_t node = 1; node < NODES; node++)
-        rig_join(&rig, node, 0);
-    rig_run(&rig, MOVES_MS);
+        sim_join(&sim, node, 0);
+    sim_run(&sim, MOVES_MS);
     return 0;
 }
 
 static int end(void **state)
 {
     (void)state;
-    rig_fini(&rig);
+    sim_fini(&sim);
     return 0;
 }
 
@@ -102,8 +102,8 @@ TEST_FIXTURE(begin, end);
 static void check_outage_and_recovery(uint32_t group)
 {
     lose_quorum(group);
-    rig_restart(&rig, voters.lost[0]);
-    rig_restart(&rig, voters.lost[1]);
+    sim_restart(&sim, voters.lost[0]);
+    sim_restart(&sim, voters.lost[1]);
     run_while_the_others_take_traffic(2 * GROUP_LAGGING_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(stays_ready(node) && takes_traffic(node));
@@ -125,9 +125,9 @@ static void restart_the_survivors(uint32_t group)
     for (uint32_t node = 0; node < NODES; node++) {
         if (is_lost(node))
             continue;
-        rig_restart(&rig, node);
+        sim_restart(&sim, node);
         assert_false(takes_traffic(node));
-        rig_run(&rig, 5000);
+        sim_run(&sim, 5000);
         run_while_the_others_take_traffic(1000);
     }
     assert_false(stays_ready(voters.survivor));
@@ -141,16 +141,16 @@ TEST(survivors_that_restart_beside_a_lost_range_take_traffic_again)
 TEST(survivors_that_restart_without_the_system_group_take_traffic_again)
 {
     restart_the_survivors(GROUP_SYSTEM);
-    const struct cluster *replica = rig.nodes[voters.survivor].core;
+    const struct cluster *replica = sim.nodes[voters.survivor].core;
     struct cluster_backup backup;
     assert_false(cluster_backup(replica, GROUP_SYSTEM, 0, &backup));
     for (uint32_t node = 0; node < NODES; node++)
-        assert_true(is_lost(node) || !cluster_system_current(rig.nodes[node].core));
+        assert_true(is_lost(node) || !cluster_system_current(sim.nodes[node].core));
 }
 
 static bool distrusts_its_hunts(uint32_t node)
 {
-    return cluster_hunt_outdated(rig.nodes[node].core, &(struct hunt){.newest = 1});
+    return cluster_hunt_outdated(sim.nodes[node].core, &(struct hunt){.newest = 1});
 }
 
 /* A request for such a hunt needs the system group's leader, so it fails. The wait follows the
@@ -161,14 +161,14 @@ TEST(without_the_system_group_nodes_trust_their_hunts_soon_after_a_restart)
     for (uint32_t restarted = 0; restarted < NODES; restarted++) {
         if (is_lost(restarted))
             continue;
-        rig_off(&rig, restarted);
-        rig_run(&rig, DETECT_MS);
-        rig_restart(&rig, restarted);
+        sim_off(&sim, restarted);
+        sim_run(&sim, DETECT_MS);
+        sim_restart(&sim, restarted);
         uint32_t last_ms = 0;
         for (uint32_t ms = 0; ms < 2 * DETECT_MS; ms += LOOK_MS) {
-            rig_run(&rig, LOOK_MS);
+            sim_run(&sim, LOOK_MS);
             for (uint32_t node = 0; node < NODES; node++) {
-                if (!is_lost(node) && cluster_settings(rig.nodes[node].core) != NULL &&
+                if (!is_lost(node) && cluster_settings(sim.nodes[node].core) != NULL &&
                     distrusts_its_hunts(node))
                     last_ms = ms;
             }
@@ -180,46 +180,46 @@ TEST(without_the_system_group_nodes_trust_their_hunts_soon_after_a_restart)
 TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
 {
     choose_voters(0);
-    rig.silent_group = 0;
-    rig_run(&rig, DETECT_MS);
+    sim.silent_group = 0;
+    sim_run(&sim, DETECT_MS);
     assert_false(takes_traffic(voters.survivor));
 }
 
 TEST(a_stopping_node_takes_no_traffic_during_an_outage)
 {
     lose_quorum(0);
-    rig_event(&rig, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_event(&sim, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
     assert_false(takes_traffic(voters.survivor));
 }
 
 TEST(a_failed_replica_is_not_overlooked_during_an_outage)
 {
     lose_quorum(0);
-    group_retire(replicas_group(rig.nodes[voters.survivor].core, 0));
+    group_retire(replicas_group(sim.nodes[voters.survivor].core, 0));
     assert_false(takes_traffic(voters.survivor));
 }
 
 TEST(the_nodes_of_a_minority_take_no_traffic)
 {
     lose_quorum(0);
-    rig_off(&rig, voters.survivor);
-    rig_run(&rig, DETECT_MS);
+    sim_off(&sim, voters.survivor);
+    sim_run(&sim, DETECT_MS);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_true(rig.nodes[node].off || !takes_traffic(node));
+        assert_true(sim.nodes[node].off || !takes_traffic(node));
 }
 
 TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
 {
     const uint32_t node = NODES - 1;
-    rig_event(&rig, rig_leader(&rig, GROUP_SYSTEM),
+    sim_event(&sim, sim_leader(&sim, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_MEMBER_STATE,
                                       .member_state = {.token = 1,
-                                                       .node = rig.members[node].id,
+                                                       .node = sim.members[node].id,
                                                        .member_state = MEMBER_STATE_DRAINING}});
-    rig_run(&rig, MOVES_MS);
+    sim_run(&sim, MOVES_MS);
     assert_true(takes_traffic(node));
     cut(node, true, true);
-    rig_run(&rig, 4 * DETECT_MS);
+    sim_run(&sim, 4 * DETECT_MS);
     assert_true(stays_ready(node));
     assert_false(takes_traffic(node));
 }
@@ -230,7 +230,7 @@ static void check_partition(bool deaf, bool mute)
     choose_voters(0);
     cut(voters.lost[0], deaf, mute);
     cut(voters.lost[1], deaf, mute);
-    rig_run(&rig, DETECT_MS);
+    sim_run(&sim, DETECT_MS);
     for (uint32_t ms = 0; ms < 30000; ms += LOOK_MS) {
         run_while_the_others_take_traffic(LOOK_MS);
         assert_false(takes_traffic(voters.lost[0]) || takes_traffic(voters.lost[1]));

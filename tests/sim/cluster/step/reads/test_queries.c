@@ -17,15 +17,15 @@
 static void begin_with(uint32_t ranges)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, ranges, EPOCH_MS);
-    asking_begin(rig);
-    rig_settle(rig);
+    sim_init_alone(sim, NODES, 3, ranges, EPOCH_MS);
+    asking_begin(sim);
+    sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, NODES);
-    rig_run(rig, QUIET_MS);
-    rig_settle(rig);
+    sim_run(sim, QUIET_MS);
+    sim_settle(sim);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
 }
 
 static void begin(void)
@@ -36,8 +36,8 @@ static void begin(void)
 static bool have_settled(uint64_t epoch)
 {
     for (uint32_t range = 0; range < RANGES; range++) {
-        const uint32_t leader = rig_leader(rig, range);
-        if (leader == RIG_NO_NODE ||
+        const uint32_t leader = sim_leader(sim, range);
+        if (leader == SIM_NO_NODE ||
             range_state_settle_next(cluster_range_state(core(leader), range)) <= epoch)
             return false;
     }
@@ -46,7 +46,7 @@ static bool have_settled(uint64_t epoch)
 
 static void settle(uint64_t epoch)
 {
-    RIG_POLL(rig, have_settled(epoch), PLAY_GROWN_MS, 10);
+    SIM_POLL(sim, have_settled(epoch), PLAY_GROWN_MS, 10);
 }
 
 /* ---- Queries. */
@@ -54,7 +54,7 @@ static void settle(uint64_t epoch)
 /* Returns how long it took. */
 static uint32_t ask(uint32_t node, const struct query *query)
 {
-    return asking_ask(rig, node, query);
+    return asking_ask(sim, node, query);
 }
 
 static struct query awards_query(uint32_t limit)
@@ -181,9 +181,9 @@ static void assert_around_is_right(const struct global_board *board, const struc
 /* Two of each range, and more than are needed. */
 static uint64_t claim_rare(uint32_t first, uint16_t treasure)
 {
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_claim_everywhere(&play, first, 2, treasure);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     return epoch;
 }
 
@@ -269,12 +269,12 @@ static void score(uint16_t players)
     for (uint16_t i = 1; i < players; i++) {
         for (uint16_t treasure = 0; treasure < i; treasure++) {
             play_claim_everywhere(&play, i, 1, PLAY_OWN + treasure);
-            rig_run(rig, 5);
+            sim_run(sim, 5);
         }
     }
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, EPOCH_MS / 2);
+    sim_run(sim, EPOCH_MS / 2);
 }
 
 TEST(every_node_shows_the_same_neighbours)
@@ -309,7 +309,7 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
     const struct query query = awards_query(10);
     ask(0, &query);
     const uint32_t winners = heard.reply.awards.winner_count;
-    rig->silent_group = 3;
+    sim->silent_group = 3;
     for (uint32_t node = 0; node < NODES; node++) {
         ask(node, &query);
         if (heard.reply.status == STATUS_OK) {
@@ -320,8 +320,8 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
         assert_int_equal(heard.reply.missing.count, 1);
         assert_int_equal(heard.missing[0], 3);
     }
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     ask(NODES - 1, &query);
     assert_awards_are_right();
     play_fini(&play);
@@ -329,11 +329,11 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
 
 static uint64_t reported_since_ms;
 
-static enum rig_fate note_since(const struct message *message)
+static enum sim_fate note_since(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY && message->query_reply->behind_since_ms != 0)
         reported_since_ms = message->query_reply->behind_since_ms;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 /* The querying node has no replica of the range, and learned its leader long ago from a claim's
@@ -343,17 +343,17 @@ TEST(replicas_without_a_leader_report_their_staleness)
     begin();
     settle(claim_rare(0, PLAY_RARE));
     uint32_t requester = 0;
-    while (disk_find(&rig->nodes[requester].disk, 3) != NULL)
+    while (disk_find(&sim->nodes[requester].disk, 3) != NULL)
         requester++;
     struct cluster *asker = core(requester);
-    router_learn(&asker->router, 3, rig->members[rig_leader(rig, 3)].id,
+    router_learn(&asker->router, 3, sim->members[sim_leader(sim, 3)].id,
                  router_term(&asker->router, 3) + 1);
     assert_true(cluster_all_behind_since_ms(asker) == 0);
-    rig->silent_group = 3;
-    rig_run(rig, 2 * ASKING_MS);
+    sim->silent_group = 3;
+    sim_run(sim, 2 * ASKING_MS);
     assert_true(cluster_all_behind_since_ms(asker) != 0);
     const struct query query = awards_query(10);
-    rig->fate = note_since;
+    sim->fate = note_since;
     ask(requester, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_true(reported_since_ms != 0);
@@ -364,7 +364,7 @@ TEST(replicas_without_a_leader_report_their_staleness)
 static bool is_held(uint32_t range)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (!rig->nodes[node].off && disk_find(&rig->nodes[node].disk, range) != NULL)
+        if (!sim->nodes[node].off && disk_find(&sim->nodes[node].disk, range) != NULL)
             return true;
     }
     return false;
@@ -376,13 +376,13 @@ TEST(ranges_without_a_live_replica_are_named)
     settle(claim_rare(0, PLAY_RARE));
     uint32_t left = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (disk_find(&rig->nodes[node].disk, 3) != NULL)
-            rig_off(rig, node);
+        if (disk_find(&sim->nodes[node].disk, 3) != NULL)
+            sim_off(sim, node);
         else
             left = node;
     }
     assert_false(is_held(3));
-    rig_run(rig, 2 * ASKING_MS);
+    sim_run(sim, 2 * ASKING_MS);
     const struct query queries[] = {
         awards_query(10),
         around_query(3, 0, 10),
@@ -413,36 +413,36 @@ TEST(a_query_survives_the_death_of_a_leader)
     for (uint32_t dead = 0; dead < NODES; dead++) {
         const uint32_t node = (dead + 1) % NODES;
         const struct query query = awards_query(10);
-        rig_off(rig, dead);
+        sim_off(sim, dead);
         ask(node, &query);
         assert_awards_are_right();
         const struct query around = around_query(dead, 1, 5);
         ask(node, &around);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_int_equal(heard.reply.around.count, 5);
-        rig_restart(rig, dead);
-        rig_settle(rig);
-        rig_run(rig, QUIET_MS);
+        sim_restart(sim, dead);
+        sim_settle(sim);
+        sim_run(sim, QUIET_MS);
     }
     play_fini(&play);
 }
 
 static uint32_t left_to_lose;
 
-static enum rig_fate lose_some(const struct message *message)
+static enum sim_fate lose_some(const struct message *message)
 {
     if ((message->kind != MESSAGE_QUERY && message->kind != MESSAGE_QUERY_REPLY) ||
         left_to_lose == 0)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     left_to_lose--;
-    return left_to_lose % 2 == 0 ? RIG_LOST : RIG_TWICE;
+    return left_to_lose % 2 == 0 ? SIM_LOST : SIM_TWICE;
 }
 
 TEST(lost_query_messages_are_retried)
 {
     begin();
     settle(claim_rare(0, PLAY_RARE));
-    rig->fate = lose_some;
+    sim->fate = lose_some;
     for (uint32_t lost = 1; lost < 8; lost++) {
         const struct query query = awards_query(10);
         left_to_lose = lost;
@@ -468,7 +468,7 @@ TEST(every_node_counts_each_range_once)
 {
     begin();
     score(4);
-    rig->fate = lose_some;
+    sim->fate = lose_some;
     for (uint32_t node = 0; node < NODES; node++) {
         left_to_lose = node;
         ask(node, &usage_query);
@@ -484,12 +484,12 @@ TEST(the_usage_leaves_out_and_names_ranges_without_a_live_replica)
     score(4);
     uint32_t left = 0, held = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (disk_find(&rig->nodes[node].disk, 3) != NULL)
-            rig_off(rig, node);
+        if (disk_find(&sim->nodes[node].disk, 3) != NULL)
+            sim_off(sim, node);
         else
             left = node;
     }
-    rig_run(rig, 2 * ASKING_MS);
+    sim_run(sim, 2 * ASKING_MS);
     ask(left, &usage_query);
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_true(range_set_has(&heard.reply.usage.missing, range) == !is_held(range));
@@ -504,14 +504,14 @@ TEST(a_system_leader_without_a_range_reports_throttled_changes)
 {
     begin_with(1);
     score(4);
-    for (uint32_t tries = 0; rig_leader(rig, GROUP_SYSTEM) == rig_leader(rig, 0); tries++) {
+    for (uint32_t tries = 0; sim_leader(sim, GROUP_SYSTEM) == sim_leader(sim, 0); tries++) {
         assert_true(tries < 20);
-        const uint32_t both = rig_leader(rig, 0);
-        rig_off(rig, both);
-        rig_run(rig, ASKING_MS);
-        rig_restart(rig, both);
-        rig_run(rig, QUIET_MS);
-        rig_settle(rig);
+        const uint32_t both = sim_leader(sim, 0);
+        sim_off(sim, both);
+        sim_run(sim, ASKING_MS);
+        sim_restart(sim, both);
+        sim_run(sim, QUIET_MS);
+        sim_settle(sim);
     }
     for (uint32_t node = 0; node < NODES; node++) {
         ask(node, &usage_query);

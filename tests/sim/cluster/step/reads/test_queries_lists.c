@@ -17,14 +17,14 @@ static int begin(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(rig);
-    rig_settle(rig);
+    sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(sim);
+    sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, NODES);
-    rig_settle(rig);
+    sim_settle(sim);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     return 0;
 }
 
@@ -45,7 +45,7 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = rig_result(rig, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->token, sent->place);
         if (sent->treasure != treasure || result == NULL || !outcome_accepted(result->outcome))
             continue;
         const struct result receipt = play_receipt(&play, sent);
@@ -109,10 +109,10 @@ static void assert_player_is_right(uint32_t at, uint64_t epoch)
 static void play_some(void)
 {
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
-    rig_run(rig, 30);
+    sim_run(sim, 30);
     for (uint16_t i = 0; i < 5; i++) {
         play_claim_everywhere(&play, i, 3, PLAY_OWN + i);
-        rig_run(rig, 30);
+        sim_run(sim, 30);
     }
 }
 
@@ -125,7 +125,7 @@ TEST(every_node_lists_what_was_answered)
         for (uint32_t node = 0; node < NODES; node++) {
             const struct query query = {
                 .kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 100, .treasure = PLAY_RARE};
-            (void)asking_ask(rig, node, &query);
+            (void)asking_ask(sim, node, &query);
             assert_int_equal(heard.reply.status, STATUS_OK);
             assert_int_equal(heard.reply.list.count, expect_finders(PLAY_RARE, expected));
             assert_int_equal(heard.reply.list.count, 2 * RANGES);
@@ -135,12 +135,12 @@ TEST(every_node_lists_what_was_answered)
             const enum outcome first = round == 0 ? OUTCOME_PENDING : OUTCOME_WON;
             assert_int_equal(heard.lines[0].outcome, first);
         }
-        play_run_to_epoch(&play, rig_epoch(rig) + 5);
+        play_run_to_epoch(&play, sim_epoch(sim) + 5);
     }
     for (uint32_t node = 0; node < NODES; node++) {
         const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 100};
         struct global_board *board = cluster_newest_board(core(node));
-        (void)asking_ask(rig, node, &query);
+        (void)asking_ask(sim, node, &query);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_int_equal(heard.reply.list.count, 7 * RANGES);
         assert_true(heard.reply.list.epoch == board->through);
@@ -163,7 +163,7 @@ static uint32_t read_pages(struct query query, void (*meanwhile)(void),
 {
     uint32_t count = 0;
     for (uint32_t page = 0;; page++) {
-        (void)asking_ask(rig, page % NODES, &query);
+        (void)asking_ask(sim, page % NODES, &query);
         assert_int_equal(heard.reply.status, STATUS_OK);
         assert_true(heard.reply.list.count <= query.limit);
         for (uint32_t i = 0; i < heard.reply.list.count; i++) {
@@ -203,42 +203,42 @@ TEST(pages_put_together_are_the_whole_list)
 
 static uint32_t served, smallest_served_as;
 
-static enum rig_fate count_served(const struct message *message)
+static enum sim_fate count_served(const struct message *message)
 {
     if (message->kind != MESSAGE_QUERY_REPLY)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     served++;
     if (message->query_reply->line_count == 1)
         smallest_served_as = served;
-    return RIG_LOST;
+    return SIM_LOST;
 }
 
 TEST(a_flood_of_requests_is_served_over_many_ticks_and_the_smallest_first)
 {
-    const uint32_t leader = rig_leader(rig, 0);
-    const struct member *sender = &rig->nodes[(leader + 1) % NODES].core->config.self;
-    struct caps *caps = &rig->nodes[leader].core->config.caps;
-    rig_run(rig, 100); /* a tick forgets the earlier requests */
+    const uint32_t leader = sim_leader(sim, 0);
+    const struct member *sender = &sim->nodes[(leader + 1) % NODES].core->config.self;
+    struct caps *caps = &sim->nodes[leader].core->config.caps;
+    sim_run(sim, 100); /* a tick forgets the earlier requests */
     caps->apply_work = 1;
-    rig->fate = count_served;
+    sim->fate = count_served;
     for (uint32_t i = 0; i < FLOOD; i++) {
         struct query_message ask = {
             .kind = ASK_FINDERS, .hunt = PLAY_HUNT, .treasure = PLAY_OWN, .limit = 100};
         ask.limit = i == SERVING_WAITING_MAX ? 1 : ask.limit;
         range_set_add(&ask.ranges, 0);
         const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
-        rig_event(rig, leader,
+        sim_event(sim, leader,
                   &(struct cluster_event){
                       .kind = EVENT_MESSAGE,
                       .received = {.node = sender->id, .boot = sender->boot, .message = &message}});
     }
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     assert_in_range(served, 2, 50);
     assert_int_equal(smallest_served_as, 2);
     caps->apply_work = 0;
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     assert_int_equal(served, 1 + SERVING_WAITING_MAX);
-    rig->fate = NULL;
+    sim->fate = NULL;
 }
 
 static uint32_t newcomer;
@@ -248,14 +248,14 @@ static void play_on(void)
 {
     if (newcomer < PLAY_EACH)
         play_claim_everywhere(&play, newcomer++, 1, PLAY_OWN);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     if (newcomer % 8 != 0)
         return;
     const uint32_t node = newcomer / 8 % NODES;
-    rig_off(rig, node);
-    rig_run(rig, 50);
-    rig_restart(rig, node);
-    rig_settle(rig);
+    sim_off(sim, node);
+    sim_run(sim, 50);
+    sim_restart(sim, node);
+    sim_settle(sim);
 }
 
 static bool is_listed(const struct list_line *list, uint32_t count, const struct list_line *wanted)
@@ -276,7 +276,7 @@ TEST(paging_skips_and_repeats_no_player_while_others_join)
     for (enum query_kind kind = QUERY_PLAYERS; kind <= QUERY_FINDERS; kind++) {
         const struct query query = {
             .kind = kind, .hunt = PLAY_HUNT, .limit = 3, .treasure = PLAY_OWN};
-        play_run_to_epoch(&play, rig_epoch(rig) + 3);
+        play_run_to_epoch(&play, sim_epoch(sim) + 3);
         const uint32_t there = expect_finders(PLAY_OWN, before);
         const uint32_t count = read_pages(query, play_on, list);
         assert_true(there >= 3 * RANGES);
@@ -298,7 +298,7 @@ static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
                                 .cursor = cursor};
-    const uint32_t ms = asking_ask(rig, node, &query);
+    const uint32_t ms = asking_ask(sim, node, &query);
     assert_true(ms < 400);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_false(heard.reply.events.more);
@@ -311,7 +311,7 @@ TEST(events_wait_for_no_range)
 {
     static struct event_positions cursor;
     bool holds[NODES];
-    play_run_to_epoch(&play, rig_epoch(rig) + 3);
+    play_run_to_epoch(&play, sim_epoch(sim) + 3);
     const uint32_t all = ask_events(0, &cursor);
     assert_true(range_set_empty(&heard.reply.events.silent));
     assert_true(all > 2 * 7 * RANGES);
@@ -320,7 +320,7 @@ TEST(events_wait_for_no_range)
     uint32_t asked = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
-            rig_off(rig, node);
+            sim_off(sim, node);
         else
             asked = node;
     }
@@ -331,10 +331,10 @@ TEST(events_wait_for_no_range)
     cursor = heard.cursor;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
-            rig_restart(rig, node);
+            sim_restart(sim, node);
     }
-    rig_settle(rig);
-    play_run_to_epoch(&play, rig_epoch(rig) + 3);
+    sim_settle(sim);
+    play_run_to_epoch(&play, sim_epoch(sim) + 3);
     assert_int_equal(ask_events(asked, &cursor), all - some);
     assert_true(heard.reply.events.complete > 0);
 }
@@ -344,7 +344,7 @@ TEST(events_wait_for_no_range)
 static bool is_final(uint32_t node)
 {
     const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
-    (void)asking_ask(rig, node, &query);
+    (void)asking_ask(sim, node, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     return heard.reply.list.final;
 }
@@ -353,7 +353,7 @@ TEST(a_list_is_final_when_all_is_counted)
 {
     struct definition *definition = play_hunt(5);
     definition->has_closes_at = true;
-    definition->closes_at_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000) + 6 * EPOCH_MS;
+    definition->closes_at_ms = (int64_t)((SIM_START_US + sim->now_us) / 1000) + 6 * EPOCH_MS;
     const uint64_t last =
         epoch_of(hlc_from_us((uint64_t)definition->closes_at_ms * 1000), EPOCH_MS);
     play_define(&play, definition);
@@ -361,9 +361,9 @@ TEST(a_list_is_final_when_all_is_counted)
     play_claim_everywhere(&play, 0, 1, PLAY_BELL);
     for (uint32_t asked = 0; !is_final(asked % NODES); asked++) {
         assert_true(asked < 1000);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
     }
-    assert_true(rig_epoch(rig) > last);
+    assert_true(sim_epoch(sim) > last);
     int64_t scores = 0, points = 0;
     for (uint32_t i = 0; i < heard.reply.list.count; i++)
         scores += heard.lines[i].score;
@@ -384,45 +384,45 @@ TEST(a_list_is_not_final_until_it_counts_a_correction)
                                      .player = play.players[0][0],
                                      .key = {.text = "bonus"},
                                      .points = 7};
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_event(rig, rig_leader(rig, 0),
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_event(sim, sim_leader(sim, 0),
               &(struct cluster_event){.kind = EVENT_CORRECT,
                                       .correct = {.token = ++play.token, .correction = &bonus}});
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
-    assert_int_equal(rig->answer.corrected.status, STATUS_OK);
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    assert_int_equal(sim->answer.corrected.status, STATUS_OK);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(is_final(node));
-    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(sim) + 2);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(is_final(node));
 }
 
 TEST(a_list_is_not_final_once_a_reopening_is_published)
 {
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
     assert_true(is_final(0));
     play_define(&play, play_hunt(5));
-    rig_run(rig, EPOCH_MS / 2);
+    sim_run(sim, EPOCH_MS / 2);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(is_final(node));
-    assert_true(rig_epoch(rig) < rig->defined.active_from_epoch);
+    assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
 }
 
 TEST(an_end_in_the_past_waits_for_the_claims_since)
 {
-    const int64_t past_ms = (int64_t)((RIG_START_US + rig->now_us) / 1000);
+    const int64_t past_ms = (int64_t)((SIM_START_US + sim->now_us) / 1000);
     play_define(&play, play_hunt(100));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 3);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 3);
     struct definition *definition = play_hunt(100);
     definition->has_closes_at = true;
     definition->closes_at_ms = past_ms;
     const struct play_sent *sent = play_claim(&play, 0, PLAY_EACH - 1, PLAY_RARE);
-    rig->fate = rig_lose_summaries;
+    sim->fate = sim_lose_summaries;
     play_define(&play, definition);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_PENDING);
     assert_false(is_final(0));
-    rig->fate = NULL;
-    rig_run(rig, 5 * EPOCH_MS);
+    sim->fate = NULL;
+    sim_run(sim, 5 * EPOCH_MS);
     assert_true(is_final(0));
 }

@@ -43,26 +43,26 @@ static struct query around_query(uint32_t number)
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(rig);
-    rig_settle(rig);
+    sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
+    asking_begin(sim);
+    sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, FIRST);
     play_define(&play, play_hunt(5));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 2, PLAY_RARE);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     for (uint16_t i = 0; i < 4; i++) {
         play_claim_everywhere(&play, i, 4, PLAY_OWN + i);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
     }
-    play_run_to_epoch(&play, rig_epoch(rig) + 5);
-    (void)asking_ask(rig, 0, &awards_query);
+    play_run_to_epoch(&play, sim_epoch(sim) + 5);
+    (void)asking_ask(sim, 0, &awards_query);
     awards = heard;
     assert_int_equal(awards.reply.status, STATUS_OK);
     assert_int_equal(awards.reply.awards.winner_count, 5);
     for (uint32_t i = 0; i < 2; i++) {
-        (void)asking_ask(rig, 0, &list_queries[i]);
+        (void)asking_ask(sim, 0, &list_queries[i]);
         lists[i] = heard;
         assert_int_equal(lists[i].reply.status, STATUS_OK);
         /* In each range seven players have a find, and two of them claimed the rare treasure. */
@@ -70,7 +70,7 @@ static void begin(void)
     }
     for (uint32_t i = 0; i < ASKED_FOR; i++) {
         const struct query query = around_query(i);
-        (void)asking_ask(rig, 0, &query);
+        (void)asking_ask(sim, 0, &query);
         arounds[i] = heard;
         assert_int_equal(arounds[i].reply.status, STATUS_OK);
         assert_int_equal(arounds[i].reply.around.count, query.limit);
@@ -140,26 +140,26 @@ static bool has_board(uint32_t node)
 static bool is_ready(uint32_t node)
 {
     const char *reason;
-    return !rig->nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
+    return !sim->nodes[node].off && cluster_ready(core(node), &reason) && has_board(node);
 }
 
 /* Repeatedly queries every ready node. */
 static void keep_asking(uint32_t ms)
 {
-    const uint64_t until_us = rig->now_us + UINT64_C(1000) * ms;
-    for (uint32_t round = 0; rig->now_us < until_us; round++) {
+    const uint64_t until_us = sim->now_us + UINT64_C(1000) * ms;
+    for (uint32_t round = 0; sim->now_us < until_us; round++) {
         const struct query around = around_query(round % ASKED_FOR);
         for (uint32_t node = 0; node < NODES; node++) {
             if (!is_ready(node))
                 continue;
-            (void)asking_ask(rig, node, &awards_query);
+            (void)asking_ask(sim, node, &awards_query);
             assert_same_awards();
-            (void)asking_ask(rig, node, &around);
+            (void)asking_ask(sim, node, &around);
             assert_same_around(&arounds[round % ASKED_FOR]);
-            (void)asking_ask(rig, node, &list_queries[round % 2]);
+            (void)asking_ask(sim, node, &list_queries[round % 2]);
             assert_same_list(&lists[round % 2]);
         }
-        rig_run(rig, PAUSE_MS);
+        sim_run(sim, PAUSE_MS);
     }
 }
 
@@ -177,7 +177,7 @@ TEST(replies_are_stable_while_nodes_join)
 {
     begin();
     for (uint32_t node = FIRST; node < NODES; node++) {
-        rig_join(rig, node, 0);
+        sim_join(sim, node, 0);
         keep_asking(JOINED_MS);
     }
     ask_until_all_are_ready();
@@ -188,12 +188,12 @@ TEST(replies_are_stable_while_dead_nodes_are_replaced)
 {
     begin();
     for (uint32_t node = FIRST; node < NODES; node++)
-        rig_join(rig, node, 0);
+        sim_join(sim, node, 0);
     keep_asking(JOINED_MS);
     for (uint32_t dead = 0; dead < NODES; dead += 3) {
-        rig_off(rig, dead);
+        sim_off(sim, dead);
         keep_asking(REPLACED_MS);
-        rig_restart(rig, dead);
+        sim_restart(sim, dead);
         ask_until_all_are_ready();
     }
     play_fini(&play);
@@ -204,19 +204,19 @@ TEST(replies_are_stable_while_dead_nodes_are_replaced)
 static struct range_set told;
 static uint32_t reply_count;
 
-static enum rig_fate note_reply(const struct message *message)
+static enum sim_fate note_reply(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY) {
         told = message->query_reply->ranges;
         reply_count++;
     }
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 /* Returns true if the range's leader answers this query from another node. */
 static bool speaks(uint32_t range, struct query_message ask)
 {
-    const uint32_t leader = rig_leader(rig, range);
+    const uint32_t leader = sim_leader(sim, range);
     const uint32_t requester = (leader + 1) % FIRST;
     const uint32_t before = reply_count;
     ask.limit = 1;
@@ -224,12 +224,12 @@ static bool speaks(uint32_t range, struct query_message ask)
     const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = rig->members[requester].id,
-                     .boot = rig->nodes[requester].boot,
-                     .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+        .received = {.node = sim->members[requester].id,
+                     .boot = sim->nodes[requester].boot,
+                     .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                      .message = &message},
     };
-    rig_event(rig, leader, &event);
+    sim_event(sim, leader, &event);
     assert_int_equal(reply_count, before + 1);
     return range_set_has(&told, range);
 }
@@ -238,8 +238,8 @@ static bool speaks(uint32_t range, struct query_message ask)
 TEST(a_lagging_range_does_not_answer)
 {
     begin();
-    rig->fate = note_reply;
-    const struct range_state *range = cluster_range_state(core(rig_leader(rig, 0)), 0);
+    sim->fate = note_reply;
+    const struct range_state *range = cluster_range_state(core(sim_leader(sim, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
     assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));
     assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));

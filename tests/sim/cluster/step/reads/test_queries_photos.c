@@ -26,10 +26,10 @@ static struct result send_photo(uint8_t picture)
     struct name id;
     (void)snprintf(id.text, sizeof id.text, "t%u", (unsigned)PLAY_OWN);
     sent->action = sample_photo_claim(sent->action, &id,
-                                      sample_photo(picture, (RIG_START_US + rig->now_us) / 1000));
+                                      sample_photo(picture, (SIM_START_US + sim->now_us) / 1000));
     (void)play_send(&play, sent);
-    RIG_AWAIT(rig, rig_result(rig, sent->token, 0) != NULL, 1000);
-    rig_run(rig, 2);
+    SIM_AWAIT(sim, sim_result(sim, sent->token, 0) != NULL, 1000);
+    sim_run(sim, 2);
     return *play_answer(&play, sent);
 }
 
@@ -37,7 +37,7 @@ static int begin(void **state)
 {
     (void)state;
     play_init_with(&play, NODES, RANGES, EPOCH_MS, photo_hunt());
-    asking_begin(rig);
+    asking_begin(sim);
     for (uint8_t picture = 0; picture < ALL; picture++)
         assert_int_equal(send_photo(picture).outcome, OUTCOME_FOUND);
     return 0;
@@ -48,7 +48,7 @@ TEST_FIXTURE(begin, scenario_end);
 static const struct list_answer *ask(uint32_t node, struct query query)
 {
     query.kind = QUERY_PHOTOS;
-    (void)asking_ask(rig, node, &query);
+    (void)asking_ask(sim, node, &query);
     assert_int_equal(heard.reply.status, STATUS_OK);
     return &heard.reply.list;
 }
@@ -78,7 +78,7 @@ static void assert_row(const struct list_line *line, uint32_t picture, uint64_t 
 TEST(pages_from_different_nodes_list_each_photo_once)
 {
     const uint64_t instance = active_version(0)->definition->instance;
-    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(sim) + 2);
     for (uint16_t hunt = PLAY_HUNT; hunt <= HUNTS_MAX; hunt += HUNTS_MAX) {
         struct query query = {.hunt = hunt, .limit = 3};
         uint32_t count = 0;
@@ -86,7 +86,7 @@ TEST(pages_from_different_nodes_list_each_photo_once)
             const struct list_answer *page = ask(count / 3 % NODES, query);
             assert_in_range(page->count, 1, 3);
             assert_in_range(page->applied, play_answer(&play, &play.sent[ALL - 1])->hlc,
-                            hlc_from_us(RIG_START_US + rig->now_us + 1));
+                            hlc_from_us(SIM_START_US + sim->now_us + 1));
             for (uint32_t i = 0; i < page->count; i++)
                 assert_row(&heard.lines[i], count++, instance);
             query.beyond = page->next;
@@ -96,19 +96,19 @@ TEST(pages_from_different_nodes_list_each_photo_once)
     const struct query own = {.limit = 3, .one_player = true, .player = play.players[2][1]};
     assert_int_equal(ask(0, own)->count, 1);
     assert_row(&heard.lines[0], RANGES + 2, instance);
-    (void)asking_ask(rig, 1, &(struct query){.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1});
+    (void)asking_ask(sim, 1, &(struct query){.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1});
     assert_int_equal(heard.usage.photos.count, ALL);
     assert_int_equal(heard.usage.photos.bytes, 1000 * ALL + ALL * (ALL - 1) / 2);
 }
 
 TEST(a_node_that_is_cut_off_reports_a_bound_before_the_photos_that_it_lacks)
 {
-    rig_run(rig, 100);
-    rig->nodes[2].mute = rig->nodes[2].deaf = true;
-    rig_run(rig, 6000);
+    sim_run(sim, 100);
+    sim->nodes[2].mute = sim->nodes[2].deaf = true;
+    sim_run(sim, 6000);
     const struct result later = send_photo(ALL);
     assert_int_equal(later.outcome, OUTCOME_FOUND);
-    play_run_to_epoch(&play, rig_epoch(rig) + 2);
+    play_run_to_epoch(&play, sim_epoch(sim) + 2);
     assert_int_equal(ask_all(2)->count, ALL);
     assert_in_range(heard.reply.list.applied, 1, later.hlc - 1);
     assert_int_equal(ask_all(0)->count, ALL + 1);
@@ -117,17 +117,17 @@ TEST(a_node_that_is_cut_off_reports_a_bound_before_the_photos_that_it_lacks)
 
 TEST(one_range_that_stands_still_holds_the_bound_back)
 {
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     for (uint32_t range = 0; range < RANGES; range++) {
-        rig->silent_group = range;
-        rig_run(rig, 6000);
+        sim->silent_group = range;
+        sim_run(sim, 6000);
         for (uint32_t node = 0; node < NODES; node++) {
             const uint64_t applied = range_state_last_hlc(cluster_range_state(core(node), range));
             assert_int_equal(ask_all(node)->count, ALL);
             assert_int_equal(heard.reply.list.applied, applied);
         }
-        rig->silent_group = RIG_NO_GROUP;
-        rig_settle(rig);
+        sim->silent_group = SIM_NO_GROUP;
+        sim_settle(sim);
     }
 }
 
@@ -136,7 +136,7 @@ TEST(a_rerun_keeps_the_quota_and_drops_the_photos)
     const struct hunt_command appoint = {.kind = HUNT_SET_ORGANISER,
                                          .organiser = {.players_max = 100, .photos_mib = 1024}};
     assert_int_equal(play_ordered(&play, &appoint)->status, STATUS_OK);
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint64_t instance = active_version(leader)->definition->instance;
     const struct hunt_command rerun = {.kind = HUNT_RERUN, .base = active_version(leader)->version};
     assert_int_equal(play_ordered(&play, &rerun)->status, STATUS_OK);
@@ -154,9 +154,9 @@ TEST(a_recovery_keeps_the_photos_under_their_instance)
 {
     const uint64_t instance = active_version(0)->definition->instance;
     play_assert_replicas_agree(&play);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_power_off(&play);
-    recover_alone(0, rig->settings.cluster_id, rig->settings.cluster_id + 2);
+    recover_alone(0, sim->settings.cluster_id, sim->settings.cluster_id + 2);
     assert_int_equal(ask_all(0)->count, ALL);
     for (uint32_t i = 0; i < ALL; i++)
         assert_row(&heard.lines[i], i, instance);
@@ -165,21 +165,21 @@ TEST(a_recovery_keeps_the_photos_under_their_instance)
 
 TEST_WITH(level_12_neither_logs_nor_lists_photos, NULL, scenario_end)
 {
-    rig_init_at(rig, LEVEL_PHOTOS - 1, NODES, RANGES, EPOCH_MS);
+    sim_init_at(sim, LEVEL_PHOTOS - 1, NODES, RANGES, EPOCH_MS);
     struct definition *definition = photo_hunt();
     definition->treasures[PLAY_OWN].photo = false;
     definition->photo_days = 0;
     play_begin(&play, definition);
-    asking_begin(rig);
+    asking_begin(sim);
     assert_int_equal(send_photo(0).outcome, OUTCOME_UNAVAILABLE);
-    assert_int_equal(play_count_records(&play, rig_leader(rig, 0), 0, 1, RECORD_ACTIONS), 0);
-    (void)asking_ask(rig, 0, &(struct query){.kind = QUERY_PHOTOS, .hunt = HUNTS_MAX, .limit = 1});
+    assert_int_equal(play_count_records(&play, sim_leader(sim, 0), 0, 1, RECORD_ACTIONS), 0);
+    (void)asking_ask(sim, 0, &(struct query){.kind = QUERY_PHOTOS, .hunt = HUNTS_MAX, .limit = 1});
     assert_int_equal(heard.reply.status, STATUS_UNSUPPORTED);
     const struct hunt_command appoint = {.kind = HUNT_SET_ORGANISER,
                                          .organiser = {.players_max = 100, .photos_mib = 1024}};
     assert_int_equal(play_ordered(&play, &appoint)->status, STATUS_OK);
     const struct hunt *hunt =
-        system_state_hunt(system_of(rig_leader(rig, GROUP_SYSTEM)), PLAY_HUNT);
+        system_state_hunt(system_of(sim_leader(sim, GROUP_SYSTEM)), PLAY_HUNT);
     assert_int_equal(hunt->organiser.players_max, 100);
     assert_int_equal(hunt->organiser.photos_mib, 0);
 }

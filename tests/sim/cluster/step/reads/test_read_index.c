@@ -1,14 +1,14 @@
 /* tests/sim/cluster/step/reads/test_read_index.c -- Confirmed reads of the system state. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define NODES    3
 #define RANGES   2
 #define EPOCH_MS 1000
 
-#define TRIP_MS 2 /* in the rig */
+#define TRIP_MS 2 /* in the simulation */
 
-static struct rig rig;
+static struct sim sim;
 static uint32_t leader, follower;
 
 static struct network {
@@ -18,14 +18,14 @@ static struct network {
     struct message echo, heartbeat_reply;
     uint64_t replica; /* the follower's number */
     uint32_t echoes;
-    struct message first_echoes[RIG_NODES_MAX]; /* from any voter */
+    struct message first_echoes[SIM_NODES_MAX]; /* from any voter */
 } network;
 
-static enum rig_fate watch(const struct message *message)
+static enum sim_fate watch(const struct message *message)
 {
     if (message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
         message->group.type == GROUP_APPEND_RESULT &&
-        message->group.from_node == rig.members[follower].id) {
+        message->group.from_node == sim.members[follower].id) {
         network.heartbeat_reply = *message;
         network.replica = message->group.from;
     }
@@ -33,54 +33,54 @@ static enum rig_fate watch(const struct message *message)
     if (message->kind == MESSAGE_READ_INDEX && message->read_index.replica == network.replica)
         network.request = *message;
     if (message->kind != MESSAGE_READ_INDEX_ECHO)
-        return RIG_ARRIVES;
-    if (network.echoes < RIG_NODES_MAX)
+        return SIM_ARRIVES;
+    if (network.echoes < SIM_NODES_MAX)
         network.first_echoes[network.echoes] = *message;
     network.echoes++;
     if (message->read_index.replica == network.replica)
         network.echo = *message;
-    return network.loses_echoes ? RIG_LOST : RIG_ARRIVES;
+    return network.loses_echoes ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* Delivers a message that was held up, even to a node that is deaf. */
 static void deliver(uint32_t from, uint32_t to, struct message message)
 {
     const struct cluster_event event = {.kind = EVENT_MESSAGE,
-                                        .received = {.node = rig.members[from].id,
-                                                     .boot = rig.nodes[from].boot,
+                                        .received = {.node = sim.members[from].id,
+                                                     .boot = sim.nodes[from].boot,
                                                      .message = &message}};
-    rig_event(&rig, to, &event);
+    sim_event(&sim, to, &event);
 }
 
 /* As routes_confirm_system() does. */
 static enum system_read_state poll_read(uint32_t node, struct system_read *read)
 {
-    const enum system_read_state state = cluster_system_read(rig.nodes[node].core, read);
+    const enum system_read_state state = cluster_system_read(sim.nodes[node].core, read);
     if (state == SYSTEM_READ_PENDING)
-        rig_event(&rig, node,
+        sim_event(&sim, node,
                   &(struct cluster_event){.kind = EVENT_READ_INDEX, .round = read->round});
     return state;
 }
 
 static void start(uint32_t nodes, uint32_t level)
 {
-    rig_init_empty(&rig, nodes, RANGES, EPOCH_MS);
-    rig.settings.founding_replicas = nodes | 1; /* the setting must be odd */
+    sim_init_empty(&sim, nodes, RANGES, EPOCH_MS);
+    sim.settings.founding_replicas = nodes | 1; /* the setting must be odd */
     for (uint32_t node = 0; node < nodes; node++)
-        rig.nodes[node].knows = level;
-    rig_found(&rig, nodes);
-    rig_settle(&rig);
-    leader = rig_leader(&rig, GROUP_SYSTEM);
+        sim.nodes[node].knows = level;
+    sim_found(&sim, nodes);
+    sim_settle(&sim);
+    leader = sim_leader(&sim, GROUP_SYSTEM);
     follower = (leader + 1) % nodes;
     network = (struct network){0};
-    rig.fate = watch;
-    rig_run(&rig, 10 * GROUP_HEARTBEAT_MS);
+    sim.fate = watch;
+    sim_run(&sim, 10 * GROUP_HEARTBEAT_MS);
 }
 
 static int end(void **state)
 {
     (void)state;
-    rig_fini(&rig);
+    sim_fini(&sim);
     return 0;
 }
 
@@ -93,25 +93,25 @@ static void depose(void)
     const struct message reply = network.heartbeat_reply;
     uint32_t successor = leader;
     uint64_t term;
-    rig.nodes[leader].deaf_to = GROUP_SYSTEM;
-    rig.nodes[leader].mute = true;
-    for (uint32_t ms = 0; rig.defined_count == 0; ms++) {
+    sim.nodes[leader].deaf_to = GROUP_SYSTEM;
+    sim.nodes[leader].mute = true;
+    for (uint32_t ms = 0; sim.defined_count == 0; ms++) {
         assert_true(ms < 10 * GROUP_ELECTION_MS);
         deliver(follower, leader, reply);
-        rig_run(&rig, 1);
-        for (uint32_t node = 0; node < rig.count && successor == leader; node++) {
-            if (node == leader || !cluster_leads(rig.nodes[node].core, GROUP_SYSTEM, &term))
+        sim_run(&sim, 1);
+        for (uint32_t node = 0; node < sim.count && successor == leader; node++) {
+            if (node == leader || !cluster_leads(sim.nodes[node].core, GROUP_SYSTEM, &term))
                 continue;
             successor = node;
-            rig_run(&rig, 5 * TRIP_MS);
-            rig_event(&rig, node,
+            sim_run(&sim, 5 * TRIP_MS);
+            sim_event(&sim, node,
                       &(struct cluster_event){.kind = EVENT_SETTINGS, .settings_command.token = 1});
         }
     }
-    assert_int_equal(STATUS_OK, rig.defined.status);
-    assert_true(cluster_leads(rig.nodes[leader].core, GROUP_SYSTEM, &term));
-    assert_true(cluster_system_index(rig.nodes[leader].core) <
-                cluster_system_index(rig.nodes[successor].core));
+    assert_int_equal(STATUS_OK, sim.defined.status);
+    assert_true(cluster_leads(sim.nodes[leader].core, GROUP_SYSTEM, &term));
+    assert_true(cluster_system_index(sim.nodes[leader].core) <
+                cluster_system_index(sim.nodes[successor].core));
     network.heartbeat_reply = reply;
 }
 
@@ -119,13 +119,13 @@ TEST(a_read_takes_one_round_trip_and_logs_nothing)
 {
     struct system_read read = {0};
     start(NODES, 0);
-    const uint64_t index = cluster_system_index(rig.nodes[leader].core);
+    const uint64_t index = cluster_system_index(sim.nodes[leader].core);
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
-    rig_run(&rig, 10 * GROUP_HEARTBEAT_MS);
+    sim_run(&sim, 10 * GROUP_HEARTBEAT_MS);
     assert_int_equal(NODES - 1, network.requests);
-    assert_int_equal(index, cluster_system_index(rig.nodes[leader].core));
+    assert_int_equal(index, cluster_system_index(sim.nodes[leader].core));
 }
 
 TEST(a_sole_voter_confirms_at_once)
@@ -147,10 +147,10 @@ TEST(reads_that_arrive_during_a_round_share_the_next)
     (void)poll_read(leader, &first);
     for (size_t i = 0; i < 100; i++)
         (void)poll_read(leader, &later[i]);
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &first));
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &later[0]));
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     for (size_t i = 0; i < 100; i++)
         assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &later[i]));
     assert_int_equal(2 * (NODES - 1), network.requests);
@@ -162,9 +162,9 @@ TEST(a_lost_round_is_sent_again)
     start(NODES, 0);
     network.loses_echoes = true;
     (void)poll_read(leader, &read);
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     network.loses_echoes = false;
-    rig_run(&rig, 2 * GROUP_HEARTBEAT_MS + TRIP_MS);
+    sim_run(&sim, 2 * GROUP_HEARTBEAT_MS + TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }
 
@@ -174,7 +174,7 @@ TEST(a_voter_counts_once_and_only_in_the_rounds_term)
     start(5, 0);
     network.loses_echoes = true;
     (void)poll_read(leader, &read);
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     const uint32_t other = (follower + 1) % 5;
     assert_int_equal(4, network.echoes);
     for (uint32_t i = 0; i < 4; i++) {
@@ -195,13 +195,13 @@ static void assert_one_of_two_voters_is_no_quorum(uint32_t level)
 {
     struct system_read read = {0};
     start(2, level);
-    rig.nodes[follower].mute = true;
-    rig_run(&rig, TRIP_MS);
+    sim.nodes[follower].mute = true;
+    sim_run(&sim, TRIP_MS);
     (void)poll_read(leader, &read);
-    rig_run(&rig, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
+    sim_run(&sim, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
-    rig.nodes[follower].mute = false;
-    rig_run(&rig, 2 * GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
+    sim.nodes[follower].mute = false;
+    sim_run(&sim, 2 * GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }
 
@@ -221,11 +221,11 @@ TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
     start(NODES, 0);
     network.loses_echoes = true;
     (void)poll_read(leader, &earlier);
-    rig_run(&rig, TRIP_MS);
+    sim_run(&sim, TRIP_MS);
     const struct message echo = network.echo, request = network.request;
     depose();
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
-    rig_run(&rig, 1);
+    sim_run(&sim, 1);
     deliver(follower, leader, network.heartbeat_reply);
     deliver(follower, leader, echo);
     deliver(follower, leader, echo);
@@ -235,6 +235,6 @@ TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
     const uint32_t echoes = network.echoes;
     deliver(leader, follower, request);
     assert_int_equal(echoes, network.echoes);
-    rig_run(&rig, 3 * GROUP_ELECTION_MS);
+    sim_run(&sim, 3 * GROUP_ELECTION_MS);
     assert_int_equal(SYSTEM_READ_NO_LEADER, poll_read(leader, &read));
 }

@@ -36,17 +36,17 @@ static const struct player_id *player(uint32_t number)
 static uint32_t node_of(uint64_t id)
 {
     uint32_t node = 0;
-    while (node < NODES && rig->members[node].id != id)
+    while (node < NODES && sim->members[node].id != id)
         node++;
     return node;
 }
 
 static void command(struct player_command what)
 {
-    play_ask_player_command(&play, rig_leader(rig, RANGE), &what);
-    RIG_AWAIT(rig, rig->answer_token == play.token, ASKING_MS);
-    assert_int_equal(rig->answer.status, STATUS_OK);
-    assert_int_equal(rig->answer.done.status, STATUS_OK);
+    play_ask_player_command(&play, sim_leader(sim, RANGE), &what);
+    SIM_AWAIT(sim, sim->answer_token == play.token, ASKING_MS);
+    assert_int_equal(sim->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
 
 /* Generation 0 stands for the next one. */
@@ -89,12 +89,12 @@ static int set_up(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, NODES, 1, EPOCH_MS);
-    rig->snapshot_bytes = UINT32_MAX;
-    rig->settings.founding_replicas = REPLICAS;
-    rig->settings.replace_after_ms = 3600 * 1000;
+    sim_init_empty(sim, NODES, 1, EPOCH_MS);
+    sim->snapshot_bytes = UINT32_MAX;
+    sim->settings.founding_replicas = REPLICAS;
+    sim->settings.replace_after_ms = 3600 * 1000;
     found_three_and_join(0);
-    RIG_POLL(rig, find_holders(), PLAY_GROWN_MS, 10);
+    SIM_POLL(sim, find_holders(), PLAY_GROWN_MS, 10);
     play_begin(&play, play_hunt(1));
     for (uint32_t number = 0; number < PLAYERS; number++) {
         assert_int_equal(play_now(&play, RANGE, number, PLAY_OWN).outcome, OUTCOME_FOUND);
@@ -102,8 +102,8 @@ static int set_up(void **state)
         command(play_naming(player(number), number <= UNNAMED ? OLD_NAME : "Herons"));
     }
     command(play_erasure(player(DECOY), player(PLAYERS + DECOY)));
-    RIG_POLL(rig, all_have_snapshots(), 60000, 10);
-    old_epoch = rig_epoch(rig) - 2;
+    SIM_POLL(sim, all_have_snapshots(), 60000, 10);
+    old_epoch = sim_epoch(sim) - 2;
     assert_true(find_holders());
     return 0;
 }
@@ -114,21 +114,21 @@ TEST_FIXTURE(set_up, scenario_end);
 static void remove_names_and_tokens(void)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (!rig->nodes[node].off)
-            rig_event(rig, node, &(struct cluster_event){.kind = EVENT_BACKUP});
+        if (!sim->nodes[node].off)
+            sim_event(sim, node, &(struct cluster_event){.kind = EVENT_BACKUP});
     }
     command(play_erasure(player(ERASED), player(PLAYERS + ERASED)));
     command(play_naming(player(UNNAMED), ""));
     command(renewal(REVOKED, 0));
-    play_run_to_epoch(&play, rig_epoch(rig) + BOARDS_KEPT + 2);
-    asking_begin(rig);
+    play_run_to_epoch(&play, sim_epoch(sim) + BOARDS_KEPT + 2);
+    asking_begin(sim);
 }
 
 static void lose_range(uint32_t survivors)
 {
     for (uint32_t i = survivors; i < REPLICAS; i++)
-        rig_off(rig, holders[i]);
-    rig_run(rig, NOTICED_MS);
+        sim_off(sim, holders[i]);
+    sim_run(sim, NOTICED_MS);
 }
 
 static bool holds_old_name(uint32_t node)
@@ -140,9 +140,9 @@ static bool holds_old_name(uint32_t node)
 
 static void restart(uint32_t node)
 {
-    rig_off(rig, node);
-    rig_restart(rig, node);
-    rig_run(rig, 2 * NOTICED_MS);
+    sim_off(sim, node);
+    sim_restart(sim, node);
+    sim_run(sim, 2 * NOTICED_MS);
     assert_true(holds_old_name(node));
 }
 
@@ -158,12 +158,12 @@ static enum status ask(uint32_t node, enum query_kind kind, uint32_t number, uin
                                 .limit = 10,
                                 .treasure = PLAY_OWN,
                                 .types = HUNT_EVENTS_ALL};
-    rig->answered = kind >= QUERY_AWARDS ? asking_hear : NULL;
+    sim->answered = kind >= QUERY_AWARDS ? asking_hear : NULL;
     if (kind >= QUERY_AWARDS)
-        (void)asking_ask(rig, node, &query);
+        (void)asking_ask(sim, node, &query);
     else
-        rig_ask(rig, node, &query);
-    return rig->answer.status;
+        sim_ask(sim, node, &query);
+    return sim->answer.status;
 }
 
 /* Asks the holders in turn, as the routes do. */
@@ -189,7 +189,7 @@ static uint32_t read_events(uint32_t node)
 
 static void assert_no_old_board(uint32_t node)
 {
-    for (uint64_t epoch = old_epoch - BOARDS_KEPT; epoch <= rig_epoch(rig); epoch++) {
+    for (uint64_t epoch = old_epoch - BOARDS_KEPT; epoch <= sim_epoch(sim); epoch++) {
         struct global_board *board = cluster_board(core(node), epoch);
         const struct global_hunt *hunt = board != NULL ? global_board_hunt(board, PLAY_HUNT) : NULL;
         const bool listed = hunt != NULL && global_hunt_entry(hunt, player(ERASED)) != NULL;
@@ -203,13 +203,13 @@ static void assert_no_old_board(uint32_t node)
 static uint64_t pulled_epoch;
 static bool was_sent;
 
-static enum rig_fate watch_summaries(const struct message *message)
+static enum sim_fate watch_summaries(const struct message *message)
 {
     struct summary_preview preview;
     was_sent |= message->kind == MESSAGE_SUMMARY &&
                 summary_preview(&preview, message->summary.data, message->summary.bytes) &&
                 preview.from <= pulled_epoch && pulled_epoch <= preview.through;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 static bool answers_pull(uint32_t node, uint64_t epoch)
@@ -217,13 +217,13 @@ static bool answers_pull(uint32_t node, uint64_t epoch)
     const struct message pull = {.kind = MESSAGE_PULL, .pull = {.range = RANGE, .epoch = epoch}};
     pulled_epoch = epoch;
     was_sent = false;
-    rig->fate = watch_summaries;
-    rig_event(rig, node,
+    sim->fate = watch_summaries;
+    sim_event(sim, node,
               &(struct cluster_event){.kind = EVENT_MESSAGE,
-                                      .received = {.node = rig->members[stranger].id,
-                                                   .boot = rig->nodes[stranger].boot,
+                                      .received = {.node = sim->members[stranger].id,
+                                                   .boot = sim->nodes[stranger].boot,
                                                    .message = &pull}});
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     return was_sent;
 }
 
@@ -234,7 +234,7 @@ TEST(the_restarted_survivor_of_a_lost_range_serves_nothing)
     const uint32_t survivor = holders[0];
     struct cluster_backup offer;
     remove_names_and_tokens();
-    const uint64_t new_epoch = rig_epoch(rig) - 2;
+    const uint64_t new_epoch = sim_epoch(sim) - 2;
     lose_range(1);
     assert_true(answers_pull(survivor, new_epoch));
     restart(survivor);
@@ -246,12 +246,12 @@ TEST(the_restarted_survivor_of_a_lost_range_serves_nothing)
     }
     const uint32_t nodes[] = {survivor, stranger};
     for (uint32_t i = 0; i < 2; i++) {
-        const uint64_t began_us = rig->now_us;
+        const uint64_t began_us = sim->now_us;
         for (size_t list = 0; list < sizeof LISTS / sizeof LISTS[0]; list++)
             assert_int_not_equal(ask(nodes[i], LISTS[list], UNNAMED, 0), STATUS_OK);
         assert_int_equal(read_events(nodes[i]), 0);
         assert_true(range_set_has(&heard.reply.events.silent, RANGE));
-        assert_in_range((rig->now_us - began_us) / 1000, 0, 7 * SOON_MS);
+        assert_in_range((sim->now_us - began_us) / 1000, 0, 7 * SOON_MS);
         assert_no_old_board(nodes[i]);
     }
     assert_false(answers_pull(survivor, old_epoch));
@@ -267,8 +267,8 @@ TEST(reads_find_the_survivor_that_has_not_restarted)
     for (uint32_t i = 0; i < 2; i++) {
         for (uint32_t number = ERASED; number <= UNNAMED; number++) {
             assert_int_equal(read_page(nodes[i], number, 0), STATUS_OK);
-            assert_string_equal(rig->answer.name.text, "");
-            assert_int_not_equal(rig->answer.behind_since_ms, 0);
+            assert_string_equal(sim->answer.name.text, "");
+            assert_int_not_equal(sim->answer.behind_since_ms, 0);
         }
         assert_int_equal(read_page(nodes[i], ERASED, OLD_TOKEN), STATUS_CONFLICT);
         assert_int_equal(read_page(nodes[i], REVOKED, OLD_TOKEN), STATUS_CONFLICT);
@@ -283,27 +283,27 @@ TEST(reads_find_the_survivor_that_has_not_restarted)
 
 static uint64_t last_delivered;
 
-static enum rig_fate lose_new_entries(const struct message *message)
+static enum sim_fate lose_new_entries(const struct message *message)
 {
     const struct group_message *group = &message->group;
     return message->kind == MESSAGE_GROUP && group->group == RANGE && group->type == GROUP_APPEND &&
                    group->append.count > 0 && group->append.previous_index == last_delivered
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 TEST(hearing_a_leader_does_not_make_a_replica_readable)
 {
     const uint32_t node = holders[0];
     const char *reason;
-    rig_off(rig, node);
-    rig_run(rig, NOTICED_MS);
+    sim_off(sim, node);
+    sim_run(sim, NOTICED_MS);
     remove_names_and_tokens();
     last_delivered = play_log_end(&play, node, RANGE);
-    rig->fate = lose_new_entries;
+    sim->fate = lose_new_entries;
     restart(node);
     assert_int_equal(cluster_range_live_leader(core(node), RANGE),
-                     rig->members[rig_leader(rig, RANGE)].id);
+                     sim->members[sim_leader(sim, RANGE)].id);
     assert_in_range(read_events(node), PLAYERS, 10);
     assert_false(cluster_ready(core(node), &reason));
     assert_false(cluster_stays_ready(core(node), &reason));
@@ -311,37 +311,37 @@ TEST(hearing_a_leader_does_not_make_a_replica_readable)
     lose_range(2);
     assert_int_equal(ask(node, QUERY_PLAYER, ERASED, 0), STATUS_NOT_LEADER);
     assert_int_equal(read_page(node, ERASED, 0), STATUS_OK);
-    assert_string_equal(rig->answer.name.text, "");
+    assert_string_equal(sim->answer.name.text, "");
 }
 
 TEST(a_replica_that_has_caught_up_serves_and_never_shows_an_old_board)
 {
     const uint32_t node = holders[0];
-    rig_run(rig, 2 * EPOCH_MS);
+    sim_run(sim, 2 * EPOCH_MS);
     remove_names_and_tokens();
-    rig->caps.apply_work = 1; /* so that the replay takes many turns */
-    rig_restart(rig, node);
+    sim->caps.apply_work = 1; /* so that the replay takes many turns */
+    sim_restart(sim, node);
     for (uint32_t ms = 0; ms < NOTICED_MS; ms++) {
         assert_no_old_board(node);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    assert_true(has_complete_board(node, rig_epoch(rig) - BOARDS_KEPT + 2));
+    assert_true(has_complete_board(node, sim_epoch(sim) - BOARDS_KEPT + 2));
     lose_range(1);
     assert_int_equal(read_page(stranger, REVOKED, OLD_TOKEN + 1), STATUS_OK);
-    assert_int_equal(rig->answer.player.page.score, PLAY_OWN_POINTS);
+    assert_int_equal(sim->answer.player.page.score, PLAY_OWN_POINTS);
 }
 
-static enum rig_fate lose_entries_and_summaries(const struct message *message)
+static enum sim_fate lose_entries_and_summaries(const struct message *message)
 {
     const struct group_message *group = &message->group;
     const bool entries = message->kind == MESSAGE_GROUP && group->group == RANGE &&
                          group->type == GROUP_APPEND && group->append.count > 0;
-    return entries ? RIG_LOST : rig_lose_summaries(message);
+    return entries ? SIM_LOST : sim_lose_summaries(message);
 }
 
 static bool is_storing_snapshot(uint32_t node)
 {
-    for (const struct disk_snapshot *it = rig->nodes[node].disk.snapshots; it != NULL;
+    for (const struct disk_snapshot *it = sim->nodes[node].disk.snapshots; it != NULL;
          it = it->next) {
         if (it->group == RANGE && it->committed && !it->stored)
             return true;
@@ -352,23 +352,23 @@ static bool is_storing_snapshot(uint32_t node)
 TEST(a_snapshot_that_is_outdated_when_it_is_installed_shows_no_old_board)
 {
     const uint32_t node = holders[0];
-    rig_off(rig, node);
-    rig_run(rig, NOTICED_MS);
+    sim_off(sim, node);
+    sim_run(sim, NOTICED_MS);
     command(play_erasure(player(DECOY), player(PLAYERS + DECOY)));
-    const struct disk *leader = &rig->nodes[rig_leader(rig, RANGE)].disk;
-    RIG_POLL(rig, disk_find(leader, RANGE)->compacted > play_log_end(&play, node, RANGE), 60000,
+    const struct disk *leader = &sim->nodes[sim_leader(sim, RANGE)].disk;
+    SIM_POLL(sim, disk_find(leader, RANGE)->compacted > play_log_end(&play, node, RANGE), 60000,
              10);
-    rig->fate = rig_lose_summaries; /* so that only the snapshot can supply boards */
-    rig_restart(rig, node);
-    RIG_AWAIT(rig, is_storing_snapshot(node), NOTICED_MS);
-    rig->nodes[node].stalled = true;
+    sim->fate = sim_lose_summaries; /* so that only the snapshot can supply boards */
+    sim_restart(sim, node);
+    SIM_AWAIT(sim, is_storing_snapshot(node), NOTICED_MS);
+    sim->nodes[node].stalled = true;
     remove_names_and_tokens();
-    rig->fate = lose_entries_and_summaries;
-    rig->nodes[node].stalled = false;
-    RIG_AWAIT(rig, rig->nodes[node].disk.adopted > 0, SOON_MS);
+    sim->fate = lose_entries_and_summaries;
+    sim->nodes[node].stalled = false;
+    SIM_AWAIT(sim, sim->nodes[node].disk.adopted > 0, SOON_MS);
     assert_true(holds_old_name(node));
     assert_false(cluster_range_readable(core(node), RANGE));
     assert_no_old_board(node);
-    rig->fate = NULL;
-    RIG_AWAIT(rig, has_complete_board(node, rig_epoch(rig) - 2), NOTICED_MS);
+    sim->fate = NULL;
+    SIM_AWAIT(sim, has_complete_board(node, sim_epoch(sim) - 2), NOTICED_MS);
 }

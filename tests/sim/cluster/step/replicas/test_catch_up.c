@@ -43,7 +43,7 @@ static uint64_t entry_bytes(const struct group_message *message)
     return bytes;
 }
 
-static enum rig_fate queue_for_link(const struct message *message)
+static enum sim_fate queue_for_link(const struct message *message)
 {
     uint64_t bytes = 0;
     if (message->kind == MESSAGE_GROUP && is_slow(message->group.to)) {
@@ -53,20 +53,20 @@ static enum rig_fate queue_for_link(const struct message *message)
         bytes = message->snapshot.bytes;
         slow.chunk_bytes += bytes;
     } else {
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     }
-    if (slow.free_us < rig->now_us)
-        slow.free_us = rig->now_us;
+    if (slow.free_us < sim->now_us)
+        slow.free_us = sim->now_us;
     slow.free_us += (HEAD_BYTES + bytes) * 1000 / slow.bytes_per_ms;
-    if (slow.free_us - rig->now_us > slow.delay_us_max)
-        slow.delay_us_max = slow.free_us - rig->now_us;
+    if (slow.free_us - sim->now_us > slow.delay_us_max)
+        slow.delay_us_max = slow.free_us - sim->now_us;
     struct queued *queued = calloc(1, sizeof *queued);
     assert_non_null(queued);
     queued->due_us = slow.free_us;
     mail_init(&queued->mail, message);
     *(slow.first == NULL ? &slow.first : &slow.last->next) = queued;
     slow.last = queued;
-    return RIG_LOST;
+    return SIM_LOST;
 }
 
 static void drop_first(void)
@@ -80,18 +80,18 @@ static void drop_first(void)
 static void run(uint32_t ms)
 {
     for (uint32_t i = 0; i < ms; i++) {
-        rig_run(rig, 1);
-        while (slow.first != NULL && slow.first->due_us < rig->now_us) {
+        sim_run(sim, 1);
+        while (slow.first != NULL && slow.first->due_us < sim->now_us) {
             const struct message *message = &slow.first->mail.message;
             const struct cluster_event event = {
                 .kind = EVENT_MESSAGE,
                 .received = {.node = message->kind == MESSAGE_GROUP ? message->group.from_node
                                                                     : message->snapshot.from_node,
-                             .boot = rig->nodes[0].boot, /* both senders restart together */
-                             .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+                             .boot = sim->nodes[0].boot, /* both senders restart together */
+                             .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                              .message = message},
             };
-            rig_event(rig, SLOW, &event);
+            sim_event(sim, SLOW, &event);
             drop_first();
         }
     }
@@ -101,7 +101,7 @@ static void run(uint32_t ms)
 static void claim_once(void)
 {
     play.sent_count = 0;
-    rig->reply_count = 0;
+    sim->reply_count = 0;
     play_claim_everywhere(&play, 0, PLAY_EACH, PLAY_OWN);
 }
 
@@ -129,8 +129,8 @@ static uint64_t missing_bytes(void)
 {
     uint64_t bytes = 0;
     for (uint32_t range = 0; range < RANGES; range++) {
-        const struct disk_group *has = disk_find(&rig->nodes[SLOW].disk, range);
-        const struct disk_group *all = disk_find(&rig->nodes[rig_leader(rig, range)].disk, range);
+        const struct disk_group *has = disk_find(&sim->nodes[SLOW].disk, range);
+        const struct disk_group *all = disk_find(&sim->nodes[sim_leader(sim, range)].disk, range);
         for (uint64_t i = has->count; i < all->count; i++)
             bytes += all->entries[i].bytes;
     }
@@ -141,22 +141,22 @@ static void miss_claims(uint32_t rounds)
 {
     for (uint32_t i = 0; i < rounds; i++) {
         claim_once();
-        rig_run(rig, 40);
+        sim_run(sim, 40);
     }
 }
 
 static void stay_away(void)
 {
-    rig_off(rig, SLOW);
-    rig_run(rig, 1000);
-    rig_settle(rig);
+    sim_off(sim, SLOW);
+    sim_run(sim, 1000);
+    sim_settle(sim);
     miss_claims(ROUNDS);
 }
 
 static void open_link(uint32_t bytes_per_ms)
 {
     slow.bytes_per_ms = bytes_per_ms;
-    rig->fate = queue_for_link;
+    sim->fate = queue_for_link;
 }
 
 static bool is_ready(uint32_t node)
@@ -186,7 +186,7 @@ static uint32_t reported_lagging(void)
         const struct stall *lags = &stalls.list[STALL_VOTER_LAGS];
         assert_int_equal(lags->node_count, lags->present);
         if (lags->present)
-            assert_int_equal(lags->nodes[0], rig->members[SLOW].id);
+            assert_int_equal(lags->nodes[0], sim->members[SLOW].id);
         ranges += lags->range_count;
     }
     return ranges;
@@ -199,7 +199,7 @@ TEST(a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long)
     const uint64_t missing = missing_bytes();
     assert_true(missing > 20 * FLOW_WINDOW_BYTES_MIN);
     open_link(BYTES_PER_MS);
-    rig_restart(rig, SLOW);
+    sim_restart(sim, SLOW);
     assert_in_range(catch_up_ms(), 1, missing / BYTES_PER_MS * 11 / 10 + 500);
     assert_in_range(slow.entry_bytes, 1, missing * 11 / 10);
     assert_in_range(slow.delay_us_max / 1000, 1, GROUP_ELECTION_MS);
@@ -209,9 +209,9 @@ TEST(a_slow_link_carries_the_backlog_once_and_heartbeats_do_not_wait_long)
 TEST(new_entries_do_not_wait_for_the_window)
 {
     stay_away();
-    rig_restart(rig, SLOW);
-    rig_settle(rig);
-    rig_run(rig, 200);
+    sim_restart(sim, SLOW);
+    sim_settle(sim);
+    sim_run(sim, 200);
     open_link(1);
     for (uint32_t i = 0; i < 8; i++) {
         claim_once();
@@ -225,7 +225,7 @@ TEST(a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn)
 {
     stay_away();
     open_link(500);
-    rig_restart(rig, SLOW);
+    sim_restart(sim, SLOW);
     run(500);
     const char *reason;
     assert_false(cluster_ready(core(SLOW), &reason));
@@ -242,11 +242,11 @@ TEST(a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn)
 
 TEST(a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up)
 {
-    rig->nodes[SLOW].deaf = rig->nodes[SLOW].mute = true;
-    rig_run(rig, 1500);
+    sim->nodes[SLOW].deaf = sim->nodes[SLOW].mute = true;
+    sim_run(sim, 1500);
     miss_claims(ROUNDS / 2);
     open_link(500);
-    rig->nodes[SLOW].deaf = rig->nodes[SLOW].mute = false;
+    sim->nodes[SLOW].deaf = sim->nodes[SLOW].mute = false;
     for (uint32_t ms = 0; !is_ready(SLOW); ms++) {
         assert_true(ms < CAUGHT_UP_MS);
         run(1);
@@ -258,14 +258,14 @@ TEST(a_node_catches_up_under_load_and_then_stays_ready)
 {
     stay_away();
     open_link(1000); /* the load takes half of it */
-    rig_restart(rig, SLOW);
+    sim_restart(sim, SLOW);
     uint32_t ready_ms = 0;
     for (uint32_t ms = 0; ready_ms < 2 * GROUP_LAGGING_MS; ms++) {
         assert_true(ms < CAUGHT_UP_MS);
         if (ms % 40 == 0)
             claim_once();
         /* A disk stall of one second does not affect readiness. */
-        rig->nodes[SLOW].stuck = ready_ms >= 1000 && ready_ms < 2000;
+        sim->nodes[SLOW].stuck = ready_ms >= 1000 && ready_ms < 2000;
         run(1);
         assert_true(is_ready(0) && is_ready(1));
         assert_true(ready_ms == 0 || is_ready(SLOW));
@@ -278,16 +278,16 @@ TEST(a_node_catches_up_under_load_and_then_stays_ready)
 TEST(a_node_that_falls_behind_is_no_longer_ready)
 {
     stay_away();
-    rig_restart(rig, SLOW);
-    rig_settle(rig);
-    rig->nodes[SLOW].stuck = true;
+    sim_restart(sim, SLOW);
+    sim_settle(sim);
+    sim->nodes[SLOW].stuck = true;
     miss_claims((GROUP_LAGGING_MS + 500) / 40);
     const char *reason;
     assert_false(is_ready(SLOW));
     assert_false(cluster_stays_ready(core(SLOW), &reason));
     assert_int_equal(reported_lagging(), RANGES);
-    rig->nodes[SLOW].stuck = false;
-    rig_run(rig, 1000);
+    sim->nodes[SLOW].stuck = false;
+    sim_run(sim, 1000);
     assert_true(is_ready(SLOW));
     assert_int_equal(reported_lagging(), 0);
 }
@@ -295,11 +295,11 @@ TEST(a_node_that_falls_behind_is_no_longer_ready)
 /* Each chunk takes longer than the first timeout. Heartbeats have a connection of their own. */
 static uint64_t distinct_bytes;
 
-static enum rig_fate queue_chunks(const struct message *message)
+static enum sim_fate queue_chunks(const struct message *message)
 {
     static uint64_t seen[NODES];
     if (message->kind != MESSAGE_SNAPSHOT || message->snapshot.group != 0)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     uint64_t *chunks = &seen[message->snapshot.from_node % NODES];
     if (message->snapshot.chunk == *chunks) {
         (*chunks)++;
@@ -310,16 +310,16 @@ static enum rig_fate queue_chunks(const struct message *message)
 
 TEST(a_snapshot_is_not_sent_again_while_a_slow_link_carries_it)
 {
-    rig_off(rig, SLOW);
+    sim_off(sim, SLOW);
     for (uint32_t node = 0; node < SLOW; node++)
-        rig_restart_taking(rig, node, 8192);
-    rig_settle(rig);
+        sim_restart_with_snapshots(sim, node, 8192);
+    sim_settle(sim);
     miss_claims(30);
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     const uint64_t goal = cluster_applied(core(0), 0);
     slow.bytes_per_ms = 16;
-    rig->fate = queue_chunks;
-    rig_restart(rig, SLOW);
+    sim->fate = queue_chunks;
+    sim_restart(sim, SLOW);
     for (uint32_t ms = 0; cluster_applied(core(SLOW), 0) < goal; ms += 10) {
         assert_true(ms < CAUGHT_UP_MS);
         run(10);

@@ -9,9 +9,9 @@
 
 static bool all_say(uint32_t spare_voters)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
+    for (uint32_t node = 0; node < sim->count; node++) {
         struct cluster_health health;
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         cluster_health(core(node), &health);
         if (health.spare_voters != spare_voters)
@@ -30,9 +30,9 @@ static bool have_voters(uint32_t voters)
 {
     for (uint32_t place = 0; place <= RANGES; place++) {
         uint32_t running = 0;
-        for (uint32_t node = 0; node < rig->count; node++) {
+        for (uint32_t node = 0; node < sim->count; node++) {
             const uint32_t own =
-                rig->nodes[node].off ? 0 : cluster_voters(core(node), group_at(place));
+                sim->nodes[node].off ? 0 : cluster_voters(core(node), group_at(place));
             if (own != 0 && own != voters)
                 return false;
             running += own != 0;
@@ -56,31 +56,31 @@ static bool votes_among_five(uint32_t node)
 static void begin(uint32_t nodes, uint32_t level)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, nodes, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = REPLACE_MS;
+    sim_init_empty(sim, nodes, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = REPLACE_MS;
     found_three_and_join(level);
-    rig_run(rig, 5000);
-    RIG_POLL(rig, have_voters(3) && all_say(1), PATIENCE_MS, 10);
+    sim_run(sim, 5000);
+    SIM_POLL(sim, have_voters(3) && all_say(1), PATIENCE_MS, 10);
 }
 
 static enum status set_replicas(uint32_t replicas)
 {
-    const uint32_t before = rig->defined_count;
-    RIG_AWAIT(rig, rig_leader(rig, GROUP_SYSTEM) != RIG_NO_NODE, PATIENCE_MS);
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM),
+    const uint32_t before = sim->defined_count;
+    SIM_AWAIT(sim, sim_leader(sim, GROUP_SYSTEM) != SIM_NO_NODE, PATIENCE_MS);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
               &(struct cluster_event){
                   .kind = EVENT_SETTINGS,
                   .settings_command = {.token = 1,
                                        .change = {SETTING_REPLICAS, {.replicas = replicas}}}});
-    RIG_AWAIT(rig, rig->defined_count > before, PATIENCE_MS);
-    return rig->defined.status;
+    SIM_AWAIT(sim, sim->defined_count > before, PATIENCE_MS);
+    return sim->defined.status;
 }
 
 static void await_board(uint32_t node)
 {
-    const uint64_t epoch = rig_epoch(rig) + 1;
-    RIG_POLL(rig, has_complete_board(node, epoch), PATIENCE_MS, 10);
+    const uint64_t epoch = sim_epoch(sim) + 1;
+    SIM_POLL(sim, has_complete_board(node, epoch), PATIENCE_MS, 10);
 }
 
 TEST_FIXTURE(NULL, scenario_end);
@@ -94,68 +94,68 @@ TEST(only_an_odd_rise_up_to_the_members_is_accepted)
     assert_int_equal(set_replicas(3), STATUS_OK);
     assert_int_equal(set_replicas(5), STATUS_OK);
     assert_int_equal(set_replicas(3), STATUS_INVALID);
-    assert_int_equal(cluster_replicas(core(rig_leader(rig, GROUP_SYSTEM))), 5);
+    assert_int_equal(cluster_replicas(core(sim_leader(sim, GROUP_SYSTEM))), 5);
 }
 
 TEST(a_cluster_of_the_previous_level_raises_it_after_its_upgrade)
 {
     begin(5, LEVEL_MORE_REPLICAS - 1);
     assert_int_equal(set_replicas(5), STATUS_UNSUPPORTED);
-    rig_upgrade_all(rig);
-    RIG_POLL(rig, cluster_level(core(0)) == LEVEL_MORE_REPLICAS && all_say(1), PATIENCE_MS, 10);
+    sim_upgrade_all(sim);
+    SIM_POLL(sim, cluster_level(core(0)) == LEVEL_MORE_REPLICAS && all_say(1), PATIENCE_MS, 10);
     assert_int_equal(set_replicas(5), STATUS_OK);
-    RIG_POLL(rig, all_say(2), PATIENCE_MS, 10);
-    rig_off(rig, 0);
-    rig_off(rig, 1);
+    SIM_POLL(sim, all_say(2), PATIENCE_MS, 10);
+    sim_off(sim, 0);
+    sim_off(sim, 1);
     await_board(2);
 }
 
 TEST(learners_do_not_count_until_they_vote)
 {
     begin(6, 0);
-    rig->silent_group = 0;
+    sim->silent_group = 0;
     assert_int_equal(set_replicas(5), STATUS_OK);
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     const struct placed *placed = &system_state_placement(system_of(0))->groups[0];
     assert_int_equal(placed->count, 5);
     assert_true(all_say(1));
     const uint64_t two[] = {placed->list[0].node, placed->list[1].node};
-    for (uint32_t node = 0; node < rig->count; node++)
+    for (uint32_t node = 0; node < sim->count; node++)
         assert_int_equal(cluster_check_spare(core(node), two, 2), STATUS_FULL);
-    rig->silent_group = RIG_NO_GROUP;
-    RIG_POLL(rig, have_voters(5) && all_say(2), PATIENCE_MS, 10);
+    sim->silent_group = SIM_NO_GROUP;
+    SIM_POLL(sim, have_voters(5) && all_say(2), PATIENCE_MS, 10);
 }
 
 TEST(a_group_that_cannot_grow_is_repaired_as_three_and_grows_later)
 {
     begin(5, 0);
-    rig_off(rig, 4);
-    RIG_POLL(rig, have_voters(3), PATIENCE_MS, 10);
-    rig_run(rig, 2 * REPLACE_MS);
+    sim_off(sim, 4);
+    SIM_POLL(sim, have_voters(3), PATIENCE_MS, 10);
+    sim_run(sim, 2 * REPLACE_MS);
     assert_int_equal(set_replicas(5), STATUS_OK);
-    rig_off(rig, 3);
-    RIG_POLL(rig, have_voters(3), PATIENCE_MS, 10);
-    rig_restart(rig, 3);
-    rig_restart(rig, 4);
-    RIG_POLL(rig, have_voters(5) && all_say(2), PATIENCE_MS, 10);
+    sim_off(sim, 3);
+    SIM_POLL(sim, have_voters(3), PATIENCE_MS, 10);
+    sim_restart(sim, 3);
+    sim_restart(sim, 4);
+    SIM_POLL(sim, have_voters(5) && all_say(2), PATIENCE_MS, 10);
 }
 
 TEST(a_voter_forms_a_quorum_with_nodes_that_joined_while_it_was_down)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 5, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig_found(rig, 3);
-    rig_settle(rig);
-    rig_off(rig, 1);
-    rig_join(rig, 3, 0);
-    rig_join(rig, 4, 0);
-    RIG_AWAIT(rig, system_state_members(system_of(0)) == 5, PATIENCE_MS);
+    sim_init_empty(sim, 5, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim_found(sim, 3);
+    sim_settle(sim);
+    sim_off(sim, 1);
+    sim_join(sim, 3, 0);
+    sim_join(sim, 4, 0);
+    SIM_AWAIT(sim, system_state_members(system_of(0)) == 5, PATIENCE_MS);
     assert_int_equal(set_replicas(5), STATUS_OK);
-    RIG_POLL(rig, votes_among_five(3) && votes_among_five(4), PATIENCE_MS, 10);
-    rig_off(rig, 0);
-    rig_off(rig, 2);
-    rig_restart(rig, 1);
+    SIM_POLL(sim, votes_among_five(3) && votes_among_five(4), PATIENCE_MS, 10);
+    sim_off(sim, 0);
+    sim_off(sim, 2);
+    sim_restart(sim, 1);
     assert_int_equal(cluster_voters(core(1), GROUP_SYSTEM), 3);
     await_board(1);
 }
@@ -163,13 +163,13 @@ TEST(a_voter_forms_a_quorum_with_nodes_that_joined_while_it_was_down)
 TEST(sole_voters_grow_to_three)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 3, 1, RANGES, EPOCH_MS);
-    rig_settle(rig);
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    RIG_POLL(rig, system_state_members(system_of(0)) == 3, PATIENCE_MS, 10);
+    sim_init_alone(sim, 3, 1, RANGES, EPOCH_MS);
+    sim_settle(sim);
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    SIM_POLL(sim, system_state_members(system_of(0)) == 3, PATIENCE_MS, 10);
     assert_int_equal(set_replicas(3), STATUS_OK);
-    RIG_POLL(rig, all_say(1), PATIENCE_MS, 10);
-    rig_off(rig, 0);
+    SIM_POLL(sim, all_say(1), PATIENCE_MS, 10);
+    sim_off(sim, 0);
     await_board(1);
 }

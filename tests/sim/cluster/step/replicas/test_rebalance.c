@@ -17,7 +17,7 @@ static struct {
     uint32_t loses;               /* one in so many; 0: none */
 } seen;
 
-static enum rig_fate fate(const struct message *message)
+static enum sim_fate fate(const struct message *message)
 {
     seen.snapshots +=
         message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0 && message->snapshot.last;
@@ -26,8 +26,8 @@ static enum rig_fate fate(const struct message *message)
     seen.sizes += message->kind == MESSAGE_RANGE_SIZES;
     if (seen.loses == 0 || (message->kind != MESSAGE_RANGE_SIZES && message->kind != MESSAGE_LEFT &&
                             message->kind != MESSAGE_SYSTEM_CHANGES))
-        return RIG_ARRIVES;
-    return ++seen.messages % seen.loses == 0 ? RIG_LOST : RIG_ARRIVES;
+        return SIM_ARRIVES;
+    return ++seen.messages % seen.loses == 0 ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* Node 1 has a replica of the system group throughout. */
@@ -39,14 +39,14 @@ static const struct placement *placement(void)
 static uint32_t count_moving(void)
 {
     uint32_t moving = 0;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
         moving += placement_staying(placement(), range) < placement()->groups[range].count;
     return moving;
 }
 
 static bool is_balanced(void)
 {
-    const uint32_t ranges = rig->settings.ranges;
+    const uint32_t ranges = sim->settings.ranges;
     for (uint32_t node = 0; node < NODES; node++) {
         uint32_t held = 0, led = 0;
         for (uint32_t range = 0; range < ranges; range++) {
@@ -61,7 +61,7 @@ static bool is_balanced(void)
 
 static void run_a_little(void)
 {
-    rig_run(rig, 10);
+    sim_run(sim, 10);
     const uint32_t moving = count_moving();
     seen.moving_max = moving > seen.moving_max ? moving : seen.moving_max;
 }
@@ -78,21 +78,21 @@ static void await_balance(void)
 static void begin(uint32_t ranges, uint32_t level)
 {
     memset(&seen, 0, sizeof seen);
-    rig_init_empty(rig, NODES, ranges, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 600000;
-    rig->spread_after_ms = SPREAD_AFTER_MS;
-    rig->fate = fate;
+    sim_init_empty(sim, NODES, ranges, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 600000;
+    sim->spread_after_ms = SPREAD_AFTER_MS;
+    sim->fate = fate;
     for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].knows = level;
-    rig_found(rig, 3);
-    rig_settle(rig);
+        sim->nodes[node].knows = level;
+    sim_found(sim, 3);
+    sim_settle(sim);
 }
 
 static void grow(void)
 {
     for (uint32_t node = 3; node < NODES; node++)
-        rig_join(rig, node, 1);
+        sim_join(sim, node, 1);
 }
 
 TEST_FIXTURE(NULL, scenario_end);
@@ -108,9 +108,9 @@ TEST(small_ranges_move_together_up_to_the_limit)
     assert_int_equal(PLAN_MOVES_MAX, seen.moving_max);
     assert_int_equal(3 * RANGES / 2, placement()->next_number - before);
     /* A cluster at rest exchanges no sizes. */
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     seen.sizes = 0;
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     assert_int_equal(0, seen.sizes);
 }
 
@@ -137,15 +137,15 @@ TEST(senders_of_snapshots_back_off_and_send_each_once)
     begin(RANGES, 0);
     play_define(&play, wide_hunt(0, 0));
     for (uint32_t node = SENDERS; node < NODES; node++)
-        rig->nodes[node].full = true;
+        sim->nodes[node].full = true;
     grow();
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     /* After a failed write, a node declines for some seconds. */
     seen.declined = 0;
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_in_range(seen.declined, SENDERS * 3, SENDERS * 5);
     for (uint32_t node = SENDERS; node < NODES; node++)
-        rig->nodes[node].full = false;
+        sim->nodes[node].full = false;
     seen.snapshots = 0;
     await_balance();
     assert_int_equal(3 * RANGES / 2, seen.snapshots);
@@ -154,13 +154,13 @@ TEST(senders_of_snapshots_back_off_and_send_each_once)
 TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 {
     begin(1, 0);
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const struct message left = {.kind = MESSAGE_LEFT, .left = {.replica = 1000}};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = rig->members[leader].id, .boot = 1, .message = &left}};
-    rig_event(rig, (leader + 1) % 3, &event);
-    rig_run(rig, 100);
+        .received = {.node = sim->members[leader].id, .boot = 1, .message = &left}};
+    sim_event(sim, (leader + 1) % 3, &event);
+    sim_run(sim, 100);
     assert_int_equal(1, seen.left);
 }
 
@@ -168,15 +168,15 @@ TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 TEST(idle_ranges_return_to_a_restarted_node_at_the_first_chance)
 {
     begin(6, 0);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_run(rig, 500);
-    rig_off(rig, 1);
-    rig_run(rig, 1000);
-    rig_restart(rig, 1);
-    rig_run(rig, SPREAD_AFTER_MS);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_run(sim, 500);
+    sim_off(sim, 1);
+    sim_run(sim, 1000);
+    sim_restart(sim, 1);
+    sim_run(sim, SPREAD_AFTER_MS);
     uint32_t led = 0;
     for (uint32_t range = 0; range < 6; range++)
-        led += rig_leader(rig, range) == 1;
+        led += sim_leader(sim, range) == 1;
     assert_int_equal(2, led);
 }
 
@@ -198,13 +198,13 @@ TEST(many_moves_finish_despite_losses_and_restarts)
         assert_true(ms < PATIENCE_MS);
         run_a_little();
     }
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    rig_off(rig, leader);
-    rig_off(rig, 4);
-    rig_run(rig, 2000);
-    rig_restart(rig, leader);
-    rig_restart(rig, 4);
-    rig_settle(rig);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    sim_off(sim, leader);
+    sim_off(sim, 4);
+    sim_run(sim, 2000);
+    sim_restart(sim, leader);
+    sim_restart(sim, 4);
+    sim_settle(sim);
     await_balance();
-    assert_int_equal(0, rig->error_count);
+    assert_int_equal(0, sim->error_count);
 }

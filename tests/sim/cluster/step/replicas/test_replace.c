@@ -20,7 +20,7 @@ static uint32_t group_at(uint32_t place)
 
 static bool holds(uint32_t node, uint32_t group)
 {
-    return disk_find(&rig->nodes[node].disk, group) != NULL;
+    return disk_find(&sim->nodes[node].disk, group) != NULL;
 }
 
 /* Checks that the group has three voters, all on running nodes that agree on them. */
@@ -28,21 +28,21 @@ static bool is_whole(uint32_t place)
 {
     uint32_t holders = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         const uint32_t voters = cluster_voters(core(node), group_at(place));
         if (voters != 0 && voters != 3)
             return false;
         holders += voters == 3;
     }
-    return holders == 3 && rig_leader(rig, group_at(place)) != RIG_NO_NODE;
+    return holders == 3 && sim_leader(sim, group_at(place)) != SIM_NO_NODE;
 }
 
 /* Checks that placement matches the plan, with no move in progress. */
 static bool is_planned(uint32_t place)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    if (leader == RIG_NO_NODE)
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    if (leader == SIM_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     return placement->groups[place].count == 3 && placement_staying(placement, place) == 3;
@@ -62,7 +62,7 @@ static void run_until_whole(void)
     for (uint32_t ms = 0; !all_whole(); ms += 10) {
         if (ms >= REPLACED_MS)
             fail_msg("not in %u ms: three living voters of each group", (unsigned)REPLACED_MS);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
 }
 
@@ -70,7 +70,7 @@ static void claim_all(uint32_t number)
 {
     const uint32_t first = play.sent_count;
     play_claim_everywhere(&play, number, 1, PLAY_OWN);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     for (uint32_t i = first; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
@@ -89,7 +89,7 @@ static uint64_t numbers(void)
 {
     uint64_t number = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        if (!rig->nodes[node].off)
+        if (!sim->nodes[node].off)
             number = system_state_placement(cluster_system(core(node)))->next_number > number
                          ? system_state_placement(cluster_system(core(node)))->next_number
                          : number;
@@ -101,12 +101,12 @@ static uint64_t numbers(void)
 static void begin(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_beside(rig, NODES - 1, RANGES, EPOCH_MS);
+    sim_init_beside(sim, NODES - 1, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
-    rig_join(rig, 3, 0);
-    rig_run(rig, 1000);
+    sim_join(sim, 3, 0);
+    sim_run(sim, 1000);
     run_until_whole();
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     claim_all(1);
 }
 
@@ -114,14 +114,14 @@ static void begin(void)
 static void run_until_replaced(void)
 {
     const uint64_t before = numbers();
-    RIG_AWAIT(rig, numbers() != before, REPLACED_MS);
+    SIM_AWAIT(sim, numbers() != before, REPLACED_MS);
 }
 
 /* Returns the one of the first three nodes that leads neither range 0 nor the system group. */
 static uint32_t follower(void)
 {
     uint32_t node = 0;
-    while (node == rig_leader(rig, GROUP_SYSTEM) || node == rig_leader(rig, 0))
+    while (node == sim_leader(sim, GROUP_SYSTEM) || node == sim_leader(sim, 0))
         node++;
     return node;
 }
@@ -130,14 +130,14 @@ TEST(the_replicas_of_a_lost_disk_are_recreated)
 {
     for (uint32_t lost = 0; lost < 3; lost++) {
         begin();
-        rig_off(rig, lost);
-        rig_run(rig, 1000);
+        sim_off(sim, lost);
+        sim_run(sim, 1000);
         claim_all(2);
         run_until_whole();
         claim_all(3);
         /* Any one may die now. */
-        rig_off(rig, (lost + 1) % 3);
-        rig_settle(rig);
+        sim_off(sim, (lost + 1) % 3);
+        sim_settle(sim);
         claim_all(4);
         nothing_is_lost();
         play_fini(&play);
@@ -149,10 +149,10 @@ TEST(a_node_that_comes_back_in_time_is_not_replaced)
     begin();
     const uint32_t away = follower();
     const uint64_t before = numbers();
-    rig_off(rig, away);
-    rig_run(rig, rig->settings.replace_after_ms);
-    rig_restart(rig, away);
-    rig_run(rig, 3 * rig->settings.replace_after_ms);
+    sim_off(sim, away);
+    sim_run(sim, sim->settings.replace_after_ms);
+    sim_restart(sim, away);
+    sim_run(sim, 3 * sim->settings.replace_after_ms);
     assert_true(all_whole());
     assert_true(numbers() == before);
     play_fini(&play);
@@ -161,7 +161,7 @@ TEST(a_node_that_comes_back_in_time_is_not_replaced)
 /* How many replicas with a number up to this one the node has on its disk. */
 static uint32_t count_old(uint32_t node, uint64_t number)
 {
-    const struct disk *disk = &rig->nodes[node].disk;
+    const struct disk *disk = &sim->nodes[node].disk;
     uint32_t old = 0;
     for (uint32_t i = 0; i < disk->group_count; i++)
         old += disk->groups[i].hard_state.replica <= number;
@@ -173,22 +173,22 @@ TEST(a_node_that_comes_back_late_deletes_what_it_held)
     begin();
     const uint32_t away = follower();
     const uint64_t before = numbers();
-    rig_off(rig, away);
+    sim_off(sim, away);
     run_until_whole();
     claim_all(2);
     assert_true(count_old(away, before) > 0);
-    rig_restart(rig, away);
-    RIG_POLL(rig, count_old(away, before) == 0, REPLACED_MS, 10);
+    sim_restart(sim, away);
+    SIM_POLL(sim, count_old(away, before) == 0, REPLACED_MS, 10);
     /* It has its share again, under new numbers, also after another start. */
     run_until_whole();
-    rig_restart(rig, away);
-    rig_run(rig, 3000);
+    sim_restart(sim, away);
+    sim_run(sim, 3000);
     const char *reason = "";
     assert_true(cluster_ready(core(away), &reason));
     assert_int_equal(0, count_old(away, before));
-    assert_true(rig->nodes[away].disk.group_count > 0);
+    assert_true(sim->nodes[away].disk.group_count > 0);
     /* It can replace another node. */
-    rig_off(rig, (away + 1) % 3);
+    sim_off(sim, (away + 1) % 3);
     run_until_whole();
     for (uint32_t place = 0; place <= RANGES; place++)
         assert_true(holds(away, group_at(place)));
@@ -203,13 +203,13 @@ TEST(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion)
 {
     begin();
     const uint64_t before = numbers();
-    rig_off(rig, 3);
-    rig->nodes[3].disk.marks.dropped_index = 1000000;
-    rig_restart(rig, 3);
-    rig_off(rig, follower());
-    rig_run(rig, REPLACED_MS);
+    sim_off(sim, 3);
+    sim->nodes[3].disk.marks.dropped_index = 1000000;
+    sim_restart(sim, 3);
+    sim_off(sim, follower());
+    sim_run(sim, REPLACED_MS);
     assert_true(numbers() > before);
-    assert_int_equal(rig->nodes[3].disk.group_count, count_old(3, before));
+    assert_int_equal(sim->nodes[3].disk.group_count, count_old(3, before));
     claim_all(2);
     play_fini(&play);
 }
@@ -219,12 +219,12 @@ TEST(the_leader_may_die_half_way)
 {
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
-        rig_off(rig, follower());
+        sim_off(sim, follower());
         run_until_replaced();
-        rig_run(rig, when_ms);
-        const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-        if (leader != RIG_NO_NODE)
-            rig_restart(rig, leader);
+        sim_run(sim, when_ms);
+        const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+        if (leader != SIM_NO_NODE)
+            sim_restart(sim, leader);
         run_until_whole();
         claim_all(2);
         nothing_is_lost();
@@ -236,13 +236,13 @@ TEST(the_new_node_may_die_half_way)
 {
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
-        rig_off(rig, follower());
+        sim_off(sim, follower());
         run_until_replaced();
-        rig_run(rig, when_ms);
-        rig_off(rig, 3);
-        rig_run(rig, 2000);
+        sim_run(sim, when_ms);
+        sim_off(sim, 3);
+        sim_run(sim, 2000);
         claim_all(2);
-        rig_restart(rig, 3);
+        sim_restart(sim, 3);
         run_until_whole();
         claim_all(3);
         nothing_is_lost();
@@ -257,11 +257,11 @@ TEST(every_node_may_be_replaced_in_turn)
     begin();
     for (uint32_t round = 0; round < 2 * NODES; round++) {
         const uint32_t away = round % NODES;
-        rig_off(rig, away);
+        sim_off(sim, away);
         run_until_whole();
         claim_all(2 + round);
-        rig_restart(rig, away);
-        rig_run(rig, 12000);
+        sim_restart(sim, away);
+        sim_run(sim, 12000);
         assert_true(all_whole());
     }
     nothing_is_lost();
@@ -270,51 +270,51 @@ TEST(every_node_may_be_replaced_in_turn)
 
 /* The leader logs a plan that is never replicated and is later truncated. It must plan again when
  * it next leads. */
-static enum rig_fate without_system_entries(const struct message *message)
+static enum sim_fate without_system_entries(const struct message *message)
 {
     return message->kind == MESSAGE_GROUP && message->group.group == GROUP_SYSTEM &&
                    message->group.type == GROUP_APPEND && message->group.append.count > 0
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 static void run_until_leads(uint32_t node, bool leads)
 {
     for (uint32_t ms = 0;; ms += 10) {
-        const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-        if (leader != RIG_NO_NODE && (leader == node) == leads)
+        const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+        if (leader != SIM_NO_NODE && (leader == node) == leads)
             return;
         assert_true(ms < REPLACED_MS);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
 }
 
 TEST(a_truncated_plan_is_made_again)
 {
     begin();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint32_t away = follower();
     const uint64_t before = numbers();
-    rig_off(rig, away);
-    rig->fate = without_system_entries;
-    rig_run(rig, rig->settings.replace_after_ms + 2000);
-    assert_int_equal(leader, rig_leader(rig, GROUP_SYSTEM));
+    sim_off(sim, away);
+    sim->fate = without_system_entries;
+    sim_run(sim, sim->settings.replace_after_ms + 2000);
+    assert_int_equal(leader, sim_leader(sim, GROUP_SYSTEM));
     assert_true(numbers() == before);
-    rig->nodes[leader].mute = rig->nodes[leader].deaf = true;
-    rig_restart(rig, away);
-    rig->fate = NULL;
+    sim->nodes[leader].mute = sim->nodes[leader].deaf = true;
+    sim_restart(sim, away);
+    sim->fate = NULL;
     run_until_leads(leader, false);
-    rig_run(rig, 2000);
-    rig->nodes[leader].mute = rig->nodes[leader].deaf = false;
-    rig_run(rig, 2000);
-    while (rig_leader(rig, GROUP_SYSTEM) != leader) {
-        const uint32_t other = rig_leader(rig, GROUP_SYSTEM);
-        rig->nodes[other].mute = true;
+    sim_run(sim, 2000);
+    sim->nodes[leader].mute = sim->nodes[leader].deaf = false;
+    sim_run(sim, 2000);
+    while (sim_leader(sim, GROUP_SYSTEM) != leader) {
+        const uint32_t other = sim_leader(sim, GROUP_SYSTEM);
+        sim->nodes[other].mute = true;
         run_until_leads(other, false);
-        rig->nodes[other].mute = false;
-        rig_run(rig, 1000);
+        sim->nodes[other].mute = false;
+        sim_run(sim, 1000);
     }
-    rig_off(rig, away);
+    sim_off(sim, away);
     run_until_whole();
     play_fini(&play);
 }
@@ -323,34 +323,34 @@ TEST(a_truncated_plan_is_made_again)
 
 static uint32_t count_held(uint32_t node)
 {
-    return rig->nodes[node].disk.group_count;
+    return sim->nodes[node].disk.group_count;
 }
 
 static uint32_t count_led(uint32_t node)
 {
     uint32_t led = 0;
     for (uint32_t place = 0; place <= RANGES; place++)
-        led += rig_leader(rig, group_at(place)) == node;
+        led += sim_leader(sim, group_at(place)) == node;
     return led;
 }
 
 TEST(a_node_that_drains_can_stop_and_be_removed)
 {
     begin();
-    const uint32_t node = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t node = sim_leader(sim, GROUP_SYSTEM);
     const uint32_t other = (node + 1) % NODES;
     assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
-    RIG_POLL(rig, count_held(node) == 0, REPLACED_MS, 10);
+    SIM_POLL(sim, count_held(node) == 0, REPLACED_MS, 10);
     run_until_whole();
     claim_all(2);
     assert_int_equal(STATUS_CONFLICT, roster_order(&play, node, MEMBER_STATE_REMOVED, false));
-    rig_off(rig, node);
-    rig_run(rig, 3000);
+    sim_off(sim, node);
+    sim_run(sim, 3000);
     assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_REMOVED, false));
     assert_int_equal(STATUS_NOT_FOUND, roster_order(&play, node, MEMBER_STATE_FULL, false));
     assert_int_equal(NODES - 1, system_state_members(cluster_system(core(other))));
-    rig_restart(rig, node);
-    rig_run(rig, 5000);
+    sim_restart(sim, node);
+    sim_run(sim, 5000);
     const char *reason = "";
     assert_false(cluster_ready(core(node), &reason));
     assert_int_equal(NODES - 1, system_state_members(cluster_system(core(other))));
@@ -365,20 +365,20 @@ static const struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t 
 {
     struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, node, sent->token, &sent->action, 1);
+    sim_send(sim, node, sent->token, &sent->action, 1);
     return sent;
 }
 
 /* Checks whether any group has, or is planned to have, a replica there. */
 static bool is_listed(uint32_t node)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    if (leader == RIG_NO_NODE)
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    if (leader == SIM_NO_NODE)
         return true;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     for (uint32_t place = 0; place <= RANGES; place++) {
         for (uint32_t i = 0; i < placement->groups[place].count; i++) {
-            if (placement->groups[place].list[i].node == rig->members[node].id)
+            if (placement->groups[place].list[i].node == sim->members[node].id)
                 return true;
         }
     }
@@ -392,20 +392,20 @@ TEST(a_node_that_lost_its_replicas_finds_their_new_leaders)
     begin();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_DRAINING, false));
-        RIG_AWAIT(rig, !is_listed(node), REPLACED_MS);
+        SIM_AWAIT(sim, !is_listed(node), REPLACED_MS);
         for (uint32_t range = 0; range < RANGES; range++) {
             const struct play_sent *sent = claim_at(node, range, 10 + node);
-            rig_run(rig, 500);
+            sim_run(sim, 500);
             assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
         }
-        rig->fate = rig_lose_system_pulls;
-        rig_run(rig, 4000);
+        sim->fate = sim_lose_system_pulls;
+        sim_run(sim, 4000);
         for (uint32_t range = 0; range < RANGES; range++)
             assert_int_equal(0, cluster_behind_since_ms(core(node), range));
-        rig->fate = NULL;
+        sim->fate = NULL;
         assert_int_equal(STATUS_OK, roster_order(&play, node, MEMBER_STATE_FULL, false));
         run_until_whole();
-        rig_run(rig, 3000);
+        sim_run(sim, 3000);
     }
     play_fini(&play);
 }
@@ -417,13 +417,13 @@ TEST(with_too_few_other_nodes_a_drain_moves_only_leaders)
     run_until_whole();
     assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_DRAINING, false));
     assert_int_equal(STATUS_OK, roster_order(&play, 0, MEMBER_STATE_DRAINING, true));
-    rig_run(rig, 3000);
+    sim_run(sim, 3000);
     assert_int_equal(0, count_led(0));
     assert_int_equal(RANGES + 1, count_held(0));
     claim_all(2);
     assert_int_equal(STATUS_OK, roster_order(&play, 0, MEMBER_STATE_FULL, false));
     assert_int_equal(STATUS_OK, roster_order(&play, 3, MEMBER_STATE_FULL, false));
-    RIG_POLL(rig, count_held(3) != 0, REPLACED_MS, 10);
+    SIM_POLL(sim, count_held(3) != 0, REPLACED_MS, 10);
     run_until_whole();
     claim_all(3);
     nothing_is_lost();
@@ -438,8 +438,8 @@ TEST(with_too_few_other_nodes_a_drain_moves_only_leaders)
  * progress, and that no node holds an unplanned replica. */
 static bool many_whole(void)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    if (leader == RIG_NO_NODE)
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    if (leader == SIM_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
     for (uint32_t place = 0; place <= RANGES; place++) {
@@ -447,13 +447,13 @@ static bool many_whole(void)
         for (uint32_t node = 0; node < MANY; node++) {
             uint64_t number;
             const uint32_t known = cluster_voters(core(node), group_at(place));
-            const bool placed = placement_find(placement, place, rig->members[node].id, &number);
+            const bool placed = placement_find(placement, place, sim->members[node].id, &number);
             if (known != (placed ? 3 : 0) || holds(node, group_at(place)) != placed)
                 return false;
             voters += placed;
         }
         if (voters != 3 || placement->groups[place].count != 3 ||
-            rig_leader(rig, group_at(place)) == RIG_NO_NODE)
+            sim_leader(sim, group_at(place)) == SIM_NO_NODE)
             return false;
     }
     return true;
@@ -463,16 +463,16 @@ static bool many_whole(void)
 static void problem(struct rng *rng)
 {
     const uint32_t away = (uint32_t)rng_below(rng, MANY);
-    rig_off(rig, away);
+    sim_off(sim, away);
     const uint32_t parts = (uint32_t)rng_below(rng, 12);
     for (uint32_t i = 0; i < parts; i++) {
-        rig_run(rig, (uint32_t)rng_below(rng, 1200));
+        sim_run(sim, (uint32_t)rng_below(rng, 1200));
         const uint32_t other = (uint32_t)rng_below(rng, MANY);
         if (other != away && rng_chance(rng, 1, 4))
-            rig_restart(rig, other);
+            sim_restart(sim, other);
     }
-    rig_restart(rig, away);
-    rig_run(rig, (uint32_t)rng_below(rng, 3000));
+    sim_restart(sim, away);
+    sim_run(sim, (uint32_t)rng_below(rng, 3000));
 }
 
 TEST(placement_converges_after_random_failures)
@@ -481,21 +481,21 @@ TEST(placement_converges_after_random_failures)
         struct rng rng;
         rng_init(&rng, seed);
         memset(&play, 0, sizeof play);
-        rig_init_alone(rig, MANY, 3, RANGES, EPOCH_MS);
-        rig->snapshot_bytes = seed % 2 == 0 ? 0 : 3000;
+        sim_init_alone(sim, MANY, 3, RANGES, EPOCH_MS);
+        sim->snapshot_bytes = seed % 2 == 0 ? 0 : 3000;
         play_begin(&play, play_hunt(3));
         for (uint32_t node = 1; node < MANY; node++)
-            rig_join(rig, node, 0);
-        rig_run(rig, 5000);
+            sim_join(sim, node, 0);
+        sim_run(sim, 5000);
         for (uint32_t round = 0; round < 8; round++) {
             problem(&rng);
-            rig_settle(rig);
+            sim_settle(sim);
             claim_all(1 + round);
         }
         for (uint32_t ms = 0; !many_whole(); ms += 10) {
             if (ms >= REPLACED_MS)
                 fail_msg("seed %u: not whole after %u ms", (unsigned)seed, (unsigned)REPLACED_MS);
-            rig_run(rig, 10);
+            sim_run(sim, 10);
         }
         nothing_is_lost();
         play_fini(&play);
@@ -506,10 +506,10 @@ TEST(placement_converges_after_random_failures)
 
 static bool is_placed(uint32_t place, uint32_t node)
 {
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     uint64_t number;
     return placement_find(system_state_placement(cluster_system(core(leader))), place,
-                          rig->members[node].id, &number);
+                          sim->members[node].id, &number);
 }
 
 /* Two nodes with the same range, not both of them in the system group; returns the range. */
@@ -531,22 +531,22 @@ static uint32_t find_pair(uint32_t pair[2])
 TEST(a_node_that_a_range_needs_is_not_removed)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, MANY + 1, 3, RANGES, EPOCH_MS);
+    sim_init_alone(sim, MANY + 1, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     for (uint32_t node = 1; node < MANY; node++)
-        rig_join(rig, node, 0);
-    RIG_POLL(rig, many_whole(), REPLACED_MS, 10);
+        sim_join(sim, node, 0);
+    SIM_POLL(sim, many_whole(), REPLACED_MS, 10);
     claim_all(1);
     uint32_t pair[2];
     const uint32_t range = find_pair(pair);
-    rig_off(rig, pair[0]);
-    rig_off(rig, pair[1]);
-    rig_run(rig, rig->settings.replace_after_ms + 5000);
+    sim_off(sim, pair[0]);
+    sim_off(sim, pair[1]);
+    sim_run(sim, sim->settings.replace_after_ms + 5000);
     /* Every live node reports this, even one without a replica of the range. */
     uint32_t contact = 0;
     for (uint32_t node = 0; node < MANY; node++) {
         struct cluster_health health;
-        if (rig->nodes[node].off)
+        if (sim->nodes[node].off)
             continue;
         cluster_health(core(node), &health);
         assert_true(health.stalled[range]);
@@ -554,15 +554,15 @@ TEST(a_node_that_a_range_needs_is_not_removed)
     }
     assert_int_equal(STATUS_FULL, roster_order(&play, pair[0], MEMBER_STATE_REMOVED, false));
     /* Nor does an empty disk take its place. */
-    rig->members[MANY].name = rig->members[pair[0]].name;
-    rig_join(rig, MANY, contact);
-    rig_run(rig, 5000);
-    rig_off(rig, MANY);
+    sim->members[MANY].name = sim->members[pair[0]].name;
+    sim_join(sim, MANY, contact);
+    sim_run(sim, 5000);
+    sim_off(sim, MANY);
     assert_non_null(
-        system_state_find_member(cluster_system(core(contact)), rig->members[pair[0]].id));
-    rig_restart(rig, pair[0]);
-    rig_settle(rig);
-    rig_run(rig, 5000);
+        system_state_find_member(cluster_system(core(contact)), sim->members[pair[0]].id));
+    sim_restart(sim, pair[0]);
+    sim_settle(sim);
+    sim_run(sim, 5000);
     claim_all(2);
     assert_int_equal(STATUS_OK, roster_order(&play, pair[1], MEMBER_STATE_REMOVED, false));
     nothing_is_lost();
@@ -573,17 +573,17 @@ TEST(a_node_that_a_range_needs_is_not_removed)
 TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
 {
     begin();
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
-                         .node = rig->members[first].id,
+                         .node = sim->members[first].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
-    rig_event(rig, leader, &event);
+    sim_event(sim, leader, &event);
     assert_int_equal(STATUS_FULL, roster_order(&play, second, MEMBER_STATE_DRAINING, false));
-    RIG_POLL(rig, count_held(first) == 0, REPLACED_MS, 10);
+    SIM_POLL(sim, count_held(first) == 0, REPLACED_MS, 10);
     assert_int_equal(RANGES + 1, count_held(second));
     play_fini(&play);
 }
@@ -613,27 +613,27 @@ TEST(a_voter_and_the_learner_that_replaces_it_cannot_both_be_excluded)
 static void lose_the_only_copy(uint32_t level)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone_at(rig, level, NODES, 3, RANGES, EPOCH_MS);
+    sim_init_alone_at(sim, level, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     claim_all(1);
-    rig->silent_group = 0;
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    rig_run(rig, 3000);
+    sim->silent_group = 0;
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    sim_run(sim, 3000);
     assert_true(is_whole(RANGES) && is_planned(0));
     assert_int_equal(cluster_voters(core(0), 0), 1);
-    rig_off(rig, 0);
-    rig->silent_group = RIG_NO_GROUP;
-    rig_run(rig, 1500);
+    sim_off(sim, 0);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_run(sim, 1500);
 }
 
 static void the_only_copy_stays(uint32_t level, enum status first_answer)
 {
     lose_the_only_copy(level);
     assert_int_equal(first_answer, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_int_equal(STATUS_FULL, roster_order(&play, 0, MEMBER_STATE_REMOVED, false));
-    rig_restart(rig, 0);
+    sim_restart(sim, 0);
     run_until_whole();
     nothing_is_lost();
     play_fini(&play);
@@ -654,11 +654,11 @@ TEST(the_only_copy_is_not_removed_at_a_level_that_records_no_voters)
 TEST(the_only_copy_is_not_replaced_by_an_empty_namesake)
 {
     lose_the_only_copy(0);
-    const uint64_t founder = rig->members[0].id;
-    rig_replace_disk(rig, 0);
-    rig_join(rig, 0, 1);
-    rig_run(rig, REPLACED_MS);
+    const uint64_t founder = sim->members[0].id;
+    sim_replace_disk(sim, 0);
+    sim_join(sim, 0, 1);
+    sim_run(sim, REPLACED_MS);
     assert_non_null(system_state_find_member(cluster_system(core(1)), founder));
-    assert_non_null(strstr(rig->error, "does not take this node in"));
+    assert_non_null(strstr(sim->error, "does not take this node in"));
     play_fini(&play);
 }

@@ -35,14 +35,14 @@ static uint64_t sum_of_terms(void)
 static void set_stuck(bool stuck)
 {
     for (uint32_t node = 0; node < NODES; node++)
-        rig->nodes[node].stuck = stuck;
+        sim->nodes[node].stuck = stuck;
 }
 
 static uint32_t count_results(void)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++)
-        count += rig_result(rig, play.sent[i].token, play.sent[i].place) != NULL;
+        count += sim_result(sim, play.sent[i].token, play.sent[i].place) != NULL;
     return count;
 }
 
@@ -54,16 +54,16 @@ static void expect_only_a_delay(uint32_t every_ms)
     for (uint32_t round = 0; round < SLOW_WRITE_MS / every_ms; round++) {
         const uint16_t treasure = (uint16_t)(PLAY_OWN + round / PLAY_EACH);
         play_claim_everywhere(&play, round % PLAY_EACH, 1, treasure);
-        rig_run(rig, every_ms);
+        sim_run(sim, every_ms);
     }
     assert_int_equal(play.sent_count, SLOW_WRITE_MS / every_ms * RANGES);
     assert_int_equal(count_results(), 0);
 
     set_stuck(false);
-    RIG_AWAIT(rig, count_results() == play.sent_count, 100);
+    SIM_AWAIT(sim, count_results() == play.sent_count, 100);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(play_answer(&play, &play.sent[i])->outcome, OUTCOME_FOUND);
-    rig_run(rig, 4 * GROUP_ELECTION_MS);
+    sim_run(sim, 4 * GROUP_ELECTION_MS);
     assert_int_equal(sum_of_terms(), terms);
 }
 
@@ -79,11 +79,11 @@ TEST(a_slow_write_under_load_causes_no_election)
 
 TEST(a_leader_steps_down_if_the_disks_of_its_followers_hang)
 {
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     set_stuck(true);
-    rig->nodes[leader].stuck = false;
+    sim->nodes[leader].stuck = false;
     play_claim(&play, 0, 0, PLAY_OWN);
-    rig_run(rig, GROUP_LAGGING_MS + 3 * GROUP_ELECTION_MS);
-    assert_int_equal(rig_leader(rig, 0), RIG_NO_NODE);
-    assert_int_equal(rig->nodes[leader].suspicions, 0);
+    sim_run(sim, GROUP_LAGGING_MS + 3 * GROUP_ELECTION_MS);
+    assert_int_equal(sim_leader(sim, 0), SIM_NO_NODE);
+    assert_int_equal(sim->nodes[leader].suspicions, 0);
 }

@@ -14,22 +14,22 @@
 /* Ranges whose replicas cannot reach each other, as if most of their nodes were down. */
 static bool silent[RANGES];
 
-static enum rig_fate fate(const struct message *message)
+static enum sim_fate fate(const struct message *message)
 {
     return message->kind == MESSAGE_GROUP && message->group.group < RANGES &&
                    silent[message->group.group]
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 /* Returns the plan according to the system group's leader, waiting for one if necessary. */
 static const struct placement *placed(void)
 {
-    uint32_t leader = rig_leader(rig, GROUP_SYSTEM);
-    for (uint32_t ms = 0; leader == RIG_NO_NODE; ms++) {
+    uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
+    for (uint32_t ms = 0; leader == SIM_NO_NODE; ms++) {
         assert_true(ms < MOVED_MS);
-        rig_run(rig, 1);
-        leader = rig_leader(rig, GROUP_SYSTEM);
+        sim_run(sim, 1);
+        leader = sim_leader(sim, GROUP_SYSTEM);
     }
     return system_state_placement(cluster_system(core(leader)));
 }
@@ -52,7 +52,7 @@ static uint32_t held_by(uint32_t node, bool unheard)
     uint64_t number;
     for (uint32_t range = 0; range < RANGES; range++)
         count += silent[range] == unheard &&
-                 placement_find(placed(), range, rig->members[node].id, &number);
+                 placement_find(placed(), range, sim->members[node].id, &number);
     return count;
 }
 
@@ -61,10 +61,10 @@ static void drain(uint32_t node)
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
-                         .node = rig->members[node].id,
+                         .node = sim->members[node].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
 }
 
 /* Starts the maximum number of concurrent moves off the node, and then partitions those ranges. */
@@ -72,7 +72,7 @@ static void silence_those_that_move(void)
 {
     for (uint32_t ms = 0, moving = 0; moving < PLAN_LARGE_MOVES_MAX; ms++) {
         assert_true(ms < MOVED_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
         moving = 0;
         for (uint32_t range = 0; range < RANGES; range++) {
             silent[range] = placement_staying(placed(), range) < placed()->groups[range].count;
@@ -83,12 +83,12 @@ static void silence_those_that_move(void)
 
 TEST(a_drain_continues_beside_blocked_ranges)
 {
-    rig_init_alone(rig, NODES, 3, RANGES, EPOCH_MS);
+    sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(3));
     for (uint32_t node = 1; node < NODES; node++)
-        rig_join(rig, node, 0);
-    rig_run(rig, 5000);
-    RIG_POLL(rig, is_settled(), MOVED_MS, 10);
+        sim_join(sim, node, 0);
+    sim_run(sim, 5000);
+    SIM_POLL(sim, is_settled(), MOVED_MS, 10);
     /* The fullest node holds more ranges than may move at a time. */
     uint32_t node = 0;
     for (uint32_t i = 1; i < NODES; i++)
@@ -96,13 +96,13 @@ TEST(a_drain_continues_beside_blocked_ranges)
     assert_true(held_by(node, false) > PLAN_LARGE_MOVES_MAX);
     (void)placed();
     drain(node);
-    rig->fate = fate;
+    sim->fate = fate;
     silence_those_that_move();
-    RIG_POLL(rig, held_by(node, false) == 0, MOVED_MS, 10);
+    SIM_POLL(sim, held_by(node, false) == 0, MOVED_MS, 10);
     assert_int_equal(PLAN_LARGE_MOVES_MAX, held_by(node, true));
     /* Once reconnected, they move too. */
-    rig->fate = NULL;
+    sim->fate = NULL;
     memset(silent, 0, sizeof silent);
-    RIG_POLL(rig, held_by(node, false) == 0 && is_settled(), MOVED_MS, 10);
+    SIM_POLL(sim, held_by(node, false) == 0 && is_settled(), MOVED_MS, 10);
     play_fini(&play);
 }

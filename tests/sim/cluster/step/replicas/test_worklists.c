@@ -4,7 +4,7 @@
 #include "cluster/raft/group_internal.h"
 #include "cluster/step/state.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 #include "tests/sim/lib/worklists_check.h"
 
 #define NODES    3
@@ -16,28 +16,28 @@
 
 #define HEARTBEAT_US 50000
 
-static struct rig rig;
+static struct sim sim;
 
 static struct cluster *core(uint32_t node)
 {
-    return rig.nodes[node].core;
+    return sim.nodes[node].core;
 }
 
 /* Runs until the cluster is idle, and stops just after a round of heartbeats. */
 static void begin(uint32_t ranges)
 {
-    rig_init(&rig, NODES, ranges, EPOCH_MS);
-    rig_settle(&rig);
-    rig_run(&rig, 200);
-    while (rig.now_us % HEARTBEAT_US != 5000)
-        rig_run(&rig, 1);
+    sim_init(&sim, NODES, ranges, EPOCH_MS);
+    sim_settle(&sim);
+    sim_run(&sim, 200);
+    while (sim.now_us % HEARTBEAT_US != 5000)
+        sim_run(&sim, 1);
 }
 
 /* Counts the node's ranges whose group has been called in this turn or a later one. */
 static uint32_t visited_since(uint32_t node, uint64_t ticket)
 {
     uint32_t count = 0;
-    for (uint32_t range = 0; range < rig.settings.ranges; range++)
+    for (uint32_t range = 0; range < sim.settings.ranges; range++)
         count += replicas_group(core(node), range)->turn_ticket >= ticket;
     return count;
 }
@@ -46,7 +46,7 @@ static uint64_t sum_of_terms(void)
 {
     uint64_t sum = 0;
     for (uint32_t node = 0; node < NODES; node++) {
-        for (uint32_t range = 0; range < rig.settings.ranges; range++)
+        for (uint32_t range = 0; range < sim.settings.ranges; range++)
             sum += group_term(replicas_group(core(node), range));
     }
     return sum;
@@ -56,53 +56,53 @@ static const struct action CLAIM = {.kind = ACTION_CLAIM, .seq = 1, .player = {{
 
 static uint32_t claim_range(void)
 {
-    return hash_range(hash_player(&CLAIM.player), rig.settings.ranges);
+    return hash_range(hash_player(&CLAIM.player), sim.settings.ranges);
 }
 
 TEST(a_claim_visits_only_its_range)
 {
     begin(MANY_RANGES);
-    const uint32_t leader = rig_leader(&rig, claim_range());
+    const uint32_t leader = sim_leader(&sim, claim_range());
     const uint64_t applied = cluster_applied(core(leader), claim_range());
     uint64_t tickets[NODES], ticks[NODES];
     for (uint32_t node = 0; node < NODES; node++) {
         tickets[node] = cluster_ticket(core(node));
-        ticks[node] = rig.nodes[node].ticks;
+        ticks[node] = sim.nodes[node].ticks;
     }
-    rig_send(&rig, (leader + 1) % NODES, 1, &CLAIM, 1);
-    rig_run(&rig, 35);
-    assert_non_null(rig_result(&rig, 1, 0));
+    sim_send(&sim, (leader + 1) % NODES, 1, &CLAIM, 1);
+    sim_run(&sim, 35);
+    assert_non_null(sim_result(&sim, 1, 0));
     assert_int_equal(cluster_applied(core(leader), claim_range()), applied + 1);
     for (uint32_t node = 0; node < NODES; node++) {
-        assert_true(rig.nodes[node].ticks >= ticks[node] + 2);
+        assert_true(sim.nodes[node].ticks >= ticks[node] + 2);
         assert_int_equal(visited_since(node, tickets[node]), 1);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(many_idle_ranges_close_their_epoch_at_once)
 {
-    rig_init(&rig, NODES, MANY_RANGES, 1030); /* its end is no time for a full tick */
-    rig_settle(&rig);
-    rig_run(&rig, 100);
-    const uint64_t next = rig_epoch(&rig) + 1;
-    while (rig_epoch(&rig) < next)
-        rig_run(&rig, 1);
-    rig_run(&rig, 15);
+    sim_init(&sim, NODES, MANY_RANGES, 1030); /* its end is no time for a full tick */
+    sim_settle(&sim);
+    sim_run(&sim, 100);
+    const uint64_t next = sim_epoch(&sim) + 1;
+    while (sim_epoch(&sim) < next)
+        sim_run(&sim, 1);
+    sim_run(&sim, 15);
     for (uint32_t range = 0; range < MANY_RANGES; range++) {
-        const struct cluster *leader = core(rig_leader(&rig, range));
+        const struct cluster *leader = core(sim_leader(&sim, range));
         assert_int_equal(range_state_open_epoch(cluster_range_state(leader, range)), next);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 static uint32_t heartbeats;
 
-static enum rig_fate count_heartbeats(const struct message *message)
+static enum sim_fate count_heartbeats(const struct message *message)
 {
     heartbeats += message->kind == MESSAGE_GROUP && message->group.group == 0 &&
                   message->group.type == GROUP_APPEND;
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 /* Returns how many heartbeats one follower gets in a second. */
@@ -111,10 +111,10 @@ static uint32_t heartbeats_per_s(uint32_t ranges)
     begin(ranges);
     const uint64_t terms = sum_of_terms();
     heartbeats = 0;
-    rig.fate = count_heartbeats;
-    rig_run(&rig, 1000);
+    sim.fate = count_heartbeats;
+    sim_run(&sim, 1000);
     assert_int_equal(sum_of_terms(), terms);
-    rig_fini(&rig);
+    sim_fini(&sim);
     return heartbeats / (NODES - 1);
 }
 
@@ -127,23 +127,23 @@ TEST(many_ranges_get_half_as_many_heartbeats)
 TEST(the_check_finds_a_missed_wake_up)
 {
     begin(FEW_RANGES);
-    const uint32_t leader = rig_leader(&rig, claim_range());
-    rig_send(&rig, leader, 1, &CLAIM, 1);
+    const uint32_t leader = sim_leader(&sim, claim_range());
+    sim_send(&sim, leader, 1, &CLAIM, 1);
     assert_null(worklists_check(core(leader)));
     range_set_drop(&core(leader)->worklists.unsynced, claim_range());
     assert_non_null(worklists_check(core(leader)));
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Stalls all nodes just after their heartbeats, and lets each tick before it reads the replies. */
 static void stall(uint32_t ms)
 {
-    rig_run(&rig, 1);
+    sim_run(&sim, 1);
     while (cluster_raft_ms(core(0)) * 1000 % HEARTBEAT_US != 0)
-        rig_run(&rig, 1);
-    rig.now_us += UINT64_C(1000) * ms;
+        sim_run(&sim, 1);
+    sim.now_us += UINT64_C(1000) * ms;
     for (uint32_t node = 0; node < NODES; node++)
-        rig_event(&rig, node, &(struct cluster_event){.kind = EVENT_TICK});
+        sim_event(&sim, node, &(struct cluster_event){.kind = EVENT_TICK});
 }
 
 TEST(stalls_cause_no_elections)
@@ -153,11 +153,11 @@ TEST(stalls_cause_no_elections)
     for (uint32_t i = 0; i < 10; i++) {
         stall(700 + 100 * i);
         for (uint32_t range = 0; range < FEW_RANGES; range++)
-            assert_int_not_equal(rig_leader(&rig, range), RIG_NO_NODE);
+            assert_int_not_equal(sim_leader(&sim, range), SIM_NO_NODE);
     }
-    rig_run(&rig, 1000);
+    sim_run(&sim, 1000);
     assert_int_equal(sum_of_terms(), terms);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(a_leader_steps_down_after_a_long_stall)
@@ -165,19 +165,19 @@ TEST(a_leader_steps_down_after_a_long_stall)
     begin(FEW_RANGES);
     stall(RAFT_CLOCK_STALL_MS_MAX + 1000);
     for (uint32_t range = 0; range < FEW_RANGES; range++)
-        assert_int_equal(rig_leader(&rig, range), RIG_NO_NODE);
-    rig_settle(&rig);
-    rig_fini(&rig);
+        assert_int_equal(sim_leader(&sim, range), SIM_NO_NODE);
+    sim_settle(&sim);
+    sim_fini(&sim);
 }
 
 TEST(a_silent_leader_is_replaced_on_time_after_a_stall)
 {
     begin(FEW_RANGES);
     stall(1500);
-    const uint32_t old = rig_leader(&rig, 0);
-    rig.nodes[old].mute = true;
-    rig_run(&rig, 1000);
-    assert_int_not_equal(rig_leader(&rig, 0), RIG_NO_NODE);
-    assert_int_not_equal(rig_leader(&rig, 0), old);
-    rig_fini(&rig);
+    const uint32_t old = sim_leader(&sim, 0);
+    sim.nodes[old].mute = true;
+    sim_run(&sim, 1000);
+    assert_int_not_equal(sim_leader(&sim, 0), SIM_NO_NODE);
+    assert_int_not_equal(sim_leader(&sim, 0), old);
+    sim_fini(&sim);
 }

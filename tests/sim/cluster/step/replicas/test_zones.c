@@ -6,7 +6,7 @@
 #include "node/turn/alarms.h"
 #include "node/turn/zone_watch.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define RANGES   12
 #define EPOCH_MS 10000
@@ -14,19 +14,19 @@
 #define PATIENCE_MS 40000
 #define REST_MS     10000 /* longer than any delay before a leadership transfer */
 
-static struct rig rig;
+static struct sim sim;
 
 static const struct cluster *system_leader(void)
 {
-    RIG_AWAIT(&rig, rig_leader(&rig, GROUP_SYSTEM) != RIG_NO_NODE, PATIENCE_MS);
-    return rig.nodes[rig_leader(&rig, GROUP_SYSTEM)].core;
+    SIM_AWAIT(&sim, sim_leader(&sim, GROUP_SYSTEM) != SIM_NO_NODE, PATIENCE_MS);
+    return sim.nodes[sim_leader(&sim, GROUP_SYSTEM)].core;
 }
 
 static void command(const struct cluster_event *event)
 {
     (void)system_leader();
-    rig_event(&rig, rig_leader(&rig, GROUP_SYSTEM), event);
-    rig_run(&rig, 100);
+    sim_event(&sim, sim_leader(&sim, GROUP_SYSTEM), event);
+    sim_run(&sim, 100);
 }
 
 static void prefer(const char *zone)
@@ -42,18 +42,18 @@ static void set_state(uint32_t node, enum member_state member_state)
 {
     command(&(struct cluster_event){
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = 1, .node = rig.members[node].id, .member_state = member_state}});
+        .member_state = {.token = 1, .node = sim.members[node].id, .member_state = member_state}});
 }
 
 /* Returns a hexadecimal digit for each node: the number of ranges that it leads. */
 static const char *leaders(void)
 {
-    static char text[RIG_NODES_MAX + 1];
+    static char text[SIM_NODES_MAX + 1];
     memset(text, 0, sizeof text);
-    for (uint32_t node = 0; node < rig.count; node++) {
+    for (uint32_t node = 0; node < sim.count; node++) {
         uint32_t led = 0;
         for (uint32_t range = 0; range < RANGES; range++)
-            led += rig_leader(&rig, range) == node;
+            led += sim_leader(&sim, range) == node;
         text[node] = "0123456789abc"[led];
     }
     return text;
@@ -64,9 +64,9 @@ static uint64_t elections(void)
     uint64_t sum = 0, term;
     for (uint32_t i = 0; i <= RANGES; i++) {
         const uint32_t group = i == RANGES ? GROUP_SYSTEM : i;
-        const uint32_t leader = rig_leader(&rig, group);
+        const uint32_t leader = sim_leader(&sim, group);
         sum +=
-            leader != RIG_NO_NODE && cluster_leads(rig.nodes[leader].core, group, &term) ? term : 0;
+            leader != SIM_NO_NODE && cluster_leads(sim.nodes[leader].core, group, &term) ? term : 0;
     }
     return sum;
 }
@@ -78,14 +78,14 @@ static void await_leaders(const char *leads)
         if (ms >= PATIENCE_MS + REST_MS)
             fail_msg("the leaders are %s, not at rest as %s", leaders(), leads);
         const uint64_t before = elections();
-        rig_run(&rig, 100);
+        sim_run(&sim, 100);
         rest_ms = strcmp(leaders(), leads) == 0 && elections() == before ? rest_ms + 100 : 0;
     }
 }
 
 static const char *system_zone(void)
 {
-    return rig.members[rig_leader(&rig, GROUP_SYSTEM)].zone.text;
+    return sim.members[sim_leader(&sim, GROUP_SYSTEM)].zone.text;
 }
 
 static uint64_t replicas_placed(void)
@@ -96,27 +96,27 @@ static uint64_t replicas_placed(void)
 /* `zones` has a letter for each node, or '-' for none. Only the first node is started. */
 static void found(const char *zones, uint32_t replicas, uint32_t replace_after_ms)
 {
-    rig_init_empty(&rig, (uint32_t)strlen(zones), RANGES, EPOCH_MS);
-    rig.settings.founding_replicas = replicas;
-    rig.settings.replace_after_ms = replace_after_ms;
-    rig.spread_after_ms = SPREAD_AFTER_MS;
-    for (uint32_t node = 0; node < rig.count; node++)
-        rig.members[node].zone.text[0] = zones[node] == '-' ? '\0' : zones[node];
-    rig_found(&rig, 1);
-    rig_settle(&rig);
+    sim_init_empty(&sim, (uint32_t)strlen(zones), RANGES, EPOCH_MS);
+    sim.settings.founding_replicas = replicas;
+    sim.settings.replace_after_ms = replace_after_ms;
+    sim.spread_after_ms = SPREAD_AFTER_MS;
+    for (uint32_t node = 0; node < sim.count; node++)
+        sim.members[node].zone.text[0] = zones[node] == '-' ? '\0' : zones[node];
+    sim_found(&sim, 1);
+    sim_settle(&sim);
 }
 
 static void begin(const char *zones, uint32_t replace_after_ms)
 {
     found(zones, 3, replace_after_ms);
-    for (uint32_t node = 1; node < rig.count; node++)
-        rig_join(&rig, node, 0);
+    for (uint32_t node = 1; node < sim.count; node++)
+        sim_join(&sim, node, 0);
 }
 
 static int end(void **state)
 {
     (void)state;
-    rig_fini(&rig);
+    sim_fini(&sim);
     return 0;
 }
 
@@ -151,7 +151,7 @@ TEST(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas)
     assert_string_equal("e", system_zone());
     set_state(4, MEMBER_STATE_PASSIVE);
     await_leaders("00000c");
-    assert_int_equal(5, rig_leader(&rig, GROUP_SYSTEM));
+    assert_int_equal(5, sim_leader(&sim, GROUP_SYSTEM));
     set_state(5, MEMBER_STATE_DRAINING);
     await_leaders("333300");
 }
@@ -161,17 +161,17 @@ TEST(leaders_return_once_to_a_zone_that_keeps_failing)
     begin("abc", 600000);
     prefer("b");
     await_leaders("0c0");
-    rig_off(&rig, 1);
+    sim_off(&sim, 1);
     await_leaders("606");
     const uint64_t before = elections();
     for (uint32_t round = 0; round < 3; round++) {
-        rig_restart(&rig, 1);
-        rig_run(&rig, PLANNING_STEADY_MS - 2000);
-        rig_off(&rig, 1);
-        rig_run(&rig, 3000);
+        sim_restart(&sim, 1);
+        sim_run(&sim, PLANNING_STEADY_MS - 2000);
+        sim_off(&sim, 1);
+        sim_run(&sim, 3000);
     }
     assert_int_equal(before, elections());
-    rig_restart(&rig, 1);
+    sim_restart(&sim, 1);
     await_leaders("0c0");
     assert_string_equal("b", system_zone());
     assert_int_equal(before + RANGES + 1, elections());
@@ -182,10 +182,10 @@ TEST(a_node_with_a_wrong_clock_gives_way_to_its_neighbour)
     begin("abcb", 5000);
     prefer("b");
     await_leaders("0606");
-    rig.nodes[1].offset_us = -2000000;
+    sim.nodes[1].offset_us = -2000000;
     await_leaders("000c");
-    assert_int_equal(3, rig_leader(&rig, GROUP_SYSTEM));
-    rig.nodes[1].offset_us = 0;
+    assert_int_equal(3, sim_leader(&sim, GROUP_SYSTEM));
+    sim.nodes[1].offset_us = 0;
     await_leaders("0606");
 }
 
@@ -194,18 +194,18 @@ TEST(the_zone_of_a_ready_node_is_known)
 {
     const char *reason;
     begin("abcdef", 30000);
-    for (uint32_t ms = 0, ready = 0; ready < rig.count; ms++) {
+    for (uint32_t ms = 0, ready = 0; ready < sim.count; ms++) {
         assert_true(ms < PATIENCE_MS);
-        rig_run(&rig, 1);
+        sim_run(&sim, 1);
         ready = 0;
-        for (uint32_t node = 0; node < rig.count; node++) {
-            const struct cluster *core = rig.nodes[node].core;
+        for (uint32_t node = 0; node < sim.count; node++) {
+            const struct cluster *core = sim.nodes[node].core;
             if (!cluster_ready(core, &reason))
                 continue;
             const struct member *listed =
-                system_state_find_member(cluster_system(core), rig.members[node].id);
+                system_state_find_member(cluster_system(core), sim.members[node].id);
             assert_non_null(listed);
-            assert_string_equal(rig.members[node].zone.text, listed->zone.text);
+            assert_string_equal(sim.members[node].zone.text, listed->zone.text);
             ready++;
         }
     }
@@ -228,9 +228,9 @@ static void run_watched(uint32_t ms)
 {
     for (const uint64_t end_ms = warning.now_ms + ms; warning.now_ms < end_ms;) {
         struct zone_quorums quorums;
-        rig_run(&rig, 50);
+        sim_run(&sim, 50);
         warning.now_ms += 50;
-        zone_watch_update(&warning.watch, cluster_system(rig.nodes[0].core), warning.now_ms,
+        zone_watch_update(&warning.watch, cluster_system(sim.nodes[0].core), warning.now_ms,
                           &quorums);
         warning.changes += quorums.groups.present != (warning.text[0] != '\0');
         warning.text[0] = '\0';
@@ -244,11 +244,11 @@ static void begin_watched(const char *zones, uint32_t count, uint32_t replicas)
     memset(&warning, 0, sizeof warning);
     found(zones, replicas, 2000);
     for (uint32_t node = 1; node < count; node++) {
-        rig_join(&rig, node, 0);
+        sim_join(&sim, node, 0);
         run_watched(1000);
     }
     run_watched(2 * REST_MS);
-    assert_int_equal(count, system_state_members(cluster_system(rig.nodes[0].core)));
+    assert_int_equal(count, system_state_members(cluster_system(sim.nodes[0].core)));
 }
 
 static void assert_warning(const char *part, uint32_t changes)
@@ -259,11 +259,11 @@ static void assert_warning(const char *part, uint32_t changes)
 
 static bool is_moving_or_lacks(uint32_t node)
 {
-    const struct placement *placement = system_state_placement(cluster_system(rig.nodes[0].core));
+    const struct placement *placement = system_state_placement(cluster_system(sim.nodes[0].core));
     for (uint32_t place = 0; place < placement->group_count; place++) {
         uint64_t number;
         if (placement->groups[place].count != 3 ||
-            !placement_find(placement, place, rig.members[node].id, &number))
+            !placement_find(placement, place, sim.members[node].id, &number))
             return true;
     }
     return false;
@@ -273,7 +273,7 @@ TEST(the_warning_lasts_until_the_last_replica_has_moved_to_a_third_zone)
 {
     begin_watched("abac", 3, 3);
     assert_warning("zone a" ALL_GROUPS, 1);
-    rig_join(&rig, 3, 0);
+    sim_join(&sim, 3, 0);
     for (uint32_t ms = 0; is_moving_or_lacks(3); ms += 50) {
         assert_true(ms < PATIENCE_MS);
         assert_warning("zone a holds a quorum of ", 1);
@@ -288,11 +288,11 @@ TEST(the_warning_follows_a_zone_that_is_down_and_returns)
 {
     begin_watched("abcab", 5, 3);
     assert_warning("", 0);
-    rig_off(&rig, 2);
+    sim_off(&sim, 2);
     run_watched(3 * REST_MS);
     assert_warning(ALL_GROUPS, 1);
     assert_true(strstr(warning.text, "zone a or b holds") || strstr(warning.text, "zone b or a"));
-    rig_restart(&rig, 2);
+    sim_restart(&sim, 2);
     run_watched(2 * REST_MS);
     assert_warning("", 2);
 }
@@ -302,7 +302,7 @@ TEST(joins_drains_and_rebuilds_in_three_zones_raise_no_warning)
     begin_watched("aabbcc", 6, 3);
     set_state(3, MEMBER_STATE_DRAINING);
     run_watched(REST_MS);
-    rig_off(&rig, 5);
+    sim_off(&sim, 5);
     run_watched(2 * REST_MS);
     assert_false(is_moving_or_lacks(2) || is_moving_or_lacks(4));
     assert_warning("", 0);
@@ -312,7 +312,7 @@ TEST(three_of_five_replicas_are_a_quorum_and_two_are_not)
 {
     begin_watched("aaabcb", 5, 5);
     assert_warning("zone a" ALL_GROUPS, 1);
-    rig_join(&rig, 5, 0);
+    sim_join(&sim, 5, 0);
     run_watched(2 * REST_MS);
     assert_warning("", 2);
 }
@@ -334,7 +334,7 @@ TEST(one_zone_unknown_zones_and_single_voters_raise_no_warning)
     } clusters[] = {{"aaa", 3}, {"aa-", 3}, {"ab--", 3}, {"ab", 3}, {"aab", 1}};
     for (size_t i = 0; i < sizeof clusters / sizeof clusters[0]; i++) {
         if (i > 0)
-            rig_fini(&rig);
+            sim_fini(&sim);
         begin_watched(clusters[i].zones, (uint32_t)strlen(clusters[i].zones), clusters[i].replicas);
         assert_warning("", 0);
     }

@@ -28,17 +28,17 @@ static struct {
     struct group_message ack; /* the last acknowledgement that the range's leader was sent */
 } net;
 
-static enum rig_fate intercept(const struct message *message)
+static enum sim_fate intercept(const struct message *message)
 {
     if (message->kind == MESSAGE_GROUP && message->group.group == RANGE &&
         message->group.type == GROUP_APPEND_RESULT)
         net.ack = message->group;
     if (message->kind != net.kind)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     if (++net.count > 1 || !net.withholds)
-        return net.count == 2 && net.loses_second ? RIG_LOST : RIG_ARRIVES;
+        return net.count == 2 && net.loses_second ? SIM_LOST : SIM_ARRIVES;
     mail_init(&net.withheld, message);
-    return RIG_LOST;
+    return SIM_LOST;
 }
 
 static void count_messages(enum message_kind kind)
@@ -55,17 +55,17 @@ static void withhold_first(enum message_kind kind)
 
 static void deliver(uint32_t from, uint32_t to, const struct message *message)
 {
-    rig_event(rig, to,
+    sim_event(sim, to,
               &(struct cluster_event){.kind = EVENT_MESSAGE,
-                                      .received = {.node = rig->members[from].id,
-                                                   .boot = rig->nodes[from].boot,
+                                      .received = {.node = sim->members[from].id,
+                                                   .boot = sim->nodes[from].boot,
                                                    .message = message}});
 }
 
 static uint32_t leader(void)
 {
-    const uint32_t node = rig_leader(rig, RANGE);
-    assert_int_not_equal(node, RIG_NO_NODE);
+    const uint32_t node = sim_leader(sim, RANGE);
+    assert_int_not_equal(node, SIM_NO_NODE);
     return node;
 }
 
@@ -94,13 +94,13 @@ static const struct play_sent *send_claim(uint32_t node, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, RANGE, number, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, node, sent->token, &sent->action, 1);
+    sim_send(sim, node, sent->token, &sent->action, 1);
     return sent;
 }
 
 static enum outcome await_outcome(const struct play_sent *sent)
 {
-    RIG_AWAIT(rig, rig_result(rig, sent->token, 0) != NULL, HELD_MS);
+    SIM_AWAIT(sim, sim_result(sim, sent->token, 0) != NULL, HELD_MS);
     return play_answer(&play, sent)->outcome;
 }
 
@@ -119,16 +119,16 @@ static uint64_t send_name(uint32_t node, const char *name)
 /* Returns STATUS_NOT_LEADER if the outcome is unknown, and otherwise the command's own status. */
 static enum status await_status(uint64_t token)
 {
-    RIG_AWAIT(rig, rig->answer_token == token, HELD_MS);
-    const struct query_reply *reply = &rig->answer;
+    SIM_AWAIT(sim, sim->answer_token == token, HELD_MS);
+    const struct query_reply *reply = &sim->answer;
     return reply->status == STATUS_OK ? reply->done.status : reply->status;
 }
 
 static void correct(enum correction_kind kind)
 {
     const struct correction correction = {.kind = kind, .hunt = PLAY_HUNT, .player = *player()};
-    rig_event(
-        rig, leader(),
+    sim_event(
+        sim, leader(),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
     assert_int_equal(await_status(play.token), STATUS_OK);
@@ -151,18 +151,18 @@ static void begin(uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
     memset(&net, 0, sizeof net);
-    rig_init_empty(rig, REPLICAS + 1, 1, EPOCH_MS);
-    rig->settings.founding_replicas = REPLICAS;
-    rig->snapshot_bytes = snapshot_bytes;
-    rig->fate = intercept;
-    rig_found(rig, REPLICAS);
+    sim_init_empty(sim, REPLICAS + 1, 1, EPOCH_MS);
+    sim->settings.founding_replicas = REPLICAS;
+    sim->snapshot_bytes = snapshot_bytes;
+    sim->fate = intercept;
+    sim_found(sim, REPLICAS);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(1));
     assert_false(roster_holds(&play, OUTSIDER, RANGE));
     for (uint32_t i = 0; cluster_range_leader(core(OUTSIDER), RANGE) == 0; i++) {
         assert_true(i < PLAY_EACH);
         assert_int_equal(await_outcome(send_claim(OUTSIDER, i)), OUTCOME_FOUND);
-        rig_run(rig, LEADERS_TURN_MS);
+        sim_run(sim, LEADERS_TURN_MS);
     }
 }
 
@@ -197,7 +197,7 @@ TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t first = send_name(follower(), "Rude");
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     assert_called("Rude");
     assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
     assert_int_equal(await_status(first), STATUS_NOT_LEADER);
@@ -208,7 +208,7 @@ TEST(a_name_whose_reply_is_late_is_acknowledged)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t token = send_name(follower(), "Anna");
-    rig_run(rig, RESENT_MS);
+    sim_run(sim, RESENT_MS);
     deliver(leader(), follower(), &net.withheld.message);
     assert_int_equal(await_status(token), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
@@ -229,35 +229,35 @@ TEST(a_name_that_outlives_its_leaders_term_is_applied_once)
     const uint32_t deposed = leader();
     const uint64_t token = send_name(follower(), "Anna");
     while (play_count_records(&play, deposed, RANGE, 1, RECORD_NAME) == 0)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     depose(deposed);
     assert_int_equal(await_status(token), STATUS_OK);
-    rig_run(rig, HELD_MS);
+    sim_run(sim, HELD_MS);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
 static void await_successor(uint32_t deposed)
 {
-    for (uint32_t ms = 0, node = deposed; node == deposed || node == RIG_NO_NODE; ms++) {
+    for (uint32_t ms = 0, node = deposed; node == deposed || node == SIM_NO_NODE; ms++) {
         assert_true(ms < DETECT_MS);
-        rig_run(rig, 1);
-        node = rig_leader(rig, RANGE);
+        sim_run(sim, 1);
+        node = sim_leader(sim, RANGE);
     }
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
 }
 
 /* A leader that nobody hears proposes that many claims, and then a name. */
 static void assert_unreplicated_name_is_retried(uint32_t claims)
 {
     const uint32_t deposed = leader(), asked = follower();
-    rig->nodes[deposed].mute = true;
+    sim->nodes[deposed].mute = true;
     for (uint32_t i = 0; i < claims; i++) {
         (void)send_claim(deposed, i);
-        rig_run(rig, 5);
+        sim_run(sim, 5);
     }
     const uint64_t token = send_name(asked, "Anna");
     await_successor(deposed);
-    rig->nodes[deposed].mute = false;
+    sim->nodes[deposed].mute = false;
     assert_int_equal(await_status(token), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
@@ -277,23 +277,23 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
 {
     const uint32_t deposed = leader();
     const uint64_t first = send_name(deposed, "Rude");
-    rig->nodes[deposed].deaf_to = RANGE;
-    rig_run(rig, SOON_MS);
+    sim->nodes[deposed].deaf_to = RANGE;
+    sim_run(sim, SOON_MS);
     assert_int_equal(play_count_records(&play, (deposed + 1) % REPLICAS, RANGE, 1, RECORD_NAME), 1);
     await_successor(deposed);
     assert_called("Rude");
     assert_int_equal(await_status(send_name(leader(), "Kind")), STATUS_OK);
     for (uint32_t i = 0; i < 500; i++) {
         (void)send_claim(leader(), 1 + i % (PLAY_EACH - 1));
-        rig_run(rig, 2);
+        sim_run(sim, 2);
     }
-    const uint32_t chunks = rig->chunks;
-    rig->nodes[deposed].deaf_to = RIG_NO_GROUP;
-    for (uint32_t ms = 0; rig->answer_token != first; ms += SOON_MS) {
+    const uint32_t chunks = sim->chunks;
+    sim->nodes[deposed].deaf_to = SIM_NO_GROUP;
+    for (uint32_t ms = 0; sim->answer_token != first; ms += SOON_MS) {
         assert_true(ms < HELD_MS);
         (void)play_now(&play, RANGE, 1, PLAY_OWN);
     }
-    assert_true(rig->chunks > chunks);
+    assert_true(sim->chunks > chunks);
     assert_int_equal(await_status(first), STATUS_NOT_LEADER);
     assert_called("Kind");
 }
@@ -302,22 +302,22 @@ TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
 {
     count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint32_t asked = follower();
-    rig->silent_group = RANGE;
+    sim->silent_group = RANGE;
     assert_int_equal(await_status(send_name(asked, "Anna")), STATUS_NOT_LEADER);
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     assert_int_equal(net.count, 0);
 }
 
 TEST(a_name_that_finds_the_leaders_queue_full_is_retried)
 {
     for (uint32_t node = 0; node < REPLICAS; node++)
-        rig->nodes[node].stuck = true;
+        sim->nodes[node].stuck = true;
     for (uint32_t i = 0; i < QUEUE_FULL; i++)
         (void)send_name(leader(), "Anna");
     const uint64_t token = send_name(follower(), "Bea");
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     for (uint32_t node = 0; node < REPLICAS; node++)
-        rig->nodes[node].stuck = false;
+        sim->nodes[node].stuck = false;
     assert_int_equal(await_status(token), STATUS_OK);
     assert_called("Bea");
 }
@@ -334,9 +334,9 @@ static struct player_command renewal_to(uint8_t generation)
 /* The outsider's cached route still names the dead leader, and replies take several ticks. */
 TEST(a_command_is_sent_once_while_a_former_leader_is_down)
 {
-    rig_off(rig, leader());
-    rig_run(rig, DETECT_MS);
-    rig->trips_ms[leader()][OUTSIDER] = 100;
+    sim_off(sim, leader());
+    sim_run(sim, DETECT_MS);
+    sim->trips_ms[leader()][OUTSIDER] = 100;
     const struct player_command command = renewal_to(1);
     assert_int_equal(await_status(send_command(OUTSIDER, &command)), STATUS_OK);
     assert_int_equal(count_logged(RECORD_RENEW), 1);
@@ -347,7 +347,7 @@ TEST(a_renewal_whose_reply_is_lost_is_resent_and_replaces_one_token)
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const struct player_command command = renewal_to(0);
     assert_int_equal(await_status(send_command(follower(), &command)), STATUS_OK);
-    assert_int_equal(rig->answer.done.generation, 2);
+    assert_int_equal(sim->answer.done.generation, 2);
     assert_int_equal(engine_generation(play_leading(&play, RANGE), PLAY_HUNT, player()), 2);
 }
 
@@ -370,7 +370,7 @@ static enum status redirect_first_copy_late(uint32_t copies)
     assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
     withhold_first(MESSAGE_PLAYER_COMMAND);
     const uint64_t token = send_command(follower(), &command);
-    RIG_AWAIT(rig, net.count == copies, HELD_MS);
+    SIM_AWAIT(sim, net.count == copies, HELD_MS);
     deliver(follower(), OUTSIDER, &net.withheld.message);
     return await_status(token);
 }
@@ -398,7 +398,7 @@ TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count)
     assert_int_equal(net.count, 2);
     correct(CORRECTION_UNBAN);
     deliver(follower(), leader(), &net.withheld.message);
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_ALREADY);
 }
 
@@ -423,7 +423,7 @@ TEST(a_judged_claim_is_not_stale_because_it_was_resent)
 {
     withhold_first(MESSAGE_RESULTS);
     const struct play_sent *sent = send_claim(follower(), 0);
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     for (uint32_t i = 0; i < KEPT_SEQS; i++)
         assert_int_equal(await_outcome(send_claim(leader(), 0)), OUTCOME_ALREADY);
     assert_int_equal(await_outcome(sent), OUTCOME_UNAVAILABLE);
@@ -436,7 +436,7 @@ static enum outcome claim_across_terms(uint32_t node)
     correct(CORRECTION_BAN);
     const struct play_sent *sent = send_claim(node, 0);
     while (cluster_in_flight(core(deposed)) == 0)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     depose(deposed);
     return await_outcome(sent);
 }

@@ -19,13 +19,13 @@
 /* A node that does not lead the range. */
 static uint32_t another(uint32_t range)
 {
-    return (rig_leader(rig, range) + 1) % NODES;
+    return (sim_leader(sim, range) + 1) % NODES;
 }
 
 static struct play_sent *send_to(uint32_t node, struct play_sent *sent)
 {
     sent->token = ++play.token;
-    rig_send(rig, node, sent->token, &sent->action, 1);
+    sim_send(sim, node, sent->token, &sent->action, 1);
     return sent;
 }
 
@@ -36,7 +36,7 @@ static struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t number
 
 static const struct result *answer(const struct play_sent *sent)
 {
-    return rig_result(rig, sent->token, 0);
+    return sim_result(sim, sent->token, 0);
 }
 
 /* Runs until the result arrives, and returns the time taken. */
@@ -45,7 +45,7 @@ static uint32_t run_until_answered(const struct play_sent *sent, uint32_t ms_max
     for (uint32_t ms = 0; ms <= ms_max; ms++) {
         if (answer(sent) != NULL)
             return ms;
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     fail_msg("no answer in %u ms", ms_max);
     return 0;
@@ -84,13 +84,13 @@ TEST(a_request_over_all_ranges_is_answered_whole_and_once)
         for (uint32_t range = 0; range < RANGES; range++)
             actions[count++] = play_next_claim(&play, range, number, PLAY_OWN)->action;
     }
-    const uint32_t before = rig->reply_count;
+    const uint32_t before = sim->reply_count;
     const uint64_t token = ++play.token;
-    rig_send(rig, 1, token, actions, count);
-    rig_run(rig, SOON_MS);
-    assert_int_equal(count, rig->reply_count - before);
+    sim_send(sim, 1, token, actions, count);
+    sim_run(sim, SOON_MS);
+    assert_int_equal(count, sim->reply_count - before);
     for (uint32_t place = 0; place < count; place++) {
-        const struct result *result = rig_result(rig, token, place);
+        const struct result *result = sim_result(sim, token, place);
         assert_non_null(result);
         assert_int_equal(OUTCOME_FOUND, result->outcome);
         assert_true(player_id_equal(&actions[place].player, &result->player));
@@ -105,20 +105,20 @@ TEST(the_actions_of_a_player_are_judged_in_their_order)
     for (uint32_t i = 0; i < 10; i++)
         actions[i] = play_next_claim(&play, 2, 0, (uint16_t)(PLAY_OWN + i))->action;
     const uint64_t token = ++play.token;
-    rig_send(rig, another(2), token, actions, 10);
-    rig_run(rig, SOON_MS);
+    sim_send(sim, another(2), token, actions, 10);
+    sim_run(sim, SOON_MS);
     for (uint32_t i = 0; i < 10; i++)
-        assert_int_equal((i + 1) * PLAY_OWN_POINTS, rig_result(rig, token, i)->score);
+        assert_int_equal((i + 1) * PLAY_OWN_POINTS, sim_result(sim, token, i)->score);
     play_fini(&play);
 }
 
 /* Its disk has a stalled write. */
 static void stick(uint32_t node)
 {
-    rig->nodes[node].stuck = true;
-    while (disk_next_us(&rig->nodes[node].disk) == UINT64_MAX) {
+    sim->nodes[node].stuck = true;
+    while (disk_next_us(&sim->nodes[node].disk) == UINT64_MAX) {
         (void)claim_at(node, 0, 0, PLAY_OWN);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
 }
 
@@ -138,11 +138,11 @@ TEST(forwarding_does_not_wait_for_the_local_disk)
 TEST(claims_are_proposed_while_the_local_disk_is_busy)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t leader = rig_leader(rig, 1);
+    const uint32_t leader = sim_leader(sim, 1);
     stick(leader);
     for (uint32_t i = 0; i < 5; i++) {
         const struct play_sent *sent = claim_at(leader, 1, i, PLAY_OWN);
-        rig_event(rig, leader, &(struct cluster_event){.kind = EVENT_FLUSH});
+        sim_event(sim, leader, &(struct cluster_event){.kind = EVENT_FLUSH});
         assert_int_equal(1, cluster_in_flight(core(leader)));
         (void)run_until_answered(sent, SOON_MS);
         assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
@@ -154,8 +154,8 @@ TEST(claims_are_proposed_while_the_local_disk_is_busy)
 TEST(claims_of_a_dead_leader_wait_for_the_next_one)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t dead = rig_leader(rig, 1);
-    rig_off(rig, dead);
+    const uint32_t dead = sim_leader(sim, 1);
+    sim_off(sim, dead);
     const struct play_sent *sent = claim_at((dead + 1) % NODES, 1, 0, PLAY_OWN);
     const uint32_t ms = run_until_answered(sent, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
@@ -169,10 +169,10 @@ TEST(a_claim_whose_answer_was_lost_with_the_leader_counts_once)
 {
     for (uint32_t after_ms = 0; after_ms < 8; after_ms++) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-        const uint32_t dead = rig_leader(rig, 1);
+        const uint32_t dead = sim_leader(sim, 1);
         const struct play_sent *sent = claim_at((dead + 1) % NODES, 1, 0, PLAY_OWN);
-        rig_run(rig, after_ms);
-        rig_off(rig, dead);
+        sim_run(sim, after_ms);
+        sim_off(sim, dead);
         (void)run_until_answered(sent, HELD_MS);
         assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
         assert_int_equal(PLAY_OWN_POINTS, answer(sent)->score);
@@ -184,10 +184,10 @@ TEST(a_message_that_is_lost_is_sent_again)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
-    rig->nodes[node].mute = true;
+    sim->nodes[node].mute = true;
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
-    rig_run(rig, 10);
-    rig->nodes[node].mute = false;
+    sim_run(sim, 10);
+    sim->nodes[node].mute = false;
     (void)run_until_answered(sent, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
@@ -196,16 +196,16 @@ TEST(a_message_that_is_lost_is_sent_again)
 TEST(without_any_leader_a_claim_is_unavailable_after_a_while)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig->silent_group = 1;
-    rig_run(rig, 2000); /* a leader without a quorum has stepped down */
+    sim->silent_group = 1;
+    sim_run(sim, 2000); /* a leader without a quorum has stepped down */
     const struct play_sent *sent = claim_at(0, 1, 0, PLAY_OWN);
     const uint32_t ms = run_until_answered(sent, 2 * HELD_MS);
     assert_int_equal(OUTCOME_UNAVAILABLE, answer(sent)->outcome);
     assert_true(ms >= HELD_MS);
     assert_false(cluster_busy(core(0)));
 
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     const struct play_sent *again = send_to(0, play_next_claim(&play, 1, 0, PLAY_OWN));
     (void)run_until_answered(again, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(again)->outcome);
@@ -215,8 +215,8 @@ TEST(without_any_leader_a_claim_is_unavailable_after_a_while)
 TEST(other_ranges_do_not_notice_a_range_without_a_leader)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig->silent_group = 1;
-    rig_run(rig, 2000);
+    sim->silent_group = 1;
+    sim_run(sim, 2000);
     const struct play_sent *stuck = claim_at(0, 1, 0, PLAY_OWN);
     for (uint32_t range = 0; range < RANGES; range++) {
         if (range == 1)
@@ -233,14 +233,14 @@ TEST(other_ranges_do_not_notice_a_range_without_a_leader)
 TEST(claims_that_meet_a_leadership_transfer_are_judged_once)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t leader = rig_leader(rig, 1), first = play.sent_count;
+    const uint32_t leader = sim_leader(sim, 1), first = play.sent_count;
     assert_int_equal(STATUS_OK, roster_order(&play, leader, MEMBER_STATE_DRAINING, true));
-    while (rig_leader(rig, 1) == leader || rig_leader(rig, 1) == RIG_NO_NODE) {
+    while (sim_leader(sim, 1) == leader || sim_leader(sim, 1) == SIM_NO_NODE) {
         for (uint32_t node = 0; node < NODES; node++)
             (void)claim_at(node, 1, node, PLAY_OWN);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_true(play.sent_count > first + NODES);
     for (uint32_t i = first; i < play.sent_count; i++) {
         assert_non_null(answer(&play.sent[i]));
@@ -256,13 +256,13 @@ TEST(a_node_that_stops_answers_what_it_forwarded)
     const uint32_t node = another(1);
     const struct play_sent *before = claim_at(node, 1, 0, PLAY_OWN);
     const struct cluster_event stop = {.kind = EVENT_STOP};
-    rig_event(rig, node, &stop);
+    sim_event(sim, node, &stop);
     assert_true(cluster_busy(core(node)));
     const struct play_sent *after = claim_at(node, 1, 1, PLAY_OWN);
     assert_int_equal(OUTCOME_UNAVAILABLE, answer(after)->outcome);
     (void)run_until_answered(before, SOON_MS);
     assert_int_equal(OUTCOME_FOUND, answer(before)->outcome);
-    rig_run(rig, 500); /* its leaderships are transferred */
+    sim_run(sim, 500); /* its leaderships are transferred */
     assert_false(cluster_busy(core(node)));
     play_fini(&play);
 }
@@ -270,7 +270,7 @@ TEST(a_node_that_stops_answers_what_it_forwarded)
 /* The client may use any node, whether or not it leads the range. */
 static uint32_t asked(uint32_t turn)
 {
-    return turn == 0 ? rig_leader(rig, 1) : another(1);
+    return turn == 0 ? sim_leader(sim, 1) : another(1);
 }
 
 static struct result claim_result(uint32_t node, uint32_t number, uint32_t seq, uint16_t treasure)
@@ -372,11 +372,11 @@ TEST(an_emoji_is_taken_with_and_without_its_variation_selector)
 TEST(an_unsolicited_result_is_dropped)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t leader = rig_leader(rig, 1);
+    const uint32_t leader = sim_leader(sim, 1);
     const uint32_t node = another(1);
-    rig->nodes[leader].mute = true; /* suppress the real result */
+    sim->nodes[leader].mute = true; /* suppress the real result */
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
-    rig_run(rig, 2);
+    sim_run(sim, 2);
     struct forwarded_result forged[3] = {
         {.number = UINT64_C(1) << 40 | 1 << 16, .judged = true},   /* names another action */
         {.number = 12345, .judged = true},                         /* no such slot */
@@ -386,15 +386,15 @@ TEST(an_unsolicited_result_is_dropped)
                                     .results = {.list = forged, .count = 3}};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
-        .received = {.node = rig->members[leader].id,
-                     .boot = rig->nodes[leader].boot,
-                     .stamp = hlc_from_us(RIG_START_US + rig->now_us),
+        .received = {.node = sim->members[leader].id,
+                     .boot = sim->nodes[leader].boot,
+                     .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                      .message = &message},
     };
-    const uint32_t before = rig->reply_count;
-    rig_event(rig, node, &event);
-    assert_int_equal(before, rig->reply_count);
-    rig->nodes[leader].mute = false;
+    const uint32_t before = sim->reply_count;
+    sim_event(sim, node, &event);
+    assert_int_equal(before, sim->reply_count);
+    sim->nodes[leader].mute = false;
     (void)run_until_answered(sent, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
@@ -406,8 +406,8 @@ TEST(forwards_in_flight_are_bounded)
     enum { CAPACITY = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
-    rig->nodes[node].mute = true; /* drop everything it sends */
-    rig->nodes[node].deaf = true;
+    sim->nodes[node].mute = true; /* drop everything it sends */
+    sim->nodes[node].deaf = true;
     static struct action actions[REQUEST];
     for (uint32_t i = 0; i < REQUEST; i++) {
         actions[i] = play_next_claim(&play, 1, 0, PLAY_OWN)->action;
@@ -415,14 +415,14 @@ TEST(forwards_in_flight_are_bounded)
     }
     uint32_t sent = 0;
     while (sent + REQUEST <= CAPACITY) {
-        rig_send(rig, node, ++play.token, actions, REQUEST);
+        sim_send(sim, node, ++play.token, actions, REQUEST);
         sent += REQUEST;
     }
-    assert_int_equal(0, rig->reply_count);
-    rig_send(rig, node, ++play.token, actions, REQUEST);
-    assert_int_equal(sent + REQUEST - CAPACITY, rig->reply_count);
-    for (uint32_t i = 0; i < rig->reply_count; i++)
-        assert_int_equal(OUTCOME_UNAVAILABLE, rig->replies[i].result.outcome);
+    assert_int_equal(0, sim->reply_count);
+    sim_send(sim, node, ++play.token, actions, REQUEST);
+    assert_int_equal(sent + REQUEST - CAPACITY, sim->reply_count);
+    for (uint32_t i = 0; i < sim->reply_count; i++)
+        assert_int_equal(OUTCOME_UNAVAILABLE, sim->replies[i].result.outcome);
     play_fini(&play);
 }
 
@@ -432,29 +432,29 @@ TEST(forwards_in_flight_are_bounded)
 static void begin_with_outsider(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 4, 1, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig_found(rig, 3);
+    sim_init_empty(sim, 4, 1, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim_found(sim, 3);
     roster_add(&play, OUTSIDER, 0);
     play_begin(&play, play_hunt(SUPPLY));
     assert_false(roster_holds(&play, OUTSIDER, 0));
     for (uint32_t i = 0; cluster_range_leader(core(OUTSIDER), 0) == 0; i++) {
         assert_true(i < PLAY_EACH);
         (void)run_until_answered(claim_at(OUTSIDER, 0, i, PLAY_OWN + 1), SOON_MS);
-        rig_run(rig, LEADERS_TURN_MS);
+        sim_run(sim, LEADERS_TURN_MS);
     }
 }
 
 static uint32_t forwarded;
 static uint64_t forwarded_number;
 
-static enum rig_fate count_forwarded(const struct message *message)
+static enum sim_fate count_forwarded(const struct message *message)
 {
     if (message->kind == MESSAGE_FORWARD) {
         forwarded += message->forward.count;
         forwarded_number = message->forward.list[0].number;
     }
-    return RIG_ARRIVES;
+    return SIM_ARRIVES;
 }
 
 /* The holders of the range still name the dead leader, and a node without a replica believes them.
@@ -463,15 +463,15 @@ TEST(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead)
 {
     enum { CLAIMS = 50, WAIT_MS = 200 };
     begin_with_outsider();
-    const uint32_t leader = rig_leader(rig, 0);
-    rig->silent_group = 0;
-    rig_off(rig, leader);
-    rig_run(rig, 300);
+    const uint32_t leader = sim_leader(sim, 0);
+    sim->silent_group = 0;
+    sim_off(sim, leader);
+    sim_run(sim, 300);
     forwarded = 0;
-    rig->fate = count_forwarded;
+    sim->fate = count_forwarded;
     for (uint32_t i = 0; i < CLAIMS; i++)
         (void)claim_at(OUTSIDER, 0, i, PLAY_OWN);
-    rig_run(rig, WAIT_MS);
+    sim_run(sim, WAIT_MS);
     assert_in_range(forwarded, CLAIMS, 2 * CLAIMS * (WAIT_MS / LEADERS_TURN_MS + 1));
     play_fini(&play);
 }
@@ -479,21 +479,21 @@ TEST(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead)
 TEST(a_repeatedly_redirected_claim_backs_off)
 {
     begin_with_outsider();
-    uint32_t asked = rig_leader(rig, 0);
+    uint32_t asked = sim_leader(sim, 0);
     forwarded = 0;
-    rig->fate = count_forwarded;
+    sim->fate = count_forwarded;
     const struct play_sent *sent = claim_at(OUTSIDER, 0, 0, PLAY_OWN);
     for (uint64_t term = 100; term < 200; term++) {
         const uint32_t named = (asked + 1) % NODES;
         const struct forwarded_result redirect = {
-            .number = forwarded_number, .leader = {.node = rig->members[named].id, .term = term}};
+            .number = forwarded_number, .leader = {.node = sim->members[named].id, .term = term}};
         const struct message message = {.kind = MESSAGE_RESULTS,
                                         .results = {.list = &redirect, .count = 1}};
         const struct cluster_event event = {.kind = EVENT_MESSAGE,
-                                            .received = {.node = rig->members[asked].id,
-                                                         .boot = rig->nodes[asked].boot,
+                                            .received = {.node = sim->members[asked].id,
+                                                         .boot = sim->nodes[asked].boot,
                                                          .message = &message}};
-        rig_event(rig, OUTSIDER, &event);
+        sim_event(sim, OUTSIDER, &event);
         asked = named;
     }
     assert_int_equal(3, forwarded);
@@ -506,16 +506,16 @@ TEST(a_repeatedly_redirected_claim_backs_off)
 TEST(during_an_election_a_hint_gives_the_old_leader_its_own_term)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t dead = rig_leader(rig, 1);
-    const uint64_t dead_id = rig->members[dead].id;
-    struct cluster *core = rig->nodes[another(1)].core;
+    const uint32_t dead = sim_leader(sim, 1);
+    const uint64_t dead_id = sim->members[dead].id;
+    struct cluster *core = sim->nodes[another(1)].core;
     const uint64_t term = cluster_range_term(core, 1);
     router_learn(&core->router, 1, dead_id, term);
-    rig_off(rig, dead);
+    sim_off(sim, dead);
     struct forwarded_result hint = {.leader.node = dead_id};
     for (uint32_t ms = 0; hint.leader.node == dead_id; ms++) {
         assert_true(ms < HELD_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
         leaders_fill_hint(core, 1, &hint);
         assert_int_equal(hint.leader.node == dead_id, hint.leader.term == term);
     }

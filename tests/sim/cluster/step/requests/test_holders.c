@@ -36,40 +36,40 @@ static void drain_stranger(void)
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
         .member_state = {.token = ++play.token,
-                         .node = rig->members[STRANGER].id,
+                         .node = sim->members[STRANGER].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
     if (cluster_level(stranger()) < LEVEL_MOVES)
         return;
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &event);
-    rig_run(rig, 1000);
-    RIG_POLL(rig, rig->nodes[STRANGER].disk.group_count == 0 && grown(), GROWN_MS, 10);
-    rig_run(rig, 3000); /* leaders spread */
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
+    sim_run(sim, 1000);
+    SIM_POLL(sim, sim->nodes[STRANGER].disk.group_count == 0 && grown(), GROWN_MS, 10);
+    sim_run(sim, 3000); /* leaders spread */
 }
 
 /* Level 0 is the newest. */
 static void begin(uint32_t level)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone_at(rig, level, NODES, 3, RANGES, EPOCH_MS);
-    rig_settle(rig);
+    sim_init_alone_at(sim, level, NODES, 3, RANGES, EPOCH_MS);
+    sim_settle(sim);
     play_find_players(&play);
     for (uint32_t node = 1; node < STRANGER; node++)
-        rig_join(rig, node, 0);
-    RIG_POLL(rig, grown(), GROWN_MS, 10);
-    rig_join(rig, STRANGER, 0);
-    rig_run(rig, HEARD_MS);
+        sim_join(sim, node, 0);
+    SIM_POLL(sim, grown(), GROWN_MS, 10);
+    sim_join(sim, STRANGER, 0);
+    sim_run(sim, HEARD_MS);
     drain_stranger();
-    rig_settle(rig);
+    sim_settle(sim);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_null(cluster_range_state(stranger(), range));
 }
 
 static uint64_t id_of(uint32_t node)
 {
-    return rig->members[node].id;
+    return sim->members[node].id;
 }
 
 /* A claim through this node reveals the leader. Leadership is then transferred, and no further
@@ -78,21 +78,21 @@ TEST(a_new_leader_is_found_without_a_claim)
 {
     begin(0);
     const uint32_t range = 1;
-    const uint32_t home = rig_leader(rig, range);
-    rig_off(rig, home);
-    rig_run(rig, AWAY_MS);
+    const uint32_t home = sim_leader(sim, range);
+    sim_off(sim, home);
+    sim_run(sim, AWAY_MS);
     struct play_sent *sent = play_next_claim(&play, range, 0, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, STRANGER, sent->token, &sent->action, 1);
-    rig_run(rig, AWAY_MS);
+    sim_send(sim, STRANGER, sent->token, &sent->action, 1);
+    sim_run(sim, AWAY_MS);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
-    const uint32_t deputy = rig_leader(rig, range);
+    const uint32_t deputy = sim_leader(sim, range);
     assert_int_not_equal(deputy, home);
     assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(deputy));
 
-    rig_restart(rig, home);
-    RIG_POLL(rig, rig_leader(rig, range) == home, GROWN_MS, 10);
-    rig_run(rig, HEARD_MS);
+    sim_restart(sim, home);
+    SIM_POLL(sim, sim_leader(sim, range) == home, GROWN_MS, 10);
+    sim_run(sim, HEARD_MS);
     assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(home));
     play_fini(&play);
 }
@@ -110,12 +110,12 @@ TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
 {
     begin(0);
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
-    RIG_AWAIT(rig, first_held() < RANGES, GROWN_MS);
+    SIM_AWAIT(sim, first_held() < RANGES, GROWN_MS);
     const uint32_t range = first_held();
-    rig->nodes[STRANGER].deaf_to = range;
+    sim->nodes[STRANGER].deaf_to = range;
     for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
-        assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(rig_leader(rig, range)));
-        rig_run(rig, 10);
+        assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(sim_leader(sim, range)));
+        sim_run(sim, 10);
     }
     assert_int_equal(cluster_applied(stranger(), range), 0);
     play_fini(&play);
@@ -125,8 +125,8 @@ static void assert_second_hop_reaches_the_leader(void)
 {
     for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
         assert_int_equal(cluster_system_second_hop(stranger()),
-                         id_of(rig_leader(rig, GROUP_SYSTEM)));
-        rig_run(rig, 10);
+                         id_of(sim_leader(sim, GROUP_SYSTEM)));
+        sim_run(sim, 10);
     }
 }
 
@@ -136,11 +136,11 @@ TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
     assert_null(replicas_group(stranger(), GROUP_SYSTEM));
     assert_second_hop_reaches_the_leader();
 
-    const uint32_t follower = (rig_leader(rig, GROUP_SYSTEM) + 1) % STRANGER;
+    const uint32_t follower = (sim_leader(sim, GROUP_SYSTEM) + 1) % STRANGER;
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
-    rig->nodes[STRANGER].deaf_to = GROUP_SYSTEM;
+    sim->nodes[STRANGER].deaf_to = GROUP_SYSTEM;
     assert_int_equal(roster_order(&play, follower, MEMBER_STATE_DRAINING, false), STATUS_OK);
-    RIG_AWAIT(rig, replicas_group(stranger(), GROUP_SYSTEM) != NULL, GROWN_MS);
+    SIM_AWAIT(sim, replicas_group(stranger(), GROUP_SYSTEM) != NULL, GROWN_MS);
     assert_second_hop_reaches_the_leader();
     assert_int_equal(cluster_applied(stranger(), GROUP_SYSTEM), 0);
     play_fini(&play);
@@ -160,15 +160,15 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
         const uint64_t another = cluster_scatter_node(stranger(), asked);
         assert_int_not_equal(another, 0);
         assert_int_not_equal(another, asked);
-        rig_off(rig, node);
-        rig_run(rig, HEARD_MS);
+        sim_off(sim, node);
+        sim_run(sim, HEARD_MS);
         const uint64_t next = cluster_scatter_node(stranger(), 0);
         assert_int_not_equal(next, 0);
         assert_int_not_equal(next, asked);
         assert_int_not_equal(next, id_of(STRANGER));
-        rig_restart(rig, node);
-        rig_settle(rig);
-        rig_run(rig, HEARD_MS);
+        sim_restart(sim, node);
+        sim_settle(sim);
+        sim_run(sim, HEARD_MS);
     }
     play_fini(&play);
 }
@@ -176,7 +176,7 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
 TEST(a_node_without_replicas_learns_that_all_ranges_have_leaders)
 {
     begin(0);
-    rig_run(rig, 5000);
+    sim_run(sim, 5000);
     assert_true(cluster_all_behind_since_ms(stranger()) == 0);
     play_fini(&play);
 }

@@ -64,8 +64,8 @@ static struct definition *hunt_of(uint16_t hunt, uint16_t treasures, uint32_t su
 static void publish(struct definition *definition)
 {
     play_define(&play, definition);
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
-    rig_run(rig, REPLY_MS);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
+    sim_run(sim, REPLY_MS);
 }
 
 struct setup {
@@ -86,12 +86,12 @@ static void begin(const struct setup *setup)
     const uint32_t nodes = setup->stalls ? 3 : 1;
     const uint16_t treasures = setup->treasures != 0 ? setup->treasures : 2;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, nodes, setup->stalls ? 2 : 1, setup->epoch_ms != 0 ? setup->epoch_ms : 500);
-    rig->settings.players_max = setup->players_max != 0 ? setup->players_max : 1000;
-    rig->caps = setup->caps;
-    rig->nodes[0].knows = setup->level;
-    rig->snapshot_bytes = 4000;
-    rig_found(rig, nodes);
+    sim_init_empty(sim, nodes, setup->stalls ? 2 : 1, setup->epoch_ms != 0 ? setup->epoch_ms : 500);
+    sim->settings.players_max = setup->players_max != 0 ? setup->players_max : 1000;
+    sim->caps = setup->caps;
+    sim->nodes[0].knows = setup->level;
+    sim->snapshot_bytes = 4000;
+    sim_found(sim, nodes);
     play_begin(&play, hunt_of(GREEDY, treasures, setup->supply, 0));
     if (!setup->alone)
         publish(hunt_of(HONEST, treasures, setup->supply, 0));
@@ -102,23 +102,23 @@ static void begin(const struct setup *setup)
         .kind = HUNT_SET_ORGANISER, .hunt = GREEDY, .organiser = sample_organiser(1, PLAY_EACH)};
     if (!setup->unorganised)
         assert_int_equal(play_ordered(&play, &appointment)->status, STATUS_OK);
-    rig_run(rig, REPLY_MS);
+    sim_run(sim, REPLY_MS);
     if (setup->stalls) {
         /* The announced supplies count in the backlog until every range has settled them. */
-        play_run_to_epoch(&play, rig_epoch(rig) + 6);
-        rig->silent_group = OTHER_RANGE;
+        play_run_to_epoch(&play, sim_epoch(sim) + 6);
+        sim->silent_group = OTHER_RANGE;
     }
-    rig->replied = count_reply;
-    rig->answered = count_answer;
+    sim->replied = count_reply;
+    sim->answered = count_answer;
     forget_replies();
 }
 
 /* The counts are not stored, so they must be rebuilt from a snapshot and the log. */
 static void restart(void)
 {
-    for (uint32_t node = 0; node < rig->count; node++) {
-        rig_restart(rig, node);
-        rig_run(rig, 3000);
+    for (uint32_t node = 0; node < sim->count; node++) {
+        sim_restart(sim, node);
+        sim_run(sim, 3000);
     }
 }
 
@@ -158,14 +158,14 @@ static struct action reaction_of(uint16_t hunt)
 
 static void send_action(struct action action)
 {
-    rig_send(rig, rig_leader(rig, 0), ++play.token, &action, 1);
+    sim_send(sim, sim_leader(sim, 0), ++play.token, &action, 1);
 }
 
 static enum outcome await_action(struct action action)
 {
     last_result.outcome = OUTCOME_NONE;
     send_action(action);
-    rig_run(rig, REPLY_MS);
+    sim_run(sim, REPLY_MS);
     return last_result.outcome;
 }
 
@@ -175,7 +175,7 @@ static void send_many(enum action_kind kind, uint32_t player, uint32_t count)
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     for (uint32_t i = 0; i < count; i++)
         actions[i] = kind == ACTION_CLAIM ? claim_of(GREEDY, player, i) : reaction_of(GREEDY);
-    rig_send(rig, rig_leader(rig, 0), ++play.token, actions, count);
+    sim_send(sim, sim_leader(sim, 0), ++play.token, actions, count);
 }
 
 static void add_players(uint16_t hunt, uint32_t count)
@@ -205,35 +205,35 @@ static struct correction with_long_reason(struct correction correction)
 
 static void send_correction(struct correction correction)
 {
-    rig_event(
-        rig, rig_leader(rig, 0),
+    sim_event(
+        sim, sim_leader(sim, 0),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
 }
 
 static void await_answer(void)
 {
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
 }
 
 static enum status await_correction(struct correction correction)
 {
     send_correction(correction);
     await_answer();
-    return rig->answer.status != STATUS_OK ? rig->answer.status : rig->answer.corrected.status;
+    return sim->answer.status != STATUS_OK ? sim->answer.status : sim->answer.corrected.status;
 }
 
 static void send_command(uint16_t hunt, struct player_command command)
 {
     command.hunt = hunt;
-    play_ask_player_command(&play, rig_leader(rig, 0), &command);
+    play_ask_player_command(&play, sim_leader(sim, 0), &command);
 }
 
 static enum status await_command(uint16_t hunt, struct player_command command)
 {
     send_command(hunt, command);
     await_answer();
-    return rig->answer.status != STATUS_OK ? rig->answer.status : rig->answer.done.status;
+    return sim->answer.status != STATUS_OK ? sim->answer.status : sim->answer.done.status;
 }
 
 static struct player_command erasure_of(uint32_t player, uint32_t replacement)
@@ -302,7 +302,7 @@ TEST(corrections_in_flight_count_towards_the_bound)
         send_correction(correction_of(CORRECTION_BAN, GREEDY, AUTHOR_ORGANISER));
         send_correction(correction_of(CORRECTION_UNBAN, GREEDY, AUTHOR_ORGANISER));
     }
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 128 + 32 + 1);
     play_fini(&play);
 }
@@ -362,7 +362,7 @@ TEST(corrections_in_flight_count_towards_the_bound_for_one_player)
             send_correction(correction_of(CORRECTION_BAN, GREEDY, AUTHOR_ORGANISER));
             send_correction(correction_of(CORRECTION_UNBAN, GREEDY, AUTHOR_ORGANISER));
         }
-        rig_run(rig, 500);
+        sim_run(sim, 500);
     }
     assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 1024 + 1);
     play_fini(&play);
@@ -400,7 +400,7 @@ TEST(a_desk_and_the_organiser_have_an_allowance_each_also_after_a_deletion_and_a
     assert_int_equal(await_correction(handover(CORRECTION_WITHDRAW, 0, 9999)), STATUS_OK);
     const struct hunt_command deletion = {.kind = HUNT_DELETE, .hunt = HONEST};
     assert_int_equal(play_ordered(&play, &deletion)->status, STATUS_OK);
-    RIG_AWAIT(rig, usage(HONEST, RESOURCE_CORRECTIONS) == 0, 20000);
+    SIM_AWAIT(sim, usage(HONEST, RESOURCE_CORRECTIONS) == 0, 20000);
     exhaust_desk(1);
     assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 128 + 32);
     restart();
@@ -440,13 +440,13 @@ TEST(a_desks_corrections_in_flight_count_towards_its_bounds)
         send_correction(handover(CORRECTION_ADJUST, 0, 0));
         send_correction(handover(CORRECTION_WITHDRAW, 0, 0));
     }
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 2 * 3 + 1);
     for (uint32_t i = 1; i < 300; i++) {
         send_correction(handover(CORRECTION_ADJUST, 0, i));
         send_correction(handover(CORRECTION_WITHDRAW, 0, i));
     }
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_int_equal(usage(GREEDY, RESOURCE_CORRECTIONS), 128 + 32);
     play_fini(&play);
 }
@@ -513,7 +513,7 @@ TEST(racing_an_erasure_creates_one_player_at_most)
         send_action(claim);
         send_command(GREEDY, play_naming(player, "Ada"));
     }
-    rig_run(rig, 2500);
+    sim_run(sim, 2500);
     assert_int_equal(usage(GREEDY, RESOURCE_PLAYERS), 2);
     assert_int_equal(await_command(GREEDY, play_naming(player, "Ada")), STATUS_INVALID);
 
@@ -567,7 +567,7 @@ TEST(finds_follow_the_number_of_an_organisers_players)
     for (int edition = 1; edition <= 3; edition++) {
         publish(hunt_of(GREEDY, TREASURES, 0, edition));
         send_many(ACTION_CLAIM, 0, TREASURES);
-        rig_run(rig, REPLY_MS);
+        sim_run(sim, REPLY_MS);
     }
     assert_int_equal(outcomes[OUTCOME_FOUND], BOUND);
     assert_int_equal(outcomes[OUTCOME_UNAVAILABLE], 1 + 3 * TREASURES - BOUND);
@@ -587,7 +587,7 @@ static uint32_t find_all(const struct setup *setup)
     begin(setup);
     for (uint32_t player = 0; player < 10; player++) {
         send_many(ACTION_CLAIM, player, setup->treasures);
-        rig_run(rig, REPLY_MS);
+        sim_run(sim, REPLY_MS);
     }
     return engine_usage(play_leading(&play, 0), RESOURCE_FINDS).capacity;
 }
@@ -626,11 +626,11 @@ TEST(no_finds_are_kept_for_a_deleted_hunt)
 /* Sends them all at once, early in an epoch. */
 static void flood_with_reactions(uint32_t requests)
 {
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_run(rig, REPLY_MS);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_run(sim, REPLY_MS);
     for (uint32_t i = 0; i < requests; i++)
         send_many(ACTION_REACTION, 0, ACTIONS_PER_REQUEST_MAX);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
 }
 
 TEST(a_hunt_gets_its_share_of_an_epochs_reactions)
@@ -644,8 +644,8 @@ TEST(a_hunt_gets_its_share_of_an_epochs_reactions)
     assert_int_equal(await_action(judged), OUTCOME_REACTED);
     assert_int_equal(await_action(reaction_of(GREEDY)), OUTCOME_UNAVAILABLE);
     assert_int_equal(await_action(reaction_of(HONEST)), OUTCOME_REACTED);
-    play_run_to_epoch(&play, rig_epoch(rig) + 1);
-    rig_run(rig, 200);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    sim_run(sim, 200);
     assert_int_equal(await_action(reaction_of(GREEDY)), OUTCOME_REACTED);
     play_fini(&play);
 }
@@ -692,7 +692,7 @@ TEST(a_hunt_gets_its_share_of_the_backlog)
                           .caps.backlog_bytes = BACKLOG_BYTES});
     for (uint32_t player = 0; player < 20; player++) {
         send_many(ACTION_CLAIM, player, TREASURES);
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     /* The claims have exceeded the budget of the reactions, which must still pass. */
     assert_share(outcomes[OUTCOME_PENDING] * sizeof(struct ledger_claim), 2 * BACKLOG_BYTES, 100);
@@ -702,14 +702,14 @@ TEST(a_hunt_gets_its_share_of_the_backlog)
     assert_int_equal(await_action(reaction_of(GREEDY)), OUTCOME_UNAVAILABLE);
     assert_honest_hunt_settles(1);
 
-    rig->silent_group = RIG_NO_GROUP;
-    play_settle(&play, rig_epoch(rig) + 3);
-    play_run_to_epoch(&play, rig_epoch(rig) + 3);
-    rig->silent_group = OTHER_RANGE;
+    sim->silent_group = SIM_NO_GROUP;
+    play_settle(&play, sim_epoch(sim) + 3);
+    play_run_to_epoch(&play, sim_epoch(sim) + 3);
+    sim->silent_group = OTHER_RANGE;
     forget_replies();
     for (uint32_t i = 0; i < 10; i++) {
         send_many(ACTION_REACTION, 0, 300);
-        rig_run(rig, 300);
+        sim_run(sim, 300);
     }
     assert_share(outcomes[OUTCOME_REACTED] * sizeof(struct ledger_reaction), BACKLOG_BYTES, 100);
     assert_honest_hunt_settles(2);
@@ -733,14 +733,14 @@ static void send_query(uint16_t hunt)
 {
     const struct query query = {
         .kind = QUERY_FINDERS, .token = ++play.token, .hunt = hunt, .limit = 1};
-    rig_ask(rig, rig_leader(rig, 0), &query);
+    sim_ask(sim, sim_leader(sim, 0), &query);
 }
 
 /* No time passes, so nothing leaves the queue, and only rejections are answered. */
 static void assert_queue_is_shared(void (*send)(uint16_t hunt), uint32_t capacity)
 {
     begin(&(struct setup){.stalls = true});
-    RIG_AWAIT(rig, rig_leader(rig, OTHER_RANGE) == RIG_NO_NODE, 5000);
+    SIM_AWAIT(sim, sim_leader(sim, OTHER_RANGE) == SIM_NO_NODE, 5000);
     for (uint32_t i = 0; i < capacity; i++)
         send(GREEDY);
     assert_share(capacity - statuses[STATUS_FULL], capacity, 1);
@@ -748,7 +748,7 @@ static void assert_queue_is_shared(void (*send)(uint16_t hunt), uint32_t capacit
     for (uint32_t i = 0; i < capacity / 11; i++)
         send(HONEST);
     assert_int_equal(statuses[STATUS_FULL], 0);
-    rig_run(rig, 4000);
+    sim_run(sim, 4000);
     send(GREEDY);
     assert_int_equal(statuses[STATUS_FULL], 0);
     play_fini(&play);

@@ -20,30 +20,30 @@ static struct definition *hunt_with(struct entrance join)
 
 static void begin(struct entrance join)
 {
-    rig_init_taking(rig, NODES, RANGES, EPOCH_MS, 2048);
+    sim_init_with_snapshots(sim, NODES, RANGES, EPOCH_MS, 2048);
     play_begin(&play, hunt_with(join));
 }
 
 static void change(struct entrance join)
 {
     play_define(&play, hunt_with(join));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch + 1);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
 }
 
 static const struct query_reply *answered(void)
 {
-    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
         assert_true(ms <= HELD_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    return &rig->answer;
+    return &sim->answer;
 }
 
 static enum status command(uint32_t node, struct player_command what)
 {
     play_ask_player_command(&play, node, &what);
     assert_int_equal(answered()->status, STATUS_OK);
-    return rig->answer.done.status;
+    return sim->answer.done.status;
 }
 
 static struct player_command entry(uint32_t range, uint32_t number)
@@ -60,8 +60,8 @@ static enum status join(uint32_t range, uint32_t number)
 static void send_correction(enum correction_kind kind, uint32_t range, uint32_t number)
 {
     const struct correction correction = {.kind = kind, .player = play.players[range][number]};
-    rig_event(
-        rig, rig_leader(rig, range),
+    sim_event(
+        sim, sim_leader(sim, range),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.token = ++play.token, .correction = &correction}});
 }
@@ -70,7 +70,7 @@ static enum status correct(enum correction_kind kind, uint32_t range, uint32_t n
 {
     send_correction(kind, range, number);
     assert_int_equal(answered()->status, STATUS_OK);
-    return rig->answer.corrected.status;
+    return sim->answer.corrected.status;
 }
 
 /* Takes all of a hunt's three places in range 0. */
@@ -113,16 +113,16 @@ TEST(at_most_32_joins_wait_for_a_place_to_be_released)
     enum { WAITING = 32, JOINS = 50 };
     begin((struct entrance){.max = 3, .reuse = true});
     fill_three();
-    const uint32_t before = rig->answer_count;
-    rig->answered = expect_hunt_full;
+    const uint32_t before = sim->answer_count;
+    sim->answered = expect_hunt_full;
     for (uint32_t number = 0; number < JOINS; number++) {
         const struct player_command joining = entry(1, number);
-        play_ask_player_command(&play, rig_leader(rig, 1), &joining);
+        play_ask_player_command(&play, sim_leader(sim, 1), &joining);
     }
-    rig_run(rig, 100);
-    assert_int_equal(rig->answer_count - before, JOINS - WAITING);
-    rig_run(rig, 1000);
-    assert_int_equal(rig->answer_count - before, JOINS);
+    sim_run(sim, 100);
+    assert_int_equal(sim->answer_count - before, JOINS - WAITING);
+    sim_run(sim, 1000);
+    assert_int_equal(sim->answer_count - before, JOINS);
     play_fini(&play);
 }
 
@@ -147,7 +147,7 @@ TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
     begin((struct entrance){.max = 3, .reuse = true});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
-    rig->silent_group = GROUP_SYSTEM;
+    sim->silent_group = GROUP_SYSTEM;
     send_correction(CORRECTION_UNBAN, 0, 0);
     assert_int_equal(answered()->status, STATUS_NOT_LEADER);
     play_fini(&play);
@@ -189,10 +189,10 @@ static uint32_t count_on_boards(void)
     return count;
 }
 
-static enum rig_fate quota_messages_are_unreliable(const struct message *message)
+static enum sim_fate quota_messages_are_unreliable(const struct message *message)
 {
-    static const enum rig_fate fates[] = {RIG_LOST, RIG_TWICE, RIG_LATE, RIG_ARRIVES};
-    return message->kind == MESSAGE_QUOTA_REQUEST ? fates[rig->now_us / 7000 % 4] : RIG_ARRIVES;
+    static const enum sim_fate fates[] = {SIM_LOST, SIM_TWICE, SIM_LATE, SIM_ARRIVES};
+    return message->kind == MESSAGE_QUOTA_REQUEST ? fates[sim->now_us / 7000 % 4] : SIM_ARRIVES;
 }
 
 static void send_at_random(struct rng *rng)
@@ -213,22 +213,22 @@ TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
         rng_init(&rng, seed);
         print_message("seed %u\n", (unsigned)seed);
         begin((struct entrance){.max = MAX, .reuse = true});
-        rig->fate = quota_messages_are_unreliable;
+        sim->fate = quota_messages_are_unreliable;
         for (uint32_t round = 0; round < 60; round++) {
             for (uint32_t i = 0; i < 6; i++)
                 send_at_random(&rng);
-            rig_run(rig, (uint32_t)rng_between(&rng, 1, 100));
+            sim_run(sim, (uint32_t)rng_between(&rng, 1, 100));
             if (rng_chance(&rng, 1, 10)) {
                 const uint32_t node = (uint32_t)rng_below(&rng, NODES);
-                rig_off(rig, node);
-                rig_restart(rig, node);
-                rig_run(rig, 1000);
-                rig_settle(rig);
+                sim_off(sim, node);
+                sim_restart(sim, node);
+                sim_run(sim, 1000);
+                sim_settle(sim);
             }
             assert_true(count_on_boards() <= MAX);
         }
         /* No place was lost either. */
-        rig_run(rig, HELD_MS);
+        sim_run(sim, HELD_MS);
         for (uint32_t i = 0; i < RANGES * MAX; i++)
             (void)join(i % RANGES, 10 + i / RANGES);
         assert_int_equal(count_on_boards(), MAX);
@@ -273,7 +273,7 @@ TEST(a_rename_in_flight_does_not_undo_the_removal_of_a_name)
     rename.generation = 1;
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(command(0, rename), STATUS_OK);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     play_ask_player_command(&play, leader, &removal);
     assert_int_equal(command(leader, rename), STATUS_LOCKED);
     assert_int_equal(command((leader + 1) % NODES, rename), STATUS_LOCKED);

@@ -22,15 +22,15 @@ static struct definition *limited_to(uint32_t max)
 static void set_max(uint32_t max)
 {
     play_define(&play, limited_to(max));
-    rig_run(rig, 100);
+    sim_run(sim, 100);
 }
 
 /* `level` is the highest that the nodes support; 0: the newest. */
 static void begin_at(uint32_t level, uint32_t ranges, uint32_t max)
 {
     memset(&play, 0, sizeof play);
-    rig_init_at(rig, level, 3, ranges, EPOCH_MS);
-    rig_settle(rig);
+    sim_init_at(sim, level, 3, ranges, EPOCH_MS);
+    sim_settle(sim);
     set_max(max);
 }
 
@@ -38,8 +38,8 @@ static void begin_at(uint32_t level, uint32_t ranges, uint32_t max)
 static void begin_spread(uint32_t nodes, uint32_t ranges, uint32_t max)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, nodes, 3, ranges, EPOCH_MS);
-    rig_settle(rig);
+    sim_init_alone(sim, nodes, 3, ranges, EPOCH_MS);
+    sim_settle(sim);
     play_grow(&play, nodes);
     roster_await_stable(&play);
     set_max(max);
@@ -54,22 +54,22 @@ static void send_join(uint32_t node, uint16_t hunt, uint32_t range)
         players_made++;
         memcpy(command.player.bytes, &players_made, sizeof players_made);
     } while (range != ANY_RANGE &&
-             hash_range(hash_player(&command.player), rig->settings.ranges) != range);
+             hash_range(hash_player(&command.player), sim->settings.ranges) != range);
     play_ask_player_command(&play, node, &command);
 }
 
 /* Returns STATUS_TOO_LARGE if the hunt is full, and STATUS_NOT_LEADER for a 503. */
 static enum status join_hunt(uint16_t hunt, uint32_t range)
 {
-    uint32_t node = players_made % rig->count;
-    while (rig->nodes[node].off)
-        node = (node + 1) % rig->count;
+    uint32_t node = players_made % sim->count;
+    while (sim->nodes[node].off)
+        node = (node + 1) % sim->count;
     send_join(node, hunt, range);
-    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
         assert_true(ms <= HELD_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    return rig->answer.status != STATUS_OK ? rig->answer.status : rig->answer.done.status;
+    return sim->answer.status != STATUS_OK ? sim->answer.status : sim->answer.done.status;
 }
 
 /* Returns how many join before the first is turned away. */
@@ -86,7 +86,7 @@ static uint32_t fill(uint32_t range)
 static uint32_t fill_every_range(void)
 {
     uint32_t joined = 0;
-    for (uint32_t range = 0; range < rig->settings.ranges; range++)
+    for (uint32_t range = 0; range < sim->settings.ranges; range++)
         joined += fill(range);
     return joined;
 }
@@ -148,10 +148,10 @@ TEST(a_rush_takes_every_place_and_no_more)
     enum { MAX = 100, JOINS = 180 };
     begin_at(0, 16, MAX);
     admitted = turned_away = 0;
-    rig->answered = count_answer;
+    sim->answered = count_answer;
     for (uint32_t i = 0; i < JOINS; i++)
         send_join(i % 3, PLAY_HUNT, i % 4);
-    rig_run(rig, HELD_MS);
+    sim_run(sim, HELD_MS);
     assert_int_equal(admitted, MAX);
     assert_int_equal(turned_away, JOINS - MAX);
 }
@@ -162,13 +162,13 @@ TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group)
     enum { RANGES = 8, MAX = 50, JOINS = 60 };
     begin_spread(6, RANGES, MAX);
     uint32_t range = 0;
-    while (roster_holds(&play, rig_leader(rig, range), GROUP_SYSTEM))
+    while (roster_holds(&play, sim_leader(sim, range), GROUP_SYSTEM))
         assert_true(++range < RANGES);
     admitted = turned_away = 0;
-    rig->answered = count_answer;
+    sim->answered = count_answer;
     for (uint32_t i = 0; i < JOINS; i++)
         send_join(i % 6, PLAY_HUNT, range);
-    rig_run(rig, HELD_MS / 2);
+    sim_run(sim, HELD_MS / 2);
     assert_int_equal(admitted, MAX);
     assert_int_equal(turned_away, JOINS - MAX);
 }
@@ -177,13 +177,13 @@ TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away)
 {
     begin_at(0, 4, 40);
     assert_int_equal(fill(0), 40);
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     const uint64_t system_end = play_log_end(&play, 0, GROUP_SYSTEM);
     const uint32_t returns = play_count_records(&play, 0, 1, 1, RECORD_RETURN);
     assert_int_equal(returns, 1);
     for (uint32_t i = 0; i < 20; i++) {
         assert_int_equal(fill_every_range(), 0);
-        rig_run(rig, 100);
+        sim_run(sim, 100);
     }
     assert_int_equal(play_log_end(&play, 0, GROUP_SYSTEM), system_end);
     assert_int_equal(play_count_records(&play, 0, 1, 1, RECORD_RETURN), returns);
@@ -192,13 +192,13 @@ TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away)
 TEST(returned_places_survive_snapshots_and_a_restart)
 {
     memset(&play, 0, sizeof play);
-    rig_init_taking(rig, 3, 4, EPOCH_MS, 256);
-    rig_settle(rig);
+    sim_init_with_snapshots(sim, 3, 4, EPOCH_MS, 256);
+    sim_settle(sim);
     set_max(200);
     set_max(12);
     join_some(5);
-    rig_run(rig, 10 * EPOCH_MS);
-    assert_true(disk_find(&rig->nodes[0].disk, 0)->snapshot_index > 0);
+    sim_run(sim, 10 * EPOCH_MS);
+    assert_true(disk_find(&sim->nodes[0].disk, 0)->snapshot_index > 0);
     play_power_off(&play);
     play_power_on(&play);
     assert_int_equal(fill(ANY_RANGE), 7);
@@ -208,13 +208,13 @@ TEST(returned_places_survive_snapshots_and_a_restart)
 TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage)
 {
     begin_at(0, 4, 16);
-    rig->silent_group = 3; /* it keeps its two places */
+    sim->silent_group = 3; /* it keeps its two places */
     for (uint32_t i = 0; i < 14; i++)
         assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_OK);
     assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_NOT_LEADER);
-    rig_run(rig, HELD_MS); /* the leader's copy of that join expires too */
-    rig->silent_group = RIG_NO_GROUP;
-    rig_settle(rig);
+    sim_run(sim, HELD_MS); /* the leader's copy of that join expires too */
+    sim->silent_group = SIM_NO_GROUP;
+    sim_settle(sim);
     assert_int_equal(fill(0), 2);
 }
 
@@ -239,47 +239,47 @@ TEST(only_the_places_of_a_lost_range_stay_unused)
                 healthy = range;
         }
     }
-    rig_off(rig, dead[0]);
-    rig_off(rig, dead[1]);
-    rig_run(rig, NOTICED_MS);
+    sim_off(sim, dead[0]);
+    sim_off(sim, dead[1]);
+    sim_run(sim, NOTICED_MS);
     assert_int_equal(fill(healthy), MAX - lost * HELD);
-    rig_restart(rig, dead[0]);
-    rig_settle(rig);
-    rig_run(rig, NOTICED_MS);
+    sim_restart(sim, dead[0]);
+    sim_settle(sim);
+    sim_run(sim, NOTICED_MS);
     assert_int_equal(fill(healthy), lost * HELD);
 }
 
-static enum rig_fate lose_requests_of_first_hunt(const struct message *message)
+static enum sim_fate lose_requests_of_first_hunt(const struct message *message)
 {
     return message->kind == MESSAGE_QUOTA_REQUEST && message->quota_request.hunt == PLAY_HUNT
-               ? RIG_LOST
-               : RIG_ARRIVES;
+               ? SIM_LOST
+               : SIM_ARRIVES;
 }
 
 TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
 {
     enum { OTHER = 1 };
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, 3, 4, EPOCH_MS);
-    rig->spread_after_ms = 100;
-    rig_found(rig, 3);
-    rig_settle(rig);
+    sim_init_empty(sim, 3, 4, EPOCH_MS);
+    sim->spread_after_ms = 100;
+    sim_found(sim, 3);
+    sim_settle(sim);
     set_max(3);
     struct definition *other = limited_to(3);
     assert_int_equal(name_set(&other->hunt, "other", 5), STATUS_OK);
     play_define(&play, other);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     uint32_t range = 0;
-    while (rig_leader(rig, range) == rig_leader(rig, GROUP_SYSTEM))
+    while (sim_leader(sim, range) == sim_leader(sim, GROUP_SYSTEM))
         assert_true(++range < 4);
-    rig->fate = lose_requests_of_first_hunt;
-    send_join(rig_leader(rig, range), PLAY_HUNT, range);
-    send_join(rig_leader(rig, range), OTHER, range);
+    sim->fate = lose_requests_of_first_hunt;
+    send_join(sim_leader(sim, range), PLAY_HUNT, range);
+    send_join(sim_leader(sim, range), OTHER, range);
     const uint64_t token = play.token;
-    send_join(rig_leader(rig, range), PLAY_HUNT, range);
-    rig_run(rig, 500);
-    assert_int_equal(rig->answer_token, token);
-    assert_int_equal(rig->answer.done.status, STATUS_OK);
+    send_join(sim_leader(sim, range), PLAY_HUNT, range);
+    sim_run(sim, 500);
+    assert_int_equal(sim->answer_token, token);
+    assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
 
 TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder)
@@ -296,10 +296,10 @@ TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact)
     set_max(12);
     play_power_off(&play);
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].knows = 0;
+        sim->nodes[node].knows = 0;
     play_power_on(&play);
-    RIG_POLL(rig, cluster_level(core(0)) >= LEVEL_RETURNED_PLACES, 60000, 10);
-    rig_run(rig, 100);
+    SIM_POLL(sim, cluster_level(core(0)) >= LEVEL_RETURNED_PLACES, 60000, 10);
+    sim_run(sim, 100);
     assert_int_equal(fill(ANY_RANGE), 3);
     assert_int_equal(fill_every_range(), 0);
 }

@@ -49,12 +49,12 @@ static int set_up(void **state)
 {
     (void)state;
     memset(&play, 0, sizeof play);
-    rig_init_empty(rig, NODES, RANGES, EPOCH_MS);
-    rig->settings.founding_replicas = 3;
-    rig->settings.replace_after_ms = 3600 * 1000;
-    rig_found(rig, 1);
-    asking_begin(rig);
-    rig_settle(rig);
+    sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
+    sim->settings.founding_replicas = 3;
+    sim->settings.replace_after_ms = 3600 * 1000;
+    sim_found(sim, 1);
+    asking_begin(sim);
+    sim_settle(sim);
     play_grow(&play, NODES);
     roster_await_stable(&play);
     play_begin(&play, play_hunt(1));
@@ -72,7 +72,7 @@ static void switch_off(uint32_t nodes)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         if (has(nodes, node))
-            rig_off(rig, node);
+            sim_off(sim, node);
     }
 }
 
@@ -81,7 +81,7 @@ static void silence(uint32_t nodes, bool silent)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         if (has(nodes, node))
-            rig->nodes[node].mute = rig->nodes[node].deaf = silent;
+            sim->nodes[node].mute = sim->nodes[node].deaf = silent;
     }
 }
 
@@ -96,7 +96,7 @@ static const struct play_sent *send_claim(uint32_t node, uint32_t range)
 {
     struct play_sent *sent = play_next_claim(&play, range, node, PLAY_OWN);
     sent->token = ++play.token;
-    rig_send(rig, node, sent->token, &sent->action, 1);
+    sim_send(sim, node, sent->token, &sent->action, 1);
     return sent;
 }
 
@@ -111,8 +111,8 @@ static void assert_fails_at_once(uint32_t node, uint32_t range)
     assert_int_equal(play_answer(&play, send_claim(node, range))->outcome, OUTCOME_UNAVAILABLE);
     for (uint32_t i = 0; i < COMMANDS; i++) {
         send_name(node, range);
-        assert_int_equal(rig->answer_token, play.token);
-        assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
+        assert_int_equal(sim->answer_token, play.token);
+        assert_int_equal(sim->answer.status, STATUS_NOT_LEADER);
     }
 }
 
@@ -120,10 +120,10 @@ static void assert_served(uint32_t node, uint32_t range, uint32_t within_ms)
 {
     const struct play_sent *sent = send_claim(node, range);
     send_name(node, range);
-    RIG_AWAIT(rig, rig->answer_token == play.token && rig_result(rig, sent->token, 0) != NULL,
+    SIM_AWAIT(sim, sim->answer_token == play.token && sim_result(sim, sent->token, 0) != NULL,
               within_ms);
     assert_int_not_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
-    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.status, STATUS_OK);
 }
 
 /* On nodes that reach only each other, exactly the ranges without a quorum among them fail. */
@@ -146,7 +146,7 @@ TEST(requests_for_a_range_whose_nodes_died_fail_at_once)
 {
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
-    rig_run(rig, NOTICED_MS);
+    sim_run(sim, NOTICED_MS);
     assert_contained(~dead);
 }
 
@@ -154,7 +154,7 @@ TEST(requests_for_a_range_behind_a_partition_fail_at_once)
 {
     const uint32_t silent = two_of(holders[0]);
     silence(silent, true);
-    rig_run(rig, NOTICED_MS);
+    sim_run(sim, NOTICED_MS);
     assert_contained(~silent);
 }
 
@@ -162,10 +162,10 @@ TEST(requests_fail_at_once_on_a_node_that_is_cut_off)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         silence(1U << node, true);
-        rig_run(rig, NOTICED_MS);
+        sim_run(sim, NOTICED_MS);
         assert_contained(1U << node);
         silence(1U << node, false);
-        rig_run(rig, NOTICED_MS);
+        sim_run(sim, NOTICED_MS);
         assert_contained(UINT32_MAX);
     }
 }
@@ -175,10 +175,10 @@ TEST(requests_fail_at_once_in_a_minority)
     for (uint32_t node = 0; node < NODES; node++) {
         const uint32_t minority = 1U << node | 1U << (node + 1) % NODES;
         silence(~minority, true);
-        rig_run(rig, NOTICED_MS);
+        sim_run(sim, NOTICED_MS);
         assert_contained(minority);
         silence(~minority, false);
-        rig_run(rig, NOTICED_MS);
+        sim_run(sim, NOTICED_MS);
         assert_contained(UINT32_MAX);
     }
 }
@@ -188,13 +188,13 @@ TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
     const uint32_t node = lowest(~holders[0]);
     switch_off(two_of(holders[0]));
-    rig_run(rig, NOTICED_MS);
-    assert_true(asking_ask(rig, node, &awards) < SOON_MS);
+    sim_run(sim, NOTICED_MS);
+    assert_true(asking_ask(sim, node, &awards) < SOON_MS);
     assert_int_equal(heard.reply.status, STATUS_OK);
     assert_int_not_equal(heard.reply.behind_since_ms, 0);
     switch_off(1U << lowest(holders[0]));
-    rig_run(rig, NOTICED_MS);
-    assert_true(asking_ask(rig, node, &awards) < SOON_MS);
+    sim_run(sim, NOTICED_MS);
+    assert_true(asking_ask(sim, node, &awards) < SOON_MS);
     assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
     uint32_t without_replica = 0;
     for (uint32_t range = 0; range < RANGES; range++)
@@ -204,13 +204,13 @@ TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
 
 TEST(a_failover_never_makes_a_range_lost)
 {
-    const uint32_t silent = 1U << rig_leader(rig, 0);
+    const uint32_t silent = 1U << sim_leader(sim, 0);
     silence(silent, true);
     for (uint32_t ms = 0; ms < 2 * NOTICED_MS; ms += 10) {
         for (uint32_t at = 0; at < NODES * RANGES; at++)
             assert_true(has(silent, at / RANGES) ||
                         !cluster_range_lost(core(at / RANGES), at % RANGES));
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     assert_contained(~silent);
 }
@@ -219,11 +219,11 @@ TEST(requests_ride_out_a_brief_loss_of_the_quorum)
 {
     const uint32_t dead = two_of(holders[0]);
     switch_off(dead);
-    rig_run(rig, 700);
+    sim_run(sim, 700);
     const struct play_sent *sent = send_claim(lowest(~holders[0]), 0);
-    rig_restart(rig, lowest(dead));
+    sim_restart(sim, lowest(dead));
     assert_served(lowest(holders[0]), 0, HELD_MS);
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_FOUND);
 }
 
@@ -232,7 +232,7 @@ TEST(requests_ride_out_a_brief_loss_of_the_quorum)
 static bool is_among(uint64_t id, uint32_t nodes)
 {
     for (uint32_t node = 0; node < NODES; node++) {
-        if (has(nodes, node) && rig->members[node].id == id)
+        if (has(nodes, node) && sim->members[node].id == id)
             return true;
     }
     return false;
@@ -254,7 +254,7 @@ static void assert_never_chosen(uint32_t dead)
                 assert_false(is_among(leaders_to_ask(core(node), range), dead));
             }
         }
-        rig_run(rig, LEADERS_TURN_MS);
+        sim_run(sim, LEADERS_TURN_MS);
     }
 }
 
@@ -264,7 +264,7 @@ TEST(no_request_goes_to_a_dead_replica_of_the_system_group)
         const uint32_t next = 1U << lowest(system_holders & ~dead);
         dead |= next;
         switch_off(next);
-        rig_run(rig, 1500);
+        sim_run(sim, 1500);
         assert_never_chosen(dead);
     }
     /* Its copy may be stale, so it must not deny that a hunt or a token exists. */
@@ -274,18 +274,18 @@ TEST(no_request_goes_to_a_dead_replica_of_the_system_group)
 TEST(no_request_goes_to_a_dead_replica_of_a_range)
 {
     switch_off(holders[0]);
-    rig_run(rig, 1500);
+    sim_run(sim, 1500);
     assert_never_chosen(holders[0]);
 }
 
 TEST(no_summary_is_pulled_from_a_dead_node)
 {
     const uint32_t dead = lowest(holders[0]);
-    rig_off(rig, dead);
-    rig_run(rig, 1500);
-    rig->pushes_lost = true;
-    memset(rig->pulls, 0, sizeof rig->pulls);
-    rig_run(rig, 5 * EPOCH_MS);
+    sim_off(sim, dead);
+    sim_run(sim, 1500);
+    sim->pushes_lost = true;
+    memset(sim->pulls, 0, sizeof sim->pulls);
+    sim_run(sim, 5 * EPOCH_MS);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(rig->pulls[dead][node], 0);
+        assert_int_equal(sim->pulls[dead][node], 0);
 }

@@ -19,8 +19,8 @@ static uint32_t serial; /* makes each version, message and file differ from all 
 
 static uint32_t leader(void)
 {
-    const uint32_t node = rig_leader(rig, GROUP_SYSTEM);
-    assert_true(node != RIG_NO_NODE);
+    const uint32_t node = sim_leader(sim, GROUP_SYSTEM);
+    assert_true(node != SIM_NO_NODE);
     return node;
 }
 
@@ -28,19 +28,19 @@ static const struct hunt *hunt_of(uint32_t number)
 {
     char name[8];
     (void)snprintf(name, sizeof name, "h%u", (unsigned)number);
-    return system_state_find_hunt(cluster_system(rig->nodes[leader()].core), name);
+    return system_state_find_hunt(cluster_system(sim->nodes[leader()].core), name);
 }
 
 static uint64_t log_end(void)
 {
-    rig_run(rig, 5);
+    sim_run(sim, 5);
     return play_log_end(&play, leader(), GROUP_SYSTEM);
 }
 
-static const struct rig_defined *await_reply(void)
+static const struct sim_defined *await_reply(void)
 {
-    RIG_AWAIT(rig, rig->defined.token == play.token, 30000);
-    return &rig->defined;
+    SIM_AWAIT(sim, sim->defined.token == play.token, 30000);
+    return &sim->defined;
 }
 
 static void submit(uint32_t number, bool by_organiser, struct hunt_command command)
@@ -48,11 +48,11 @@ static void submit(uint32_t number, bool by_organiser, struct hunt_command comma
     command.token = ++play.token;
     command.hunt = hunt_of(number)->number;
     command.by_organiser = by_organiser;
-    rig_event(rig, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
+    sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
 /* Every hunt but ADMINS is changed by its organiser. */
-static const struct rig_defined *request(uint32_t number, struct hunt_command command)
+static const struct sim_defined *request(uint32_t number, struct hunt_command command)
 {
     submit(number, number != ADMINS, command);
     return await_reply();
@@ -88,47 +88,47 @@ static struct definition *hunt_new(uint32_t number, uint16_t treasures)
 }
 
 /* Frees the definition. */
-static const struct rig_defined *define(struct definition *definition, bool by_organiser)
+static const struct sim_defined *define(struct definition *definition, bool by_organiser)
 {
     const struct define_command command = {
         .token = ++play.token, .definition = definition, .by_organiser = by_organiser};
-    rig_event(rig, leader(), &(struct cluster_event){.kind = EVENT_DEFINE, .define = command});
+    sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_DEFINE, .define = command});
     definition_free(definition);
     return await_reply();
 }
 
-static const struct rig_defined *publish(uint32_t number, uint16_t treasures)
+static const struct sim_defined *publish(uint32_t number, uint16_t treasures)
 {
     serial++;
     return define(hunt_new(number, treasures), number != ADMINS);
 }
 
 /* Waits and returns true if the pages and cairnctl would retry after this reply by themselves. */
-static bool waits_to_retry(const struct rig_defined *reply)
+static bool waits_to_retry(const struct sim_defined *reply)
 {
     if (reply->limit == ORGANISER_LIMIT_NONE || reply->retry_after_ms > 3000)
         return false;
-    rig_run(rig, reply->retry_after_ms);
+    sim_run(sim, reply->retry_after_ms);
     return true;
 }
 
-static const struct rig_defined *publish_with_retry(uint32_t number, uint16_t treasures)
+static const struct sim_defined *publish_with_retry(uint32_t number, uint16_t treasures)
 {
-    return waits_to_retry(publish(number, treasures)) ? publish(number, treasures) : &rig->defined;
+    return waits_to_retry(publish(number, treasures)) ? publish(number, treasures) : &sim->defined;
 }
 
-static const struct rig_defined *request_with_retry(uint32_t number, struct hunt_command command)
+static const struct sim_defined *request_with_retry(uint32_t number, struct hunt_command command)
 {
-    return waits_to_retry(request(number, command)) ? request(number, command) : &rig->defined;
+    return waits_to_retry(request(number, command)) ? request(number, command) : &sim->defined;
 }
 
-static void assert_ok(const struct rig_defined *reply)
+static void assert_ok(const struct sim_defined *reply)
 {
     assert_int_equal(reply->limit, ORGANISER_LIMIT_NONE);
     assert_int_equal(reply->status, STATUS_OK);
 }
 
-static void assert_limit(const struct rig_defined *reply, enum organiser_limit limit)
+static void assert_limit(const struct sim_defined *reply, enum organiser_limit limit)
 {
     assert_int_equal(reply->status, STATUS_FULL);
     assert_int_equal(reply->limit, limit);
@@ -144,7 +144,7 @@ static void issue_link(uint32_t number, uint8_t token)
 
 static void create_hunts(uint32_t count)
 {
-    rig_settle(rig);
+    sim_settle(sim);
     for (uint32_t number = 0; number < count; number++) {
         assert_ok(define(hunt_new(number, 1), false));
         if (number != ADMINS)
@@ -155,7 +155,7 @@ static void create_hunts(uint32_t count)
 static int end(void **state)
 {
     (void)state;
-    rig_fini(rig);
+    sim_fini(sim);
     memset(&play, 0, sizeof play);
     return 0;
 }
@@ -168,31 +168,31 @@ static uint32_t use_up_changes(uint32_t number)
     uint32_t count = 0;
     while (request(number, message(++serial))->status == STATUS_OK)
         assert_true(++count < 2 * ORGANISER_CHANGES_BURST);
-    assert_limit(&rig->defined, ORGANISER_LIMIT_CHANGES);
+    assert_limit(&sim->defined, ORGANISER_LIMIT_CHANGES);
     return count;
 }
 
 static uint64_t throttled(uint32_t number)
 {
-    return cluster_throttled_changes(rig->nodes[leader()].core, hunt_of(number));
+    return cluster_throttled_changes(sim->nodes[leader()].core, hunt_of(number));
 }
 
 /* --- Rates ------------------------------------------------------------------------------------ */
 
 TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says)
 {
-    rig_init(rig, 3, 2, 1000);
+    sim_init(sim, 3, 2, 1000);
     create_hunts(3);
     assert_in_range(use_up_changes(GREEDY), ORGANISER_CHANGES_BURST, ORGANISER_CHANGES_BURST + 5);
-    const uint32_t wait_ms = rig->defined.retry_after_ms;
+    const uint32_t wait_ms = sim->defined.retry_after_ms;
     assert_in_range(wait_ms, 2, 1000 / ORGANISER_CHANGES_PER_S);
     const uint64_t before = play_log_end(&play, leader(), GROUP_SYSTEM);
     assert_limit(publish(GREEDY, 1), ORGANISER_LIMIT_CHANGES);
     assert_limit(request(GREEDY, picture(1, 100)), ORGANISER_LIMIT_CHANGES);
-    rig_run(rig, wait_ms - 1);
+    sim_run(sim, wait_ms - 1);
     assert_limit(request(GREEDY, message(++serial)), ORGANISER_LIMIT_CHANGES);
     assert_int_equal(play_log_end(&play, leader(), GROUP_SYSTEM), before);
-    rig_run(rig, 1);
+    sim_run(sim, 1);
     assert_ok(request(GREEDY, message(++serial)));
 
     assert_ok(request(GREEDY, PAUSE));
@@ -212,20 +212,20 @@ static uint64_t use_up_bytes(uint32_t number)
     uint64_t count = 0;
     while (publish_with_retry(number, LARGEST)->status == STATUS_OK)
         assert_true(++count < ORGANISER_CHANGES_BURST);
-    assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+    assert_limit(&sim->defined, ORGANISER_LIMIT_BYTES);
     return count * definition_bytes(hunt_newest_active(hunt_of(number))->definition) *
-           (1 + rig->settings.ranges);
+           (1 + sim->settings.ranges);
 }
 
 TEST(a_debt_of_bytes_stops_only_definitions_and_pictures)
 {
-    rig_init(rig, 1, 8, 1000);
+    sim_init(sim, 1, 8, 1000);
     create_hunts(3);
-    const uint64_t since_us = rig->now_us, used = use_up_bytes(GREEDY);
+    const uint64_t since_us = sim->now_us, used = use_up_bytes(GREEDY);
     const uint64_t allowed =
-        ORGANISER_BYTES_BURST(8) + ORGANISER_BYTES_PER_S * (rig->now_us - since_us) / 1000000;
+        ORGANISER_BYTES_BURST(8) + ORGANISER_BYTES_PER_S * (sim->now_us - since_us) / 1000000;
     assert_in_range(used, allowed, allowed + 10 * ORGANISER_HUNT_BYTES_MAX);
-    const uint64_t due_us = rig->now_us + UINT64_C(1000) * rig->defined.retry_after_ms;
+    const uint64_t due_us = sim->now_us + UINT64_C(1000) * sim->defined.retry_after_ms;
 
     struct definition *closed = definition_copy(hunt_newest_active(hunt_of(GREEDY))->definition);
     closed->join.closed = true;
@@ -238,13 +238,13 @@ TEST(a_debt_of_bytes_stops_only_definitions_and_pictures)
     assert_limit(
         request(GREEDY, (struct hunt_command){.kind = HUNT_RERUN, .base = hunt_of(GREEDY)->newest}),
         ORGANISER_LIMIT_BYTES);
-    rig_run(rig, (uint32_t)((due_us - rig->now_us) / 1000));
+    sim_run(sim, (uint32_t)((due_us - sim->now_us) / 1000));
     assert_ok(publish(GREEDY, LARGEST));
 }
 
 TEST(replacing_pictures_uses_up_the_bytes)
 {
-    rig_init(rig, 1, 1, 1000);
+    sim_init(sim, 1, 1, 1000);
     create_hunts(1);
     uint32_t count = 0;
     for (; request_with_retry(GREEDY, picture(count, FILE_BYTES_MAX))->status == STATUS_OK;
@@ -252,17 +252,17 @@ TEST(replacing_pictures_uses_up_the_bytes)
         const struct file_info info = sample_file(count, FILE_BYTES_MAX);
         assert_ok(request(GREEDY, (struct hunt_command){.kind = HUNT_DELETE_FILE, .file = info}));
     }
-    assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+    assert_limit(&sim->defined, ORGANISER_LIMIT_BYTES);
     const uint32_t fitting = ORGANISER_BYTES_BURST(1) / FILE_BYTES_MAX;
     assert_in_range(count, fitting, fitting + 1);
 }
 
 TEST(running_a_hunt_again_does_not_refill_its_balances)
 {
-    rig_init(rig, 1, 1, 1000);
+    sim_init(sim, 1, 1, 1000);
     create_hunts(1);
     (void)use_up_changes(GREEDY);
-    rig_run(rig, rig->defined.retry_after_ms);
+    sim_run(sim, sim->defined.retry_after_ms);
     assert_ok(request(GREEDY,
                       (struct hunt_command){.kind = HUNT_RERUN, .base = hunt_of(GREEDY)->newest}));
     assert_int_equal(hunt_of(GREEDY)->number, 1);
@@ -272,14 +272,14 @@ TEST(running_a_hunt_again_does_not_refill_its_balances)
 /* The event is much shorter than the ten minutes that the manual allows it. */
 static void hold_a_busy_event(uint32_t ranges, uint16_t treasures, uint32_t interval_ms)
 {
-    rig_init(rig, 1, ranges, 1000);
+    sim_init(sim, 1, ranges, 1000);
     create_hunts(2);
     for (uint32_t i = 0; i < 30; i++)
         assert_ok(request(HONEST, picture(i, HUNT_FILES_BYTES_MAX / 30)));
     for (uint32_t i = 0; i < 20; i++) {
         assert_ok(publish_with_retry(HONEST, treasures));
         assert_ok(request(HONEST, message(i)));
-        rig_run(rig, interval_ms);
+        sim_run(sim, interval_ms);
     }
 }
 
@@ -305,7 +305,7 @@ TEST(a_busy_event_fits_with_many_ranges)
 /* Returns the bytes that the first node has written to its logs. */
 static uint64_t written_bytes(void)
 {
-    const struct disk *disk = &rig->nodes[0].disk;
+    const struct disk *disk = &sim->nodes[0].disk;
     uint64_t bytes = 0;
     for (uint32_t i = 0; i < disk->group_count; i++) {
         for (uint32_t at = 0; at < disk->groups[i].count; at++)
@@ -318,13 +318,13 @@ static uint64_t written_bytes(void)
  * first node has written meanwhile. */
 static uint64_t publish_in_loops(uint32_t first, uint32_t count, uint32_t seconds)
 {
-    const uint64_t before = written_bytes(), until_us = rig->now_us + seconds * UINT64_C(1000000);
-    while (rig->now_us < until_us) {
+    const uint64_t before = written_bytes(), until_us = sim->now_us + seconds * UINT64_C(1000000);
+    while (sim->now_us < until_us) {
         for (uint32_t number = first; number < first + count; number++) {
             if (publish(number, LARGEST)->status != STATUS_OK)
-                assert_limit(&rig->defined, ORGANISER_LIMIT_BYTES);
+                assert_limit(&sim->defined, ORGANISER_LIMIT_BYTES);
         }
-        rig_run(rig, 100);
+        sim_run(sim, 100);
     }
     return written_bytes() - before;
 }
@@ -333,10 +333,10 @@ TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
 {
     /* With six nodes, each holds half of the ranges. */
     for (uint32_t nodes = 3; nodes <= 6; nodes += 3) {
-        rig_init_empty(rig, nodes, PACE_RANGES * nodes / 3, 1000);
-        rig->settings.founding_replicas = 3;
+        sim_init_empty(sim, nodes, PACE_RANGES * nodes / 3, 1000);
+        sim->settings.founding_replicas = 3;
         found_three_and_join(0);
-        rig_run(rig, 20000);
+        sim_run(sim, 20000);
         create_hunts(1);
         assert_in_range(publish_in_loops(GREEDY, 1, 4), 16 * MIB, (16 + 4 + 4) * MIB);
         assert_in_range(publish_in_loops(GREEDY, 1, 20), (20 - 4) * MIB, (20 + 4) * MIB);
@@ -347,7 +347,7 @@ TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
 TEST(publishing_loops_share_the_pace_and_take_turns)
 {
     enum { FIRST = ADMINS + 1, LOOPS = 3 };
-    rig_init(rig, 1, PACE_RANGES, 1000);
+    sim_init(sim, 1, PACE_RANGES, 1000);
     create_hunts(FIRST + LOOPS);
     (void)publish_in_loops(FIRST, LOOPS, 10);
     uint32_t versions[LOOPS];
@@ -360,19 +360,19 @@ TEST(publishing_loops_share_the_pace_and_take_turns)
 
 TEST(the_pace_holds_up_only_that_links_definitions_and_pictures)
 {
-    rig_init(rig, 1, 256, 1000);
+    sim_init(sim, 1, 256, 1000);
     create_hunts(3);
     assert_ok(publish(GREEDY, LARGEST));
     assert_limit(publish(GREEDY, LARGEST), ORGANISER_LIMIT_BYTES);
-    const uint64_t due_us = rig->now_us + UINT64_C(1000) * rig->defined.retry_after_ms;
+    const uint64_t due_us = sim->now_us + UINT64_C(1000) * sim->defined.retry_after_ms;
     assert_limit(request(GREEDY, picture(1, 100)), ORGANISER_LIMIT_BYTES);
     assert_ok(request(GREEDY, PAUSE));
     assert_ok(request(GREEDY, RESUME));
     for (uint32_t i = 0; i < HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX; i++)
         assert_ok(request(HONEST, picture(i, FILE_BYTES_MAX)));
     assert_ok(publish(HONEST, LARGEST));
-    assert_true(rig->now_us < due_us);
-    rig_run(rig, (uint32_t)((due_us - rig->now_us) / 1000));
+    assert_true(sim->now_us < due_us);
+    sim_run(sim, (uint32_t)((due_us - sim->now_us) / 1000));
     assert_ok(publish(GREEDY, 1));
 }
 
@@ -380,7 +380,7 @@ TEST(the_pace_holds_up_only_that_links_definitions_and_pictures)
 
 TEST(a_repeated_pause_message_or_picture_logs_nothing)
 {
-    rig_init(rig, 3, 2, 1000);
+    sim_init(sim, 3, 2, 1000);
     create_hunts(3);
     const uint32_t hunts[] = {GREEDY, ADMINS};
     for (uint32_t i = 0; i < 2; i++) {
@@ -391,7 +391,7 @@ TEST(a_repeated_pause_message_or_picture_logs_nothing)
             for (uint32_t time = 0; time < (i == 0 && j == 1 ? 2 * ORGANISER_CHANGES_BURST : 2);
                  time++) {
                 assert_ok(request(hunts[i], commands[j]));
-                assert_int_equal(rig->defined.missing_count, 0);
+                assert_int_equal(sim->defined.missing_count, 0);
             }
             assert_int_equal(log_end(), before + 1);
         }
@@ -400,59 +400,59 @@ TEST(a_repeated_pause_message_or_picture_logs_nothing)
 
 TEST(a_leader_without_a_quorum_confirms_no_repeat)
 {
-    rig_init(rig, 3, 1, 1000);
+    sim_init(sim, 3, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, message(1)));
-    rig->nodes[leader()].deaf = true;
+    sim->nodes[leader()].deaf = true;
     assert_int_equal(request(GREEDY, message(1))->status, STATUS_NOT_LEADER);
 }
 
 TEST(a_message_that_undoes_a_pending_one_is_logged)
 {
-    rig_init(rig, 3, 1, 1000);
+    sim_init(sim, 3, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, message(1)));
     submit(GREEDY, true, message(2));
     assert_ok(request(GREEDY, message(1)));
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_string_equal(hunt_of(GREEDY)->message, "1");
 }
 
 TEST(a_new_leader_confirms_a_repeated_pause_for_all_ranges)
 {
-    rig_init(rig, 3, 2, 1000);
+    sim_init(sim, 3, 2, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, PAUSE));
-    rig_run(rig, 11000);
-    rig_off(rig, leader());
-    rig_settle(rig);
+    sim_run(sim, 11000);
+    sim_off(sim, leader());
+    sim_settle(sim);
     assert_ok(request(GREEDY, PAUSE));
-    assert_int_equal(rig->defined.missing_count, 0);
+    assert_int_equal(sim->defined.missing_count, 0);
 }
 
 /* Pausing is free, so it must not be possible to log pauses that have no effect. */
 TEST(a_pause_during_a_resume_is_refused_without_an_entry)
 {
-    rig_init(rig, 1, 1, 1000);
+    sim_init(sim, 1, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, PAUSE));
     const uint64_t first = log_end() + 1;
     submit(GREEDY, true, RESUME);
     while (hunt_undecided(hunt_of(GREEDY)) == NULL)
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     assert_int_equal(request(GREEDY, PAUSE)->status, STATUS_CONFLICT);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_int_equal(play_count_records(&play, 0, GROUP_SYSTEM, first, RECORD_PAUSE), 0);
 }
 
 /* --- Shared tables ---------------------------------------------------------------------------- */
 
-/* Returns how many were accepted. They stay pending until the rig runs. */
+/* Returns how many were accepted. They stay pending until the simulation runs. */
 static uint32_t submit_until_refused(uint32_t number, bool by_organiser)
 {
     for (uint32_t count = 0;; count++) {
         submit(number, by_organiser, message(++serial));
-        if (rig->defined.token == play.token)
+        if (sim->defined.token == play.token)
             return count;
     }
 }
@@ -461,15 +461,15 @@ TEST(organisers_leave_pending_requests_for_each_other_and_the_administrator)
 {
     enum { GREEDY_ONES = SYSTEM_REQUESTS_MAX / 2 / ORGANISER_REQUESTS_MAX };
     enum { SERVED = GREEDY_ONES + SYSTEM_REQUESTS_MAX / 4 };
-    rig_init(rig, 1, 1, 1000);
+    sim_init(sim, 1, 1, 1000);
     create_hunts(ADMINS + 1 + SERVED + 1);
     for (uint32_t i = 0; i <= SERVED; i++) {
         const uint32_t share = i < GREEDY_ONES ? ORGANISER_REQUESTS_MAX : i < SERVED;
         assert_int_equal(submit_until_refused(ADMINS + 1 + i, true), share);
-        assert_limit(&rig->defined, ORGANISER_LIMIT_REQUESTS);
+        assert_limit(&sim->defined, ORGANISER_LIMIT_REQUESTS);
     }
     assert_int_equal(submit_until_refused(ADMINS, false), SYSTEM_REQUESTS_MAX / 4);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     assert_ok(request(HONEST, message(++serial)));
 }
 
@@ -477,7 +477,7 @@ TEST(organisers_leave_a_quarter_of_the_space_for_pictures)
 {
     enum { EACH = HUNT_FILES_BYTES_MAX / FILE_BYTES_MAX };
     enum { FULL_HUNTS = ORGANISERS_FILES_BYTES_MAX / HUNT_FILES_BYTES_MAX };
-    rig_init(rig, 1, 1, 1000);
+    sim_init(sim, 1, 1, 1000);
     create_hunts(ADMINS + 1 + FULL_HUNTS);
     for (uint32_t i = 0; i < EACH * FULL_HUNTS; i++)
         assert_ok(request(ADMINS + 1 + i / EACH, picture(i, FILE_BYTES_MAX)));
@@ -496,44 +496,44 @@ static uint32_t versions_waiting_in_range(void)
 static uint32_t publish_in_a_loop_beside_other_hunts(uint32_t level)
 {
     uint32_t accepted = 0;
-    rig_init_at(rig, level, 3, 2, EPOCH_MS_MAX);
+    sim_init_at(sim, level, 3, 2, EPOCH_MS_MAX);
     create_hunts(3);
     assert_ok(request(ADMINS, PAUSE));
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     for (uint32_t i = 0; i < COMING_MAX + 10; i++)
         accepted += publish(GREEDY, 1)->status == STATUS_OK;
-    const struct rig_defined last = rig->defined;
+    const struct sim_defined last = sim->defined;
     assert_ok(publish(HONEST, 1));
     assert_ok(request(ADMINS, RESUME));
-    assert_int_equal(rig->defined.missing_count, 0);
+    assert_int_equal(sim->defined.missing_count, 0);
     submit(GREEDY, false, (struct hunt_command){.kind = HUNT_DELETE});
     assert_ok(await_reply());
-    assert_int_equal(rig->defined.missing_count, 0);
-    assert_int_equal(rig_epoch(rig), epoch);
-    rig->defined = last;
+    assert_int_equal(sim->defined.missing_count, 0);
+    assert_int_equal(sim_epoch(sim), epoch);
+    sim->defined = last;
     return accepted;
 }
 
 TEST(a_publishing_loop_blocks_no_other_hunt)
 {
     assert_int_equal(publish_in_a_loop_beside_other_hunts(0), COMING_MAX + 10);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     assert_int_equal(versions_waiting_in_range(), 4); /* one each, and the tombstone */
 }
 
 TEST(a_publishing_loop_is_stopped_in_time_with_two_phase_rollouts)
 {
-    assert_int_equal(publish_in_a_loop_beside_other_hunts(RIG_TWO_PHASE),
+    assert_int_equal(publish_in_a_loop_beside_other_hunts(SIM_TWO_PHASE),
                      ORGANISER_VERSIONS_MAX - 1);
-    assert_limit(&rig->defined, ORGANISER_LIMIT_VERSIONS);
+    assert_limit(&sim->defined, ORGANISER_LIMIT_VERSIONS);
 }
 
 TEST(with_two_phase_rollouts_a_resume_costs_the_definition)
 {
-    rig_init_empty(rig, 1, 2, 1000);
-    rig->nodes[0].knows = RIG_TWO_PHASE;
-    rig->caps.organiser_bytes = 3 * ORGANISER_HUNT_BYTES_MAX;
-    rig_found(rig, 1);
+    sim_init_empty(sim, 1, 2, 1000);
+    sim->nodes[0].knows = SIM_TWO_PHASE;
+    sim->caps.organiser_bytes = 3 * ORGANISER_HUNT_BYTES_MAX;
+    sim_found(sim, 1);
     create_hunts(1);
     assert_ok(publish(GREEDY, LARGEST));
     assert_ok(request(GREEDY, PAUSE));

@@ -17,7 +17,7 @@
 /* A node that does not lead the range. */
 static uint32_t another(uint32_t range)
 {
-    return (rig_leader(rig, range) + 1) % NODES;
+    return (sim_leader(sim, range) + 1) % NODES;
 }
 
 static void send_name(uint32_t node, uint32_t range, uint32_t number, const char *name)
@@ -40,9 +40,9 @@ static struct player_id other_of(const struct player_id *player, uint8_t first)
 static uint32_t answered(uint32_t ms_max)
 {
     uint32_t ms = 0;
-    for (; rig->answer_token != play.token; ms++) {
+    for (; sim->answer_token != play.token; ms++) {
         assert_true(ms <= ms_max);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     return ms;
 }
@@ -51,17 +51,17 @@ static void name(uint32_t node, uint32_t range, uint32_t number, const char *tex
 {
     send_name(node, range, number, text);
     (void)answered(SOON_MS);
-    assert_int_equal(rig->answer.status, STATUS_OK);
-    assert_int_equal(rig->answer.done.status, STATUS_OK);
+    assert_int_equal(sim->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
 
 static void assert_called(uint32_t range, uint32_t number, const char *expected)
 {
     const struct query query = {
         .kind = QUERY_PLAYER, .hunt = PLAY_HUNT, .player = play.players[range][number]};
-    rig_ask(rig, rig_leader(rig, range), &query);
-    assert_int_equal(rig->answer.status, STATUS_OK);
-    assert_string_equal(rig->answer.name.text, expected);
+    sim_ask(sim, sim_leader(sim, range), &query);
+    assert_int_equal(sim->answer.status, STATUS_OK);
+    assert_string_equal(sim->answer.name.text, expected);
 }
 
 /* The name beside the player's entry on the board of an epoch, on every node. */
@@ -100,7 +100,7 @@ TEST(boards_show_a_name_as_of_the_end_of_their_epoch)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_id *player = &play.players[1][0];
     (void)play_now(&play, 1, 0, PLAY_OWN);
-    const uint64_t first = rig_epoch(rig);
+    const uint64_t first = sim_epoch(sim);
     play_run_to_epoch(&play, first + 1);
     name(another(1), 1, 0, "Anna");
     play_run_to_epoch(&play, first + 2);
@@ -108,7 +108,7 @@ TEST(boards_show_a_name_as_of_the_end_of_their_epoch)
     play_run_to_epoch(&play, first + 3);
     name(another(1), 1, 0, "");
     play_run_to_epoch(&play, first + 4);
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_on_board(first, player, "");
     assert_on_board(first + 1, player, "Anna");
     assert_on_board(first + 2, player, "Bea");
@@ -134,21 +134,21 @@ TEST(setting_a_name_creates_the_player)
 TEST(winners_and_receipts_have_names)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    asking_begin(rig);
+    asking_begin(sim);
     const struct play_sent *sent = play_claim(&play, 3, 0, PLAY_RARE);
-    const uint64_t epoch = rig_epoch(rig);
-    rig_run(rig, SOON_MS);
+    const uint64_t epoch = sim_epoch(sim);
+    sim_run(sim, SOON_MS);
     name(another(3), 3, 0, "Anna");
     play_settle(&play, epoch);
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
-    (void)asking_ask(rig, another(3), &awards);
+    (void)asking_ask(sim, another(3), &awards);
     assert_int_equal(heard.reply.awards.winner_count, 1);
     assert_string_equal(heard.winners[0].name.text, "Anna");
     const struct query receipt = {.kind = QUERY_RECEIPT,
                                   .hunt = PLAY_HUNT,
                                   .player = sent->action.player,
                                   .seq = sent->action.seq};
-    (void)asking_ask(rig, rig_leader(rig, 3), &receipt);
+    (void)asking_ask(sim, sim_leader(sim, 3), &receipt);
     assert_int_equal(heard.reply.receipt.outcome, OUTCOME_WON);
     assert_string_equal(heard.reply.name.text, "Anna");
     play_fini(&play);
@@ -158,12 +158,12 @@ TEST(a_command_waits_while_the_range_has_no_leader)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(2);
-    rig_off(rig, rig_leader(rig, 2));
-    rig_run(rig, 1); /* the link breaks */
+    sim_off(sim, sim_leader(sim, 2));
+    sim_run(sim, 1); /* the link breaks */
     send_name(node, 2, 0, "Anna");
     (void)answered(HELD_MS);
-    assert_int_equal(rig->answer.status, STATUS_OK);
-    assert_int_equal(rig->answer.done.status, STATUS_OK);
+    assert_int_equal(sim->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.done.status, STATUS_OK);
     assert_called(2, 0, "Anna");
     play_fini(&play);
 }
@@ -182,48 +182,48 @@ static void send_join(uint32_t node, uint32_t range, const char *name)
 TEST(a_join_lost_with_its_leader_is_applied_by_the_next)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t leader = rig_leader(rig, 1), node = another(1);
+    const uint32_t leader = sim_leader(sim, 1), node = another(1);
     send_join(node, 1, "Anna");
-    rig_run(rig, 1); /* it is only in the leader's log */
-    rig_off(rig, leader);
+    sim_run(sim, 1); /* it is only in the leader's log */
+    sim_off(sim, leader);
     (void)answered(HELD_MS);
-    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.status, STATUS_OK);
     assert_called(1, 0, "Anna");
     play_fini(&play);
 }
 
 static uint32_t answers_lost;
 
-static enum rig_fate lose_an_answer(const struct message *message)
+static enum sim_fate lose_an_answer(const struct message *message)
 {
     if (message->kind != MESSAGE_PLAYER_COMMAND_RESULT || answers_lost > 0)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     answers_lost++;
-    return RIG_LOST;
+    return SIM_LOST;
 }
 
 TEST(a_join_is_retried_when_its_reply_is_lost)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     answers_lost = 0;
-    rig->fate = lose_an_answer;
+    sim->fate = lose_an_answer;
     send_join(another(0), 0, "Anna");
     assert_true(answered(HELD_MS) > SOON_MS);
     assert_int_equal(answers_lost, 1);
-    assert_int_equal(rig->answer.status, STATUS_OK);
+    assert_int_equal(sim->answer.status, STATUS_OK);
     assert_called(0, 0, "Anna");
-    rig->fate = NULL;
+    sim->fate = NULL;
     play_fini(&play);
 }
 
 TEST(without_a_quorum_the_result_of_a_command_is_unknown)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig_off(rig, 1);
-    rig_off(rig, 2);
+    sim_off(sim, 1);
+    sim_off(sim, 2);
     send_name(0, 0, 0, "Anna");
     assert_true(answered(HELD_MS) >= LOST_MS);
-    assert_int_equal(rig->answer.status, STATUS_NOT_LEADER);
+    assert_int_equal(sim->answer.status, STATUS_NOT_LEADER);
     play_fini(&play);
 }
 
@@ -232,8 +232,8 @@ static enum status erase(const struct player_id *player, const struct player_id 
     const struct player_command command = play_erasure(player, other);
     play_ask_player_command(&play, another(0), &command);
     (void)answered(SOON_MS);
-    assert_int_equal(rig->answer.status, STATUS_OK);
-    return rig->answer.done.status;
+    assert_int_equal(sim->answer.status, STATUS_OK);
+    return sim->answer.done.status;
 }
 
 /* Returns the award of a place of PLAY_RARE. */
@@ -252,8 +252,8 @@ TEST(an_erased_players_results_stay_under_the_new_id)
     for (uint32_t range = 0; range < RANGES; range++)
         (void)play_now(&play, range, 0, PLAY_RARE);
     const struct play_sent *own = play_claim(&play, 2, 0, PLAY_OWN);
-    const uint64_t epoch = rig_epoch(rig);
-    rig_run(rig, SOON_MS);
+    const uint64_t epoch = sim_epoch(sim);
+    sim_run(sim, SOON_MS);
     name(0, 2, 0, "Anna");
     assert_int_equal(erase(player, &other), STATUS_CONFLICT); /* the player has a pending claim */
     assert_called(2, 0, "Anna");
@@ -264,7 +264,7 @@ TEST(an_erased_players_results_stay_under_the_new_id)
         before[i] = award_of(i + 1);
     assert_int_equal(erase(player, &other), STATUS_OK);
     assert_int_equal(erase(player, &other), STATUS_OK); /* the same again */
-    const uint64_t erased = rig_epoch(rig);
+    const uint64_t erased = sim_epoch(sim);
     for (uint32_t i = 0; i < SUPPLY; i++) {
         const struct engine_award now = award_of(i + 1);
         const bool belongs_to = player_id_equal(&before[i].player, player);
@@ -284,7 +284,7 @@ TEST(an_erased_players_results_stay_under_the_new_id)
     play.seqs[2][0] = 0;
     assert_int_equal(play_now(&play, 2, 0, PLAY_OWN).score, PLAY_OWN_POINTS);
     play_run_to_epoch(&play, erased + 1);
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_on_board(erased, &other, "");
     assert_on_board(erased, player, "");
     play_assert_replicas_agree(&play);
@@ -310,15 +310,15 @@ TEST(a_retried_erasure_spares_a_new_player_with_the_same_id)
 
 TEST(player_commands_are_rejected_at_an_older_level)
 {
-    rig_init_old(rig, NODES, RANGES, EPOCH_MS);
+    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     const uint64_t digest = engine_digest(play_leading(&play, 0));
     for (uint32_t node = 0; node < NODES; node++) {
         send_name(node, 0, 0, "Anna");
         (void)answered(0);
-        assert_int_equal(rig->answer.status, STATUS_UNSUPPORTED);
+        assert_int_equal(sim->answer.status, STATUS_UNSUPPORTED);
     }
-    rig_run(rig, SOON_MS);
+    sim_run(sim, SOON_MS);
     assert_true(engine_digest(play_leading(&play, 0)) == digest);
     play_fini(&play);
 }
@@ -326,13 +326,13 @@ TEST(player_commands_are_rejected_at_an_older_level)
 TEST(commands_beyond_the_cap_are_rejected)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    rig_off(rig, 1);
-    rig_off(rig, 2);
+    sim_off(sim, 1);
+    sim_off(sim, 2);
     for (int i = 0; i < 256; i++)
         send_name(0, 0, 0, "Anna");
-    assert_int_not_equal(rig->answer_token, play.token);
+    assert_int_not_equal(sim->answer_token, play.token);
     send_name(0, 0, 0, "Anna");
     (void)answered(0);
-    assert_int_equal(rig->answer.status, STATUS_FULL);
+    assert_int_equal(sim->answer.status, STATUS_FULL);
     play_fini(&play);
 }

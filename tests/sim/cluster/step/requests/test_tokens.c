@@ -14,7 +14,7 @@
 
 static uint32_t another(uint32_t range)
 {
-    return (rig_leader(rig, range) + 1) % NODES;
+    return (sim_leader(sim, range) + 1) % NODES;
 }
 
 static void begin(uint32_t max)
@@ -28,11 +28,11 @@ static void begin(uint32_t max)
 /* Runs until the latest request is answered. */
 static const struct query_reply *answered(uint32_t ms_max)
 {
-    for (uint32_t ms = 0; rig->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
         assert_true(ms <= ms_max);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    return &rig->answer;
+    return &sim->answer;
 }
 
 static void send_entry(uint32_t node, const struct player_id *player, const char *name)
@@ -48,7 +48,7 @@ static struct player_command_result enter(uint32_t node, uint32_t range, uint32_
 {
     send_entry(node, &play.players[range][number], name);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
-    return rig->answer.done;
+    return sim->answer.done;
 }
 
 static void send_renewal(uint32_t node, uint32_t range, uint32_t number)
@@ -64,8 +64,8 @@ static uint16_t renew(uint32_t node, uint32_t range, uint32_t number)
 {
     send_renewal(node, range, number);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
-    assert_int_equal(rig->answer.done.status, STATUS_OK);
-    return rig->answer.done.generation;
+    assert_int_equal(sim->answer.done.status, STATUS_OK);
+    return sim->answer.done.generation;
 }
 
 /* Sends a claim to this node with a token of this generation. */
@@ -75,12 +75,12 @@ static struct result claim(uint32_t node, uint32_t range, uint32_t number, uint1
         play_next_claim(&play, range, number, (uint16_t)(PLAY_OWN + play.seqs[range][number]));
     sent->action.generation = generation;
     sent->token = ++play.token;
-    rig_send(rig, node, sent->token, &sent->action, 1);
-    for (uint32_t ms = 0; rig_result(rig, sent->token, 0) == NULL; ms++) {
+    sim_send(sim, node, sent->token, &sent->action, 1);
+    for (uint32_t ms = 0; sim_result(sim, sent->token, 0) == NULL; ms++) {
         assert_true(ms <= HELD_MS);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    return *rig_result(rig, sent->token, 0);
+    return *sim_result(sim, sent->token, 0);
 }
 
 static void assert_refused(const struct result *result)
@@ -153,18 +153,18 @@ TEST(a_token_replacement_survives_the_death_of_its_leader)
 {
     begin(0);
     assert_int_equal(enter(0, 1, 0, "").status, STATUS_OK);
-    const uint32_t leader = rig_leader(rig, 1), node = another(1);
+    const uint32_t leader = sim_leader(sim, 1), node = another(1);
     send_renewal(node, 1, 0);
-    rig_run(rig, 3); /* the first of its two steps is under way */
-    rig_off(rig, leader);
+    sim_run(sim, 3); /* the first of its two steps is under way */
+    sim_off(sim, leader);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
-    const uint16_t given = rig->answer.done.generation;
+    const uint16_t given = sim->answer.done.generation;
     assert_true(given >= 2);
     const struct result old = claim(node, 1, 0, (uint16_t)(given - 1));
     assert_refused(&old);
     assert_int_equal(claim(node, 1, 0, given).outcome, OUTCOME_FOUND);
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     const struct result again = claim(leader, 1, 0, 1);
     assert_refused(&again);
     assert_int_equal(claim(leader, 1, 0, given).outcome, OUTCOME_FOUND);
@@ -174,10 +174,10 @@ TEST(a_token_replacement_survives_the_death_of_its_leader)
 /* Has the other nodes replace the leader of range 1 before it notices. Returns the old leader. */
 static uint32_t depose(void)
 {
-    const uint32_t old = rig_leader(rig, 1);
-    rig->nodes[old].off = true; /* without rig_off it keeps its memory, like a paused process */
-    rig_run(rig, 2000);
-    assert_int_not_equal(rig_leader(rig, 1), old);
+    const uint32_t old = sim_leader(sim, 1);
+    sim->nodes[old].off = true; /* without sim_off it keeps its memory, like a paused process */
+    sim_run(sim, 2000);
+    assert_int_not_equal(sim_leader(sim, 1), old);
     return old;
 }
 
@@ -190,14 +190,14 @@ static uint32_t begin_with_deposed_leader(uint16_t generation)
     const uint32_t old = depose(), other = (old + 1) % NODES;
     assert_int_equal(generation > 1 ? renew(other, 1, 0) : enter(other, 1, 0, "").generation,
                      generation);
-    rig->nodes[old].off = false;
+    sim->nodes[old].off = false;
     assert_true(cluster_serves(core(old), 1));
     return old;
 }
 
 static void send_read(uint32_t node, uint16_t generation)
 {
-    rig_ask(rig, node,
+    sim_ask(sim, node,
             &(struct query){.kind = QUERY_PLAYER,
                             .token = ++play.token,
                             .hunt = PLAY_HUNT,
@@ -217,7 +217,7 @@ static enum status rename_self(uint32_t node, uint16_t generation)
     command.generation = generation;
     play_ask_player_command(&play, node, &command);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
-    return rig->answer.done.status;
+    return sim->answer.done.status;
 }
 
 TEST(a_deposed_leader_does_not_reject_a_claim_with_a_new_token)
@@ -261,7 +261,7 @@ TEST(unknown_tokens_are_rejected_in_batches_and_change_nothing)
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     struct cluster_event events[REQUESTS];
     begin(0);
-    const uint32_t leader = rig_leader(rig, 1);
+    const uint32_t leader = sim_leader(sim, 1);
     assert_int_equal(read_page(leader, 1), STATUS_CONFLICT);
     assert_int_equal(rename_self(another(1), 1), STATUS_CONFLICT);
 
@@ -274,9 +274,9 @@ TEST(unknown_tokens_are_rejected_in_batches_and_change_nothing)
             .kind = EVENT_ACTIONS,
             .actions = {.token = ++play.token, .list = actions, .count = ACTIONS_PER_REQUEST_MAX}};
     const uint64_t before = cluster_applied(core(leader), 1);
-    rig->replied = count_rejection;
-    rig_turn(rig, leader, events, REQUESTS);
-    rig_run(rig, SOON_MS);
+    sim->replied = count_rejection;
+    sim_turn(sim, leader, events, REQUESTS);
+    sim_run(sim, SOON_MS);
     assert_int_equal(rejections, REQUESTS * ACTIONS_PER_REQUEST_MAX);
     assert_in_range(cluster_applied(core(leader), 1) - before, 2, 4);
     assert_int_equal(engine_players(play_leading(&play, 1)), 0);
@@ -293,40 +293,40 @@ static void count_rejected_read(const struct query_reply *reply)
 static uint32_t flood_with_reads(uint32_t node)
 {
     enum { READS = GROUP_PENDING_ENTRIES_MAX + 100 };
-    rejections = rig->answer_count = 0;
-    rig->answered = count_rejected_read;
+    rejections = sim->answer_count = 0;
+    sim->answered = count_rejected_read;
     for (uint32_t i = 0; i < READS; i++)
         send_read(node, 1);
-    rig_run(rig, HELD_MS);
-    assert_int_equal(rig->answer_count, READS);
+    sim_run(sim, HELD_MS);
+    assert_int_equal(sim->answer_count, READS);
     return rejections;
 }
 
 TEST(every_read_of_a_flood_with_an_unknown_token_is_answered)
 {
     begin(0);
-    assert_int_equal(flood_with_reads(rig_leader(rig, 1)), GROUP_PENDING_ENTRIES_MAX);
+    assert_int_equal(flood_with_reads(sim_leader(sim, 1)), GROUP_PENDING_ENTRIES_MAX);
     play_fini(&play);
 
     assert_int_equal(flood_with_reads(begin_with_deposed_leader(1)), 0);
     play_fini(&play);
 }
 
-static enum rig_fate answers_come_twice(const struct message *message)
+static enum sim_fate answers_come_twice(const struct message *message)
 {
-    return message->kind == MESSAGE_PLAYER_COMMAND ? RIG_TWICE : RIG_ARRIVES;
+    return message->kind == MESSAGE_PLAYER_COMMAND ? SIM_TWICE : SIM_ARRIVES;
 }
 
 TEST(a_token_that_was_given_is_not_replaced_by_its_own_request)
 {
     begin(0);
     assert_int_equal(enter(0, 0, 0, "").status, STATUS_OK);
-    rig->fate = answers_come_twice;
+    sim->fate = answers_come_twice;
     const uint16_t given = renew(another(0), 0, 0);
-    rig_run(rig, 1000);
+    sim_run(sim, 1000);
     assert_int_equal(engine_generation(play_leading(&play, 0), PLAY_HUNT, &play.players[0][0]),
                      given);
-    rig->fate = NULL;
+    sim->fate = NULL;
     play_fini(&play);
 }
 
@@ -365,12 +365,12 @@ TEST(concurrent_joins_do_not_exceed_the_limit)
         for (uint32_t range = 0; range < RANGES; range++)
             send_entry((number + range) % NODES, &play.players[range][number], "");
     }
-    rig_run(rig, 100);
-    const uint32_t leader = rig_leader(rig, 0);
-    rig_off(rig, leader);
-    rig_run(rig, HELD_MS);
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim_run(sim, 100);
+    const uint32_t leader = sim_leader(sim, 0);
+    sim_off(sim, leader);
+    sim_run(sim, HELD_MS);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     assert_true(count_entered() <= MAX);
     assert_true(count_entered() > MAX - RANGES);
     play_assert_replicas_agree(&play);
@@ -384,14 +384,14 @@ TEST(the_cluster_secret_is_shared_and_stable)
     const uint8_t *first = system_state_secret(cluster_system(core(0)));
     assert_non_null(first);
     memcpy(secret, first, sizeof secret);
-    rig_off(rig, rig_leader(rig, GROUP_SYSTEM));
-    rig_run(rig, 2000);
+    sim_off(sim, sim_leader(sim, GROUP_SYSTEM));
+    sim_run(sim, 2000);
     for (uint32_t node = 0; node < NODES; node++) {
-        if (rig->nodes[node].off)
-            rig_restart(rig, node);
+        if (sim->nodes[node].off)
+            sim_restart(sim, node);
     }
-    rig_settle(rig);
-    rig_run(rig, 100);
+    sim_settle(sim);
+    sim_run(sim, 100);
     for (uint32_t node = 0; node < NODES; node++)
         assert_memory_equal(system_state_secret(cluster_system(core(node))), secret, sizeof secret);
     play_fini(&play);
@@ -399,7 +399,7 @@ TEST(the_cluster_secret_is_shared_and_stable)
 
 TEST(joins_are_rejected_at_an_older_level)
 {
-    rig_init_old(rig, NODES, RANGES, EPOCH_MS);
+    sim_init_old(sim, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));
     send_entry(0, &play.players[0][0], "");
     assert_int_equal(answered(0)->status, STATUS_UNSUPPORTED);

@@ -31,27 +31,27 @@ static void note_boards(uint64_t epoch, uint64_t boards[RANGES])
 static void restore(uint64_t epoch, uint64_t boards[RANGES])
 {
     const struct recover_disk left = {
-        .disk = &rig->nodes[0].disk, .cluster = OLD_CLUSTER, .node = rig->members[0].id};
+        .disk = &sim->nodes[0].disk, .cluster = OLD_CLUSTER, .node = sim->members[0].id};
     const struct recovery_config config = {
         .cluster = NEW_CLUSTER,
-        .self = rig->members[0],
+        .self = sim->members[0],
         .index_secret = 5,
         .last_epoch = epoch,
-        .first_epoch = rig_epoch(rig),
+        .first_epoch = sim_epoch(sim),
     };
     uint64_t restored[RANGES_MAX];
     struct disk disk;
     for (uint32_t node = 0; node < NODES; node++)
-        rig_off(rig, node);
+        sim_off(sim, node);
     recover_boards(&left, &config, restored);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(restored[range] == boards[range]);
     disk_init(&disk);
     assert_int_equal(RECOVERY_POSSIBLE, recover_disks(&left, 1, &config, &disk));
-    rig_put_back(rig, 0, &disk);
+    sim_put_back(sim, 0, &disk);
     disk_fini(&disk);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     assert_true(cluster_settings(core(0))->first_epoch >= config.first_epoch);
     assert_true(system_state_backed_up(cluster_system(core(0))) == epoch);
 }
@@ -64,13 +64,13 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     play_run_before_end(&play, 100);
     play_claim_everywhere(&play, 4, 2, PLAY_RARE);
-    rig_run(rig, 70);
+    sim_run(sim, 70);
     const uint32_t early = play.sent_count;
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
     play_claim_everywhere(&play, 6, 4, PLAY_OWN);
     play_claim_everywhere(&play, 10, 2, PLAY_RARE);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     for (uint32_t i = 0; i < SUPPLY; i++)
@@ -79,7 +79,7 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     restore(epoch, boards);
     for (uint32_t i = 0; i < early; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = rig_result(rig, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->token, sent->place);
         assert_non_null(result);
         assert_true(play_receipt(&play, sent).hlc == result->hlc);
     }
@@ -107,7 +107,7 @@ TEST(a_restore_keeps_names_and_erasures)
     uint64_t boards[RANGES];
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
-    rig_run(rig, 50);
+    sim_run(sim, 50);
     const struct player_command commands[] = {
         play_naming(&play.players[1][0], "Anna"),
         play_naming(&play.players[1][1], "Bea"),
@@ -115,15 +115,15 @@ TEST(a_restore_keeps_names_and_erasures)
     };
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         play_ask_player_command(&play, 0, &commands[i]);
-        rig_run(rig, 50);
-        assert_int_equal(rig->answer_token, play.token);
-        assert_int_equal(rig->answer.done.status, STATUS_OK);
+        sim_run(sim, 50);
+        assert_int_equal(sim->answer_token, play.token);
+        assert_int_equal(sim->answer.done.status, STATUS_OK);
     }
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
     play_ask_player_command(
         &play, 0, &(struct player_command){.kind = RECORD_NAME, .player = play.players[1][0]});
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     restore(epoch, boards);
@@ -143,12 +143,12 @@ TEST(tokens_stay_valid_after_a_restore)
     const struct player_command entry = {
         .kind = RECORD_ENTER, .player = play.players[1][0], .bytes = ENTER_NAME_AT};
     play_ask_player_command(&play, 0, &entry);
-    rig_run(rig, 50);
-    assert_int_equal(rig->answer.done.generation, 1);
+    sim_run(sim, 50);
+    assert_int_equal(sim->answer.done.generation, 1);
     memcpy(secret, system_state_secret(cluster_system(core(0))), sizeof secret);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     play_settle(&play, epoch);
     note_boards(epoch, boards);
     restore(epoch, boards);
@@ -162,13 +162,13 @@ TEST(a_range_is_reported_once_its_epoch_has_ended)
 {
     struct cluster_backup backup;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     assert_false(cluster_backup(core(0), 0, epoch, &backup));
     assert_true(cluster_backup(core(0), 0, 0, &backup));
     assert_true(cluster_backup(core(0), GROUP_SYSTEM, epoch, &backup));
     assert_false(cluster_backup(core(0), RANGES, 0, &backup));
     play_run_to_epoch(&play, epoch + 1);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     assert_true(cluster_backup(core(0), 0, epoch, &backup));
     assert_int_equal(cluster_applied(core(0), 0), backup.through);
     play_fini(&play);
@@ -178,26 +178,26 @@ TEST(a_restarted_system_replica_is_not_offered_until_it_has_caught_up)
 {
     struct cluster_backup backup;
     uint32_t voters[3], count = 0;
-    rig_init_alone(rig, 5, 3, RANGES, EPOCH_MS);
+    sim_init_alone(sim, 5, 3, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(SUPPLY));
     play_grow(&play, 5);
     roster_await_stable(&play);
-    const uint64_t applied = cluster_applied(core(rig_leader(rig, GROUP_SYSTEM)), GROUP_SYSTEM);
+    const uint64_t applied = cluster_applied(core(sim_leader(sim, GROUP_SYSTEM)), GROUP_SYSTEM);
     for (uint32_t node = 0; node < 5; node++) {
         if (roster_holds(&play, node, GROUP_SYSTEM))
             voters[count++] = node;
     }
     assert_int_equal(count, 3);
     for (uint32_t i = 0; i < count; i++)
-        rig_off(rig, voters[i]);
-    rig->silent_group = GROUP_SYSTEM;
+        sim_off(sim, voters[i]);
+    sim->silent_group = GROUP_SYSTEM;
     for (uint32_t i = 0; i < 2; i++) {
-        rig_restart(rig, voters[i]);
-        rig_run(rig, 5000);
+        sim_restart(sim, voters[i]);
+        sim_run(sim, 5000);
     }
-    rig->silent_group = RIG_NO_GROUP;
+    sim->silent_group = SIM_NO_GROUP;
     for (uint32_t i = 0; i < 2; i++) {
-        RIG_AWAIT(rig, cluster_backup(core(voters[i]), GROUP_SYSTEM, 0, &backup), 5000);
+        SIM_AWAIT(sim, cluster_backup(core(voters[i]), GROUP_SYSTEM, 0, &backup), 5000);
         assert_in_range(backup.through, applied, UINT64_MAX);
     }
     play_fini(&play);
@@ -209,7 +209,7 @@ static uint64_t snapshot_after_claims(uint32_t first)
     struct cluster_snapshot snapshot;
     for (uint32_t i = 0; i < 8; i++) {
         play_claim_everywhere(&play, first, 4, PLAY_OWN + (uint16_t)i);
-        rig_run(rig, 50);
+        sim_run(sim, 50);
     }
     assert_true(cluster_snapshot(core(0), 0, &snapshot));
     return snapshot.index;
@@ -219,16 +219,16 @@ TEST(stored_data_is_retained_while_a_backup_reads)
 {
     const struct cluster_event reads = {.kind = EVENT_BACKUP};
     play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
-    rig_restart_taking(rig, 0, 1000);
-    rig_settle(rig);
+    sim_restart_with_snapshots(sim, 0, 1000);
+    sim_settle(sim);
     const uint64_t first = snapshot_after_claims(0);
     assert_true(first > 0);
-    rig_event(rig, 0, &reads);
-    rig_run(rig, 100);
+    sim_event(sim, 0, &reads);
+    sim_run(sim, 100);
     const uint64_t held = snapshot_after_claims(4);
     assert_int_equal(held, snapshot_after_claims(8));
     /* The backup client has disappeared. */
-    rig_run(rig, 61000);
+    sim_run(sim, 61000);
     assert_true(snapshot_after_claims(12) > held);
     play_fini(&play);
 }
@@ -237,14 +237,14 @@ TEST(an_epoch_is_not_offered_once_a_snapshot_has_overtaken_it)
 {
     struct cluster_backup backup;
     play_init(&play, 1, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
-    rig_restart_taking(rig, 0, 1000);
-    rig_settle(rig);
+    sim_restart_with_snapshots(sim, 0, 1000);
+    sim_settle(sim);
     assert_true(cluster_backup(core(0), 0, epoch, &backup));
     assert_int_not_equal(snapshot_after_claims(0), 0);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     assert_true(cluster_backup(core(0), 0, 0, &backup));
     assert_false(cluster_backup(core(0), 0, epoch, &backup));
     play_fini(&play);
@@ -254,38 +254,38 @@ TEST(entries_are_not_offered_until_they_are_on_the_local_disk)
 {
     struct cluster_backup backup;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint32_t follower = (rig_leader(rig, 0) + 1) % NODES;
-    rig->nodes[follower].stuck = true;
+    const uint32_t follower = (sim_leader(sim, 0) + 1) % NODES;
+    sim->nodes[follower].stuck = true;
     assert_int_equal(play_now(&play, 0, 0, PLAY_OWN).outcome, OUTCOME_FOUND);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     assert_false(cluster_backup(core(follower), 0, 0, &backup));
-    rig->nodes[follower].stuck = false;
-    RIG_AWAIT(rig, cluster_backup(core(follower), 0, 0, &backup), 200);
+    sim->nodes[follower].stuck = false;
+    SIM_AWAIT(sim, cluster_backup(core(follower), 0, 0, &backup), 200);
     play_fini(&play);
 }
 
 /* Notes a backup at the system group's leader, and returns the status. */
 static enum status note(uint64_t epoch)
 {
-    const uint32_t before = rig->defined_count;
+    const uint32_t before = sim->defined_count;
     const struct cluster_event taken = {.kind = EVENT_BACKED_UP,
                                         .backed_up = {.token = ++play.token, .epoch = epoch}};
-    rig_event(rig, rig_leader(rig, GROUP_SYSTEM), &taken);
-    RIG_AWAIT(rig, rig->defined_count != before, 1000);
-    return rig->defined.status;
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &taken);
+    SIM_AWAIT(sim, sim->defined_count != before, 1000);
+    return sim->defined.status;
 }
 
 TEST(all_nodes_know_of_the_newest_backup_after_a_restart_too)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    const uint64_t epoch = rig_epoch(rig);
+    const uint64_t epoch = sim_epoch(sim);
     assert_int_equal(STATUS_INVALID, note(epoch + 1)); /* would mask all backups until then */
     play_run_to_epoch(&play, epoch + 1);
     assert_int_equal(STATUS_OK, note(epoch));
     assert_int_equal(STATUS_OK, note(epoch - 1));
-    rig_run(rig, 200);
-    rig_restart(rig, 0);
-    rig_settle(rig);
+    sim_run(sim, 200);
+    sim_restart(sim, 0);
+    sim_settle(sim);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(system_state_backed_up(cluster_system(core(node))) == epoch);
     play_fini(&play);

@@ -21,7 +21,7 @@
 
 static const struct disk_group *stored(uint32_t node, uint32_t group)
 {
-    return disk_find(&rig->nodes[node].disk, group);
+    return disk_find(&sim->nodes[node].disk, group);
 }
 
 /* --- Searching the disks ---------------------------------------------------------------------- */
@@ -39,7 +39,7 @@ static bool log_holds(uint32_t node, uint32_t group, const void *needle, size_t 
 
 static bool snapshots_hold(uint32_t node, const void *needle, size_t bytes)
 {
-    const struct disk_snapshot *file = rig->nodes[node].disk.snapshots;
+    const struct disk_snapshot *file = sim->nodes[node].disk.snapshots;
     for (; file != NULL; file = file->next) {
         for (uint32_t i = 0; i < file->count; i++) {
             if (memmem(file->chunks[i].data, file->chunks[i].bytes, needle, bytes) != NULL)
@@ -84,9 +84,9 @@ static void assert_all_purged(void)
 
 static void command(const struct player_command *what)
 {
-    play_ask_player_command(&play, rig_leader(rig, 0), what);
-    RIG_AWAIT(rig, rig->answer_token == play.token, 1000);
-    assert_int_equal(STATUS_OK, rig->answer.done.status);
+    play_ask_player_command(&play, sim_leader(sim, 0), what);
+    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    assert_int_equal(STATUS_OK, sim->answer.done.status);
 }
 
 /* The replacement ids are the second half of the range's players. */
@@ -101,25 +101,25 @@ static void erase(uint32_t number)
 static void begin(uint32_t snapshot_bytes)
 {
     memset(&play, 0, sizeof play);
-    rig_init_taking(rig, NODES, RANGES, EPOCH_MS, snapshot_bytes);
+    sim_init_with_snapshots(sim, NODES, RANGES, EPOCH_MS, snapshot_bytes);
     play_begin(&play, play_hunt(3));
     const struct player_command naming = play_naming(&play.players[0][0], NAME);
     command(&naming);
     play_claim(&play, 0, 0, PLAY_RARE);
     play_claim_everywhere(&play, 0, PLAY_EACH / 2, PLAY_OWN);
-    rig_run(rig, 3 * EPOCH_MS);
+    sim_run(sim, 3 * EPOCH_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(holds_player(node));
 }
 
 static uint32_t follower(void)
 {
-    return (rig_leader(rig, 0) + 1) % NODES;
+    return (sim_leader(sim, 0) + 1) % NODES;
 }
 
 static void assert_nothing_lost(void)
 {
-    rig_settle(rig);
+    sim_settle(sim);
     play_assert_replicas_agree(&play);
     assert_int_equal(PLAY_RARE_POINTS + PLAY_OWN_POINTS, play_page(&play, 0, PLAY_EACH / 2)->score);
     assert_int_equal(PLAY_EACH / 2, engine_players(play_leading(&play, 0)));
@@ -130,7 +130,7 @@ static void assert_nothing_lost(void)
 static uint64_t purge_epoch(uint32_t node, uint32_t group)
 {
     struct cluster_backup backup;
-    RIG_AWAIT(rig, cluster_backup(core(node), group, 0, &backup), WORK_MS);
+    SIM_AWAIT(sim, cluster_backup(core(node), group, 0, &backup), WORK_MS);
     return backup.purge_epoch;
 }
 
@@ -140,17 +140,17 @@ TEST(an_erased_player_leaves_every_replica_with_one_snapshot)
 {
     begin(ONLY_PURGES);
     erase(0);
-    rig_run(rig, RETAINED_MS / 2);
+    sim_run(sim, RETAINED_MS / 2);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_true(purge_epoch(node, 0) != 0);
         assert_int_equal(0, stored(node, 0)->snapshot_index);
     }
-    rig_run(rig, RETAINED_MS / 2 + WORK_MS);
+    sim_run(sim, RETAINED_MS / 2 + WORK_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(0, purge_epoch(node, 0));
         assert_int_equal(1, cluster_purge(core(node)).deletions);
-        assert_int_equal(0, rig->nodes[node].disk.adopted);
+        assert_int_equal(0, sim->nodes[node].disk.adopted);
         assert_int_equal(0, stored(node, 1)->snapshot_index);
     }
     assert_nothing_lost();
@@ -182,15 +182,15 @@ TEST(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure)
     begin(ONLY_PURGES);
     give_starts(1);
     give_starts(2);
-    rig->silent_group = GROUP_SYSTEM;
-    rig_run(rig, 3000);
+    sim->silent_group = GROUP_SYSTEM;
+    sim_run(sim, 3000);
     erase(0);
-    rig_run(rig, RETAINED_MS + WORK_MS);
+    sim_run(sim, RETAINED_MS + WORK_MS);
     assert_true(holds_id(0, 0));
     play_power_off(&play);
-    rig->silent_group = RIG_NO_GROUP;
+    sim->silent_group = SIM_NO_GROUP;
     play_power_on(&play);
-    rig_run(rig, 2 * PERIOD_MS);
+    sim_run(sim, 2 * PERIOD_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(snapshots_hold(node, &play.players[0][1], sizeof(struct player_id)));
@@ -219,7 +219,7 @@ TEST(a_player_who_is_on_no_board_is_purged_at_once)
 {
     begin(ONLY_PURGES);
     erase_a_player_who_is_on_no_board();
-    rig_run(rig, WORK_MS);
+    sim_run(sim, WORK_MS);
     assert_int_equal(0, count_nodes_with_that_player());
     play_fini(&play);
 }
@@ -233,9 +233,9 @@ TEST(an_erasure_that_finds_no_player_purges_their_refused_claim)
     assert_true(holds_id(0, stranger));
     const struct player_command erasure =
         play_erasure(&play.players[0][stranger], &play.players[0][PLAY_EACH - 1]);
-    play_ask_player_command(&play, rig_leader(rig, 0), &erasure);
-    rig_run(rig, WORK_MS);
-    assert_int_equal(STATUS_NOT_FOUND, rig->answer.done.status);
+    play_ask_player_command(&play, sim_leader(sim, 0), &erasure);
+    sim_run(sim, WORK_MS);
+    assert_int_equal(STATUS_NOT_FOUND, sim->answer.done.status);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(holds_id(node, stranger));
     play_fini(&play);
@@ -248,10 +248,10 @@ TEST(an_erased_players_join_is_refused_without_logging_their_name)
     begin(ONLY_PURGES);
     join.player = play.players[0][0];
     erase(0);
-    rig_run(rig, RETAINED_MS + PERIOD_MS);
-    play_ask_player_command(&play, rig_leader(rig, 0), &join);
-    rig_run(rig, WORK_MS);
-    assert_int_equal(STATUS_CONFLICT, rig->answer.done.status);
+    sim_run(sim, RETAINED_MS + PERIOD_MS);
+    play_ask_player_command(&play, sim_leader(sim, 0), &join);
+    sim_run(sim, WORK_MS);
+    assert_int_equal(STATUS_CONFLICT, sim->answer.done.status);
     assert_all_purged();
     play_fini(&play);
 }
@@ -264,13 +264,13 @@ TEST(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires)
         memcpy(&recipient.bytes[4], &i, sizeof i);
         play_react(&play, 0, 1 + i % 20, &recipient, &PLAY_FIRE);
         if (i % 500 == 0)
-            rig_run(rig, 1);
+            sim_run(sim, 1);
     }
-    rig_run(rig, 2 * EPOCH_MS);
+    sim_run(sim, 2 * EPOCH_MS);
     erase_a_player_who_is_on_no_board();
-    rig_run(rig, WORK_MS);
+    sim_run(sim, WORK_MS);
     assert_int_equal(NODES, count_nodes_with_that_player());
-    rig_run(rig, RETAINED_MS);
+    sim_run(sim, RETAINED_MS);
     assert_int_equal(0, count_nodes_with_that_player());
     play_fini(&play);
 }
@@ -281,7 +281,7 @@ TEST(a_new_player_with_the_old_id_does_not_hide_the_old_boards)
     const struct player_command naming = play_naming(&play.players[0][0], "Successor");
     erase(0);
     command(&naming);
-    rig_run(rig, RETAINED_MS + WORK_MS);
+    sim_run(sim, RETAINED_MS + WORK_MS);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(holds(node, NAME, strlen(NAME)));
     play_fini(&play);
@@ -295,10 +295,10 @@ TEST(a_power_failure_at_any_time_only_delays_a_purge)
         erase(0);
         for (uint16_t i = 0; i < 8; i++)
             play_claim_everywhere(&play, 1, PLAY_EACH / 2 - 1, PLAY_OWN + 2 + i);
-        rig_run(rig, ms);
+        sim_run(sim, ms);
         play_power_off(&play);
         play_power_on(&play);
-        rig_run(rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+        sim_run(sim, RETAINED_MS + PERIOD_MS + WORK_MS);
         assert_all_purged();
         assert_nothing_lost();
         play_fini(&play);
@@ -310,14 +310,14 @@ TEST(a_crash_at_each_step_of_the_snapshot_loses_nothing)
     for (uint32_t ms = 0; ms < 30; ms += ms < 12 ? 2 : 8) {
         begin(ONLY_PURGES);
         erase(0);
-        for (uint32_t waited = 0; rig->nodes[0].disk.snapshots == NULL; waited++) {
+        for (uint32_t waited = 0; sim->nodes[0].disk.snapshots == NULL; waited++) {
             assert_true(waited < RETAINED_MS + WORK_MS);
-            rig_run(rig, 1);
+            sim_run(sim, 1);
         }
-        rig_run(rig, ms);
+        sim_run(sim, ms);
         play_power_off(&play);
         play_power_on(&play);
-        rig_run(rig, WORK_MS);
+        sim_run(sim, WORK_MS);
         assert_all_purged();
         assert_nothing_lost();
         play_fini(&play);
@@ -328,18 +328,18 @@ TEST(the_log_waits_one_period_for_a_replica_that_is_down)
 {
     begin(ONLY_PURGES);
     const uint32_t away = follower(), other = (away + 1) % NODES;
-    rig_off(rig, away);
+    sim_off(sim, away);
     erase(0);
-    rig_run(rig, RETAINED_MS + WORK_MS);
+    sim_run(sim, RETAINED_MS + WORK_MS);
     assert_true(stored(other, 0)->snapshot_index > 0);
     assert_true(holds_player(other));
-    rig_restart(rig, other); /* only the directory's mark tells it to trim */
-    rig_run(rig, PERIOD_MS + 3 * WORK_MS);
+    sim_restart(sim, other); /* only the directory's mark tells it to trim */
+    sim_run(sim, PERIOD_MS + 3 * WORK_MS);
     assert_purged(other);
     assert_purged((away + 2) % NODES);
-    rig_restart(rig, away);
-    rig_run(rig, PERIOD_MS + 3 * WORK_MS);
-    assert_int_equal(1, rig->nodes[away].disk.adopted);
+    sim_restart(sim, away);
+    sim_run(sim, PERIOD_MS + 3 * WORK_MS);
+    assert_int_equal(1, sim->nodes[away].disk.adopted);
     assert_all_purged();
     assert_nothing_lost();
     play_fini(&play);
@@ -350,10 +350,10 @@ static uint32_t strand_one(void)
 {
     begin(OFTEN);
     const uint32_t away = follower();
-    rig_off(rig, away);
-    rig_settle(rig);
-    rig_run(rig, 10 * RETAINED_MS);
-    assert_true(stored(rig_leader(rig, 0), 0)->compacted > stored(away, 0)->count);
+    sim_off(sim, away);
+    sim_settle(sim);
+    sim_run(sim, 10 * RETAINED_MS);
+    assert_true(stored(sim_leader(sim, 0), 0)->compacted > stored(away, 0)->count);
     return away;
 }
 
@@ -361,14 +361,14 @@ TEST(a_replica_purges_a_snapshot_that_it_was_sent)
 {
     const uint32_t away = strand_one();
     erase(0);
-    rig->snapshot_bytes = ONLY_PURGES;
-    rig_restart(rig, away);
-    rig_run(rig, RETAINED_MS / 2);
-    assert_true(rig->nodes[away].disk.adopted > 0);
+    sim->snapshot_bytes = ONLY_PURGES;
+    sim_restart(sim, away);
+    sim_run(sim, RETAINED_MS / 2);
+    assert_true(sim->nodes[away].disk.adopted > 0);
     assert_false(log_holds(away, 0, &play.players[0][0], sizeof(struct player_id)));
     assert_true(holds_player(away));
     assert_true(cluster_purge(core(away)).deletions > 0);
-    rig_run(rig, RETAINED_MS + PERIOD_MS);
+    sim_run(sim, RETAINED_MS + PERIOD_MS);
     assert_all_purged();
     assert_nothing_lost();
     play_fini(&play);
@@ -380,18 +380,18 @@ TEST(a_series_of_erasures_shares_snapshots)
     begin(ONLY_PURGES);
     for (uint32_t number = 0; number < PLAY_EACH / 2; number++) {
         erase(number);
-        rig_run(rig, STEP_MS);
+        sim_run(sim, STEP_MS);
         const uint32_t due = (RETAINED_MS + PERIOD_MS + WORK_MS) / STEP_MS;
         for (uint32_t node = 0; node < NODES && number >= due; node++)
             assert_false(holds_id(node, number - due));
     }
-    rig_run(rig, RETAINED_MS + PERIOD_MS);
+    sim_run(sim, RETAINED_MS + PERIOD_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++) {
         assert_false(holds_id(node, PLAY_EACH / 2 - 1));
         assert_in_range(cluster_purge(core(node)).deletions, 2,
                         PLAY_EACH / 2 * STEP_MS / PERIOD_MS + 2);
-        assert_int_equal(0, rig->nodes[node].disk.adopted);
+        assert_int_equal(0, sim->nodes[node].disk.adopted);
     }
     assert_nothing_lost();
     play_fini(&play);
@@ -401,14 +401,14 @@ TEST(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it)
 {
     begin(ONLY_PURGES);
     erase(0);
-    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
-    rig_event(rig, 1, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = rig_epoch(rig)});
-    rig_run(rig, RETAINED_MS + WORK_MS);
+    sim_event(sim, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    sim_event(sim, 1, &(struct cluster_event){.kind = EVENT_BACKUP, .purge_epoch = sim_epoch(sim)});
+    sim_run(sim, RETAINED_MS + WORK_MS);
     assert_purged(1);
-    rig_run(rig, PURGE_PATIENCE_MS / 2);
+    sim_run(sim, PURGE_PATIENCE_MS / 2);
     assert_int_equal(0, stored(0, 0)->snapshot_index);
-    rig_event(rig, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
-    rig_run(rig, PURGE_PATIENCE_MS / 2);
+    sim_event(sim, 0, &(struct cluster_event){.kind = EVENT_BACKUP});
+    sim_run(sim, PURGE_PATIENCE_MS / 2);
     assert_purged(0);
     play_fini(&play);
 }
@@ -417,42 +417,42 @@ static uint64_t next_chunk_us;
 static uint32_t next_chunk;
 
 /* Lets one chunk of range 0 through at a time, just often enough to keep the transfer alive. */
-static enum rig_fate crawling(const struct message *message)
+static enum sim_fate crawling(const struct message *message)
 {
     if (message->kind != MESSAGE_SNAPSHOT || message->snapshot.group != 0 ||
         message->snapshot.to == 0)
-        return RIG_ARRIVES;
+        return SIM_ARRIVES;
     if (message->snapshot.chunk > 0 &&
-        (message->snapshot.chunk != next_chunk || rig->now_us < next_chunk_us))
-        return RIG_LOST;
+        (message->snapshot.chunk != next_chunk || sim->now_us < next_chunk_us))
+        return SIM_LOST;
     next_chunk = message->snapshot.chunk + 1;
-    next_chunk_us = rig->now_us + 2900000;
-    return RIG_ARRIVES;
+    next_chunk_us = sim->now_us + 2900000;
+    return SIM_ARRIVES;
 }
 
 TEST(a_purge_interrupts_a_slow_transfer_but_not_the_next)
 {
     const uint32_t away = strand_one();
-    const uint32_t leader = rig_leader(rig, 0);
-    rig_restart_taking(rig, leader, ONLY_PURGES);
-    rig_restart_taking(rig, NODES - away - leader, ONLY_PURGES);
-    rig_settle(rig);
-    rig->fate = crawling;
-    rig_restart(rig, away);
-    rig_run(rig, 2000);
-    const uint32_t sender = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
+    sim_restart_with_snapshots(sim, leader, ONLY_PURGES);
+    sim_restart_with_snapshots(sim, NODES - away - leader, ONLY_PURGES);
+    sim_settle(sim);
+    sim->fate = crawling;
+    sim_restart(sim, away);
+    sim_run(sim, 2000);
+    const uint32_t sender = sim_leader(sim, 0);
     erase(0);
-    rig_run(rig, PURGE_PATIENCE_MS);
+    sim_run(sim, PURGE_PATIENCE_MS);
     assert_true(holds_player(sender));
-    rig_run(rig, RETAINED_MS + PERIOD_MS + WORK_MS);
+    sim_run(sim, RETAINED_MS + PERIOD_MS + WORK_MS);
     assert_purged(sender);
     assert_true(holds_player(away) && stored(away, 0)->count < stored(sender, 0)->compacted);
     const uint64_t purged = stored(sender, 0)->snapshot_index;
     erase(1);
-    rig_run(rig, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
+    sim_run(sim, RETAINED_MS + PURGE_PATIENCE_MS + WORK_MS);
     assert_int_equal(purged, stored(sender, 0)->snapshot_index);
-    rig->fate = NULL;
-    rig_run(rig, 3 * PERIOD_MS);
+    sim->fate = NULL;
+    sim_run(sim, 3 * PERIOD_MS);
     assert_all_purged();
     assert_false(holds_id(sender, 1));
     assert_nothing_lost();
@@ -468,19 +468,19 @@ TEST(a_deleted_hunt_leaves_the_ranges_and_the_system_group)
     assert_int_equal(STATUS_OK, play_ordered(&play, &tell)->status);
     assert_int_equal(STATUS_OK,
                      play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status);
-    assert_true(purge_epoch(rig_leader(rig, GROUP_SYSTEM), GROUP_SYSTEM) != 0);
+    assert_true(purge_epoch(sim_leader(sim, GROUP_SYSTEM), GROUP_SYSTEM) != 0);
     for (uint32_t node = 0; node < NODES; node++)
         assert_true(holds(node, message, strlen(message)) && holds(node, "t22", 3));
-    rig_restart(rig, follower());
-    rig_run(rig, 2 * RETAINED_MS);
+    sim_restart(sim, follower());
+    sim_run(sim, 2 * RETAINED_MS);
     assert_all_purged();
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(holds(node, message, strlen(message)) || holds(node, "t22", 3));
     /* The system group's logs are empty now, and it still elects leaders and commits. */
-    rig_restart(rig, rig_leader(rig, GROUP_SYSTEM));
-    rig_settle(rig);
+    sim_restart(sim, sim_leader(sim, GROUP_SYSTEM));
+    sim_settle(sim);
     play_define(&play, play_hunt(3));
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(0, rig->nodes[node].disk.adopted);
+        assert_int_equal(0, sim->nodes[node].disk.adopted);
     play_fini(&play);
 }

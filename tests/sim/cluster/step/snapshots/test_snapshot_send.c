@@ -17,27 +17,27 @@ static uint32_t faults; /* network faults injected so far */
 
 static struct disk_group *stored(uint32_t node, uint32_t group)
 {
-    struct disk_group *found = disk_find(&rig->nodes[node].disk, group);
+    struct disk_group *found = disk_find(&sim->nodes[node].disk, group);
     assert_non_null(found);
     return found;
 }
 
 static uint32_t adopted(uint32_t node)
 {
-    return rig->nodes[node].disk.adopted;
+    return sim->nodes[node].disk.adopted;
 }
 
 static void begin_with(uint32_t nodes)
 {
     memset(&play, 0, sizeof play);
     faults = 0;
-    rig_init_taking(rig, nodes, RANGES, EPOCH_MS, SNAPSHOT_BYTES);
-    rig_settle(rig);
+    sim_init_with_snapshots(sim, nodes, RANGES, EPOCH_MS, SNAPSHOT_BYTES);
+    sim_settle(sim);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
 }
 
 static void begin(void)
@@ -49,9 +49,9 @@ static void begin(void)
 static uint32_t leave_one_behind(void)
 {
     begin();
-    const uint32_t away = (rig_leader(rig, 0) + 1) % 3;
-    rig_off(rig, away);
-    rig_settle(rig);
+    const uint32_t away = (sim_leader(sim, 0) + 1) % 3;
+    sim_off(sim, away);
+    sim_settle(sim);
     const uint64_t has = stored(away, 0)->count;
     play_claim_everywhere(&play, 10, 5, PLAY_OWN);
     for (uint32_t ms = 0;
@@ -59,15 +59,15 @@ static uint32_t leave_one_behind(void)
          ms += 100) {
         if (ms >= AWAY_MS)
             fail_msg("the log stays for a replica that is away");
-        rig_run(rig, 100);
+        sim_run(sim, 100);
     }
     return away;
 }
 
 static bool equals_leader(uint32_t node, uint32_t range)
 {
-    const uint32_t leader = rig_leader(rig, range);
-    if (leader == RIG_NO_NODE ||
+    const uint32_t leader = sim_leader(sim, range);
+    if (leader == SIM_NO_NODE ||
         cluster_applied(core(node), range) != cluster_applied(core(leader), range))
         return false;
     struct range_state *ours = cluster_range_state(core(node), range);
@@ -92,13 +92,13 @@ static void catch_up(uint32_t node)
     for (uint32_t ms = 0; !is_level(node); ms++) {
         if (ms >= CAUGHT_UP_MS)
             fail_msg("node %u is not level with the leaders", node);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
 }
 
 static bool is_receiving(uint32_t node)
 {
-    const struct disk_snapshot *snapshot = rig->nodes[node].disk.snapshots;
+    const struct disk_snapshot *snapshot = sim->nodes[node].disk.snapshots;
     for (; snapshot != NULL; snapshot = snapshot->next) {
         if (!snapshot->stored && snapshot->index > stored(node, snapshot->group)->count)
             return true;
@@ -111,7 +111,7 @@ static void run_until_receiving(uint32_t node)
     for (uint32_t ms = 0; !is_receiving(node); ms++) {
         if (ms >= CAUGHT_UP_MS)
             fail_msg("node %u is sent no snapshot", node);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
 }
 
@@ -120,12 +120,12 @@ static void assert_nothing_lost(uint32_t node)
 {
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
-    rig_off(rig, (node + 1) % 3);
-    rig_settle(rig);
+    sim_off(sim, (node + 1) % 3);
+    sim_settle(sim);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_receipt(&play, &play.sent[i]).outcome);
     play_claim_everywhere(&play, 30, 2, PLAY_OWN);
-    rig_run(rig, 200);
+    sim_run(sim, 200);
     for (uint32_t i = 0; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
@@ -136,7 +136,7 @@ static void assert_too_late_for(uint32_t node, uint64_t epoch)
     struct cluster_backup backup;
     for (uint32_t ms = 0; !cluster_backup(core(node), 0, 0, &backup); ms++) {
         assert_true(ms < CAUGHT_UP_MS); /* the next one is being written */
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
     assert_false(cluster_backup(core(node), 0, epoch, &backup));
 }
@@ -144,17 +144,17 @@ static void assert_too_late_for(uint32_t node, uint64_t epoch)
 TEST(a_node_that_was_down_for_long_catches_up)
 {
     const uint32_t away = leave_one_behind();
-    const uint64_t then = rig->defined.active_from_epoch;
-    rig_restart(rig, away);
+    const uint64_t then = sim->defined.active_from_epoch;
+    sim_restart(sim, away);
     catch_up(away);
     assert_too_late_for(away, then);           /* the snapshot it received */
     assert_too_late_for((away + 1) % 3, then); /* its own snapshot */
     assert_true(adopted(away) >= 1);
-    assert_true(rig->chunks > 0);
+    assert_true(sim->chunks > 0);
     /* Its log starts after the snapshot, and a restart from there changes nothing. */
     assert_true(stored(away, 0)->compacted > 0);
-    rig_restart(rig, away);
-    rig_settle(rig);
+    sim_restart(sim, away);
+    sim_settle(sim);
     catch_up(away);
     assert_too_late_for(away, then);
     assert_nothing_lost(away);
@@ -166,7 +166,7 @@ TEST(logs_are_bounded_while_one_is_away)
     const uint32_t away = leave_one_behind();
     const uint32_t other = (away + 1) % 3;
     for (uint32_t i = 0; i < 5; i++) {
-        rig_run(rig, 10000);
+        sim_run(sim, 10000);
         const struct disk_group *group = stored(other, 0);
         uint64_t bytes = 0;
         for (uint64_t at = group->compacted; at < group->count; at++)
@@ -183,18 +183,18 @@ TEST(logs_are_bounded_while_one_is_away)
 TEST(a_sender_takes_its_own_snapshot_after_a_transfer)
 {
     const uint32_t away = leave_one_behind();
-    rig->snapshot_bytes = UINT32_MAX;
-    rig->snapshot_us = UINT64_MAX;
+    sim->snapshot_bytes = UINT32_MAX;
+    sim->snapshot_us = UINT64_MAX;
     for (uint32_t node = 0; node < 3; node++) {
         if (node != away)
-            rig_restart(rig, node);
+            sim_restart(sim, node);
     }
-    rig_settle(rig);
+    sim_settle(sim);
     play_claim_everywhere(&play, 20, 2, PLAY_OWN);
-    rig_run(rig, 1000);
-    rig_restart(rig, away);
+    sim_run(sim, 1000);
+    sim_restart(sim, away);
     catch_up(away);
-    rig_run(rig, 2000);
+    sim_run(sim, 2000);
     for (uint32_t range = 0; range < RANGES; range++) {
         uint64_t newest = 0;
         for (uint32_t node = 0; node < 3; node++) {
@@ -209,15 +209,15 @@ TEST(a_sender_takes_its_own_snapshot_after_a_transfer)
 TEST(no_claim_is_rejected_during_a_transfer)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(rig, away);
+    sim_restart(sim, away);
     run_until_receiving(away);
     const uint32_t before = play.sent_count;
     for (uint32_t number = 15; number < 20; number++) {
         play_claim_everywhere(&play, number, 1, PLAY_OWN);
-        rig_run(rig, 5);
+        sim_run(sim, 5);
     }
     catch_up(away);
-    rig_run(rig, 100);
+    sim_run(sim, 100);
     for (uint32_t i = before; i < play.sent_count; i++)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
     play_fini(&play);
@@ -226,11 +226,11 @@ TEST(no_claim_is_rejected_during_a_transfer)
 TEST(the_receiver_dies_in_the_middle)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(rig, away);
+    sim_restart(sim, away);
     for (uint32_t times = 0; times < 3; times++) {
         run_until_receiving(away);
-        rig_run(rig, times);
-        rig_restart(rig, away);
+        sim_run(sim, times);
+        sim_restart(sim, away);
         /* Nothing of it is left behind. */
         assert_false(is_receiving(away));
     }
@@ -243,14 +243,14 @@ TEST(the_receiver_dies_in_the_middle)
 TEST(a_receiver_that_stays_away_is_left_alone)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(rig, away);
+    sim_restart(sim, away);
     run_until_receiving(away);
-    rig_off(rig, away);
-    rig_run(rig, 15000);
-    const uint32_t chunks = rig->chunks;
+    sim_off(sim, away);
+    sim_run(sim, 15000);
+    const uint32_t chunks = sim->chunks;
     const uint64_t index = stored((away + 1) % 3, 0)->snapshot_index;
-    rig_run(rig, 20000);
-    assert_int_equal(chunks, rig->chunks);
+    sim_run(sim, 20000);
+    assert_int_equal(chunks, sim->chunks);
     assert_true(stored((away + 1) % 3, 0)->snapshot_index > index);
     play_fini(&play);
 }
@@ -258,15 +258,15 @@ TEST(a_receiver_that_stays_away_is_left_alone)
 TEST(the_leader_dies_in_the_middle)
 {
     const uint32_t away = leave_one_behind();
-    rig_restart(rig, away);
+    sim_restart(sim, away);
     run_until_receiving(away);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     assert_true(leader != away);
-    rig_off(rig, leader);
-    rig_settle(rig); /* with the lagging node's vote */
+    sim_off(sim, leader);
+    sim_settle(sim); /* with the lagging node's vote */
     catch_up(away);
-    rig_restart(rig, leader);
-    rig_settle(rig);
+    sim_restart(sim, leader);
+    sim_settle(sim);
     catch_up(leader);
     assert_nothing_lost(away);
     play_fini(&play);
@@ -276,12 +276,12 @@ TEST(a_full_disk_at_either_end_only_delays_a_transfer)
 {
     const uint32_t away = leave_one_behind();
     for (uint32_t node = 0; node < 3; node++)
-        rig->nodes[node].full = true;
-    rig_restart(rig, away);
-    rig_run(rig, 3000);
+        sim->nodes[node].full = true;
+    sim_restart(sim, away);
+    sim_run(sim, 3000);
     assert_int_equal(0, adopted(away));
     assert_false(is_level(away));
-    rig->nodes[away].full = false; /* the senders need no disk space */
+    sim->nodes[away].full = false; /* the senders need no disk space */
     catch_up(away);
     assert_true(adopted(away) >= 1);
     play_fini(&play);
@@ -293,30 +293,30 @@ static bool is_chunk(const struct message *message)
 }
 
 /* Every seventh chunk or answer. */
-static enum rig_fate lossy(const struct message *message)
+static enum sim_fate lossy(const struct message *message)
 {
     const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_TAKEN;
-    return counts && faults++ % 7 == 1 ? RIG_LOST : RIG_ARRIVES;
+    return counts && faults++ % 7 == 1 ? SIM_LOST : SIM_ARRIVES;
 }
 
-static enum rig_fate doubling(const struct message *message)
+static enum sim_fate doubling(const struct message *message)
 {
     const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_TAKEN;
-    return counts && ++faults > 0 ? RIG_TWICE : RIG_ARRIVES;
+    return counts && ++faults > 0 ? SIM_TWICE : SIM_ARRIVES;
 }
 
-static enum rig_fate overtaking(const struct message *message)
+static enum sim_fate overtaking(const struct message *message)
 {
-    return is_chunk(message) && faults++ % 2 == 1 ? RIG_LATE : RIG_ARRIVES;
+    return is_chunk(message) && faults++ % 2 == 1 ? SIM_LATE : SIM_ARRIVES;
 }
 
 TEST(chunks_may_be_lost_repeated_and_reordered)
 {
-    enum rig_fate (*const wires[])(const struct message *) = {lossy, doubling, overtaking};
+    enum sim_fate (*const wires[])(const struct message *) = {lossy, doubling, overtaking};
     for (uint32_t i = 0; i < 3; i++) {
         const uint32_t away = leave_one_behind();
-        rig->fate = wires[i];
-        rig_restart(rig, away);
+        sim->fate = wires[i];
+        sim_restart(sim, away);
         catch_up(away);
         assert_true(faults > 3);
         assert_true(adopted(away) >= 1);
@@ -324,22 +324,22 @@ TEST(chunks_may_be_lost_repeated_and_reordered)
     }
 }
 
-static enum rig_fate damaging(const struct message *message)
+static enum sim_fate damaging(const struct message *message)
 {
-    return is_chunk(message) && message->snapshot.chunk == 1 ? (faults++, RIG_DAMAGED)
-                                                             : RIG_ARRIVES;
+    return is_chunk(message) && message->snapshot.chunk == 1 ? (faults++, SIM_DAMAGED)
+                                                             : SIM_ARRIVES;
 }
 
 TEST(a_damaged_chunk_is_refused)
 {
     const uint32_t away = leave_one_behind();
-    rig->fate = damaging;
-    rig_restart(rig, away);
-    rig_run(rig, 5000);
+    sim->fate = damaging;
+    sim_restart(sim, away);
+    sim_run(sim, 5000);
     assert_true(faults > 0);
     assert_int_equal(0, adopted(away));
     assert_false(is_level(away));
-    rig->fate = NULL;
+    sim->fate = NULL;
     catch_up(away);
     assert_true(adopted(away) >= 1);
     play_fini(&play);
@@ -351,13 +351,13 @@ static void hold_log_until(uint32_t away, uint64_t percent)
 {
     for (uint32_t ms = 0;; ms += 100) {
         struct cluster_snapshot last;
-        assert_true(cluster_snapshot(core(rig_leader(rig, 0)), 0, &last));
+        assert_true(cluster_snapshot(core(sim_leader(sim, 0)), 0, &last));
         assert_true(last.bytes >= SNAPSHOT_BYTES && ms < 4 * AWAY_MS);
         if (100 * last.log_bytes >= percent * last.bytes)
             return;
         for (uint32_t i = 1; i < 3; i++)
-            rig_event(rig, (away + i) % 3, &(struct cluster_event){.kind = EVENT_BACKUP});
-        rig_run(rig, 100);
+            sim_event(sim, (away + i) % 3, &(struct cluster_event){.kind = EVENT_BACKUP});
+        sim_run(sim, 100);
     }
 }
 
@@ -365,9 +365,9 @@ TEST(a_transfer_succeeds_while_a_backup_holds_a_long_log)
 {
     const uint32_t away = leave_one_behind();
     hold_log_until(away, 500);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     const uint64_t held = stored(leader, 0)->snapshot_index;
-    rig_restart(rig, away);
+    sim_restart(sim, away);
     catch_up(away);
     assert_true(adopted(away) >= 1);
     assert_int_equal(stored(leader, 0)->snapshot_index, held);
@@ -376,33 +376,33 @@ TEST(a_transfer_succeeds_while_a_backup_holds_a_long_log)
 }
 
 /* Only the first chunk of range 0 arrives. */
-static enum rig_fate stalling(const struct message *message)
+static enum sim_fate stalling(const struct message *message)
 {
     const bool lost =
         is_chunk(message) && message->snapshot.group == 0 && message->snapshot.chunk > 0;
-    return lost ? RIG_LOST : RIG_ARRIVES;
+    return lost ? SIM_LOST : SIM_ARRIVES;
 }
 
 TEST(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup)
 {
     const uint32_t away = leave_one_behind();
-    rig->caps.snapshot_hold_bytes = 1;
+    sim->caps.snapshot_hold_bytes = 1;
     for (uint32_t i = 1; i < 3; i++)
-        rig_restart(rig, (away + i) % 3);
-    rig_settle(rig);
+        sim_restart(sim, (away + i) % 3);
+    sim_settle(sim);
     hold_log_until(away, 370);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     const uint64_t held = stored(leader, 0)->snapshot_index;
-    rig->fate = stalling;
-    rig_restart(rig, away);
-    for (uint32_t ms = 0; strstr(rig->warning, "the log has grown too much") == NULL; ms++) {
+    sim->fate = stalling;
+    sim_restart(sim, away);
+    for (uint32_t ms = 0; strstr(sim->warning, "the log has grown too much") == NULL; ms++) {
         assert_true(ms < CAUGHT_UP_MS);
         assert_int_equal(stored(leader, 0)->snapshot_index, held);
-        rig_run(rig, 1);
+        sim_run(sim, 1);
     }
-    rig_run(rig, 500);
+    sim_run(sim, 500);
     assert_true(stored(leader, 0)->snapshot_index > held);
-    rig->fate = NULL;
+    sim->fate = NULL;
     catch_up(away);
     play_fini(&play);
 }
@@ -411,19 +411,19 @@ TEST(a_snapshot_follows_a_transfer_that_is_aborted_during_a_backup)
 TEST(two_lagging_nodes_catch_up_together)
 {
     begin_with(5);
-    const uint32_t leader = rig_leader(rig, 0);
+    const uint32_t leader = sim_leader(sim, 0);
     const uint32_t away[] = {(leader + 1) % 5, (leader + 2) % 5};
-    rig_off(rig, away[0]);
-    rig_off(rig, away[1]);
-    rig_settle(rig);
+    sim_off(sim, away[0]);
+    sim_off(sim, away[1]);
+    sim_settle(sim);
     play_claim_everywhere(&play, 10, 5, PLAY_OWN);
-    RIG_POLL(rig,
+    SIM_POLL(sim,
              stored(leader, 0)->compacted > stored(away[0], 0)->count &&
                  stored(leader, 0)->compacted > stored(away[1], 0)->count,
              AWAY_MS, 100);
-    rig_restart(rig, away[0]);
-    rig_restart(rig, away[1]);
-    rig_run(rig, 5000);
+    sim_restart(sim, away[0]);
+    sim_restart(sim, away[1]);
+    sim_run(sim, 5000);
     assert_true(adopted(away[0]) >= 1);
     assert_true(adopted(away[1]) >= 1);
     assert_true(is_level(away[0]) && is_level(away[1]));
@@ -435,26 +435,26 @@ TEST(two_lagging_nodes_catch_up_together)
 TEST(a_node_without_the_settings_is_sent_them_first)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 3);
-    rig_off(rig, 1); /* so that its logs are shorter, and it is not elected */
-    rig_settle(rig);
+    sim_off(sim, 1); /* so that its logs are shorter, and it is not elected */
+    sim_settle(sim);
     play_define(&play, play_hunt(4));
-    rig_run(rig, 2000);
-    rig_off(rig, 2);
-    rig_restart_taking(rig, 0, SNAPSHOT_BYTES);
-    rig_restart(rig, 1);
-    rig_settle(rig);
+    sim_run(sim, 2000);
+    sim_off(sim, 2);
+    sim_restart_with_snapshots(sim, 0, SNAPSHOT_BYTES);
+    sim_restart(sim, 1);
+    sim_settle(sim);
     for (uint32_t i = 0; stored(0, GROUP_SYSTEM)->compacted <= stored(2, GROUP_SYSTEM)->count ||
                          stored(0, 0)->compacted <= stored(2, 0)->count;
          i++) {
         assert_true(i < 100);
         play_define(&play, play_hunt(3 + i % 2));
-        rig_run(rig, 2000);
+        sim_run(sim, 2000);
     }
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(0, rig_leader(rig, range));
-    assert_int_equal(0, rig_leader(rig, GROUP_SYSTEM));
+        assert_int_equal(0, sim_leader(sim, range));
+    assert_int_equal(0, sim_leader(sim, GROUP_SYSTEM));
     assert_int_equal(0, stored(2, GROUP_SYSTEM)->snapshot_index);
-    rig_restart(rig, 2);
+    sim_restart(sim, 2);
     catch_up(2);
     play_fini(&play);
 }
@@ -463,7 +463,7 @@ static bool votes_everywhere(uint32_t voters)
 {
     for (uint32_t range = 0; range <= RANGES; range++) {
         const uint32_t group = range == RANGES ? GROUP_SYSTEM : range;
-        for (uint32_t node = 0; node < rig->count; node++) {
+        for (uint32_t node = 0; node < sim->count; node++) {
             if (cluster_voters(core(node), group) != voters)
                 return false;
         }
@@ -475,23 +475,23 @@ static bool votes_everywhere(uint32_t voters)
 TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
-    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(rig);
+    sim_init_alone(sim, 3, 3, RANGES, EPOCH_MS);
+    sim_restart_with_snapshots(sim, 0, SNAPSHOT_BYTES / 4);
+    sim_settle(sim);
     play_find_players(&play);
     play_define(&play, play_hunt(3));
-    play_run_to_epoch(&play, rig->defined.active_from_epoch);
+    play_run_to_epoch(&play, sim->defined.active_from_epoch);
     play_claim_everywhere(&play, 0, 5, PLAY_OWN);
-    rig_run(rig, 20000);
+    sim_run(sim, 20000);
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(stored(0, range)->compacted > 0);
     assert_true(stored(0, GROUP_SYSTEM)->compacted > 0);
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
     for (uint32_t ms = 0; !votes_everywhere(3); ms += 10) {
         if (ms >= 2 * CAUGHT_UP_MS)
             fail_msg("not three voters in every group");
-        rig_run(rig, 10);
+        sim_run(sim, 10);
     }
     assert_int_equal(RANGES + 1, adopted(1));
     assert_int_equal(RANGES + 1, adopted(2));
@@ -499,7 +499,7 @@ TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
     catch_up(2);
     assert_true(system_state_digest(cluster_system(core(0))) ==
                 system_state_digest(cluster_system(core(1))));
-    rig_settle(rig);
+    sim_settle(sim);
     assert_nothing_lost(2);
     play_fini(&play);
 }
@@ -508,70 +508,70 @@ TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 TEST(a_replica_that_heard_nothing_is_there_after_a_restart)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
-    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(rig);
-    rig_run(rig, 20000);
-    rig->silent_group = 0;
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    rig_run(rig, 10000);
+    sim_init_alone(sim, 3, 3, RANGES, EPOCH_MS);
+    sim_restart_with_snapshots(sim, 0, SNAPSHOT_BYTES / 4);
+    sim_settle(sim);
+    sim_run(sim, 20000);
+    sim->silent_group = 0;
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    sim_run(sim, 10000);
     for (uint32_t node = 1; node < 3; node++) {
         assert_non_null(cluster_range_state(core(node), 0));
-        assert_null(disk_find(&rig->nodes[node].disk, 0));
+        assert_null(disk_find(&sim->nodes[node].disk, 0));
         assert_true(stored(node, GROUP_SYSTEM)->snapshot_index > 0);
-        rig_restart(rig, node);
+        sim_restart(sim, node);
     }
-    rig->silent_group = RIG_NO_GROUP;
-    RIG_POLL(rig, votes_everywhere(3), CAUGHT_UP_MS, 10);
+    sim->silent_group = SIM_NO_GROUP;
+    SIM_POLL(sim, votes_everywhere(3), CAUGHT_UP_MS, 10);
     play_fini(&play);
 }
 
-static enum rig_fate lose_chunks(const struct message *message)
+static enum sim_fate lose_chunks(const struct message *message)
 {
-    return message->kind == MESSAGE_SNAPSHOT ? RIG_LOST : RIG_ARRIVES;
+    return message->kind == MESSAGE_SNAPSHOT ? SIM_LOST : SIM_ARRIVES;
 }
 
 /* A stopping node sends no snapshot, so this leader can neither commit nor hand over. */
 TEST(a_stopping_leader_whose_only_follower_needs_a_snapshot_answers_and_finishes)
 {
-    const uint32_t away = leave_one_behind(), leader = rig_leader(rig, 0);
-    rig->fate = lose_chunks;
-    rig_restart(rig, away);
-    rig_run(rig, 2000);
-    rig_off(rig, 3 - away - leader);
-    assert_int_equal(rig_leader(rig, 0), leader);
+    const uint32_t away = leave_one_behind(), leader = sim_leader(sim, 0);
+    sim->fate = lose_chunks;
+    sim_restart(sim, away);
+    sim_run(sim, 2000);
+    sim_off(sim, 3 - away - leader);
+    assert_int_equal(sim_leader(sim, 0), leader);
     const struct play_sent *sent = play_claim(&play, 0, 20, PLAY_OWN);
-    rig_run(rig, 10);
-    rig_event(rig, leader, &(struct cluster_event){.kind = EVENT_STOP});
-    rig_run(rig, 5000);
-    assert_null(rig_result(rig, sent->token, 0));
+    sim_run(sim, 10);
+    sim_event(sim, leader, &(struct cluster_event){.kind = EVENT_STOP});
+    sim_run(sim, 5000);
+    assert_null(sim_result(sim, sent->token, 0));
 
-    RIG_AWAIT(rig, !cluster_busy(core(leader)), 4500);
+    SIM_AWAIT(sim, !cluster_busy(core(leader)), 4500);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
     play_fini(&play);
 }
 
-static enum rig_fate lose_chunks_of_range_1(const struct message *message)
+static enum sim_fate lose_chunks_of_range_1(const struct message *message)
 {
-    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == 1 ? RIG_LOST
-                                                                             : RIG_ARRIVES;
+    return message->kind == MESSAGE_SNAPSHOT && message->snapshot.group == 1 ? SIM_LOST
+                                                                             : SIM_ARRIVES;
 }
 
 /* The first node leads all groups. The last is off, and needs a snapshot of both ranges. */
 static void leave_last_behind_one_leader(void)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
-    rig->spread_after_ms = 0;
-    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(rig);
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    RIG_POLL(rig, votes_everywhere(3), CAUGHT_UP_MS, 10);
-    rig_run(rig, 1000);
-    rig_off(rig, 2);
-    RIG_POLL(rig,
+    sim_init_alone(sim, 3, 3, RANGES, EPOCH_MS);
+    sim->spread_after_ms = 0;
+    sim_restart_with_snapshots(sim, 0, SNAPSHOT_BYTES / 4);
+    sim_settle(sim);
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    SIM_POLL(sim, votes_everywhere(3), CAUGHT_UP_MS, 10);
+    sim_run(sim, 1000);
+    sim_off(sim, 2);
+    SIM_POLL(sim,
              stored(0, 0)->compacted > stored(2, 0)->count &&
                  stored(0, 1)->compacted > stored(2, 1)->count,
              AWAY_MS, 100);
@@ -580,24 +580,24 @@ static void leave_last_behind_one_leader(void)
 static uint32_t failing_range;
 
 /* Damages every transfer of the range that is sent first. */
-static enum rig_fate damage_first_range(const struct message *message)
+static enum sim_fate damage_first_range(const struct message *message)
 {
     if (!is_chunk(message) || message->snapshot.group == GROUP_SYSTEM)
-        return RIG_ARRIVES;
-    if (failing_range == RIG_NO_GROUP)
+        return SIM_ARRIVES;
+    if (failing_range == SIM_NO_GROUP)
         failing_range = message->snapshot.group;
-    return message->snapshot.group == failing_range ? damaging(message) : RIG_ARRIVES;
+    return message->snapshot.group == failing_range ? damaging(message) : SIM_ARRIVES;
 }
 
 TEST(a_range_whose_transfers_fail_does_not_starve_the_others)
 {
     leave_last_behind_one_leader();
     faults = 0;
-    failing_range = RIG_NO_GROUP;
-    rig->fate = damage_first_range;
-    rig_restart(rig, 2);
-    RIG_POLL(rig, faults > 0, CAUGHT_UP_MS, 1);
-    RIG_POLL(rig, equals_leader(2, 1 - failing_range), 1000, 10);
+    failing_range = SIM_NO_GROUP;
+    sim->fate = damage_first_range;
+    sim_restart(sim, 2);
+    SIM_POLL(sim, faults > 0, CAUGHT_UP_MS, 1);
+    SIM_POLL(sim, equals_leader(2, 1 - failing_range), 1000, 10);
     assert_false(equals_leader(2, failing_range));
     play_fini(&play);
 }
@@ -606,52 +606,52 @@ TEST(a_range_whose_transfers_fail_does_not_starve_the_others)
 TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_groups)
 {
     leave_last_behind_one_leader();
-    rig->fate = lose_chunks_of_range_1;
-    rig->nodes[2].deaf_to = 0;
-    rig_restart(rig, 2);
-    assert_int_equal(rig_leader(rig, 0), 0);
-    assert_int_equal(rig_leader(rig, 1), 0);
-    RIG_POLL(rig, snapshot_send_is_active(core(0), 1), CAUGHT_UP_MS, 10);
+    sim->fate = lose_chunks_of_range_1;
+    sim->nodes[2].deaf_to = 0;
+    sim_restart(sim, 2);
+    assert_int_equal(sim_leader(sim, 0), 0);
+    assert_int_equal(sim_leader(sim, 1), 0);
+    SIM_POLL(sim, snapshot_send_is_active(core(0), 1), CAUGHT_UP_MS, 10);
 
-    rig->nodes[2].deaf_to = RIG_NO_GROUP;
-    rig->nodes[1].deaf_to = 0;
+    sim->nodes[2].deaf_to = SIM_NO_GROUP;
+    sim->nodes[1].deaf_to = 0;
     const uint64_t applied = cluster_applied(core(0), 0);
-    RIG_POLL(rig, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
+    SIM_POLL(sim, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     assert_true(snapshot_send_is_active(core(0), 1));
     play_fini(&play);
 }
 
-static enum rig_fate stall_range_1(const struct message *message)
+static enum sim_fate stall_range_1(const struct message *message)
 {
     return message->kind == MESSAGE_SNAPSHOT && message->snapshot.chunk > 0
                ? lose_chunks_of_range_1(message)
-               : RIG_ARRIVES;
+               : SIM_ARRIVES;
 }
 
 /* The last node is a voter of range 0, and stays a learner of range 1. */
 TEST(a_receiver_puts_a_voters_snapshot_before_a_learners)
 {
     memset(&play, 0, sizeof play);
-    rig_init_alone(rig, 3, 3, RANGES, EPOCH_MS);
-    rig->spread_after_ms = 0;
-    rig_restart_taking(rig, 0, SNAPSHOT_BYTES / 4);
-    rig_settle(rig);
-    rig_run(rig, 20000);
-    rig->fate = lose_chunks_of_range_1;
-    rig_join(rig, 1, 0);
-    rig_join(rig, 2, 0);
-    RIG_POLL(rig, cluster_voters(core(2), 0) == 3, AWAY_MS, 10);
-    rig->nodes[2].deaf_to = 0;
-    RIG_POLL(rig, stored(0, 0)->compacted > stored(2, 0)->count, AWAY_MS, 100);
-    rig->fate = stall_range_1;
+    sim_init_alone(sim, 3, 3, RANGES, EPOCH_MS);
+    sim->spread_after_ms = 0;
+    sim_restart_with_snapshots(sim, 0, SNAPSHOT_BYTES / 4);
+    sim_settle(sim);
+    sim_run(sim, 20000);
+    sim->fate = lose_chunks_of_range_1;
+    sim_join(sim, 1, 0);
+    sim_join(sim, 2, 0);
+    SIM_POLL(sim, cluster_voters(core(2), 0) == 3, AWAY_MS, 10);
+    sim->nodes[2].deaf_to = 0;
+    SIM_POLL(sim, stored(0, 0)->compacted > stored(2, 0)->count, AWAY_MS, 100);
+    sim->fate = stall_range_1;
     const struct snapshot_file *file = &core(2)->snapshot_file;
-    RIG_POLL(rig, file->phase == SNAPSHOT_WRITING && file->source == SNAPSHOT_OF_LEADER, AWAY_MS,
+    SIM_POLL(sim, file->phase == SNAPSHOT_WRITING && file->source == SNAPSHOT_OF_LEADER, AWAY_MS,
              10);
     assert_int_equal(file->group, 1);
 
-    rig->nodes[2].deaf_to = RIG_NO_GROUP;
-    rig->nodes[1].deaf_to = 0;
+    sim->nodes[2].deaf_to = SIM_NO_GROUP;
+    sim->nodes[1].deaf_to = 0;
     const uint64_t applied = cluster_applied(core(0), 0);
-    RIG_POLL(rig, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
+    SIM_POLL(sim, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     play_fini(&play);
 }

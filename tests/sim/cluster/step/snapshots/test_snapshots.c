@@ -8,13 +8,13 @@
 #include "tests/lib/sample_records.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/rig.h"
+#include "tests/sim/lib/sim.h"
 
 #define HUNT           0
 #define TREASURES      40
 #define SNAPSHOT_BYTES 2000
 
-static struct rig rig;
+static struct sim sim;
 
 /* Returns the n-th player whose id hashes to the range. */
 static struct player_id player_in(uint32_t range, uint32_t number)
@@ -24,7 +24,7 @@ static struct player_id player_in(uint32_t range, uint32_t number)
     for (uint32_t i = 0;; i++) {
         player.bytes[9] = (uint8_t)(i >> 8);
         player.bytes[10] = (uint8_t)i;
-        if (hash_range(hash_player(&player), rig.settings.ranges) == range && found++ == number)
+        if (hash_range(hash_player(&player), sim.settings.ranges) == range && found++ == number)
             return player;
     }
 }
@@ -36,23 +36,23 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq)
         .hunt = HUNT,
         .seq = seq,
         .player = player_in(range, number),
-        .time_ms = (int64_t)(RIG_START_US / 1000),
+        .time_ms = (int64_t)(SIM_START_US / 1000),
         .x = 100 * (int32_t)(seq % TREASURES),
     };
 }
 
 static void play(uint32_t nodes, uint32_t ranges)
 {
-    rig_init_taking(&rig, nodes, ranges, 1000, SNAPSHOT_BYTES);
-    rig_settle(&rig);
+    sim_init_with_snapshots(&sim, nodes, ranges, 1000, SNAPSHOT_BYTES);
+    sim_settle(&sim);
     struct definition *definition = sample_hunt(TREASURES, 10);
-    rig_define(&rig, rig_leader(&rig, GROUP_SYSTEM), 1, definition);
+    sim_define(&sim, sim_leader(&sim, GROUP_SYSTEM), 1, definition);
     definition_free(definition);
-    RIG_AWAIT(&rig, rig.defined_count != 0, 2000);
-    assert_int_equal(rig.defined.status, STATUS_OK);
-    while (rig_epoch(&rig) < rig.defined.active_from_epoch)
-        rig_run(&rig, 10);
-    rig_run(&rig, 20);
+    SIM_AWAIT(&sim, sim.defined_count != 0, 2000);
+    assert_int_equal(sim.defined.status, STATUS_OK);
+    while (sim_epoch(&sim) < sim.defined.active_from_epoch)
+        sim_run(&sim, 10);
+    sim_run(&sim, 20);
 }
 
 /* Claims of `players` players with seqs from..to, one a millisecond. */
@@ -61,25 +61,25 @@ static void claim(uint32_t range, uint32_t players, uint32_t from, uint32_t to)
     for (uint32_t seq = from; seq <= to; seq++) {
         for (uint32_t i = 0; i < players; i++) {
             const struct action action = click(range, i, seq);
-            const uint32_t leader = rig_leader(&rig, range);
-            assert_true(leader != RIG_NO_NODE);
-            rig_send(&rig, leader, 1000 * seq + i, &action, 1);
-            rig_run(&rig, 1);
+            const uint32_t leader = sim_leader(&sim, range);
+            assert_true(leader != SIM_NO_NODE);
+            sim_send(&sim, leader, 1000 * seq + i, &action, 1);
+            sim_run(&sim, 1);
         }
     }
-    rig_run(&rig, 100);
+    sim_run(&sim, 100);
 }
 
 static struct disk_group *stored(uint32_t node, uint32_t group)
 {
-    struct disk_group *found = disk_find(&rig.nodes[node].disk, group);
+    struct disk_group *found = disk_find(&sim.nodes[node].disk, group);
     assert_non_null(found);
     return found;
 }
 
 static uint64_t state_digest(uint32_t node, uint32_t range)
 {
-    struct range_state *state = cluster_range_state(rig.nodes[node].core, range);
+    struct range_state *state = cluster_range_state(sim.nodes[node].core, range);
     return range_state_digest(state) ^ engine_digest(range_state_engine(state));
 }
 
@@ -88,37 +88,37 @@ TEST(a_restart_needs_only_the_log_after_the_snapshot)
     play(1, 2);
     claim(0, 4, 1, 30);
     struct cluster_snapshot snapshot;
-    assert_true(cluster_snapshot(rig.nodes[0].core, 0, &snapshot));
+    assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
     assert_true(snapshot.index > 0);
     assert_true(snapshot.bytes > 0);
-    assert_true(snapshot.stored_us > RIG_START_US);
+    assert_true(snapshot.stored_us > SIM_START_US);
     assert_int_equal(stored(0, 0)->snapshot_index, snapshot.index);
     /* A sole voter keeps no entry that the snapshot covers. */
     assert_int_equal(stored(0, 0)->compacted, snapshot.index);
     const uint64_t digest = state_digest(0, 0);
-    const uint64_t applied = cluster_applied(rig.nodes[0].core, 0);
+    const uint64_t applied = cluster_applied(sim.nodes[0].core, 0);
 
-    rig_restart(&rig, 0);
-    rig_settle(&rig);
-    assert_true(cluster_restored_stamp(rig.nodes[0].core) > 0);
-    assert_true(cluster_snapshot(rig.nodes[0].core, 0, &snapshot));
+    sim_restart(&sim, 0);
+    sim_settle(&sim);
+    assert_true(cluster_restored_stamp(sim.nodes[0].core) > 0);
+    assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
     assert_int_equal(snapshot.index, stored(0, 0)->snapshot_index);
     assert_int_equal(snapshot.stored_us, 0);
-    if (cluster_applied(rig.nodes[0].core, 0) == applied)
+    if (cluster_applied(sim.nodes[0].core, 0) == applied)
         assert_true(state_digest(0, 0) == digest);
 
     /* Retries get the same results. */
     const struct action again = click(0, 2, 7);
-    rig_send(&rig, 0, 77, &again, 1);
-    rig_run(&rig, 50);
-    const struct result *before = rig_result(&rig, 7002, 0);
-    const struct result *after = rig_result(&rig, 77, 0);
+    sim_send(&sim, 0, 77, &again, 1);
+    sim_run(&sim, 50);
+    const struct result *before = sim_result(&sim, 7002, 0);
+    const struct result *after = sim_result(&sim, 77, 0);
     assert_non_null(before);
     assert_non_null(after);
     assert_true(after->replayed);
     assert_int_equal(after->outcome, before->outcome);
     assert_true(after->hlc == before->hlc);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(the_system_group_starts_from_a_snapshot_too)
@@ -128,47 +128,47 @@ TEST(the_system_group_starts_from_a_snapshot_too)
     for (uint32_t version = 2; stored(0, GROUP_SYSTEM)->snapshot_index == 0; version++) {
         assert_true(version < 20);
         struct definition *definition = sample_hunt(TREASURES, 10);
-        rig_define(&rig, 0, version, definition);
+        sim_define(&sim, 0, version, definition);
         definition_free(definition);
-        rig_run(&rig, 3000);
+        sim_run(&sim, 3000);
     }
     const uint64_t index = stored(0, GROUP_SYSTEM)->snapshot_index;
     assert_int_equal(stored(0, GROUP_SYSTEM)->compacted, index);
-    const uint32_t newest = system_state_hunt(cluster_system(rig.nodes[0].core), 0)->newest;
-    rig_restart(&rig, 0);
-    rig_settle(&rig);
-    const struct system_state *system = cluster_system(rig.nodes[0].core);
+    const uint32_t newest = system_state_hunt(cluster_system(sim.nodes[0].core), 0)->newest;
+    sim_restart(&sim, 0);
+    sim_settle(&sim);
+    const struct system_state *system = cluster_system(sim.nodes[0].core);
     assert_int_equal(system_state_hunt(system, 0)->newest, newest);
     assert_int_equal(system_state_members(system), 1);
     claim(1, 2, 1, 3);
-    assert_int_equal(rig_result(&rig, 1000, 0)->outcome, OUTCOME_FOUND);
-    rig_fini(&rig);
+    assert_int_equal(sim_result(&sim, 1000, 0)->outcome, OUTCOME_FOUND);
+    sim_fini(&sim);
 }
 
 TEST(a_full_disk_stops_no_claim_and_is_tried_again)
 {
     play(1, 1);
     const uint64_t before = stored(0, 0)->snapshot_index;
-    rig.nodes[0].full = true;
+    sim.nodes[0].full = true;
     claim(0, 4, 1, 60);
     assert_int_equal(stored(0, 0)->snapshot_index, before);
     assert_int_equal(stored(0, 0)->compacted, before);
-    assert_int_equal(rig_result(&rig, 20000, 0)->outcome, OUTCOME_FOUND);
+    assert_int_equal(sim_result(&sim, 20000, 0)->outcome, OUTCOME_FOUND);
     struct cluster_snapshot snapshot;
-    assert_true(cluster_snapshot(rig.nodes[0].core, 0, &snapshot));
+    assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
     assert_true(snapshot.log_bytes >= SNAPSHOT_BYTES);
 
-    rig.nodes[0].full = false;
-    rig_run(&rig, 6000);
+    sim.nodes[0].full = false;
+    sim_run(&sim, 6000);
     assert_true(stored(0, 0)->snapshot_index > before);
-    assert_true(cluster_snapshot(rig.nodes[0].core, 0, &snapshot));
+    assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
     assert_true(snapshot.log_bytes < SNAPSHOT_BYTES);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 static bool is_writing(void)
 {
-    const struct disk_snapshot *snapshot = rig.nodes[0].disk.snapshots;
+    const struct disk_snapshot *snapshot = sim.nodes[0].disk.snapshots;
     return snapshot != NULL && !snapshot->committed;
 }
 
@@ -178,16 +178,16 @@ TEST(a_stopping_node_aborts_its_snapshot)
     for (uint32_t seq = 1; !is_writing(); seq++) {
         assert_true(seq < 200);
         const struct action action = click(0, seq % 8, seq);
-        rig_send(&rig, 0, seq, &action, 1);
+        sim_send(&sim, 0, seq, &action, 1);
         for (uint32_t ms = 0; ms < 15 && !is_writing(); ms++)
-            rig_run(&rig, 1);
+            sim_run(&sim, 1);
     }
     const struct cluster_event stop = {.kind = EVENT_STOP};
-    rig_event(&rig, 0, &stop);
+    sim_event(&sim, 0, &stop);
     assert_false(is_writing());
-    rig_run(&rig, 200);
+    sim_run(&sim, 200);
     assert_false(is_writing());
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(a_power_cut_during_a_snapshot_keeps_the_old_one)
@@ -200,19 +200,19 @@ TEST(a_power_cut_during_a_snapshot_keeps_the_old_one)
     do {
         assert_true(seq < 2000);
         const struct action action = click(0, seq % 8, seq);
-        rig_send(&rig, 0, seq, &action, 1);
+        sim_send(&sim, 0, seq, &action, 1);
         seq++;
         for (uint32_t ms = 0; ms < 15 && !is_writing(); ms++)
-            rig_run(&rig, 1);
+            sim_run(&sim, 1);
     } while (!is_writing());
     const uint64_t before = stored(0, 0)->snapshot_index;
-    rig_restart(&rig, 0);
+    sim_restart(&sim, 0);
     assert_false(is_writing());
     assert_int_equal(stored(0, 0)->snapshot_index, before);
-    rig_settle(&rig);
+    sim_settle(&sim);
     claim(0, 1, seq, seq + 2);
-    assert_non_null(rig_result(&rig, 1000 * seq, 0));
-    rig_fini(&rig);
+    assert_non_null(sim_result(&sim, 1000 * seq, 0));
+    sim_fini(&sim);
 }
 
 /* Runs for a while in which the node's log is stuck, but its snapshot files are written. */
@@ -220,9 +220,9 @@ static void run_with_stuck_log(uint32_t node, uint32_t ms)
 {
     struct cluster_event report;
     for (uint32_t i = 0; i < ms; i++) {
-        rig_run(&rig, 1);
-        while (disk_snapshot_due(&rig.nodes[node].disk, rig.now_us, &report))
-            rig_event(&rig, node, &report);
+        sim_run(&sim, 1);
+        while (disk_snapshot_due(&sim.nodes[node].disk, sim.now_us, &report))
+            sim_event(&sim, node, &report);
     }
 }
 
@@ -230,9 +230,9 @@ static void run_with_stuck_log(uint32_t node, uint32_t ms)
 TEST(a_snapshot_is_not_committed_before_the_log_is_durable_to_its_index)
 {
     play(3, 1);
-    const uint32_t slow = (rig_leader(&rig, 0) + 1) % 3;
-    struct disk *disk = &rig.nodes[slow].disk;
-    rig.nodes[slow].stuck = true;
+    const uint32_t slow = (sim_leader(&sim, 0) + 1) % 3;
+    struct disk *disk = &sim.nodes[slow].disk;
+    sim.nodes[slow].stuck = true;
     claim(0, 4, 1, 30);
     run_with_stuck_log(slow, 200);
     const struct disk_snapshot *snapshot = disk->snapshots;
@@ -243,9 +243,9 @@ TEST(a_snapshot_is_not_committed_before_the_log_is_durable_to_its_index)
     assert_false(snapshot->committed);
     const uint64_t index = snapshot->index;
 
-    rig.nodes[slow].stuck = false;
-    RIG_AWAIT(&rig, stored(slow, 0)->snapshot_index >= index, 1000);
-    rig_fini(&rig);
+    sim.nodes[slow].stuck = false;
+    SIM_AWAIT(&sim, stored(slow, 0)->snapshot_index >= index, 1000);
+    sim_fini(&sim);
 }
 
 /* All replicas keep the log for one that is down, and compact it once it returns. */
@@ -253,9 +253,9 @@ TEST(the_log_stays_for_a_replica_that_is_away)
 {
     play(3, 1);
     claim(0, 2, 1, 3);
-    const uint32_t away = (rig_leader(&rig, 0) + 1) % 3;
-    rig_off(&rig, away);
-    rig_settle(&rig);
+    const uint32_t away = (sim_leader(&sim, 0) + 1) % 3;
+    sim_off(&sim, away);
+    sim_settle(&sim);
     const uint64_t has = stored(away, 0)->count;
     claim(0, 4, 4, 30);
     uint32_t taken = 0;
@@ -267,19 +267,19 @@ TEST(the_log_stays_for_a_replica_that_is_away)
     }
     assert_int_equal(taken, 2);
 
-    rig_restart(&rig, away);
-    rig_settle(&rig);
-    rig_run(&rig, 3000);
-    const uint32_t leader = rig_leader(&rig, 0);
+    sim_restart(&sim, away);
+    sim_settle(&sim);
+    sim_run(&sim, 3000);
+    const uint32_t leader = sim_leader(&sim, 0);
     for (uint32_t node = 0; node < 3; node++)
-        assert_int_equal(cluster_applied(rig.nodes[node].core, 0),
-                         cluster_applied(rig.nodes[leader].core, 0));
+        assert_int_equal(cluster_applied(sim.nodes[node].core, 0),
+                         cluster_applied(sim.nodes[leader].core, 0));
     assert_true(state_digest(away, 0) == state_digest(leader, 0));
     for (uint32_t node = 0; node < 3; node++) {
         if (node != away)
             assert_int_equal(stored(node, 0)->compacted, stored(node, 0)->snapshot_index);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Writes enough log that the range is due again as soon as its snapshot is stored. */
@@ -289,33 +289,33 @@ static void flood(uint32_t range, uint32_t seq)
     struct action actions[PLAYERS];
     for (uint32_t i = 0; i < PLAYERS; i++)
         actions[i] = click(range, i, seq);
-    rig_send(&rig, 0, UINT64_C(1000000) + seq, actions, PLAYERS);
+    sim_send(&sim, 0, UINT64_C(1000000) + seq, actions, PLAYERS);
 }
 
 /* Otherwise one busy range would starve the others, whose logs would grow. */
 TEST(a_range_that_is_always_due_waits_for_the_others)
 {
     play(1, 2);
-    rig.nodes[0].full = true;
+    sim.nodes[0].full = true;
     claim(0, 4, 1, 40); /* it took the last snapshot */
     claim(1, 4, 1, 40);
     const uint64_t before = stored(0, 1)->snapshot_index;
-    rig.nodes[0].full = false;
+    sim.nodes[0].full = false;
     uint32_t taken = 0;
     uint64_t newest = stored(0, 0)->snapshot_index;
     for (uint32_t seq = 4; stored(0, 1)->snapshot_index == before; seq++) {
         assert_true(seq < 8000);
         struct cluster_snapshot snapshot;
-        assert_true(cluster_snapshot(rig.nodes[0].core, 0, &snapshot));
+        assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
         for (uint32_t i = 0; i < 12 && (snapshot.under_way || taken > 0); i++)
             flood(0, 12 * seq + i);
-        rig_run(&rig, 1);
-        rig.reply_count = 0; /* the replies are not needed */
+        sim_run(&sim, 1);
+        sim.reply_count = 0; /* the replies are not needed */
         taken += stored(0, 0)->snapshot_index != newest;
         newest = stored(0, 0)->snapshot_index;
     }
     assert_true(taken <= 2);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* Counts the first node's snapshots of a group over some seconds. */
@@ -324,7 +324,7 @@ static uint32_t taken_in(uint32_t group, uint32_t seconds)
     uint32_t taken = 0;
     uint64_t newest = stored(0, group)->snapshot_index;
     for (uint32_t i = 0; i < 10 * seconds; i++) {
-        rig_run(&rig, 100);
+        sim_run(&sim, 100);
         taken += stored(0, group)->snapshot_index != newest;
         newest = stored(0, group)->snapshot_index;
     }
@@ -335,31 +335,31 @@ static uint32_t taken_in(uint32_t group, uint32_t seconds)
  * second snapshot. */
 TEST(an_old_snapshot_is_replaced_however_short_the_log_is)
 {
-    rig_init_taking(&rig, 1, 1, 1000, UINT32_MAX);
-    rig_settle(&rig);
-    rig.snapshot_us = 5000000;
+    sim_init_with_snapshots(&sim, 1, 1, 1000, UINT32_MAX);
+    sim_settle(&sim);
+    sim.snapshot_us = 5000000;
     assert_int_equal(taken_in(0, 10), 0);
-    rig_restart(&rig, 0);
-    rig_settle(&rig);
+    sim_restart(&sim, 0);
+    sim_settle(&sim);
     assert_in_range(taken_in(0, 40), 7, 11);
     assert_true(stored(0, GROUP_SYSTEM)->snapshot_index > 0);
     assert_int_equal(taken_in(GROUP_SYSTEM, 20), 0);
-    rig_restart(&rig, 0); /* the snapshot's age survives a restart */
-    rig_settle(&rig);
+    sim_restart(&sim, 0); /* the snapshot's age survives a restart */
+    sim_settle(&sim);
     assert_in_range(taken_in(0, 20), 3, 6);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* With the default limits, and restarts that must not reset the count. */
 TEST(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little)
 {
     enum { RANGES = 4, EPOCH_MS = 100 };
-    rig_init_taking(&rig, 1, RANGES, EPOCH_MS, SNAPSHOT_LOG_BYTES);
-    rig_settle(&rig);
+    sim_init_with_snapshots(&sim, 1, RANGES, EPOCH_MS, SNAPSHOT_LOG_BYTES);
+    sim_settle(&sim);
     uint64_t index[RANGES] = {0};
     uint32_t taken[RANGES] = {0};
     for (uint32_t epoch = 100; epoch <= 4200; epoch += 100) {
-        rig_run(&rig, 100 * EPOCH_MS);
+        sim_run(&sim, 100 * EPOCH_MS);
         uint32_t together = 0;
         for (uint32_t range = 0; range < RANGES; range++) {
             const bool is_new = stored(0, range)->snapshot_index != index[range];
@@ -369,37 +369,37 @@ TEST(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little)
         }
         assert_true(together <= 1);
         if (epoch % 1500 == 0)
-            rig_restart(&rig, 0);
+            sim_restart(&sim, 0);
     }
     for (uint32_t range = 0; range < RANGES; range++) {
         assert_int_equal(taken[range], 1);
         assert_true(stored(0, range)->compacted > stored(0, range)->count / 2);
     }
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 /* The log of a node that is catching up also lags behind its clock. */
 TEST(a_fast_clock_makes_no_snapshot_due)
 {
-    rig_init_taking(&rig, 3, 1, 100, UINT32_MAX);
-    rig_settle(&rig);
-    rig_off(&rig, 0);
-    rig_settle(&rig);
-    rig.snapshot_us = 190000;
-    rig.nodes[0].offset_us = 240000;
-    rig_restart(&rig, 0);
-    rig_settle(&rig);
-    assert_int_not_equal(rig_leader(&rig, 0), 0);
+    sim_init_with_snapshots(&sim, 3, 1, 100, UINT32_MAX);
+    sim_settle(&sim);
+    sim_off(&sim, 0);
+    sim_settle(&sim);
+    sim.snapshot_us = 190000;
+    sim.nodes[0].offset_us = 240000;
+    sim_restart(&sim, 0);
+    sim_settle(&sim);
+    assert_int_not_equal(sim_leader(&sim, 0), 0);
     assert_in_range(taken_in(0, 10), 30, 55); /* one per 200 ms, not per epoch */
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
 
 TEST(no_snapshot_is_taken_when_disabled)
 {
-    rig_init(&rig, 1, 1, 1000);
-    rig_settle(&rig);
-    rig_run(&rig, 20000);
-    assert_null(rig.nodes[0].disk.snapshots);
+    sim_init(&sim, 1, 1, 1000);
+    sim_settle(&sim);
+    sim_run(&sim, 20000);
+    assert_null(sim.nodes[0].disk.snapshots);
     assert_int_equal(stored(0, 0)->snapshot_index, 0);
-    rig_fini(&rig);
+    sim_fini(&sim);
 }
