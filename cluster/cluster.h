@@ -63,7 +63,7 @@ struct cluster_config {
                              sent its state to a replica; 0: disabled */
     uint32_t spread_after_ms; /* time as leader before a transfer to the preferred leader;
                                  SPREAD_AFTER_MS; 0 (tests): never */
-    uint32_t level_known;   /* the highest level to advertise; 0: RULES_NEWEST. Tests imitate older
+    uint32_t level_known;   /* the highest level to advertise; 0: LEVEL_NEWEST. Tests imitate older
                                programs with it; at 1, nothing is advertised */
     uint32_t level_marked;  /* the data directory's level (EFFECT_MARK); 0: none */
     uint32_t level_wait_ms; /* time without member restarts before the level rises; LEVEL_WAIT_MS,

@@ -70,7 +70,7 @@ static enum status start_hunt(struct bench_ranges *ranges, const struct bench_hu
     definition_encode(hunt->definition, &writer);
     CHECK(writer_ok(&writer));
     const struct record learn = {.kind = RECORD_LEARN,
-                                 .rules = definition_rules(hunt->definition),
+                                 .level = definition_level(hunt->definition),
                                  .stamp = stamp(ranges),
                                  .hunt = BENCH_HUNT,
                                  .version = 1,

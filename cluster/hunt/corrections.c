@@ -83,14 +83,14 @@ struct corrections_load {
     uint32_t count, bytes;
 };
 
-static struct corrections_load load_of(const struct corrections *corrections, uint32_t rules)
+static struct corrections_load load_of(const struct corrections *corrections, uint32_t level)
 {
     const uint32_t erasures = corrections->erasures.count < corrections->reserved
                                   ? corrections->erasures.count
                                   : corrections->reserved;
     struct corrections_load load = {corrections->count - erasures,
                                     corrections->text_bytes - erasures * ERASURE_TEXT_BYTES};
-    if (rules >= LEVEL_HUNT_SHARES) {
+    if (level >= LEVEL_HUNT_SHARES) {
         load.count -= corrections->bans;
         load.bytes -= corrections->ban_bytes;
     }
@@ -103,28 +103,28 @@ static bool can_store(const struct corrections *corrections, size_t bytes)
            corrections->text_bytes + bytes <= CORRECTIONS_TEXTS_MAX;
 }
 
-static bool has_space(const struct corrections *corrections, size_t bytes, uint32_t rules)
+static bool has_space(const struct corrections *corrections, size_t bytes, uint32_t level)
 {
-    const struct corrections_load load = load_of(corrections, rules);
+    const struct corrections_load load = load_of(corrections, level);
     return load.count < corrections->capacity && load.bytes + bytes <= corrections->text_capacity;
 }
 
 /* Bans beyond the capacity are bounded: lifting one needs space, so each player gets one more. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
-                     uint32_t rules)
+                     uint32_t level)
 {
     const size_t bytes = text_bytes(correction) * correction_stamps(correction);
-    const bool reserved = correction->kind == CORRECTION_BAN && rules >= LEVEL_HUNT_SHARES;
-    return can_store(corrections, bytes) && (reserved || has_space(corrections, bytes, rules));
+    const bool reserved = correction->kind == CORRECTION_BAN && level >= LEVEL_HUNT_SHARES;
+    return can_store(corrections, bytes) && (reserved || has_space(corrections, bytes, level));
 }
 
 /* Earlier programs erased a player more than once, which may have used up the reserve. */
-bool corrections_fit_erasure(const struct corrections *corrections, uint32_t rules)
+bool corrections_fit_erasure(const struct corrections *corrections, uint32_t level)
 {
     const bool reserved =
-        corrections->erasures.count < corrections->reserved || rules >= LEVEL_HUNT_SHARES;
+        corrections->erasures.count < corrections->reserved || level >= LEVEL_HUNT_SHARES;
     return can_store(corrections, ERASURE_TEXT_BYTES) &&
-           (reserved || has_space(corrections, ERASURE_TEXT_BYTES, rules));
+           (reserved || has_space(corrections, ERASURE_TEXT_BYTES, level));
 }
 
 uint32_t corrections_adjustments_max(const struct corrections *corrections)
@@ -132,18 +132,18 @@ uint32_t corrections_adjustments_max(const struct corrections *corrections)
     return corrections->capacity / 4 * 3;
 }
 
-uint32_t corrections_used(const struct corrections *corrections, uint32_t rules)
+uint32_t corrections_used(const struct corrections *corrections, uint32_t level)
 {
-    const struct corrections_load load = load_of(corrections, rules);
+    const struct corrections_load load = load_of(corrections, level);
     const uint32_t bytes_max = corrections->text_capacity / 4 * 3;
     const uint32_t by_bytes =
         (uint32_t)((uint64_t)load.bytes * corrections_adjustments_max(corrections) / bytes_max);
     return load.count > by_bytes ? load.count : by_bytes;
 }
 
-bool corrections_nearly_full(const struct corrections *corrections, uint32_t rules)
+bool corrections_nearly_full(const struct corrections *corrections, uint32_t level)
 {
-    return corrections_used(corrections, rules) >= corrections_adjustments_max(corrections);
+    return corrections_used(corrections, level) >= corrections_adjustments_max(corrections);
 }
 
 /* Fibonacci hashing spreads consecutive slots or references over an index. */

@@ -5,7 +5,7 @@
  *
  * From LEVEL_ERASURE_EVENTS, erasures are stored here too. One for each player is reserved, so they
  * neither depend on nor reduce the capacity for corrections. From LEVEL_HUNT_SHARES the same holds
- * for each player's ban until it is lifted, and both fit even if the capacity is exceeded. `rules`
+ * for each player's ban until it is lifted, and both fit even if the capacity is exceeded. `level`
  * is the level of the log. */
 #ifndef CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 #define CAIRN_CLUSTER_HUNT_CORRECTIONS_H
@@ -74,18 +74,18 @@ uint32_t corrections_cost(const struct correction *correction);
 
 /* Returns true if the correction and its texts fit, with those of a void that it may add. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
-                     uint32_t rules);
+                     uint32_t level);
 
 /* Returns true if an erasure fits into the reserve or, failing that, as a correction. */
-bool corrections_fit_erasure(const struct corrections *corrections, uint32_t rules);
+bool corrections_fit_erasure(const struct corrections *corrections, uint32_t level);
 
 /* Returns true if the remaining space is reserved for bans, voids and withdrawals, since each
  * player can have many adjustments. */
-bool corrections_nearly_full(const struct corrections *corrections, uint32_t rules);
+bool corrections_nearly_full(const struct corrections *corrections, uint32_t level);
 
 /* It is nearly full once the first of these has reached the second. Corrections with long texts
  * count as more than one, and those in a reserve as none. */
-uint32_t corrections_used(const struct corrections *corrections, uint32_t rules);
+uint32_t corrections_used(const struct corrections *corrections, uint32_t level);
 uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
 /* Stores a correction with the key and reason of `request`, which must fit. Returns its reference.

@@ -129,7 +129,7 @@ static const char *timed_feature(const struct treasure *treasure)
 
 struct definition_feature definition_feature(const struct definition *definition)
 {
-    static const struct hunt_key any = {.path = "hunt", .type = KEY_NAME, .level = RULES_FIRST};
+    static const struct hunt_key any = {.path = "hunt", .type = KEY_NAME, .level = LEVEL_FIRST};
     static const struct hunt_key hashed = {.path = "route.starts",
                                            .level = LEVEL_HASHED_STARTS,
                                            .feature = "a hashed id in `route.starts`"};
@@ -158,7 +158,7 @@ struct definition_feature definition_feature(const struct definition *definition
 }
 
 /* The level of what the system group and hunt commands add to a definition. */
-static uint32_t added_rules(const struct definition *definition)
+static uint32_t added_level(const struct definition *definition)
 {
     if (definition->pauses.count > 0)
         return LEVEL_TIMERS;
@@ -172,7 +172,7 @@ static uint32_t added_rules(const struct definition *definition)
         return LEVEL_HUNT_INSTANCE;
     if (definition->keeps_freeze)
         return LEVEL_FROZEN_FIXED;
-    return definition->resumes != 0 || definition->ends ? LEVEL_HUNT_COMMANDS : RULES_FIRST;
+    return definition->resumes != 0 || definition->ends ? LEVEL_HUNT_COMMANDS : LEVEL_FIRST;
 }
 
 bool definition_has_photos(const struct definition *definition)
@@ -184,9 +184,9 @@ bool definition_has_photos(const struct definition *definition)
     return false;
 }
 
-uint32_t definition_rules(const struct definition *definition)
+uint32_t definition_level(const struct definition *definition)
 {
-    const uint32_t file = definition_feature(definition).level, added = added_rules(definition);
+    const uint32_t file = definition_feature(definition).level, added = added_level(definition);
     return file > added ? file : added;
 }
 
@@ -219,16 +219,16 @@ static void check_limit(bool was_limited, const struct treasure *after, uint16_t
 
 /* Checks a treasure that an earlier version had and the active version omits. */
 static void check_return(const struct treasure *treasure, bool was_limited, uint16_t at,
-                         uint32_t rules, struct definition_faults *faults)
+                         uint32_t level, struct definition_faults *faults)
 {
-    if (rules >= LEVEL_TREASURES_KEPT)
+    if (level >= LEVEL_TREASURES_KEPT)
         check_limit(was_limited, treasure, at, faults);
     else
         definition_fault(faults, TREASURE_FIELD(at, "id"), fault_id_retired(treasure->id.text));
 }
 
 void definition_check_change(const struct definition *before, const struct definition *after,
-                             const struct definition_names *names, uint32_t rules,
+                             const struct definition_names *names, uint32_t level,
                              struct definition_faults *faults)
 {
     CHECK(names->count <= TREASURE_NUMBERS_MAX);
@@ -253,7 +253,7 @@ void definition_check_change(const struct definition *before, const struct defin
         if (number == NAME_INDEX_NONE)
             numbers++;
         else if (names->retired[number])
-            check_return(treasure, names->limited[number], i, rules, faults);
+            check_return(treasure, names->limited[number], i, level, faults);
     }
     if (numbers > TREASURE_NUMBERS_MAX)
         definition_fault(faults, "treasures", fault_too_many_ids(numbers, TREASURE_NUMBERS_MAX));

@@ -287,7 +287,7 @@ static inline bool definition_has_timer(const struct definition *definition)
 }
 
 /* Returns the lowest level (values/levels.h) that supports the whole definition. */
-uint32_t definition_rules(const struct definition *definition);
+uint32_t definition_level(const struct definition *definition);
 
 /* The key of the hunt file that requires the highest level, with its name for error messages. */
 struct definition_feature {
@@ -320,7 +320,7 @@ bool definition_decays_from_activation(const struct definition *definition,
  * only `late_ms` grows, up to LATE_MS_MAX. Ended: nothing changes. Below LEVEL_EXTEND_PHASE the
  * times always shift. From LEVEL_FROZEN_FIXED on, a `frozen_at` that had passed stays. */
 void definition_extend(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
-                       uint32_t rules);
+                       uint32_t level);
 
 /* Applies a resume from LEVEL_VERSIONS on: extends the times unless `keeps_times`, and with a timer
  * remembers the pause. */
@@ -378,7 +378,7 @@ struct definition_names {
  * have passed definition_check. A retired id returns as the same treasure, so players who found it
  * still have it; below LEVEL_TREASURES_KEPT, reusing it is a fault. */
 void definition_check_change(const struct definition *before, const struct definition *after,
-                             const struct definition_names *names, uint32_t rules,
+                             const struct definition_names *names, uint32_t level,
                              struct definition_faults *faults);
 
 /* Assigns each treasure the number of its id in `names`, or else registers the next free number.

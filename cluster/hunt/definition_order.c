@@ -80,12 +80,12 @@ static void move_times(struct definition *definition, int64_t by_ms, bool moves_
 }
 
 void definition_extend(struct definition *definition, int64_t paused_at_ms, uint64_t resumed_ms,
-                       uint32_t rules)
+                       uint32_t level)
 {
     const int64_t until_ms = resumed_ms < MOMENT_MS_MAX ? (int64_t)resumed_ms : MOMENT_MS_MAX;
     const int64_t pause_ms = later(until_ms - paused_at_ms, 0);
     const enum hunt_phase phase =
-        rules >= LEVEL_EXTEND_PHASE ? hunt_phase(definition, NOT_PAUSED, paused_at_ms) : PHASE_OPEN;
+        level >= LEVEL_EXTEND_PHASE ? hunt_phase(definition, NOT_PAUSED, paused_at_ms) : PHASE_OPEN;
     /* Moving a `closes_at` that had passed would count finds that were made after it. */
     if (phase == PHASE_LATE)
         definition->late_ms = (uint32_t)earlier(definition->late_ms + pause_ms, LATE_MS_MAX);
@@ -93,7 +93,7 @@ void definition_extend(struct definition *definition, int64_t paused_at_ms, uint
         return;
     /* Moving a freeze that had begun would reveal as much hidden play as the pause was long. */
     const bool keeps_freeze =
-        rules >= LEVEL_FROZEN_FIXED && definition->frozen_at_ms <= paused_at_ms;
+        level >= LEVEL_FROZEN_FIXED && definition->frozen_at_ms <= paused_at_ms;
     move_times(definition, earlier(pause_ms, MOMENT_MS_MAX - latest_time(definition)),
                definition->has_frozen_at && !keeps_freeze);
 }

@@ -27,7 +27,7 @@ struct engine *engine_new(const struct engine_config *config)
     if (engine == NULL)
         return NULL;
     engine->config = *config;
-    engine->rules = RULES_FIRST;
+    engine->level = LEVEL_FIRST;
     engine->ranks = engine_rank_new();
     if (engine->ranks != NULL && make_lists(engine) == STATUS_OK)
         return engine;

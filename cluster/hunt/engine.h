@@ -72,7 +72,7 @@ void engine_strip(struct engine *engine);
 
 /* Raises the engine's rules (values/record.h). On reaching LEVEL_DECISIONS, earlier settlements are
  * added as decisions, with stamps after `last_hlc`. Returns the last stamp used. */
-uint64_t engine_raise(struct engine *engine, uint32_t rules, uint64_t last_hlc, uint64_t log_index);
+uint64_t engine_raise(struct engine *engine, uint32_t level, uint64_t last_hlc, uint64_t log_index);
 
 /* The time and log position of an action. */
 struct moment {
@@ -80,7 +80,7 @@ struct moment {
     uint64_t epoch;
     uint64_t log_index;
     uint32_t uncertainty_us;
-    uint32_t rules;  /* the level at which it is judged (values/record.h) */
+    uint32_t level;  /* the level at which it is judged (values/record.h) */
     uint64_t paused; /* bit mask of paused hunts */
     /* From LEVEL_PROMPT_CLOSING, by hunt: the newest version that is logged but not active yet,
      * whose closing time applies already. The list and its elements may be NULL. */

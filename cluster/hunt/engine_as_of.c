@@ -46,7 +46,7 @@ void engine_player_before(const struct engine *engine, uint16_t hunt,
     ret_page->known = true;
     ret_page->banned = known->banned; /* a ban reaches the frozen board too */
     ret_page->score = engine_score_before(engine, hunt, player, before);
-    ret_page->last_seq = window_last(&known->window, engine->rules);
+    ret_page->last_seq = window_last(&known->window, engine->level);
     list_claims(engine, known, before, ret_page);
 }
 

@@ -37,7 +37,7 @@ struct usage engine_usage(const struct engine *engine, enum resource resource)
     case RESOURCE_FINDS:
         return (struct usage){engine->receipts.count, engine->receipts.capacity};
     case RESOURCE_CORRECTIONS:
-        return (struct usage){corrections_used(&engine->corrections, engine->rules),
+        return (struct usage){corrections_used(&engine->corrections, engine->level),
                               corrections_adjustments_max(&engine->corrections)};
     case RESOURCE_ATTEMPTS:
         return (struct usage){engine->attempts.count, attempts_hunt_max(&engine->attempts)};
@@ -63,7 +63,7 @@ bool engine_admits_attempt(const struct engine *engine, uint16_t hunt, bool need
 {
     const struct attempts *attempts = &engine->attempts;
     const uint32_t held = share_held(&attempts->by_hunt, hunt);
-    if (engine->rules < LEVEL_ATTEMPT_LIMITS)
+    if (engine->level < LEVEL_ATTEMPT_LIMITS)
         return share_admits(held, attempts->count, attempts->capacity / (needed ? 1 : 2));
     const uint64_t limit = attempts_limit(1, share_held(&engine->players.by_hunt, hunt));
     if (needed)

@@ -226,7 +226,7 @@ static enum status adjust(const struct engine_correct_work *work)
                    ? STATUS_OK
                    : STATUS_CONFLICT;
     if (count == ADJUSTMENTS_MAX ||
-        corrections_nearly_full(&work->engine->corrections, work->engine->rules))
+        corrections_nearly_full(&work->engine->corrections, work->engine->level))
         return STATUS_FULL;
     (void)record_correction(work, &(struct corrected){.points = points});
     engine_rescore(work->engine, work->player, work->moment->hlc);
@@ -300,7 +300,7 @@ static enum status void_claim(const struct engine_correct_work *work)
 
 static enum status apply_correction(const struct engine_correct_work *work)
 {
-    if (!corrections_fit(&work->engine->corrections, work->request, work->engine->rules))
+    if (!corrections_fit(&work->engine->corrections, work->request, work->engine->level))
         return STATUS_FULL;
     switch (work->request->kind) {
     case CORRECTION_BAN:
@@ -324,7 +324,7 @@ static enum status apply_correction(const struct engine_correct_work *work)
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected)
 {
-    CHECK(engine->rules >= LEVEL_CORRECTIONS);
+    CHECK(engine->level >= LEVEL_CORRECTIONS);
     const struct engine_correct_work work = {
         .engine = engine,
         .request = correction,
@@ -334,7 +334,7 @@ void engine_correct(struct engine *engine, const struct correction *correction,
     *ret_corrected = (struct engine_corrected){.status = STATUS_NOT_FOUND};
     /* A void in a deleted hunt would put it into the settlements of ranges that have purged it. */
     if (work.player == NULL ||
-        (engine->rules >= LEVEL_VERSIONS && correction->kind == CORRECTION_VOID &&
+        (engine->level >= LEVEL_VERSIONS && correction->kind == CORRECTION_VOID &&
          engine_hunt(engine, correction->hunt)->definition == NULL))
         return;
     ret_corrected->known = true;

@@ -297,7 +297,7 @@ struct engine_deletion *engine_deletion_new(struct engine *engine, uint64_t hunt
         engine_deletion_free(deletion);
         return NULL;
     }
-    deletion->to->rules = engine->rules;
+    deletion->to->level = engine->level;
     deletion->to->pool = engine->pool;
     return deletion;
 }

@@ -105,8 +105,8 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
         return STATUS_NOT_FOUND;
     if (is_pending(engine, known))
         return STATUS_CONFLICT;
-    if (engine->rules >= LEVEL_ERASURE_EVENTS) {
-        if (!corrections_fit_erasure(&engine->corrections, engine->rules))
+    if (engine->level >= LEVEL_ERASURE_EVENTS) {
+        if (!corrections_fit_erasure(&engine->corrections, engine->level))
             return STATUS_FULL;
         record_erasure(engine, known, moment);
     }

@@ -229,8 +229,8 @@ static const struct receipt *add_find(struct engine *engine, struct player *play
         .how = grant->skip ? HOW_SKIPPED : HOW_GRANTED,
     };
     if (find.seq == 0 || receipts_full(&engine->receipts) ||
-        !corrections_fit(&engine->corrections, grant, engine->rules) ||
-        corrections_nearly_full(&engine->corrections, engine->rules))
+        !corrections_fit(&engine->corrections, grant, engine->level) ||
+        corrections_nearly_full(&engine->corrections, engine->level))
         return NULL;
     if (replaced != NULL)
         engine_void(engine, player,

@@ -38,7 +38,7 @@ struct engine {
     struct decisions decisions;
     struct corrections corrections;
     struct attempts attempts;
-    uint32_t rules;                      /* of the log so far */
+    uint32_t level;                      /* of the log so far */
     struct hunt_state *hunts[HUNTS_MAX]; /* NULL: not learned */
     uint64_t settled_next;               /* the first unsettled epoch */
     uint64_t settled_digest;

@@ -91,10 +91,10 @@ static void fill_replay(const struct engine *engine, const struct player *player
     result->replayed = true;
 }
 
-static void refuse_seq(const struct player *player, enum outcome outcome, uint32_t rules,
+static void refuse_seq(const struct player *player, enum outcome outcome, uint32_t level,
                        struct result *result)
 {
-    const uint32_t last = window_last(&player->window, rules);
+    const uint32_t last = window_last(&player->window, level);
     /* After a window has wrapped, older receipts may occupy the player's next seqs. */
     const bool in_the_way = result->seq > last && result->seq - last <= SEQ_STEP_MAX;
     result->outcome = outcome;
@@ -103,11 +103,11 @@ static void refuse_seq(const struct player *player, enum outcome outcome, uint32
 
 /* The seq was used for a different action, whose result is returned as a remark. */
 static void refuse_content(const struct engine *engine, const struct player *player,
-                           const struct engine_kept *kept, uint32_t rules, struct result *result)
+                           const struct engine_kept *kept, uint32_t level, struct result *result)
 {
     struct result stored = {0};
     fill_replay(engine, player, kept, &stored);
-    refuse_seq(player, OUTCOME_CONFLICT, rules, result);
+    refuse_seq(player, OUTCOME_CONFLICT, level, result);
     result->remark.first = (struct stored){
         .outcome = stored.outcome,
         .treasure = stored.treasure,
@@ -120,22 +120,22 @@ static void refuse_content(const struct engine *engine, const struct player *pla
 /* Rule 1 (docs/hunts.md#how-an-action-is-judged). Returns true, with the result filled in, if the
  * action is a retry or its seq is unusable. */
 static bool answer_known_seq(const struct engine *engine, const struct player *player,
-                             const struct action *action, uint32_t rules, struct result *result)
+                             const struct action *action, uint32_t level, struct result *result)
 {
     const struct window *window = &player->window;
     if (is_above_all(player, action->seq))
         return false;
     const struct engine_kept kept = find_kept(engine, player, action->seq);
     if (kept.receipt == NULL && kept.entry == NULL) {
-        if (!window_evicted(window, action->seq) || window_wraps(window, rules, action->seq))
+        if (!window_evicted(window, action->seq) || window_wraps(window, level, action->seq))
             return false;
-        refuse_seq(player, OUTCOME_STALE, rules, result);
+        refuse_seq(player, OUTCOME_STALE, level, result);
         return true;
     }
     const uint32_t content = kept.receipt != NULL ? kept.receipt->content : kept.entry->content;
     if (content != window_content(action) ||
         (kept.receipt != NULL && receipt_by_grant(kept.receipt)))
-        refuse_content(engine, player, &kept, rules, result);
+        refuse_content(engine, player, &kept, level, result);
     else
         fill_replay(engine, player, &kept, result);
     return true;
@@ -286,7 +286,7 @@ static void record_action(struct engine *engine, struct player *player,
                       hlc_us(judgement->moment->hlc));
     } else if (verdict->outcome == OUTCOME_REACTED) {
         given_add(&engine->given, judgement->action);
-    } else if (verdict->outcome == OUTCOME_NOTHING && judgement->moment->rules >= LEVEL_FAIR_PLAY &&
+    } else if (verdict->outcome == OUTCOME_NOTHING && judgement->moment->level >= LEVEL_FAIR_PLAY &&
                !action_asks_for_help(judgement->action)) {
         players_miss(&engine->players, player, code_given(&judgement->action->code));
     }
@@ -299,14 +299,14 @@ static void record_action(struct engine *engine, struct player *player,
         .treasure = verdict->treasure != NULL ? verdict->treasure->number : TREASURE_NONE,
         .outcome = verdict->outcome,
     };
-    if (window_wraps(&player->window, judgement->moment->rules, judged.seq))
+    if (window_wraps(&player->window, judgement->moment->level, judged.seq))
         window_wrap(&player->window);
     window_enter(&player->window, &judged);
 }
 
 uint32_t engine_unused_seq(const struct engine *engine, const struct player *player)
 {
-    const uint32_t last = window_last(&player->window, engine->rules);
+    const uint32_t last = window_last(&player->window, engine->level);
     for (uint32_t seq = last + 1; seq - last <= SEQ_STEP_MAX && seq > last; seq++) {
         const struct engine_kept kept = find_kept(engine, player, seq);
         if (kept.receipt == NULL && kept.entry == NULL)
@@ -454,7 +454,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         .action = action,
         .t_us = hlc_us(moment->hlc),
         .epoch_ms = engine->config.epoch_ms,
-        .rules = moment->rules,
+        .level = moment->level,
         .known = player != NULL,
     };
     struct judgement judgement; /* rules_judge() fills the verdict */
@@ -469,7 +469,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         return;
     }
     /* A stranger must not change a final board. */
-    if (player == NULL && verdict->over && moment->rules >= LEVEL_CLOSED_ROSTER) {
+    if (player == NULL && verdict->over && moment->level >= LEVEL_CLOSED_ROSTER) {
         result->outcome = OUTCOME_ENDED;
         result->stranger = true;
         return;
@@ -537,7 +537,7 @@ static void judge(struct engine *engine, struct player *player, const struct act
         return;
     ret_result->definition_version = hunt->version;
     engine->work += action_work(hunt->definition, action, history_of(hunt, player));
-    if (player != NULL && answer_known_seq(engine, player, action, moment->rules, ret_result))
+    if (player != NULL && answer_known_seq(engine, player, action, moment->level, ret_result))
         return;
     /* None of these cases is recorded in the window, so the same seq may be retried. */
     if (player != NULL && player->banned) {
@@ -567,7 +567,7 @@ bool engine_guards_seq(const struct engine *engine, const struct action *action,
         return false;
     *ret_result = not_open(engine, player, action, moment);
     if (engine_definition(engine, action->hunt, &ret_result->definition_version) != NULL)
-        refuse_seq(player, OUTCOME_STALE, moment->rules, ret_result);
+        refuse_seq(player, OUTCOME_STALE, moment->level, ret_result);
     return true;
 }
 
@@ -647,7 +647,7 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
         .players = &engine->players,
         .actions = actions,
         .count = count,
-        .misses = moment->rules >= LEVEL_FAIR_PLAY,
+        .misses = moment->level >= LEVEL_FAIR_PLAY,
     };
     const uint64_t cells = index_cells(engine);
     for (int64_t first = -PREFETCH_BLOCKS * BLOCK; first < count; first += BLOCK) {

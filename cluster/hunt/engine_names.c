@@ -28,7 +28,7 @@ enum status engine_name_player(struct engine *engine, uint16_t hunt, const struc
     if (named->erased)
         return STATUS_INVALID;
     engine_set_name(engine, named, name, false);
-    named->name_locked = engine->rules >= LEVEL_FAIR_PLAY && name->text[0] == '\0';
+    named->name_locked = engine->level >= LEVEL_FAIR_PLAY && name->text[0] == '\0';
     return STATUS_OK;
 }
 
@@ -48,7 +48,7 @@ enum status engine_name_self(struct engine *engine, uint16_t hunt, const struct 
     struct player_name before;
     (void)names_get(&engine->names, players_slot(&engine->players, named), &before);
     const bool own = named->own_name || strcmp(before.text, name->text) != 0;
-    engine_set_name(engine, named, name, own && engine->rules >= LEVEL_OWN_NAMES);
+    engine_set_name(engine, named, name, own && engine->level >= LEVEL_OWN_NAMES);
     return STATUS_OK;
 }
 

@@ -171,7 +171,7 @@ void engine_player(const struct engine *engine, uint16_t hunt, const struct play
         ret_page->banned = known->banned;
         ret_page->score = known->score;
         ret_page->score_hlc = known->score_hlc;
-        ret_page->last_seq = window_last(&known->window, moment->rules);
+        ret_page->last_seq = window_last(&known->window, moment->level);
         ret_page->reactions = known->reactions;
         ret_page->corrected = known->corrected;
         ret_page->timer = engine_read_timer(engine, known, moment);

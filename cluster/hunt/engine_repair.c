@@ -100,8 +100,8 @@ static bool apply_plan(struct engine *engine, struct player *player, struct repa
     const bool finishes = plan->state.finish_ms != 0;
     plan->find.seq = engine_unused_seq(engine, player);
     if ((finishes && (plan->find.seq == 0 || receipts_full(&engine->receipts))) ||
-        !corrections_fit(&engine->corrections, repair, engine->rules) ||
-        corrections_nearly_full(&engine->corrections, engine->rules) ||
+        !corrections_fit(&engine->corrections, repair, engine->level) ||
+        corrections_nearly_full(&engine->corrections, engine->level) ||
         !engine_admits_attempts(engine, player->hunt, player->timed ? 1 : 2))
         return false;
     const uint64_t last_hlc = moment->hlc + correction_stamps(repair) - 1;

@@ -24,12 +24,12 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     CHECK(engine->players.count == 0);
     engine->settled_next = take_u64(reader);
     engine->settled_digest = take_u64(reader);
-    engine->rules = restore->rules;
-    for (unsigned list = 0; list < engine_lists(restore->rules); list++)
+    engine->level = restore->level;
+    for (unsigned list = 0; list < engine_lists(restore->level); list++)
         restore->expected[list] = take_u32(reader);
     /* Attempts have only an upper bound. */
     restore->expected[ENGINE_ATTEMPTS] =
-        restore->rules >= LEVEL_QUESTIONS ? engine->attempts.capacity : 0;
+        restore->level >= LEVEL_QUESTIONS ? engine->attempts.capacity : 0;
     const uint32_t *expected = restore->expected;
     /* 0 means that nothing has been settled yet. */
     if (engine->settled_next == 0 ? engine->settled_digest != 0
@@ -62,8 +62,8 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     engine->hunts[number] = hunt;
     restore->known_hunts |= UINT64_C(1) << number;
     restore->judging[number] = version;
-    hunt->returned_places = restore->rules >= LEVEL_RETURNED_PLACES ? take_u32(reader) : 0;
-    const enum status status = hunt_state_restore(hunt, reader, restore->rules);
+    hunt->returned_places = restore->level >= LEVEL_RETURNED_PLACES ? take_u32(reader) : 0;
+    const enum status status = hunt_state_restore(hunt, reader, restore->level);
     return status == STATUS_OK && !reader_done(reader) ? STATUS_CORRUPT : status;
 }
 
@@ -192,7 +192,7 @@ static bool take_name(struct engine_restore *restore, struct reader *reader, str
 {
     struct engine *engine = restore->engine;
     struct reader marked = *reader;
-    player->own_name = restore->rules >= LEVEL_OWN_NAMES && take_u8(&marked) == 0;
+    player->own_name = restore->level >= LEVEL_OWN_NAMES && take_u8(&marked) == 0;
     if (player->own_name)
         *reader = marked;
     return take_player_name(reader, &engine->names, players_slot(&engine->players, player));
@@ -206,12 +206,12 @@ static bool take_tag(struct reader *reader, struct names *tags, uint32_t slot)
            player_id_parse(&tag, text.text, strlen(text.text)) == STATUS_OK;
 }
 
-static uint8_t known_flags(uint32_t rules)
+static uint8_t known_flags(uint32_t level)
 {
-    return (uint8_t)(FLAG_BUCKET | FLAG_PLACE | (rules >= LEVEL_SEQ_RECOVERY ? FLAG_AGAIN : 0) |
-                     (rules >= LEVEL_PLAYER_COMMANDS ? FLAG_NAME : 0) |
-                     (rules >= LEVEL_TOKENS ? FLAG_TOKEN | FLAG_TAG : 0) |
-                     (rules >= LEVEL_FAIR_PLAY ? FLAG_LOCKED | FLAG_MISSES : 0));
+    return (uint8_t)(FLAG_BUCKET | FLAG_PLACE | (level >= LEVEL_SEQ_RECOVERY ? FLAG_AGAIN : 0) |
+                     (level >= LEVEL_PLAYER_COMMANDS ? FLAG_NAME : 0) |
+                     (level >= LEVEL_TOKENS ? FLAG_TOKEN | FLAG_TAG : 0) |
+                     (level >= LEVEL_FAIR_PLAY ? FLAG_LOCKED | FLAG_MISSES : 0));
 }
 
 static bool take_generation(struct reader *reader, struct hunt_state *hunt, struct player *player)
@@ -231,7 +231,7 @@ static bool take_misses(struct reader *reader, struct misses *misses)
 static bool take_division(struct engine *engine, struct reader *reader, struct player *player)
 {
     struct name division;
-    if (engine->rules < LEVEL_DIVISIONS || !name_decode(&division, reader))
+    if (engine->level < LEVEL_DIVISIONS || !name_decode(&division, reader))
         return false;
     engine_store_division(engine, player, &division);
     return true;
@@ -244,7 +244,7 @@ static bool take_player(struct engine_restore *restore, struct reader *reader)
     const uint16_t marked = take_u16(reader), hunt = marked & (uint16_t)~PLAYER_HAS_DIVISION;
     const uint8_t flags = take_u8(reader);
     struct player_id id;
-    if ((flags & ~known_flags(restore->rules)) != 0 || !take_id(reader, &id) ||
+    if ((flags & ~known_flags(restore->level)) != 0 || !take_id(reader, &id) ||
         engine_hunt(engine, hunt) == NULL)
         return false;
     if (hash_range(hash_player(&id), restore->ranges) != engine->config.range ||
@@ -278,7 +278,7 @@ static bool take_receipt(struct engine_restore *restore, struct reader *reader)
            receipt->log_index <= restore->last_index && receipt->seq >= SEQ_MIN &&
            receipt->points <= POINTS_MAX && receipt->treasure < TREASURE_NUMBERS_MAX &&
            receipt->outcome < OUTCOME_COUNT && outcome_accepted((enum outcome)receipt->outcome) &&
-           receipt_how(receipt) < (restore->rules >= LEVEL_QUESTIONS ? HOW_COUNT : 1);
+           receipt_how(receipt) < (restore->level >= LEVEL_QUESTIONS ? HOW_COUNT : 1);
 }
 
 static bool take_claim(struct claims *claims, struct reader *reader)
@@ -358,19 +358,19 @@ static bool take_correction(struct engine *engine, struct reader *reader)
     corrected.role = (kind & CORRECTED_ROLE_BITS) >> CORRECTED_ROLE_SHIFT;
     corrections_append(&engine->corrections, &corrected);
     if (corrected.role >= AUTHOR_ROLES ||
-        (corrected.role != AUTHOR_UNKNOWN && engine->rules < LEVEL_ROLES))
+        (corrected.role != AUTHOR_UNKNOWN && engine->level < LEVEL_ROLES))
         return false;
     if (corrected.shown &&
-        (engine->rules < LEVEL_SHOW_REASON || !correction_reaches_player(corrected.kind)))
+        (engine->level < LEVEL_SHOW_REASON || !correction_reaches_player(corrected.kind)))
         return false;
-    if (backdated && (engine->rules < LEVEL_AS_OF || corrected.kind != CORRECTION_GRANT ||
+    if (backdated && (engine->level < LEVEL_AS_OF || corrected.kind != CORRECTION_GRANT ||
                       corrected.as_of == 0 || corrected.as_of >= corrected.hlc))
         return false;
     if (corrected.kind == CORRECTED_ERASURE)
-        return reader_ok(reader) && engine->rules >= LEVEL_ERASURE_EVENTS;
+        return reader_ok(reader) && engine->level >= LEVEL_ERASURE_EVENTS;
     return reader_ok(reader) && corrected.kind > 0 &&
-           corrected.kind < (engine->rules >= LEVEL_TIMERS   ? CORRECTION_KINDS
-                             : engine->rules >= LEVEL_GRANTS ? CORRECTION_TIME
+           corrected.kind < (engine->level >= LEVEL_TIMERS   ? CORRECTION_KINDS
+                             : engine->level >= LEVEL_GRANTS ? CORRECTION_TIME
                                                              : CORRECTION_GRANT);
 }
 
@@ -388,14 +388,14 @@ static bool may_attempt(const struct engine *engine, const struct player *player
     if (hunt_state_treasure_id(engine_hunt(engine, player->hunt), attempt->treasure) == NULL)
         return false;
     if (attempt->kind == ATTEMPT_SOLD_OUT)
-        return engine->rules >= LEVEL_GIFTS && attempt->cost == 0 &&
+        return engine->level >= LEVEL_GIFTS && attempt->cost == 0 &&
                attempts_lack_sold_out(
                    attempts_of_prize(&engine->attempts, player->hunt, attempt->treasure),
                    attempt->player);
     if (attempt->kind == ATTEMPT_LATE)
-        return engine->rules >= LEVEL_LATE_ANSWERS && !made.late && attempt->cost == 0;
+        return engine->level >= LEVEL_LATE_ANSWERS && !made.late && attempt->cost == 0;
     if (attempt->kind == ATTEMPT_PHOTO)
-        return engine->rules >= LEVEL_PHOTOS && made.photos < TRIES_MAX && attempt->cost == 0;
+        return engine->level >= LEVEL_PHOTOS && made.photos < TRIES_MAX && attempt->cost == 0;
     return attempt->kind == ATTEMPT_TIP ? made.tips < TIPS_MAX
                                         : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
 }
@@ -447,7 +447,7 @@ static bool take_timer_row(struct engine *engine, struct attempt *attempt, struc
     const struct attempts *attempts = &engine->attempts;
     const struct attempt *last = attempts->count > 0 ? &attempts->list[attempts->count - 1] : NULL;
     struct player *player = &engine->players.records[attempt->player];
-    if (engine->rules < LEVEL_TIMERS || attempt->treasure != TREASURE_NONE ||
+    if (engine->level < LEVEL_TIMERS || attempt->treasure != TREASURE_NONE ||
         player->timed != (attempt->kind == ATTEMPT_TIMES) ||
         (last != NULL && last->hlc == attempt->hlc && last->kind >= attempt->kind))
         return false;

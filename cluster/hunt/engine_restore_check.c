@@ -13,7 +13,7 @@ static bool marks_grant(struct engine *engine, const struct corrected *grant)
     if (grant->of == 0 || grant->of > engine->receipts.count)
         return false;
     struct receipt *receipt = receipts_modify(&engine->receipts, grant->of);
-    if (grant->as_of == 0 && (receipt->outcome == OUTCOME_FOUND || engine->rules < LEVEL_GIFTS))
+    if (grant->as_of == 0 && (receipt->outcome == OUTCOME_FOUND || engine->level < LEVEL_GIFTS))
         return receipt_by_grant(receipt) && !receipt->backdated;
     receipt->backdated = grant->as_of != 0;
     receipt->gift = grant->as_of == 0;

@@ -65,12 +65,12 @@ static bool take_place(const struct engine *engine, const struct pending_view *v
                        uint32_t *ret_at)
 {
     const uint16_t treasure = view->receipt->treasure;
-    const uint32_t left = engine->rules >= LEVEL_CORRECTIONS
+    const uint32_t left = engine->level >= LEVEL_CORRECTIONS
                               ? hunt_state_supply(view->hunt, treasure)
                               : hunt_state_left(view->hunt, treasure);
     struct candidate_count *candidates =
         &hunt_state_modify_awards(view->hunt, treasure)->candidates;
-    if (engine->rules < LEVEL_SUPPLY_TABLES && candidates->count >= left)
+    if (engine->level < LEVEL_SUPPLY_TABLES && candidates->count >= left)
         return false;
     *ret_at = candidates->first + candidates->count++;
     return true;
@@ -183,7 +183,7 @@ static struct hunt_state *hunt_of_totals(struct engine *engine,
                                          const struct engine_awarded *awarded)
 {
     struct hunt_state *hunt = engine_hunt(engine, awarded->hunt);
-    if (engine->rules < LEVEL_VERSIONS)
+    if (engine->level < LEVEL_VERSIONS)
         return hunt != NULL && hunt_state_treasure_id(hunt, awarded->treasure) != NULL ? hunt
                                                                                        : NULL;
     if (awarded->hunt >= HUNTS_MAX || awarded->treasure >= TREASURE_NUMBERS_MAX)
@@ -217,7 +217,7 @@ struct settle_position {
 static void enter_decision(struct engine *engine, struct settle_position *place,
                            enum decision_kind kind, uint32_t of)
 {
-    if (engine->rules < LEVEL_DECISIONS)
+    if (engine->level < LEVEL_DECISIONS)
         return;
     const struct decision decision = {
         .hlc = place->hlc++, .log_index = place->log_index, .of = of, .kind = (uint8_t)kind};
@@ -310,7 +310,7 @@ static void count_by_emoji(struct engine *engine, struct player *player, uint16_
 {
     struct received *received = &engine->received;
     const uint32_t before = received->count;
-    const uint32_t held = engine->rules >= LEVEL_HUNT_SHARES
+    const uint32_t held = engine->level >= LEVEL_HUNT_SHARES
                               ? share_held(&engine->received_by_hunt, player->hunt)
                               : 0;
     received_add(received, &player->received, emoji, count,
@@ -372,10 +372,10 @@ static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log
     }
 }
 
-uint64_t engine_raise(struct engine *engine, uint32_t rules, uint64_t last_hlc, uint64_t log_index)
+uint64_t engine_raise(struct engine *engine, uint32_t level, uint64_t last_hlc, uint64_t log_index)
 {
-    const bool begins = engine->rules < LEVEL_DECISIONS && rules >= LEVEL_DECISIONS;
-    engine->rules = rules;
+    const bool begins = engine->level < LEVEL_DECISIONS && level >= LEVEL_DECISIONS;
+    engine->level = level;
     /* Skip this if the stamps would overflow, which only a faulty leader can cause. */
     if (begins && last_hlc < UINT64_MAX - engine->receipts.count)
         enter_settled(engine, last_hlc, log_index);

@@ -21,9 +21,9 @@ static const uint32_t block_elements[ENGINE_LISTS] = {
 
 #define CORRECTION_BYTES_MAX 37
 
-unsigned engine_lists(uint32_t rules)
+unsigned engine_lists(uint32_t level)
 {
-    return rules >= LEVEL_CORRECTIONS ? ENGINE_ATTEMPTS : ENGINE_DECISIONS;
+    return level >= LEVEL_CORRECTIONS ? ENGINE_ATTEMPTS : ENGINE_DECISIONS;
 }
 
 static const struct cut *cut_of(const struct engine *engine, enum engine_list list)
@@ -145,7 +145,7 @@ void engine_put_head(const struct engine *engine, struct writer *writer)
     put_u32(writer, engine->awards.count);
     put_u32(writer, engine->received.count);
     put_u32(writer, engine->given.count);
-    if (engine->rules < LEVEL_CORRECTIONS)
+    if (engine->level < LEVEL_CORRECTIONS)
         return;
     put_u32(writer, engine->decisions.count);
     put_u32(writer, engine->corrections.count);
@@ -157,12 +157,12 @@ size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
     const struct hunt_state *known = engine_hunt(engine, hunt);
     if (known == NULL)
         return 0;
-    size_t bytes = 2 + 4 + 2 + 2 + (engine->rules >= LEVEL_RETURNED_PLACES ? 4U : 0);
+    size_t bytes = 2 + 4 + 2 + 2 + (engine->level >= LEVEL_RETURNED_PLACES ? 4U : 0);
     for (uint16_t i = 0; i < known->emoji_count; i++)
         bytes += 1U + known->emoji[i].length;
     for (uint16_t i = 0; i < known->names_count; i++)
         bytes += 1 + strlen(hunt_state_name(known, i)->text) + 4 + 4 + 4 + 8 +
-                 (engine->rules >= LEVEL_CORRECTIONS ? 4 : 0);
+                 (engine->level >= LEVEL_CORRECTIONS ? 4 : 0);
     return bytes;
 }
 
@@ -172,7 +172,7 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
     CHECK(known != NULL);
     put_u16(writer, hunt);
     put_u32(writer, known->version);
-    if (engine->rules >= LEVEL_RETURNED_PLACES)
+    if (engine->level >= LEVEL_RETURNED_PLACES)
         put_u32(writer, known->returned_places);
     put_u16(writer, known->emoji_count);
     for (uint16_t i = 0; i < known->emoji_count; i++)
@@ -182,7 +182,7 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
         const struct settled_awards *awards = hunt_state_awards(known, i);
         put_string(writer, hunt_state_name(known, i)->text);
         put_u32(writer, awards->awarded);
-        if (engine->rules >= LEVEL_CORRECTIONS)
+        if (engine->level >= LEVEL_CORRECTIONS)
             put_u32(writer, awards->returned);
         put_u32(writer, awards->chain.first);
         put_u32(writer, awards->chain.last);

@@ -80,7 +80,7 @@ enum engine_list {
 };
 
 /* Returns the number of lists whose lengths a head of this level has. */
-unsigned engine_lists(uint32_t rules);
+unsigned engine_lists(uint32_t level);
 
 /* ---- Writing. */
 
@@ -112,7 +112,7 @@ void engine_put_block(struct engine *engine, enum engine_list list, struct write
 
 struct engine_restore {
     struct engine *engine;         /* owned by the caller */
-    uint32_t rules;                /* the snapshot's level, which determines its layout */
+    uint32_t level;                /* the snapshot's level, which determines its layout */
     uint32_t ranges;               /* of the cluster */
     uint64_t settle_next;          /* the first epoch that the range has not settled */
     uint64_t last_hlc, last_index; /* the range's; nothing may be later */

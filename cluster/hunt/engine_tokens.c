@@ -21,7 +21,7 @@ static void set_generation(struct engine *engine, struct player *player, uint16_
 
 static bool may_name_self(const struct engine *engine, const struct player *player)
 {
-    return engine->rules < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
+    return engine->level < LEVEL_FAIR_PLAY || (!player->banned && !player->name_locked);
 }
 
 /* Almost half of the generations are left for replacements. */
@@ -133,7 +133,7 @@ struct join_report engine_join_report(const struct engine *engine, uint16_t hunt
 
 uint32_t engine_places_used(const struct engine *engine, uint16_t hunt)
 {
-    return engine_join_report(engine, hunt, engine->rules >= LEVEL_JOIN_CONTROL).used;
+    return engine_join_report(engine, hunt, engine->level >= LEVEL_JOIN_CONTROL).used;
 }
 
 void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places)
@@ -146,5 +146,5 @@ void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places)
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt, const struct player_id *id)
 {
     const struct player *player = players_find(&engine->players, hunt, id);
-    return player != NULL ? window_last(&player->window, engine->rules) : 0;
+    return player != NULL ? window_last(&player->window, engine->level) : 0;
 }

@@ -319,10 +319,10 @@ static bool take_name(struct reader *reader, struct name *name)
 }
 
 static void take_awards(struct hunt_state *hunt, uint16_t number, struct reader *reader,
-                        uint32_t rules)
+                        uint32_t level)
 {
     struct settled_awards awards = {.awarded = take_u32(reader)};
-    awards.returned = rules >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
+    awards.returned = level >= LEVEL_CORRECTIONS ? take_u32(reader) : 0;
     awards.chain.first = take_u32(reader);
     awards.chain.last = take_u32(reader);
     if ((awards.awarded | awards.returned | awards.chain.first | awards.chain.last) != 0)
@@ -336,17 +336,17 @@ struct restored_treasures {
     struct treasure_facts *facts;
 };
 
-static enum status take_treasures(struct hunt_state *hunt, struct reader *reader, uint32_t rules,
+static enum status take_treasures(struct hunt_state *hunt, struct reader *reader, uint32_t level,
                                   const struct restored_treasures *into)
 {
     for (uint16_t number = 0; number < into->count; number++) {
         if (!take_name(reader, &into->names[number]))
             return STATUS_CORRUPT;
-        take_awards(hunt, number, reader, rules);
+        take_awards(hunt, number, reader, level);
         into->facts[number].first_epoch_plus_1 = take_u64(reader);
     }
     /* Only hunt_state_reserve() leaves the last number without a name. */
-    if (rules < LEVEL_VERSIONS && into->names[into->count - 1].text[0] == '\0')
+    if (level < LEVEL_VERSIONS && into->names[into->count - 1].text[0] == '\0')
         return STATUS_CORRUPT;
     const struct name *names = add_name_block(hunt, into->names, into->count);
     if (names == NULL)
@@ -356,7 +356,7 @@ static enum status take_treasures(struct hunt_state *hunt, struct reader *reader
     return replace_facts(hunt, into->facts, into->count);
 }
 
-enum status hunt_state_restore(struct hunt_state *hunt, struct reader *reader, uint32_t rules)
+enum status hunt_state_restore(struct hunt_state *hunt, struct reader *reader, uint32_t level)
 {
     CHECK(hunt->names_count == 0 && hunt->emoji == NULL);
     enum status status = take_emoji(hunt, reader);
@@ -367,7 +367,7 @@ enum status hunt_state_restore(struct hunt_state *hunt, struct reader *reader, u
         return STATUS_CORRUPT;
     into.names = calloc(into.count, sizeof *into.names);
     into.facts = copy_facts(hunt, into.count);
-    status = into.names != NULL && into.facts != NULL ? take_treasures(hunt, reader, rules, &into)
+    status = into.names != NULL && into.facts != NULL ? take_treasures(hunt, reader, level, &into)
                                                       : STATUS_NO_MEMORY;
     free(into.names);
     free(into.facts);

@@ -105,7 +105,7 @@ bool hunt_state_knows(const struct hunt_state *hunt, const struct definition *de
 /* Reads a new hunt's emoji and treasures from a snapshot of this level (engine_snapshot.h). Returns
  * STATUS_CORRUPT or STATUS_NO_MEMORY, after which the hunt can only be freed. */
 MUST_USE enum status hunt_state_restore(struct hunt_state *hunt, struct reader *reader,
-                                        uint32_t rules);
+                                        uint32_t level);
 
 /* Reactivates the version that was active in a snapshot, after the rest has been restored. Returns
  * STATUS_INVALID if it cannot have been active, or STATUS_NO_MEMORY. Nothing changes on failure. */

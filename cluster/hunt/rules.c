@@ -49,7 +49,7 @@ static uint64_t passed_us(uint64_t t_us, uint64_t since_us)
 static uint64_t earliest_us(const struct trial *trial)
 {
     const struct player *player = trial->player;
-    return trial->rules >= LEVEL_LATE_JOINS && player->generation != 0 ? hlc_us(player->joined) : 0;
+    return trial->level >= LEVEL_LATE_JOINS && player->generation != 0 ? hlc_us(player->joined) : 0;
 }
 
 /* Returns the time used for the timer, the speed and the rate: the stamp's time t or, with `timing:
@@ -479,7 +479,7 @@ judge_sold_out(const struct trial *trial, const struct treasure *treasure, struc
 {
     const struct action *claim = trial->action;
     verdict->outcome = OUTCOME_SOLD_OUT;
-    if (trial->rules < LEVEL_GIFTS || action_asks_for_help(claim) ||
+    if (trial->level < LEVEL_GIFTS || action_asks_for_help(claim) ||
         (claim->request == REQUEST_ANSWER && question_needs_name(treasure) &&
          question_judge(trial->hunt->definition->matcher, treasure, claim) != ANSWER_RIGHT))
         return;
@@ -690,9 +690,9 @@ __attribute__((noinline)) static void keep_late_answer(const struct trial *trial
 {
     const struct definition *definition = trial->hunt->definition;
     const struct action *claim = trial->action;
-    if (trial->rules < LEVEL_LATE_ANSWERS || !definition->keep_answers || !trial->known ||
+    if (trial->level < LEVEL_LATE_ANSWERS || !definition->keep_answers || !trial->known ||
         !is_made_in_time(trial, closing_version(trial)) || claim->request != REQUEST_ANSWER ||
-        (trial->rules >= LEVEL_LATE_CUTOFF && hunt_releases_solutions(closing_version(trial))))
+        (trial->level >= LEVEL_LATE_CUTOFF && hunt_releases_solutions(closing_version(trial))))
         return;
     const struct spot spot = geo_spot(definition->plane, claim->x, claim->y);
     const struct rules_candidate named = named_candidate(trial, claim->placeless ? NULL : &spot);

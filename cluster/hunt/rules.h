@@ -27,7 +27,7 @@ struct trial {
     const struct action *action;
     uint64_t t_us; /* the time of the action's hlc */
     uint32_t epoch_ms;
-    uint32_t rules;
+    uint32_t level;
     bool known; /* the player is not a newcomer */
 };
 

@@ -65,19 +65,19 @@ bool window_evicted(const struct window *window, uint32_t seq)
     return window->count == WINDOW_SEQS && seq < window_at(window, WINDOW_SEQS - 1)->seq;
 }
 
-static bool is_spent(const struct window *window, uint32_t rules)
+static bool is_spent(const struct window *window, uint32_t level)
 {
-    return rules >= LEVEL_SEQ_RECOVERY && SEQ_MAX - window->highest < SEQ_STEP_MAX;
+    return level >= LEVEL_SEQ_RECOVERY && SEQ_MAX - window->highest < SEQ_STEP_MAX;
 }
 
-uint32_t window_last(const struct window *window, uint32_t rules)
+uint32_t window_last(const struct window *window, uint32_t level)
 {
-    return is_spent(window, rules) ? SEQ_FREE_MAX : window->highest;
+    return is_spent(window, level) ? SEQ_FREE_MAX : window->highest;
 }
 
-bool window_wraps(const struct window *window, uint32_t rules, uint32_t seq)
+bool window_wraps(const struct window *window, uint32_t level, uint32_t seq)
 {
-    return is_spent(window, rules) && seq > SEQ_FREE_MAX && seq - SEQ_FREE_MAX <= SEQ_STEP_MAX;
+    return is_spent(window, level) && seq > SEQ_FREE_MAX && seq - SEQ_FREE_MAX <= SEQ_STEP_MAX;
 }
 
 void window_wrap(struct window *window)

@@ -57,10 +57,10 @@ const struct window_entry *window_find(const struct window *window, uint32_t seq
 bool window_evicted(const struct window *window, uint32_t seq);
 
 /* Returns the seq that the player's next action must exceed. */
-uint32_t window_last(const struct window *window, uint32_t rules);
+uint32_t window_last(const struct window *window, uint32_t level);
 
 /* Returns true if this unknown seq makes the window wrap. */
-bool window_wraps(const struct window *window, uint32_t rules, uint32_t seq);
+bool window_wraps(const struct window *window, uint32_t level, uint32_t seq);
 void window_wrap(struct window *window);
 
 /* Returns true if a seq is too high to be used yet. Seqs only increase, so a client that started at

@@ -38,11 +38,11 @@ static uint32_t statistical_share(uint32_t players_max, uint32_t ranges)
     return share < players_max ? (uint32_t)share : players_max;
 }
 
-struct range_capacity range_capacity_of(uint32_t players_max, uint32_t ranges, uint32_t rules)
+struct range_capacity range_capacity_of(uint32_t players_max, uint32_t ranges, uint32_t level)
 {
     CHECK(players_max <= PLAYERS_MAX_LIMIT);
     const uint32_t proportional = proportional_share(players_max, ranges);
-    if (rules < LEVEL_CAPACITY)
+    if (level < LEVEL_CAPACITY)
         return (struct range_capacity){proportional, proportional * RECEIPTS_PER_PLAYER};
     const uint32_t statistical = statistical_share(players_max, ranges);
     const uint32_t players = statistical > proportional ? statistical : proportional;
@@ -69,7 +69,7 @@ struct record range_capacity_record(uint32_t players_max, uint8_t body[RANGE_CAP
 void range_capacity_update(struct range_state *state)
 {
     const struct range_capacity capacity =
-        range_capacity_of(state->players_max, state->ranges, state->rules);
+        range_capacity_of(state->players_max, state->ranges, state->level);
     engine_raise_capacity(state->engine, capacity.players, capacity.receipts);
 }
 

@@ -24,8 +24,8 @@ struct range_capacity {
     uint32_t players, receipts;
 };
 
-/* Returns the capacity of each range at the level `rules`. */
-struct range_capacity range_capacity_of(uint32_t players_max, uint32_t ranges, uint32_t rules);
+/* Returns the capacity of each range at the level `level`. */
+struct range_capacity range_capacity_of(uint32_t players_max, uint32_t ranges, uint32_t level);
 
 /* Returns the `players_max` that the range has applied. */
 uint32_t range_capacity_players_max(const struct range_state *state);

@@ -41,7 +41,7 @@ static bool may_reorder(const struct range_state *state, uint16_t hunt)
 const struct summary_endings *range_closing_list(const struct range_state *state,
                                                  struct summary_endings *ret_endings)
 {
-    if (state->rules < LEVEL_ENDED_LISTS)
+    if (state->level < LEVEL_ENDED_LISTS)
         return NULL;
     const uint64_t end = epoch_start(state->open_epoch + 1, state->epoch_ms);
     ret_endings->count = 0;
@@ -57,7 +57,7 @@ const struct summary_endings *range_closing_list(const struct range_state *state
 
 bool range_closing_roster(const struct range_state *state, uint16_t hunt, uint64_t hlc)
 {
-    return state->rules >= LEVEL_CLOSED_ROSTER && hunt < HUNTS_MAX && has_ended(state, hunt, hlc);
+    return state->level >= LEVEL_CLOSED_ROSTER && hunt < HUNTS_MAX && has_ended(state, hunt, hlc);
 }
 
 static uint64_t later(uint64_t a, uint64_t b)
@@ -72,14 +72,14 @@ uint64_t range_closing_pause_start(const struct range_state *state, uint16_t hun
     const uint64_t logged =
         later(later(stamp, state->last_hlc), epoch_start(state->open_epoch, state->epoch_ms));
     const uint64_t start = later(logged, hlc_from_us(since_us));
-    return state->rules >= LEVEL_LATE_PAUSES && has_ended(state, hunt, start) ? hlc_us(start)
+    return state->level >= LEVEL_LATE_PAUSES && has_ended(state, hunt, start) ? hlc_us(start)
                                                                               : since_us;
 }
 
 uint64_t range_closing_paused(const struct range_state *state, uint64_t hlc)
 {
     uint64_t paused = state->pauses.paused;
-    if (state->rules < LEVEL_LATE_PAUSES)
+    if (state->level < LEVEL_LATE_PAUSES)
         return paused;
     for (uint16_t hunt = 0; hunt < HUNTS_MAX && paused >> hunt != 0; hunt++) {
         if ((paused >> hunt & 1) != 0 && has_ended(state, hunt, hlc))
@@ -91,7 +91,7 @@ uint64_t range_closing_paused(const struct range_state *state, uint64_t hlc)
 const struct definition *const *range_closing_waiting(const struct range_state *state,
                                                       const struct definition *buffer[HUNTS_MAX])
 {
-    if (state->coming_count == 0 || state->rules < LEVEL_PROMPT_CLOSING)
+    if (state->coming_count == 0 || state->level < LEVEL_PROMPT_CLOSING)
         return NULL;
     for (uint32_t hunt = 0; hunt < HUNTS_MAX; hunt++)
         buffer[hunt] = NULL;

@@ -31,7 +31,7 @@ static enum status erase_player(struct engine *engine, const struct record *reco
         return STATUS_INVALID;
     const enum status status =
         engine_erase_player(engine, record->hunt, &record->player, &other, moment);
-    if (status == STATUS_OK && has_tag && moment->rules >= LEVEL_TOKENS) {
+    if (status == STATUS_OK && has_tag && moment->level >= LEVEL_TOKENS) {
         memcpy(tag.bytes, record->body + sizeof other.bytes, sizeof tag.bytes);
         engine_tag_player(engine, record->hunt, &other, &tag);
     }
@@ -47,7 +47,7 @@ static enum status enter_player(struct engine *engine, const struct record *reco
         .places = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
     entry.closed = entry.own && moment->roster_closed;
     struct player_entry sent;
-    if (!player_entry_read(&sent, record->body, record->body_bytes, moment->rules))
+    if (!player_entry_read(&sent, record->body, record->body_bytes, moment->level))
         return STATUS_INVALID;
     entry.name = sent.name;
     entry.division = sent.division;
@@ -102,7 +102,7 @@ static uint32_t ban_joined(struct engine *engine, const struct record *record,
     struct ban_joined ban;
     *ret_done = (struct player_command_result){.status = STATUS_INVALID};
     if (!ban_joined_read(&ban, record->body, record->body_bytes) ||
-        (ban.reason.role != AUTHOR_UNKNOWN && record->rules < LEVEL_ROLES))
+        (ban.reason.role != AUTHOR_UNKNOWN && record->level < LEVEL_ROLES))
         return 1;
     const struct engine_banned banned = engine_ban_joined(engine, record->hunt, &ban, moment);
     *ret_done = (struct player_command_result){

@@ -122,7 +122,7 @@ enum status range_recover_begin(struct range_state *state,
     const enum status status = engine_settle(state->engine, &stamped);
     if (status != STATUS_OK)
         return status;
-    if (state->rules >= LEVEL_DECISIONS)
+    if (state->level >= LEVEL_DECISIONS)
         state->last_hlc = hlc_add(state->last_hlc, decided);
     settling_fini(&state->settling);
     range_kept_fini(&state->kept);
@@ -133,7 +133,7 @@ enum status range_recover_begin(struct range_state *state,
             state->learned[hunt] = newest[hunt];
     }
     /* The ranges' tables may differ, and the ledgers that would align them are gone. */
-    if (state->rules >= LEVEL_SUPPLY_TABLES)
+    if (state->level >= LEVEL_SUPPLY_TABLES)
         range_supplies_restart(&state->supplies, state->learned);
     state->digest = hash_chain(state->digest, &settlement->settled_digest, sizeof(uint64_t));
     return STATUS_OK;

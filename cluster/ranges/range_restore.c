@@ -94,27 +94,27 @@ static enum status restore_head(struct range_restore *restore, const struct snap
     if (restore->state == NULL)
         return STATUS_NO_MEMORY;
     range_state_share(restore->state, restore->pool);
-    restore->state->rules = item->rules;
+    restore->state->level = item->level;
     restore->engine = (struct engine_restore){
-        .engine = restore->state->engine, .rules = item->rules, .ranges = head->settings.ranges};
+        .engine = restore->state->engine, .level = item->level, .ranges = head->settings.ranges};
     take_state(restore->state, &reader);
     restore->engine.settle_next = restore->state->settle_next;
     restore->engine.last_hlc = restore->state->last_hlc;
     restore->engine.last_index = head->base.index;
     take_counts(restore, &reader);
-    if (item->rules >= LEVEL_CAPACITY && !range_capacity_take(restore->state, &reader))
+    if (item->level >= LEVEL_CAPACITY && !range_capacity_take(restore->state, &reader))
         return STATUS_CORRUPT;
-    if (item->rules >= LEVEL_HELD_EXPIRY)
+    if (item->level >= LEVEL_HELD_EXPIRY)
         restore->state->expiry_from_ms = take_u64(&reader);
     enum status status = engine_restore_head(&restore->engine, &reader);
     if (status != STATUS_OK)
         return status;
-    if (item->rules >= LEVEL_HUNT_COMMANDS &&
+    if (item->level >= LEVEL_HUNT_COMMANDS &&
         (!range_pauses_take(&restore->state->pauses, &reader) ||
          !range_frozen_take(&restore->state->frozen, &reader) ||
          !range_ended_take(&restore->state->ended, &reader)))
         return STATUS_CORRUPT;
-    if (item->rules >= LEVEL_SUPPLY_TABLES)
+    if (item->level >= LEVEL_SUPPLY_TABLES)
         status = range_supplies_take(&restore->state->supplies, restore->pool, &reader);
     if (status != STATUS_OK)
         return status;
@@ -151,7 +151,7 @@ static enum status restore_coming(struct range_restore *restore, const struct co
 {
     struct range_state *state = restore->state;
     const bool resolved = version->promise == PROMISE_NONE;
-    const bool waits = version->active_from > state->open_epoch || state->rules >= LEVEL_VERSIONS;
+    const bool waits = version->active_from > state->open_epoch || state->level >= LEVEL_VERSIONS;
     const bool ok = state->coming_count < restore->coming &&
                     version->version <= state->learned[version->hunt] && version->version > 0 &&
                     (resolved ? waits : version->active_from == 0);
@@ -175,7 +175,7 @@ static enum status restore_definition(struct range_restore *restore,
     version.version = take_u32(&reader);
     version.promise = take_u64(&reader);
     version.active_from = take_u64(&reader);
-    const bool has_resumed = item->rules >= LEVEL_VERSIONS && role == DEFINITION_PENDING;
+    const bool has_resumed = item->level >= LEVEL_VERSIONS && role == DEFINITION_PENDING;
     version.resumed = has_resumed ? take_u32(&reader) : 0;
     if (!reader_ok(&reader) || version.hunt >= HUNTS_MAX ||
         (role != DEFINITION_ACTIVE && role != DEFINITION_PENDING))
@@ -202,7 +202,7 @@ static enum status restore_part(struct range_restore *restore, const struct snap
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_CORRUPT;
     if (part->part != state->settling.count + 1 || part->through >= state->open_epoch ||
-        (part->has_tables && state->rules < LEVEL_SUPPLY_TABLES)) {
+        (part->has_tables && state->level < LEVEL_SUPPLY_TABLES)) {
         free(part);
         return STATUS_CORRUPT;
     }

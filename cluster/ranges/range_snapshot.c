@@ -52,17 +52,17 @@ static enum status add_head(const struct range_state *state, const struct snapsh
     put_u16(&writer, (uint16_t)state->coming_count);
     put_u32(&writer, state->settling.count);
     put_u32(&writer, state->kept.count);
-    if (state->rules >= LEVEL_CAPACITY)
+    if (state->level >= LEVEL_CAPACITY)
         range_capacity_put(state, &writer);
-    if (state->rules >= LEVEL_HELD_EXPIRY)
+    if (state->level >= LEVEL_HELD_EXPIRY)
         put_u64(&writer, state->expiry_from_ms);
     engine_put_head(state->engine, &writer);
-    if (state->rules >= LEVEL_HUNT_COMMANDS) {
+    if (state->level >= LEVEL_HUNT_COMMANDS) {
         range_pauses_put(&state->pauses, &writer);
         range_frozen_put(&state->frozen, &writer);
         range_ended_put(&state->ended, &writer);
     }
-    if (state->rules >= LEVEL_SUPPLY_TABLES)
+    if (state->level >= LEVEL_SUPPLY_TABLES)
         range_supplies_put(&state->supplies, &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
@@ -88,7 +88,7 @@ static enum status add_hunts(const struct range_state *state, struct snapshot_wr
     return status;
 }
 
-static enum status add_definition(struct snapshot_writer *snapshot, uint32_t rules,
+static enum status add_definition(struct snapshot_writer *snapshot, uint32_t level,
                                   enum definition_role role, const struct coming *version)
 {
     uint8_t *bytes = malloc(DEFINITION_PREFIX_BYTES);
@@ -101,7 +101,7 @@ static enum status add_definition(struct snapshot_writer *snapshot, uint32_t rul
     put_u32(&writer, version->version);
     put_u64(&writer, version->promise);
     put_u64(&writer, version->active_from);
-    if (rules >= LEVEL_VERSIONS && role == DEFINITION_PENDING)
+    if (level >= LEVEL_VERSIONS && role == DEFINITION_PENDING)
         put_u32(&writer, version->resumed);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_DEFINITION, bytes, writer.used, version->definition);
@@ -117,10 +117,10 @@ static enum status add_definitions(const struct range_state *state,
         if (judging.definition == NULL)
             continue;
         (void)engine_definition(state->engine, hunt, &judging.version);
-        status = add_definition(snapshot, state->rules, DEFINITION_ACTIVE, &judging);
+        status = add_definition(snapshot, state->level, DEFINITION_ACTIVE, &judging);
     }
     for (uint32_t i = 0; i < state->coming_count && status == STATUS_OK; i++)
-        status = add_definition(snapshot, state->rules, DEFINITION_PENDING, &state->coming[i]);
+        status = add_definition(snapshot, state->level, DEFINITION_PENDING, &state->coming[i]);
     return status;
 }
 
@@ -146,7 +146,7 @@ static enum status add_summaries(const struct range_state *state, struct snapsho
     for (uint32_t i = 0; i < state->kept.count && status == STATUS_OK; i++)
         status = snapshot_add_summary(snapshot, state->kept.list[i]);
     for (uint32_t i = 0;
-         i < HUNTS_MAX && status == STATUS_OK && state->rules >= LEVEL_FROZEN_BOARDS; i++) {
+         i < HUNTS_MAX && status == STATUS_OK && state->level >= LEVEL_FROZEN_BOARDS; i++) {
         if (state->frozen.hunts[i].summary != NULL)
             status = snapshot_add_summary(snapshot, state->frozen.hunts[i].summary);
     }
@@ -170,7 +170,7 @@ enum status range_snapshot_begin(struct range_state *state, const struct setting
                                  const struct group_base *base, struct snapshot_writer **ret_writer)
 {
     CHECK(!state->graveyard.open && !range_state_is_deleting(state));
-    struct snapshot_writer *snapshot = snapshot_writer_new(state->rules);
+    struct snapshot_writer *snapshot = snapshot_writer_new(state->level);
     if (snapshot == NULL)
         return STATUS_NO_MEMORY;
     const struct snapshot_head head = {

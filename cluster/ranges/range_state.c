@@ -32,7 +32,7 @@ struct range_state *range_state_new(const struct settings *settings, uint32_t ra
     if (state == NULL)
         return NULL;
     const struct range_capacity capacity =
-        range_capacity_of(settings->players_max, settings->ranges, RULES_FIRST);
+        range_capacity_of(settings->players_max, settings->ranges, LEVEL_FIRST);
     const struct engine_config config = {
         .range = range,
         .players_max = capacity.players,
@@ -49,7 +49,7 @@ struct range_state *range_state_new(const struct settings *settings, uint32_t ra
     state->ranges = settings->ranges;
     state->epoch_ms = settings->epoch_ms;
     state->players_max = settings->players_max;
-    state->rules = RULES_FIRST;
+    state->level = LEVEL_FIRST;
     state->open_epoch = settings->first_epoch;
     state->settle_next = settings->first_epoch;
     settling_init(&state->settling);
@@ -97,7 +97,7 @@ static void move_hlc(struct range_state *state, uint64_t stamp)
  * long. */
 static void expire_photos(struct range_state *state, uint64_t from_ms, uint64_t to_ms)
 {
-    if (state->rules >= LEVEL_HELD_EXPIRY && to_ms - from_ms > PHOTO_EXPIRY_PERIOD_MS) {
+    if (state->level >= LEVEL_HELD_EXPIRY && to_ms - from_ms > PHOTO_EXPIRY_PERIOD_MS) {
         state->expiry_from_ms = to_ms + PHOTO_EXPIRY_PERIOD_MS;
         engine_expire_photos(state->engine, from_ms);
     } else if (to_ms / PHOTO_EXPIRY_PERIOD_MS != from_ms / PHOTO_EXPIRY_PERIOD_MS &&
@@ -118,11 +118,11 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
         .through = through,
         .last_hlc = state->last_hlc,
         .freezes = freezes,
-        .supplies = state->rules >= LEVEL_SUPPLY_TABLES ? &state->supplies : NULL,
+        .supplies = state->level >= LEVEL_SUPPLY_TABLES ? &state->supplies : NULL,
         .endings = range_closing_list(state, &endings),
         .previous = range_kept_newest(&state->kept),
     };
-    if (state->rules >= LEVEL_FROZEN_FIXED &&
+    if (state->level >= LEVEL_FROZEN_FIXED &&
         !range_frozen_sources(&state->frozen, state->engine, state->epoch_ms, through, freezes,
                               &run.freeze_count))
         return STATUS_NO_MEMORY;
@@ -140,7 +140,7 @@ static enum status close_run(struct range_state *state, uint64_t through, struct
     range_ended_closed(&state->ended, state->graveyard.open);
     state->open_epoch = through + 1;
     const uint64_t digest =
-        state->rules >= LEVEL_SUMMARY_DIGESTS ? summary->digest : summary_canonical_digest(summary);
+        state->level >= LEVEL_SUMMARY_DIGESTS ? summary->digest : summary_canonical_digest(summary);
     state->digest = hash_chain(state->digest, &digest, sizeof digest);
     return range_versions_activate(state, ALL_HUNTS);
 }
@@ -175,15 +175,15 @@ uint64_t range_state_stamp(const struct range_state *state, uint64_t stamp, uint
 
 /* Decodes a record's actions and returns their count, or 0 if they are malformed. Codes, named
  * claims and photos are invalid below their levels, where older programs cannot decode them. */
-static uint32_t decode_actions(const struct record *record, uint32_t rules, struct action *actions)
+static uint32_t decode_actions(const struct record *record, uint32_t level, struct action *actions)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     for (uint32_t i = 0; i < record->count; i++) {
         if (!action_decode(&actions[i], &reader) ||
-            (rules < LEVEL_CODES && code_given(&actions[i].code)) ||
-            (rules < LEVEL_QUESTIONS && actions[i].request != REQUEST_NONE) ||
-            (rules < LEVEL_PHOTOS && actions[i].request == REQUEST_PHOTO))
+            (level < LEVEL_CODES && code_given(&actions[i].code)) ||
+            (level < LEVEL_QUESTIONS && actions[i].request != REQUEST_NONE) ||
+            (level < LEVEL_PHOTOS && actions[i].request == REQUEST_PHOTO))
             return 0;
     }
     return reader_done(&reader) ? record->count : 0;
@@ -236,7 +236,7 @@ static bool find_moment(const struct range_state *state, const struct range_posi
         .epoch = epoch_of(hlc, state->epoch_ms),
         .log_index = position->index,
         .uncertainty_us = record->uncertainty_us,
-        .rules = state->rules,
+        .level = state->level,
     };
     const uint64_t promise = range_state_promise(state);
     const bool past_promise = promise != PROMISE_NONE && ret_moment->epoch > promise;
@@ -262,7 +262,7 @@ static enum status apply_actions(struct range_state *state, const struct range_p
         return STATUS_OK;
     }
     struct action *actions = arena_take(position->arena, record->count * sizeof *actions);
-    if (decode_actions(record, state->rules, actions) == 0) {
+    if (decode_actions(record, state->level, actions) == 0) {
         applied->ignored = true;
         return STATUS_OK;
     }
@@ -430,7 +430,7 @@ void range_state_continue_deleting(struct range_state *state, uint64_t work)
 /* Counts the claims that the part decides. Only the last part of a run decides any. */
 static uint32_t decides(const struct range_state *state, const struct settle_part *part)
 {
-    if (state->rules < LEVEL_DECISIONS || part->part != part->parts ||
+    if (state->level < LEVEL_DECISIONS || part->part != part->parts ||
         part->through >= state->open_epoch)
         return 0;
     return engine_undecided(state->engine, part->through);
@@ -463,8 +463,8 @@ static enum status apply_settle(struct range_state *state, const struct range_po
     }
     const uint32_t decided = decides(state, part);
     struct moment moment = {.log_index = position->index};
-    if (part->through >= state->open_epoch || (part->returns && state->rules < LEVEL_CORRECTIONS) ||
-        (part->has_tables && state->rules < LEVEL_SUPPLY_TABLES) ||
+    if (part->through >= state->open_epoch || (part->returns && state->level < LEVEL_CORRECTIONS) ||
+        (part->has_tables && state->level < LEVEL_SUPPLY_TABLES) ||
         (decided > 0 && !find_moment(state, position, record, decided, &moment))) {
         free(part);
         applied->ignored = true;
@@ -555,13 +555,13 @@ enum status range_state_begin_apply(struct range_state *state, uint64_t index,
         return STATUS_OK;
     }
     ret_applied->kind = record.kind;
-    if (record.rules > state->rules) {
-        if (state->rules < LEVEL_SUPPLY_TABLES && record.rules >= LEVEL_SUPPLY_TABLES)
+    if (record.level > state->level) {
+        if (state->level < LEVEL_SUPPLY_TABLES && record.level >= LEVEL_SUPPLY_TABLES)
             range_supplies_restart(&state->supplies, state->learned);
-        state->rules = record.rules;
-        if (state->rules >= LEVEL_FROZEN_FIXED)
+        state->level = record.level;
+        if (state->level >= LEVEL_FROZEN_FIXED)
             range_frozen_fini(&state->frozen); /* the retained summaries may have erased names */
-        state->last_hlc = engine_raise(state->engine, state->rules, state->last_hlc, index);
+        state->last_hlc = engine_raise(state->engine, state->level, state->last_hlc, index);
         range_capacity_update(state);
     }
     const struct range_position position = {.index = index, .term = entry->term, .arena = arena};
@@ -569,8 +569,8 @@ enum status range_state_begin_apply(struct range_state *state, uint64_t index,
     if (status == STATUS_OK && !ret_applied->ignored && moves_clock_here(record.kind))
         move_hlc(state, record.stamp);
     if (status == STATUS_OK) {
-        const uint64_t rules = state->rules - RULES_FIRST;
-        const uint64_t folded[2] = {index, rules << 32 | (uint64_t)record.kind << 1 |
+        const uint64_t level = state->level - LEVEL_FIRST;
+        const uint64_t folded[2] = {index, level << 32 | (uint64_t)record.kind << 1 |
                                                ret_applied->ignored};
         state->digest = hash_chain(state->digest, folded, sizeof folded);
     }
@@ -587,9 +587,9 @@ enum status range_state_apply(struct range_state *state, uint64_t index,
     return status;
 }
 
-uint32_t range_state_rules(const struct range_state *state)
+uint32_t range_state_level(const struct range_state *state)
 {
-    return state->rules;
+    return state->level;
 }
 
 uint64_t range_state_open_epoch(const struct range_state *state)

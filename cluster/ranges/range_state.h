@@ -76,7 +76,7 @@ uint32_t range_state_action_work(const struct range_state *state, const struct a
                                  uint32_t history);
 
 /* Returns the rules for the next record, unless that raises them. For checks. */
-uint32_t range_state_rules(const struct range_state *state);
+uint32_t range_state_level(const struct range_state *state);
 
 uint64_t range_state_open_epoch(const struct range_state *state);
 

@@ -38,7 +38,7 @@ struct range_state {
     uint32_t range, ranges;
     uint32_t epoch_ms;
     uint32_t players_max; /* of the cluster, as far as this log knows */
-    uint32_t rules;       /* highest of any record so far */
+    uint32_t level;       /* highest of any record so far */
     uint64_t last_hlc;
     uint64_t open_epoch;
     uint64_t digest;

@@ -26,7 +26,7 @@ void range_versions_discard(struct range_state *state, uint32_t at)
 enum status range_versions_admit(struct range_state *state, const struct record *record,
                                  struct definition *definition, bool whole)
 {
-    const enum status status = definition_rules(definition) > state->rules
+    const enum status status = definition_level(definition) > state->level
                                    ? STATUS_INVALID
                                    : engine_learn(state->engine, record->hunt, definition);
     if (status != STATUS_OK) {
@@ -34,7 +34,7 @@ enum status range_versions_admit(struct range_state *state, const struct record 
         return status;
     }
     state->learned[record->hunt] = record->version;
-    if (whole && state->rules >= LEVEL_SUPPLY_TABLES)
+    if (whole && state->level >= LEVEL_SUPPLY_TABLES)
         state->supplies.whole[record->hunt] = record->version;
     state->ended.from[record->hunt] = 0; /* a recovery can bring the hunt back */
     return STATUS_OK;
@@ -52,7 +52,7 @@ static void end_hunt(struct range_state *state, const struct coming *last)
     graveyard_take(&state->graveyard, last->definition);
     state->judging[last->hunt] = NULL;
     state->ended.from[last->hunt] =
-        state->rules >= LEVEL_VERSIONS ? ENDED_AWAITS_DROP : last->active_from;
+        state->level >= LEVEL_VERSIONS ? ENDED_AWAITS_DROP : last->active_from;
 }
 
 static bool is_due(const struct range_state *state, const struct coming *coming)
@@ -85,7 +85,7 @@ enum status range_versions_activate(struct range_state *state, uint16_t hunt)
         uint64_t last;
         if (!definition_frozen(due.definition, state->epoch_ms, &last))
             range_frozen_drop(&state->frozen, due.hunt);
-        else if (state->rules < LEVEL_FROZEN_FIXED)
+        else if (state->level < LEVEL_FROZEN_FIXED)
             range_frozen_from(&state->frozen, due.hunt, last, &state->kept);
     }
     return STATUS_OK;
@@ -143,7 +143,7 @@ bool range_state_defers_version(const struct range_state *state, uint16_t hunt)
 bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
                            const struct definition *definition)
 {
-    if (state->rules >= LEVEL_SUPPLY_TABLES)
+    if (state->level >= LEVEL_SUPPLY_TABLES)
         return definition->ends;
     /* Entries in flight may activate a waiting version, and its supplies, before this one. */
     for (uint32_t i = 0; i < state->coming_count; i++) {
@@ -158,7 +158,7 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
 {
-    return definition->ends || (state->rules < LEVEL_SUPPLY_TABLES &&
+    return definition->ends || (state->level < LEVEL_SUPPLY_TABLES &&
                                 engine_changes_supply(state->engine, hunt, definition) &&
                                 engine_has_pending(state->engine, hunt, state->open_epoch));
 }

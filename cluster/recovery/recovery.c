@@ -192,7 +192,7 @@ enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t i
 enum status recovery_apply(struct recovery *recovery, uint32_t range, struct record *record)
 {
     struct recovered_log *log = &recovery->logs[range];
-    record->rules = recovery_level(recovery);
+    record->level = recovery_level(recovery);
     const size_t bytes = record_bytes(record);
     uint8_t *data = malloc(bytes);
     if (data == NULL)
@@ -351,20 +351,20 @@ static enum status create_missing_states(struct recovery *recovery)
 {
     if (recovery->settings.ranges == 0)
         return STATUS_NOT_FOUND;
-    uint32_t rules = RULES_FIRST;
+    uint32_t level = LEVEL_FIRST;
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
         const enum status status = make_range(recovery, range);
         if (status != STATUS_OK)
             return status;
-        const uint32_t own = range_state_rules(recovery->ranges[range]);
-        rules = own > rules ? own : rules;
+        const uint32_t own = range_state_level(recovery->ranges[range]);
+        level = own > level ? own : level;
     }
     if (recovery->system != NULL && system_state_settings(recovery->system) != NULL) {
-        system_recover_level(recovery->system, rules);
+        system_recover_level(recovery->system, level);
         return STATUS_OK;
     }
     system_state_free(recovery->system);
-    recovery->system = system_recover_new(&recovery->settings, rules);
+    recovery->system = system_recover_new(&recovery->settings, level);
     return recovery->system != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
@@ -454,8 +454,8 @@ uint32_t recovery_level(const struct recovery *recovery)
     uint32_t level = system_state_level(recovery->system);
     for (uint32_t range = 0; range < recovery->settings.ranges; range++) {
         const struct range_state *state = recovery->ranges[range]; /* NULL: not read yet */
-        const uint32_t rules = state != NULL ? range_state_rules(state) : 0;
-        level = rules > level ? rules : level;
+        const uint32_t of_range = state != NULL ? range_state_level(state) : 0;
+        level = of_range > level ? of_range : level;
     }
     return level;
 }

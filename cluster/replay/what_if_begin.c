@@ -87,7 +87,7 @@ static bool check_start(struct what_if *what_if, struct what_if_lane *lane)
         return what_if_fail(what_if, WHAT_IF_BEGUN);
     if (version.definition->plane != what_if->text->plane)
         return what_if_fail(what_if, WHAT_IF_PLANE);
-    if (definition_rules(what_if->text) > range_state_rules(lane->played))
+    if (definition_level(what_if->text) > range_state_level(lane->played))
         return what_if_fail(what_if, WHAT_IF_TOO_NEW);
     adopt_names(what_if, engine);
     what_if->text->matcher = version.definition->matcher;
@@ -103,7 +103,7 @@ static bool activate_text(struct what_if *what_if, struct what_if_lane *lane)
 {
     lane->record = (struct record){
         .kind = RECORD_LEARN,
-        .rules = range_state_rules(lane->changed),
+        .level = range_state_level(lane->changed),
         .hunt = what_if->hunt,
         .version = range_state_learned(lane->changed, what_if->hunt),
     };

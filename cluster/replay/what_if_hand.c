@@ -78,7 +78,7 @@ static struct record record_of(struct what_if *what_if, const struct what_if_lan
 {
     struct record record;
     correction_write(correction, arena_take(&what_if->arena, CORRECTION_BODY_BYTES_MAX), &record);
-    record.rules = lane->record.rules;
+    record.level = lane->record.level;
     record.stamp = lane->record.stamp;
     record.uncertainty_us = lane->record.uncertainty_us;
     return record;
@@ -119,7 +119,7 @@ static void align_seqs(struct what_if *what_if, struct what_if_lane *lane,
                        const struct engine_corrected *changed)
 {
     const struct moment moment = {.hlc = range_state_last_hlc(lane->changed),
-                                  .rules = range_state_rules(lane->changed)};
+                                  .level = range_state_level(lane->changed)};
     if (!added_find(changed))
         engine_reserve_seq(range_state_engine(lane->changed), what_if->hunt, &lane->record.player,
                            &moment);
@@ -132,7 +132,7 @@ static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
 {
     /* The ban may differ from the real history's, in which the player may not even exist. */
     struct player_page *page = arena_take(&what_if->arena, sizeof *page);
-    const struct moment moment = {.rules = range_state_rules(lane->changed)};
+    const struct moment moment = {.level = range_state_level(lane->changed)};
     engine_player(range_state_engine(lane->changed), grant->hunt, &grant->player, &moment, page);
     const struct correction neutral = {.kind = page->banned ? CORRECTION_BAN : CORRECTION_UNBAN,
                                        .hunt = grant->hunt,

@@ -39,7 +39,7 @@ bool lane_apply_record(struct what_if *what_if, struct what_if_lane *lane, bool 
 bool lane_skip(struct what_if *what_if, struct what_if_lane *lane, bool changed)
 {
     const struct record record = {
-        .kind = RECORD_BARRIER, .rules = lane->record.rules, .stamp = lane->record.stamp};
+        .kind = RECORD_BARRIER, .level = lane->record.level, .stamp = lane->record.stamp};
     struct range_applied applied;
     return lane_apply_record(what_if, lane, changed, &record, &applied);
 }
@@ -92,7 +92,7 @@ static bool catch_up(struct what_if *what_if, struct what_if_lane *lane)
     if (range_state_open_epoch(lane->changed) >= open)
         return true;
     const struct record record = {.kind = RECORD_CLOSE,
-                                  .rules = range_state_rules(lane->played),
+                                  .level = range_state_level(lane->played),
                                   .stamp = lane->record.stamp,
                                   .epoch = open - 1};
     struct range_applied applied;

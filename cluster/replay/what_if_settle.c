@@ -206,7 +206,7 @@ static bool apply_share(struct what_if *what_if, struct what_if_lane *lane,
         CHECK(writer_ok(&writer));
         const struct record record = {
             .kind = RECORD_SETTLE,
-            .rules = range_state_rules(lane->played),
+            .level = range_state_level(lane->played),
             .stamp = stamp,
             .uncertainty_us = lane->record.uncertainty_us,
             .body = what_if->body,

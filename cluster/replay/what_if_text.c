@@ -33,10 +33,10 @@ static bool inherit(struct what_if *what_if, const struct definition *first)
     return true;
 }
 
-static uint32_t rules_of(const struct what_if_lane *lane)
+static uint32_t level_of(const struct what_if_lane *lane)
 {
-    const uint32_t before = range_state_rules(lane->changed);
-    return lane->record.rules > before ? lane->record.rules : before;
+    const uint32_t before = range_state_level(lane->changed);
+    return lane->record.level > before ? lane->record.level : before;
 }
 
 /* Returns the replacement for a logged version, or NULL if out of memory. */
@@ -75,7 +75,7 @@ static bool may_replace(struct what_if *what_if, const struct what_if_lane *lane
 {
     if (logged->plane != what_if->text->plane)
         return what_if_fail(what_if, WHAT_IF_PLANE);
-    if (definition_rules(what_if->text) > rules_of(lane))
+    if (definition_level(what_if->text) > level_of(lane))
         return what_if_fail(what_if, WHAT_IF_TOO_NEW);
     what_if->was_timed |= definition_has_timer(logged);
     return what_if->found || inherit(what_if, logged);
@@ -299,7 +299,7 @@ bool text_end(struct what_if *what_if, struct what_if_lane *lane)
     uint8_t body[sizeof(uint64_t)];
     const uint32_t number = range_state_pause(lane->played, what_if->hunt) + 1;
     struct record record = range_pause_record(what_if->hunt, number, 0, body);
-    record.rules = range_state_rules(lane->played);
+    record.level = range_state_level(lane->played);
     struct range_applied applied;
     return lane_apply_record(what_if, lane, false, &record, &applied) &&
            lane_apply_record(what_if, lane, true, &record, &applied);

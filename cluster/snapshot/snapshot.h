@@ -57,7 +57,7 @@ enum snapshot_section {
 struct snapshot_writer;
 
 /* Creates a writer for a state at this level. Returns NULL if out of memory. */
-struct snapshot_writer *snapshot_writer_new(uint32_t rules);
+struct snapshot_writer *snapshot_writer_new(uint32_t level);
 void snapshot_writer_free(struct snapshot_writer *writer);
 
 /* Add items in section order. `bytes` is a heap block that the writer owns, even on failure. The
@@ -84,7 +84,7 @@ bool snapshot_ended(const struct snapshot_writer *writer); /* the last chunk was
 
 struct snapshot_reader {
     uint32_t chunks; /* so far */
-    uint8_t rules;   /* the same in all chunks */
+    uint8_t level;   /* the same in all chunks */
     uint64_t digest;
     uint8_t section; /* of the last chunk */
     bool joining;    /* an item continues in the next chunk */
@@ -98,7 +98,7 @@ struct snapshot_item {
     bool whole; /* false: the item continues, and nothing else is set */
     bool ended; /* this was the last item, and no chunk is missing */
     enum snapshot_section section;
-    uint32_t rules;
+    uint32_t level;
     const uint8_t *data; /* valid until the next call */
     size_t size;
 };

@@ -42,8 +42,8 @@ static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size
     const uint8_t zero = take_u8(&header);
     const uint32_t number = take_u32(&header);
     const uint64_t digest = take_u64(&header);
-    const bool known = reader->chunks == 0 ? version >= RULES_FIRST && version <= RULES_NEWEST
-                                           : version == reader->rules;
+    const bool known = reader->chunks == 0 ? version >= LEVEL_FIRST && version <= LEVEL_NEWEST
+                                           : version == reader->level;
     if (!known || ends > 1 || zero != 0 || number != reader->chunks || !section_ok(section))
         return false;
     uint64_t expected = hash_chain(reader->digest, chunk, 8);
@@ -51,7 +51,7 @@ static bool header_ok(struct snapshot_reader *reader, const uint8_t *chunk, size
     if (digest != expected)
         return false;
     reader->digest = digest;
-    reader->rules = version;
+    reader->level = version;
     *ret_header = (struct snapshot_item_header){.section = section, .ends = ends == 1};
     return true;
 }
@@ -95,7 +95,7 @@ enum status snapshot_take(struct snapshot_reader *reader, const void *chunk, siz
     struct snapshot_item item = {
         .whole = header.ends,
         .section = (enum snapshot_section)header.section,
-        .rules = reader->rules,
+        .level = reader->level,
         .data = (const uint8_t *)chunk + SNAPSHOT_HEADER_BYTES,
         .size = bytes - SNAPSHOT_HEADER_BYTES,
     };

@@ -25,19 +25,19 @@ struct snapshot_writer {
     uint32_t count, capacity, next;
     size_t at; /* offset within item `next` */
     struct engine *engine;
-    uint32_t rules;
+    uint32_t level;
     uint32_t chunks;
     uint64_t digest;
     bool ended, failed;
 };
 
-struct snapshot_writer *snapshot_writer_new(uint32_t rules)
+struct snapshot_writer *snapshot_writer_new(uint32_t level)
 {
-    CHECK(rules >= RULES_FIRST);
-    CHECK(rules <= RULES_NEWEST);
+    CHECK(level >= LEVEL_FIRST);
+    CHECK(level <= LEVEL_NEWEST);
     struct snapshot_writer *writer = calloc(1, sizeof *writer);
     if (writer != NULL)
-        writer->rules = rules;
+        writer->level = level;
     return writer;
 }
 
@@ -100,7 +100,7 @@ enum status snapshot_add_summary(struct snapshot_writer *writer, struct summary 
     if (item == NULL)
         return STATUS_NO_MEMORY;
     item->summary = summary_hold(summary);
-    if (writer->rules >= LEVEL_SUMMARY_DIGESTS && writer->count > 1 && item[-1].summary != NULL)
+    if (writer->level >= LEVEL_SUMMARY_DIGESTS && writer->count > 1 && item[-1].summary != NULL)
         item->base = summary_hold(item[-1].summary);
     item->size = summary_encoded_size(summary, item->base);
     return STATUS_OK;
@@ -153,7 +153,7 @@ static uint32_t finish_chunk(struct snapshot_writer *writer, uint8_t *chunk, uns
     CHECK(payload <= PAYLOAD_BYTES_MAX);
     struct writer header;
     writer_init(&header, chunk, SNAPSHOT_HEADER_BYTES);
-    put_u8(&header, (uint8_t)writer->rules);
+    put_u8(&header, (uint8_t)writer->level);
     put_u8(&header, (uint8_t)section);
     put_u8(&header, ends);
     put_u8(&header, 0);

@@ -58,7 +58,7 @@ static enum status pause_hunt(const struct system_state *state, struct hunt *hun
     const uint64_t logged_us = hlc_us(record->stamp);
     hunt->pause = (struct hunt_pause){
         .number = hunt->pause.number + 1,
-        .may_lapse = state->rules >= LEVEL_LATE_PAUSES,
+        .may_lapse = state->level >= LEVEL_LATE_PAUSES,
         .since_us = logged_us > resumed_us ? logged_us : resumed_us,
         .until_epoch = RECORD_NO_EPOCH,
     };
@@ -87,7 +87,7 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     const bool needs_start = extends == 1 || definition_has_timer(definition);
     definition->paused_at_ms = needs_start && since_ms <= MOMENT_MS_MAX ? since_ms : 0;
     definition->keeps_times = definition->paused_at_ms != 0 && extends == 0;
-    definition->keeps_freeze = definition->paused_at_ms != 0 && state->rules >= LEVEL_FROZEN_FIXED;
+    definition->keeps_freeze = definition->paused_at_ms != 0 && state->level >= LEVEL_FROZEN_FIXED;
     system_state_enter_version(state, record, hunt, definition, active->version);
     return STATUS_OK;
 }

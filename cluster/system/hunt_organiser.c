@@ -115,7 +115,7 @@ static enum status set_organiser(struct hunt *hunt, const struct record *record)
     reader_init(&reader, record->body, record->body_bytes);
     if (!organiser_decode(&organiser, &reader) || !reader_done(&reader) ||
         hunt_newest_active(hunt) == NULL ||
-        (organiser.photos_mib != 0 && record->rules < LEVEL_PHOTOS))
+        (organiser.photos_mib != 0 && record->level < LEVEL_PHOTOS))
         return STATUS_INVALID;
     struct definition_faults faults = {0};
     hunt_organiser_check(hunt, &organiser, &faults);
@@ -133,5 +133,5 @@ enum status hunt_organiser_apply(const struct system_state *state, struct hunt *
     const enum status status = set_organiser(hunt, record);
     const bool changed =
         memcmp(before.token_hash, hunt->organiser.token_hash, ORGANISER_HASH_BYTES) != 0;
-    return changed && state->rules >= LEVEL_DESK_ENDS ? hunt_end_desks(hunt, record) : status;
+    return changed && state->level >= LEVEL_DESK_ENDS ? hunt_end_desks(hunt, record) : status;
 }

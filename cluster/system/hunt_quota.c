@@ -72,7 +72,7 @@ uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, u
         return UINT32_MAX;
     if (hunt_quota_pool(hunt) >= 0)
         return hunt->quotas.ranges[range].places;
-    return state->rules >= LEVEL_RETURNED_PLACES ? 0 : scale_down(hunt, range);
+    return state->level >= LEVEL_RETURNED_PLACES ? 0 : scale_down(hunt, range);
 }
 
 bool hunt_quota_is_news(const struct range_quota *quota, const struct join_report *report)
@@ -115,7 +115,7 @@ bool hunt_quota_apply_counts(struct system_state *state, const struct record *re
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     struct range_quota *quota = quota_of(state, record, take_u32(&reader));
-    const bool returns = state->rules >= LEVEL_RETURNED_PLACES;
+    const bool returns = state->level >= LEVEL_RETURNED_PLACES;
     struct join_report report = {.used = take_u32(&reader)};
     report.released = take_u32(&reader);
     report.returned = returns ? take_u32(&reader) : 0;

@@ -142,18 +142,18 @@ bool hunt_pause_is_late(const struct hunt *hunt, uint32_t version)
 /* Cancelled versions go first, so that failed uploads never displace active ones. Then the oldest
  * goes that cannot be in effect now or later. In a burst, that is one which its successor replaces
  * in the same epoch. */
-uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch)
+uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t level, uint64_t epoch)
 {
     for (uint32_t i = 0; i < hunt->version_count; i++) {
         if (hunt->versions[i].state == VERSION_CANCELLED)
             return i;
     }
     const struct hunt_version *newest = hunt_newest_active(hunt);
-    if (rules < LEVEL_FROZEN_FIXED || newest == NULL)
+    if (level < LEVEL_FROZEN_FIXED || newest == NULL)
         return 0;
     for (uint32_t i = 0; &hunt->versions[i] != newest; i++) {
         const uint64_t replaced = replaced_from(hunt, i);
-        const bool past = rules >= LEVEL_VERSIONS
+        const bool past = level >= LEVEL_VERSIONS
                               ? replaced < epoch
                               : replaced + SCHEDULED_EPOCHS_MAX <= newest->active_from_epoch;
         if (past || replaced <= hunt->versions[i].active_from_epoch)

@@ -40,6 +40,6 @@ bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, 
 bool hunt_pause_is_late(const struct hunt *hunt, uint32_t version);
 
 /* Returns the index of the version to evict from a full list in this epoch, under these rules. */
-uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t rules, uint64_t epoch);
+uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t level, uint64_t epoch);
 
 #endif

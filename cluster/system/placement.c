@@ -273,7 +273,7 @@ bool placement_next(const struct placement *placement, const uint64_t *nodes, ui
     return false;
 }
 
-void placement_encode(const struct placement *placement, uint32_t rules, struct writer *writer)
+void placement_encode(const struct placement *placement, uint32_t level, struct writer *writer)
 {
     put_u64(writer, placement->next_number);
     put_u32(writer, placement->group_count);
@@ -283,12 +283,12 @@ void placement_encode(const struct placement *placement, uint32_t rules, struct 
         for (uint32_t i = 0; i < placed->count; i++) {
             put_u64(writer, placed->list[i].number);
             put_u64(writer, placed->list[i].node);
-            if (rules >= LEVEL_MOVES)
+            if (level >= LEVEL_MOVES)
                 put_u8(writer, (placed->list[i].leaving ? FLAG_LEAVING : 0) |
                                    (placed->list[i].votes ? FLAG_VOTES : 0) |
                                    (placed->list[i].guessed ? FLAG_GUESSED : 0));
         }
-        if (rules >= LEVEL_MOVES)
+        if (level >= LEVEL_MOVES)
             put_u64(writer, placed->leader);
     }
 }
@@ -302,18 +302,18 @@ static bool leader_fits(const struct placed *placed)
     return placed->leader == 0;
 }
 
-static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t rules,
+static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t level,
                           struct reader *reader)
 {
     const unsigned flags_max =
         FLAG_LEAVING | (rules >= LEVEL_MORE_REPLICAS ? FLAG_VOTES | FLAG_GUESSED : 0);
     placed->count = take_u8(reader);
-    if (placed->count < 1 || placed->count > (rules >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
+    if (placed->count < 1 || placed->count > (level >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
         return false;
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint64_t number = take_u64(reader);
         const uint64_t node = take_u64(reader);
-        const uint8_t flags = rules >= LEVEL_MOVES ? take_u8(reader) : 0;
+        const uint8_t flags = level >= LEVEL_MOVES ? take_u8(reader) : 0;
         if (number == 0 || number >= next_number || node == 0 || flags > flags_max)
             return false;
         for (uint32_t j = 0; j < i; j++) {
@@ -326,11 +326,11 @@ static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t 
                                                   .votes = (flags & FLAG_VOTES) != 0,
                                                   .guessed = (flags & FLAG_GUESSED) != 0};
     }
-    placed->leader = rules >= LEVEL_MOVES ? take_u64(reader) : 0;
+    placed->leader = level >= LEVEL_MOVES ? take_u64(reader) : 0;
     return reader_ok(reader) && leader_fits(placed);
 }
 
-bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t rules,
+bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t level,
                       struct reader *reader)
 {
     placement->next_number = take_u64(reader);
@@ -338,7 +338,7 @@ bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t rul
     if (placement->next_number >= RAFT_NUMBER_LIMIT || placement->group_count != ranges + 1)
         return false;
     for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (!decode_placed(&placement->groups[place], placement->next_number, rules, reader))
+        if (!decode_placed(&placement->groups[place], placement->next_number, level, reader))
             return false;
     }
     return reader_ok(reader);

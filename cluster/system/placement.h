@@ -127,10 +127,10 @@ bool placement_find(const struct placement *placement, uint32_t place, uint64_t 
  * 3 on, u8 flags (1: leaving; from level 14, 2: votes, 4: guessed); then, from level 3 on, u64
  * leader. */
 #define PLACEMENT_BYTES_MAX (8 + 4 + PLACEMENT_GROUPS_MAX * (1 + PLACED_MAX * 17 + 8))
-void placement_encode(const struct placement *placement, uint32_t rules, struct writer *writer);
+void placement_encode(const struct placement *placement, uint32_t level, struct writer *writer);
 /* Returns false if the input is malformed or has a different range count. *placement may then be
  * partly written. */
-bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t rules,
+bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t level,
                       struct reader *reader);
 
 #endif

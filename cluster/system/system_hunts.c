@@ -151,13 +151,13 @@ void system_state_check(const struct system_state *state, const struct definitio
         hunt_organiser_check_size(definition, faults);
         hunt_organiser_check_quotas(definition, &hunt->organiser, faults);
     }
-    if (definition_rules(definition) > state->rules)
+    if (definition_level(definition) > state->level)
         definition_fault(faults, news.field,
-                         fault_needs_level(news.what, definition_rules(definition), state->rules));
+                         fault_needs_level(news.what, definition_level(definition), state->level));
     const struct hunt_version *before = version_before(hunt);
     if (before == NULL || before->definition == NULL)
         return;
-    definition_check_change(before->definition, definition, &hunt->names, state->rules, faults);
+    definition_check_change(before->definition, definition, &hunt->names, state->level, faults);
     /* The store files photos under the instance. */
     if (before->definition->instance == 0 && definition_has_photos(definition))
         definition_fault(faults, "treasures", fault_photo_needs_rerun());
@@ -179,7 +179,7 @@ static enum status define_allowed(const struct system_state *state,
 static void forget_version(struct system_state *state, struct hunt *hunt, uint64_t stamp)
 {
     const uint32_t at =
-        hunt_versions_evictable(hunt, state->rules, epoch_of(stamp, state->settings.epoch_ms));
+        hunt_versions_evictable(hunt, state->level, epoch_of(stamp, state->settings.epoch_ms));
     graveyard_take(&state->graveyard, hunt->versions[at].definition);
     hunt->version_count--;
     memmove(&hunt->versions[at], &hunt->versions[at + 1],
@@ -213,7 +213,7 @@ void system_state_enter_version(struct system_state *state, const struct record 
     struct hunt_version *version = &hunt->versions[hunt->version_count++];
     *version = (struct hunt_version){
         .version = hunt->newest, .state = VERSION_DEFINED, .definition = definition};
-    if (base != 0 && state->rules >= LEVEL_VERSIONS)
+    if (base != 0 && state->level >= LEVEL_VERSIONS)
         version->amendment = amendment_of(definition, base);
 }
 
@@ -224,7 +224,7 @@ static uint64_t next_instance(const struct system_state *state, const struct hun
     const struct hunt_version *active = hunt_newest_active(hunt);
     if (active != NULL)
         return active->definition != NULL ? active->definition->instance : 0;
-    if (state->rules < LEVEL_HUNT_INSTANCE)
+    if (state->level < LEVEL_HUNT_INSTANCE)
         return 0;
     /* The pair is unique in a cluster, as version numbers continue when a number is reused. */
     uint8_t bytes[2 + 4];
@@ -241,9 +241,9 @@ enum matcher_edition system_state_matcher(const struct system_state *state, cons
     const struct hunt_version *active = version_before(hunt);
     if (active != NULL && active->definition != NULL)
         return active->definition->matcher;
-    if (state->rules >= LEVEL_MATCHER_THIRD)
+    if (state->level >= LEVEL_MATCHER_THIRD)
         return MATCHER_THIRD;
-    return state->rules >= LEVEL_SECOND_MATCHER ? MATCHER_SECOND : MATCHER_FIRST;
+    return state->level >= LEVEL_SECOND_MATCHER ? MATCHER_SECOND : MATCHER_FIRST;
 }
 
 void system_state_enter_definition(struct system_state *state, const struct record *record,
@@ -252,7 +252,7 @@ void system_state_enter_definition(struct system_state *state, const struct reco
     const struct hunt_version *active = hunt_newest_active(hunt);
     definition->instance = next_instance(state, hunt);
     definition->binds_tokens =
-        active != NULL ? active->definition->binds_tokens : state->rules >= LEVEL_TOKEN_INSTANCE;
+        active != NULL ? active->definition->binds_tokens : state->level >= LEVEL_TOKEN_INSTANCE;
     definition->matcher = system_state_matcher(state, hunt);
     definition->pauses = active != NULL ? active->definition->pauses : (struct past_pauses){0};
     system_state_enter_version(state, record, hunt, definition, 0);
@@ -336,7 +336,7 @@ enum status system_hunts_amend(struct system_state *state, const struct record *
 
 void hunts_note_began(struct system_state *state)
 {
-    for (uint32_t i = 0; state->rules >= LEVEL_TOKENS && i < state->hunt_count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_TOKENS && i < state->hunt_count; i++) {
         struct hunt *hunt = state->hunts[i];
         for (uint32_t j = 0; hunt->began_plus_1 == 0 && j < hunt->version_count; j++) {
             if (hunt->versions[j].state == VERSION_ACTIVE)
@@ -375,15 +375,15 @@ void system_state_activate(struct system_state *state, const struct record *reco
     version->state = VERSION_ACTIVE;
     version->active_from_epoch = record->epoch;
     hunt_command_activated(state, hunt, version);
-    if (before != NULL && state->rules >= LEVEL_RERUN_DELAYS)
+    if (before != NULL && state->level >= LEVEL_RERUN_DELAYS)
         hunt_rerun_note_delays(hunt, before->definition, version->definition);
     hunt_quota_begin(state, hunt);
-    if (state->rules >= LEVEL_VERSIONS)
+    if (state->level >= LEVEL_VERSIONS)
         await_ranges(hunt, version);
     if (hunt->ended_from == 0)
         return;
     change->deleted = hunt;
-    if (state->rules >= LEVEL_VERSIONS)
+    if (state->level >= LEVEL_VERSIONS)
         hunt->deleted_in = epoch_of(record->stamp, state->settings.epoch_ms);
 }
 

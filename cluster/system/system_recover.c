@@ -10,22 +10,22 @@
 #include "cluster/system/hunt_versions.h"
 #include "cluster/system/system_state_internal.h"
 
-struct system_state *system_recover_new(const struct settings *settings, uint32_t rules)
+struct system_state *system_recover_new(const struct settings *settings, uint32_t level)
 {
     struct system_state *state = system_state_new();
     if (state == NULL)
         return NULL;
     state->settings = *settings;
     state->live = settings_initial(settings);
-    state->rules = rules;
+    state->level = level;
     state->founded = true;
     return state;
 }
 
 void system_recover_level(struct system_state *state, uint32_t level)
 {
-    if (level > state->rules)
-        state->rules = level;
+    if (level > state->level)
+        state->level = level;
 }
 
 void system_recover_players_max(struct system_state *state, uint32_t players_max)
@@ -108,7 +108,7 @@ static enum status enter_version(struct hunt *hunt, const struct system_known *k
     if (hunt_undecided(hunt) != NULL)
         hunt->versions[hunt->version_count - 1].state = VERSION_CANCELLED;
     if (hunt->version_count == HUNT_VERSIONS_KEPT)
-        drop_version(hunt, hunt_versions_evictable(hunt, RULES_NEWEST, known->active_from));
+        drop_version(hunt, hunt_versions_evictable(hunt, LEVEL_NEWEST, known->active_from));
     const struct hunt_version *before = hunt_newest_active(hunt);
     if (before != NULL)
         definition_retire(before->definition, definition, &hunt->names);
@@ -147,7 +147,7 @@ static enum status leave_gap(struct system_state *state, struct hunt *hunt,
 {
     struct name name;
     name_lost(&name, hunt->number);
-    if (state->rules >= LEVEL_HUNT_COMMANDS) {
+    if (state->level >= LEVEL_HUNT_COMMANDS) {
         hunt->name = name;
         system_recover_delete(state, hunt->number);
         return STATUS_OK;

@@ -7,7 +7,7 @@
 #include "cluster/system/system_state.h"
 
 /* Creates a state of only settings and rules, for a lost system group. NULL if out of memory. */
-struct system_state *system_recover_new(const struct settings *settings, uint32_t rules);
+struct system_state *system_recover_new(const struct settings *settings, uint32_t level);
 
 /* Raises the level. A stale system group may have missed an increase that ranges have logged. */
 void system_recover_level(struct system_state *state, uint32_t level);

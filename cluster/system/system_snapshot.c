@@ -42,7 +42,7 @@ static void put_public_addresses(const struct system_state *state, struct writer
 
 static unsigned stored_settings(const struct system_state *state)
 {
-    return state->rules >= LEVEL_MORE_REPLICAS ? SETTINGS_ALL : SETTINGS_ALL & ~SETTING_REPLICAS;
+    return state->level >= LEVEL_MORE_REPLICAS ? SETTINGS_ALL : SETTINGS_ALL & ~SETTING_REPLICAS;
 }
 
 static enum status add_head(const struct system_state *state, const struct snapshot_head *head,
@@ -59,19 +59,19 @@ static enum status add_head(const struct system_state *state, const struct snaps
     put_u16(&writer, (uint16_t)state->hunt_count);
     for (uint32_t i = 0; i < state->member_count; i++)
         member_encode(&state->members[i], &writer);
-    placement_encode(&state->placement, state->rules, &writer);
-    if (state->rules >= LEVEL_UPGRADES)
+    placement_encode(&state->placement, state->level, &writer);
+    if (state->level >= LEVEL_UPGRADES)
         left_out_encode(&state->left_out, &writer);
-    if (state->rules >= LEVEL_MOVES) {
+    if (state->level >= LEVEL_MOVES) {
         put_member_states(state, &writer);
         put_u64(&writer, state->backed_up);
     }
-    if (state->rules >= LEVEL_TOKENS) {
+    if (state->level >= LEVEL_TOKENS) {
         put_public_addresses(state, &writer);
         put_u8(&writer, state->has_secret);
         put_bytes(&writer, state->secret, state->has_secret ? sizeof state->secret : 0);
     }
-    if (state->rules >= LEVEL_SETTINGS)
+    if (state->level >= LEVEL_SETTINGS)
         live_settings_encode(&state->live, stored_settings(state), &writer);
     CHECK(writer_ok(&writer));
     return snapshot_add(snapshot, SECTION_HEAD, bytes, writer.used, NULL);
@@ -89,9 +89,9 @@ static void put_hunt_commands(const struct system_state *state, struct writer *w
     put_string(writer, hunt->message);
     put_u64(writer, hunt->ended_from);
     put_u8(writer, hunt->freed);
-    if (state->rules >= LEVEL_LATE_PAUSES)
+    if (state->level >= LEVEL_LATE_PAUSES)
         put_u8(writer, hunt->pause.may_lapse);
-    if (state->rules >= LEVEL_DESK_ENDS)
+    if (state->level >= LEVEL_DESK_ENDS)
         put_u64(writer, hunt->desks_ended);
 }
 
@@ -105,9 +105,9 @@ static bool take_hunt_commands(const struct system_state *state, struct reader *
     hunt->ended_from = take_u64(reader);
     const uint8_t freed = take_u8(reader);
     hunt->freed = freed == 1;
-    const uint8_t may_lapse = state->rules >= LEVEL_LATE_PAUSES ? take_u8(reader) : 0;
+    const uint8_t may_lapse = state->level >= LEVEL_LATE_PAUSES ? take_u8(reader) : 0;
     hunt->pause.may_lapse = may_lapse == 1;
-    hunt->desks_ended = state->rules >= LEVEL_DESK_ENDS ? take_u64(reader) : 0;
+    hunt->desks_ended = state->level >= LEVEL_DESK_ENDS ? take_u64(reader) : 0;
     return reader_ok(reader) && may_lapse <= 1 && freed <= 1 &&
            (freed == 0 || hunt->ended_from != 0);
 }
@@ -122,9 +122,9 @@ static void put_quotas(const struct system_state *state, struct writer *writer,
     put_u16(writer, (uint16_t)count);
     for (uint32_t i = 0; i < count; i++)
         put_u32(writer, quotas[i].places);
-    for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++)
+    for (uint32_t i = 0; state->level >= LEVEL_JOIN_CONTROL && i < count; i++)
         put_u32(writer, quotas[i].reported.released);
-    for (uint32_t i = 0; state->rules >= LEVEL_RETURNED_PLACES && i < count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_PLACES && i < count; i++) {
         put_u32(writer, quotas[i].reported.used);
         put_u32(writer, quotas[i].reported.returned);
     }
@@ -139,11 +139,11 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
     struct range_quota *quotas = hunt->quotas.ranges;
     for (uint32_t i = 0; i < count; i++)
         quotas[i].places = take_u32(reader);
-    for (uint32_t i = 0; state->rules >= LEVEL_JOIN_CONTROL && i < count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_JOIN_CONTROL && i < count; i++) {
         quotas[i].reported.released = take_u32(reader);
         reader->failed |= quotas[i].reported.released > quotas[i].places;
     }
-    for (uint32_t i = 0; state->rules >= LEVEL_RETURNED_PLACES && i < count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_PLACES && i < count; i++) {
         quotas[i].reported.used = take_u32(reader);
         quotas[i].reported.returned = take_u32(reader);
         reader->failed |= quotas[i].reported.used > quotas[i].places ||
@@ -263,15 +263,15 @@ static enum status add_hunt(const struct system_state *state, const struct hunt 
     struct writer writer;
     writer_init(&writer, bytes, HUNT_BYTES_MAX);
     put_hunt(&writer, hunt);
-    if (state->rules >= LEVEL_HUNT_COMMANDS)
+    if (state->level >= LEVEL_HUNT_COMMANDS)
         put_hunt_commands(state, &writer, hunt);
-    if (state->rules >= LEVEL_TOKENS)
+    if (state->level >= LEVEL_TOKENS)
         put_quotas(state, &writer, hunt);
-    if (state->rules >= LEVEL_FILES)
+    if (state->level >= LEVEL_FILES)
         put_files(&writer, &hunt->files);
-    if (state->rules >= LEVEL_VERSIONS)
+    if (state->level >= LEVEL_VERSIONS)
         put_rollouts(&writer, hunt);
-    if (state->rules >= LEVEL_RERUN_DELAYS)
+    if (state->level >= LEVEL_RERUN_DELAYS)
         put_delays(&writer, hunt);
     if (hunt->organiser.players_max != 0)
         organiser_encode(&hunt->organiser, &writer);
@@ -326,7 +326,7 @@ enum status system_snapshot_begin_copy(struct system_state *state, uint32_t grou
 {
     CHECK(state->founded);
     CHECK(!state->graveyard.open);
-    struct snapshot_writer *snapshot = snapshot_writer_new(state->rules);
+    struct snapshot_writer *snapshot = snapshot_writer_new(state->level);
     if (snapshot == NULL)
         return STATUS_NO_MEMORY;
     const struct snapshot_head head = {
@@ -446,7 +446,7 @@ static bool take_secret(struct system_state *state, struct reader *reader)
 static bool take_live_settings(struct system_state *state, struct reader *reader)
 {
     state->live = settings_initial(&state->settings);
-    return state->rules < LEVEL_SETTINGS ||
+    return state->level < LEVEL_SETTINGS ||
            (live_settings_decode(&state->live, stored_settings(state), reader) &&
             state->live.replicas >= state->settings.founding_replicas &&
             state->live.replicas % 2 == 1 &&
@@ -468,7 +468,7 @@ static enum status restore_head(struct system_restore *restore, const struct sna
     restore->base = head.base;
     state->founded = true;
     state->is_copy = restore->is_copy;
-    state->rules = item->rules;
+    state->level = item->level;
     state->settings = head.settings;
     state->digest = take_u64(&reader);
     const uint16_t members = take_u16(&reader);
@@ -480,13 +480,13 @@ static enum status restore_head(struct system_restore *restore, const struct sna
             return STATUS_CORRUPT;
         state->member_count++;
     }
-    if (!placement_decode(&state->placement, state->settings.ranges, state->rules, &reader) ||
-        (state->rules >= LEVEL_UPGRADES && !left_out_decode(&state->left_out, &reader)) ||
-        (state->rules >= LEVEL_MOVES && !take_member_states(state, &reader)))
+    if (!placement_decode(&state->placement, state->settings.ranges, state->level, &reader) ||
+        (state->level >= LEVEL_UPGRADES && !left_out_decode(&state->left_out, &reader)) ||
+        (state->level >= LEVEL_MOVES && !take_member_states(state, &reader)))
         return STATUS_CORRUPT;
-    if (state->rules >= LEVEL_BACKUP_TIME)
+    if (state->level >= LEVEL_BACKUP_TIME)
         state->backed_up = take_u64(&reader);
-    if (state->rules >= LEVEL_TOKENS &&
+    if (state->level >= LEVEL_TOKENS &&
         (!take_public_addresses(state, &reader) || !take_secret(state, &reader)))
         return STATUS_CORRUPT;
     if (!take_live_settings(state, &reader))
@@ -550,12 +550,12 @@ static enum status restore_hunt(struct system_restore *restore, const struct sna
     const bool ok =
         named && hunt->number == state->hunt_count && take_versions(&reader, hunt) &&
         take_ids(&reader, &hunt->names) &&
-        (state->rules < LEVEL_HUNT_COMMANDS || take_hunt_commands(state, &reader, hunt)) &&
-        (state->rules < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
-        (state->rules < LEVEL_FILES || take_files(state, &reader, hunt)) &&
-        (state->rules < LEVEL_VERSIONS || take_rollouts(&reader, hunt)) &&
-        (state->rules < LEVEL_RERUN_DELAYS || take_delays(&reader, hunt)) &&
-        (state->rules < LEVEL_ORGANISERS || take_organiser(&reader, hunt)) &&
+        (state->level < LEVEL_HUNT_COMMANDS || take_hunt_commands(state, &reader, hunt)) &&
+        (state->level < LEVEL_TOKENS || take_quotas(state, &reader, hunt)) &&
+        (state->level < LEVEL_FILES || take_files(state, &reader, hunt)) &&
+        (state->level < LEVEL_VERSIONS || take_rollouts(&reader, hunt)) &&
+        (state->level < LEVEL_RERUN_DELAYS || take_delays(&reader, hunt)) &&
+        (state->level < LEVEL_ORGANISERS || take_organiser(&reader, hunt)) &&
         reader_done(&reader) &&
         (hunt->ended_from != 0 || system_state_find_hunt(state, hunt->name.text) == NULL) &&
         hunt->freed == (hunt->version_count == 0);

@@ -12,7 +12,7 @@ struct system_state *system_state_new(void)
 {
     struct system_state *state = calloc(1, sizeof *state);
     if (state != NULL)
-        state->rules = RULES_FIRST;
+        state->level = LEVEL_FIRST;
     return state;
 }
 
@@ -48,7 +48,7 @@ const struct live_settings *system_state_live_settings(const struct system_state
 
 uint32_t system_state_level(const struct system_state *state)
 {
-    return state->rules;
+    return state->level;
 }
 
 bool system_state_removed(const struct system_state *state, uint64_t node)
@@ -96,7 +96,7 @@ static bool change_settings(const struct system_state *state, struct live_settin
 {
     struct settings_change change;
     if (!settings_change_decode(&change, reader) || !reader_done(reader) ||
-        state->rules < settings_change_level(&change) ||
+        state->level < settings_change_level(&change) ||
         settings_change_refused(&change, live, state->member_count) != 0)
         return false;
     settings_change_apply(&change, live);
@@ -158,8 +158,8 @@ static bool read_member(const struct record *record, struct member *ret_member)
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     return member_decode(ret_member, &reader) &&
-           (record->rules < LEVEL_MOVES || zone_decode(&ret_member->zone, &reader)) &&
-           (record->rules < LEVEL_PUBLIC_ADDRESS || public_decode(ret_member, &reader)) &&
+           (record->level < LEVEL_MOVES || zone_decode(&ret_member->zone, &reader)) &&
+           (record->level < LEVEL_PUBLIC_ADDRESS || public_decode(ret_member, &reader)) &&
            reader_done(&reader);
 }
 
@@ -194,7 +194,7 @@ static bool apply_place(struct system_state *state, const struct record *record)
     uint64_t node, number;
     if (!read_place(state, record, &place, &node) || system_state_find_member(state, node) == NULL)
         return false;
-    const enum status placed = state->rules >= LEVEL_MOVES
+    const enum status placed = state->level >= LEVEL_MOVES
                                    ? placement_put(&state->placement, place, node, &number)
                                    : placement_add(&state->placement, place, node, &number);
     return placed == STATUS_OK;
@@ -316,7 +316,7 @@ static bool apply_level(struct system_state *state, const struct record *record,
     struct reader reader;
     struct left_out left_out;
     reader_init(&reader, record->body, record->body_bytes);
-    if (record->rules <= before || !left_out_decode(&left_out, &reader) || !reader_done(&reader))
+    if (record->level <= before || !left_out_decode(&left_out, &reader) || !reader_done(&reader))
         return false;
     state->left_out = left_out;
     return true;
@@ -329,7 +329,7 @@ static enum status status_of(bool applied)
 
 /* STATUS_UNSUPPORTED: it is a range's record. */
 static enum status apply_record(struct system_state *state, const struct record *record,
-                                uint32_t rules_before, struct system_change *change)
+                                uint32_t level_before, struct system_change *change)
 {
     switch (record->kind) {
     case RECORD_FOUND:
@@ -361,7 +361,7 @@ static enum status apply_record(struct system_state *state, const struct record 
     case RECORD_JOIN_COUNTS:
         return status_of(hunt_quota_apply_counts(state, record));
     case RECORD_LEVEL:
-        return status_of(apply_level(state, record, rules_before));
+        return status_of(apply_level(state, record, level_before));
     case RECORD_DEFINE:
         return system_hunts_define(state, record, change);
     case RECORD_AMEND:
@@ -403,10 +403,10 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
     /* Every log begins with the founding, and later records depend on its settings. */
     if (!state->founded && record.kind != RECORD_FOUND)
         return;
-    const uint32_t rules_before = state->rules;
-    if (record.rules > state->rules)
-        state->rules = record.rules;
-    if (rules_before < LEVEL_VERSIONS && state->rules >= LEVEL_VERSIONS)
+    const uint32_t level_before = state->level;
+    if (record.level > state->level)
+        state->level = record.level;
+    if (level_before < LEVEL_VERSIONS && state->level >= LEVEL_VERSIONS)
         system_hunts_rise(state);
     if (rules_before < LEVEL_MORE_REPLICAS && state->rules >= LEVEL_MORE_REPLICAS)
         placement_guess_voters(&state->placement, state->live.replicas, false);

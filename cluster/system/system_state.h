@@ -116,7 +116,7 @@ const struct settings *system_state_settings(const struct system_state *state);
 const struct live_settings *system_state_live_settings(const struct system_state *state);
 
 /* Returns the cluster's level: the version of new records in all logs, and the rules for this log's
- * next record (values/record.h). It is RULES_FIRST until the cluster is founded. */
+ * next record (values/record.h). It is LEVEL_FIRST until the cluster is founded. */
 uint32_t system_state_level(const struct system_state *state);
 /* Returns true if the node was removed, or the level rose without it. Such a node does not count,
  * and its messages are ignored. */

@@ -17,7 +17,7 @@ struct removed {
 struct system_state {
     bool founded;
     bool is_copy;   /* it has no file contents (hunt_files.h) */
-    uint32_t rules; /* highest of any record so far: the cluster's level */
+    uint32_t level; /* highest of any record so far: the cluster's level */
     struct left_out left_out;
     struct removed removed;
     struct settings settings;

@@ -180,20 +180,20 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     reader_init(&reader, record->body, record->body_bytes);
     if (!take_change(&reader, record->kind, &correction) ||
         !reason_decode(&correction.reason, &reader) ||
-        (correction.reason.role != AUTHOR_UNKNOWN && record->rules < LEVEL_ROLES))
+        (correction.reason.role != AUTHOR_UNKNOWN && record->level < LEVEL_ROLES))
         return false;
     if (correction.reason.shown &&
-        (record->rules < LEVEL_SHOW_REASON || !correction_reaches_player(correction.kind)))
+        (record->level < LEVEL_SHOW_REASON || !correction_reaches_player(correction.kind)))
         return false;
     if (correction.award &&
-        (record->rules < LEVEL_GIFTS || correction.kind != CORRECTION_GRANT || correction.skip))
+        (record->level < LEVEL_GIFTS || correction.kind != CORRECTION_GRANT || correction.skip))
         return false;
     correction.limited = correction.kind == CORRECTION_UNBAN &&
-                         record->rules >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
+                         record->level >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
     if (correction.limited)
         correction.places = take_u32(&reader);
     const bool backdated = correction.kind == CORRECTION_GRANT && !correction.skip &&
-                           !correction.award && record->rules >= LEVEL_AS_OF &&
+                           !correction.award && record->level >= LEVEL_AS_OF &&
                            reader_left(&reader) > 0;
     if (backdated)
         correction.as_of = take_u64(&reader);

@@ -2,14 +2,14 @@
  *
  * A level is a cluster-wide version of the log, disk and peer formats (docs/releases.md#levels).
  * An older program skips records that it does not know, so a feature stays off until the cluster
- * has reached its level. State machines compare these values with their `rules` (record.h), all
+ * has reached its level. State machines compare these values with their `level` (record.h), all
  * other code with cluster_level(). A value never changes once it has been released. */
 #ifndef CAIRN_CLUSTER_VALUES_LEVELS_H
 #define CAIRN_CLUSTER_VALUES_LEVELS_H
 
 /* The level at which every log starts, and the highest that this program supports. */
-#define RULES_FIRST  1
-#define RULES_NEWEST 14
+#define LEVEL_FIRST  1
+#define LEVEL_NEWEST 14
 
 /* The level that every peer must support, whatever the cluster's level: that of release 0.4.0. */
 #define LEVEL_PEERS_MIN 12

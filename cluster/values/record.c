@@ -19,19 +19,19 @@ enum {
 static const struct {
     uint8_t level, parts;
 } kinds[] = {
-    [RECORD_ACTIONS] = {RULES_FIRST, HAS_BODY | HAS_COUNT},
-    [RECORD_CLOSE] = {RULES_FIRST, HAS_EPOCH},
-    [RECORD_LEARN] = {RULES_FIRST, HAS_HUNT | HAS_BODY},
-    [RECORD_RESOLVE] = {RULES_FIRST, HAS_HUNT | HAS_EPOCH},
-    [RECORD_ACTIVATE] = {RULES_FIRST, HAS_HUNT | HAS_EPOCH},
-    [RECORD_CANCEL] = {RULES_FIRST, HAS_HUNT},
-    [RECORD_FOUND] = {RULES_FIRST, HAS_BODY},
-    [RECORD_DEFINE] = {RULES_FIRST, HAS_BODY},
-    [RECORD_MEMBER] = {RULES_FIRST, HAS_BODY},
-    [RECORD_JOIN] = {RULES_FIRST, HAS_BODY},
-    [RECORD_PLACE] = {RULES_FIRST, HAS_BODY},
-    [RECORD_BARRIER] = {RULES_FIRST, HAS_BODY},
-    [RECORD_SETTLE] = {RULES_FIRST, HAS_BODY},
+    [RECORD_ACTIONS] = {LEVEL_FIRST, HAS_BODY | HAS_COUNT},
+    [RECORD_CLOSE] = {LEVEL_FIRST, HAS_EPOCH},
+    [RECORD_LEARN] = {LEVEL_FIRST, HAS_HUNT | HAS_BODY},
+    [RECORD_RESOLVE] = {LEVEL_FIRST, HAS_HUNT | HAS_EPOCH},
+    [RECORD_ACTIVATE] = {LEVEL_FIRST, HAS_HUNT | HAS_EPOCH},
+    [RECORD_CANCEL] = {LEVEL_FIRST, HAS_HUNT},
+    [RECORD_FOUND] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_DEFINE] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_MEMBER] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_JOIN] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_PLACE] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_BARRIER] = {LEVEL_FIRST, HAS_BODY},
+    [RECORD_SETTLE] = {LEVEL_FIRST, HAS_BODY},
     [RECORD_LEVEL] = {LEVEL_UPGRADES, HAS_BODY},
     [RECORD_LEAVE] = {LEVEL_MOVES, HAS_BODY},
     [RECORD_GONE] = {LEVEL_MOVES, HAS_BODY},
@@ -78,20 +78,20 @@ static const struct {
 };
 
 /* Returns the fields in the body of a kind, or 0 if the kind does not exist in this version. */
-static unsigned record_parts(unsigned kind, uint32_t rules)
+static unsigned record_parts(unsigned kind, uint32_t level)
 {
-    const bool exists = kind < sizeof kinds / sizeof kinds[0] && rules >= kinds[kind].level;
+    const bool exists = kind < sizeof kinds / sizeof kinds[0] && level >= kinds[kind].level;
     return exists ? kinds[kind].parts : 0;
 }
 
-static uint32_t rules_of(const struct record *record)
+static uint32_t level_of(const struct record *record)
 {
-    return record->rules != 0 ? record->rules : RULES_FIRST;
+    return record->level != 0 ? record->level : LEVEL_FIRST;
 }
 
 static size_t content_bytes(const struct record *record)
 {
-    const unsigned parts = record_parts(record->kind, rules_of(record));
+    const unsigned parts = record_parts(record->kind, level_of(record));
     CHECK(parts != 0);
     size_t bytes = 0;
     if (parts & HAS_HUNT)
@@ -113,15 +113,15 @@ size_t record_bytes(const struct record *record)
 
 enum status record_encode(const struct record *record, void *data, size_t capacity)
 {
-    const uint32_t rules = rules_of(record);
-    const unsigned parts = record_parts(record->kind, rules);
-    CHECK(rules <= RULES_NEWEST);
+    const uint32_t level = level_of(record);
+    const unsigned parts = record_parts(record->kind, level);
+    CHECK(level <= LEVEL_NEWEST);
     CHECK(record->count == 0 || (parts & HAS_COUNT) != 0);
     CHECK(content_bytes(record) <= UINT32_MAX);
 
     struct writer writer;
     writer_init(&writer, data, capacity);
-    put_u8(&writer, (uint8_t)rules);
+    put_u8(&writer, (uint8_t)level);
     put_u8(&writer, (uint8_t)record->kind);
     put_u16(&writer, 0);
     put_u32(&writer, record->count);
@@ -177,7 +177,7 @@ enum status record_decode(struct record *record, const void *data, size_t size)
     const uint8_t version = take_u8(&reader);
     const uint8_t kind = take_u8(&reader);
     const uint16_t zero = take_u16(&reader);
-    struct record decoded = {.kind = (enum record_kind)kind, .rules = version};
+    struct record decoded = {.kind = (enum record_kind)kind, .level = version};
     decoded.count = take_u32(&reader);
     decoded.stamp = take_u64(&reader);
     decoded.uncertainty_us = take_u32(&reader);
@@ -186,7 +186,7 @@ enum status record_decode(struct record *record, const void *data, size_t size)
     take_padding(&reader, RECORD_ALIGNMENT);
 
     const unsigned parts = record_parts(kind, version);
-    if (!reader_done(&reader) || version < RULES_FIRST || version > RULES_NEWEST || zero != 0 ||
+    if (!reader_done(&reader) || version < LEVEL_FIRST || version > LEVEL_NEWEST || zero != 0 ||
         parts == 0)
         return STATUS_INVALID;
     if (decoded.count != 0 && (parts & HAS_COUNT) == 0)

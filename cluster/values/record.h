@@ -14,9 +14,9 @@
  * A record that does not decode is a no-op on every replica.
  *
  * The log, not the program, determines how a record is applied. A state machine keeps the highest
- * version seen in its log as its `rules`, and applies that record and all later ones by those
+ * version seen in its log as its `level`, and applies that record and all later ones by those
  * rules, even records of a lower version. The same log therefore gives the same state on every
- * program that supports it. A version above RULES_FIRST is written only once no older program can
+ * program that supports it. A version above LEVEL_FIRST is written only once no older program can
  * run (cluster/step/nodes/level.h), because such a program would silently skip the record. levels.h
  * lists what each level enables. */
 #ifndef CAIRN_CLUSTER_VALUES_RECORD_H
@@ -110,7 +110,7 @@ enum record_kind {
 
 struct record {
     enum record_kind kind;
-    uint32_t rules; /* its version; when encoding, 0 means RULES_FIRST */
+    uint32_t level; /* its version; when encoding, 0 means LEVEL_FIRST */
     uint64_t stamp;
     uint32_t uncertainty_us;
     uint32_t count;          /* ACTIONS */

@@ -155,7 +155,7 @@ static enum status take_head(struct backup_reader *reader, const uint8_t *data)
     head->epoch_ms = take_u32(&bytes);
     head->ranges = take_u32(&bytes);
     head->made_us = take_u64(&bytes);
-    if (head->level > RULES_NEWEST)
+    if (head->level > LEVEL_NEWEST)
         return fault(reader, STATUS_UNSUPPORTED,
                      "its cluster level is higher than this program supports");
     if (head->cluster == 0 || head->epoch == 0 || head->ranges == 0 || head->ranges > RANGES_MAX ||

@@ -57,7 +57,7 @@ static enum status open_store(struct survivor *directory, struct store_error *er
     char path[PATH_BYTES + 16];
     (void)snprintf(path, sizeof path, "%s/log", directory->data);
     const struct store_settings settings = {
-        .path = path, .level = RULES_NEWEST, .completed = on_written};
+        .path = path, .level = LEVEL_NEWEST, .completed = on_written};
     return store_open(&directory->store, &settings, error);
 }
 

@@ -27,7 +27,7 @@ static void print_version(FILE *stream, struct argp_state *state)
 {
     (void)state;
     (void)fprintf(stream, "%s (commit %s, level %d)\n", argp_program_version, option_commit,
-                  RULES_NEWEST);
+                  LEVEL_NEWEST);
 }
 
 void option_parse_with(const struct argp *argp, unsigned flags, int count, char **arguments,

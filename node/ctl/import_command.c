@@ -181,7 +181,7 @@ int ctl_import_hunt(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
     const char *path = arguments->words[0];
     const char *file = input_name(path);
-    const uint32_t level = arguments->level > 0 ? arguments->level : RULES_NEWEST;
+    const uint32_t level = arguments->level > 0 ? arguments->level : LEVEL_NEWEST;
     const bool no_titles = arguments->no_titles || level < LEVEL_ANSWERS;
     struct import_places places = {.radius = arguments->radius,
                                    .points = arguments->points,

@@ -205,7 +205,7 @@ static const struct hunt_key *key_above(const struct hunt_key *keys, const char 
 
 const struct hunt_key *hunt_display_above(const struct definition *definition, uint32_t level)
 {
-    if (level >= RULES_NEWEST)
+    if (level >= LEVEL_NEWEST)
         return NULL;
     const struct hunt_key *key = key_above(hunt_keys, definition->display, level);
     for (uint16_t i = 0; key == NULL && i < definition->treasure_count; i++)

@@ -57,7 +57,7 @@ bool hunt_divisions_have(const json_t *divisions, const struct name *id);
 MUST_USE enum status hunt_find_division(const struct definition *definition, const struct name *id);
 
 /* Returns a display key of the hunt or of a treasure that is set and needs more than `level`, or
- * NULL. The core's own check (definition_rules) covers only those of LEVEL_DISPLAY. */
+ * NULL. The core's own check (definition_level) covers only those of LEVEL_DISPLAY. */
 const struct hunt_key *hunt_display_above(const struct definition *definition, uint32_t level);
 
 /* Finds the treasure's place, or else the centre of its area. Returns false if it has neither. */

@@ -105,7 +105,7 @@ static enum status start_engine(struct preview *preview)
                                                          .epoch_ms = EPOCH_MS});
     if (preview->engine == NULL)
         return STATUS_NO_MEMORY;
-    moment->hlc = engine_raise(preview->engine, moment->rules, moment->hlc, moment->log_index);
+    moment->hlc = engine_raise(preview->engine, moment->level, moment->hlc, moment->log_index);
     const enum status status =
         engine_activate(preview->engine, HUNT, VERSION, &preview->unlimited, moment->epoch);
     if (status != STATUS_OK)
@@ -125,7 +125,7 @@ struct preview *preview_new(struct definition *definition, const struct player_i
         return NULL;
     preview->clock = *clock;
     preview->player = *player;
-    preview->moment.rules = RULES_NEWEST;
+    preview->moment.level = LEVEL_NEWEST;
     advance(preview, clock->start_ms);
     publish(preview, definition);
     if (start_engine(preview) == STATUS_OK)

@@ -76,7 +76,7 @@ static enum status open_store(struct survivor *survivor)
     if (length < 0 || (size_t)length >= sizeof path || stat(path, &about) != 0)
         return refuse(survivor, STATUS_NOT_FOUND, "it is not a data directory, or was never used");
     const struct store_settings settings = {
-        .path = path, .level = RULES_NEWEST, .read_only = true, .completed = on_written};
+        .path = path, .level = LEVEL_NEWEST, .read_only = true, .completed = on_written};
     const enum status status = store_open(&survivor->store, &settings, &error);
     if (status == STATUS_CONFLICT)
         return refuse(survivor, status, "another process is using it: stop that process first");

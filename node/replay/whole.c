@@ -84,7 +84,7 @@ static enum status close_epoch(struct follow *follow, uint64_t epoch)
 {
     uint8_t data[RECORD_HEADER_BYTES + sizeof epoch];
     const struct record record = {
-        .kind = RECORD_CLOSE, .rules = range_state_rules(follow->state.range), .epoch = epoch};
+        .kind = RECORD_CLOSE, .level = range_state_level(follow->state.range), .epoch = epoch};
     const enum status status = record_encode(&record, data, sizeof data);
     CHECK(status == STATUS_OK);
     const struct log_entry entry = {.term = follow->state.base.term,

@@ -322,7 +322,7 @@ enum status store_open(struct store **ret_store, const struct store_settings *se
         status = open_database(store, settings->read_only, error);
     if (status == STATUS_OK)
         status =
-            store_read_level(store, settings->level != 0 ? settings->level : RULES_FIRST, error);
+            store_read_level(store, settings->level != 0 ? settings->level : LEVEL_FIRST, error);
     if (status == STATUS_OK)
         status = worker_start(&store->worker, "cairn-log", store_log_run, store);
     worker_restore_signals(&before);

@@ -153,7 +153,7 @@ enum status store_put_level(struct store *store, uint32_t level)
 {
     uint8_t start[STORE_META_BYTES_MAX];
     size_t bytes = 0;
-    CHECK(level >= RULES_FIRST);
+    CHECK(level >= LEVEL_FIRST);
     CHECK(level <= STORE_LEVEL_MAX);
     if (level <= store->next_level)
         return STATUS_OK;

@@ -48,7 +48,7 @@ static enum status open_store(struct node *node, int *ret_exit_code)
     const struct store_settings settings = {
         .path = path,
         .memtable_bytes = memtable_bytes(node->config->node.name),
-        .level = RULES_NEWEST,
+        .level = LEVEL_NEWEST,
         .budget = node->budget,
         .completed = on_written,
         .context = &node->inbox,

@@ -30,7 +30,7 @@ static void read_correction(enum correction_kind kind, const uint8_t *data, size
     if (!accepts(&correction, NULL, data, size))
         return;
     correction_write(&correction, body, &record);
-    record.rules = RULES_NEWEST;
+    record.level = LEVEL_NEWEST;
     CHECK(correction_read(&again, &record));
     CHECK(again.as_of == correction.as_of && again.award == correction.award);
     CHECK(again.start_ms == correction.start_ms && again.finish_ms == correction.finish_ms);

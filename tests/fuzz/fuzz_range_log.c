@@ -145,7 +145,7 @@ static void step_actions(struct lab *lab, struct fuzz_input *input, bool photos)
         action_encode(&action, &writer);
     }
     apply_record(lab, &(struct record){.kind = RECORD_ACTIONS,
-                                       .rules = photos ? LEVEL_PHOTOS : 0,
+                                       .level = photos ? LEVEL_PHOTOS : 0,
                                        .stamp = stamp,
                                        .uncertainty_us = 100,
                                        .count = count,
@@ -162,14 +162,14 @@ static void step_close(struct lab *lab, struct fuzz_input *input)
         lab, &(struct record){.kind = RECORD_CLOSE, .stamp = stamp_after(lab, 0), .epoch = epoch});
 }
 
-/* `rules` selects the keys: those of routes, of photos or of timers, or with 0 none of them. */
-static void step_learn(struct lab *lab, struct fuzz_input *input, uint32_t rules)
+/* `level` selects the keys: those of routes, of photos or of timers, or with 0 none of them. */
+static void step_learn(struct lab *lab, struct fuzz_input *input, uint32_t level)
 {
     const uint16_t hunt = fuzz_u8(input) % FUZZ_HUNTS;
     struct definition *definition = fuzz_definition(input);
-    if (rules != 0)
-        (rules == LEVEL_TIMERS   ? fuzz_add_timer
-         : rules == LEVEL_PHOTOS ? fuzz_add_photos
+    if (level != 0)
+        (level == LEVEL_TIMERS   ? fuzz_add_timer
+         : level == LEVEL_PHOTOS ? fuzz_add_photos
                                  : fuzz_add_routes)(definition, fuzz_u8(input));
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
@@ -178,7 +178,7 @@ static void step_learn(struct lab *lab, struct fuzz_input *input, uint32_t rules
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
     apply_record(lab, &(struct record){.kind = RECORD_LEARN,
-                                       .rules = rules,
+                                       .level = level,
                                        .stamp = stamp_after(lab, 1),
                                        .hunt = hunt,
                                        .version = ++lab->versions[hunt],
@@ -244,7 +244,7 @@ static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
     /* From rules 3 on, the settlement is ignored if its stamps would open an epoch past a
      * promise. */
     CHECK(range_state_settle_next(lab->states[0]) == through + 1 ||
-          range_state_rules(lab->states[0]) >= LEVEL_DECISIONS);
+          range_state_level(lab->states[0]) >= LEVEL_DECISIONS);
 }
 
 static void step_settle(struct lab *lab)
@@ -258,7 +258,7 @@ static void step_settle(struct lab *lab)
 
 static void step_name(struct lab *lab, struct fuzz_input *input)
 {
-    struct record record = {.kind = RECORD_NAME, .rules = 3};
+    struct record record = {.kind = RECORD_NAME, .level = 3};
     record.stamp = stamp_after(lab, fuzz_u16(input));
     record.hunt = fuzz_u8(input) % (FUZZ_HUNTS + 1);
     record.player = fuzz_player(fuzz_u8(input));
@@ -273,7 +273,7 @@ static void step_erase(struct lab *lab, struct fuzz_input *input)
     const struct player_id player = fuzz_player(fuzz_u8(input)),
                            other = fuzz_player(fuzz_u8(input));
     apply_record(lab, &(struct record){.kind = RECORD_ERASE,
-                                       .rules = 3,
+                                       .level = 3,
                                        .stamp = stamp_after(lab, 1),
                                        .hunt = fuzz_u8(input) % FUZZ_HUNTS,
                                        .player = player,
@@ -286,13 +286,13 @@ static void step_token(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
     struct record record = {.kind = how % 2 == 0 ? RECORD_ENTER : RECORD_RENEW,
-                            .rules = 4,
+                            .level = 4,
                             .stamp = stamp_after(lab, 1),
                             .hunt = how / 2 % (FUZZ_HUNTS + 1),
                             .player = fuzz_player(fuzz_u8(input) % 8)};
     if (record.kind == RECORD_ENTER && how >= 128) {
         record.kind = RECORD_OWN_ENTER;
-        record.rules = LEVEL_OWN_NAMES;
+        record.level = LEVEL_OWN_NAMES;
     }
     uint8_t *body = fuzz_bytes(input, how % 2 == 0 ? 6 : 2, &record.body_bytes);
     record.body = body;
@@ -322,7 +322,7 @@ static void step_correction(struct lab *lab, struct fuzz_input *input)
     uint8_t *raw = how >= 192 ? fuzz_bytes(input, fuzz_u8(input), &record.body_bytes) : NULL;
     if (raw != NULL)
         record.body = raw;
-    record.rules = correction_level(&correction);
+    record.level = correction_level(&correction);
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
     free(raw);
@@ -352,7 +352,7 @@ static void step_grant(struct lab *lab, struct fuzz_input *input)
         grant.award = true;
     }
     correction_write(&grant, body, &record);
-    record.rules = correction_level(&grant);
+    record.level = correction_level(&grant);
     record.stamp = stamp_after(lab, fuzz_u16(input));
     apply_record(lab, &record);
 }
@@ -381,7 +381,7 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
         record.body = raw = fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes);
     if (how % 4 == 3)
         record.kind = how < 128 ? RECORD_OWN_NAME : RECORD_RETURN;
-    record.rules = record.kind == RECORD_RETURN ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL;
+    record.level = record.kind == RECORD_RETURN ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL;
     record.stamp = stamp_after(lab, 1);
     apply_record(lab, &record);
     free(raw);
@@ -398,7 +398,7 @@ static void step_repair(struct lab *lab, struct fuzz_input *input)
     uint8_t *raw = who >= 192 ? fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes) : NULL;
     if (raw != NULL)
         record.body = raw;
-    record.rules = LEVEL_TIMERS;
+    record.level = LEVEL_TIMERS;
     record.stamp = stamp_after(lab, 1);
     apply_record(lab, &record);
     free(raw);
@@ -409,7 +409,7 @@ static void step_division(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t who = fuzz_u8(input);
     struct record record = {.kind = who >= 128 ? RECORD_ENTER : RECORD_DIVISION,
-                            .rules = LEVEL_DIVISIONS,
+                            .level = LEVEL_DIVISIONS,
                             .stamp = stamp_after(lab, 1),
                             .hunt = who / 16 % (FUZZ_HUNTS + 1),
                             .player = fuzz_player(who)};
@@ -428,7 +428,7 @@ static void step_capacity(struct lab *lab, struct fuzz_input *input)
     struct record record = range_capacity_record(how, body);
     if (how >= 128)
         record.body = raw = fuzz_bytes(input, how % 8, &record.body_bytes);
-    record.rules = LEVEL_CAPACITY;
+    record.level = LEVEL_CAPACITY;
     record.stamp = stamp_after(lab, 1);
     apply_record(lab, &record);
     CHECK(engine_players_left(range_state_engine(lab->states[0])) >= left);
@@ -443,7 +443,7 @@ static void step_version(struct lab *lab, struct fuzz_input *input, uint8_t form
     const uint8_t how = fuzz_u8(input), resumed = fuzz_u8(input) % 4;
     const uint16_t hunt = how % FUZZ_HUNTS;
     struct record record = {.kind = form == 3 ? RECORD_DROP : RECORD_VERSION,
-                            .rules = LEVEL_VERSIONS,
+                            .level = LEVEL_VERSIONS,
                             .stamp = stamp_after(lab, 1),
                             .hunt = hunt,
                             .version = lab->versions[hunt] += form != 3,

@@ -46,13 +46,13 @@ static void apply(struct range_state *state, uint64_t index, struct record *reco
     arena_fini(&arena);
 }
 
-static void learn(struct range_state *state, uint64_t index, uint16_t hunt, uint32_t rules)
+static void learn(struct range_state *state, uint64_t index, uint16_t hunt, uint32_t level)
 {
-    struct fuzz_input treasures = {(const uint8_t[]){rules == LEVEL_TIMERS ? 4 : rules != 0}, 1};
+    struct fuzz_input treasures = {(const uint8_t[]){level == LEVEL_TIMERS ? 4 : level != 0}, 1};
     struct definition *definition = fuzz_definition(&treasures);
-    if (rules == LEVEL_PHOTOS)
+    if (level == LEVEL_PHOTOS)
         fuzz_add_photos(definition, 0);
-    if (rules == LEVEL_TIMERS)
+    if (level == LEVEL_TIMERS)
         fuzz_add_timer(definition, 0x3f);
     const size_t bytes = definition_bytes(definition);
     uint8_t *body = malloc(bytes);
@@ -61,7 +61,7 @@ static void learn(struct range_state *state, uint64_t index, uint16_t hunt, uint
     writer_init(&writer, body, bytes);
     definition_encode(definition, &writer);
     struct record record = {.kind = RECORD_LEARN,
-                            .rules = rules,
+                            .level = level,
                             .hunt = hunt,
                             .version = 1,
                             .body = body,
@@ -106,7 +106,7 @@ static void send_photos(struct range_state *state, uint64_t index)
         action_encode(&action, &writer);
     }
     struct record record = {.kind = RECORD_ACTIONS,
-                            .rules = LEVEL_PHOTOS,
+                            .level = LEVEL_PHOTOS,
                             .count = 3,
                             .body = body,
                             .body_bytes = writer.used};
@@ -114,11 +114,11 @@ static void send_photos(struct range_state *state, uint64_t index)
     correction_write(
         &(struct correction){.kind = CORRECTION_VOID, .player = fuzz_player(0), .seq = 1}, body,
         &record);
-    record.rules = LEVEL_PHOTOS;
+    record.level = LEVEL_PHOTOS;
     apply(state, index + 1, &record);
     const struct player_id other = fuzz_player(15);
     record = (struct record){.kind = RECORD_ERASE,
-                             .rules = LEVEL_PHOTOS,
+                             .level = LEVEL_PHOTOS,
                              .player = fuzz_player(1),
                              .body = other.bytes,
                              .body_bytes = sizeof other.bytes};
@@ -144,10 +144,10 @@ static void run_timers(struct range_state *state, uint64_t index)
     apply(state, index, &record);
     const struct correction repair = fuzz_repair(0, 1, 0);
     correction_write(&repair, body, &record);
-    record.rules = LEVEL_TIMERS;
+    record.level = LEVEL_TIMERS;
     apply(state, index + 1, &record);
     record = (struct record){.kind = RECORD_DIVISION,
-                             .rules = LEVEL_DIVISIONS,
+                             .level = LEVEL_DIVISIONS,
                              .player = repair.player,
                              .body = (const uint8_t *)"sales",
                              .body_bytes = 5};
@@ -204,29 +204,29 @@ static void give_prizes(struct range_state *state, uint64_t index)
         &(struct correction){
             .kind = CORRECTION_GRANT, .player = claim.player, .key = {"t2"}, .award = true},
         body, &record);
-    record.rules = LEVEL_GIFTS;
+    record.level = LEVEL_GIFTS;
     apply(state, index + 3, &record);
     CHECK(read_finders(state, true) == 1 && read_finders(state, false) == 1);
 }
 
 /* Hunt 0 has been played; hunt 1 is only learned. */
-static struct range_state *played(const struct settings *settings, uint32_t rules)
+static struct range_state *played(const struct settings *settings, uint32_t level)
 {
     struct range_state *state = range_state_new(settings, 0, 1);
     CHECK(state != NULL);
-    learn(state, 1, 0, rules);
+    learn(state, 1, 0, level);
     struct record resolve = {
         .kind = RECORD_RESOLVE, .version = 1, .epoch = range_state_promise(state) + 1};
     apply(state, 2, &resolve);
     close_one(state, 3);
     close_one(state, 4);
-    if (rules != 0)
-        (rules == LEVEL_PHOTOS ? send_photos : run_timers)(state, 5);
-    if (rules == LEVEL_GIFTS)
+    if (level != 0)
+        (level == LEVEL_PHOTOS ? send_photos : run_timers)(state, 5);
+    if (level == LEVEL_GIFTS)
         give_prizes(state, 8);
     for (uint8_t i = 0; i < 6; i++)
         act(state, 12U + i, i);
-    learn(state, 20, 1, rules);
+    learn(state, 20, 1, level);
     return state;
 }
 
@@ -309,7 +309,7 @@ static void repair_and_read(struct range_state *state, uint64_t index)
     struct record record;
     const struct correction repair = fuzz_repair(0, 2, 0);
     correction_write(&repair, body, &record);
-    record.rules = LEVEL_TIMERS;
+    record.level = LEVEL_TIMERS;
     apply(state, index, &record);
     for (uint8_t who = 0; who < 2; who++) {
         const struct player_id player = fuzz_player(who);
@@ -336,7 +336,7 @@ static void use(struct range_state *state, const struct settings *settings)
     range_state_free(again);
     items_clear(&items);
     act(state, 31, 7);
-    if (range_state_rules(state) >= LEVEL_TIMERS)
+    if (range_state_level(state) >= LEVEL_TIMERS)
         repair_and_read(state, 32);
     close_one(state, 33);
 }

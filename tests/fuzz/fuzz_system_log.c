@@ -40,7 +40,7 @@ static void step_move(struct system_state *const states[2], struct fuzz_input *i
     writer_init(&writer, body, sizeof body);
     place_encode(how >= 0xc0 ? UINT32_MAX : how / 3 % 4, fuzz_u8(input) % 16, &writer);
     const struct record record = {.kind = promotes ? RECORD_VOTER : kinds[how % 3],
-                                  .rules = promotes ? LEVEL_MORE_REPLICAS : 3,
+                                  .level = promotes ? LEVEL_MORE_REPLICAS : 3,
                                   .stamp = 1,
                                   .body = body,
                                   .body_bytes = writer.used};
@@ -61,7 +61,7 @@ static void step_quota(struct system_state *const states[2], struct fuzz_input *
     for (int count = 0; count < 1 + reports + returns; count++)
         put_u32(&writer, how >= 0xc0 ? UINT32_MAX - fuzz_u8(input) : fuzz_u8(input));
     const struct record record = {.kind = reports ? RECORD_JOIN_COUNTS : RECORD_JOIN_QUOTA,
-                                  .rules = returns ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL,
+                                  .level = returns ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL,
                                   .stamp = 1,
                                   .hunt = how / 16 % 4,
                                   .body = body,
@@ -80,7 +80,7 @@ static void step_file(struct system_state *const states[2], struct fuzz_input *i
     const struct file_info info =
         sample_file(fuzz_u8(input), size >= 0xf0 ? FILE_BYTES_MAX + 0xf1U - size : size);
     struct record record = {.kind = kinds[how % 5],
-                            .rules = LEVEL_FILES,
+                            .level = LEVEL_FILES,
                             .stamp = 1,
                             .hunt = how / 5 % 4,
                             .body = body};
@@ -106,7 +106,7 @@ static void step_organiser(struct system_state *const states[2], struct fuzz_inp
     organiser_encode(&organiser, &writer);
     const size_t sizes[] = {writer.used, 0, writer.used - 1, writer.used + 1};
     const struct record record = {.kind = RECORD_ORGANISER,
-                                  .rules = (how & 64) != 0 ? LEVEL_PHOTOS : LEVEL_ORGANISERS,
+                                  .level = (how & 64) != 0 ? LEVEL_PHOTOS : LEVEL_ORGANISERS,
                                   .stamp = 1,
                                   .hunt = how / 4 % 4,
                                   .body = body,
@@ -144,35 +144,35 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     uint8_t *body = NULL;
     if (how == 0x7f) {
         record.kind = RECORD_BACKUP;
-        record.rules = 3;
+        record.level = 3;
     }
     if (how == 0x79) /* a DEFINE */
-        record.rules = LEVEL_ROUTES;
+        record.level = LEVEL_ROUTES;
     if (how == 0x6d) /* likewise */
-        record.rules = LEVEL_TIMERS;
+        record.level = LEVEL_TIMERS;
     if (how == 0x7d) {
         record.kind = RECORD_SETTINGS;
-        record.rules = LEVEL_SETTINGS;
+        record.level = LEVEL_SETTINGS;
     }
     if (how == 0x74) {
         record.kind = RECORD_RERUN;
-        record.rules = LEVEL_RERUN;
+        record.level = LEVEL_RERUN;
     }
     if (how == 0x73) {
         record.kind = RECORD_LAPSE;
-        record.rules = LEVEL_LATE_PAUSES;
+        record.level = LEVEL_LATE_PAUSES;
     }
     if (how == 0x72) {
         record.kind = RECORD_END_DESKS;
-        record.rules = LEVEL_DESK_ENDS;
+        record.level = LEVEL_DESK_ENDS;
     }
     if (how == 0x75) {
         record.kind = RECORD_HASH_START;
-        record.rules = LEVEL_HASHED_STARTS;
+        record.level = LEVEL_HASHED_STARTS;
     }
     if (how == 0x76 || how == 0x77) {
         record.kind = how == 0x76 ? RECORD_AMEND : RECORD_CONFIRM;
-        record.rules = LEVEL_VERSIONS;
+        record.level = LEVEL_VERSIONS;
     }
     if (record.kind == RECORD_FOUND || record.kind == RECORD_DEFINE ||
         record.kind == RECORD_AMEND || record.kind == RECORD_MEMBER ||

@@ -27,7 +27,7 @@ static void apply(struct system_state *state, struct record record, const struct
 {
     static uint8_t data[4096];
     struct system_change change;
-    record.rules = LEVEL_ORGANISERS;
+    record.level = LEVEL_ORGANISERS;
     record.body = body->data;
     record.body_bytes = body->used;
     CHECK(record_encode(&record, data, sizeof data) == STATUS_OK);

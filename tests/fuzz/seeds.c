@@ -197,13 +197,13 @@ static void write_stream(void)
 
 /* Steps of fuzz_range_log.c: a version is learned and resolved, players claim and react, the epoch
  * is closed and settled, with each rule alone and then with all. */
-static void write_range_script(uint8_t rules)
+static void write_range_script(uint8_t level)
 {
     char name[24];
     begin();
-    put_bytes(&out, (const uint8_t[]){3, 0, 7, rules, rules, rules, rules, rules, rules, rules},
+    put_bytes(&out, (const uint8_t[]){3, 0, 7, level, level, level, level, level, level, level},
               10);
-    put_bytes(&out, (const uint8_t[]){rules}, 1);
+    put_bytes(&out, (const uint8_t[]){level}, 1);
     put_bytes(&out, (const uint8_t[]){4, 0, 0}, 3);
     for (uint8_t round = 0; round < 4; round++) {
         put_bytes(&out, (const uint8_t[]){6, 7, 16, 0}, 4);
@@ -220,9 +220,9 @@ static void write_range_script(uint8_t rules)
     /* Level 9: a raise of the capacity, and one to the limit with a raw body. */
     put_bytes(&out, (const uint8_t[]){0xe8, 14, 0xe8, 132, 0x00, 0xe1, 0xf5, 0x05}, 8);
     /* Level 12: a late definition, a resume, a late tombstone, its DROP, and the purge. */
-    put_bytes(&out, (const uint8_t[]){0xe4, 0, 0, 1, rules, rules, 0xe5, 0x48, 1, 0xe5, 4, 0}, 12);
+    put_bytes(&out, (const uint8_t[]){0xe4, 0, 0, 1, level, level, 0xe5, 0x48, 1, 0xe5, 4, 0}, 12);
     put_bytes(&out, (const uint8_t[]){2, 0, 0xe7, 0x48, 0, 2, 0, 5}, 8);
-    (void)snprintf(name, sizeof name, "rules_%02x", rules);
+    (void)snprintf(name, sizeof name, "rules_%02x", level);
     end("range_log", name);
 }
 
@@ -339,9 +339,9 @@ static struct summary *sample_apply(struct sample *sample, const struct record *
     return summary;
 }
 
-static void sample_learn(struct sample *sample, uint32_t rules)
+static void sample_learn(struct sample *sample, uint32_t level)
 {
-    const bool frozen = rules >= LEVEL_FROZEN_FIXED;
+    const bool frozen = level >= LEVEL_FROZEN_FIXED;
     static uint8_t body[2048];
     struct fuzz_input input = {(const uint8_t[]){4, 0, 0, 0, 0, 0}, 6};
     struct definition *definition = fuzz_definition(&input);
@@ -351,7 +351,7 @@ static void sample_learn(struct sample *sample, uint32_t rules)
     definition->frozen_at_ms = frozen ? (FUZZ_FIRST_EPOCH + 1) * fuzz_settings().epoch_ms : 0;
     definition_encode(definition, &writer);
     (void)sample_apply(sample, &(struct record){.kind = RECORD_LEARN,
-                                                .rules = rules,
+                                                .level = level,
                                                 .stamp = fuzz_start() + 1,
                                                 .version = 1,
                                                 .body = body,
@@ -386,7 +386,7 @@ static void sample_divisions(struct sample *sample, uint8_t from)
 {
     for (uint8_t i = 0; i < 2; i++)
         (void)sample_apply(sample, &(struct record){.kind = RECORD_DIVISION,
-                                                    .rules = LEVEL_DIVISIONS,
+                                                    .level = LEVEL_DIVISIONS,
                                                     .stamp = fuzz_start() + 50,
                                                     .player = fuzz_player((uint8_t)(from + i)),
                                                     .body = (const uint8_t *)"sales",
@@ -395,7 +395,7 @@ static void sample_divisions(struct sample *sample, uint8_t from)
 
 /* Returns the first epoch's summary of a range with one hunt and three players. The hunt is frozen,
  * and two of them have divisions, if the rules allow it. */
-static struct summary *sample_summary(uint32_t range, uint32_t rules)
+static struct summary *sample_summary(uint32_t range, uint32_t level)
 {
     struct settings settings = fuzz_settings();
     settings.ranges = 3;
@@ -403,9 +403,9 @@ static struct summary *sample_summary(uint32_t range, uint32_t rules)
     struct sample sample = {.state = range_state_new(&settings, range, range)};
     CHECK(sample.state != NULL);
     arena_init(&sample.arena);
-    sample_learn(&sample, rules);
+    sample_learn(&sample, level);
     sample_claim(&sample, (uint8_t)(3 * range));
-    if (rules >= LEVEL_DIVISIONS)
+    if (level >= LEVEL_DIVISIONS)
         sample_divisions(&sample, (uint8_t)(3 * range));
     struct summary *summary =
         sample_apply(&sample, &(struct record){.kind = RECORD_CLOSE,
@@ -450,7 +450,7 @@ static void put_summary(const struct summary *summary, const struct summary *bas
 /* A base, a delta with a changed section and a freeze, and one without changes. */
 static void write_deltas(void)
 {
-    struct summary *base = sample_summary(0, RULES_FIRST),
+    struct summary *base = sample_summary(0, LEVEL_FIRST),
                    *frozen = sample_summary(0, LEVEL_FROZEN_FIXED);
     begin();
     put_summary(base, NULL);
@@ -467,7 +467,7 @@ static void write_frozen_summaries(void)
     begin();
     for (uint32_t range = 0; range < 3; range++) {
         struct summary *summary =
-            sample_summary(range, range == 0 ? LEVEL_FROZEN_FIXED : RULES_NEWEST);
+            sample_summary(range, range == 0 ? LEVEL_FROZEN_FIXED : LEVEL_NEWEST);
         CHECK(summary->boards->freeze_count == 1 && summary->boards->freezes[0].board != NULL);
         put_summary(summary, NULL);
         summary_release(summary);
@@ -475,9 +475,9 @@ static void write_frozen_summaries(void)
     end("summary", "frozen");
 }
 
-static void write_ledger(uint32_t rules, const char *name, const char *part_name)
+static void write_ledger(uint32_t level, const char *name, const char *part_name)
 {
-    struct summary *summary = sample_summary(0, rules);
+    struct summary *summary = sample_summary(0, level);
     struct ledger *ledger;
     CHECK(summary->ledger_bytes > 0);
     begin();
@@ -492,13 +492,13 @@ static void write_ledger(uint32_t rules, const char *name, const char *part_name
 
 static void write_epochs(void)
 {
-    write_ledger(RULES_FIRST, "ledger", "part");
+    write_ledger(LEVEL_FIRST, "ledger", "part");
     write_ledger(LEVEL_SUPPLY_TABLES, "complete_ledger", "part_with_table");
     write_frozen_summaries();
     write_deltas();
     struct summary *summaries[3];
     for (uint32_t range = 0; range < 3; range++)
-        summaries[range] = sample_summary(range, RULES_FIRST);
+        summaries[range] = sample_summary(range, LEVEL_FIRST);
     begin();
     for (uint32_t range = 0; range < 3; range++)
         put_summary(summaries[range], NULL);

@@ -191,7 +191,7 @@ TEST(the_version_has_the_commit_and_the_level)
         assert_int_equal(sscanf(output, "%*s %*s (commit %40[^,]", commit), 1);
         assert_true(strcmp(commit, "unknown") == 0 || strspn(commit, "0123456789abcdef") >= 7);
         (void)snprintf(expected, sizeof expected, "%s " CAIRN_VERSION " (commit %s, level %d)\n",
-                       programs[i], commit, RULES_NEWEST);
+                       programs[i], commit, LEVEL_NEWEST);
         assert_string_equal(output, expected);
     }
 }

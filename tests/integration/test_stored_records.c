@@ -22,7 +22,7 @@
 
 /* What the sample's logs or snapshots contain. */
 struct census {
-    uint32_t rules;        /* of the log that is being read, so far */
+    uint32_t level;        /* of the log that is being read, so far */
     uint32_t kinds[KINDS]; /* the highest level at which each was applied; 0: absent */
     bool requests[KINDS];  /* by enum claim_request */
     bool sections[KINDS];
@@ -73,10 +73,10 @@ static enum status count_entry(void *context, const struct log_entry *entry)
     if (entry->type != ENTRY_COMMAND)
         return STATUS_OK;
     assert_int_equal(record_decode(&record, entry->data, entry->bytes), STATUS_OK);
-    if (record.rules > census->rules)
-        census->rules = record.rules;
-    if (census->rules > census->kinds[record.kind])
-        census->kinds[record.kind] = census->rules;
+    if (record.level > census->level)
+        census->level = record.level;
+    if (census->level > census->kinds[record.kind])
+        census->kinds[record.kind] = census->level;
     if (record.kind == RECORD_DEFINE)
         count_definition(census, record.body, record.body_bytes);
     struct reader reader;
@@ -100,7 +100,7 @@ static enum status count_chunk(void *context, uint32_t chunk, bool last, const u
         snapshot_reader_init(&census->snapshot);
     assert_int_equal(snapshot_take(&census->snapshot, data, bytes, &item), STATUS_OK);
     if (item.whole) {
-        assert_int_equal(item.rules, sample.level);
+        assert_int_equal(item.level, sample.level);
         census->sections[item.section] = true;
     }
     if (item.whole && item.section == SECTION_DEFINITION && *group == GROUP_SYSTEM)
@@ -162,7 +162,7 @@ static void count_history(const struct joined *joined, uint32_t group)
     uint64_t index = 0;
     if (joined_log_open(&log, joined, group, 0, &error) != STATUS_OK)
         fail_msg("%s", error.text);
-    sample.history.rules = RULES_FIRST;
+    sample.history.level = LEVEL_FIRST;
     while (log.entries.next(log.entries.context, &index, &entry) == STATUS_OK)
         (void)count_entry(&sample.history, &entry);
     assert_int_equal(index, log.last);
@@ -229,7 +229,7 @@ TEST(the_history_has_every_kind_of_record)
     unsigned missing = 0;
     assert_true(kind_exists(RECORD_CLOSE, sample.level) && !kind_exists(0, sample.level));
     for (unsigned kind = 0; kind < KINDS; kind++) {
-        const uint32_t level = precedes_the_rise(kind) ? RULES_FIRST : sample.level;
+        const uint32_t level = precedes_the_rise(kind) ? LEVEL_FIRST : sample.level;
         if (kind_exists(kind, sample.level))
             missing += lacks(sample.history.kinds[kind] < level, "record kind", kind);
     }

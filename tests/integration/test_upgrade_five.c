@@ -112,7 +112,7 @@ static bool all_are_at_the_newest_level(struct fleet *fleet)
     bool all = true;
     for (uint32_t number = 0; number < fleet->count; number++) {
         json_t *page = fleet_get(fleet, number, "/v1/cluster/level");
-        all &= json_u64(page, "level") == RULES_NEWEST;
+        all &= json_u64(page, "level") == LEVEL_NEWEST;
         json_decref(page);
     }
     return all;

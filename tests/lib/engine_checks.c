@@ -78,7 +78,7 @@ static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t
     put_u32(&chunk.writer, hunt->version);
     put_u16(&chunk.writer, hunt->names_count);
     put_u16(&chunk.writer, hunt->emoji_count);
-    if (engine->rules >= LEVEL_JOIN_CONTROL) {
+    if (engine->level >= LEVEL_JOIN_CONTROL) {
         put_u32(&chunk.writer, hunt->entered);
         put_u32(&chunk.writer, hunt->holders);
         put_u32(&chunk.writer, hunt->unbans);

@@ -157,7 +157,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         options->gifts = key == 'g' ? FEATURE_ALWAYS : FEATURE_NEVER;
         return 0;
     case 'l':
-        options->level = (uint32_t)option_number(text, 1, RULES_NEWEST, state);
+        options->level = (uint32_t)option_number(text, 1, LEVEL_NEWEST, state);
         return 0;
     case 'o':
         options->outage = parse_outage(text, state);

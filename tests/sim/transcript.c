@@ -258,8 +258,8 @@ static void play(uint64_t seed)
     game->photos = seed % 16 >= 13;
     game->timers = seed % 3 == 0;
     game->next_id = game->spec.treasures;
-    game->moment.rules = RULES_NEWEST;
-    (void)engine_raise(game->engine, RULES_NEWEST, 0, 0);
+    game->moment.level = LEVEL_NEWEST;
+    (void)engine_raise(game->engine, LEVEL_NEWEST, 0, 0);
     json_text_add_number(begin_line(game), "seed", seed);
     end_line(&game->text);
     uint64_t now_us = UINT64_C(1000) * START_MS;

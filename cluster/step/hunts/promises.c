@@ -85,7 +85,7 @@ const struct hunt_version *promises_to_learn(const struct cluster *cluster,
 {
     const struct hunt_version *version = hunt_undecided(hunt);
     /* A range at LEVEL_VERSIONS shows that the version has been cancelled. */
-    if (version == NULL || range_state_rules(local->state) >= LEVEL_VERSIONS ||
+    if (version == NULL || range_state_level(local->state) >= LEVEL_VERSIONS ||
         local->logged.learning.versions[hunt->number] >= version->version ||
         range_state_learned(local->state, hunt->number) >= version->version)
         return NULL;

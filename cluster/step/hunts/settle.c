@@ -301,11 +301,11 @@ static bool choose_run(const struct cluster *cluster, const struct range_replica
 static bool must_rise_first(const struct cluster *cluster, const struct range_replica *local,
                             const struct settlement *settlement)
 {
-    const uint32_t own = range_state_rules(local->state);
-    const uint32_t rules = cluster_level(cluster) > own ? cluster_level(cluster) : own;
-    if (rules < LEVEL_SUPPLY_TABLES && settlement->table_count > 0)
+    const uint32_t own = range_state_level(local->state);
+    const uint32_t level = cluster_level(cluster) > own ? cluster_level(cluster) : own;
+    if (level < LEVEL_SUPPLY_TABLES && settlement->table_count > 0)
         return true;
-    for (uint32_t i = 0; rules < LEVEL_VERSIONS && i < settlement->awarded_count; i++) {
+    for (uint32_t i = 0; level < LEVEL_VERSIONS && i < settlement->awarded_count; i++) {
         const struct engine_awarded *awarded = &settlement->awarded[i];
         if (engine_treasure_id(range_state_engine(local->state), awarded->hunt,
                                awarded->treasure) == NULL)

@@ -22,7 +22,7 @@
 
 static uint32_t known_here(const struct cluster *cluster)
 {
-    return cluster->config.level_known != 0 ? cluster->config.level_known : RULES_NEWEST;
+    return cluster->config.level_known != 0 ? cluster->config.level_known : LEVEL_NEWEST;
 }
 
 /* Returns what a peer must support to take part at this level. An older program that a test
@@ -85,8 +85,8 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
     *peer = (struct level_peer){
         .node = node,
         .boot = boot,
-        .known = RULES_FIRST,
-        .marked = RULES_FIRST,
+        .known = LEVEL_FIRST,
+        .marked = LEVEL_FIRST,
         .since_ms = cluster_now_ms(cluster),
         .heard_ms = cluster_now_ms(cluster),
     };
@@ -105,7 +105,7 @@ static struct level_peer *note_active(struct cluster *cluster, uint64_t node, ui
 uint32_t level_shared(const struct cluster *cluster, uint64_t node)
 {
     const struct level_peer *peer = find_peer(cluster, node);
-    const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
+    const uint32_t known = peer != NULL ? peer->known : LEVEL_FIRST;
     return known < known_here(cluster) ? known : known_here(cluster);
 }
 
@@ -122,14 +122,14 @@ static struct level_peer advertised_by(const struct cluster *cluster, const stru
     const struct level_peer *peer = find_peer(cluster, member->id);
     if (peer != NULL && peer->boot >= member->boot)
         return *peer;
-    return (struct level_peer){.node = member->id, .known = RULES_FIRST, .marked = RULES_FIRST};
+    return (struct level_peer){.node = member->id, .known = LEVEL_FIRST, .marked = LEVEL_FIRST};
 }
 
 /* --- Advertising ------------------------------------------------------------------------------ */
 
 static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
 {
-    if (known_here(cluster) == RULES_FIRST)
+    if (known_here(cluster) == LEVEL_FIRST)
         return;
     struct level_command *command = arena_take(&cluster->arena, sizeof *command);
     *command = cluster->levels.command;
@@ -141,8 +141,8 @@ static void send(struct cluster *cluster, uint64_t to, const struct level_messag
 void level_advertise(struct cluster *cluster, uint64_t to)
 {
     const struct level_peer *peer = find_peer(cluster, to);
-    const uint32_t known = peer != NULL ? peer->known : RULES_FIRST;
-    const uint32_t marked = peer != NULL ? peer->marked : RULES_FIRST;
+    const uint32_t known = peer != NULL ? peer->known : LEVEL_FIRST;
+    const uint32_t marked = peer != NULL ? peer->marked : LEVEL_FIRST;
     const uint32_t mark = cluster->levels.mark;
     send(cluster, to,
          &(struct level_message){
@@ -150,7 +150,7 @@ void level_advertise(struct cluster *cluster, uint64_t to)
              .boot = cluster->config.self.boot,
              .known = known_here(cluster),
              .marked = cluster->levels.marked,
-             .asks = known == RULES_FIRST,
+             .asks = known == LEVEL_FIRST,
              .left_out = system_state_left_out(cluster->system, to),
              .mark = known >= required_at(cluster, mark) && marked < mark ? mark : 0,
          });
@@ -269,7 +269,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
         return;
     if (level->asks)
         advertise_soon(cluster, peer);
-    if (peer->known < required_at(cluster, RULES_FIRST)) {
+    if (peer->known < required_at(cluster, LEVEL_FIRST)) {
         if (peer->boot == level->boot && !system_state_left_out(cluster->system, from))
             note_older(cluster, peer);
         return;
@@ -289,13 +289,13 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
 /* Returns true if the peer has advertised its level or had time to, so that a low level is real. */
 static bool is_older(const struct level_peer *peer)
 {
-    return peer->known > RULES_FIRST || peer->active_ms >= SILENT_MS;
+    return peer->known > LEVEL_FIRST || peer->active_ms >= SILENT_MS;
 }
 
 bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node)
 {
     const struct level_peer *peer = find_peer(cluster, node);
-    return peer != NULL && is_older(peer) && peer->known < required_at(cluster, RULES_FIRST);
+    return peer != NULL && is_older(peer) && peer->known < required_at(cluster, LEVEL_FIRST);
 }
 
 /* Returns true if state-changing messages may be exchanged with this node. */
@@ -336,7 +336,7 @@ enum status level_admits(struct cluster *cluster, const struct member *member)
         return STATUS_NOT_FOUND;
     note_older(cluster, peer);
     /* Level-1 programs understand no other status. */
-    return peer->known > RULES_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
+    return peer->known > LEVEL_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
 }
 
 /* Returns the level that an append or snapshot of a range needs. It exceeds the cluster's if this
@@ -345,16 +345,16 @@ static uint32_t level_needed(const struct cluster *cluster, const struct message
 {
     if (message->kind == MESSAGE_SNAPSHOT) {
         const struct range_state *state = cluster_range_state(cluster, message->snapshot.group);
-        return state != NULL ? range_state_rules(state) : RULES_FIRST;
+        return state != NULL ? range_state_level(state) : LEVEL_FIRST;
     }
     const struct group_message *sent = &message->group;
-    uint32_t level = RULES_FIRST;
+    uint32_t level = LEVEL_FIRST;
     for (uint32_t i = 0; sent->group != GROUP_SYSTEM && i < sent->append.count; i++) {
         const struct log_entry *entry = &sent->append.entries[i];
         struct record record;
         if (entry->type == ENTRY_COMMAND &&
-            record_decode(&record, entry->data, entry->bytes) == STATUS_OK && record.rules > level)
-            level = record.rules;
+            record_decode(&record, entry->data, entry->bytes) == STATUS_OK && record.level > level)
+            level = record.level;
     }
     return level;
 }
@@ -370,7 +370,7 @@ static bool excludes(const struct cluster *cluster, const struct message *messag
         struct record record;
         if (entry->type != ENTRY_COMMAND ||
             record_decode(&record, entry->data, entry->bytes) != STATUS_OK ||
-            record.kind != RECORD_LEVEL || record.rules <= cluster_level(cluster))
+            record.kind != RECORD_LEVEL || record.level <= cluster_level(cluster))
             continue;
         struct reader reader;
         struct left_out left_out;
@@ -573,7 +573,7 @@ static void log_level(struct cluster *cluster, uint32_t next)
     CHECK(writer_ok(&writer));
     const struct record record = {
         .kind = RECORD_LEVEL,
-        .rules = next,
+        .level = next,
         .body = body,
         .body_bytes = writer.used,
     };
@@ -640,5 +640,5 @@ void level_take_command(struct cluster *cluster, const struct level_command *com
 void level_begin(struct cluster *cluster)
 {
     const uint32_t marked = cluster->config.level_marked;
-    cluster->levels.marked = marked != 0 ? marked : RULES_FIRST;
+    cluster->levels.marked = marked != 0 ? marked : LEVEL_FIRST;
 }

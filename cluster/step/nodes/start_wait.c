@@ -128,7 +128,7 @@ void start_wait_used(struct cluster *cluster, uint32_t place)
         start_wait_set_reason(cluster,
                               "waiting for a peer to confirm that the data directory is current: "
                               "check that the other nodes run and have the same peer.keys%s",
-                              cluster->levels.marked == RULES_FIRST
+                              cluster->levels.marked == LEVEL_FIRST
                                   ? ". Release 0.1.0 never confirms it: " LEVEL_UPGRADE_ADVICE
                                   : "");
     start_wait_log_reason(cluster);

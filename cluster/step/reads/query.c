@@ -200,7 +200,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     const struct definition *waiting[HUNTS_MAX];
     const struct moment moment = {.hlc = present,
                                   .waiting = range_closing_waiting(local->state, waiting),
-                                  .rules = range_state_rules(local->state),
+                                  .level = range_state_level(local->state),
                                   .paused = range_state_paused(local->state),
                                   .paused_at_ms =
                                       range_state_paused_at_ms(local->state, query->hunt)};

@@ -12,7 +12,7 @@ static bool is_behind(const struct cluster *cluster, const struct range_replica 
 {
     if (cluster_level(cluster) < LEVEL_CAPACITY)
         return false;
-    if (range_state_rules(local->state) < LEVEL_CAPACITY &&
+    if (range_state_level(local->state) < LEVEL_CAPACITY &&
         engine_players(range_state_engine(local->state)) > 0)
         return true;
     return range_capacity_players_max(local->state) < cluster_live_settings(cluster)->players_max;

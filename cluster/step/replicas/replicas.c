@@ -56,8 +56,8 @@ enum status replicas_propose(struct cluster *cluster, struct group *group,
                              const struct record *record, uint64_t *ret_index)
 {
     struct record logged = *record;
-    if (logged.rules == 0)
-        logged.rules = cluster_level(cluster);
+    if (logged.level == 0)
+        logged.level = cluster_level(cluster);
     if (logged.stamp == 0)
         logged.stamp = hlc_now(&cluster->hlc, cluster->now.physical_us);
     logged.uncertainty_us = cluster->now.uncertainty_us;
@@ -156,7 +156,7 @@ enum status replicas_new_state(struct cluster *cluster, struct range_replica *lo
 
 static uint32_t founding_level(const struct cluster_event *event)
 {
-    return event->found.level != 0 ? event->found.level : RULES_NEWEST;
+    return event->found.level != 0 ? event->found.level : LEVEL_NEWEST;
 }
 
 /* The founding record, the second entry of the system group's log. */
@@ -172,7 +172,7 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
     CHECK(writer_ok(&writer));
     const struct record record = {
         .kind = RECORD_FOUND,
-        .rules = founding_level(event),
+        .level = founding_level(event),
         /* The record must be identical on every founder, so no local clock is used. */
         .stamp = epoch_start(event->found.settings->first_epoch, event->found.settings->epoch_ms),
         .body = body,

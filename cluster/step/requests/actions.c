@@ -155,7 +155,7 @@ static struct moment applied_moment(const struct cluster *cluster,
         .hlc = hlc,
         .epoch = epoch_of(hlc, cluster_settings(cluster)->epoch_ms),
         .log_index = group_applied(local->replica.group),
-        .rules = range_state_rules(local->state),
+        .level = range_state_level(local->state),
     };
 }
 

@@ -171,7 +171,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
             limit_for(cluster, local, hunt->number, vacant < unreserved ? vacant : unreserved));
     const struct engine *engine = range_state_engine(local->state);
     struct player_entry entry;
-    if (!player_entry_read(&entry, command->body, command->bytes, RULES_NEWEST))
+    if (!player_entry_read(&entry, command->body, command->bytes, LEVEL_NEWEST))
         entry.first_generation = 1; /* the engine rejects it */
     if (engine_key_revoked(engine, hunt->number, &command->player, entry.first_generation))
         return JOIN_QUOTA_REVOKED;

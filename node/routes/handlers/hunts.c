@@ -397,14 +397,14 @@ static void take_definition(const struct call *call, struct hunt_reading *readin
 static void refuse_too_new(const struct call *call, const struct definition *definition)
 {
     const struct definition_feature news = definition_feature(definition);
-    routes_refuse_level(call, news.field, news.what, definition_rules(definition));
+    routes_refuse_level(call, news.field, news.what, definition_level(definition));
 }
 
 static void refuse_file(const struct call *call, const struct hunt_reading *hunt)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);
     if (hunt->status == STATUS_OK && hunt->faults.count == 1 &&
-        definition_rules(hunt->definition) > cluster_level(cluster))
+        definition_level(hunt->definition) > cluster_level(cluster))
         refuse_too_new(call, hunt->definition);
     else
         routes_refuse_faults(call->request, &hunt->faults);

@@ -52,7 +52,7 @@ static struct moment moment_at(const struct game *game, uint64_t hlc)
     return (struct moment){.hlc = hlc,
                            .epoch = game->epoch,
                            .log_index = game->log_index,
-                           .rules = game->rules,
+                           .level = game->level,
                            .paused = (uint64_t)(game->paused_at_ms != 0) << GAME_HUNT,
                            .paused_at_ms = game->paused_at_ms};
 }
@@ -63,11 +63,11 @@ static struct model_reading reading_of(const struct game *game, const struct pla
         .hunt = GAME_HUNT, .player = *player, .epoch = game->epoch, .t_us = hlc_us(game->last_hlc)};
 }
 
-void game_raise_rules(struct game *game, uint32_t rules)
+void game_raise_level(struct game *game, uint32_t level)
 {
-    game->rules = rules;
-    model_rules(game->model, 0, rules);
-    CHECK(engine_raise(game->engine, rules, game->last_hlc, game->log_index) == game->last_hlc);
+    game->level = level;
+    model_level(game->model, 0, level);
+    CHECK(engine_raise(game->engine, level, game->last_hlc, game->log_index) == game->last_hlc);
 }
 
 struct definition *game_draw_version(struct game *game)
@@ -84,13 +84,13 @@ struct definition *game_draw_version(struct game *game)
         definition->treasures[i].supply = i % 3 == 2 ? (uint32_t)rng_between(&game->rng, 1, 3) : 0;
     if (game->routed)
         generate_routes(&game->rng, &game->spec, game->players, definition);
-    if (game->questions && game->rules >= LEVEL_QUESTIONS) {
+    if (game->questions && game->level >= LEVEL_QUESTIONS) {
         generate_questions(&game->rng, definition);
         definition->matcher = game->seed % 2 == 0 ? MATCHER_SECOND : MATCHER_FIRST;
     }
-    if (game->photos && game->rules >= LEVEL_PHOTOS)
+    if (game->photos && game->level >= LEVEL_PHOTOS)
         generate_photos(&game->rng, definition);
-    if (game->timed && game->rules >= LEVEL_TIMERS)
+    if (game->timed && game->level >= LEVEL_TIMERS)
         generate_timer(&game->rng, &game->spec, game_hunt(game), definition);
     return definition;
 }
@@ -131,7 +131,7 @@ void game_activate(struct game *game, struct definition *definition, uint64_t ep
 
 void game_init(struct game *game)
 {
-    game->rules = 1;
+    game->level = 1;
     game->log_index = 10;
     rng_init(&game->rng, game->seed);
     struct rng *rng = &game->rng;
@@ -230,7 +230,7 @@ void game_play_entry(struct game *game, uint64_t gap_us)
         do
             generate_action(game->players, &game->rng, (int64_t)(now_us / 1000), &actions[i]);
         while (game->absent != NULL && player_id_equal(&actions[i].player, game->absent));
-        if (game->rules < LEVEL_QUESTIONS)
+        if (game->level < LEVEL_QUESTIONS)
             actions[i].request = REQUEST_NONE; /* as a leader logs an answer */
     }
     /* Now and then a leader's clock is behind. */
@@ -347,16 +347,16 @@ void game_play_correction(struct game *game)
 {
     struct correction correction;
     generate_correction(game->players, &game->rng, &correction);
-    if (correction.kind == CORRECTION_GRANT && game->rules < LEVEL_GRANTS)
+    if (correction.kind == CORRECTION_GRANT && game->level < LEVEL_GRANTS)
         return;
-    if (game->backdating != NULL && game->rules >= LEVEL_AS_OF && rng_chance(&game->rng, 1, 5))
+    if (game->backdating != NULL && game->level >= LEVEL_AS_OF && rng_chance(&game->rng, 1, 5))
         draw_acceptance(game, &correction);
     game_correct(game, correction);
 }
 
 void game_correct(struct game *game, struct correction correction)
 {
-    generate_show_reason(&correction, game->rules, game->log_index);
+    generate_show_reason(&correction, game->level, game->log_index);
     const struct moment moment = game_next_moments(game, correction_stamps(&correction));
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);

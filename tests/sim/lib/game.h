@@ -28,7 +28,7 @@ struct game {
     bool photos;                    /* from level 13, also photo treasures */
     bool timed;                     /* from level 14, also those of generate_timer.h */
     bool prizes;                    /* many treasures are prizes, for game_prizes.h */
-    uint32_t rules;                 /* of the log so far */
+    uint32_t level;                 /* of the log so far */
     const struct player_id *absent; /* a player who does not act, because they have yet to join */
     struct rng rng;
     uint32_t epoch_ms, players_max;
@@ -58,7 +58,7 @@ void game_fini(struct game *game);
 
 PRINTF_LIKE(2, 3) void game_fail(struct game *game, const char *format, ...);
 
-void game_raise_rules(struct game *game, uint32_t rules);
+void game_raise_level(struct game *game, uint32_t level);
 
 /* Returns the active version, as the engine has it. */
 struct definition *game_hunt(const struct game *game);

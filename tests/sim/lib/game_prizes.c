@@ -157,6 +157,6 @@ void game_give(struct game *game)
         void_award(game);
     else if (dice == 1)
         grant_runner_up(game, treasure);
-    for (uint64_t left = dice; left > 1 && game->rules >= LEVEL_GIFTS; left--)
+    for (uint64_t left = dice; left > 1 && game->level >= LEVEL_GIFTS; left--)
         give(game, treasure);
 }

@@ -211,7 +211,7 @@ static void begin_snapshot(struct timed_game *timed)
     timed->cut_digest = engine_digest(game->engine);
     timed->cut_index = game->log_index;
     timed->restore = (struct engine_restore){.engine = engine_new(&game->config),
-                                             .rules = game->rules,
+                                             .level = game->level,
                                              .ranges = 1,
                                              .last_hlc = game->last_hlc,
                                              .last_index = game->log_index};
@@ -396,7 +396,7 @@ void timed_games_play(struct timed_games *games, uint64_t seed)
                                         .timed = true}};
     struct game *game = &timed.game;
     game_init(game);
-    game_raise_rules(game, RULES_NEWEST);
+    game_raise_level(game, LEVEL_NEWEST);
     if (seed % 20 == 2)
         game->spec.treasures = 90;
     const uint64_t actions = rng_between(&game->rng, 400, 1500), entries = actions / 7;
@@ -417,14 +417,14 @@ void timed_games_play_prizes(struct timed_games *games, uint64_t seed)
                                         .prizes = true}};
     struct game *game = &timed.game;
     game_init(game);
-    game_raise_rules(game, LEVEL_GIFTS - 1);
+    game_raise_level(game, LEVEL_GIFTS - 1);
     const uint64_t actions = rng_between(&game->rng, 600, 2000);
     const uint64_t gap_us = (uint64_t)game->spec.length_ms * 1000 * 7 / actions;
     while (game->played < actions / 8) {
         game_play_entry(game, gap_us);
         give_and_settle(game);
     }
-    game_raise_rules(game, RULES_NEWEST);
+    game_raise_level(game, LEVEL_NEWEST);
     play_to_end(&timed, actions, gap_us);
 }
 
@@ -454,7 +454,7 @@ void timed_games_play_crowd(struct timed_games *games, uint64_t seed)
     struct timed_game timed = {.games = games, .game = {.seed = seed, .players_max = CROWD}};
     struct game *game = &timed.game;
     game_init(game);
-    game_raise_rules(game, RULES_NEWEST);
+    game_raise_level(game, LEVEL_NEWEST);
     game_activate(game, crowd_hunt(), game->epoch);
     generate_players_free(game->players);
     game->players = generate_players_new(&game->rng, CROWD, GAME_HUNT, game_hunt(game));

@@ -757,7 +757,7 @@ struct history *history_new(uint64_t seed)
     sim->settings.replace_after_ms = 3600 * 1000;
     sim->snapshot_bytes = rng_chance(rng, 1, 2) ? 8000 : 0;
     const uint32_t level =
-        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, RULES_NEWEST) : 0;
+        rng_chance(rng, 1, 4) ? (uint32_t)rng_between(rng, LEVEL_HUNT_COMMANDS, LEVEL_NEWEST) : 0;
     for (uint32_t node = 0; node < nodes; node++)
         sim->nodes[node].knows = level;
     sim_found(sim, 1);

@@ -115,7 +115,7 @@ static inline void upgrade(void)
     }
     sim_settle(sim);
     sim_run(sim, 2000);
-    assert_true(cluster_level(core(0)) < RULES_NEWEST);
+    assert_true(cluster_level(core(0)) < LEVEL_NEWEST);
 }
 
 #endif

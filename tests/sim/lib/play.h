@@ -341,7 +341,7 @@ static inline const struct player_page *play_page(const struct play *play, uint3
     assert_true(leader != SIM_NO_NODE);
     const struct moment moment = {
         .hlc = hlc_from_us(SIM_START_US + play->sim.now_us),
-        .rules = range_state_rules(cluster_range_state(play->sim.nodes[leader].core, range)),
+        .level = range_state_level(cluster_range_state(play->sim.nodes[leader].core, range)),
     };
     engine_player(play_engine(play, leader, range), PLAY_HUNT, &play->players[range][number],
                   &moment, &page);

@@ -107,7 +107,7 @@ static void apply_to_twin(struct range_play *play, const struct log_entry *entry
 static void write_record(struct range_play *play, struct record *record,
                          struct range_applied *ret_applied)
 {
-    record->rules = play->rules;
+    record->level = play->level;
     record->stamp = hlc_from_us(play->now_us);
     record->uncertainty_us = (uint32_t)rng_below(&play->rng, 1000);
     const size_t bytes = record_bytes(record);
@@ -220,9 +220,9 @@ static void correct(struct range_play *play)
     const uint64_t hunt = rng_below(&play->rng, RANGE_PLAY_HUNTS);
     struct correction correction;
     generate_correction(play->hunts[hunt].players, &play->rng, &correction);
-    if (play->rules >= LEVEL_ROLES)
+    if (play->level >= LEVEL_ROLES)
         correction.reason.role = (uint8_t)rng_below(&play->rng, AUTHOR_ROLES);
-    generate_show_reason(&correction, play->rules, play->index);
+    generate_show_reason(&correction, play->level, play->index);
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     struct range_applied applied;
@@ -273,7 +273,7 @@ static void settle(struct range_play *play)
     if (!ledgers_have_all(play->ledgers, range_state_settle_next(play->state), &through))
         return;
     /* Its stamps could fall in an epoch that must not open yet. */
-    if (range_state_rules(play->state) >= 3 && range_state_promise(play->state) != PROMISE_NONE)
+    if (range_state_level(play->state) >= 3 && range_state_promise(play->state) != PROMISE_NONE)
         return;
     struct settlement *settlement = compute(play, through);
     /* Occasionally advance the epoch that all ranges are known to have settled. */
@@ -341,7 +341,7 @@ void range_play_next(struct range_play *play)
 {
     arena_reset(&play->arena, (size_t)4 << 20);
     play->now_us += rng_below(&play->rng, 200000);
-    if (play->rules >= 3 && rng_chance(&play->rng, 1, 8))
+    if (play->level >= 3 && rng_chance(&play->rng, 1, 8))
         correct(play);
     const uint32_t dice = (uint32_t)rng_below(&play->rng, 20);
     if (dice == 0)

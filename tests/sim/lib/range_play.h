@@ -22,7 +22,7 @@ struct range_play {
     struct arena arena;
     struct ledgers *ledgers;
     uint64_t now_us, index, all_settled_next;
-    uint32_t rules; /* rules of new records; 0: the first */
+    uint32_t level; /* rules of new records; 0: the first */
     struct {
         struct definition *active, *next;
         struct definition_names *names;
@@ -41,7 +41,7 @@ void range_play_fini(struct range_play *play);
 /* Writes and applies the next record. */
 void range_play_next(struct range_play *play);
 
-/* Writes a CAPACITY record, which needs its level in `rules`. */
+/* Writes a CAPACITY record, which needs its level in `level`. */
 void range_play_raise(struct range_play *play, uint32_t players_max);
 
 /* Writes part of a settlement that is never finished. */

@@ -170,15 +170,15 @@ static uint32_t count_settled(const struct model *model, uint32_t range)
     return count;
 }
 
-void model_rules(struct model *model, uint32_t range, uint32_t rules)
+void model_level(struct model *model, uint32_t range, uint32_t level)
 {
     CHECK(range < model->ranges);
     struct range_log *log = &model->logs[range];
     /* From rules 3 on, each settled claim has its own stamp. Earlier ones get theirs at the
      * upgrade. */
-    if (log->rules < 3 && rules >= 3)
+    if (log->level < 3 && level >= 3)
         log->last_hlc = saturating_add(log->last_hlc, count_settled(model, range));
-    log->rules = rules > log->rules ? rules : log->rules;
+    log->level = level > log->level ? level : log->level;
 }
 
 uint64_t model_last_hlc(const struct model *model, uint32_t range)

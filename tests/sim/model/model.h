@@ -59,7 +59,7 @@ void model_close(struct model *model, uint32_t range, uint64_t stamp, uint64_t e
 
 /* Applies a record's rules version, which governs that record and all later ones. The version never
  * decreases. */
-void model_rules(struct model *model, uint32_t range, uint32_t rules);
+void model_level(struct model *model, uint32_t range, uint32_t level);
 
 uint64_t model_last_hlc(const struct model *model, uint32_t range);
 

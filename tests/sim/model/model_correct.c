@@ -380,7 +380,7 @@ bool model_ignores(const struct model *model, const struct correction *correctio
 {
     const struct record *record = model_record_find(model, correction->hunt, &correction->player);
     return record == NULL ||
-           (correction->kind == CORRECTION_VOID && model->logs[record->range].rules >= 12 &&
+           (correction->kind == CORRECTION_VOID && model->logs[record->range].level >= 12 &&
             model_version_active(model, record->range, record->hunt,
                                  model_epoch_of(hlc, model->epoch_ms)) == NULL);
 }

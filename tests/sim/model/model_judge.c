@@ -166,7 +166,7 @@ static void write_down(struct model *model, const struct trial *trial)
     if (trial->row.is_photo)
         model_add_photo(model, trial);
     const bool is_photo = trial->action->request == REQUEST_PHOTO;
-    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].rules >= 7 &&
+    if (trial->outcome == OUTCOME_NOTHING && model->logs[record->range].level >= 7 &&
         (trial->action->request <= REQUEST_ANSWER || is_photo))
         ++*(trial->action->code.text[0] != '\0' ? &record->wrong_codes : &record->misses);
     const bool passed_speed = trial->line > 7;

@@ -35,7 +35,7 @@ uint64_t model_range_capacity(const struct model *model, uint32_t range)
     const double plain = equal + floor(equal / 16);
     const double mean = ceil(all * ceil(65536.0 / model->ranges) / 65536);
     const double safe = fmin(mean + 8 * ceil(sqrt(mean)) + 20, all);
-    return (uint64_t)(model->logs[range].rules >= 9 ? fmax(plain, safe) : plain);
+    return (uint64_t)(model->logs[range].level >= 9 ? fmax(plain, safe) : plain);
 }
 
 static bool no_capacity(const struct trial *trial)
@@ -95,7 +95,7 @@ static bool before(uint64_t t_us, int64_t time_ms)
 /* Returns true if the player joined for a token, and can have made no claim before that. */
 static bool bound_to_join(const struct trial *trial)
 {
-    return trial->model->logs[trial->place->range].rules >= 12 && trial->record->generation > 0;
+    return trial->model->logs[trial->place->range].level >= 12 && trial->record->generation > 0;
 }
 
 enum timeliness { IN_TIME, LATE, TOO_LATE };
@@ -133,7 +133,7 @@ static enum outcome line_opening(struct trial *trial)
     if ((hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms)) || (hunt->lobby && running))
         return OUTCOME_NOT_OPEN;
     trial->late = next != IN_TIME && running;
-    trial->stranger = !trial->known && trial->model->logs[trial->place->range].rules >= 13 &&
+    trial->stranger = !trial->known && trial->model->logs[trial->place->range].level >= 13 &&
                       !running && !before(trial->t_us, newest->closes_at_ms + newest->late_ms);
     return next == TOO_LATE ? OUTCOME_ENDED : OUTCOME_NONE;
 }
@@ -432,7 +432,7 @@ static const struct treasure *find_named(struct trial *trial)
 
 static void keep_if_late(struct trial *trial)
 {
-    if (trial->model->logs[trial->place->range].rules < 13 || !trial->known ||
+    if (trial->model->logs[trial->place->range].level < 13 || !trial->known ||
         !trial->made_in_time || !trial->version->definition.keep_answers ||
         trial->action->request != REQUEST_ANSWER)
         return;

@@ -82,7 +82,7 @@ bool model_pause(struct model *model, struct model_version *pause, uint64_t stam
     uint64_t logged_us = pause->since_us;
     for (size_t i = 0; i < sizeof times_us / sizeof times_us[0]; i++)
         logged_us = times_us[i] > logged_us ? times_us[i] : logged_us;
-    if (model->logs[pause->range].rules >= 14 && is_over(model, pause, logged_us)) {
+    if (model->logs[pause->range].level >= 14 && is_over(model, pause, logged_us)) {
         pause->late = !is_over(model, pause, pause->since_us);
         pause->since_us = logged_us;
     }
@@ -95,14 +95,14 @@ bool model_paused(const struct model *model, uint32_t range, uint16_t hunt, uint
                   uint64_t now_us)
 {
     const struct model_version at = {.range = range, .hunt = hunt, .active_from_epoch = epoch};
-    return is_paused(model, &at) && (model->logs[range].rules < 14 || !is_over(model, &at, now_us));
+    return is_paused(model, &at) && (model->logs[range].level < 14 || !is_over(model, &at, now_us));
 }
 
 bool model_roster_closed(const struct model *model, const struct model_player_command *command)
 {
     const struct model_version at = {
         .range = command->range, .hunt = command->hunt, .active_from_epoch = command->epoch};
-    return model->logs[at.range].rules >= 13 && is_over(model, &at, command->hlc >> 12);
+    return model->logs[at.range].level >= 13 && is_over(model, &at, command->hlc >> 12);
 }
 
 static void shift_times(struct definition *definition, int64_t paused_at_ms, int64_t by_ms)

@@ -17,9 +17,9 @@ static struct record *join(struct model *model, const struct model_player_comman
     return record;
 }
 
-static bool has_rules_7(const struct model *model, const struct model_player_command *command)
+static bool has_level_7(const struct model *model, const struct model_player_command *command)
 {
-    return model->logs[command->range].rules >= 7;
+    return model->logs[command->range].level >= 7;
 }
 
 static void append_label(struct called **list, uint32_t *count, uint64_t epoch, const char *text,
@@ -58,7 +58,7 @@ void model_name(struct model *model, const struct model_player_command *command,
     if (record == NULL)
         record = join(model, command);
     call(record, command, name, bytes);
-    record->name_locked = bytes == 0 && has_rules_7(model, command);
+    record->name_locked = bytes == 0 && has_level_7(model, command);
 }
 
 static bool may_name_self(const struct record *record)
@@ -122,7 +122,7 @@ void model_enter(struct model *model, const struct model_player_command *command
 {
     struct record *record = model_record_find(model, command->hunt, &command->player);
     const uint32_t entered =
-        count_places(model, command->range, command->hunt, has_rules_7(model, command));
+        count_places(model, command->range, command->hunt, has_level_7(model, command));
     bool revoked = false;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *other = &model->records[i];
@@ -150,7 +150,7 @@ void model_enter(struct model *model, const struct model_player_command *command
         model->paths.counts[MODEL_PATH_DIVISION_JOINED]++;
     }
     if (model_called_at(record, UINT64_MAX)[0] == '\0' && name_bytes > 0 &&
-        (may_name_self(record) || !has_rules_7(model, command)))
+        (may_name_self(record) || !has_level_7(model, command)))
         call(record, command, name, name_bytes);
 }
 
@@ -200,7 +200,7 @@ void model_erase(struct model *model, const struct model_player_command *command
         record->tried[i].answer = (struct answer_text){0};
     model_erase_photos(model, record, command->hlc);
     model->paths.counts[MODEL_PATH_FINISHER_ERASED] += model_finish_of(record) != NULL;
-    record->key_revoked = has_rules_7(model, command);
+    record->key_revoked = has_level_7(model, command);
     record->former = command->player;
     record->erased_in = command->epoch;
     record->player = *other;

@@ -32,7 +32,7 @@ enum model_path model_sold_out_path(const struct trial *trial)
 {
     const struct action *action = trial->action;
     const bool compared = action->request == REQUEST_ANSWER && model_needs_name(trial->treasure);
-    if (trial->model->logs[trial->place->range].rules < 14)
+    if (trial->model->logs[trial->place->range].level < 14)
         return MODEL_PATH_SOLD_OUT_OLD_LEVEL;
     if (action->request == REQUEST_TIP || action->request == REQUEST_SKIP)
         return MODEL_PATH_SOLD_OUT_HELP;

@@ -63,7 +63,7 @@ static struct occupancy occupancy_of(const struct model *model, uint32_t range, 
 static bool admits_row(const struct model *model, uint32_t range, struct occupancy now,
                        uint64_t part)
 {
-    const bool limited = model->logs[range].rules >= 13;
+    const bool limited = model->logs[range].level >= 13;
     if (limited && now.held >= (4096 + 128 * now.players) / part)
         return false;
     if (model->players_max == 0)

@@ -65,7 +65,7 @@ const struct judged *model_kept(const struct record *record, uint32_t seq)
 
 static bool at_the_end(const struct model *model, const struct record *record)
 {
-    return record->judged_count > 0 && model->logs[record->range].rules >= 2 &&
+    return record->judged_count > 0 && model->logs[record->range].level >= 2 &&
            highest_seq(record, UINT64_MAX) >= END_FROM;
 }
 

@@ -165,7 +165,7 @@ struct awarded {
 
 struct range_log {
     uint64_t last_hlc;
-    uint32_t rules;
+    uint32_t level;
     uint64_t announces_plus_1; /* model_announce_from(); 0: not yet */
     bool settled_any;
     uint64_t settled_through;

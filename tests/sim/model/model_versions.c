@@ -110,7 +110,7 @@ uint64_t model_activation(const struct model *model, const struct model_version 
         return version->active_from_epoch;
     const struct version *active = model_version_active(model, version->range, version->hunt, open);
     const bool deferred =
-        definition->ends || (model->logs[version->range].rules < 13 && active != NULL &&
+        definition->ends || (model->logs[version->range].level < 13 && active != NULL &&
                              changes_supply(&active->definition, definition) &&
                              has_pending(model, version->range, version->hunt, open));
     return open + deferred;
@@ -129,7 +129,7 @@ const struct version *model_version_waiting(const struct model *model, uint32_t 
             (newest == NULL || version->what.version > newest->what.version))
             newest = version;
     }
-    return model->logs[range].rules >= 13 && newest != NULL &&
+    return model->logs[range].level >= 13 && newest != NULL &&
                    newest->what.active_from_epoch > epoch
                ? newest
                : NULL;

@@ -65,7 +65,7 @@ WRAP(void, rules_judge, const struct trial *trial, struct verdict *ret_verdict)
     armed = MISTAKE_NONE;
     const struct treasure *treasure = ret_verdict->treasure;
     if (ret_verdict->outcome == OUTCOME_SOLD_OUT &&
-        (trial->rules < LEVEL_GIFTS
+        (trial->level < LEVEL_GIFTS
              ? makes(MISTAKE_KEPT_AT_LEVEL_13)
              : makes(MISTAKE_WRONG_ANSWER_KEPT) && trial->action->request == REQUEST_ANSWER)) {
         ret_verdict->attempt = ATTEMPT_SOLD_OUT;

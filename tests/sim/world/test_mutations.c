@@ -173,7 +173,7 @@ static void assert_noticed_in_splits(enum world_mutation mutation, const char *r
         world_run(&(struct world_options){.seed = seed,
                                           .nodes = 3,
                                           .seconds = 2,
-                                          .level = RULES_NEWEST,
+                                          .level = LEVEL_NEWEST,
                                           .outage = OUTAGE_SPLITS,
                                           .mutation = mutation},
                   &report);

@@ -87,7 +87,7 @@ TEST(corrections_apply_once_and_are_durable)
     for (uint64_t seed = 1; seed <= (returned > 0 && frozen > 0 && forgotten > 0 ? 4 : 40) * SEEDS;
          seed++) {
         const struct world_options options = {
-            .seed = seed, .nodes = seed % 3 == 0 ? 1 : 3, .seconds = 10, .level = RULES_NEWEST};
+            .seed = seed, .nodes = seed % 3 == 0 ? 1 : 3, .seconds = 10, .level = LEVEL_NEWEST};
         struct world_report report;
         world_run(&options, &report);
         if (report.failed)
@@ -386,7 +386,7 @@ TEST(splits_put_every_promise_to_the_test)
                          count, (unsigned long long)checked[count], (unsigned long long)sides,
                          (unsigned long long)passed_on, (unsigned long long)accepted,
                          gifts_competed);
-            const struct world_report report = run_splits(seed, RULES_NEWEST);
+            const struct world_report report = run_splits(seed, LEVEL_NEWEST);
             if (report.failed)
                 fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
             for (int i = 0; i < CHECKER_COUNTS; i++)
@@ -407,7 +407,7 @@ TEST(splits_make_pauses_late_for_some_ranges_and_for_all)
     for (uint64_t seed = 1; !for_some || !for_all; seed++) {
         if (seed > 20)
             fail_msg("late for some ranges: %d; for all: %d", for_some, for_all);
-        const struct world_report report = run_splits(seed, RULES_NEWEST);
+        const struct world_report report = run_splits(seed, LEVEL_NEWEST);
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
         for_some |= report.late_pauses > 0 && report.lapses == 0;

@@ -108,7 +108,7 @@ void contest_draw(struct world *world)
     const struct world_options *options = &world->options;
     rng_init(&contest->rng, options->seed * UINT64_C(0x9e3779b97f4a7c15) + 7373);
     contest->next_claim_us = contest->next_move_us = UINT64_MAX;
-    const uint32_t level = world->levels.founding != 0 ? world->levels.founding : RULES_NEWEST;
+    const uint32_t level = world->levels.founding != 0 ? world->levels.founding : LEVEL_NEWEST;
     const bool drawn =
         rng_chance(&contest->rng, 1, options->nodes >= 5 || world->gifts.happen ? 2 : 4);
     if (level < LEVEL_VERSIONS || options->single || options->what_if || world->noisy.happens)
@@ -420,7 +420,7 @@ bool contest_is_running(const struct world *world)
     const struct world_contest *contest = &world->contest;
     return contest->hunt != NULL &&
            (!world->draining || contest->scripted || world->now_us < contest->until_us ||
-            (world->levels.upgrades && world->levels.risen < RULES_NEWEST));
+            (world->levels.upgrades && world->levels.risen < LEVEL_NEWEST));
 }
 
 uint64_t contest_next_us(const struct world *world)

@@ -14,7 +14,7 @@
 #define WAIT_MS_MAX 4000
 
 /* The level that the previous release supports. */
-#define PREVIOUS (RULES_NEWEST - 1)
+#define PREVIOUS (LEVEL_NEWEST - 1)
 
 void levels_draw(struct world *world)
 {
@@ -25,14 +25,14 @@ void levels_draw(struct world *world)
     const uint32_t earlier = (uint32_t)rng_between(&levels->rng, LEVEL_PEERS_MIN, PREVIOUS);
     levels->founding = levels->upgrades ? earlier : world->options.level;
     /* A cluster that stays at an earlier level has nodes of both releases. */
-    const bool is_old = levels->founding != 0 && levels->founding < RULES_NEWEST;
+    const bool is_old = levels->founding != 0 && levels->founding < LEVEL_NEWEST;
     for (uint32_t i = 0; i < world->options.nodes && is_old; i++)
-        world->nodes[i].knows = levels->upgrades || i % 2 == 0 ? PREVIOUS : RULES_NEWEST;
+        world->nodes[i].knows = levels->upgrades || i % 2 == 0 ? PREVIOUS : LEVEL_NEWEST;
 }
 
 uint32_t levels_wait_ms(const struct world *world, const struct node *node)
 {
-    const bool raises = world->levels.upgrades && node->knows == RULES_NEWEST;
+    const bool raises = world->levels.upgrades && node->knows == LEVEL_NEWEST;
     return raises ? world->levels.wait_ms : UINT32_MAX;
 }
 
@@ -47,8 +47,8 @@ void levels_boot(struct world *world, struct node *node)
     const bool changes = rng_chance(&levels->rng, 2, 3), returns = rng_chance(&levels->rng, 1, 6);
     const bool upgraded = node->boot > 1 && node->knows == PREVIOUS && changes;
     if (world->quiet || joins || node->disk.level > PREVIOUS || upgraded)
-        node->knows = RULES_NEWEST;
-    else if (node->boot > 1 && node->knows == RULES_NEWEST && returns && levels->risen <= PREVIOUS)
+        node->knows = LEVEL_NEWEST;
+    else if (node->boot > 1 && node->knows == LEVEL_NEWEST && returns && levels->risen <= PREVIOUS)
         node->knows = PREVIOUS;
     world_trace(world, "n%u: supports level %u", node->number + 1, node->knows);
 }
@@ -68,7 +68,7 @@ bool levels_risen(const struct world *world)
 {
     for (uint32_t i = 0; i < world->options.nodes && world->levels.upgrades; i++) {
         const struct cluster *core = world->nodes[i].core;
-        if (core == NULL || cluster_level(core) != RULES_NEWEST)
+        if (core == NULL || cluster_level(core) != LEVEL_NEWEST)
             return false;
     }
     return true;
@@ -101,11 +101,11 @@ static void publish_while_rising(struct world *world, const struct node *node)
         levels->risen = level;
         if (level > levels->founding)
             keep_one_behind(world, node);
-        if (level == RULES_NEWEST) {
+        if (level == LEVEL_NEWEST) {
             world->report->rose_in_rollout = levels->undecided;
             contest_level_risen(world);
         }
-    } else if (level == levels->risen && level < RULES_NEWEST &&
+    } else if (level == levels->risen && level < LEVEL_NEWEST &&
                cluster_leads(node->core, GROUP_SYSTEM, &term)) {
         struct cluster_level_view view;
         cluster_level_view(node->core, &view);
@@ -122,13 +122,13 @@ void levels_check(struct world *world, struct node *node)
 {
     if (world->levels.upgrades)
         publish_while_rising(world, node);
-    if (node->knows == 0 || node->knows == RULES_NEWEST)
+    if (node->knows == 0 || node->knows == LEVEL_NEWEST)
         return;
     if (cluster_level(node->core) > node->knows)
         world_fail(world, "node %u does not support the cluster's level", node->number);
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         const struct range_state *state = cluster_range_state(node->core, range);
-        if (state != NULL && range_state_rules(state) > node->knows)
+        if (state != NULL && range_state_level(state) > node->knows)
             world_fail(world, "node %u: range %u has records that the node does not support",
                        node->number, range);
     }

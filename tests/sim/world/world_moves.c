@@ -228,7 +228,7 @@ static void raise_without_the_absent(struct world *world)
         if (world->nodes[i].core == NULL)
             command.without[command.without_count++] = world->nodes[i].id;
     }
-    if (command.level > RULES_NEWEST || leader->knows != RULES_NEWEST)
+    if (command.level > LEVEL_NEWEST || leader->knows != LEVEL_NEWEST)
         return;
     world_trace(world, "level %u without %u nodes", command.level, command.without_count);
     node_event(world, leader,

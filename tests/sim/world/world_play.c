@@ -73,7 +73,7 @@ struct reading {
     const struct disk_group *log;
     uint64_t applied, index; /* `index` is the next to replay */
     uint64_t open_epoch, settle_next;
-    uint32_t rules;
+    uint32_t level;
     struct learned_version learned[2 * WORLD_HUNTS_MAX];
     uint32_t learned_count;
     uint32_t newest_learned[HUNTS_MAX];
@@ -261,7 +261,7 @@ static void schedule(struct play *play, const struct reading *reading, const str
     if (record->kind == RECORD_VERSION)
         model_replace_waiting(play->model, &version);
     model_version(play->model, &version, definition);
-    if (reading->rules >= LEVEL_VERSIONS)
+    if (reading->level >= LEVEL_VERSIONS)
         model_await_drop(play->model, reading->range, reading->open_epoch + 1);
 }
 
@@ -788,7 +788,7 @@ static bool part_counts(const struct reading *reading, const struct settle_part 
                         uint64_t term)
 {
     if (part->through >= reading->open_epoch ||
-        (part->returns && reading->rules < LEVEL_CORRECTIONS))
+        (part->returns && reading->level < LEVEL_CORRECTIONS))
         return false;
     if (part->part == 1)
         return part->from == reading->settle_next;
@@ -816,7 +816,7 @@ static bool stamp_settlement(struct play *play, struct reading *reading,
 {
     const uint32_t epoch_ms = play->world->settings.epoch_ms;
     const uint32_t decided = count_undecided(play, reading, through);
-    if (reading->rules < 3 || decided == 0) {
+    if (reading->level < 3 || decided == 0) {
         (void)model_entry(play->model, reading->range, record->stamp, 0);
         return true;
     }
@@ -998,12 +998,12 @@ static bool play_on(struct play *play, struct reading *reading)
         if (entry->type == ENTRY_COMMAND &&
             !mutation_drops_entry(play->world, reading->range, reading->index)) {
             CHECK(record_decode(&record, entry->data, entry->bytes) == STATUS_OK);
-            model_rules(play->model, reading->range, record.rules);
-            if (reading->rules < LEVEL_VERSIONS && record.rules >= LEVEL_VERSIONS)
+            model_level(play->model, reading->range, record.level);
+            if (reading->level < LEVEL_VERSIONS && record.level >= LEVEL_VERSIONS)
                 model_await_drop(play->model, reading->range, reading->open_epoch + 1);
-            if (reading->rules < LEVEL_SUPPLY_TABLES && record.rules >= LEVEL_SUPPLY_TABLES)
+            if (reading->level < LEVEL_SUPPLY_TABLES && record.level >= LEVEL_SUPPLY_TABLES)
                 model_announce_from(play->model, reading->range, reading->open_epoch);
-            reading->rules = record.rules > reading->rules ? record.rules : reading->rules;
+            reading->level = record.level > reading->level ? record.level : reading->level;
             if (!play_record(play, reading, entry->term, &record))
                 return any;
             play->world->report->entries++;

@@ -423,9 +423,9 @@ static void check_changed(struct world *world, const struct play *played, uint16
 /* --- Choosing the definition ------------------------------------------------------------------ */
 
 /* Returns the lowest rules under which a range has logged a version of the hunt. */
-static uint32_t first_rules(const struct world *world, const struct play *played, uint16_t hunt)
+static uint32_t first_level(const struct world *world, const struct play *played, uint16_t hunt)
 {
-    uint32_t rules = RULES_NEWEST;
+    uint32_t level = LEVEL_NEWEST;
     for (uint32_t range = 0; range < world->settings.ranges; range++) {
         struct log_of log = {.play = played, .range = range};
         struct log_entry entry;
@@ -435,11 +435,11 @@ static uint32_t first_rules(const struct world *world, const struct play *played
             if (entry.type == ENTRY_COMMAND &&
                 record_decode(&record, entry.data, entry.bytes) == STATUS_OK &&
                 (record.kind == RECORD_LEARN || record.kind == RECORD_VERSION) &&
-                record.hunt == hunt && record.rules < rules)
-                rules = record.rules;
+                record.hunt == hunt && record.level < level)
+                level = record.level;
         }
     }
-    return rules;
+    return level;
 }
 
 /* Returns the hunt's first version, or NULL. *ret_single is true if all later versions only resume
@@ -480,12 +480,12 @@ static void keep_places(struct definition *text, const struct definition *first)
 /* Redraws every setting of the hunt, and keeps most of its treasures. */
 static struct definition *draw_text(const struct world *world, struct rng *rng,
                                     const struct played_hunt *hunt, const struct definition *first,
-                                    uint32_t rules)
+                                    uint32_t level)
 {
     const struct generate_hunt spec = {
         .name = first->hunt.text,
         .features = ((uint32_t)rng_next(rng) & GENERATE_ALL & ~GENERATE_GEO) |
-                    (rules >= 4 ? GENERATE_CODES : 0),
+                    (level >= 4 ? GENERATE_CODES : 0),
         .treasures = first->treasure_count,
         .start_ms = (int64_t)(WORLD_START_US / 1000),
         .length_ms = INT64_C(1000) * world->options.seconds,
@@ -505,15 +505,15 @@ static struct definition *draw_text(const struct world *world, struct rng *rng,
         if (rng_chance(rng, 1, 4))
             treasure->supply = treasure->supply > 0 ? 0 : (uint32_t)rng_between(rng, 1, 4);
     }
-    if (world->options.routes && rules >= LEVEL_ROUTES) {
+    if (world->options.routes && level >= LEVEL_ROUTES) {
         keep_places(text, first);
         generate_routes(rng, &spec, hunt->players, text);
     }
-    if (world->options.questions && rules >= LEVEL_QUESTIONS)
+    if (world->options.questions && level >= LEVEL_QUESTIONS)
         generate_questions(rng, text);
-    if (world->photos.happen && rules >= LEVEL_PHOTOS)
+    if (world->photos.happen && level >= LEVEL_PHOTOS)
         generate_photos(rng, text);
-    if (world->timers.happen && rules >= LEVEL_TIMERS) {
+    if (world->timers.happen && level >= LEVEL_TIMERS) {
         keep_places(text, first);
         generate_timer(rng, &spec, first, text);
     }
@@ -537,7 +537,7 @@ void what_if_check(struct world *world, const struct play *played)
         if (single)
             check_same(world, played, hunt, first);
         struct definition *text =
-            draw_text(world, &rng, &world->hunts[i], first, first_rules(world, played, hunt));
+            draw_text(world, &rng, &world->hunts[i], first, first_level(world, played, hunt));
         if (!world->report->failed)
             check_changed(world, played, hunt, text);
         definition_free(text);

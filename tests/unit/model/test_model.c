@@ -259,7 +259,7 @@ TEST(a_full_range_takes_no_new_player)
     assert_int_equal(full.outcome, OUTCOME_FULL);
     assert_int_equal(full.hlc, 0);
     assert_int_equal(judge(game, 1, 4, &action).outcome, OUTCOME_FOUND);
-    model_rules(game->model, 0, 9); /* now any range can hold all 5 */
+    model_level(game->model, 0, 9); /* now any range can hold all 5 */
     assert_int_equal(judge(game, 0, 5, &action).outcome, OUTCOME_FOUND);
 }
 

@@ -60,7 +60,7 @@ static void compare(const struct definition *times, int64_t paused_ms, int64_t r
     struct timed_hunt product, model;
     copy_with_treasures(times, &product);
     copy_with_treasures(times, &model);
-    definition_extend(&product.definition, paused_ms, (uint64_t)resumed_ms, RULES_NEWEST);
+    definition_extend(&product.definition, paused_ms, (uint64_t)resumed_ms, LEVEL_NEWEST);
     model_extend(&model.definition, paused_ms, resumed_ms);
     const struct description got = describe(&product.definition),
                              expected = describe(&model.definition);

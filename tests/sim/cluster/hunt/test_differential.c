@@ -55,7 +55,7 @@ static uint64_t play_corrected_game(uint64_t seed)
 {
     struct game game = {.seed = seed};
     game_init(&game);
-    game_raise_rules(&game, seed % 2 == 0 ? LEVEL_CORRECTIONS : RULES_NEWEST);
+    game_raise_level(&game, seed % 2 == 0 ? LEVEL_CORRECTIONS : LEVEL_NEWEST);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
@@ -76,8 +76,8 @@ static uint64_t play_game(uint64_t seed, bool high, uint32_t outcomes[OUTCOME_CO
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
         if (high && game.played > actions / 3) {
-            game.rules = 2;
-            model_rules(game.model, 0, 2);
+            game.level = 2;
+            model_level(game.model, 0, 2);
         }
         if (game.log_index % 16 == 0)
             raise_capacity(&game);
@@ -109,7 +109,7 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
 {
     struct game game = {.seed = seed, .routed = true};
     game_init(&game);
-    game_raise_rules(&game, seed % 3 == 0 ? LEVEL_ROUTES : LEVEL_LATE_JOINS);
+    game_raise_level(&game, seed % 3 == 0 ? LEVEL_ROUTES : LEVEL_LATE_JOINS);
     game.absent = generate_player(game.players, 0);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
@@ -151,12 +151,12 @@ static void play_question_game(uint64_t seed, bool photos, struct model_paths *p
                         .photos = photos,
                         .backdating = backdating};
     game_init(&game);
-    game_raise_rules(&game, LEVEL_QUESTIONS - 1);
+    game_raise_level(&game, LEVEL_QUESTIONS - 1);
     const uint64_t actions = rng_between(&game.rng, 200, 1500);
     const uint64_t gap_us = (uint64_t)game.spec.length_ms * 1000 * 7 / actions;
     while (game.played < actions) {
-        if (game.rules < LEVEL_QUESTIONS && game.played > actions / 20) {
-            game_raise_rules(&game, RULES_NEWEST);
+        if (game.level < LEVEL_QUESTIONS && game.played > actions / 20) {
+            game_raise_level(&game, LEVEL_NEWEST);
             game.routed = seed % 3 == 0; /* a route keeps players from most questions */
             if (game.version_count < GAME_UPLOADS_MAX)
                 game_activate(&game, game_draw_version(&game), game.epoch);
@@ -280,7 +280,7 @@ TEST(the_engine_matches_the_model_while_the_attempts_fill_up)
 {
     struct game game = {.seed = 1, .questions = true, .players_max = 60};
     game_init(&game);
-    game_raise_rules(&game, RULES_NEWEST);
+    game_raise_level(&game, LEVEL_NEWEST);
     game_activate(&game, draw_quiz(&game), game.epoch);
     struct usage usage;
     do {
@@ -302,7 +302,7 @@ TEST(the_engine_matches_the_model_when_timers_take_the_last_attempts)
     for (uint64_t seed = 1; seed <= 2; seed++) {
         struct game game = {.seed = seed, .questions = true, .players_max = 60};
         game_init(&game);
-        game_raise_rules(&game, RULES_NEWEST);
+        game_raise_level(&game, LEVEL_NEWEST);
         game_activate(&game, draw_quiz(&game), game.epoch);
         for (struct usage usage = {.capacity = 100}; usage.used + 40 < usage.capacity;) {
             game_play_entry(&game, 0);
@@ -377,7 +377,7 @@ TEST(the_engine_matches_the_model_when_no_space_is_left_for_sold_out_claims)
 {
     struct game game = {.seed = 1, .questions = true, .prizes = true, .players_max = 60};
     game_init(&game);
-    game_raise_rules(&game, RULES_NEWEST);
+    game_raise_level(&game, LEVEL_NEWEST);
     struct definition *definition = draw_quiz(&game);
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         struct treasure *treasure = &definition->treasures[i];

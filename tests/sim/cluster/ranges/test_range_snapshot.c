@@ -16,7 +16,7 @@
 #define SEEDS 12
 
 /* Digests of the snapshot and the state that the first release produced from the same log. */
-#define FIRST_RULES_DIGEST UINT64_C(0xdefb3146e2790d7c)
+#define FIRST_LEVEL_DIGEST UINT64_C(0xdefb3146e2790d7c)
 #define FIRST_STATE_DIGEST UINT64_C(0xd7d2eb7c7d347974)
 
 /* A snapshot as stored in a file. */
@@ -119,13 +119,13 @@ static void assert_same_state(struct range_state *a, struct range_state *b, uint
 /* ---- The same state. */
 
 /* Runs under these rules. Returns the numbers of settlements and corrections. */
-static uint64_t restore_again_and_again(uint32_t rules, uint64_t *ret_corrected)
+static uint64_t restore_again_and_again(uint32_t level, uint64_t *ret_corrected)
 {
     uint64_t settled = 0;
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct range_play play;
         range_play_init(&play, seed, 40);
-        play.rules = rules;
+        play.level = level;
         for (uint32_t round = 0; round < 6; round++) {
             play_records(&play, 100);
             struct file file = {0}, again = {0};
@@ -196,7 +196,7 @@ TEST(decisions_are_the_same_wherever_the_rules_are_raised)
         write_now(&play, &file);
         play.twin = read_file(&file, &base);
         assert_non_null(play.twin);
-        play.rules = 3;
+        play.level = 3;
         play_records(&play, 100);
         assert_false(play.differed);
         assert_same_state(play.state, play.twin, seed);
@@ -211,7 +211,7 @@ TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
     struct range_play play;
     range_play_init(&play, 4, 60);
     play_records(&play, 800);
-    assert_int_equal(range_state_rules(play.state), RULES_FIRST);
+    assert_int_equal(range_state_level(play.state), LEVEL_FIRST);
     struct file file = {0};
     write_now(&play, &file);
     uint64_t digest = 0;
@@ -219,7 +219,7 @@ TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
         digest = hash_chain(digest, file.chunks[i].data, file.chunks[i].bytes);
     assert_true(play.epochs > 10);
     assert_true(play.settled > 0);
-    if (digest != FIRST_RULES_DIGEST || range_state_digest(play.state) != FIRST_STATE_DIGEST)
+    if (digest != FIRST_LEVEL_DIGEST || range_state_digest(play.state) != FIRST_STATE_DIGEST)
         fail_msg("snapshot %llx, state %llx", (unsigned long long)digest,
                  (unsigned long long)range_state_digest(play.state));
     file_clear(&file);
@@ -236,21 +236,21 @@ TEST(rules_are_raised_by_a_record_and_restored_with_the_state)
     struct group_base base;
     play.twin = read_file(&before, &base);
     assert_non_null(play.twin);
-    assert_int_equal(range_state_rules(play.twin), RULES_FIRST);
+    assert_int_equal(range_state_level(play.twin), LEVEL_FIRST);
 
-    play.rules = 2;
+    play.level = 2;
     play_records(&play, 1);
-    play.rules = 1; /* from a lagging leader; the raised rules still apply */
+    play.level = 1; /* from a lagging leader; the raised rules still apply */
     play_records(&play, 200);
     assert_false(play.differed);
-    assert_int_equal(range_state_rules(play.state), 2);
-    assert_int_equal(range_state_rules(play.twin), 2);
+    assert_int_equal(range_state_level(play.state), 2);
+    assert_int_equal(range_state_level(play.twin), 2);
 
     write_now(&play, &after);
     range_state_free(play.twin);
     play.twin = read_file(&after, &base);
     assert_non_null(play.twin);
-    assert_int_equal(range_state_rules(play.twin), 2);
+    assert_int_equal(range_state_level(play.twin), 2);
     play_records(&play, 200);
     assert_false(play.differed);
     assert_same_state(play.state, play.twin, 6);
@@ -292,7 +292,7 @@ TEST(names_their_locks_and_token_generations_are_restored)
     struct player_name name;
     struct range_play play;
     range_play_init(&play, 1, 10);
-    play.rules = RULES_NEWEST;
+    play.level = LEVEL_NEWEST;
     play_records(&play, 100);
     struct engine *engine = range_state_engine(play.state);
     const struct engine_entry entry = {
@@ -318,7 +318,7 @@ TEST(names_their_locks_and_token_generations_are_restored)
 static void fill_small_range(struct range_play *play, uint64_t seed)
 {
     range_play_init_limited(play, seed, 300, 16);
-    play->rules = LEVEL_CAPACITY - 1;
+    play->level = LEVEL_CAPACITY - 1;
     play_records(play, 200);
     assert_int_equal(engine_players(range_state_engine(play->state)), 17);
 }
@@ -329,7 +329,7 @@ TEST(a_raised_capacity_is_restored)
         struct range_play play;
         fill_small_range(&play, seed);
         renew_twin(&play);
-        play.rules = LEVEL_CAPACITY;
+        play.level = LEVEL_CAPACITY;
         for (uint32_t players_max = 32; players_max <= 128; players_max *= 2) {
             range_play_raise(&play, players_max);
             play_records(&play, 5);
@@ -354,7 +354,7 @@ TEST(a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it)
         const struct group_base base = range_play_base(&play);
         assert_int_equal(range_snapshot_begin(play.state, &play.settings, &base, &writer),
                          STATUS_OK);
-        play.rules = LEVEL_CAPACITY;
+        play.level = LEVEL_CAPACITY;
         range_play_raise(&play, 1000);
         play_records(&play, 600);
         assert_true(engine_players(range_state_engine(play.state)) > 256);
@@ -387,9 +387,9 @@ TEST(players_whose_seqs_wrapped_around_are_restored)
     }
     assert_true(shut_out > PLAYERS);
     renew_twin(&play);
-    assert_int_equal(range_state_rules(play.twin), RULES_FIRST);
+    assert_int_equal(range_state_level(play.twin), LEVEL_FIRST);
 
-    play.rules = 2;
+    play.level = 2;
     for (uint32_t round = 0; round < 10; round++) {
         play_records(&play, 20);
         renew_twin(&play);
@@ -512,10 +512,10 @@ TEST(an_aborted_snapshot_leaves_nothing_behind)
 /* ---- Damage. */
 
 /* A small snapshot that has every kind of content. */
-static void small_file(struct range_play *play, struct file *file, uint32_t rules)
+static void small_file(struct range_play *play, struct file *file, uint32_t level)
 {
     range_play_init(play, 2, 6);
-    play->rules = rules;
+    play->level = level;
     do
         range_play_next(play);
     while (play->settled < 2 || play->actions < 200 ||
@@ -529,7 +529,7 @@ TEST(a_flipped_bit_is_refused_wherever_it_is)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file, RULES_FIRST);
+    small_file(&play, &file, LEVEL_FIRST);
     struct group_base base;
     for (uint32_t i = 0; i < file.count; i++) {
         for (uint32_t at = 0; at < file.chunks[i].bytes; at++) {
@@ -597,11 +597,11 @@ static void exercise(struct range_play *play, struct range_state *made)
     apply(made, &settles);
 }
 
-static void forge_every_byte(uint32_t rules)
+static void forge_every_byte(uint32_t level)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file, rules);
+    small_file(&play, &file, level);
     uint32_t refused = 0, taken = 0;
     for (uint32_t i = 0; i < file.count; i++) {
         for (uint32_t at = 0; at < file.chunks[i].bytes; at++) {
@@ -632,21 +632,21 @@ static void forge_every_byte(uint32_t rules)
 
 TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
 {
-    forge_every_byte(RULES_FIRST);
-    forge_every_byte(RULES_NEWEST);
+    forge_every_byte(LEVEL_FIRST);
+    forge_every_byte(LEVEL_NEWEST);
 }
 
 TEST(chunks_of_two_versions_are_rejected)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file, RULES_FIRST);
+    small_file(&play, &file, LEVEL_FIRST);
     struct group_base base;
     file.chunks[file.count - 1].data[0] = 2;
     seal_again(&file);
     assert_null(read_file(&file, &base));
     for (uint32_t i = 0; i < file.count; i++)
-        file.chunks[i].data[0] = RULES_NEWEST + 1;
+        file.chunks[i].data[0] = LEVEL_NEWEST + 1;
     seal_again(&file);
     assert_null(read_file(&file, &base));
     file_clear(&file);
@@ -657,7 +657,7 @@ TEST(a_missing_moved_or_repeated_chunk_is_refused)
 {
     struct range_play play;
     struct file file = {0};
-    small_file(&play, &file, RULES_FIRST);
+    small_file(&play, &file, LEVEL_FIRST);
     assert_true(file.count > 4);
     struct group_base base;
     for (uint32_t without = 0; without < file.count; without++) {
@@ -686,7 +686,7 @@ TEST(a_chunk_of_another_snapshot_is_refused)
 {
     struct range_play play;
     struct file file = {0}, later = {0};
-    small_file(&play, &file, RULES_FIRST);
+    small_file(&play, &file, LEVEL_FIRST);
     play_records(&play, 20);
     write_now(&play, &later);
     struct group_base base;

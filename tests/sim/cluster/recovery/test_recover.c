@@ -380,7 +380,7 @@ TEST(a_level_1_cluster_is_recovered_at_level_1)
     sim->nodes[FIRST].knows = 0;
     sim_restart(sim, FIRST);
     sim_settle(sim);
-    SIM_AWAIT(sim, cluster_level(core(FIRST)) >= RULES_NEWEST, 10000);
+    SIM_AWAIT(sim, cluster_level(core(FIRST)) >= LEVEL_NEWEST, 10000);
     assert_int_equal(OUTCOME_FOUND, play_now(&play, 0, 40, PLAY_OWN).outcome);
     assert_int_equal(0, sim->error_count);
     play_fini(&play);

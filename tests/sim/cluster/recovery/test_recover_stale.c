@@ -360,7 +360,7 @@ static void raise_level(void)
         sim->nodes[node].knows = 0;
     sim->level_wait_ms = 500;
     play_power_on(&play);
-    SIM_AWAIT(sim, cluster_level(core(LEFT)) >= RULES_NEWEST, 20000);
+    SIM_AWAIT(sim, cluster_level(core(LEFT)) >= LEVEL_NEWEST, 20000);
 }
 
 /* Snapshots of the earlier level cannot represent a pause. */
@@ -404,7 +404,7 @@ static void exclude(uint32_t node, const struct left_out *left_out)
     play_forge_record(
         &play, node, GROUP_SYSTEM,
         &(struct record){
-            .kind = RECORD_LEVEL, .rules = 5, .body = body, .body_bytes = writer.used});
+            .kind = RECORD_LEVEL, .level = 5, .body = body, .body_bytes = writer.used});
 }
 
 static uint32_t ranges_without_leader(void)

@@ -41,8 +41,8 @@ static inline struct treasure *quiz_init(struct quiz *quiz)
     stage_init(stage, QUIZ_TREASURES);
     engine_free(stage->engine);
     stage->engine = quiz_engine();
-    stage->rules = LEVEL_QUESTIONS;
-    (void)engine_raise(stage->engine, stage->rules, 0, 0);
+    stage->level = LEVEL_QUESTIONS;
+    (void)engine_raise(stage->engine, stage->level, 0, 0);
     assert_int_equal(code_set(&stage->definition.join.code, "JOIN", 4), STATUS_OK);
     for (uint16_t i = 0; i < QUIZ_TREASURES; i++) {
         stage->treasures[i].placeless = true;

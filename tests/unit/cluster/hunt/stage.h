@@ -26,7 +26,7 @@ struct stage {
     uint64_t hlc;
     uint64_t log_index;
     uint32_t version;
-    uint32_t rules; /* 0: RULES_FIRST */
+    uint32_t level; /* 0: LEVEL_FIRST */
 };
 
 /* Treasure i is named "t<i>", is at (1000 i, 0), has radius 10 and is worth 100 + i. */
@@ -111,7 +111,7 @@ static inline struct moment stage_next(struct stage *stage)
     return (struct moment){.hlc = stage->hlc,
                            .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
                            .log_index = ++stage->log_index,
-                           .rules = stage->rules};
+                           .level = stage->level};
 }
 
 /* The same, a second later. */
@@ -162,7 +162,7 @@ static inline const struct player_page *stage_page(const struct stage *stage, ui
 {
     static struct player_page page;
     const struct player_id id = stage_player(player);
-    const struct moment moment = {.hlc = hlc_from_us(stage_us(stage)), .rules = stage->rules};
+    const struct moment moment = {.hlc = hlc_from_us(stage_us(stage)), .level = stage->level};
     engine_player(stage->engine, STAGE_HUNT, &id, &moment, &page);
     return &page;
 }

@@ -19,7 +19,7 @@ static struct treasure *prepare(void)
 {
     static struct treasure_tip tip = {.text = "Half of a hundred", .cost = 7};
     struct treasure *treasures = quiz_init(&quiz);
-    quiz.stage.rules = LEVEL_AS_OF;
+    quiz.stage.level = LEVEL_AS_OF;
     (void)engine_raise(quiz.stage.engine, LEVEL_AS_OF, 0, 0);
     for (int i = QUESTION; i <= PRIZE; i++) {
         treasures[i].points = 100;
@@ -148,7 +148,7 @@ static void restore_into(struct engine *empty)
 {
     struct stage *stage = &quiz.stage;
     struct engine_restore restore = {.engine = empty,
-                                     .rules = stage->rules,
+                                     .level = stage->level,
                                      .ranges = 1,
                                      .last_hlc = stage->hlc,
                                      .last_index = stage->log_index};
@@ -397,7 +397,7 @@ TEST(a_back_ends_player_gets_a_prize_only_after_the_end)
 static void prepare_gifts(void)
 {
     prepare();
-    quiz.stage.rules = LEVEL_GIFTS;
+    quiz.stage.level = LEVEL_GIFTS;
     (void)engine_raise(quiz.stage.engine, LEVEL_GIFTS, 0, 0);
 }
 

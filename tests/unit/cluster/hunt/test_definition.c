@@ -415,12 +415,12 @@ TEST(every_fault_is_counted_and_the_first_are_kept)
     definition_free(definition);
 }
 
-static struct definition_faults check_change_by(uint32_t rules, const struct definition *before,
+static struct definition_faults check_change_by(uint32_t level, const struct definition *before,
                                                 const struct definition *after,
                                                 const struct definition_names *names)
 {
     struct definition_faults faults = {.list = list, .capacity = FAULTS};
-    definition_check_change(before, after, names, rules, &faults);
+    definition_check_change(before, after, names, level, &faults);
     return faults;
 }
 
@@ -428,7 +428,7 @@ static struct definition_faults check_change(const struct definition *before,
                                              const struct definition *after,
                                              const struct definition_names *names)
 {
-    return check_change_by(RULES_FIRST, before, after, names);
+    return check_change_by(LEVEL_FIRST, before, after, names);
 }
 
 TEST(a_new_version_keeps_hunt_plane_and_limits)
@@ -773,7 +773,7 @@ TEST(each_key_of_level_7_needs_that_level_and_its_base_key)
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         *keys[i].flag = true;
         assert_only_fault(definition, keys[i].field, keys[i].words);
-        assert_int_equal(definition_rules(definition), 7);
+        assert_int_equal(definition_level(definition), 7);
         assert_string_equal(definition_feature(definition).what, keys[i].key);
         *keys[i].flag = false;
     }
@@ -789,7 +789,7 @@ TEST(the_members_of_level_8_need_that_level_and_are_encoded)
         struct definition *decoded = definition_copy(definition);
         assert_int_equal(decoded->unlisted, definition->unlisted);
         assert_int_equal(decoded->instance, definition->instance);
-        assert_int_equal(definition_rules(decoded), set == 0 ? RULES_FIRST : 8);
+        assert_int_equal(definition_level(decoded), set == 0 ? LEVEL_FIRST : 8);
         definition_free(decoded);
     }
     assert_string_equal(definition_feature(definition).field, "listed");

@@ -124,7 +124,7 @@ static size_t assert_valid(void)
     uint8_t *again = definition_encoded(copy, &again_bytes);
     assert_int_equal(again_bytes, bytes);
     assert_memory_equal(again, data, bytes);
-    assert_int_equal(definition_rules(copy), definition_rules(hunt));
+    assert_int_equal(definition_level(copy), definition_level(hunt));
     free(again);
     free(data);
     definition_free(copy);
@@ -145,17 +145,17 @@ static void assert_fault(const char *field, const char *words)
 static void assert_requires_level_10(const char *what)
 {
     assert_valid();
-    assert_int_equal(definition_rules(hunt), 10);
+    assert_int_equal(definition_level(hunt), 10);
     assert_non_null(strstr(definition_feature(hunt).what, what));
     hunt->unlisted = true;
-    assert_int_equal(definition_rules(hunt), 10);
+    assert_int_equal(definition_level(hunt), 10);
     begin(3);
 }
 
 TEST(each_new_key_alone_requires_level_10)
 {
     begin(3);
-    assert_int_equal(definition_rules(hunt), RULES_FIRST);
+    assert_int_equal(definition_level(hunt), LEVEL_FIRST);
     treasures[2].title = "Un año de café";
     assert_requires_level_10("`title`");
     treasures[2].display = "{}";
@@ -449,7 +449,7 @@ TEST(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded)
     free(data);
     route_starts_hash(&hunt->route, NULL);
     struct definition *copy = definition_copy(hunt);
-    assert_int_equal(definition_rules(copy), 12);
+    assert_int_equal(definition_level(copy), 12);
     for (uint16_t i = 0; i < STARTS_MAX; i++) {
         const struct player_id player = {{0, (uint8_t)i}};
         assert_string_equal(route_starts_find(&copy->route, &player)->station.text,
@@ -462,19 +462,19 @@ TEST(hashed_starts_and_bound_tokens_need_level_12_and_are_encoded)
     hunt->binds_tokens = true;
     copy = definition_copy(hunt);
     assert_true(copy->binds_tokens);
-    assert_int_equal(definition_rules(copy), 12);
+    assert_int_equal(definition_level(copy), 12);
     definition_free(copy);
 
     hunt->matcher = MATCHER_SECOND;
     copy = definition_copy(hunt);
     assert_int_equal(copy->matcher, MATCHER_SECOND);
-    assert_int_equal(definition_rules(copy), 13);
+    assert_int_equal(definition_level(copy), 13);
     definition_free(copy);
 
     hunt->matcher = MATCHER_THIRD;
     copy = definition_copy(hunt);
     assert_int_equal(copy->matcher, MATCHER_THIRD);
-    assert_int_equal(definition_rules(copy), 14);
+    assert_int_equal(definition_level(copy), 14);
     definition_free(copy);
 }
 

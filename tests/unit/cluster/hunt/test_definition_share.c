@@ -44,7 +44,7 @@ static struct definition *hunt_new(uint16_t treasures)
 /* Returns false if the record was ignored. */
 static bool apply(struct range_state *range, struct record record)
 {
-    record.rules = RULES_NEWEST;
+    record.level = LEVEL_NEWEST;
     record.hunt = HUNT;
     record.stamp = epoch_start(FIRST_EPOCH, EPOCH_MS);
     const struct log_entry entry = sample_entry(&record, 1);

@@ -211,7 +211,7 @@ static bool guarded(const struct stage *stage, uint8_t player, uint32_t seq,
     const struct moment moment = {.hlc = stage->hlc,
                                   .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
                                   .log_index = stage->log_index,
-                                  .rules = stage->rules};
+                                  .level = stage->level};
     return engine_guards_seq(stage->engine, &action, &moment, ret_result);
 }
 
@@ -287,7 +287,7 @@ TEST(from_level_2_an_exhausted_window_wraps)
     stage_init(&stage, 5);
     stage_activate(&stage);
     use_the_last_seqs(&stage);
-    stage.rules = 2;
+    stage.level = 2;
     assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_FREE_MAX);
     /* A seq that may have been judged is not judged again; the result says how to continue. */
     assert_int_equal(stage_click(&stage, 1, 2, 2000).outcome, OUTCOME_STALE);
@@ -313,7 +313,7 @@ TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
     stage_init(&stage, 5);
     stage_activate(&stage);
     use_the_last_seqs(&stage);
-    stage.rules = 2;
+    stage.level = 2;
     assert_int_equal(stage_click(&stage, 1, SEQ_FREE_MAX + 1, 2000).outcome, OUTCOME_FOUND);
 
     /* Accepted claims are answered from their receipts, whatever their seq. */
@@ -344,7 +344,7 @@ TEST(receipts_from_before_do_not_stop_a_player)
     for (uint32_t i = 1; i <= WINDOW_SEQS; i++)
         stage_click(&stage, 1, SEQ_FREE_MAX + i * SEQ_STEP_MAX, NOWHERE);
     assert_int_equal(stage_page(&stage, 1)->last_seq, SEQ_MAX);
-    stage.rules = 2;
+    stage.level = 2;
     uint32_t seq = stage_page(&stage, 1)->last_seq + 1;
     assert_int_equal(stage_click(&stage, 1, seq, 1000).outcome, OUTCOME_FOUND);
     const struct result conflict = stage_click(&stage, 1, seq + 1, 2000);

@@ -24,8 +24,8 @@ static void open_hunts(struct stage *stage, bool both)
         stage->treasures[i].taps_count = i % 4 == 1 ? 3 : 0;
         stage->treasures[i].taps_within_ms = i % 4 == 1 ? 60000 : 0;
     }
-    stage->rules = 3;
-    assert_true(engine_raise(stage->engine, stage->rules, 0, 0) == 0);
+    stage->level = 3;
+    assert_true(engine_raise(stage->engine, stage->level, 0, 0) == 0);
     stage_activate(stage);
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(stage)), STAGE_EPOCH_MS);
     if (both)
@@ -53,7 +53,7 @@ static void do_by_hand(struct stage *stage, struct rng *rng, uint16_t hunt, bool
         .hlc = stage->hlc,
         .epoch = epoch_of(stage->hlc, STAGE_EPOCH_MS),
         .log_index = ++stage->log_index,
-        .rules = stage->rules,
+        .level = stage->level,
     };
     struct engine_corrected corrected;
     if (done && what == 0)

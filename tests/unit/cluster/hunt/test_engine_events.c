@@ -11,12 +11,12 @@ static struct hunt_event decoded[CAPACITY];
 static struct hunt_event_texts texts[CAPACITY];
 
 /* One limited treasure, t0, and two unlimited ones. */
-static void begin(struct stage *stage, uint32_t rules)
+static void begin(struct stage *stage, uint32_t level)
 {
     stage_init(stage, 3);
-    stage->rules = rules;
+    stage->level = level;
     stage->treasures[0].supply = 1;
-    (void)engine_raise(stage->engine, rules, 0, 0);
+    (void)engine_raise(stage->engine, level, 0, 0);
     stage_activate(stage);
 }
 
@@ -217,7 +217,7 @@ TEST(another_hunts_claims_cost_little)
 {
     struct stage stage;
     stage_init_for(&stage, 3, 3000);
-    stage.rules = 3;
+    stage.level = 3;
     (void)engine_raise(stage.engine, 3, 0, 0);
     stage_activate(&stage);
     const uint64_t epoch = epoch_of(hlc_from_us(stage_us(&stage)), STAGE_EPOCH_MS);

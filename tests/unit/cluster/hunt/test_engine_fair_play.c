@@ -10,11 +10,11 @@
 
 static struct stage stage;
 
-static void begin(uint32_t players_max, uint32_t rules)
+static void begin(uint32_t players_max, uint32_t level)
 {
     stage_init_for(&stage, 3, players_max);
-    stage.rules = rules;
-    assert_true(engine_raise(stage.engine, rules, 0, 0) == 0);
+    stage.level = level;
+    assert_true(engine_raise(stage.engine, level, 0, 0) == 0);
     stage.hlc = hlc_from_us(stage_us(&stage));
     stage_activate(&stage);
 }
@@ -26,7 +26,7 @@ static struct moment next_moment(uint32_t stamps)
     return (struct moment){.hlc = hlc,
                            .epoch = epoch_of(hlc, STAGE_EPOCH_MS),
                            .log_index = ++stage.log_index,
-                           .rules = stage.rules};
+                           .level = stage.level};
 }
 
 static struct player_id numbered(uint32_t number)
@@ -63,7 +63,7 @@ static enum status erase(uint32_t number, uint32_t replacement)
 TEST(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it)
 {
     for (int asked = 0; asked < 2; asked++) {
-        begin(20, RULES_NEWEST);
+        begin(20, LEVEL_NEWEST);
         stage.definition.max_speed = 3;
         stage.definition.max_speed_misses = asked;
         stage_activate(&stage);
@@ -79,7 +79,7 @@ TEST(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it)
 TEST(the_scan_keeps_the_players_with_the_most_misses)
 {
     static struct engine_holder holder;
-    begin(200, RULES_NEWEST);
+    begin(200, LEVEL_NEWEST);
     for (uint32_t player = 0; player < 150; player++) {
         (void)stage_click(&stage, (uint8_t)player, 1, 0);
         for (uint32_t miss = 0; miss < player * 7 % 150; miss++)
@@ -118,7 +118,7 @@ static uint32_t ban_all(struct ban_joined ban, uint32_t *ret_batches)
 TEST(a_ban_by_time_of_joining_goes_on_from_batch_to_batch)
 {
     enum { PLAYERS = 20000, BANNED = PLAYERS - 2 };
-    begin(PLAYERS, RULES_NEWEST);
+    begin(PLAYERS, LEVEL_NEWEST);
     const uint64_t first = stage.hlc + 1;
     for (uint32_t number = 0; number < PLAYERS; number++)
         assert_int_equal(enter(number), STATUS_OK);
@@ -170,11 +170,11 @@ TEST(a_full_range_takes_only_one_erasure_per_player_below_level_12)
 
 TEST(an_erased_id_cannot_join_again_from_level_7)
 {
-    for (uint32_t rules = LEVEL_ERASURE_EVENTS - 1; rules <= LEVEL_ERASURE_EVENTS; rules++) {
-        begin(20, rules);
+    for (uint32_t level = LEVEL_ERASURE_EVENTS - 1; level <= LEVEL_ERASURE_EVENTS; level++) {
+        begin(20, level);
         assert_int_equal(enter(1), STATUS_OK);
         assert_int_equal(erase(1, 101), STATUS_OK);
-        assert_int_equal(enter(1), rules < LEVEL_ERASURE_EVENTS ? STATUS_OK : STATUS_CONFLICT);
+        assert_int_equal(enter(1), level < LEVEL_ERASURE_EVENTS ? STATUS_OK : STATUS_CONFLICT);
         assert_int_equal(enter(2), STATUS_OK);
         stage_fini(&stage);
     }
@@ -183,7 +183,7 @@ TEST(an_erased_id_cannot_join_again_from_level_7)
 TEST(deleting_another_hunt_keeps_erasures_and_misses)
 {
     static struct engine_holder holder;
-    begin(20, RULES_NEWEST);
+    begin(20, LEVEL_NEWEST);
     assert_int_equal(engine_activate(stage.engine, 0, 1, &stage.definition, 1), STATUS_OK);
     const struct player_id same = numbered(1);
     assert_int_equal(

@@ -22,8 +22,8 @@ static void begin(uint16_t treasures)
     static const char id[] = "4be0643f-1d98-573b-97cd-ca98a65347dd";
     assert_int_equal(player_id_parse(&player, id, strlen(id)), STATUS_OK);
     stage_init(&stage, treasures);
-    stage.rules = RULES_NEWEST;
-    assert_true(engine_raise(stage.engine, stage.rules, 0, 0) == 0);
+    stage.level = LEVEL_NEWEST;
+    assert_true(engine_raise(stage.engine, stage.level, 0, 0) == 0);
     seq = 0;
 }
 
@@ -333,7 +333,7 @@ TEST(a_player_who_joins_after_closing_makes_no_late_claim_from_level_12)
     begin_closing(LATE_MS);
     join();
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_ENDED);
-    stage.rules = LEVEL_LATE_JOINS - 1;
+    stage.level = LEVEL_LATE_JOINS - 1;
     assert_int_equal(claim_made_at(0, CLOSES_MS - 1), OUTCOME_FOUND);
 }
 

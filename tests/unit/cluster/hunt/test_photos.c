@@ -31,8 +31,8 @@ static int set_up(void **state)
 {
     (void)state;
     (void)quiz_init(&quiz);
-    stage->rules = LEVEL_PHOTOS;
-    (void)engine_raise(stage->engine, stage->rules, 0, 0);
+    stage->level = LEVEL_PHOTOS;
+    (void)engine_raise(stage->engine, stage->level, 0, 0);
     stage->definition.hunt = (struct name){"safari"};
     stage->definition.instance = INSTANCE;
     for (int i = ANYWHERE; i <= GATE; i++) {
@@ -181,7 +181,7 @@ TEST(the_keys_are_encoded_and_each_needs_level_13)
         assert_int_equal(definition_photo_days(read), keys >= 2 ? 365 : 30);
         assert_int_equal(read->treasures[POND].photo, keys % 2 == 1);
         assert_int_equal(definition_has_photos(read), keys % 2 == 1);
-        assert_int_equal(definition_rules(read) >= LEVEL_PHOTOS, keys > 0);
+        assert_int_equal(definition_level(read) >= LEVEL_PHOTOS, keys > 0);
         definition_free(read);
         free(encoded);
     }
@@ -382,7 +382,7 @@ TEST(a_snapshot_has_the_photos_of_its_moment)
     struct engine *engine = stage->engine;
     const uint64_t digest = engine_digest(engine);
     struct engine_restore restore = {.engine = quiz_engine(),
-                                     .rules = LEVEL_PHOTOS,
+                                     .level = LEVEL_PHOTOS,
                                      .ranges = 1,
                                      .last_hlc = stage->hlc,
                                      .last_index = stage->log_index};

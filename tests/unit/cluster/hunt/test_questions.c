@@ -350,8 +350,8 @@ TEST(a_greedy_hunt_leaves_attempts_to_its_neighbour)
 
 static void raise_to_attempt_limits(void)
 {
-    quiz.stage.rules = LEVEL_ATTEMPT_LIMITS;
-    (void)engine_raise(quiz.stage.engine, quiz.stage.rules, 0, 0);
+    quiz.stage.level = LEVEL_ATTEMPT_LIMITS;
+    (void)engine_raise(quiz.stage.engine, quiz.stage.level, 0, 0);
 }
 
 TEST(a_hunt_keeps_its_answers_beside_one_that_holds_most_attempts)
@@ -472,10 +472,10 @@ static struct reader *read_back(void)
 }
 
 /* Ends the hunt a second from now, and lets that second pass. */
-static void end_quiz(uint32_t rules)
+static void end_quiz(uint32_t level)
 {
-    quiz.stage.rules = rules;
-    (void)engine_raise(quiz.stage.engine, rules, quiz.stage.hlc, quiz.stage.log_index);
+    quiz.stage.level = level;
+    (void)engine_raise(quiz.stage.engine, level, quiz.stage.hlc, quiz.stage.log_index);
     quiz.stage.us += 1000000;
     quiz.stage.definition.has_closes_at = true;
     quiz.stage.definition.closes_at_ms = (int64_t)(stage_us(&quiz.stage) / 1000);
@@ -571,7 +571,7 @@ static struct engine_restore begin_restore(void)
 {
     struct engine *engine = quiz.stage.engine;
     struct engine_restore restore = {.engine = quiz_engine(),
-                                     .rules = quiz.stage.rules,
+                                     .level = quiz.stage.level,
                                      .ranges = 1,
                                      .last_hlc = quiz.stage.hlc,
                                      .last_index = quiz.stage.log_index};
@@ -618,10 +618,10 @@ TEST(a_snapshot_has_the_attempts_of_its_moment)
 }
 
 /* Restores a snapshot in which player 1's wrong answer at treasure 1 has become a late one. */
-static enum status restore_as_late(uint32_t rules, uint16_t treasure, uint32_t cost)
+static enum status restore_as_late(uint32_t level, uint16_t treasure, uint32_t cost)
 {
     play_a_little();
-    end_quiz(rules);
+    end_quiz(level);
     answer_late(1, 0, "slow");
     struct attempt *row = &quiz.stage.engine->attempts.list[3];
     row->kind = ATTEMPT_LATE;

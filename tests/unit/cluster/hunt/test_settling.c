@@ -536,12 +536,12 @@ TEST(candidates_are_the_first_that_may_win)
 }
 
 /* Counts the candidates among four claims, for a supply of three of which two are awarded. */
-static uint32_t count_candidates_at(uint32_t rules)
+static uint32_t count_candidates_at(uint32_t level)
 {
     struct play play;
     play_init(&play, 1);
-    play.stage.rules = rules;
-    (void)engine_raise(play.stage.engine, rules, 0, 0);
+    play.stage.level = level;
+    (void)engine_raise(play.stage.engine, level, 0, 0);
     play.stage.treasures[0].supply = 3;
     stage_activate(&play.stage);
     next_epoch(&play);
@@ -762,11 +762,11 @@ static struct emoji numbered_emoji(uint32_t number)
 }
 
 /* 17 players receive five emoji each, in an engine that has 80 per-emoji counters in all. */
-static void assert_emoji_counters(uint32_t rules, uint32_t counters)
+static void assert_emoji_counters(uint32_t level, uint32_t counters)
 {
     struct play play;
     play_init(&play, 1);
-    (void)engine_raise(play.stage.engine, rules, 0, 0);
+    (void)engine_raise(play.stage.engine, level, 0, 0);
     play.stage.definition.emoji_count = 5;
     for (uint32_t i = 0; i < 5; i++)
         play.stage.definition.emoji[i] = numbered_emoji(i);

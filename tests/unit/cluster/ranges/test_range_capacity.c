@@ -26,10 +26,10 @@ static uint32_t next_players_max(uint32_t players_max)
 
 /* --- The share -------------------------------------------------------------------------------- */
 
-static void assert_share(uint32_t players_max, uint32_t ranges, uint32_t rules, uint32_t players,
+static void assert_share(uint32_t players_max, uint32_t ranges, uint32_t level, uint32_t players,
                          uint32_t receipts)
 {
-    const struct range_capacity capacity = range_capacity_of(players_max, ranges, rules);
+    const struct range_capacity capacity = range_capacity_of(players_max, ranges, level);
     assert_int_equal(capacity.players, players);
     assert_int_equal(capacity.receipts, receipts);
 }
@@ -38,7 +38,7 @@ static void assert_share(uint32_t players_max, uint32_t ranges, uint32_t rules, 
 TEST(the_shares_of_released_levels_do_not_change)
 {
     assert_share(100000, 1024, OLD, 104, 1664);
-    assert_share(1000000, 16, RULES_FIRST, 66406, 1062496);
+    assert_share(1000000, 16, LEVEL_FIRST, 66406, 1062496);
     assert_share(PLAYERS_MAX_LIMIT, 1, OLD, 106250000, 1700000000);
     assert_share(8, 8, NEW, 8, 800);
     assert_share(100000, 1024, NEW, 198, 19800);
@@ -111,7 +111,7 @@ TEST(a_hundred_thousand_hashed_players_fit_into_1024_ranges)
 static void stage_begin(struct stage *stage, uint16_t treasures, uint32_t players_max)
 {
     stage_init_for(stage, treasures, players_max);
-    stage->rules = NEW;
+    stage->level = NEW;
     (void)engine_raise(stage->engine, NEW, 0, 1);
     stage_activate(stage);
 }
@@ -161,7 +161,7 @@ static void fill_corrections(struct stage *stage, uint8_t reason_bytes)
     correction.reason.text_bytes = reason_bytes;
     for (struct engine_corrected done = {0}; done.status == STATUS_OK;) {
         const struct usage usage = engine_usage(stage->engine, RESOURCE_CORRECTIONS);
-        const struct moment moment = {.hlc = ++stage->hlc, .rules = NEW};
+        const struct moment moment = {.hlc = ++stage->hlc, .level = NEW};
         const bool adjusts = correction.kind != CORRECTION_ADJUST;
         correction.kind = adjusts ? CORRECTION_ADJUST : CORRECTION_WITHDRAW;
         engine_correct(stage->engine, &correction, &moment, &done);
@@ -209,22 +209,22 @@ static struct range_state *range_of(uint32_t players_max, uint32_t ranges)
 }
 
 /* Returns false if the record is ignored. */
-static bool apply(struct range_state *range, struct record record, uint8_t rules)
+static bool apply(struct range_state *range, struct record record, uint8_t level)
 {
     static uint64_t index;
     uint8_t data[64];
-    record.rules = NEW;
+    record.level = NEW;
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
-    data[0] = rules;
+    data[0] = level;
     const struct log_entry entry = {
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)record_bytes(&record)};
     return range_takes(range, ++index, &entry);
 }
 
-static bool raise_to(struct range_state *range, uint32_t players_max, uint8_t rules)
+static bool raise_to(struct range_state *range, uint32_t players_max, uint8_t level)
 {
     uint8_t body[RANGE_CAPACITY_BYTES];
-    return apply(range, range_capacity_record(players_max, body), rules);
+    return apply(range, range_capacity_record(players_max, body), level);
 }
 
 TEST(any_record_of_the_new_level_gives_the_new_share)

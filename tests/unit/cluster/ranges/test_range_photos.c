@@ -12,13 +12,13 @@
 _Static_assert((START_US / 1000000 + FIRST_HOUR_S) % 3600 == 0, "an hour begins then");
 
 static struct range_fixture range;
-static uint32_t rules;
+static uint32_t level;
 
 static int set_up(void **state)
 {
     (void)state;
     range_fixture_init(&range, 0, 1, 100);
-    rules = LEVEL_PHOTOS;
+    level = LEVEL_PHOTOS;
     return 0;
 }
 
@@ -33,7 +33,7 @@ TEST_FIXTURE(set_up, tear_down);
 
 static const struct range_applied *apply(struct record record, uint64_t at_s)
 {
-    record.rules = rules;
+    record.level = level;
     record.stamp = hlc_from_us(START_US + at_s * 1000000);
     return range_fixture_apply(&range, &record);
 }
@@ -71,10 +71,10 @@ static uint64_t close_until(uint64_t at_s)
 
 TEST(level_12_ignores_photo_treasures_and_claims)
 {
-    rules = LEVEL_PHOTOS - 1;
+    level = LEVEL_PHOTOS - 1;
     assert_false(publish());
     assert_true(send_photo(1, 20)->ignored);
-    rules = LEVEL_PHOTOS;
+    level = LEVEL_PHOTOS;
     assert_true(publish());
     assert_int_equal(send_photo(1, 20)->results[0].outcome, OUTCOME_FOUND);
 }
@@ -101,7 +101,7 @@ TEST(photos_expire_when_a_range_returns_after_days)
 
 TEST(from_level_14_photos_outlast_a_jump_by_at_least_an_hour)
 {
-    rules = LEVEL_HELD_EXPIRY;
+    level = LEVEL_HELD_EXPIRY;
     assert_true(publish());
     assert_int_equal(send_photo(1, 100)->results[0].outcome, OUTCOME_FOUND);
     assert_int_equal(close_until(8 * DAY_S + FIRST_HOUR_S - 10), 1);
@@ -115,7 +115,7 @@ TEST(from_level_14_photos_outlast_a_jump_by_at_least_an_hour)
 
 TEST(a_server_that_runs_only_briefly_expires_photos_at_its_next_start)
 {
-    rules = LEVEL_HELD_EXPIRY;
+    level = LEVEL_HELD_EXPIRY;
     assert_true(publish());
     assert_int_equal(send_photo(1, 100)->results[0].outcome, OUTCOME_FOUND);
     assert_int_equal(close_until(3 * DAY_S), 1);

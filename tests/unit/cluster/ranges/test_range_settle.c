@@ -163,7 +163,7 @@ static bool settle(struct lab *lab, const struct item *item)
 /* Programs with older rules ignore returns, so this one must too under those rules. */
 TEST(returned_awards_require_their_level)
 {
-    for (uint32_t rules = 2; rules <= 3; rules++) {
+    for (uint32_t level = 2; level <= 3; level++) {
         struct lab lab;
         uint8_t body[200];
         struct writer version;
@@ -173,8 +173,8 @@ TEST(returned_awards_require_their_level)
         writer_init(&version, body, sizeof(uint64_t));
         put_u64(&version, SETTLE_RETURNS);
         struct record record = {
-            .kind = RECORD_SETTLE, .rules = rules, .body = body, .body_bytes = bytes};
-        assert_int_equal(apply(&lab, &record)->ignored, rules < 3);
+            .kind = RECORD_SETTLE, .level = level, .body = body, .body_bytes = bytes};
+        assert_int_equal(apply(&lab, &record)->ignored, level < 3);
         lab_fini(&lab);
     }
 }
@@ -404,7 +404,7 @@ TEST(each_claim_that_is_decided_takes_a_stamp)
 {
     struct lab lab;
     lab_init(&lab);
-    struct record barrier = {.kind = RECORD_BARRIER, .rules = 3};
+    struct record barrier = {.kind = RECORD_BARRIER, .level = 3};
     assert_false(apply(&lab, &barrier)->ignored);
     assert_int_equal(click(&lab, 1, 1, 0), OUTCOME_PENDING);
     assert_int_equal(click(&lab, 2, 1, 0), OUTCOME_PENDING);

@@ -300,7 +300,7 @@ static const struct range_applied *apply_correction(struct range_fixture *lab, u
     uint8_t body[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(correction, body, &record);
-    record.rules = 3;
+    record.level = 3;
     record.stamp = stamp;
     return range_fixture_apply(lab, &record);
 }
@@ -679,9 +679,9 @@ TEST(codes_are_void_before_the_rules_that_have_them)
     const struct snapshot before = snapshot_of(&lab);
     (void)range_fixture_apply(&lab, &record);
     assert_void(&lab, &before);
-    record.rules = 3;
+    record.level = 3;
     assert_true(range_fixture_apply(&lab, &record)->ignored);
-    record.rules = 4;
+    record.level = 4;
     assert_false(range_fixture_apply(&lab, &record)->ignored);
     assert_int_equal(lab.applied.results[0].outcome, OUTCOME_NOTHING);
     range_fixture_fini(&lab);

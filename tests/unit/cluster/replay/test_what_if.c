@@ -30,13 +30,13 @@ static const struct settings settings = {
 
 struct played_log {
     struct memory_log log;
-    uint32_t rules;
+    uint32_t level;
     uint32_t first_version; /* of the hunt */
 };
 
 static void write_record(struct played_log *played, struct record record, uint64_t after_ms)
 {
-    record.rules = played->rules;
+    record.level = played->level;
     record.stamp = hlc_from_us(START_US + 1000 * after_ms);
     memory_log_add(&played->log, &record);
 }
@@ -141,7 +141,7 @@ static struct what_if *judge(struct played_log *played, uint32_t first,
 /* Two players claim the cup, the first from its edge, and then the gate. */
 static void write_hunt(struct played_log *played)
 {
-    *played = (struct played_log){.rules = 3};
+    *played = (struct played_log){.level = 3};
     struct definition *text = make_hunt(30);
     write_version(played, 1, text, 0);
     definition_free(text);
@@ -209,7 +209,7 @@ TEST(it_can_start_anywhere_before_the_first_claim)
 /* No player of this range has played: the cup was won in another range. */
 TEST(it_does_not_begin_behind_a_prize_that_was_won_elsewhere)
 {
-    struct played_log played = {.rules = 3};
+    struct played_log played = {.level = 3};
     struct definition *text = make_hunt(30);
     write_version(&played, 1, text, 0);
     write_record(&played, (struct record){.kind = RECORD_CLOSE, .epoch = settings.first_epoch + 1},
@@ -232,7 +232,7 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
     struct played_log papers[2];
     struct definition *text = make_hunt(20);
     for (int i = 0; i < 2; i++) {
-        papers[i] = (struct played_log){.rules = 3};
+        papers[i] = (struct played_log){.level = 3};
         write_version(&papers[i], 1, text, 0);
         if (i == 0)
             write_claim(&papers[i], 1, 1, 1025, 1100);
@@ -265,7 +265,7 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
  * player's claim is settled. */
 TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
 {
-    struct played_log played = {.rules = 3};
+    struct played_log played = {.level = 3};
     struct definition *text = make_hunt(30);
     write_version(&played, 1, text, 0);
     definition_free(text);
@@ -289,7 +289,7 @@ TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
 /* It has the same name too, as a rehearsal would. */
 TEST(an_earlier_hunt_that_had_the_number_is_not_judged)
 {
-    struct played_log played = {.rules = 3, .first_version = 3};
+    struct played_log played = {.level = 3, .first_version = 3};
     struct definition *text = make_hunt(30);
     write_version(&played, 1, text, 0);
     write_claim(&played, 1, 1, 1025, 1100);
@@ -351,7 +351,7 @@ static struct definition *make_rally(uint32_t radius)
 /* The player claims the gate from 25 units away, is granted it, and sends seq 2 for the cup. */
 static void write_rescue(struct played_log *played, uint32_t radius)
 {
-    *played = (struct played_log){.rules = LEVEL_GRANTS};
+    *played = (struct played_log){.level = LEVEL_GRANTS};
     struct definition *text = make_rally(radius);
     write_version(played, 1, text, 0);
     definition_free(text);
@@ -402,7 +402,7 @@ TEST(a_grant_that_changed_nothing_takes_no_seq)
 /* The real hunt had ended, so the player did not exist, and neither correction found them. */
 TEST(a_grant_that_changed_nothing_lifts_no_ban)
 {
-    struct played_log played = {.rules = LEVEL_CLOSED_ROSTER};
+    struct played_log played = {.level = LEVEL_CLOSED_ROSTER};
     struct definition *text = make_rally(30);
     text->has_closes_at = true;
     text->closes_at_ms = (int64_t)(START_US / 1000);
@@ -440,7 +440,7 @@ static void close_and_settle(struct played_log *played, uint64_t from_ms, uint64
  * units away are accepted, and so decides the stamps of the claims that directly follow it. */
 static void write_passing_on(struct played_log *played, int32_t rival_x)
 {
-    *played = (struct played_log){.rules = LEVEL_AS_OF};
+    *played = (struct played_log){.level = LEVEL_AS_OF};
     struct definition *text = make_contest(30);
     text->treasures[0].supply = 1;
     write_version(played, 1, text, 0);
@@ -497,7 +497,7 @@ static void write_cups(struct played_log *played, uint64_t through_ms, uint32_t 
  * stamps. */
 static struct result judge_giving(bool award, uint32_t supply)
 {
-    struct played_log played = {.rules = LEVEL_GIFTS};
+    struct played_log played = {.level = LEVEL_GIFTS};
     struct definition *text = make_contest(30);
     text->treasures[0].supply = 1;
     write_version(&played, 1, text, 0);
@@ -574,7 +574,7 @@ TEST(what_cannot_be_judged_is_refused)
  * the other. Returns the number of its finds, which must be the same in both states. */
 static uint64_t count_photos_at_the_limit(uint32_t played_radius, uint32_t changed_radius)
 {
-    struct played_log played = {.rules = LEVEL_PHOTOS};
+    struct played_log played = {.level = LEVEL_PHOTOS};
     struct definition *texts[] = {make_hunt(played_radius), make_hunt(changed_radius)};
     sample_photo_treasure(texts[0], 0);
     sample_photo_treasure(texts[1], 0);
@@ -583,7 +583,7 @@ static uint64_t count_photos_at_the_limit(uint32_t played_radius, uint32_t chang
         write_claim(&played, player, 1, 1025, 1100);
     write_claim(&played, 4, 1, 5000, 2100);
     const struct record barrier = {.kind = RECORD_BARRIER,
-                                   .rules = LEVEL_PHOTOS,
+                                   .level = LEVEL_PHOTOS,
                                    .stamp = hlc_from_us(START_US + 2201000) - 3};
     memory_log_add(&played.log, &barrier);
     write_settle(&played, 0, 1000, 2200);
@@ -628,7 +628,7 @@ static void write_whole(struct played_log *played, uint32_t version, uint32_t re
  * but the hunt only until 20, which a version with a timer says. Returns the player's time. */
 static uint32_t time_across_missed_resume(bool has_timer)
 {
-    struct played_log played = {.rules = LEVEL_TIMERS};
+    struct played_log played = {.level = LEVEL_TIMERS};
     struct definition *real = make_rally(30), *text = make_rally(30);
     text->timer.finish = text->treasures[1].id;
     real->timer = has_timer ? text->timer : real->timer;

@@ -20,7 +20,7 @@ static enum status apply(struct record record)
     static uint8_t data[sizeof body + 64];
     uint8_t buffer[FILE_RECORD_BRIEF_BYTES];
     struct system_change change, copied;
-    record.rules = record.rules != 0 ? record.rules : LEVEL_FILES;
+    record.level = record.level != 0 ? record.level : LEVEL_FILES;
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
     const struct log_entry entry = {.data = data, .bytes = (uint32_t)record_bytes(&record)};
     const struct log_entry brief = system_files_entry_for_copy(&entry, buffer);
@@ -164,7 +164,7 @@ TEST(the_records_do_not_exist_below_their_level)
 {
     for (enum record_kind kind = RECORD_FILE; kind <= RECORD_FILE_DELETE; kind++) {
         uint8_t data[64];
-        struct record record = {.kind = kind, .rules = LEVEL_FILES};
+        struct record record = {.kind = kind, .level = LEVEL_FILES};
         const size_t bytes = record_bytes(&record);
         assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
         assert_int_equal(record_decode(&record, data, bytes), STATUS_OK);

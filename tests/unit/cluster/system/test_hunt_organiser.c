@@ -22,7 +22,7 @@ static enum status apply(struct record record)
 {
     static uint8_t data[sizeof body + 64];
     struct system_change change;
-    record.rules = level;
+    record.level = level;
     if (record.body == NULL)
         record.body = body;
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
@@ -167,7 +167,7 @@ TEST(a_malformed_record_changes_nothing)
 TEST(the_record_does_not_exist_below_its_level)
 {
     uint8_t data[64];
-    struct record record = {.kind = RECORD_ORGANISER, .rules = LEVEL_ORGANISERS};
+    struct record record = {.kind = RECORD_ORGANISER, .level = LEVEL_ORGANISERS};
     const size_t bytes = record_bytes(&record);
     assert_int_equal(record_encode(&record, data, sizeof data), STATUS_OK);
     assert_int_equal(record_decode(&record, data, bytes), STATUS_OK);
@@ -287,7 +287,7 @@ TEST(a_hunt_of_the_largest_size_can_get_a_new_token)
 
 /* Replaces the state with its snapshot, read as one of this level. Returns the size, or 0 if the
  * snapshot is rejected. */
-static size_t restore_at(uint32_t rules)
+static size_t restore_at(uint32_t read_as)
 {
     static uint8_t chunk[SNAPSHOT_CHUNK_BYTES_MAX];
     struct group_base base = {
@@ -305,7 +305,7 @@ static size_t restore_at(uint32_t rules)
     for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
         struct snapshot_item item;
         assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
-        item.rules = rules;
+        item.level = read_as;
         status = system_restore_item(restore, &item);
         size += item.size;
     }
@@ -331,11 +331,11 @@ TEST(a_snapshot_has_the_organiser_and_is_otherwise_as_at_level_10)
 
 /* --- Photos ----------------------------------------------------------------------------------- */
 
-static void raise_to(uint32_t rules)
+static void raise_to(uint32_t higher)
 {
-    level = rules;
+    level = higher;
     (void)apply((struct record){.kind = RECORD_BARRIER});
-    assert_int_equal(system_state_level(replica), rules);
+    assert_int_equal(system_state_level(replica), level);
 }
 
 TEST(desks_end_with_each_change_of_the_token_from_their_level_on)

@@ -636,7 +636,7 @@ static enum status apply_level(struct system_state *state, uint32_t level,
     writer_init(&writer, body, sizeof body);
     left_out_encode(left_out, &writer);
     const struct record record = {
-        .kind = RECORD_LEVEL, .rules = level, .body = body, .body_bytes = writer.used};
+        .kind = RECORD_LEVEL, .level = level, .body = body, .body_bytes = writer.used};
     return apply(state, &record).status;
 }
 
@@ -729,7 +729,7 @@ static enum status apply_move(struct system_state *state, enum record_kind kind,
     writer_init(&writer, body, sizeof body);
     place_encode(group, what, &writer);
     const struct record record = {
-        .kind = kind, .rules = 3, .body = body, .body_bytes = writer.used};
+        .kind = kind, .level = 3, .body = body, .body_bytes = writer.used};
     return apply(state, &record).status;
 }
 
@@ -775,7 +775,7 @@ TEST(a_removed_member_can_begin_a_new_cluster)
     writer_init(&writer, body, sizeof body);
     member_state_encode(member.id, MEMBER_STATE_REMOVED, &writer);
     const struct record record = {
-        .kind = RECORD_MEMBER_STATE, .rules = 3, .body = body, .body_bytes = writer.used};
+        .kind = RECORD_MEMBER_STATE, .level = 3, .body = body, .body_bytes = writer.used};
     assert_int_equal(apply(system, &record).status, STATUS_OK);
     assert_true(system_state_left_out(system, member.id));
     system_recover_bootstrap(system, &settings, &member, 0);
@@ -799,7 +799,7 @@ TEST(where_browsers_find_a_member_is_known_and_in_the_snapshot)
     public_encode(&member, &writer);
     assert_true(writer_ok(&writer));
     struct record record = {
-        .kind = RECORD_JOIN, .rules = 4, .body = body, .body_bytes = writer.used - 1};
+        .kind = RECORD_JOIN, .level = 4, .body = body, .body_bytes = writer.used - 1};
     assert_int_equal(apply(system, &record).status, STATUS_INVALID);
     record.body_bytes++;
     assert_int_equal(apply(system, &record).status, STATUS_OK);
@@ -813,7 +813,7 @@ TEST(where_browsers_find_a_member_is_known_and_in_the_snapshot)
 TEST(the_newest_backup_is_known_and_in_the_snapshot)
 {
     struct system_state *system = founded(), *again;
-    struct record backup = {.kind = RECORD_BACKUP, .rules = 3, .epoch = 1000};
+    struct record backup = {.kind = RECORD_BACKUP, .level = 3, .epoch = 1000};
     assert_true(system_state_backed_up(system) == 0);
     assert_int_equal(apply(system, &backup).status, STATUS_OK);
     backup.epoch = 900; /* an older backup finished later */
@@ -830,7 +830,7 @@ static void command(struct system_state *system, enum record_kind kind, const ch
     const struct hunt *hunt = system_state_hunt(system, 0);
     const uint64_t epoch = settings.first_epoch + 10 * (uint64_t)hunt->newest;
     const struct record record = {.kind = kind,
-                                  .rules = RULES_NEWEST,
+                                  .level = LEVEL_NEWEST,
                                   .stamp = epoch_start(epoch - 1, settings.epoch_ms),
                                   .version = hunt->newest,
                                   .epoch = epoch,
@@ -882,7 +882,7 @@ TEST(a_hunts_pause_and_rollouts_are_in_the_snapshot_at_each_step)
                  {RECORD_PAUSE, ""},    {RECORD_RESUME, "\1"}, {RECORD_ACTIVATE, ""},
                  {RECORD_DELETE, ""},   {RECORD_ACTIVATE, ""}};
     struct system_state *system = founded();
-    assert_int_equal(apply_level(system, RULES_NEWEST, &(struct left_out){0}), STATUS_OK);
+    assert_int_equal(apply_level(system, LEVEL_NEWEST, &(struct left_out){0}), STATUS_OK);
     assert_int_equal(define(system, hunt_of("harbour", "a b")).status, STATUS_OK);
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         command(system, steps[i].kind, steps[i].body);
@@ -898,7 +898,7 @@ static enum status lapse(struct system_state *system, uint8_t pause, uint32_t ve
 {
     const uint8_t number[sizeof(uint32_t)] = {pause};
     const struct record record = {.kind = RECORD_LAPSE,
-                                  .rules = RULES_NEWEST,
+                                  .level = LEVEL_NEWEST,
                                   .version = version,
                                   .body = number,
                                   .body_bytes = sizeof number};
@@ -908,7 +908,7 @@ static enum status lapse(struct system_state *system, uint8_t pause, uint32_t ve
 TEST(a_lapse_ends_only_the_pause_that_it_names_and_only_under_the_newest_version)
 {
     struct system_state *system = founded();
-    assert_int_equal(apply_level(system, RULES_NEWEST, &(struct left_out){0}), STATUS_OK);
+    assert_int_equal(apply_level(system, LEVEL_NEWEST, &(struct left_out){0}), STATUS_OK);
     assert_int_equal(define(system, hunt_of("harbour", "a b")).status, STATUS_OK);
     command(system, RECORD_ACTIVATE, "");
     const struct hunt *hunt = system_state_hunt(system, 0);
@@ -953,7 +953,7 @@ static struct definition *hunt_with_starts(void)
 static void hash_start(struct system_state *system, uint32_t i)
 {
     const struct record record = {.kind = RECORD_HASH_START,
-                                  .rules = RULES_NEWEST,
+                                  .level = LEVEL_NEWEST,
                                   .player = route_starts_hashed_id(&starts[i].player)};
     assert_int_equal(apply(system, &record).status, STATUS_OK);
 }
@@ -977,7 +977,7 @@ static void assert_hashed_starts(const struct system_state *system, uint32_t has
 TEST(a_snapshot_in_progress_does_not_show_later_erasures_of_starts)
 {
     struct system_state *system = founded(), *again;
-    assert_int_equal(apply_level(system, RULES_NEWEST, &(struct left_out){0}), STATUS_OK);
+    assert_int_equal(apply_level(system, LEVEL_NEWEST, &(struct left_out){0}), STATUS_OK);
     define_and_activate(system, hunt_with_starts());
     define_and_activate(system, hunt_with_starts());
 
@@ -1001,7 +1001,7 @@ TEST(a_snapshot_in_progress_does_not_show_later_erasures_of_starts)
     system_state_free(system);
 }
 
-static enum status change_settings(struct system_state *system, uint32_t rules,
+static enum status change_settings(struct system_state *system, uint32_t level,
                                    const struct settings_change *change)
 {
     uint8_t body[SETTINGS_CHANGE_BYTES_MAX];
@@ -1009,7 +1009,7 @@ static enum status change_settings(struct system_state *system, uint32_t rules,
     writer_init(&writer, body, sizeof body);
     settings_change_encode(change, &writer);
     const struct record record = {
-        .kind = RECORD_SETTINGS, .rules = rules, .body = body, .body_bytes = writer.used};
+        .kind = RECORD_SETTINGS, .level = level, .body = body, .body_bytes = writer.used};
     return apply(system, &record).status;
 }
 
@@ -1053,13 +1053,13 @@ TEST(initial_settings_follow_the_founding_only_from_their_level)
     settings_change_encode(&(struct settings_change){SETTING_ROUND_TRIP, {.round_trip_ms = 80}},
                            &writer);
     struct record record = {.kind = RECORD_FOUND,
-                            .rules = LEVEL_SETTINGS - 1,
+                            .level = LEVEL_SETTINGS - 1,
                             .body = body,
                             .body_bytes = used + writer.used};
     struct system_state *system = system_state_new();
     assert_non_null(system);
     assert_int_equal(apply(system, &record).status, STATUS_INVALID);
-    record.rules = LEVEL_SETTINGS;
+    record.level = LEVEL_SETTINGS;
     assert_int_equal(apply(system, &record).status, STATUS_OK);
     assert_int_equal(system_state_live_settings(system)->round_trip_ms, 80);
     assert_int_equal(system_state_live_settings(system)->players_max, settings.players_max);

@@ -26,60 +26,60 @@ static const struct record samples[] = {
     {.kind = RECORD_ACTIVATE, .hunt = 2, .version = UINT32_MAX, .epoch = 1},
     {.kind = RECORD_CANCEL, .hunt = 2, .version = 1},
     {.kind = RECORD_MEMBER, .body = body, .body_bytes = 1},
-    {.kind = RECORD_CLOSE, .rules = 2, .stamp = 79, .epoch = 179000001},
-    {.kind = RECORD_LEVEL, .rules = 2, .body = body, .body_bytes = 2},
+    {.kind = RECORD_CLOSE, .level = 2, .stamp = 79, .epoch = 179000001},
+    {.kind = RECORD_LEVEL, .level = 2, .body = body, .body_bytes = 2},
     {.kind = RECORD_NAME,
-     .rules = 3,
+     .level = 3,
      .hunt = 5,
      .player = {{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16}},
      .body = body,
      .body_bytes = 4},
-    {.kind = RECORD_ERASE, .rules = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 1},
-    {.kind = RECORD_BAN, .rules = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 3},
-    {.kind = RECORD_ADJUST, .rules = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 5},
-    {.kind = RECORD_VOID, .rules = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
-    {.kind = RECORD_PAUSED, .rules = 3, .hunt = 6, .version = 2, .body = body, .body_bytes = 8},
-    {.kind = RECORD_PAUSE, .rules = 3, .hunt = 6, .body = body, .body_bytes = 2},
-    {.kind = RECORD_RESUME, .rules = 3, .hunt = 6, .body = body, .body_bytes = 1},
-    {.kind = RECORD_MESSAGE, .rules = 3, .hunt = 6},
-    {.kind = RECORD_DELETE, .rules = 3, .hunt = 63},
-    {.kind = RECORD_FREE, .rules = 3, .hunt = 63},
-    {.kind = RECORD_BACKUP, .rules = 3, .stamp = 80, .epoch = 179000002},
-    {.kind = RECORD_ENTER, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
-    {.kind = RECORD_OWN_ENTER, .rules = 12, .player = {{9}}, .body = body, .body_bytes = 4},
-    {.kind = RECORD_RENEW, .rules = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 2},
-    {.kind = RECORD_SECRET, .rules = 4, .body = body, .body_bytes = 7},
-    {.kind = RECORD_JOIN_QUOTA, .rules = 4, .hunt = 6, .body = body, .body_bytes = 8},
+    {.kind = RECORD_ERASE, .level = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 1},
+    {.kind = RECORD_BAN, .level = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 3},
+    {.kind = RECORD_ADJUST, .level = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 5},
+    {.kind = RECORD_VOID, .level = 3, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
+    {.kind = RECORD_PAUSED, .level = 3, .hunt = 6, .version = 2, .body = body, .body_bytes = 8},
+    {.kind = RECORD_PAUSE, .level = 3, .hunt = 6, .body = body, .body_bytes = 2},
+    {.kind = RECORD_RESUME, .level = 3, .hunt = 6, .body = body, .body_bytes = 1},
+    {.kind = RECORD_MESSAGE, .level = 3, .hunt = 6},
+    {.kind = RECORD_DELETE, .level = 3, .hunt = 63},
+    {.kind = RECORD_FREE, .level = 3, .hunt = 63},
+    {.kind = RECORD_BACKUP, .level = 3, .stamp = 80, .epoch = 179000002},
+    {.kind = RECORD_ENTER, .level = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 4},
+    {.kind = RECORD_OWN_ENTER, .level = 12, .player = {{9}}, .body = body, .body_bytes = 4},
+    {.kind = RECORD_RENEW, .level = 4, .hunt = 5, .player = {{9}}, .body = body, .body_bytes = 2},
+    {.kind = RECORD_SECRET, .level = 4, .body = body, .body_bytes = 7},
+    {.kind = RECORD_JOIN_QUOTA, .level = 4, .hunt = 6, .body = body, .body_bytes = 8},
     {.kind = RECORD_OWN_NAME,
-     .rules = 7,
+     .level = 7,
      .hunt = 5,
      .player = {{9}},
      .body = body,
      .body_bytes = 4},
     {.kind = RECORD_BAN_JOINED,
-     .rules = 7,
+     .level = 7,
      .hunt = 5,
      .player = {{9}},
      .body = body,
      .body_bytes = 9},
-    {.kind = RECORD_JOIN_COUNTS, .rules = 7, .hunt = 6, .body = body, .body_bytes = 11},
-    {.kind = RECORD_CAPACITY, .rules = 9, .body = body, .body_bytes = 4},
-    {.kind = RECORD_ORGANISER, .rules = 11, .hunt = 6, .body = body, .body_bytes = 5},
+    {.kind = RECORD_JOIN_COUNTS, .level = 7, .hunt = 6, .body = body, .body_bytes = 11},
+    {.kind = RECORD_CAPACITY, .level = 9, .body = body, .body_bytes = 4},
+    {.kind = RECORD_ORGANISER, .level = 11, .hunt = 6, .body = body, .body_bytes = 5},
     {.kind = RECORD_VERSION,
-     .rules = 12,
+     .level = 12,
      .hunt = 6,
      .version = 7,
      .epoch = 8,
      .body = body,
      .body_bytes = 5},
-    {.kind = RECORD_DROP, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
-    {.kind = RECORD_AMEND, .rules = 12, .hunt = 6, .body = body, .body_bytes = 5},
-    {.kind = RECORD_HASH_START, .rules = 12, .hunt = 6, .player = {{1, 2, 3}}},
-    {.kind = RECORD_RERUN, .rules = 12, .hunt = 6, .epoch = 8, .body = body, .body_bytes = 1},
-    {.kind = RECORD_CONFIRM, .rules = 12, .hunt = 6, .version = 7, .epoch = 8},
-    {.kind = RECORD_LAPSE, .rules = 14, .hunt = 6, .version = 7, .body = body, .body_bytes = 4},
-    {.kind = RECORD_END_DESKS, .rules = 14, .hunt = 6},
-    {.kind = RECORD_VOTER, .rules = 14, .body = body, .body_bytes = 4},
+    {.kind = RECORD_DROP, .level = 12, .hunt = 6, .version = 7, .epoch = 8},
+    {.kind = RECORD_AMEND, .level = 12, .hunt = 6, .body = body, .body_bytes = 5},
+    {.kind = RECORD_HASH_START, .level = 12, .hunt = 6, .player = {{1, 2, 3}}},
+    {.kind = RECORD_RERUN, .level = 12, .hunt = 6, .epoch = 8, .body = body, .body_bytes = 1},
+    {.kind = RECORD_CONFIRM, .level = 12, .hunt = 6, .version = 7, .epoch = 8},
+    {.kind = RECORD_LAPSE, .level = 14, .hunt = 6, .version = 7, .body = body, .body_bytes = 4},
+    {.kind = RECORD_END_DESKS, .level = 14, .hunt = 6},
+    {.kind = RECORD_VOTER, .level = 14, .body = body, .body_bytes = 4},
 };
 
 #define SAMPLES (sizeof samples / sizeof samples[0])
@@ -87,7 +87,7 @@ static const struct record samples[] = {
 static void assert_same(const struct record *a, const struct record *b)
 {
     assert_int_equal(a->kind, b->kind);
-    assert_int_equal(a->rules != 0 ? a->rules : RULES_FIRST, b->rules);
+    assert_int_equal(a->level != 0 ? a->level : LEVEL_FIRST, b->level);
     assert_int_equal(a->stamp, b->stamp);
     assert_int_equal(a->uncertainty_us, b->uncertainty_us);
     assert_int_equal(a->count, b->count);
@@ -176,7 +176,7 @@ TEST(a_record_of_version_1_has_the_bytes_it_always_had)
 
 TEST(only_a_version_that_is_known_is_read)
 {
-    const struct record level = {.kind = RECORD_LEVEL, .rules = 2, .body = body, .body_bytes = 2};
+    const struct record level = {.kind = RECORD_LEVEL, .level = 2, .body = body, .body_bytes = 2};
     uint8_t data[32];
     const size_t bytes = record_bytes(&level);
     assert_int_equal(record_encode(&level, data, bytes), STATUS_OK);
@@ -185,7 +185,7 @@ TEST(only_a_version_that_is_known_is_read)
     assert_int_equal(record_decode(&read, data, bytes), STATUS_INVALID);
     data[0] = 0;
     assert_int_equal(record_decode(&read, data, bytes), STATUS_INVALID);
-    data[0] = RULES_NEWEST + 1;
+    data[0] = LEVEL_NEWEST + 1;
     assert_int_equal(record_decode(&read, data, bytes), STATUS_INVALID);
     data[0] = 2;
     assert_int_equal(record_decode(&read, data, bytes), STATUS_OK);
@@ -200,7 +200,7 @@ TEST(the_kinds_of_level_7_are_rejected_below_it)
     for (size_t i = 0; i < SAMPLES; i++) {
         uint8_t data[128];
         struct record read;
-        if (samples[i].rules != 7)
+        if (samples[i].level != 7)
             continue;
         assert_int_equal(record_encode(&samples[i], data, sizeof data), STATUS_OK);
         data[0] = 6;
@@ -214,9 +214,9 @@ TEST(an_unban_carries_its_quota_only_from_level_7)
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&unban, data, &record);
-    record.rules = 6;
+    record.level = 6;
     assert_false(correction_read(&read, &record));
-    record.rules = 7;
+    record.level = 7;
     assert_true(correction_read(&read, &record));
     assert_true(read.limited);
     assert_int_equal(read.places, 12);
@@ -234,9 +234,9 @@ TEST(only_a_plain_grant_carries_award_and_only_from_level_14)
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&gift, data, &record);
-    record.rules = LEVEL_GIFTS - 1;
+    record.level = LEVEL_GIFTS - 1;
     assert_false(correction_read(&read, &record));
-    record.rules = correction_level(&gift);
+    record.level = correction_level(&gift);
     assert_true(correction_read(&read, &record));
     assert_true(read.award);
     invalid[0].skip = true;
@@ -244,7 +244,7 @@ TEST(only_a_plain_grant_carries_award_and_only_from_level_14)
     invalid[2].kind = CORRECTION_BAN;
     for (size_t i = 0; i < 3; i++) {
         correction_write(&invalid[i], data, &record);
-        record.rules = LEVEL_GIFTS;
+        record.level = LEVEL_GIFTS;
         assert_false(correction_read(&read, &record));
     }
 }
@@ -255,9 +255,9 @@ TEST(a_grant_carries_as_of_only_from_level_13)
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&grant, data, &record);
-    record.rules = LEVEL_AS_OF - 1;
+    record.level = LEVEL_AS_OF - 1;
     assert_false(correction_read(&read, &record));
-    record.rules = LEVEL_AS_OF;
+    record.level = LEVEL_AS_OF;
     assert_true(correction_read(&read, &record));
     assert_int_equal(read.as_of, 1);
     data[0] = 1; /* skip */
@@ -272,9 +272,9 @@ TEST(a_correction_carries_its_role_only_from_level_12)
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&unban, data, &record);
-    record.rules = LEVEL_ROLES - 1;
+    record.level = LEVEL_ROLES - 1;
     assert_false(correction_read(&read, &record));
-    record.rules = LEVEL_ROLES;
+    record.level = LEVEL_ROLES;
     assert_true(correction_read(&read, &record));
     assert_int_equal(read.kind, CORRECTION_UNBAN);
     assert_int_equal(read.reason.role, AUTHOR_ORGANISER);
@@ -293,9 +293,9 @@ TEST(a_reason_is_shown_only_from_level_14_and_never_for_a_ban_or_a_withdrawal)
         struct record record;
         correction_write(&sent, data, &record);
         assert_int_equal(correction_level(&sent), 14);
-        record.rules = 13;
+        record.level = 13;
         assert_false(correction_read(&read, &record));
-        record.rules = 14;
+        record.level = 14;
         assert_int_equal(correction_read(&read, &record), allowed);
         assert_true(!allowed || (read.reason.shown && read.reason.role == AUTHOR_ORGANISER));
     }

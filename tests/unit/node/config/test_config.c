@@ -99,7 +99,7 @@ TEST(omitted_keys_have_their_defaults)
     assert_int_equal(config.cluster.epoch_ms, 10000);
     assert_int_equal(config.cluster.replace_after_ms, 30000);
     assert_int_equal(config.cluster.players_max, 1000000);
-    assert_int_equal(config.cluster.level, RULES_NEWEST);
+    assert_int_equal(config.cluster.level, LEVEL_NEWEST);
     assert_int_equal(config.limits.body_bytes, 1048576);
     assert_int_equal(config.limits.header_bytes, 16384);
     assert_int_equal(config.limits.request_ms, 10000);

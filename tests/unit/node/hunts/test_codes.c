@@ -256,7 +256,7 @@ TEST(a_treasure_has_a_code_a_place_or_both)
     assert_int_equal(treasures[1].radius, 5);
     assert_false(code_given(&treasures[2].code));
     assert_int_equal(notes.count, 0);
-    assert_int_equal(definition_rules(definition), 4);
+    assert_int_equal(definition_level(definition), 4);
     hunt_faults_fini(&notes);
     definition_free(definition);
 }

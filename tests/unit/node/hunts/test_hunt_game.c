@@ -82,7 +82,7 @@ TEST(defaults_and_empty_texts_need_no_new_level)
         CARD
         "  title: ' '\n  question: ''\n  answers: ~\n  picture: null\n"
         "look: {teams: false, welcome: ''}\nmap: {tiles: false}\njoin: {code: A, rename: true}");
-    assert_int_equal(definition_rules(hunt), LEVEL_TOKENS);
+    assert_int_equal(definition_level(hunt), LEVEL_TOKENS);
     definition_free(hunt);
 }
 

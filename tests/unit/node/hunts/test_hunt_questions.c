@@ -232,7 +232,7 @@ TEST(each_key_alone_needs_level_12_and_is_named_in_the_error)
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct definition *hunt = read_good(cases[i][0]);
-        assert_int_equal(definition_rules(hunt), 12);
+        assert_int_equal(definition_level(hunt), 12);
         assert_string_equal(definition_feature(hunt).what, cases[i][1]);
         definition_free(hunt);
     }
@@ -244,6 +244,6 @@ TEST(defaults_that_are_spelled_out_need_no_newer_level)
         read_good(NUMBER "  match: text\n  tolerance: 0\n  choices: []\n  tips: []\n"
                          "  skip: false\n  after: ''\n  voucher: false\nlobby: "
                          "false\nkeep_answers: false\nretired: []");
-    assert_int_equal(definition_rules(hunt), LEVEL_ANSWERS);
+    assert_int_equal(definition_level(hunt), LEVEL_ANSWERS);
     definition_free(hunt);
 }

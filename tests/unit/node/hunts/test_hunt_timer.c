@@ -22,7 +22,7 @@ static uint32_t level_of(const char *text)
     char *before = print(definition), *after = print(decoded);
     assert_string_equal(before, after);
     const struct hunt_key *display = hunt_display_above(decoded, LEVEL_PHOTOS);
-    const uint32_t level = display != NULL ? display->level : definition_rules(decoded);
+    const uint32_t level = display != NULL ? display->level : definition_level(decoded);
     free(before);
     free(after);
     free(data);

@@ -57,7 +57,7 @@ static inline struct player_id game_player(unsigned number)
 
 static inline const struct range_applied *game_apply(unsigned range, struct record record)
 {
-    record.rules = RULES_NEWEST;
+    record.level = LEVEL_NEWEST;
     record.stamp = hlc_from_us((uint64_t)game.now_ms * 1000);
     const struct range_applied *applied =
         range_fixture_apply(&game.ranges[range % GAME_RANGES], &record);
@@ -268,7 +268,7 @@ static inline const struct player_page *game_page(unsigned player)
     const struct range_state *state = game.ranges[player % GAME_RANGES].state;
     const struct player_id id = game_player(player);
     const struct moment moment = {.hlc = hlc_from_us((uint64_t)game.now_ms * 1000),
-                                  .rules = RULES_NEWEST,
+                                  .level = LEVEL_NEWEST,
                                   .paused = range_state_paused(state),
                                   .paused_at_ms = range_state_paused_at_ms(state, 0)};
     engine_player(game_engine(player), 0, &id, &moment, &page);

@@ -490,8 +490,8 @@ TEST(an_excluded_node_leaves_the_markers_alone)
     receive_message(PEER, &(struct message){.kind = MESSAGE_LEVEL,
                                             .level = {.node = PEER,
                                                       .boot = PEER_BOOT,
-                                                      .known = RULES_NEWEST,
-                                                      .marked = RULES_NEWEST,
+                                                      .known = LEVEL_NEWEST,
+                                                      .marked = LEVEL_NEWEST,
                                                       .left_out = true,
                                                       .command = &none}});
     start(stage_no_text);

@@ -38,7 +38,7 @@ struct lab {
 static void add(struct lab *lab, uint32_t range, uint64_t us, struct record *record)
 {
     record->stamp = hlc_from_us(START_US + us);
-    record->rules = RULES_NEWEST;
+    record->level = LEVEL_NEWEST;
     memory_log_add(&lab->logs[range], record);
 }
 

@@ -79,8 +79,8 @@ static inline void receive_level(uint64_t id)
     receive_message(id, &(struct message){.kind = MESSAGE_LEVEL,
                                           .level = {.node = id,
                                                     .boot = PEER_BOOT,
-                                                    .known = RULES_NEWEST,
-                                                    .marked = RULES_NEWEST,
+                                                    .known = LEVEL_NEWEST,
+                                                    .marked = LEVEL_NEWEST,
                                                     .command = &none}});
 }
 

@@ -114,7 +114,7 @@ static inline int open_stage(void **state)
 /* The cluster is founded at level 1. */
 static inline int open_first_level_stage(void **state)
 {
-    stage_level = RULES_FIRST;
+    stage_level = LEVEL_FIRST;
     const int status = open_stage(state);
     stage_level = 0;
     return status;

@@ -224,7 +224,7 @@ TEST(only_the_newest_corrections_are_listed)
 
 static int open_first_level(void **state)
 {
-    stage_level = stage_level_known = RULES_FIRST;
+    stage_level = stage_level_known = LEVEL_FIRST;
     const int status = open_harbour(state);
     stage_level = stage_level_known = 0;
     return status;

@@ -373,7 +373,7 @@ TEST(an_outdated_peer_gets_no_request)
                                          .level = {.node = OTHER_NODE,
                                                    .boot = BOOT,
                                                    .known = LEVEL_PEERS_MIN - 1,
-                                                   .marked = RULES_FIRST,
+                                                   .marked = LEVEL_FIRST,
                                                    .command = &none}});
     end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");

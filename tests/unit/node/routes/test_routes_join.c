@@ -517,7 +517,7 @@ TEST_WITH(a_token_lasts_through_an_upgrade_but_not_into_a_hunt_created_at_level_
         put_hunt(stage, path, text);
         assert_status(200);
     }
-    assert_int_equal(cluster_level(stage->node.cluster), RULES_NEWEST);
+    assert_int_equal(cluster_level(stage->node.cluster), LEVEL_NEWEST);
     play_harbour(stage, "title: Edited\n" JOINED);
     claim(stage, first.headers, first.player, 1, 0);
     assert_true(body_has("found"));

@@ -244,7 +244,7 @@ TEST_WITH(what_older_nodes_do_not_know_waits_for_the_level, open_first_level_sta
     assert_problem(501, "not_supported", "timing");
     json_t *root = parsed();
     assert_int_equal(json_integer_value(json_object_get(json_object_get(root, "level"), "level")),
-                     RULES_FIRST);
+                     LEVEL_FIRST);
     json_decref(root);
     /* Together with other errors, it is listed as one of them. */
     put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(-1));

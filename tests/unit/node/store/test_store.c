@@ -592,12 +592,12 @@ static void *purge_repeatedly(void *context)
 TEST(writes_during_purges_are_all_recovered)
 {
     struct fixture *fixture = *state;
-    fixture->settings.level = RULES_NEWEST;
+    fixture->settings.level = LEVEL_NEWEST;
     fixture_reopen(fixture);
     store_put_meta(fixture->store, STORE_BOOT_NAME, "1", 1);
     store_hard_state(fixture->store, 1, 1, 1, 11);
     submit_and_wait(fixture, 1);
-    assert_int_equal(store_put_level(fixture->store, RULES_NEWEST), STATUS_OK);
+    assert_int_equal(store_put_level(fixture->store, LEVEL_NEWEST), STATUS_OK);
     struct purger purger = {.store = fixture->store};
     pthread_t thread;
     uint64_t last = 0;

@@ -645,7 +645,7 @@ TEST(the_rise_dates_the_treasures_of_earlier_versions)
     const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
     upgrade();
     sim_run(sim, 6000);
-    assert_int_equal(RULES_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
+    assert_int_equal(LEVEL_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
     assert_int_equal(STATUS_OK, publish(play_hunt(2), false)->status);
     assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
 }
@@ -656,9 +656,9 @@ TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget)
     upgrade();
     cut_a_leader_off_from_the_system();
     sim_run(sim, 6000);
-    assert_int_equal(RULES_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
+    assert_int_equal(LEVEL_NEWEST, cluster_level(core(sim_leader(sim, GROUP_SYSTEM))));
     award_behind_the_late_range();
-    assert_true(range_state_rules(leading(late_range)) < LEVEL_VERSIONS);
+    assert_true(range_state_level(leading(late_range)) < LEVEL_VERSIONS);
     let_the_leader_hear();
     assert_that_the_late_range_awards_the_last_prize();
 }

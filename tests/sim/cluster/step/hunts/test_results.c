@@ -150,7 +150,7 @@ TEST(a_range_that_has_not_risen_settles_no_table_that_it_would_forget)
     cut_a_leader_off_from_the_system();
     SIM_AWAIT(sim, has_risen(), 10000);
     sim_run(sim, 3 * EPOCH_MS);
-    assert_true(range_state_rules(leading(late_range)) < LEVEL_SUPPLY_TABLES);
+    assert_true(range_state_level(leading(late_range)) < LEVEL_SUPPLY_TABLES);
     const uint64_t log_end = play_log_end(&play, late_node, late_range);
     claim_prize(late_range, 1, 1);
     claim_prize(prompt_range, 2, 1);

@@ -12,8 +12,8 @@
 #define WAIT_MS  3000
 
 /* The levels of the previous release and of this one. */
-#define OLD (RULES_NEWEST - 1)
-#define NEW RULES_NEWEST
+#define OLD (LEVEL_NEWEST - 1)
+#define NEW LEVEL_NEWEST
 
 /* A few entries. */
 #define SNAPSHOT_BYTES 2000
@@ -111,17 +111,17 @@ TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
         assert_int_equal(play.sim.nodes[node].disk.level, OLD);
         assert_int_equal(view_of(&play, node).waits, LEVEL_WAITS_FOR_REST);
     }
-    run_until_level(&play, RULES_NEWEST);
+    run_until_level(&play, LEVEL_NEWEST);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_int_equal(play.sim.nodes[node].disk.level, RULES_NEWEST);
+        assert_int_equal(play.sim.nodes[node].disk.level, LEVEL_NEWEST);
 
     /* From now on the ranges' logs say so, and the same log gives the same state. */
     play_on(&play);
     play_run_to_epoch(&play, sim_epoch(&play.sim) + 2);
     play_assert_replicas_agree(&play);
     for (uint32_t range = 0; range < RANGES; range++)
-        assert_int_equal(range_state_rules(cluster_range_state(play.sim.nodes[1].core, range)),
-                         RULES_NEWEST);
+        assert_int_equal(range_state_level(cluster_range_state(play.sim.nodes[1].core, range)),
+                         LEVEL_NEWEST);
     for (uint32_t node = 0; node < NODES; node++)
         run_program(&play, node, 0);
     play_on(&play);
@@ -170,7 +170,7 @@ static void restart_from_snapshots(struct play *play)
 TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
 {
     struct play play;
-    begin_at(&play, RULES_FIRST);
+    begin_at(&play, LEVEL_FIRST);
     play.sim.snapshot_bytes = SNAPSHOT_BYTES;
     sim_upgrade_all(&play.sim);
     assert_int_equal(play_now(&play, 0, FRIEND, PLAY_OWN).outcome, OUTCOME_FOUND);
@@ -355,7 +355,7 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
     while (sim_leader(&play.sim, range) != leader)
         assert_true(++range < RANGES);
     SIM_AWAIT(&play.sim,
-              range_state_rules(cluster_range_state(play.sim.nodes[behind].core, range)) > OLD,
+              range_state_level(cluster_range_state(play.sim.nodes[behind].core, range)) > OLD,
               2 * EPOCH_MS);
 
     sim_off(&play.sim, leader);
@@ -436,7 +436,7 @@ TEST(a_new_node_must_know_the_level)
     struct sim sim;
     sim_init_alone(&sim, 3, 3, 1, EPOCH_MS);
     sim_settle(&sim);
-    assert_int_equal(cluster_level(sim.nodes[0].core), RULES_NEWEST);
+    assert_int_equal(cluster_level(sim.nodes[0].core), LEVEL_NEWEST);
     sim.nodes[1].knows = 1;
     sim_join(&sim, 1, 0);
     sim_run(&sim, 5000);
@@ -446,8 +446,8 @@ TEST(a_new_node_must_know_the_level)
     sim_join(&sim, 2, 0);
     sim_run(&sim, 2000);
     assert_int_equal(system_state_members(cluster_system(sim.nodes[0].core)), 2);
-    assert_int_equal(cluster_level(sim.nodes[2].core), RULES_NEWEST);
-    assert_int_equal(sim.nodes[2].disk.level, RULES_NEWEST);
+    assert_int_equal(cluster_level(sim.nodes[2].core), LEVEL_NEWEST);
+    assert_int_equal(sim.nodes[2].disk.level, LEVEL_NEWEST);
     sim_fini(&sim);
 }
 
@@ -534,7 +534,7 @@ static bool is_left_out(const struct play *play, uint32_t node)
 /* All nodes are upgraded, and the level would not rise by itself within a test. */
 static void begin_upgraded(struct play *play)
 {
-    begin_at(play, RULES_FIRST);
+    begin_at(play, LEVEL_FIRST);
     play->sim.level_wait_ms = 100 * WAIT_MS;
     sim_upgrade_all(&play->sim);
     sim_run(&play->sim, 1100);
@@ -545,7 +545,7 @@ TEST(one_command_raises_the_level_as_far_as_all_nodes_support)
     struct play play;
     begin_upgraded(&play);
     command(&play, 1, &(struct level_command){.mode = LEVEL_RAISE, .level = 2});
-    run_until_level(&play, RULES_NEWEST);
+    run_until_level(&play, LEVEL_NEWEST);
     play_on(&play);
     play_fini(&play);
 }
@@ -632,10 +632,10 @@ static void restart_as(struct play *play, uint32_t node, uint32_t knows)
 
 TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
 {
-    const uint32_t programs[] = {RULES_FIRST, LEVEL_WAL_PREALLOCATION, OUTDATED};
+    const uint32_t programs[] = {LEVEL_FIRST, LEVEL_WAL_PREALLOCATION, OUTDATED};
     for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
         struct play play;
-        begin_held(&play, RULES_FIRST, programs[i]);
+        begin_held(&play, LEVEL_FIRST, programs[i]);
         restart_as(&play, 2, 0);
         const uint64_t before = applied(&play, 2);
         play_on(&play);
@@ -653,7 +653,7 @@ TEST(a_node_among_outdated_peers_says_what_to_do_and_can_go_back)
 TEST(an_outdated_member_gets_no_entries_and_holds_back_every_level)
 {
     struct play play;
-    begin_held(&play, RULES_FIRST, NEW);
+    begin_held(&play, LEVEL_FIRST, NEW);
     restart_as(&play, 2, OUTDATED);
     assert_advises(play.sim.warning);
     const uint64_t before = applied(&play, 2);
@@ -673,9 +673,9 @@ TEST(an_outdated_member_gets_no_entries_and_holds_back_every_level)
 TEST(the_previous_release_is_upgraded_node_by_node_at_the_first_level)
 {
     struct play play;
-    begin_held(&play, RULES_FIRST, OLD);
+    begin_held(&play, LEVEL_FIRST, OLD);
     upgrade_all(&play);
-    assert_int_equal(level_of(&play, 0), RULES_FIRST);
+    assert_int_equal(level_of(&play, 0), LEVEL_FIRST);
     assert_null(strstr(play.sim.warning, "is not listened to"));
     play_fini(&play);
 }
@@ -749,7 +749,7 @@ static void hear_stranger(struct sim *sim, uint64_t id)
     const struct level_command none = {0};
     const struct message message = {
         .kind = MESSAGE_LEVEL,
-        .level = {.node = id, .boot = 1, .known = RULES_NEWEST, .marked = 1, .command = &none}};
+        .level = {.node = id, .boot = 1, .known = LEVEL_NEWEST, .marked = 1, .command = &none}};
     sim_event(sim, 0,
               &(struct cluster_event){.kind = EVENT_MESSAGE,
                                       .received = {.node = id, .boot = 1, .message = &message}});
@@ -765,11 +765,11 @@ TEST(a_full_table_of_peers_keeps_the_members_and_the_latest_joiners)
         hear_stranger(&play.sim, id);
         sim_run(&play.sim, 1);
         for (uint32_t node = 1; node < NODES; node++)
-            assert_int_equal(level_shared(core, play.sim.members[node].id), RULES_NEWEST);
+            assert_int_equal(level_shared(core, play.sim.members[node].id), LEVEL_NEWEST);
     }
-    assert_int_equal(level_shared(core, first), RULES_FIRST);
+    assert_int_equal(level_shared(core, first), LEVEL_FIRST);
     for (uint64_t id = end - NODES_MAX; id < end; id++)
-        assert_int_equal(level_shared(core, id), RULES_NEWEST);
+        assert_int_equal(level_shared(core, id), LEVEL_NEWEST);
     play_on(&play);
     play_fini(&play);
 }

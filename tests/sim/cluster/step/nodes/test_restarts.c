@@ -718,7 +718,7 @@ static void forge_system_record(uint32_t node, enum record_kind kind, const uint
                                 size_t bytes)
 {
     const struct record record = {.kind = kind,
-                                  .rules = RULES_NEWEST,
+                                  .level = LEVEL_NEWEST,
                                   .stamp = hlc_from_us(SIM_START_US + sim->now_us),
                                   .body = body,
                                   .body_bytes = (uint32_t)bytes};

@@ -212,7 +212,7 @@ TEST(half_of_the_voters_confirm_no_read)
 
 TEST(half_of_the_voters_confirm_no_read_at_the_first_level)
 {
-    assert_one_of_two_voters_is_no_quorum(RULES_FIRST);
+    assert_one_of_two_voters_is_no_quorum(LEVEL_FIRST);
 }
 
 TEST(a_deposed_leader_is_not_misled_by_delayed_replies)
