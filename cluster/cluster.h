@@ -13,8 +13,9 @@
  * EVENT_RESTORE_SNAPSHOT (its snapshot's chunks, if any) and EVENT_RESTORE (hard state and entries,
  * in order), and finally EVENT_START.
  *
- * A request's `token` is the caller's id for it, echoed in the reply effect (such as EFFECT_DEFINED
- * or EFFECT_QUERIED). A node's `boot` counts its starts, and so identifies one run of it. */
+ * A request's `request_id` is the caller's id for it, echoed in the reply effect (such as
+ * EFFECT_DEFINED or EFFECT_QUERIED). A node's `boot` counts its starts, and so identifies one run
+ * of it. */
 #ifndef CAIRN_CLUSTER_CLUSTER_H
 #define CAIRN_CLUSTER_CLUSTER_H
 
@@ -139,7 +140,7 @@ struct restored_chunk {
  * CONFLICT (only a dead member can be removed); or FULL (fewer nodes than the replication factor
  * would remain, or the removal would leave ranges without a quorum). */
 struct member_command {
-    uint64_t token;
+    uint64_t request_id;
     uint64_t node;
     enum member_state member_state; /* FULL, DRAINING or REMOVED */
     bool forced;                    /* DRAINING: with too few nodes, move only the leaders */
@@ -149,13 +150,13 @@ struct member_command {
  * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); or INVALID (it would lower
  * `players_max`, or a value is above its limit). */
 struct settings_command {
-    uint64_t token;
+    uint64_t request_id;
     struct settings_change change;
 };
 
 /* A new version of a hunt, handled by the system group's leader. The reply is DEFINED. */
 struct define_command {
-    uint64_t token;
+    uint64_t request_id;
     const struct definition *definition; /* borrowed; numbers not yet assigned */
     bool allow_missing; /* go ahead although ranges are lost, if the level permits */
     bool by_organiser;  /* as in hunt_command */
@@ -185,7 +186,7 @@ enum hunt_command_kind {
 };
 
 struct hunt_command {
-    uint64_t token;
+    uint64_t request_id;
     enum hunt_command_kind kind;
     uint16_t hunt;
     bool extends;        /* RESUME: shift the hunt's times by the length of the pause */
@@ -204,7 +205,7 @@ struct cluster_event {
     uint64_t write; /* PERSISTED: the store's last durable write number; 0: unknown */
     union {
         struct {
-            uint64_t token; /* echoed in the reply to each action */
+            uint64_t request_id; /* echoed in the reply to each action */
             const struct action *list;
             uint32_t count;
         } actions;
@@ -227,8 +228,8 @@ struct cluster_event {
         } log_read;
         struct query query;
         struct {
-            uint64_t token; /* the reply is QUERIED: OK with `corrected`, NOT_LEADER, or UNSUPPORTED
-                               if the level is too low */
+            uint64_t request_id; /* the reply is QUERIED: OK with `corrected`, NOT_LEADER, or
+                               UNSUPPORTED if the level is too low */
             const struct correction *correction;
         } correct;
         struct define_command define;
@@ -242,12 +243,12 @@ struct cluster_event {
         uint64_t purge_epoch; /* BACKUP: it is waiting for the removals through this epoch to be
                                  purged; 0: it is not */
         struct {
-            uint64_t token;
+            uint64_t request_id;
             uint64_t epoch; /* the last epoch in the backup */
         } backed_up; /* the reply is DEFINED: OK, NOT_LEADER, UNSUPPORTED (the level is too low) or
                         INVALID (the epoch has not ended) */
         struct {
-            uint64_t token;
+            uint64_t request_id;
             const struct player_command *what; /* valid only during the step */
         } command; /* the reply is QUERIED: OK with `done`, NOT_LEADER (outcome unknown),
                       UNSUPPORTED (the level is too low) or FULL (too many pending) */

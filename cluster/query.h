@@ -1,6 +1,7 @@
 /* cluster/query.h -- Read requests to the core (EVENT_QUERY) and their replies (EFFECT_QUERIED),
- * valid until the end of the turn. `token` is the caller's request id; `hunt` and `treasure` are
- * numbers, the compact form of their ids. A reply fills the union member for its query's kind. */
+ * valid until the end of the turn. `request_id` is the caller's request id; `hunt` and `treasure`
+ * are numbers, the compact form of their ids. A reply fills the union member for its query's kind.
+ */
 #ifndef CAIRN_CLUSTER_QUERY_H
 #define CAIRN_CLUSTER_QUERY_H
 
@@ -63,7 +64,7 @@ struct event_positions {
 
 struct query {
     enum query_kind kind;
-    uint64_t token;
+    uint64_t request_id;
     uint16_t hunt;
     struct player_id player;
     uint16_t generation; /* PLAYER, RECEIPT: of the request's player token; 0: none */

@@ -273,7 +273,7 @@ static void record_action(struct engine *engine, struct player *player,
 {
     const struct verdict *verdict = &judgement->verdict;
     players_touch(&engine->players, player);
-    if (verdict->took_token) {
+    if (verdict->spent_allowance) {
         player->has_bucket = true;
         player->bucket = verdict->bucket;
     }

@@ -80,21 +80,21 @@ static bool take_token(const struct trial *trial, uint64_t now_us, struct bucket
 {
     const struct definition *definition = trial->hunt->definition;
     const struct player *player = trial->player;
-    const uint64_t token = UINT64_C(1000) * definition->rate_per_ms;
-    const uint64_t full = token * definition->rate_claims;
+    const uint64_t request_id = UINT64_C(1000) * definition->rate_per_ms;
+    const uint64_t full = request_id * definition->rate_claims;
     uint64_t units = full;
     if (player->has_bucket) {
         /* Any bucket is full after per_ms; before that, the product cannot overflow. */
         const uint64_t passed = passed_us(now_us, player->bucket.at_us);
-        const uint64_t brought = passed < token ? passed * definition->rate_claims : full;
+        const uint64_t brought = passed < request_id ? passed * definition->rate_claims : full;
         units = player->bucket.units < full ? player->bucket.units + brought : full;
         units = units < full ? units : full;
     }
-    if (units < token)
+    if (units < request_id)
         return false;
     const bool later = !player->has_bucket || now_us > player->bucket.at_us;
     *ret_bucket = (struct bucket){
-        .units = units - token,
+        .units = units - request_id,
         .at_us = later ? now_us : player->bucket.at_us,
     };
     return true;
@@ -727,8 +727,9 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
     if (ret_verdict->outcome != OUTCOME_NONE)
         return;
     if (definition->rate_claims > 0) {
-        ret_verdict->took_token = take_token(trial, ret_verdict->pace_us, &ret_verdict->bucket);
-        if (!ret_verdict->took_token) {
+        ret_verdict->spent_allowance =
+            take_token(trial, ret_verdict->pace_us, &ret_verdict->bucket);
+        if (!ret_verdict->spent_allowance) {
             ret_verdict->outcome = OUTCOME_RATE_LIMITED;
             return;
         }

@@ -35,12 +35,12 @@ struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
-    bool too_early;  /* not_open: only the waiting version takes it. Nothing is recorded */
-    bool over;       /* ended: so it is for every action, under the waiting version too */
-    uint8_t ended;   /* ended: enum why, if the player's timer is the cause. Nothing is recorded */
-    bool moves;      /* the next speed check starts from this claim */
-    bool took_token; /* a rate-limit token was taken */
-    struct bucket bucket; /* if `took_token`: the updated bucket */
+    bool too_early; /* not_open: only the waiting version takes it. Nothing is recorded */
+    bool over;      /* ended: so it is for every action, under the waiting version too */
+    uint8_t ended;  /* ended: enum why, if the player's timer is the cause. Nothing is recorded */
+    bool moves;     /* the next speed check starts from this claim */
+    bool spent_allowance; /* a rate-limit token was taken */
+    struct bucket bucket; /* if `spent_allowance`: the updated bucket */
     uint64_t pace_us;     /* the time used for the timer, and the speed and rate checks */
     uint8_t how;          /* found: enum how */
     bool no_number;       /* nothing: the question asks for a number, and the answer is none */

@@ -53,9 +53,10 @@ enum remembered {
                         * read from an older state */
 };
 
-/* The result of the action at index `place` of a request; `token` is the caller's id for that. */
+/* The result of the action at index `place` of a request; `request_id` is the caller's id for that.
+ */
 struct reply {
-    uint64_t token;
+    uint64_t request_id;
     uint32_t place;
     struct result result;
 };
@@ -104,7 +105,7 @@ struct effect {
             uint32_t count;
         } reply;
         struct {
-            uint64_t token;
+            uint64_t request_id;
             /* OK; CONFLICT: another change is in progress; NOT_LEADER: the record was not proposed,
              * or was overwritten; UNKNOWN: it was proposed, and leadership was lost; FULL: too many
              * hunts or treasure numbers; INVALID: a forbidden change; NOT_FOUND: nothing has
@@ -123,7 +124,7 @@ struct effect {
             uint32_t retry_after_ms;
         } defined;
         struct {
-            uint64_t token;
+            uint64_t request_id;
             const struct query_reply *reply; /* cluster/query.h */
         } queried;
         struct {

@@ -272,19 +272,19 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     CHECK(count >= 1);
     CHECK(count <= ACTIONS_PER_REQUEST_MAX);
     const uint64_t now_us = clock_monotonic_us();
-    const uint64_t token =
+    const uint64_t request_id =
         turn_ready(node) ? requests_add_actions(node->requests, now_us, actions, count) : 0;
-    if (token == 0) {
+    if (request_id == 0) {
         for (uint32_t i = 0; i < count; i++)
             node->refused[i] = result_unavailable(&actions[i]);
         metrics_count_results(&node->metrics, node->refused, count);
         fn(context, node->refused, count);
         return;
     }
-    requests_call_results(node->requests, token, fn, context);
+    requests_call_results(node->requests, request_id, fn, context);
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.token = token, .list = actions, .count = count},
+        .actions = {.request_id = request_id, .list = actions, .count = count},
     };
     turn_step(node, &event);
     turn_gather(node, count, now_us);
@@ -293,22 +293,22 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
 /* Returns the request's token, or 0 after failing it through `fn`. */
 static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *context)
 {
-    const uint64_t token =
+    const uint64_t request_id =
         turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
-    if (token == 0) {
+    if (request_id == 0) {
         const struct query_reply failure = {.status = STATUS_NOT_LEADER};
         fn(context, &failure);
         return 0;
     }
-    requests_call_answer(node->requests, token, fn, context);
-    return token;
+    requests_call_answer(node->requests, request_id, fn, context);
+    return request_id;
 }
 
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context)
 {
     struct cluster_event event = {.kind = EVENT_QUERY, .query = *query};
-    event.query.token = expect_answer(node, fn, context);
-    if (event.query.token == 0)
+    event.query.request_id = expect_answer(node, fn, context);
+    if (event.query.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -319,9 +319,9 @@ void node_player_command(struct node *node, const struct player_command *command
 {
     const struct cluster_event event = {
         .kind = EVENT_PLAYER_COMMAND,
-        .command = {.token = expect_answer(node, fn, context), .what = command},
+        .command = {.request_id = expect_answer(node, fn, context), .what = command},
     };
-    if (event.command.token == 0)
+    if (event.command.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -332,9 +332,9 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 {
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
-        .correct = {.token = expect_answer(node, fn, context), .correction = correction},
+        .correct = {.request_id = expect_answer(node, fn, context), .correction = correction},
     };
-    if (event.correct.token == 0)
+    if (event.correct.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -343,9 +343,9 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 /* The same for proposals to the system group. */
 static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *context)
 {
-    const uint64_t token =
+    const uint64_t request_id =
         turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
-    if (token == 0) {
+    if (request_id == 0) {
         const struct effect failure = {
             .kind = EFFECT_DEFINED,
             .defined = {.status = STATUS_NOT_LEADER},
@@ -353,16 +353,16 @@ static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *con
         fn(context, &failure);
         return 0;
     }
-    requests_call_defined(node->requests, token, fn, context);
-    return token;
+    requests_call_defined(node->requests, request_id, fn, context);
+    return request_id;
 }
 
 void node_define(struct node *node, const struct define_command *command, node_defined_fn *fn,
                  void *context)
 {
     struct cluster_event event = {.kind = EVENT_DEFINE, .define = *command};
-    event.define.token = expect_defined(node, fn, context);
-    if (event.define.token == 0)
+    event.define.request_id = expect_defined(node, fn, context);
+    if (event.define.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -372,8 +372,8 @@ void node_member_command(struct node *node, const struct member_command *command
                          node_defined_fn *fn, void *context)
 {
     struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
-    event.member_state.token = expect_defined(node, fn, context);
-    if (event.member_state.token == 0)
+    event.member_state.request_id = expect_defined(node, fn, context);
+    if (event.member_state.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -384,9 +384,9 @@ void node_change_settings(struct node *node, const struct settings_change *chang
 {
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
-        .settings_command = {.token = expect_defined(node, fn, context), .change = *change},
+        .settings_command = {.request_id = expect_defined(node, fn, context), .change = *change},
     };
-    if (event.settings_command.token == 0)
+    if (event.settings_command.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -396,9 +396,9 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
 {
     const struct cluster_event event = {
         .kind = EVENT_BACKED_UP,
-        .backed_up = {.token = expect_defined(node, fn, context), .epoch = epoch},
+        .backed_up = {.request_id = expect_defined(node, fn, context), .epoch = epoch},
     };
-    if (event.backed_up.token == 0)
+    if (event.backed_up.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);
@@ -408,8 +408,8 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
                        void *context)
 {
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *command};
-    event.hunt_command.token = expect_defined(node, fn, context);
-    if (event.hunt_command.token == 0)
+    event.hunt_command.request_id = expect_defined(node, fn, context);
+    if (event.hunt_command.request_id == 0)
         return;
     turn_step(node, &event);
     turn_schedule(node);

@@ -19,7 +19,7 @@ enum request_kind {
 struct request {
     enum request_kind kind;
     bool answered;
-    uint64_t token;
+    uint64_t request_id;
     uint64_t since_us;
     struct request *previous, *next; /* waiting list, oldest first; other lists use only `next` */
     void *context;
@@ -101,14 +101,14 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
 {
     if (requests->free == NULL && requests->used < requests->capacity) {
         requests->free = &requests->slots[requests->used];
-        requests->free->token = requests->used++;
+        requests->free->request_id = requests->used++;
     }
     struct request *request = requests->free;
     if (request == NULL)
         return 0;
     requests->free = request->next;
     *request = (struct request){
-        .token = request->token + INDEX_MASK + 1,
+        .request_id = request->request_id + INDEX_MASK + 1,
         .kind = REQUEST_QUERY,
         .since_us = now_us,
         .previous = requests->newest,
@@ -119,17 +119,17 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
         requests->oldest = request;
     requests->newest = request;
     requests->count++;
-    return request->token;
+    return request->request_id;
 }
 
 /* Returns NULL if the request was freed or is already answered. */
-static struct request *find(struct requests *requests, uint64_t token)
+static struct request *find(struct requests *requests, uint64_t request_id)
 {
-    const uint64_t place = token & INDEX_MASK;
+    const uint64_t place = request_id & INDEX_MASK;
     if (place >= requests->used)
         return NULL;
     struct request *request = &requests->slots[place];
-    if (request->token != token || request->kind == REQUEST_FREE || request->answered)
+    if (request->request_id != request_id || request->kind == REQUEST_FREE || request->answered)
         return NULL;
     return request;
 }
@@ -163,7 +163,7 @@ static void release(struct requests *requests, struct request *request)
     requests->count--;
     requests->actions -= request->count;
     free_results(request);
-    *request = (struct request){.token = request->token, .next = requests->free};
+    *request = (struct request){.request_id = request->request_id, .next = requests->free};
     requests->free = request;
 }
 
@@ -171,7 +171,7 @@ static void release(struct requests *requests, struct request *request)
 static bool allocate_results(struct requests *requests, struct request *request, uint32_t count)
 {
     if (count == 1) {
-        struct single *single = &requests->singles[request->token & INDEX_MASK];
+        struct single *single = &requests->singles[request->request_id & INDEX_MASK];
         request->results = &single->result;
         request->names = &single->name;
         return true;
@@ -194,8 +194,8 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
                               const struct action *actions, uint32_t count)
 {
     CHECK(count > 0);
-    const uint64_t token = requests_add(requests, now_us);
-    struct request *request = token != 0 ? find(requests, token) : NULL;
+    const uint64_t request_id = requests_add(requests, now_us);
+    struct request *request = request_id != 0 ? find(requests, request_id) : NULL;
     if (request == NULL)
         return 0;
     if (!allocate_results(requests, request, count)) {
@@ -214,33 +214,33 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
     request->count = count;
     request->missing = count;
     requests->actions += count;
-    return token;
+    return request_id;
 }
 
-void requests_call_results(struct requests *requests, uint64_t token, node_results_fn *fn,
+void requests_call_results(struct requests *requests, uint64_t request_id, node_results_fn *fn,
                            void *context)
 {
-    struct request *request = find(requests, token);
+    struct request *request = find(requests, request_id);
     CHECK(request != NULL);
     CHECK(request->kind == REQUEST_RESULTS);
     request->results_fn = fn;
     request->context = context;
 }
 
-void requests_call_answer(struct requests *requests, uint64_t token, node_answer_fn *fn,
+void requests_call_answer(struct requests *requests, uint64_t request_id, node_answer_fn *fn,
                           void *context)
 {
-    struct request *request = find(requests, token);
+    struct request *request = find(requests, request_id);
     CHECK(request != NULL);
     request->kind = REQUEST_QUERY;
     request->answer_fn = fn;
     request->context = context;
 }
 
-void requests_call_defined(struct requests *requests, uint64_t token, node_defined_fn *fn,
+void requests_call_defined(struct requests *requests, uint64_t request_id, node_defined_fn *fn,
                            void *context)
 {
-    struct request *request = find(requests, token);
+    struct request *request = find(requests, request_id);
     CHECK(request != NULL);
     request->kind = REQUEST_DEFINED;
     request->defined_fn = fn;
@@ -249,7 +249,7 @@ void requests_call_defined(struct requests *requests, uint64_t token, node_defin
 
 void requests_result(struct requests *requests, const struct reply *reply)
 {
-    struct request *request = find(requests, reply->token);
+    struct request *request = find(requests, reply->request_id);
     if (request == NULL)
         return;
     CHECK(request->kind == REQUEST_RESULTS);
@@ -271,9 +271,10 @@ void requests_result(struct requests *requests, const struct reply *reply)
         answer(requests, request);
 }
 
-void requests_answer(struct requests *requests, uint64_t token, const struct query_reply *reply)
+void requests_answer(struct requests *requests, uint64_t request_id,
+                     const struct query_reply *reply)
 {
-    struct request *request = find(requests, token);
+    struct request *request = find(requests, request_id);
     if (request == NULL)
         return;
     CHECK(request->kind == REQUEST_QUERY);
@@ -283,7 +284,7 @@ void requests_answer(struct requests *requests, uint64_t token, const struct que
 
 void requests_defined(struct requests *requests, const struct effect *defined)
 {
-    struct request *request = find(requests, defined->defined.token);
+    struct request *request = find(requests, defined->defined.request_id);
     if (request == NULL)
         return;
     CHECK(request->kind == REQUEST_DEFINED);
@@ -302,7 +303,7 @@ static void time_out(struct requests *requests, struct request *request)
     request->reply = &requests->unknown;
     request->defined = (struct effect){
         .kind = EFFECT_DEFINED,
-        .defined = {.token = request->token, .status = STATUS_UNKNOWN},
+        .defined = {.request_id = request->request_id, .status = STATUS_UNKNOWN},
     };
     answer(requests, request);
 }

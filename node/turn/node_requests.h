@@ -26,17 +26,18 @@ uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
 uint64_t requests_add(struct requests *requests, uint64_t now_us);
 
 /* Set the callback, before any part of the reply can arrive. */
-void requests_call_results(struct requests *requests, uint64_t token, node_results_fn *fn,
+void requests_call_results(struct requests *requests, uint64_t request_id, node_results_fn *fn,
                            void *context);
-void requests_call_answer(struct requests *requests, uint64_t token, node_answer_fn *fn,
+void requests_call_answer(struct requests *requests, uint64_t request_id, node_answer_fn *fn,
                           void *context);
-void requests_call_defined(struct requests *requests, uint64_t token, node_defined_fn *fn,
+void requests_call_defined(struct requests *requests, uint64_t request_id, node_defined_fn *fn,
                            void *context);
 
 /* Record one action's result, a query's reply or an EFFECT_DEFINED. Data that they point to must
  * stay valid until requests_deliver(), except for a result's treasure name, which is copied. */
 void requests_result(struct requests *requests, const struct reply *reply);
-void requests_answer(struct requests *requests, uint64_t token, const struct query_reply *reply);
+void requests_answer(struct requests *requests, uint64_t request_id,
+                     const struct query_reply *reply);
 void requests_defined(struct requests *requests, const struct effect *defined);
 
 /* Times out the requests added before `before_us`. Missing results become `unavailable`, other

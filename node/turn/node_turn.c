@@ -138,7 +138,7 @@ static void execute(struct node *node, const struct effect *effect)
         requests_defined(node->requests, effect);
         return;
     case EFFECT_QUERIED:
-        requests_answer(node->requests, effect->queried.token, effect->queried.reply);
+        requests_answer(node->requests, effect->queried.request_id, effect->queried.reply);
         return;
     case EFFECT_PUBLISH:
         count_epoch(node, effect->publish.board);

@@ -460,7 +460,8 @@ static void note_request(struct fake *fake, const struct http_request *request)
                    http_request_method(request), http_request_path(request),
                    http_request_query(request));
     (void)snprintf(fake->last_type, sizeof fake->last_type, "%s", type != NULL ? type : "");
-    (void)snprintf(fake->last_token, sizeof fake->last_token, "%s", token != NULL ? token : "");
+    (void)snprintf(fake->last_request_id, sizeof fake->last_request_id, "%s",
+                   token != NULL ? token : "");
 }
 
 static void handle(struct http_request *request, void *context)

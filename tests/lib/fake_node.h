@@ -52,7 +52,7 @@ struct fake {
     char closed_url[96];
     char last_target[256];
     char last_type[64];
-    char last_token[64];
+    char last_request_id[64];
     pid_t tool;
     int readers;       /* pipes of the tool that are still open */
     const char *input; /* the file that is the tool's standard input; NULL: ours */

@@ -10,7 +10,7 @@
 /* DELETE applies only to a hunt with an active version, and only DELETE makes the ranges drop what
  * they learned of it. So a cancelled hunt first gets a placeholder version, which never opens. If
  * the leader fails in between, the placeholder is listed, and the retried command deletes it. */
-static void delete_cancelled(struct cluster *cluster, uint64_t token, const struct hunt *hunt)
+static void delete_cancelled(struct cluster *cluster, uint64_t request_id, const struct hunt *hunt)
 {
     const struct definition *cancelled = hunt->versions[hunt->version_count - 1].definition;
     struct treasure treasure = {.id = hunt->names.names[0], .radius = RADIUS_MIN};
@@ -22,7 +22,7 @@ static void delete_cancelled(struct cluster *cluster, uint64_t token, const stru
         .treasure_count = 1,
         .treasures = &treasure,
     };
-    rollout_define_then_delete(cluster, token, &placeholder);
+    rollout_define_then_delete(cluster, request_id, &placeholder);
 }
 
 static bool is_frozen_by(const struct hunt_version *version, uint64_t us)
@@ -99,9 +99,9 @@ static void propose_rerun(struct cluster *cluster, struct system_caller caller,
                             .body_bytes = sizeof spare};
     const enum status status = hunt_rerun_check(cluster->system, hunt, command->base, spare);
     if (status != STATUS_OK)
-        rollout_refuse(cluster, command->token, status);
+        rollout_refuse(cluster, command->request_id, status);
     else if (rollout_reruns(cluster, hunt) || !deciding_rerun_epoch(cluster, hunt, &record.epoch))
-        rollout_refuse(cluster, command->token, STATUS_CONFLICT);
+        rollout_refuse(cluster, command->request_id, STATUS_CONFLICT);
     else
         (void)rollout_propose_for(cluster, caller, &record);
 }
@@ -139,7 +139,8 @@ static bool is_repeated(const struct cluster *cluster, const struct hunt *hunt,
 static void propose_command(struct cluster *cluster, const struct hunt *hunt,
                             const struct hunt_command *command)
 {
-    const struct system_caller caller = rollout_caller(command->token, command->by_organiser, hunt);
+    const struct system_caller caller =
+        rollout_caller(command->request_id, command->by_organiser, hunt);
     const uint8_t extends = command->extends;
     struct record record = {.hunt = command->hunt};
     switch (command->kind) {
@@ -198,15 +199,15 @@ void hunt_commands_take(struct cluster *cluster, const struct hunt_command *comm
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     if (cluster_level(cluster) < level_needed(command->kind) ||
         would_reveal(cluster, hunt, command)) {
-        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
+        rollout_refuse(cluster, command->request_id, STATUS_UNSUPPORTED);
         return;
     }
     if ((command->kind == HUNT_RESUME || command->kind == HUNT_DELETE ||
          command->kind == HUNT_RERUN) &&
-        !rollout_admit_version(cluster, command->token, true))
+        !rollout_admit_version(cluster, command->request_id, true))
         return;
     if (command->kind == HUNT_DELETE && hunt != NULL && hunt_cancelled(hunt)) {
-        delete_cancelled(cluster, command->token, hunt);
+        delete_cancelled(cluster, command->request_id, hunt);
         return;
     }
     propose_command(cluster, hunt, command);

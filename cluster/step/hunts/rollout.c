@@ -18,7 +18,7 @@ static void reply_defined(struct cluster *cluster, struct system_request *system
 {
     struct effect *effect = effects_add(cluster->effects, EFFECT_DEFINED);
     effect->defined = what->defined;
-    effect->defined.token = system_request->token;
+    effect->defined.request_id = system_request->request_id;
     effect->defined.hunt = system_request->hunt;
     effect->defined.version = system_request->version;
     system_request->in_use = false;
@@ -32,9 +32,9 @@ static void reply_status(struct cluster *cluster, struct system_request *system_
     reply_defined(cluster, system_request, &what);
 }
 
-void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status)
+void rollout_refuse(struct cluster *cluster, uint64_t request_id, enum status status)
 {
-    struct system_request system_request = {.token = token};
+    struct system_request system_request = {.request_id = request_id};
     reply_status(cluster, &system_request, status);
 }
 
@@ -56,9 +56,9 @@ bool rollout_has_capacity(const struct cluster *cluster)
     return false;
 }
 
-struct system_caller rollout_caller(uint64_t token, bool by_organiser, const struct hunt *hunt)
+struct system_caller rollout_caller(uint64_t request_id, bool by_organiser, const struct hunt *hunt)
 {
-    return (struct system_caller){token, by_organiser ? hunt : NULL};
+    return (struct system_caller){request_id, by_organiser ? hunt : NULL};
 }
 
 static bool has_share(const struct cluster *cluster, const struct hunt *hunt)
@@ -78,11 +78,11 @@ static struct system_request *admit(struct cluster *cluster, struct system_calle
     struct system_request *request = free_defining(cluster);
     if (cluster->stopping || !system_leads(cluster) || cluster_settings(cluster) == NULL ||
         request == NULL) {
-        rollout_refuse(cluster, caller.token, STATUS_NOT_LEADER);
+        rollout_refuse(cluster, caller.request_id, STATUS_NOT_LEADER);
         return NULL;
     }
     *request = (struct system_request){
-        .token = caller.token,
+        .request_id = caller.request_id,
         .term = group_term(cluster->system_replica->group),
         .by_organiser = caller.organises != NULL,
         .since_ms = cluster_now_ms(cluster),
@@ -120,9 +120,9 @@ uint64_t rollout_propose_for(struct cluster *cluster, struct system_caller calle
     return request->index;
 }
 
-uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record)
+uint64_t rollout_propose(struct cluster *cluster, uint64_t request_id, const struct record *record)
 {
-    return rollout_propose_for(cluster, (struct system_caller){.token = token}, record);
+    return rollout_propose_for(cluster, (struct system_caller){.request_id = request_id}, record);
 }
 
 /* Lists the ranges for which `is_missing` holds, in the turn's arena. Returns false if none. */
@@ -149,12 +149,12 @@ static bool is_lost(const struct cluster *cluster, const struct system_request *
     return cluster_range_lost(cluster, range);
 }
 
-bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_missing)
+bool rollout_admit_version(struct cluster *cluster, uint64_t request_id, bool allow_missing)
 {
-    struct system_request request = {.token = token};
+    struct system_request request = {.request_id = request_id};
     struct effect what = {0};
     what.defined.status = STATUS_NOT_FOUND;
-    if (admit(cluster, (struct system_caller){.token = token}) == NULL)
+    if (admit(cluster, (struct system_caller){.request_id = request_id}) == NULL)
         return false;
     if ((allow_missing && cluster_level(cluster) >= LEVEL_VERSIONS) ||
         !list_missing(cluster, &request, is_lost, &what))
@@ -168,7 +168,7 @@ static uint64_t propose_definition(struct cluster *cluster, struct system_caller
 {
     struct record record = {.kind = RECORD_DEFINE, .body_bytes = definition_bytes(definition)};
     if (record.body_bytes > ENTRY_BYTES_MAX - VERSION_RECORD_OVERHEAD_MAX) {
-        rollout_refuse(cluster, caller.token, STATUS_TOO_LARGE);
+        rollout_refuse(cluster, caller.request_id, STATUS_TOO_LARGE);
         return 0;
     }
     uint8_t *body = arena_take(&cluster->arena, record.body_bytes);
@@ -212,15 +212,16 @@ bool rollout_reruns(const struct cluster *cluster, const struct hunt *hunt)
 
 void rollout_define(struct cluster *cluster, const struct cluster_event *event)
 {
-    const uint64_t token = event->define.token;
+    const uint64_t request_id = event->define.request_id;
     const struct definition *definition = event->define.definition;
-    if (!rollout_admit_version(cluster, token, event->define.allow_missing))
+    if (!rollout_admit_version(cluster, request_id, event->define.allow_missing))
         return;
     const struct hunt *hunt = system_state_find_hunt(cluster->system, definition->hunt.text);
-    const struct system_caller caller = rollout_caller(token, event->define.by_organiser, hunt);
+    const struct system_caller caller =
+        rollout_caller(request_id, event->define.by_organiser, hunt);
     /* DEFINE names its hunt by id, so it would change a run that the caller has not seen. */
     if (rollout_reruns(cluster, hunt))
-        rollout_refuse(cluster, token, STATUS_CONFLICT);
+        rollout_refuse(cluster, request_id, STATUS_CONFLICT);
     else if (!propose_amendment(cluster, caller, hunt, definition))
         (void)propose_definition(cluster, caller, definition);
 }
@@ -280,12 +281,13 @@ void rollout_repeat(struct cluster *cluster, struct system_caller caller, enum r
     poll_read(cluster, request);
 }
 
-void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
+void rollout_define_then_delete(struct cluster *cluster, uint64_t request_id,
                                 const struct definition *definition)
 {
     struct system_request *system_request =
         free_defining(cluster); /* the slot that the proposal will use */
-    if (propose_definition(cluster, (struct system_caller){.token = token}, definition) != 0)
+    if (propose_definition(cluster, (struct system_caller){.request_id = request_id}, definition) !=
+        0)
         system_request->deletes = true;
 }
 
@@ -297,7 +299,7 @@ static void propose_deletions(struct cluster *cluster)
             continue;
         system_request->in_use = false;
         const struct record record = {.kind = RECORD_DELETE, .hunt = system_request->hunt};
-        (void)rollout_propose(cluster, system_request->token, &record);
+        (void)rollout_propose(cluster, system_request->request_id, &record);
     }
 }
 

@@ -16,7 +16,7 @@
  * LEVEL_VERSIONS a rollout is a two-phase commit instead (promises.h).
  *
  * The module also holds the other requests that wait for a system record, such as a pause or a
- * drain. Each gets one EFFECT_DEFINED with its `token`, the caller's id for the request. */
+ * drain. Each gets one EFFECT_DEFINED with its `request_id`, the caller's id for the request. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 #define CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 
@@ -31,7 +31,7 @@
 
 /* The sender of a request. */
 struct system_caller {
-    uint64_t token;
+    uint64_t request_id;
     const struct hunt
         *organises; /* the hunt whose organiser they are; NULL: they are not limited */
 };
@@ -39,7 +39,7 @@ struct system_caller {
 /* A request that waits for its system record to apply, and then for any rollout or pause. */
 struct system_request {
     bool in_use, applied;
-    uint64_t token;
+    uint64_t request_id;
     uint64_t index, term; /* of the record; `index` is 0 if there is none */
     bool extends;         /* RESUME: shift the hunt's times by the pause */
     bool deletes;         /* DEFINE: delete the hunt once this version is active */
@@ -75,11 +75,12 @@ struct rollout {
 void rollout_free(struct cluster *cluster);
 
 /* `hunt` may be NULL. */
-struct system_caller rollout_caller(uint64_t token, bool by_organiser, const struct hunt *hunt);
+struct system_caller rollout_caller(uint64_t request_id, bool by_organiser,
+                                    const struct hunt *hunt);
 
 void rollout_define(struct cluster *cluster, const struct cluster_event *event);
 /* Rolls out a version, then deletes the hunt. Replies with the last step's result. */
-void rollout_define_then_delete(struct cluster *cluster, uint64_t token,
+void rollout_define_then_delete(struct cluster *cluster, uint64_t request_id,
                                 const struct definition *definition);
 /* Replies once the ranges have acknowledged the hunt's newest version. The hunt may be NULL. */
 void rollout_await(struct cluster *cluster, struct system_caller caller, const struct hunt *hunt);
@@ -92,20 +93,20 @@ bool rollout_changes(const struct cluster *cluster, const struct hunt *hunt);
 
 /* Returns true if a new version may be proposed. Otherwise it has replied: with STATUS_NOT_FOUND if
  * a range is lost and the request, or the cluster's level, needs them all. */
-bool rollout_admit_version(struct cluster *cluster, uint64_t token, bool allow_missing);
+bool rollout_admit_version(struct cluster *cluster, uint64_t request_id, bool allow_missing);
 
 /* Returns true if a RERUN of the hunt is proposed and not yet applied. `hunt` may be NULL. */
 bool rollout_reruns(const struct cluster *cluster, const struct hunt *hunt);
 
 /* Proposes a record to the system group, and replies with DEFINED once it is applied. Returns its
  * index, or 0 if it was rejected. */
-uint64_t rollout_propose(struct cluster *cluster, uint64_t token, const struct record *record);
+uint64_t rollout_propose(struct cluster *cluster, uint64_t request_id, const struct record *record);
 /* The same, within the caller's limits. */
 uint64_t rollout_propose_for(struct cluster *cluster, struct system_caller caller,
                              const struct record *record);
 bool rollout_has_capacity(const struct cluster *cluster);
 /* Replies with an error at once. */
-void rollout_refuse(struct cluster *cluster, uint64_t token, enum status status);
+void rollout_refuse(struct cluster *cluster, uint64_t request_id, enum status status);
 /* Returns true if no request is pending. */
 bool rollout_finished(const struct cluster *cluster);
 

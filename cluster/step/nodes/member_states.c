@@ -107,12 +107,12 @@ void member_states_command(struct cluster *cluster, const struct cluster_event *
     enum member_state member_state = MEMBER_STATE_FULL;
     const enum status status = judge(cluster, command, &member_state);
     if (status != STATUS_OK) {
-        rollout_refuse(cluster, command->token, status);
+        rollout_refuse(cluster, command->request_id, status);
         return;
     }
     uint8_t body[MEMBER_STATE_BYTES];
     const struct record record = write_command(command->node, member_state, body);
-    const uint64_t index = rollout_propose(cluster, command->token, &record);
+    const uint64_t index = rollout_propose(cluster, command->request_id, &record);
     if (index != 0)
         note_proposed(cluster, command->node, member_state, index);
 }

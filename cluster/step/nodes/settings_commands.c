@@ -7,7 +7,7 @@
 void settings_commands_take(struct cluster *cluster, const struct settings_command *command)
 {
     if (cluster_level(cluster) < settings_change_level(&command->change)) {
-        rollout_refuse(cluster, command->token, STATUS_UNSUPPORTED);
+        rollout_refuse(cluster, command->request_id, STATUS_UNSUPPORTED);
         return;
     }
     uint8_t body[SETTINGS_CHANGE_BYTES_MAX];
@@ -16,5 +16,5 @@ void settings_commands_take(struct cluster *cluster, const struct settings_comma
     settings_change_encode(&command->change, &writer);
     CHECK(writer_ok(&writer));
     const struct record record = {.kind = RECORD_SETTINGS, .body = body, .body_bytes = writer.used};
-    (void)rollout_propose(cluster, command->token, &record);
+    (void)rollout_propose(cluster, command->request_id, &record);
 }

@@ -16,10 +16,10 @@ struct waiting_query {
     struct query query;
 };
 
-void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply)
+void query_answer(struct cluster *cluster, uint64_t request_id, const struct query_reply *reply)
 {
     struct effect *effect = effects_add(cluster->effects, EFFECT_QUERIED);
-    effect->queried.token = token;
+    effect->queried.request_id = request_id;
     effect->queried.reply = reply;
 }
 
@@ -31,9 +31,9 @@ struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
     return reply;
 }
 
-void query_reject(struct cluster *cluster, uint64_t token, enum status status)
+void query_reject(struct cluster *cluster, uint64_t request_id, enum status status)
 {
-    query_answer(cluster, token, query_new_reply(cluster, status));
+    query_answer(cluster, request_id, query_new_reply(cluster, status));
 }
 
 /* Returns the replica of the player's range if it may serve reads, or NULL. */
@@ -231,7 +231,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
         rank_player(cluster, local, query, player);
     else
         query_freeze_remaining(player);
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }
 
 static void answer_receipt(struct cluster *cluster, const struct range_replica *local,
@@ -251,7 +251,7 @@ static void answer_receipt(struct cluster *cluster, const struct range_replica *
         (void)engine_name(range_state_engine(local->state), query->hunt, &query->player,
                           &reply->name);
     }
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }
 
 static void answer_done(struct cluster *cluster, const struct range_replica *local,
@@ -266,7 +266,7 @@ static void answer_done(struct cluster *cluster, const struct range_replica *loc
     reply->by_hand.count =
         engine_audit(engine, query->hunt, &query->player, list, &reply->by_hand.all);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }
 
 static enum token_state token_of(const struct range_replica *local, const struct query *query)
@@ -281,7 +281,7 @@ static void reject_token(struct cluster *cluster, const struct range_replica *lo
     struct query_reply *reply = query_new_reply(cluster, STATUS_CONFLICT);
     reply->has_other_token =
         engine_generation(range_state_engine(local->state), query->hunt, &query->player) != 0;
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }
 
 static void answer_now(struct cluster *cluster, const struct range_replica *local,
@@ -327,7 +327,7 @@ static void answer_ranges(struct cluster *cluster, const struct query *query)
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->ranges.list = list;
     reply->ranges.count = count;
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }
 
 /* Applying a barrier proves that this node still leads and has applied everything committed before
@@ -342,11 +342,11 @@ static void wait_for_barrier(struct cluster *cluster, struct range_replica *loca
     struct proposal proposal;
     if (waiting == NULL || !proposal_submit(cluster, local, &record, &proposal)) {
         free(waiting);
-        query_reject(cluster, query->token, STATUS_NOT_LEADER);
+        query_reject(cluster, query->request_id, STATUS_NOT_LEADER);
         return;
     }
     *waiting = (struct waiting_query){
-        .waiter = {.kind = WAITER_READ, .token = query->token, .proposal = proposal},
+        .waiter = {.kind = WAITER_READ, .request_id = query->request_id, .proposal = proposal},
         .query = *query,
     };
     proposals_wait(cluster, local, &waiting->waiter);
@@ -364,7 +364,7 @@ void query_take(struct cluster *cluster, const struct query *query)
     }
     struct range_replica *local = replica_to_read(cluster, &query->player);
     if (local == NULL || following_lacks_hunt(cluster, local, query->hunt))
-        query_reject(cluster, query->token, STATUS_NOT_LEADER);
+        query_reject(cluster, query->request_id, STATUS_NOT_LEADER);
     else if (query->consistent || token_of(local, query) == TOKEN_UNKNOWN)
         wait_for_barrier(cluster, local, query);
     else

@@ -21,8 +21,8 @@ void query_applied(struct cluster *cluster, const struct range_replica *local,
 
 /* Replies are allocated in the turn's arena. */
 struct query_reply *query_new_reply(struct cluster *cluster, enum status status);
-void query_answer(struct cluster *cluster, uint64_t token, const struct query_reply *reply);
-void query_reject(struct cluster *cluster, uint64_t token, enum status status);
+void query_answer(struct cluster *cluster, uint64_t request_id, const struct query_reply *reply);
+void query_reject(struct cluster *cluster, uint64_t request_id, enum status status);
 
 /* A complete board and its epoch. */
 struct board_view {

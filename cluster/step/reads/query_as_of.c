@@ -117,5 +117,5 @@ void query_answer_before(struct cluster *cluster, const struct range_replica *lo
     else
         reply->status = read_receipt(cluster, engine, query, &reply->receipt);
     (void)engine_name(engine, query->hunt, &query->player, &reply->name);
-    query_answer(cluster, query->token, reply);
+    query_answer(cluster, query->request_id, reply);
 }

@@ -135,7 +135,7 @@ static void end_scatter(struct cluster *cluster, struct scatter *scatter,
     scatters->count--;
     if (reply->status == STATUS_OK) /* the route encodes it */
         scatters->work += scatter->work;
-    query_answer(cluster, scatter->query.token, reply);
+    query_answer(cluster, scatter->query.request_id, reply);
 }
 
 static void refuse(struct cluster *cluster, struct scatter *scatter, enum status status)
@@ -458,7 +458,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
         (query->kind == QUERY_WRONG_ANSWERS && cluster_level(cluster) < LEVEL_QUESTIONS) ||
         (query->kind == QUERY_PHOTOS && cluster_level(cluster) < LEVEL_PHOTOS) ||
         (query->kind == QUERY_USAGE && cluster_level(cluster) < LEVEL_USAGE)) {
-        query_reject(cluster, query->token, STATUS_UNSUPPORTED);
+        query_reject(cluster, query->request_id, STATUS_UNSUPPORTED);
         return;
     }
     const bool can_ask =
@@ -467,7 +467,7 @@ void scatter_start(struct cluster *cluster, const struct query *query)
                                    ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;
     if (status != STATUS_OK) {
-        query_reject(cluster, query->token, status);
+        query_reject(cluster, query->request_id, status);
         return;
     }
     begin(cluster, scatter, first_kind(query->kind));

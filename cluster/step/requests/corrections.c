@@ -144,7 +144,7 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
     if (cluster_level(cluster) < correction_level(event->correct.correction) || local == NULL) {
-        query_reject(cluster, event->correct.token,
+        query_reject(cluster, event->correct.request_id,
                      local == NULL ? STATUS_NOT_LEADER : STATUS_UNSUPPORTED);
         return;
     }
@@ -154,11 +154,12 @@ void corrections_take(struct cluster *cluster, const struct cluster_event *event
     const enum status status = admit(cluster, local, event->correct.correction, &exempt);
     struct waiting_correction *waiting = status == STATUS_OK ? malloc(sizeof *waiting) : NULL;
     if (waiting == NULL) {
-        query_reject(cluster, event->correct.token, status != STATUS_OK ? status : STATUS_FULL);
+        query_reject(cluster, event->correct.request_id,
+                     status != STATUS_OK ? status : STATUS_FULL);
         return;
     }
     *waiting = (struct waiting_correction){
-        .waiter = {.kind = WAITER_CORRECTION, .token = event->correct.token},
+        .waiter = {.kind = WAITER_CORRECTION, .request_id = event->correct.request_id},
         .correction = *event->correct.correction,
         .since_ms = cluster_now_ms(cluster),
         .exempt = exempt,
@@ -177,11 +178,11 @@ bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
         waiting->lacks_place = true;
         if (waited_ms(cluster, waiting) < cluster->timeouts.request_ms)
             return false;
-        query_reject(cluster, waiter->token, STATUS_NOT_LEADER); /* of the system group */
+        query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER); /* of the system group */
         return true;
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->corrected = *applied->corrected;
-    query_answer(cluster, waiter->token, reply);
+    query_answer(cluster, waiter->request_id, reply);
     return true;
 }

@@ -360,7 +360,7 @@ static void send_results(struct cluster *cluster, uint64_t node,
 static bool refuse_one(struct cluster *cluster, uint64_t node,
                        const struct forwarded_action *forwarded, struct forwarded_result *answer)
 {
-    const struct origin origin = {.node = node, .token = forwarded->number};
+    const struct origin origin = {.node = node, .request_id = forwarded->number};
     const struct action *action = &forwarded->action;
     struct result refusal;
     const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
@@ -402,7 +402,7 @@ static struct forwarded_result answer_of(const struct flight *flight, uint32_t a
                                          const struct flight_outcome *outcome)
 {
     struct forwarded_result answer = outcome->redirect;
-    answer.number = flight->origins[at].token;
+    answer.number = flight->origins[at].request_id;
     if (outcome->results != NULL) {
         answer.judged = true;
         answer.result = outcome->results[at];

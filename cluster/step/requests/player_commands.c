@@ -50,13 +50,13 @@ static void forget(struct cluster *cluster, struct waiting_player_command *waiti
     free(waiting);
 }
 
-static void reply(struct cluster *cluster, uint64_t token, enum status status,
+static void reply(struct cluster *cluster, uint64_t request_id, enum status status,
                   const struct player_command_result *done)
 {
     struct query_reply *answer = query_new_reply(cluster, status);
     if (done != NULL)
         answer->done = *done;
-    query_answer(cluster, token, answer);
+    query_answer(cluster, request_id, answer);
 }
 
 static void respond(struct cluster *cluster, uint64_t node,
@@ -437,27 +437,27 @@ static struct waiting_player_command *add(struct cluster *cluster,
 
 void player_commands_take(struct cluster *cluster, const struct cluster_event *event)
 {
-    const uint64_t token = event->command.token;
+    const uint64_t request_id = event->command.request_id;
     CHECK(is_player_command(event->command.what->kind));
     CHECK(event->command.what->bytes <= PLAYER_COMMAND_BYTES_MAX);
     if (cluster->stopping || !cluster->started || cluster_settings(cluster) == NULL) {
-        reply(cluster, token, STATUS_NOT_LEADER, NULL);
+        reply(cluster, request_id, STATUS_NOT_LEADER, NULL);
         return;
     }
     if (cluster_level(cluster) < player_command_level(event->command.what->kind)) {
-        reply(cluster, token, STATUS_UNSUPPORTED, NULL);
+        reply(cluster, request_id, STATUS_UNSUPPORTED, NULL);
         return;
     }
     if (cluster_range_lost(cluster, range_of(cluster, event->command.what))) {
-        reply(cluster, token, STATUS_NOT_LEADER, NULL);
+        reply(cluster, request_id, STATUS_NOT_LEADER, NULL);
         return;
     }
     struct waiting_player_command *waiting = add(cluster, event->command.what);
     if (waiting == NULL) {
-        reply(cluster, token, STATUS_FULL, NULL);
+        reply(cluster, request_id, STATUS_FULL, NULL);
         return;
     }
-    waiting->number = token;
+    waiting->number = request_id;
     advance(cluster, waiting);
 }
 

@@ -67,7 +67,7 @@ static bool complete(struct cluster *cluster, const struct range_replica *local,
                      struct waiter *waiter, uint64_t term, const struct range_applied *applied)
 {
     if (waiter->proposal.term != term)
-        query_reject(cluster, waiter->token, STATUS_NOT_LEADER);
+        query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER);
     else if (waiter->kind == WAITER_READ)
         query_applied(cluster, local, waiter);
     else
@@ -103,7 +103,7 @@ void proposals_check_term(struct cluster *cluster, struct range_replica *local,
             link = &waiter->next;
             continue;
         }
-        query_reject(cluster, waiter->token, STATUS_NOT_LEADER);
+        query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER);
         remove_waiter(link);
     }
 }

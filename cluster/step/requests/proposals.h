@@ -45,7 +45,7 @@ enum waiter_kind {
 struct waiter {
     struct waiter *next;
     enum waiter_kind kind;
-    uint64_t token;
+    uint64_t request_id;
     struct proposal proposal;
 };
 

@@ -33,16 +33,16 @@ static bool is_over(const struct cluster *cluster, uint64_t epoch, uint32_t epoc
 /* A future epoch is rejected because it would hide every backup taken until then. */
 void backup_taken(struct cluster *cluster, const struct cluster_event *event)
 {
-    const uint64_t token = event->backed_up.token;
+    const uint64_t request_id = event->backed_up.request_id;
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
-        rollout_refuse(cluster, token, STATUS_NOT_LEADER);
+        rollout_refuse(cluster, request_id, STATUS_NOT_LEADER);
     else if (cluster_level(cluster) < LEVEL_BACKUP_TIME)
-        rollout_refuse(cluster, token, STATUS_UNSUPPORTED);
+        rollout_refuse(cluster, request_id, STATUS_UNSUPPORTED);
     else if (!is_over(cluster, event->backed_up.epoch, settings->epoch_ms))
-        rollout_refuse(cluster, token, STATUS_INVALID);
+        rollout_refuse(cluster, request_id, STATUS_INVALID);
     else
-        rollout_propose(cluster, token,
+        rollout_propose(cluster, request_id,
                         &(struct record){.kind = RECORD_BACKUP, .epoch = event->backed_up.epoch});
 }
 

@@ -203,9 +203,9 @@ static struct result claim(struct history *history, const struct history_hunt *h
         .x = 100 * treasure,
     };
     sim->reply_count = 0;
-    sim_send(sim, leader_of(history, range), ++history->token, &action, 1);
-    AWAIT(history, sim_result(sim, history->token, 0) != NULL);
-    const struct result *result = sim_result(sim, history->token, 0);
+    sim_send(sim, leader_of(history, range), ++history->request_id, &action, 1);
+    AWAIT(history, sim_result(sim, history->request_id, 0) != NULL);
+    const struct result *result = sim_result(sim, history->request_id, 0);
     HISTORY_EXPECT(history, (result->outcome == OUTCOME_NOT_OPEN) == hunt->paused);
     const struct history_claim made = {
         .player = action.player,
@@ -278,10 +278,11 @@ static void join(struct history *history, const struct history_hunt *hunt, uint3
                                            .hunt = hunt->number,
                                            .player = new_player(history, range),
                                            .bytes = ENTER_NAME_AT};
-    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
-                                        .command = {.token = ++history->token, .what = &command}};
+    const struct cluster_event event = {
+        .kind = EVENT_PLAYER_COMMAND,
+        .command = {.request_id = ++history->request_id, .what = &command}};
     sim_event(&history->sim, leader_of(history, range), &event);
-    AWAIT(history, history->sim.answer_token == history->token);
+    AWAIT(history, history->sim.answer_request_id == history->request_id);
     uint32_t entered = 0;
     for (uint32_t i = 0; i < history->sim.settings.ranges; i++)
         entered += engine_join_counts(history_engine(history, i), hunt->number).entered;
@@ -323,7 +324,7 @@ static int64_t now_ms(const struct history *history)
 static void await_reply(struct history *history, uint32_t range, const struct cluster_event *event)
 {
     sim_event(&history->sim, leader_of(history, range), event);
-    AWAIT(history, history->sim.answer_token == history->token);
+    AWAIT(history, history->sim.answer_request_id == history->request_id);
     HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);
 }
 
@@ -335,10 +336,10 @@ static struct timer_result repair(struct history *history, const struct history_
                                           .player = claim->player,
                                           .start_ms = start_ms,
                                           .finish_ms = finish_ms};
-    await_reply(
-        history, claim->range,
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++history->token, .correction = &correction}});
+    await_reply(history, claim->range,
+                &(struct cluster_event){
+                    .kind = EVENT_CORRECT,
+                    .correct = {.request_id = ++history->request_id, .correction = &correction}});
     HISTORY_EXPECT(history, history->sim.answer.corrected.status == STATUS_OK);
     return history->sim.answer.corrected.timer.times;
 }
@@ -354,16 +355,17 @@ static void finish(struct history *history)
                                            .body = "sales",
                                            .bytes = 5};
     await_reply(history, claim->range,
-                &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                        .command = {.token = ++history->token, .what = &command}});
+                &(struct cluster_event){
+                    .kind = EVENT_PLAYER_COMMAND,
+                    .command = {.request_id = ++history->request_id, .what = &command}});
     const struct action action = {.kind = ACTION_CLAIM,
                                   .hunt = claim->hunt,
                                   .seq = 2,
                                   .player = claim->player,
                                   .x = 100 * HOME};
-    sim_send(sim, leader_of(history, claim->range), ++history->token, &action, 1);
-    AWAIT(history, sim_result(sim, history->token, 0) != NULL);
-    HISTORY_EXPECT(history, sim_result(sim, history->token, 0)->outcome == OUTCOME_FOUND);
+    sim_send(sim, leader_of(history, claim->range), ++history->request_id, &action, 1);
+    AWAIT(history, sim_result(sim, history->request_id, 0) != NULL);
+    HISTORY_EXPECT(history, sim_result(sim, history->request_id, 0)->outcome == OUTCOME_FOUND);
     claim->seconds = repair(history, claim, now_ms(history) - 60000, 0).elapsed_s;
     HISTORY_EXPECT(history, claim->seconds > 1);
 }
@@ -450,11 +452,12 @@ void history_void(struct history *history, struct history_hunt *hunt,
     const struct correction correction = {
         .kind = CORRECTION_VOID, .hunt = hunt->number, .player = award->player, .seq = award->seq};
     const struct cluster_event event = {
-        .kind = EVENT_CORRECT, .correct = {.token = ++history->token, .correction = &correction}};
+        .kind = EVENT_CORRECT,
+        .correct = {.request_id = ++history->request_id, .correction = &correction}};
     claim->voided = true;
     history->voided_places[hunt->serial][award->place] = true;
     sim_event(&history->sim, leader_of(history, claim->range), &event);
-    AWAIT(history, history->sim.answer_token == history->token);
+    AWAIT(history, history->sim.answer_request_id == history->request_id);
     HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);
     hunt->excess -= hunt->excess > 0;
 }
@@ -470,10 +473,10 @@ static void give(struct history *history, const struct history_hunt *hunt)
                                     .award = true};
     const bool is_free =
         engine_left(history_engine(history, range), hunt->number, HISTORY_PRIZE) > 0;
-    await_reply(
-        history, range,
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++history->token, .correction = &gift}});
+    await_reply(history, range,
+                &(struct cluster_event){
+                    .kind = EVENT_CORRECT,
+                    .correct = {.request_id = ++history->request_id, .correction = &gift}});
     HISTORY_EXPECT(history, history->sim.answer.corrected.refusal ==
                                 (is_free ? GRANT_ALLOWED : GRANT_SOLD_OUT));
     history->claims[history->claim_count - 1].given = is_free;
@@ -498,7 +501,7 @@ static void send_definition(struct history *history, const char *id,
                             const struct history_hunt *hunt)
 {
     char third[32];
-    (void)snprintf(third, sizeof third, "t%" PRIu64, history->token);
+    (void)snprintf(third, sizeof third, "t%" PRIu64, history->request_id);
     char ice[32];
     (void)snprintf(ice, sizeof ice, "ice%u", (unsigned)(hunt->version / 3));
     const char *const names[] = {
@@ -524,13 +527,13 @@ static void send_definition(struct history *history, const char *id,
         definition->timer.finish = definition->treasures[HOME].id;
     if (hunt->join_max > 0 || hunt->timed)
         CHECK(code_set(&definition->join.code, "OPEN", 4) == STATUS_OK);
-    sim_define(&history->sim, leader_of(history, GROUP_SYSTEM), ++history->token, definition);
+    sim_define(&history->sim, leader_of(history, GROUP_SYSTEM), ++history->request_id, definition);
     definition_free(definition);
 }
 
 static void send_order(struct history *history, struct hunt_command order)
 {
-    order.token = ++history->token;
+    order.request_id = ++history->request_id;
     sim_event(&history->sim, leader_of(history, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = order});
 }
@@ -538,7 +541,7 @@ static void send_order(struct history *history, struct hunt_command order)
 static void await_answer(struct history *history)
 {
     const struct sim_defined *answer = &history->sim.defined;
-    AWAIT(history, answer->token == history->token);
+    AWAIT(history, answer->request_id == history->request_id);
     HISTORY_EXPECT(history, answer->status == STATUS_OK && answer->missing_count == 0);
 }
 
@@ -635,8 +638,9 @@ void history_check_erasure(struct history *history, struct history_hunt *hunt)
     history_run(history, SPREAD_MS);
     HISTORY_EXPECT(history, is_on_a_disk(&history->sim, &command.player));
     sim_event(&history->sim, leader_of(history, range),
-              &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                      .command = {.token = ++history->token, .what = &command}});
+              &(struct cluster_event){
+                  .kind = EVENT_PLAYER_COMMAND,
+                  .command = {.request_id = ++history->request_id, .what = &command}});
     for (uint32_t ms = 0; is_on_a_disk(&history->sim, &command.player); ms += EPOCH_MS) {
         HISTORY_EXPECT(history, ms < PURGE_MS);
         history_run(history, EPOCH_MS);

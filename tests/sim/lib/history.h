@@ -55,7 +55,7 @@ struct history {
         timers; /* streams of their own, so that a seed's other draws are unaffected */
     bool gives; /* voided prizes are given away, and sold-out claims recorded; the caller sets it */
     uint64_t seed;
-    uint64_t token;
+    uint64_t request_id;
     uint32_t serials, players;
     uint32_t step; /* the current or next step */
     struct history_state now;

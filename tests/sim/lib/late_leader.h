@@ -27,9 +27,10 @@ static inline struct range_state *leading(uint32_t range)
 /* Frees the definition. */
 static inline void start_publishing(struct definition *hunt, bool allow_missing)
 {
-    const struct cluster_event event = {
-        .kind = EVENT_DEFINE,
-        .define = {.token = ++play.token, .definition = hunt, .allow_missing = allow_missing}};
+    const struct cluster_event event = {.kind = EVENT_DEFINE,
+                                        .define = {.request_id = ++play.request_id,
+                                                   .definition = hunt,
+                                                   .allow_missing = allow_missing}};
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
     definition_free(hunt);
 }

@@ -41,7 +41,7 @@ static const struct emoji PLAY_CLAP = {.length = 4, .text = "\xf0\x9f\x91\x8f"};
 
 /* A sent action, and where to find its result. */
 struct play_sent {
-    uint64_t token;
+    uint64_t request_id;
     uint32_t place;
     uint32_t range, number; /* of the player */
     uint16_t treasure;
@@ -52,7 +52,7 @@ struct play {
     struct sim sim;
     struct player_id players[PLAY_RANGES_MAX][PLAY_EACH];
     uint32_t seqs[PLAY_RANGES_MAX][PLAY_EACH];
-    uint64_t token;
+    uint64_t request_id;
     struct play_sent sent[PLAY_SENT_MAX];
     uint32_t sent_count;
 };
@@ -98,7 +98,7 @@ static inline void play_define(struct play *play, struct definition *definition)
     const uint32_t leader = sim_leader(&play->sim, GROUP_SYSTEM);
     assert_true(leader != SIM_NO_NODE);
     const uint32_t before = play->sim.defined_count;
-    sim_define(&play->sim, leader, ++play->token, definition);
+    sim_define(&play->sim, leader, ++play->request_id, definition);
     definition_free(definition);
     SIM_AWAIT(&play->sim, play->sim.defined_count != before, 12000);
     assert_int_equal(play->sim.defined.status, STATUS_OK);
@@ -111,7 +111,7 @@ static inline const struct sim_defined *play_ordered(struct play *play,
     const uint32_t leader = sim_leader(&play->sim, GROUP_SYSTEM);
     const uint32_t before = play->sim.defined_count;
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *order};
-    event.hunt_command.token = ++play->token;
+    event.hunt_command.request_id = ++play->request_id;
     assert_true(leader != SIM_NO_NODE);
     sim_event(&play->sim, leader, &event);
     SIM_AWAIT(&play->sim, play->sim.defined_count != before, 12000);
@@ -138,7 +138,7 @@ static inline void play_begin(struct play *play, struct definition *definition)
 {
     assert_true(play->sim.settings.ranges <= PLAY_RANGES_MAX);
     play->sent_count = 0;
-    play->token = 0;
+    play->request_id = 0;
     memset(play->seqs, 0, sizeof play->seqs);
     play_find_players(play);
     sim_settle(&play->sim);
@@ -230,8 +230,8 @@ static inline const struct play_sent *play_send(struct play *play, struct play_s
 {
     const uint32_t leader = sim_leader(&play->sim, sent->range);
     assert_true(leader != SIM_NO_NODE);
-    sent->token = ++play->token;
-    sim_send(&play->sim, leader, sent->token, &sent->action, 1);
+    sent->request_id = ++play->request_id;
+    sim_send(&play->sim, leader, sent->request_id, &sent->action, 1);
     return sent;
 }
 
@@ -256,8 +256,9 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
 static inline void play_ask_player_command(struct play *play, uint32_t node,
                                            const struct player_command *command)
 {
-    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
-                                        .command = {.token = ++play->token, .what = command}};
+    const struct cluster_event event = {
+        .kind = EVENT_PLAYER_COMMAND,
+        .command = {.request_id = ++play->request_id, .what = command}};
     sim_event(&play->sim, node, &event);
 }
 
@@ -283,7 +284,7 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
                                          uint16_t treasure)
 {
     for (uint32_t node = 0; node < play->sim.count; node++) {
-        const uint64_t token = ++play->token;
+        const uint64_t request_id = ++play->request_id;
         struct action *actions = calloc(PLAY_RANGES_MAX * PLAY_EACH, sizeof *actions);
         assert_non_null(actions);
         uint32_t places = 0;
@@ -293,12 +294,12 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
                 continue;
             const uint32_t number = first + i / play->sim.settings.ranges;
             struct play_sent *sent = play_next_claim(play, range, number, treasure);
-            sent->token = token;
+            sent->request_id = request_id;
             sent->place = places;
             actions[places++] = sent->action;
         }
         if (places > 0)
-            sim_send(&play->sim, node, token, actions, places);
+            sim_send(&play->sim, node, request_id, actions, places);
         free(actions);
     }
 }
@@ -309,7 +310,7 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
 static inline const struct result *play_answer(const struct play *play,
                                                const struct play_sent *sent)
 {
-    const struct result *result = sim_result(&play->sim, sent->token, sent->place);
+    const struct result *result = sim_result(&play->sim, sent->request_id, sent->place);
     assert_non_null(result);
     return result;
 }
@@ -422,7 +423,7 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
     uint32_t count = 0;
     for (uint32_t i = 0; i < play->sent_count; i++) {
         const struct play_sent *sent = &play->sent[i];
-        const struct result *result = sim_result(&play->sim, sent->token, sent->place);
+        const struct result *result = sim_result(&play->sim, sent->request_id, sent->place);
         if (sent->treasure == treasure && result != NULL && result->outcome == OUTCOME_PENDING)
             list[count++] = (struct play_pending){sent, result};
     }

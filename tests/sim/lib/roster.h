@@ -15,7 +15,7 @@ static inline enum status roster_order(struct play *play, uint32_t node,
     const uint32_t before = play->sim.defined_count;
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play->token,
+        .member_state = {.request_id = ++play->request_id,
                          .node = play->sim.members[node].id,
                          .member_state = member_state,
                          .forced = forced},

@@ -266,7 +266,7 @@ static void take_defined(struct sim *sim, const struct effect *effect)
 {
     sim->defined_count++;
     sim->defined = (struct sim_defined){
-        .token = effect->defined.token,
+        .request_id = effect->defined.request_id,
         .status = effect->defined.status,
         .version = effect->defined.version,
         .active_from_epoch = effect->defined.active_from_epoch,
@@ -347,7 +347,7 @@ static void carry_out(struct sim *sim, uint32_t node, const struct effect *effec
         break;
     case EFFECT_QUERIED:
         sim->answer = *effect->queried.reply;
-        sim->answer_token = effect->queried.token;
+        sim->answer_request_id = effect->queried.request_id;
         sim->answer_count++;
         if (sim->answered != NULL)
             sim->answered(effect->queried.reply);
@@ -986,21 +986,22 @@ void sim_restart_with_snapshots(struct sim *sim, uint32_t node, uint32_t snapsho
     sim_restart(sim, node);
 }
 
-void sim_send(struct sim *sim, uint32_t node, uint64_t token, const struct action *actions,
+void sim_send(struct sim *sim, uint32_t node, uint64_t request_id, const struct action *actions,
               uint32_t count)
 {
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.token = token, .list = actions, .count = count},
+        .actions = {.request_id = request_id, .list = actions, .count = count},
     };
     sim_event(sim, node, &event);
 }
 
-void sim_define(struct sim *sim, uint32_t node, uint64_t token, const struct definition *definition)
+void sim_define(struct sim *sim, uint32_t node, uint64_t request_id,
+                const struct definition *definition)
 {
     const struct cluster_event event = {
         .kind = EVENT_DEFINE,
-        .define = {.token = token, .definition = definition},
+        .define = {.request_id = request_id, .definition = definition},
     };
     sim_event(sim, node, &event);
 }
@@ -1011,10 +1012,10 @@ void sim_ask(struct sim *sim, uint32_t node, const struct query *query)
     sim_event(sim, node, &event);
 }
 
-const struct result *sim_result(const struct sim *sim, uint64_t token, uint32_t place)
+const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t place)
 {
     for (uint32_t i = sim->reply_count; i-- > 0;) {
-        if (sim->replies[i].token == token && sim->replies[i].place == place)
+        if (sim->replies[i].request_id == request_id && sim->replies[i].place == place)
             return &sim->replies[i].result;
     }
     return NULL;

@@ -74,7 +74,7 @@ struct sim_node {
 
 /* The result of a DEFINE. */
 struct sim_defined {
-    uint64_t token;
+    uint64_t request_id;
     enum status status;
     uint32_t version;
     uint64_t active_from_epoch;
@@ -135,7 +135,7 @@ struct sim {
     char error[256];   /* the latest error */
     uint32_t error_count;
     struct query_reply answer; /* the latest */
-    uint64_t answer_token;
+    uint64_t answer_request_id;
     uint32_t answer_count;
     void (*answered)(
         const struct query_reply *reply); /* optional; the lists are valid in the call */
@@ -213,13 +213,13 @@ void sim_restart_with_snapshots(struct sim *sim, uint32_t node, uint32_t snapsho
 
 uint64_t sim_epoch(const struct sim *sim);
 
-void sim_send(struct sim *sim, uint32_t node, uint64_t token, const struct action *actions,
+void sim_send(struct sim *sim, uint32_t node, uint64_t request_id, const struct action *actions,
               uint32_t count);
-void sim_define(struct sim *sim, uint32_t node, uint64_t token,
+void sim_define(struct sim *sim, uint32_t node, uint64_t request_id,
                 const struct definition *definition);
 void sim_ask(struct sim *sim, uint32_t node, const struct query *query);
 
 /* Returns the latest result for this action of this request, or NULL. */
-const struct result *sim_result(const struct sim *sim, uint64_t token, uint32_t place);
+const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t place);
 
 #endif

@@ -151,7 +151,7 @@ static void write_down(struct model *model, const struct trial *trial)
 
     if (trial->line > 4 && trial->version->definition.rate_claims != 0) {
         record->bucket_units =
-            model_wide_subtract(model_bucket_units(trial), model_bucket_token(trial));
+            model_wide_subtract(model_bucket_units(trial), model_bucket_claim_units(trial));
         record->bucket_us = model_made_us(trial, record->bucket_us);
         record->bucket_used = true;
     }

@@ -155,7 +155,7 @@ uint64_t model_made_us(const struct trial *trial, uint64_t counted_us)
 
 /* 3. Rate. */
 
-struct model_wide model_bucket_token(const struct trial *trial)
+struct model_wide model_bucket_claim_units(const struct trial *trial)
 {
     return model_wide_multiply(model_wide_of(trial->version->definition.rate_per_ms),
                                model_wide_of(1000));
@@ -164,7 +164,7 @@ struct model_wide model_bucket_token(const struct trial *trial)
 struct model_wide model_bucket_units(const struct trial *trial)
 {
     const struct model_wide claims = model_wide_of(trial->version->definition.rate_claims);
-    const struct model_wide most = model_wide_multiply(claims, model_bucket_token(trial));
+    const struct model_wide most = model_wide_multiply(claims, model_bucket_claim_units(trial));
     if (!trial->record->bucket_used)
         return most;
     const uint64_t bucket_us = trial->record->bucket_us;
@@ -178,7 +178,7 @@ static enum outcome line_rate(struct trial *trial)
 {
     if (trial->version->definition.rate_claims == 0)
         return OUTCOME_NONE;
-    if (model_wide_compare(model_bucket_units(trial), model_bucket_token(trial)) < 0)
+    if (model_wide_compare(model_bucket_units(trial), model_bucket_claim_units(trial)) < 0)
         return OUTCOME_RATE_LIMITED;
     return OUTCOME_NONE;
 }

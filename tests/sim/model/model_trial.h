@@ -61,7 +61,7 @@ void model_try_action(struct trial *trial);
 uint64_t model_made_us(const struct trial *trial, uint64_t counted_us);
 
 /* Returns the cost of one action in the token bucket of rule 3. */
-struct model_wide model_bucket_token(const struct trial *trial);
+struct model_wide model_bucket_claim_units(const struct trial *trial);
 
 /* Returns the bucket's content at t. A bucket filled under an older version keeps its content, up
  * to the current version's limit. */

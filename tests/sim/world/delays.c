@@ -35,7 +35,7 @@
 /* One attempt by a client at one node. */
 struct timed_query {
     struct timed_query *next;
-    uint64_t token, asked_us;
+    uint64_t request_id, asked_us;
     uint32_t node, left;
     uint64_t boot;
 };
@@ -66,9 +66,9 @@ struct delays *delays_new(const struct world *world)
     return delays;
 }
 
-static struct timed_query **list_of(struct delays *delays, uint64_t token)
+static struct timed_query **list_of(struct delays *delays, uint64_t request_id)
 {
-    return &delays->queries[token % QUERY_LISTS];
+    return &delays->queries[request_id % QUERY_LISTS];
 }
 
 void delays_free(struct delays *delays)
@@ -305,13 +305,13 @@ static void judge_wait(struct world *world, const struct timed_query *timed)
                     timed->node + 1);
 }
 
-void delays_asked(struct world *world, const struct node *node, uint64_t token, uint32_t count)
+void delays_asked(struct world *world, const struct node *node, uint64_t request_id, uint32_t count)
 {
-    struct timed_query **list = list_of(world->delays, token);
+    struct timed_query **list = list_of(world->delays, request_id);
     struct timed_query *timed = calloc(1, sizeof *timed);
     CHECK(timed != NULL);
     *timed = (struct timed_query){.next = *list,
-                                  .token = token,
+                                  .request_id = request_id,
                                   .asked_us = world->now_us,
                                   .node = node->number,
                                   .left = count,
@@ -321,9 +321,9 @@ void delays_asked(struct world *world, const struct node *node, uint64_t token, 
 
 void delays_answered(struct world *world, const struct node *node, const struct reply *reply)
 {
-    struct timed_query *each = *list_of(world->delays, reply->token);
+    struct timed_query *each = *list_of(world->delays, reply->request_id);
     for (; each != NULL; each = each->next) {
-        if (each->token != reply->token || each->node != node->number || each->left == 0)
+        if (each->request_id != reply->request_id || each->node != node->number || each->left == 0)
             continue;
         if (passed(world, each->asked_us) > world->report->waited_us)
             (void)note_wait(world, each);

@@ -110,11 +110,11 @@ static void record(struct world *world)
     struct node *leader = world_system_leader(world);
     if (leader == NULL)
         return;
-    backups->token = ++world->next_token;
+    backups->request_id = ++world->next_request_id;
     backups->asked = backups->epoch;
     node_event(world, leader,
                &(struct cluster_event){.kind = EVENT_BACKED_UP,
-                                       .backed_up = {backups->token, backups->epoch}});
+                                       .backed_up = {backups->request_id, backups->epoch}});
 }
 
 void backups_wake(struct world *world)
@@ -145,7 +145,7 @@ void backups_wake(struct world *world)
 void backups_defined(struct world *world, const struct effect *effect)
 {
     struct world_backups *backups = &world->backups;
-    if (effect->defined.token != backups->token || effect->defined.status != STATUS_OK)
+    if (effect->defined.request_id != backups->request_id || effect->defined.status != STATUS_OK)
         return;
     world->report->backups++;
     if (!world->draining)

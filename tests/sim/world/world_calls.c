@@ -9,26 +9,26 @@
 #define REPLY_US_MAX UINT64_C(15000000)
 #define REPLY_TRIPS  24
 
-void call_set_token(struct cluster_event *event, uint64_t token)
+void call_set_token(struct cluster_event *event, uint64_t request_id)
 {
     switch (event->kind) {
     case EVENT_ACTIONS:
-        event->actions.token = token;
+        event->actions.request_id = request_id;
         break;
     case EVENT_QUERY:
-        event->query.token = token;
+        event->query.request_id = request_id;
         break;
     case EVENT_CORRECT:
-        event->correct.token = token;
+        event->correct.request_id = request_id;
         break;
     case EVENT_PLAYER_COMMAND:
-        event->command.token = token;
+        event->command.request_id = request_id;
         break;
     case EVENT_DEFINE:
-        event->define.token = token;
+        event->define.request_id = request_id;
         break;
     case EVENT_HUNT:
-        event->hunt_command.token = token;
+        event->hunt_command.request_id = request_id;
         break;
     default:
         UNREACHABLE();
@@ -37,7 +37,7 @@ void call_set_token(struct cluster_event *event, uint64_t token)
 
 static bool is_answered(struct world *world)
 {
-    return world->call.token == 0;
+    return world->call.request_id == 0;
 }
 
 const struct call_answer *call_node(struct world *world, struct node *node,
@@ -45,10 +45,11 @@ const struct call_answer *call_node(struct world *world, struct node *node,
 {
     struct call_answer *answer = &world->call;
     const uint64_t asked_us = world->now_us;
-    *answer = (struct call_answer){.token = ++world->next_token, .status = STATUS_NOT_LEADER};
+    *answer =
+        (struct call_answer){.request_id = ++world->next_request_id, .status = STATUS_NOT_LEADER};
     if (world->report->failed || !node_responds(world, node))
         return answer;
-    call_set_token(&event, answer->token);
+    call_set_token(&event, answer->request_id);
     node_event(world, node, &event);
     if (!world_await(world, is_answered, regions_extend_us(world, REPLY_US_MAX, REPLY_TRIPS)))
         world_fail(world, "liveness: n%u has not answered event %d", node->number + 1,
@@ -60,9 +61,9 @@ const struct call_answer *call_node(struct world *world, struct node *node,
 bool call_replied(struct world *world, const struct reply *reply)
 {
     struct call_answer *answer = &world->call;
-    if (answer->token == 0 || reply->token != answer->token)
+    if (answer->request_id == 0 || reply->request_id != answer->request_id)
         return false;
-    answer->token = 0;
+    answer->request_id = 0;
     answer->result = reply->result;
     answer->status = reply->result.outcome == OUTCOME_UNAVAILABLE ? STATUS_NOT_LEADER : STATUS_OK;
     return true;
@@ -71,9 +72,9 @@ bool call_replied(struct world *world, const struct reply *reply)
 bool call_queried(struct world *world, const struct effect *effect)
 {
     struct call_answer *answer = &world->call;
-    if (answer->token == 0 || effect->queried.token != answer->token)
+    if (answer->request_id == 0 || effect->queried.request_id != answer->request_id)
         return false;
-    answer->token = 0;
+    answer->request_id = 0;
     answer->reply = *effect->queried.reply;
     answer->status = answer->reply.status;
     return true;
@@ -82,9 +83,9 @@ bool call_queried(struct world *world, const struct effect *effect)
 void call_defined(struct world *world, const struct effect *effect)
 {
     struct call_answer *answer = &world->call;
-    if (answer->token == 0 || effect->defined.token != answer->token)
+    if (answer->request_id == 0 || effect->defined.request_id != answer->request_id)
         return;
-    answer->token = 0;
+    answer->request_id = 0;
     answer->status = effect->defined.status;
     answer->version = effect->defined.version;
     answer->active_from_epoch = effect->defined.active_from_epoch;

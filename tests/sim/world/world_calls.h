@@ -6,7 +6,7 @@
 
 #include "tests/sim/world/world_internal.h"
 
-void call_set_token(struct cluster_event *event, uint64_t token);
+void call_set_token(struct cluster_event *event, uint64_t request_id);
 
 /* The answer is valid until the next call. `event` gets its token here. */
 const struct call_answer *call_node(struct world *world, struct node *node,

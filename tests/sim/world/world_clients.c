@@ -113,7 +113,7 @@ struct played_hunt *clients_succeed(struct world *world, struct played_hunt *hun
     next->wanted = hunt->wanted;
     next->put_us = hunt->put_us;
     next->put_waits = hunt->put_waits;
-    next->put_token = hunt->put_token;
+    next->put_request_id = hunt->put_request_id;
     hunt->ending = hunt->succeeded = true;
     hunt->wanted = NULL;
     hunt->put_waits = false;
@@ -216,7 +216,7 @@ static void send_request(struct world *world, struct request *request)
     struct action actions[REQUEST_ACTIONS_MAX];
     uint32_t count = 0;
     /* Each attempt has a new token, because its actions are renumbered. */
-    request->token = ++world->next_token;
+    request->request_id = ++world->next_request_id;
     request->node = node->number;
     for (uint32_t i = 0; i < request->count; i++) {
         if (!request->done[i]) {
@@ -227,9 +227,9 @@ static void send_request(struct world *world, struct request *request)
     request->unanswered = count;
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.token = request->token, .list = actions, .count = count},
+        .actions = {.request_id = request->request_id, .list = actions, .count = count},
     };
-    delays_asked(world, node, request->token, count);
+    delays_asked(world, node, request->request_id, count);
     node_event(world, node, &event);
 }
 
@@ -364,13 +364,14 @@ static void take_result(struct world *world, struct request *request, uint32_t a
 }
 
 /* Returns NULL if the reply is to an abandoned attempt. Replies to one request arrive together. */
-static struct request *find_request(struct world *world, const struct node *node, uint64_t token)
+static struct request *find_request(struct world *world, const struct node *node,
+                                    uint64_t request_id)
 {
     struct request *request = world->replied;
-    if (request != NULL && request->token == token && request->node == node->number)
+    if (request != NULL && request->request_id == request_id && request->node == node->number)
         return request;
     request = world->requests;
-    while (request != NULL && (request->token != token || request->node != node->number))
+    while (request != NULL && (request->request_id != request_id || request->node != node->number))
         request = request->next;
     if (request != NULL)
         world->replied = request;
@@ -384,7 +385,7 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
         return;
     if (!world->quiet && rng_chance(&world->rng, world->climate.reply_loss_percent, 100))
         return;
-    struct request *request = find_request(world, node, reply->token);
+    struct request *request = find_request(world, node, reply->request_id);
     if (request == NULL)
         return;
     const uint32_t at = request->places[reply->place];
@@ -466,7 +467,7 @@ void clients_defined(struct world *world, const struct effect *effect)
 {
     for (uint32_t i = 0; i < world->hunt_count; i++) {
         struct played_hunt *hunt = &world->hunts[i];
-        if (!hunt->put_waits || hunt->put_token != effect->defined.token)
+        if (!hunt->put_waits || hunt->put_request_id != effect->defined.request_id)
             continue;
         world_trace(world, "%s: upload: %s", hunt->name, status_name(effect->defined.status));
         versions_answered(world, hunt->name, effect);
@@ -505,10 +506,10 @@ static void put_hunt(struct world *world, struct played_hunt *hunt)
     if (node->core == NULL || faults_paused(world, node))
         return;
     hunt->put_waits = true;
-    hunt->put_token = ++world->next_token;
+    hunt->put_request_id = ++world->next_request_id;
     const struct cluster_event event = {
         .kind = EVENT_DEFINE,
-        .define = {.token = hunt->put_token,
+        .define = {.request_id = hunt->put_request_id,
                    .definition = hunt->wanted,
                    .by_organiser = runs_by_organiser(world, node, hunt),
                    .allow_missing = rng_chance(&world->rng, 2, 3)},

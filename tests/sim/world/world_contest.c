@@ -133,10 +133,10 @@ static void send_change(struct world *world, struct cluster_event event)
     struct world_contest *contest = &world->contest;
     struct node *leader = world_system_leader(world);
     contest->unconfirmed = 0;
-    contest->token = leader != NULL ? ++world->next_token : 0;
+    contest->request_id = leader != NULL ? ++world->next_request_id : 0;
     contest->repeats = event.kind == EVENT_HUNT && event.hunt_command.kind == HUNT_AWAIT_RANGES;
     contest->publishes = event.kind == EVENT_DEFINE || contest->repeats;
-    call_set_token(&event, contest->token);
+    call_set_token(&event, contest->request_id);
     if (leader != NULL)
         node_event(world, leader, &event);
 }
@@ -301,13 +301,13 @@ void contest_move(struct world *world, enum contest_move move)
 void contest_defined(struct world *world, const struct effect *effect)
 {
     struct world_contest *contest = &world->contest;
-    if (contest->token == 0 || effect->defined.token != contest->token)
+    if (contest->request_id == 0 || effect->defined.request_id != contest->request_id)
         return;
     world_trace(world, "contest: %s, version %u from epoch %llu, %u ranges missing",
                 status_name(effect->defined.status), effect->defined.version,
                 (unsigned long long)effect->defined.active_from_epoch,
                 effect->defined.missing_count);
-    contest->token = 0;
+    contest->request_id = 0;
     if (!contest->publishes || effect->defined.status != STATUS_OK)
         return;
     if (!contest->repeats)
@@ -376,8 +376,9 @@ static void join_or_rename(struct world *world, const struct player_id *player)
     command.body[command.bytes++] = (uint8_t)rng_between(&contest->rng, 'a', 'z');
     if (node_responds(world, node))
         node_event(world, node,
-                   &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                           .command = {.token = CONTEST_TOKEN, .what = &command}});
+                   &(struct cluster_event){
+                       .kind = EVENT_PLAYER_COMMAND,
+                       .command = {.request_id = CONTEST_REQUEST_ID, .what = &command}});
 }
 
 static void play(struct world *world)

@@ -5,7 +5,7 @@
 #include "tests/sim/world/world_internal.h"
 
 /* The token of every join and rename of the contest's players. */
-#define CONTEST_TOKEN (QUOTAS_TOKEN + 1)
+#define CONTEST_REQUEST_ID (QUOTAS_REQUEST_ID + 1)
 
 enum contest_move {
     MOVE_NONE,

@@ -12,7 +12,7 @@
 #define EVERY_US 40000
 
 /* The base of this module's request tokens. Synchronous queries have no token. */
-#define TOKENS (UINT64_C(1) << 40)
+#define REQUEST_IDS (UINT64_C(1) << 40)
 
 void corrections_draw(struct world *world)
 {
@@ -62,7 +62,8 @@ void corrections_send(struct world *world, struct correction correction)
     note_order(world)->correction = correction;
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
-        .correct = {.token = TOKENS + world->corrections.count, .correction = &correction},
+        .correct = {.request_id = REQUEST_IDS + world->corrections.count,
+                    .correction = &correction},
     };
     node_event(world, leader, &event);
 }
@@ -83,11 +84,11 @@ void corrections_wake(struct world *world)
 
 bool corrections_answered(struct world *world, const struct effect *effect)
 {
-    const uint64_t token = effect->queried.token;
+    const uint64_t request_id = effect->queried.request_id;
     const struct query_reply *reply = effect->queried.reply;
-    if (token <= TOKENS)
+    if (request_id <= REQUEST_IDS)
         return false;
-    struct ordered_correction *ordered = &world->corrections.list[token - TOKENS - 1];
+    struct ordered_correction *ordered = &world->corrections.list[request_id - REQUEST_IDS - 1];
     if (ordered->answered)
         world_fail(world, "a correction is answered twice");
     if (reply->status != STATUS_OK)

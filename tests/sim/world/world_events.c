@@ -18,7 +18,7 @@
 #include "tests/sim/world/world_play.h"
 
 /* The base of this module's request tokens, above those of corrections. */
-#define TOKENS (UINT64_C(1) << 41)
+#define REQUEST_IDS (UINT64_C(1) << 41)
 
 #define PATIENCE_US UINT64_C(500000)
 #define EPOCHS_BACK 4
@@ -73,7 +73,7 @@ static void ask(struct world *world)
     const struct cluster_event event = {
         .kind = EVENT_QUERY,
         .query = {.kind = QUERY_EVENTS,
-                  .token = TOKENS + ++events->asked,
+                  .request_id = REQUEST_IDS + ++events->asked,
                   .hunt = world->hunts[events->hunt].number,
                   .limit = limit,
                   .types = HUNT_EVENTS_ALL,
@@ -219,9 +219,9 @@ bool follower_answered(struct world *world, const struct effect *effect)
 {
     struct world_events *events = &world->events;
     const struct query_reply *reply = effect->queried.reply;
-    if (effect->queried.token <= TOKENS)
+    if (effect->queried.request_id <= REQUEST_IDS)
         return false;
-    if (!events->waits || effect->queried.token != TOKENS + events->asked)
+    if (!events->waits || effect->queried.request_id != REQUEST_IDS + events->asked)
         return true;
     events->waits = false;
     /* Some replicas of a deleted hunt may have purged its events while others have not. */

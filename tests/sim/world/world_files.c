@@ -50,12 +50,13 @@ static void command(struct world *world, struct node *node)
     if (!world->hunts[at].known)
         return;
     struct played_file *played = &files->list[at][file];
-    *played = (struct played_file){.token = ++world->next_token, .present = puts, .in_doubt = true};
+    *played = (struct played_file){
+        .request_id = ++world->next_request_id, .present = puts, .in_doubt = true};
     world_trace(world, "%s: %s file %u", world->hunts[at].name, puts ? "put" : "delete", file);
     node_event(world, node,
                &(struct cluster_event){.kind = EVENT_HUNT,
                                        .hunt_command = {
-                                           .token = played->token,
+                                           .request_id = played->request_id,
                                            .kind = puts ? HUNT_PUT_FILE : HUNT_DELETE_FILE,
                                            .hunt = world->hunts[at].number,
                                            .file = info,
@@ -86,7 +87,7 @@ void files_defined(struct world *world, const struct node *node, const struct ef
 {
     for (uint32_t i = 0; world->options.files && i < world->hunt_count * WORLD_FILES; i++) {
         struct played_file *played = &world->files.list[i / WORLD_FILES][i % WORLD_FILES];
-        if (played->token != effect->defined.token || effect->defined.status != STATUS_OK)
+        if (played->request_id != effect->defined.request_id || effect->defined.status != STATUS_OK)
             continue;
         if (cluster_level(node->core) < LEVEL_FILES)
             world_fail(world, "a file was changed at level %u", cluster_level(node->core));

@@ -20,7 +20,7 @@
 #include "tests/sim/world/world_internal.h"
 
 /* The base of this module's request tokens, above all others. */
-#define TOKENS (UINT64_C(1) << 50)
+#define REQUEST_IDS (UINT64_C(1) << 50)
 
 #define EVERY_US     UINT64_C(40000)
 #define BURSTS_MAX   3
@@ -297,8 +297,9 @@ void frozen_wake(struct world *world)
     if (hunt == NULL || hunt->number != played->number)
         return;
     struct sight *sight = add_sight(world, node, played, hunt);
-    struct cluster_event event = {.kind = EVENT_QUERY,
-                                  .query = {.token = TOKENS + frozen->count, .hunt = hunt->number}};
+    struct cluster_event event = {
+        .kind = EVENT_QUERY,
+        .query = {.request_id = REQUEST_IDS + frozen->count, .hunt = hunt->number}};
     if (sight->kind == SIGHT_BOARD)
         read_board(world, node, hunt, sight);
     else if (prepare_query(world, node, hunt, sight, &event.query))
@@ -307,9 +308,9 @@ void frozen_wake(struct world *world)
 
 bool frozen_answered(struct world *world, const struct effect *effect)
 {
-    if (effect->queried.token <= TOKENS)
+    if (effect->queried.request_id <= REQUEST_IDS)
         return false;
-    struct sight *sight = &world->frozen.sights[effect->queried.token - TOKENS - 1];
+    struct sight *sight = &world->frozen.sights[effect->queried.request_id - REQUEST_IDS - 1];
     const struct query_reply *reply = effect->queried.reply;
     if (reply->status != STATUS_OK) {
         sight->stamp = sight->last = 0;

@@ -13,7 +13,7 @@
 #include "tests/sim/model/model_prizes.h"
 #include "tests/sim/world/world_calls.h"
 
-#define TOKEN (QUOTAS_TOKEN + 2)
+#define REQUEST_ID (QUOTAS_REQUEST_ID + 2)
 
 #define EVERY_US    UINT64_C(80000)
 #define PATIENCE_US UINT64_C(30000000)
@@ -165,7 +165,7 @@ bool gifts_answered(struct world *world, const struct effect *effect)
 {
     struct world_gifts *gifts = &world->gifts;
     const struct query_reply *reply = effect->queried.reply;
-    if (effect->queried.token != TOKEN)
+    if (effect->queried.request_id != REQUEST_ID)
         return false;
     gifts->asking = false;
     gifts->failures += reply->status != STATUS_OK;
@@ -211,7 +211,7 @@ static void list(struct world *world, struct model_prize prize)
         struct node *node = &world->nodes[rng_below(&gifts->rng, world->options.nodes)];
         const struct cluster_event event = {.kind = EVENT_QUERY,
                                             .query = {.kind = QUERY_FINDERS,
-                                                      .token = TOKEN,
+                                                      .request_id = REQUEST_ID,
                                                       .hunt = prize.hunt,
                                                       .treasure = prize.treasure,
                                                       .sold_out = prize.sold_out,

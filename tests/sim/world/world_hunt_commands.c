@@ -57,7 +57,7 @@ static void command(struct world *world, struct node *node)
     const bool paused = hunt->pause.number != 0 && hunt->pause.until_epoch == RECORD_NO_EPOCH;
     const struct cluster_event event = {
         .kind = EVENT_HUNT,
-        .hunt_command = {.token = ++world->next_token,
+        .hunt_command = {.request_id = ++world->next_request_id,
                          .kind = paused != twice ? HUNT_RESUME : HUNT_PAUSE,
                          .hunt = hunt->number,
                          .extends = extends},

@@ -188,7 +188,7 @@ struct envelope {
 /* A client request that is not fully answered yet. */
 struct request {
     struct request *next;
-    uint64_t token;
+    uint64_t request_id;
     uint32_t node;     /* last sent to */
     uint64_t retry_us; /* when to retry if unanswered */
     uint32_t count;
@@ -221,7 +221,7 @@ struct played_hunt {
     uint64_t put_us;           /* when to upload it */
     uint32_t repeats;          /* further uploads of it, without a break */
     bool put_waits;            /* awaiting a reply */
-    uint64_t put_token;
+    uint64_t put_request_id;
 };
 
 enum world_fault {
@@ -256,7 +256,7 @@ struct world_player_commands {
     uint64_t every_us, next_us;
     bool open; /* `command` is not acknowledged yet */
     struct player_command command;
-    uint64_t token, retry_us;
+    uint64_t request_id, retry_us;
     uint32_t node;               /* last sent to */
     struct player_command *done; /* acknowledged commands */
     uint32_t done_count;
@@ -266,7 +266,7 @@ struct world_player_commands {
 struct world_thief {
     bool knows;
     struct action action;
-    uint64_t token;
+    uint64_t request_id;
     uint32_t node;
 };
 
@@ -412,7 +412,7 @@ struct world_hunts {
     uint32_t acknowledged[WORLD_HUNTS_MAX]; /* the last message acknowledged */
     struct asked_hunt {
         uint32_t at, number;
-        uint64_t token;
+        uint64_t request_id;
     } asked;
 };
 
@@ -423,7 +423,7 @@ struct world_files {
     uint64_t next_us;
     /* The last command for each file. */
     struct played_file {
-        uint64_t token;
+        uint64_t request_id;
         bool present;  /* once it has taken effect */
         bool in_doubt; /* it has not been acknowledged */
     } list[WORLD_HUNTS_MAX][WORLD_FILES];
@@ -464,7 +464,7 @@ struct world_noisy {
 
 /* The last command of one kind. */
 struct runs_command {
-    uint64_t token;
+    uint64_t request_id;
     bool in_doubt;  /* it has not been acknowledged */
     uint64_t index; /* of the system state, where and when it was */
 };
@@ -499,14 +499,14 @@ struct world_backups {
     struct rng rng;
     bool endless; /* they continue after the faults */
     uint64_t next_us;
-    uint64_t epoch, until_us; /* of the backup in progress; 0: none */
-    uint64_t read;            /* its groups so far */
-    uint64_t token, asked;    /* the last request to record one, and its epoch */
-    uint64_t recorded;        /* the last acknowledged epoch */
+    uint64_t epoch, until_us;   /* of the backup in progress; 0: none */
+    uint64_t read;              /* its groups so far */
+    uint64_t request_id, asked; /* the last request to record one, and its epoch */
+    uint64_t recorded;          /* the last acknowledged epoch */
 };
 
 /* The token of every join that world_quotas.c sends at random. */
-#define QUOTAS_TOKEN (UINT64_C(1) << 39)
+#define QUOTAS_REQUEST_ID (UINT64_C(1) << 39)
 
 struct world_quotas {
     struct rng rng;
@@ -515,14 +515,14 @@ struct world_quotas {
     uint32_t max, uploads;      /* the last `join.max` that was uploaded; how many were */
     uint32_t ceiling;           /* of the players who may have joined by now */
     struct organiser organiser; /* of the last command */
-    uint64_t token;
+    uint64_t request_id;
     bool in_doubt; /* it has not been acknowledged */
 };
 
 /* The reply to a blocking request (world_calls.h). Pointers in it are not valid. */
 struct call_answer {
-    uint64_t token;     /* 0 once it has arrived */
-    enum status status; /* NOT_LEADER also for an action that is `unavailable` */
+    uint64_t request_id; /* 0 once it has arrived */
+    enum status status;  /* NOT_LEADER also for an action that is `unavailable` */
     uint64_t took_us;
     struct result result;     /* of an action */
     struct query_reply reply; /* of a query, a correction or a player command */
@@ -560,7 +560,7 @@ struct world_contest {
     uint32_t passes;              /* how often one of them is yet to be sent */
     uint32_t gifts;               /* likewise the requests of world_gifts.c */
     /* The last change. */
-    uint64_t token; /* 0: it has been answered */
+    uint64_t request_id; /* 0: it has been answered */
     bool publishes, repeats;
     uint32_t unconfirmed; /* its version, if the response named missing ranges */
 };
@@ -660,7 +660,7 @@ struct world {
     uint64_t retry_us;       /* the earliest retry */
     uint32_t open_requests;
     struct rng numbers; /* separate stream for misnumbered actions */
-    uint64_t next_token, next_request_us, next_crash_us, next_redefine_us, next_adopt_us;
+    uint64_t next_request_id, next_request_us, next_crash_us, next_redefine_us, next_adopt_us;
     struct acknowledgement *acknowledgements;
     uint32_t acknowledged, acknowledged_capacity;
 
@@ -995,7 +995,7 @@ uint64_t organiser_next_us(const struct world *world);
 void organiser_wake(struct world *world);
 bool organiser_quiet(const struct world *world);
 /* Returns false if the reply is not for the organiser. */
-bool organiser_answered(struct world *world, const struct node *node, uint64_t token,
+bool organiser_answered(struct world *world, const struct node *node, uint64_t request_id,
                         const struct query_reply *reply);
 void organiser_check(struct world *world, const struct model *model);
 

@@ -166,7 +166,7 @@ void moves_command(struct world *world, uint64_t id, enum member_state member_st
     world_trace(world, "node %u: set member state %d", (unsigned)id, (int)member_state);
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++world->next_token,
+        .member_state = {.request_id = ++world->next_request_id,
                          .node = id,
                          .member_state = member_state,
                          .forced = forced},

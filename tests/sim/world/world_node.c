@@ -148,12 +148,12 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         deliver_defined(world, node, effect);
         break;
     case EFFECT_QUERIED:
-        if (effect->queried.token == CONTEST_TOKEN || gifts_answered(world, effect) ||
+        if (effect->queried.request_id == CONTEST_REQUEST_ID || gifts_answered(world, effect) ||
             photos_answered(world, effect) || frozen_answered(world, effect) ||
             quotas_answered(world, effect) || noisy_queried(world, effect) ||
             call_queried(world, effect) || once_answered(world, effect))
             break;
-        if (organiser_answered(world, node, effect->queried.token, effect->queried.reply))
+        if (organiser_answered(world, node, effect->queried.request_id, effect->queried.reply))
             break;
         if (follower_answered(world, effect) || corrections_answered(world, effect))
             break;

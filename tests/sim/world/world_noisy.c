@@ -13,7 +13,7 @@
 #include "tests/lib/sample_files.h"
 
 /* The base of this module's request tokens. The operation is added. */
-#define TOKENS (UINT64_C(1) << 38)
+#define REQUEST_IDS (UINT64_C(1) << 38)
 
 #define REPLY_US_MAX UINT64_C(15000000)
 
@@ -47,10 +47,12 @@ void noisy_draw(struct world *world)
 
 /* --- Replies ---------------------------------------------------------------------------------- */
 
-static struct tally *find_tally(const struct world *world, uint64_t token)
+static struct tally *find_tally(const struct world *world, uint64_t request_id)
 {
     struct noisy *noisy = world->noisy.phase;
-    return noisy != NULL && token - TOKENS < OPERATIONS ? &noisy->tallies[token - TOKENS] : NULL;
+    return noisy != NULL && request_id - REQUEST_IDS < OPERATIONS
+               ? &noisy->tallies[request_id - REQUEST_IDS]
+               : NULL;
 }
 
 /* `error` is NULL for a success. */
@@ -75,13 +77,13 @@ static const char *error_of(enum status status)
 
 bool noisy_replied(struct world *world, const struct reply *reply)
 {
-    struct tally *tally = find_tally(world, reply->token);
+    struct tally *tally = find_tally(world, reply->request_id);
     if (tally == NULL)
         return false;
     const enum outcome outcome = reply->result.outcome;
     const bool counts = outcome_accepted(outcome) || outcome == OUTCOME_REACTED ||
                         (outcome == OUTCOME_NOTHING && tally->action.request == REQUEST_ANSWER);
-    if (counts && reply->token != TOKENS + GREEDY)
+    if (counts && reply->request_id != REQUEST_IDS + GREEDY)
         clients_remember(world, &tally->action, &reply->result);
     count(world, tally, counts ? NULL : outcome_name(outcome));
     return true;
@@ -89,7 +91,7 @@ bool noisy_replied(struct world *world, const struct reply *reply)
 
 bool noisy_queried(struct world *world, const struct effect *effect)
 {
-    struct tally *tally = find_tally(world, effect->queried.token);
+    struct tally *tally = find_tally(world, effect->queried.request_id);
     if (tally == NULL)
         return false;
     const struct query_reply *reply = effect->queried.reply;
@@ -109,7 +111,7 @@ void noisy_defined(struct world *world, const struct effect *effect)
                                          [ORGANISER_LIMIT_BYTES] = "too many bytes",
                                          [ORGANISER_LIMIT_VERSIONS] = "too many versions",
                                          [ORGANISER_LIMIT_FILES] = "too many files"};
-    struct tally *tally = find_tally(world, effect->defined.token);
+    struct tally *tally = find_tally(world, effect->defined.request_id);
     if (tally == NULL)
         return;
     const char *error = error_of(effect->defined.status);
@@ -161,7 +163,7 @@ void noisy_send(struct noisy *noisy, enum operation operation, struct node *node
     tally->waiting += event.kind == EVENT_ACTIONS ? event.actions.count : 1;
     if (event.kind == EVENT_ACTIONS)
         tally->action = event.actions.list[0];
-    call_set_token(&event, TOKENS + operation);
+    call_set_token(&event, REQUEST_IDS + operation);
     node_event(noisy->world, node, &event);
 }
 

@@ -29,7 +29,7 @@ struct observed_write {
     bool is_change, is_grant, refused;
     struct name name; /* of a change */
     uint16_t hunt;    /* of another write, or of a change's response */
-    uint64_t token;
+    uint64_t request_id;
     uint32_t node;
     struct observed_supply *supplies;
     uint32_t supply_count;
@@ -48,7 +48,7 @@ struct world_observer {
     LIST(struct observed_write) writes;
     LIST(uint32_t) open; /* positions of the unanswered ones */
     struct observed_claims {
-        uint64_t token, sent_us;
+        uint64_t request_id, sent_us;
         uint32_t node;
         uint16_t hunt;
     } claims[CLAIMS_KEPT];
@@ -92,7 +92,7 @@ void observer_free(struct world_observer *observer)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 static struct observed_write *add_write(struct world *world, const struct node *node,
-                                        uint64_t token, uint16_t hunt)
+                                        uint64_t request_id, uint16_t hunt)
 {
     struct world_observer *observer = world->observer;
     *APPEND(observer->open) = observer->writes.count;
@@ -100,25 +100,25 @@ static struct observed_write *add_write(struct world *world, const struct node *
     *write = (struct observed_write){
         .change.write = {now_us(world), CHECKER_NEVER, faults_clock_error_us(world)},
         .hunt = hunt,
-        .token = token,
+        .request_id = request_id,
         .node = node->number,
     };
     return write;
 }
 
 static struct observed_write *add_change(struct world *world, const struct node *node,
-                                         uint64_t token, const struct name *name)
+                                         uint64_t request_id, const struct name *name)
 {
-    struct observed_write *write = add_write(world, node, token, HUNTS_MAX);
+    struct observed_write *write = add_write(world, node, request_id, HUNTS_MAX);
     write->is_change = true;
     write->name = *name;
     return write;
 }
 
-static void add_publication(struct world *world, const struct node *node, uint64_t token,
+static void add_publication(struct world *world, const struct node *node, uint64_t request_id,
                             const struct definition *definition)
 {
-    struct observed_write *write = add_change(world, node, token, &definition->hunt);
+    struct observed_write *write = add_change(world, node, request_id, &definition->hunt);
     write->change.closes_us =
         definition->has_closes_at ? 1000 * (uint64_t)definition->closes_at_ms : CHECKER_NEVER;
     write->change.late_us = UINT64_C(1000) * definition->late_ms;
@@ -143,12 +143,12 @@ static void take_command(struct world *world, const struct node *node,
     if (command->kind == HUNT_PAUSE && cluster_level(node->core) < LEVEL_LATE_PAUSES)
         world->observer->hunts[hunt->number].old_pause = true;
     if (command->kind == HUNT_AWAIT_RANGES)
-        add_publication(world, node, command->token, world->contest.published);
+        add_publication(world, node, command->request_id, world->contest.published);
     else if (command->kind == HUNT_PAUSE)
-        add_change(world, node, command->token, &hunt->name)->change.kind = CHECKER_PAUSE;
+        add_change(world, node, command->request_id, &hunt->name)->change.kind = CHECKER_PAUSE;
     else if (command->kind == HUNT_RESUME || command->kind == HUNT_RERUN ||
              command->kind == HUNT_DELETE)
-        add_change(world, node, command->token, &hunt->name)->change.kind = CHECKER_RESUME;
+        add_change(world, node, command->request_id, &hunt->name)->change.kind = CHECKER_RESUME;
 }
 
 static bool is_by_player(const struct player_command *command)
@@ -163,8 +163,8 @@ static void take_actions(struct world *world, const struct node *node,
         if (event->actions.list[i].hunt != event->actions.list[0].hunt)
             return;
     }
-    world->observer->claims[event->actions.token % CLAIMS_KEPT] = (struct observed_claims){
-        event->actions.token, now_us(world), node->number, event->actions.list[0].hunt};
+    world->observer->claims[event->actions.request_id % CLAIMS_KEPT] = (struct observed_claims){
+        event->actions.request_id, now_us(world), node->number, event->actions.list[0].hunt};
 }
 
 static void take_request(struct world *world, const struct node *node,
@@ -173,14 +173,14 @@ static void take_request(struct world *world, const struct node *node,
     if (event->kind == EVENT_ACTIONS)
         take_actions(world, node, event);
     else if (event->kind == EVENT_DEFINE)
-        add_publication(world, node, event->define.token, event->define.definition);
+        add_publication(world, node, event->define.request_id, event->define.definition);
     else if (event->kind == EVENT_HUNT)
         take_command(world, node, &event->hunt_command);
     else if (event->kind == EVENT_CORRECT)
-        add_write(world, node, event->correct.token, event->correct.correction->hunt)->is_grant =
-            event->correct.correction->kind == CORRECTION_GRANT;
+        add_write(world, node, event->correct.request_id, event->correct.correction->hunt)
+            ->is_grant = event->correct.correction->kind == CORRECTION_GRANT;
     else if (event->kind == EVENT_PLAYER_COMMAND && !is_by_player(event->command.what))
-        (void)add_write(world, node, event->command.token, event->command.what->hunt);
+        (void)add_write(world, node, event->command.request_id, event->command.what->hunt);
 }
 
 /* --- Responses -------------------------------------------------------------------------------- */
@@ -193,12 +193,13 @@ static struct observed_write *answer_write(struct world *world, const struct nod
 {
     struct world_observer *observer = world->observer;
     const bool is_change = effect->kind == EFFECT_DEFINED;
-    const uint64_t token = is_change ? effect->defined.token : effect->queried.token;
+    const uint64_t request_id = is_change ? effect->defined.request_id : effect->queried.request_id;
     const enum status status = is_change ? effect->defined.status : effect->queried.reply->status;
     for (uint32_t i = observer->open.count; i-- > 0;) {
         const uint32_t at = observer->open.items[i];
         struct observed_write *write = &observer->writes.items[at];
-        if (write->token != token || write->node != node->number || write->is_change != is_change)
+        if (write->request_id != request_id || write->node != node->number ||
+            write->is_change != is_change)
             continue;
         observer->open.items[i] = observer->open.items[--observer->open.count];
         const bool unknown =
@@ -246,10 +247,11 @@ static bool outcome_of(const struct result *result, enum checker_outcome *ret_ou
 
 static void answer_action(struct world *world, const struct node *node, const struct reply *reply)
 {
-    const struct observed_claims *claims = &world->observer->claims[reply->token % CLAIMS_KEPT];
+    const struct observed_claims *claims =
+        &world->observer->claims[reply->request_id % CLAIMS_KEPT];
     const struct result *result = &reply->result;
     enum checker_outcome outcome;
-    if (claims->token != reply->token || claims->node != node->number ||
+    if (claims->request_id != reply->request_id || claims->node != node->number ||
         claims->hunt >= WORLD_HUNTS_MAX || !outcome_of(result, &outcome))
         return;
     *APPEND(world->observer->hunts[claims->hunt].receipts) = (struct checker_receipt){

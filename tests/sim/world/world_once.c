@@ -19,7 +19,7 @@
 #define SLOW_US_MAX UINT64_C(4000000)
 
 /* The base of this module's request tokens. */
-#define TOKENS (UINT64_C(1) << 42)
+#define REQUEST_IDS (UINT64_C(1) << 42)
 
 enum once_kind { ONCE_CLAIM, ONCE_NAME, ONCE_CORRECTION };
 enum once_answer { ONCE_UNKNOWN, ONCE_DONE, ONCE_REFUSED };
@@ -97,7 +97,7 @@ static void send_claim(struct world *world, struct node *node)
     };
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.token = TOKENS + claim.seq, .list = &claim, .count = 1}};
+        .actions = {.request_id = REQUEST_IDS + claim.seq, .list = &claim, .count = 1}};
     node_event(world, node, &event);
 }
 
@@ -107,8 +107,9 @@ static void send_name(struct world *world, struct node *node)
     struct player_command name = {
         .kind = RECORD_NAME, .hunt = world->once->hunt->number, .player = world->once->player};
     name.bytes = (uint32_t)snprintf((char *)name.body, sizeof name.body, "%u", position);
-    const struct cluster_event event = {.kind = EVENT_PLAYER_COMMAND,
-                                        .command = {.token = TOKENS + position, .what = &name}};
+    const struct cluster_event event = {
+        .kind = EVENT_PLAYER_COMMAND,
+        .command = {.request_id = REQUEST_IDS + position, .what = &name}};
     node_event(world, node, &event);
 }
 
@@ -119,9 +120,9 @@ static void toggle_ban(struct world *world, struct node *leader)
     const struct correction correction = {.kind = once->banned ? CORRECTION_BAN : CORRECTION_UNBAN,
                                           .hunt = once->hunt->number,
                                           .player = once->player};
-    const uint64_t token = TOKENS + record_request(world, ONCE_CORRECTION);
-    const struct cluster_event event = {.kind = EVENT_CORRECT,
-                                        .correct = {.token = token, .correction = &correction}};
+    const uint64_t request_id = REQUEST_IDS + record_request(world, ONCE_CORRECTION);
+    const struct cluster_event event = {
+        .kind = EVENT_CORRECT, .correct = {.request_id = request_id, .correction = &correction}};
     node_event(world, leader, &event);
 }
 
@@ -190,12 +191,12 @@ static bool leaves_seq_unused(const struct result *result)
            (outcome == OUTCOME_NOT_OPEN && !result->replayed && result->definition_version == 0);
 }
 
-static bool record_answer(struct world *world, uint64_t token, bool known, bool refused)
+static bool record_answer(struct world *world, uint64_t request_id, bool known, bool refused)
 {
     struct world_once *once = world->once;
-    if (token <= TOKENS || token > TOKENS + once->count)
+    if (request_id <= REQUEST_IDS || request_id > REQUEST_IDS + once->count)
         return false;
-    struct once_request *request = &once->history[token - TOKENS - 1];
+    struct once_request *request = &once->history[request_id - REQUEST_IDS - 1];
     if (request->answered_us != 0)
         world_fail(world, "a request was answered twice");
     request->answered_us = world->now_us;
@@ -206,7 +207,7 @@ static bool record_answer(struct world *world, uint64_t token, bool known, bool 
 
 bool once_replied(struct world *world, const struct reply *reply)
 {
-    return record_answer(world, reply->token, reply->result.outcome != OUTCOME_UNAVAILABLE,
+    return record_answer(world, reply->request_id, reply->result.outcome != OUTCOME_UNAVAILABLE,
                          leaves_seq_unused(&reply->result));
 }
 
@@ -214,7 +215,7 @@ bool once_answered(struct world *world, const struct effect *effect)
 {
     const struct query_reply *reply = effect->queried.reply;
     const bool known = reply->status == STATUS_OK;
-    return record_answer(world, effect->queried.token, known,
+    return record_answer(world, effect->queried.request_id, known,
                          known && reply->done.status != STATUS_OK);
 }
 

@@ -20,7 +20,7 @@
 #include "tests/sim/world/world_internal.h"
 
 /* The base of this module's request tokens, above those of all others. */
-#define TOKENS (UINT64_C(1) << 60)
+#define REQUEST_IDS (UINT64_C(1) << 60)
 
 #define EVERY_US    UINT64_C(200000)
 #define PAGE_US     UINT64_C(20000)
@@ -124,7 +124,7 @@ void photos_wake(struct world *world)
     photos->next_us = world->now_us + PATIENCE_US;
     const struct cluster_event event = {.kind = EVENT_QUERY,
                                         .query = {.kind = QUERY_PHOTOS,
-                                                  .token = TOKENS + ++photos->asked,
+                                                  .request_id = REQUEST_IDS + ++photos->asked,
                                                   .hunt = HUNTS_MAX,
                                                   .limit = limits[rng_below(&photos->rng, 4)],
                                                   .beyond = photos->beyond}};
@@ -154,8 +154,8 @@ bool photos_answered(struct world *world, const struct effect *effect)
 {
     struct world_photos *photos = &world->photos;
     const struct query_reply *reply = effect->queried.reply;
-    if (effect->queried.token != TOKENS + photos->asked)
-        return effect->queried.token > TOKENS;
+    if (effect->queried.request_id != REQUEST_IDS + photos->asked)
+        return effect->queried.request_id > REQUEST_IDS;
     photos->next_us = world->now_us + (reply->status != STATUS_OK ? EVERY_US
                                        : world->quiet             ? 1
                                                       : rng_between(&photos->rng, 1, 2 * PAGE_US));

@@ -135,7 +135,7 @@ static void ask(struct world *world)
     struct node *node = &world->nodes[rng_below(&commands->rng, world->options.nodes)];
     commands->retry_us =
         world->now_us + regions_extend_us(world, PATIENCE_US, TIMEOUTS_FAILOVER_TRIPS);
-    commands->token = ++world->next_token;
+    commands->request_id = ++world->next_request_id;
     commands->node = node->number;
     if (node->core == NULL || faults_paused(world, node)) {
         commands->retry_us = world->now_us + 100000;
@@ -143,7 +143,7 @@ static void ask(struct world *world)
     }
     const struct cluster_event event = {
         .kind = EVENT_PLAYER_COMMAND,
-        .command = {.token = commands->token, .what = &commands->command}};
+        .command = {.request_id = commands->request_id, .what = &commands->command}};
     node_event(world, node, &event);
 }
 
@@ -180,11 +180,11 @@ static bool names_erased_player(const struct world *world)
     return false;
 }
 
-bool organiser_answered(struct world *world, const struct node *node, uint64_t token,
+bool organiser_answered(struct world *world, const struct node *node, uint64_t request_id,
                         const struct query_reply *reply)
 {
     struct world_player_commands *commands = &world->player_commands;
-    if (!commands->open || commands->token != token || commands->node != node->number)
+    if (!commands->open || commands->request_id != request_id || commands->node != node->number)
         return false;
     /* Valid rejections: the level is too low, the player has a pending claim or has not played, the
      * hunt is deleted, or players may not name themselves, or not join after the end. */

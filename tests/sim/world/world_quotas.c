@@ -62,15 +62,16 @@ static void join(struct world *world, struct node *node)
                                            .hunt = quotas->hunt->number,
                                            .player = call_new_player(world, range),
                                            .bytes = ENTER_NAME_AT};
-    node_event(world, node,
-               &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                       .command = {.token = QUOTAS_TOKEN, .what = &command}});
+    node_event(
+        world, node,
+        &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
+                                .command = {.request_id = QUOTAS_REQUEST_ID, .what = &command}});
 }
 
 bool quotas_answered(struct world *world, const struct effect *effect)
 {
     const struct query_reply *reply = effect->queried.reply;
-    if (effect->queried.token != QUOTAS_TOKEN)
+    if (effect->queried.request_id != QUOTAS_REQUEST_ID)
         return false;
     world->report->admitted += reply->status == STATUS_OK && reply->done.status == STATUS_OK;
     if (world->report->admitted > world->quotas.ceiling)
@@ -83,17 +84,17 @@ static void change_organiser(struct world *world, struct node *leader)
     struct world_quotas *quotas = &world->quotas;
     const bool revokes = rng_chance(&quotas->rng, 1, 3);
     const uint32_t quota = (uint32_t)rng_between(&quotas->rng, 1, 2 * (uint64_t)quotas->max + 10);
-    quotas->token = ++world->next_token;
+    quotas->request_id = ++world->next_request_id;
     quotas->organiser = (struct organiser){.players_max = revokes ? 0 : quota};
     quotas->in_doubt = true;
     if (!revokes)
-        memcpy(quotas->organiser.token_hash, &quotas->token, sizeof quotas->token);
+        memcpy(quotas->organiser.token_hash, &quotas->request_id, sizeof quotas->request_id);
     world_trace(world, "%s: organiser with quota %u", quotas->hunt->name,
                 quotas->organiser.players_max);
     node_event(world, leader,
                &(struct cluster_event){
                    .kind = EVENT_HUNT,
-                   .hunt_command = {.token = quotas->token,
+                   .hunt_command = {.request_id = quotas->request_id,
                                     .kind = revokes ? HUNT_REVOKE_ORGANISER : HUNT_SET_ORGANISER,
                                     .hunt = quotas->hunt->number,
                                     .organiser = quotas->organiser}});
@@ -101,7 +102,8 @@ static void change_organiser(struct world *world, struct node *leader)
 
 void quotas_defined(struct world *world, const struct effect *effect)
 {
-    if (effect->defined.token != world->quotas.token || effect->defined.status != STATUS_OK)
+    if (effect->defined.request_id != world->quotas.request_id ||
+        effect->defined.status != STATUS_OK)
         return;
     world->quotas.in_doubt = false;
     world->report->organisers++;

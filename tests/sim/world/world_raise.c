@@ -63,7 +63,7 @@ void raise_wake(struct world *world)
     node_event(world, leader,
                &(struct cluster_event){
                    .kind = EVENT_SETTINGS,
-                   .settings_command = {.token = ++world->next_token,
+                   .settings_command = {.request_id = ++world->next_request_id,
                                         .change = {SETTING_REPLICAS, {.replicas = AFTER}}}});
 }
 

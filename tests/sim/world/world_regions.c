@@ -59,7 +59,7 @@ static void change(struct world *world, struct node *node)
     const uint32_t players_max = cluster_live_settings(node->core)->players_max + 1000;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
-        .settings_command = {.token = ++world->next_token,
+        .settings_command = {.request_id = ++world->next_request_id,
                              .change = {.which = SETTING_ROUND_TRIP | SETTING_PLAYERS_MAX,
                                         .values = {.players_max = players_max,
                                                    .round_trip_ms = ms}}},

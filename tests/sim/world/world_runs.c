@@ -93,9 +93,9 @@ bool runs_by_organiser(const struct world *world, const struct node *node,
 static void send(struct world *world, struct node *leader, struct hunt_command command,
                  struct runs_command *sent)
 {
-    command.token = ++world->next_token;
+    command.request_id = ++world->next_request_id;
     command.hunt = world->runs.hunt->number;
-    *sent = (struct runs_command){.token = command.token, .in_doubt = true};
+    *sent = (struct runs_command){.request_id = command.request_id, .in_doubt = true};
     node_event(world, leader, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
@@ -106,7 +106,7 @@ static void change_organiser(struct world *world, struct node *leader)
     runs->organiser = (struct organiser){0};
     if (!revokes) {
         runs->organiser.players_max = PLACES_MOST + 20 - (uint32_t)rng_below(&runs->rng, 30);
-        memcpy(runs->organiser.token_hash, &world->next_token, sizeof world->next_token);
+        memcpy(runs->organiser.token_hash, &world->next_request_id, sizeof world->next_request_id);
         if (world->photos.happen && cluster_level(leader->core) >= LEVEL_PHOTOS)
             runs->organiser.photos_mib = (uint32_t)rng_below(&world->photos.rng, 8);
     }
@@ -216,7 +216,8 @@ void runs_defined(struct world *world, const struct node *node, const struct eff
     struct world_runs *runs = &world->runs;
     struct runs_command *const commands[] = {&runs->appointing, &runs->uploading, &runs->rerunning};
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
-        if (commands[i]->token == effect->defined.token && effect->defined.status == STATUS_OK)
+        if (commands[i]->request_id == effect->defined.request_id &&
+            effect->defined.status == STATUS_OK)
             *commands[i] = (struct runs_command){.index = cluster_system_index(node->core)};
     }
 }

@@ -95,7 +95,7 @@ static bool has_leader(struct world *world)
 
 static bool is_answered(struct world *world)
 {
-    return world->contest.token == 0;
+    return world->contest.request_id == 0;
 }
 
 static void move(struct world *world, enum contest_move move)

@@ -128,7 +128,7 @@ static void write_nothing(struct world *world, struct node *node)
 {
     node_event(world, node,
                &(struct cluster_event){.kind = EVENT_SETTINGS,
-                                       .settings_command.token = ++world->next_token});
+                                       .settings_command.request_id = ++world->next_request_id});
 }
 
 void system_reads_wake(struct world *world)

@@ -6,7 +6,7 @@ void thief_learns(struct world *world, const struct player_command *renewed, uin
 {
     struct world_thief *thief = &world->thief;
     thief->knows = generation > 1;
-    thief->token = 0;
+    thief->request_id = 0;
     thief->action = (struct action){.kind = ACTION_CLAIM,
                                     .hunt = renewed->hunt,
                                     .generation = (uint16_t)(generation - 1),
@@ -21,10 +21,10 @@ void thief_strikes(struct world *world)
         return;
     thief->action.seq++;
     thief->node = node->number;
-    thief->token = ++world->next_token;
+    thief->request_id = ++world->next_request_id;
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.token = thief->token, .list = &thief->action, .count = 1},
+        .actions = {.request_id = thief->request_id, .list = &thief->action, .count = 1},
     };
     node_event(world, node, &event);
 }
@@ -32,7 +32,8 @@ void thief_strikes(struct world *world)
 bool thief_answered(struct world *world, const struct node *node, const struct reply *reply)
 {
     const struct world_thief *thief = &world->thief;
-    if (thief->token == 0 || reply->token != thief->token || node->number != thief->node)
+    if (thief->request_id == 0 || reply->request_id != thief->request_id ||
+        node->number != thief->node)
         return false;
     if (reply->result.outcome != OUTCOME_UNAVAILABLE && reply->result.why != WHY_TOKEN)
         world_fail(world, "a claim with a revoked token was answered %s",

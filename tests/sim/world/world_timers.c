@@ -94,7 +94,7 @@ static void pause_or_resume(struct world *world, const struct played_hunt *playe
     const bool paused = hunt_paused(hunt, RECORD_NO_EPOCH - 1);
     if (!paused && !rng_chance(rng, 100, world->settings.epoch_ms + 1500))
         return;
-    const struct hunt_command command = {.token = ++world->next_token,
+    const struct hunt_command command = {.request_id = ++world->next_request_id,
                                          .kind = paused ? HUNT_RESUME : HUNT_PAUSE,
                                          .hunt = hunt->number,
                                          .extends = rng_chance(rng, 1, 2)};

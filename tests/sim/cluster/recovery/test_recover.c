@@ -71,14 +71,14 @@ static const struct query_reply *ask_about(uint32_t node, enum query_kind kind, 
 {
     const struct query query = {
         .kind = kind,
-        .token = ++play.token,
+        .request_id = ++play.request_id,
         .hunt = PLAY_HUNT,
         .player = play.players[0][0],
         .seq = seq,
         .limit = 10,
     };
     sim_ask(sim, node, &query);
-    assert_true(sim->answer_token == query.token);
+    assert_true(sim->answer_request_id == query.request_id);
     return &sim->answer;
 }
 
@@ -138,7 +138,7 @@ TEST(recovery_keeps_everything_that_the_survivors_had)
     uint32_t acknowledged = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->place);
         if (result == NULL || !outcome_accepted(result->outcome) ||
             result->log_index > ends[sent->range])
             continue;
@@ -412,9 +412,9 @@ TEST(old_nodes_are_notified_and_stay_out)
     sim_off(sim, 2);
     sim_run(sim, 1500);
     const struct query waits = {
-        .kind = QUERY_AWARDS, .token = ++play.token, .hunt = PLAY_HUNT, .limit = 10};
+        .kind = QUERY_AWARDS, .request_id = ++play.request_id, .hunt = PLAY_HUNT, .limit = 10};
     sim_ask(sim, 0, &waits);
-    assert_true(sim->answer_token != waits.token);
+    assert_true(sim->answer_request_id != waits.request_id);
     /* Notifications are limited, but one for another node in the same instant is no obstacle. */
     const struct cluster_event other = {
         .kind = EVENT_FORMER,
@@ -424,11 +424,11 @@ TEST(old_nodes_are_notified_and_stay_out)
         sim_event(sim, FIRST, &other);
     sim_event(sim, FIRST, &again);
     sim_run(sim, 200);
-    assert_true(sim->answer_token != waits.token);
+    assert_true(sim->answer_request_id != waits.request_id);
     sim_event(sim, FIRST, &other);
     sim_event(sim, FIRST, &again);
     sim_run(sim, 100);
-    assert_true(sim->answer_token == waits.token);
+    assert_true(sim->answer_request_id == waits.request_id);
     assert_int_equal(STATUS_NOT_LEADER, sim->answer.status);
     const char *reason;
     assert_false(cluster_may_use_id(core(0)));

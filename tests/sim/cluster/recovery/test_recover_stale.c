@@ -164,7 +164,7 @@ TEST(a_hunt_without_a_version_gives_way_to_its_namesake)
     play_find_players(&play);
     sim_settle(sim);
     struct definition *definition = play_hunt(1);
-    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, definition);
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.request_id, definition);
     definition_free(definition);
     while (harbour() == NULL)
         sim_run(sim, 1);
@@ -183,10 +183,11 @@ static void void_claim(uint32_t range)
     const struct correction correction = {
         .kind = CORRECTION_VOID, .hunt = PLAY_HUNT, .player = play.players[range][0], .seq = 1};
     const struct cluster_event event = {
-        .kind = EVENT_CORRECT, .correct = {.token = ++play.token, .correction = &correction}};
+        .kind = EVENT_CORRECT,
+        .correct = {.request_id = ++play.request_id, .correction = &correction}};
     sim_event(sim, sim_leader(sim, range), &event);
     play_settle(&play, sim_epoch(sim) + 1);
-    assert_int_equal(sim->answer_token, play.token);
+    assert_int_equal(sim->answer_request_id, play.request_id);
     assert_int_equal(sim->answer.status, STATUS_OK);
 }
 
@@ -302,7 +303,7 @@ static uint32_t enter_some(uint32_t range, uint32_t count)
                                                          .player = play.players[range][i],
                                                          .bytes = ENTER_NAME_AT});
         sim_run(sim, 150);
-        assert_int_equal(sim->answer_token, play.token);
+        assert_int_equal(sim->answer_request_id, play.request_id);
         entered += sim->answer.done.status == STATUS_OK;
     }
     return entered;

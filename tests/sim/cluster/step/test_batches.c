@@ -25,7 +25,7 @@ static uint32_t reply_count;
 /* A request's token is the index of its first claim, plus one. */
 static void note_reply(const struct reply *reply)
 {
-    const uint64_t index = reply->token - 1 + reply->place;
+    const uint64_t index = reply->request_id - 1 + reply->place;
     assert_true(index < PLAYERS_MAX);
     assert_int_equal(outcomes[index], OUTCOME_NONE);
     assert_memory_equal(&reply->result.player, &claims[index].player, sizeof claims[0].player);
@@ -67,7 +67,7 @@ static void send_claims(uint32_t node, uint32_t first, uint32_t end)
             end - at < ACTIONS_PER_REQUEST_MAX ? end - at : ACTIONS_PER_REQUEST_MAX;
         requests[count++] = (struct cluster_event){
             .kind = EVENT_ACTIONS,
-            .actions = {.token = at + 1, .list = &claims[at], .count = size},
+            .actions = {.request_id = at + 1, .list = &claims[at], .count = size},
         };
     }
     sim_turn(sim, node, requests, count);

@@ -13,7 +13,7 @@
 static void set_hunt_message(uint32_t node)
 {
     const struct hunt_command command = {
-        .token = ++play.token, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
+        .request_id = ++play.request_id, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
     sim_event(sim, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
@@ -25,13 +25,13 @@ TEST(a_command_beyond_the_cap_is_rejected_and_can_be_retried)
     for (uint32_t i = 0; i <= SYSTEM_REQUESTS_MAX; i++)
         set_hunt_message(leader);
     assert_int_equal(sim->defined_count, before + 1);
-    assert_int_equal(sim->defined.token, play.token);
+    assert_int_equal(sim->defined.request_id, play.request_id);
     assert_int_equal(sim->defined.status, STATUS_NOT_LEADER);
     sim_run(sim, 100);
     assert_int_equal(sim->defined_count, before + SYSTEM_REQUESTS_MAX + 1);
     set_hunt_message(leader);
     sim_run(sim, 100);
-    assert_int_equal(sim->defined.token, play.token);
+    assert_int_equal(sim->defined.request_id, play.request_id);
     assert_int_equal(sim->defined.status, STATUS_OK);
     play_fini(&play);
 }
@@ -40,10 +40,10 @@ static void ban(uint32_t node)
 {
     const struct correction correction = {
         .kind = CORRECTION_BAN, .hunt = PLAY_HUNT, .player = play.players[0][0]};
-    sim_event(
-        sim, node,
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}});
+    sim_event(sim, node,
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &correction}});
 }
 
 TEST(a_correction_beyond_the_cap_is_rejected_and_can_be_retried)
@@ -60,7 +60,7 @@ TEST(a_correction_beyond_the_cap_is_rejected_and_can_be_retried)
     assert_int_equal(sim->answer_count, before + CORRECTIONS_WAITING_MAX + 1);
     ban(leader);
     sim_run(sim, 100);
-    assert_int_equal(sim->answer_token, play.token);
+    assert_int_equal(sim->answer_request_id, play.request_id);
     assert_int_equal(sim->answer.status, STATUS_OK);
     assert_int_equal(sim->answer.corrected.status, STATUS_OK);
     play_fini(&play);
@@ -75,11 +75,11 @@ TEST(a_version_beyond_the_cap_of_one_epoch_is_cancelled)
     const uint64_t next = sim->defined.active_from_epoch;
     const uint32_t newest = sim->defined.version;
     struct definition *definition = play_hunt(1);
-    sim_define(sim, 0, ++play.token, definition);
+    sim_define(sim, 0, ++play.request_id, definition);
     definition_free(definition);
     sim_run(sim, 6000);
     assert_true(sim_epoch(sim) < next);
-    assert_int_equal(sim->defined.token, play.token);
+    assert_int_equal(sim->defined.request_id, play.request_id);
     assert_int_equal(sim->defined.status, STATUS_NOT_FOUND);
     assert_int_equal(sim->defined.missing_count, 1);
 
@@ -114,12 +114,12 @@ TEST(a_removed_member_that_is_forgotten_does_no_harm_when_it_returns)
     roster_await_ready(&play, OLD);
     assert_non_null(system_state_find_member(cluster_system(core(0)), id));
     roster_await_stable(&play);
-    const uint64_t token = ++play.token;
-    sim_send(sim, OLD, token, &find->action, 1);
+    const uint64_t request_id = ++play.request_id;
+    sim_send(sim, OLD, request_id, &find->action, 1);
     sim_run(sim, 1000);
-    assert_non_null(sim_result(sim, token, 0));
-    assert_int_equal(sim_result(sim, token, 0)->outcome, OUTCOME_FOUND);
-    assert_true(sim_result(sim, token, 0)->replayed);
+    assert_non_null(sim_result(sim, request_id, 0));
+    assert_int_equal(sim_result(sim, request_id, 0)->outcome, OUTCOME_FOUND);
+    assert_true(sim_result(sim, request_id, 0)->replayed);
     play_fini(&play);
 }
 

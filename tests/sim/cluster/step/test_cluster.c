@@ -47,17 +47,17 @@ static struct action click(uint32_t range, uint32_t number, uint32_t seq, uint32
 }
 
 /* Frees the definition. */
-static void put(uint64_t token, struct definition *definition)
+static void put(uint64_t request_id, struct definition *definition)
 {
     const uint32_t leader = sim_leader(&sim, GROUP_SYSTEM);
     assert_true(leader != SIM_NO_NODE);
-    sim_define(&sim, leader, token, definition);
+    sim_define(&sim, leader, request_id, definition);
     definition_free(definition);
 }
 
-static void define(uint64_t token, uint32_t points)
+static void define(uint64_t request_id, uint32_t points)
 {
-    put(token, sample_hunt(TREASURES, points));
+    put(request_id, sample_hunt(TREASURES, points));
 }
 
 /* Starts a cluster with version 1 of the hunt active. */
@@ -78,20 +78,20 @@ static void play(uint32_t nodes, uint32_t ranges, uint32_t epoch_ms)
     play_at(0, nodes, ranges, epoch_ms);
 }
 
-static void send_to_leader(uint64_t token, const struct action *action)
+static void send_to_leader(uint64_t request_id, const struct action *action)
 {
     const uint32_t range = hash_range(hash_player(&action->player), sim.settings.ranges);
     const uint32_t leader = sim_leader(&sim, range);
     assert_true(leader != SIM_NO_NODE);
-    sim_send(&sim, leader, token, action, 1);
+    sim_send(&sim, leader, request_id, action, 1);
 }
 
 /* Sends one action to its leader and returns the result. */
-static struct result answer_to(uint64_t token, const struct action *action)
+static struct result answer_to(uint64_t request_id, const struct action *action)
 {
-    send_to_leader(token, action);
+    send_to_leader(request_id, action);
     sim_run(&sim, SOON_MS);
-    const struct result *result = sim_result(&sim, token, 0);
+    const struct result *result = sim_result(&sim, request_id, 0);
     assert_non_null(result);
     return *result;
 }
@@ -272,10 +272,10 @@ TEST(what_was_not_on_disk_was_not_acknowledged_and_is_gone)
 
 /* ---- Reading. */
 
-static struct query page_query(uint64_t token, const struct player_id *player, bool consistent)
+static struct query page_query(uint64_t request_id, const struct player_id *player, bool consistent)
 {
     return (struct query){.kind = QUERY_PLAYER,
-                          .token = token,
+                          .request_id = request_id,
                           .hunt = HUNT,
                           .player = *player,
                           .consistent = consistent};
@@ -295,7 +295,7 @@ TEST(a_consistent_read_waits_for_its_barrier)
     const struct query plain = page_query(8, &action.player, false);
     sim_ask(&sim, 0, &plain);
     assert_int_equal(sim.answer_count, 1);
-    assert_true(sim.answer_token == 8);
+    assert_true(sim.answer_request_id == 8);
     assert_true(sim.answer.player.page.score == 10);
     sim_run(&sim, 100);
     assert_int_equal(sim.answer_count, 1);
@@ -304,7 +304,7 @@ TEST(a_consistent_read_waits_for_its_barrier)
     sim.nodes[0].stuck = false;
     sim_run(&sim, 3);
     assert_int_equal(sim.answer_count, 2);
-    assert_true(sim.answer_token == 7);
+    assert_true(sim.answer_request_id == 7);
     assert_int_equal(sim.answer.status, STATUS_OK);
     assert_true(sim.answer.player.page.score == 10);
     sim_fini(&sim);
@@ -381,7 +381,7 @@ TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
     const struct action action = click(1, 0, 4, 5);
     const struct result original = answer_to(100, &action);
     struct query query = {
-        .kind = QUERY_RECEIPT, .token = 9, .hunt = HUNT, .player = action.player, .seq = 4};
+        .kind = QUERY_RECEIPT, .request_id = 9, .hunt = HUNT, .player = action.player, .seq = 4};
     sim_ask(&sim, 0, &query);
     assert_int_equal(sim.answer.status, STATUS_OK);
     assert_true(sim.answer.receipt.log_index == original.log_index);
@@ -542,11 +542,11 @@ TEST(a_range_that_missed_many_cancelled_changes_goes_on)
 }
 
 /* Uploads a version in which equal scores share a rank. */
-static void share_ties(uint64_t token)
+static void share_ties(uint64_t request_id)
 {
     struct definition *definition = sample_hunt(TREASURES, 10);
     definition->ties = TIES_SHARED;
-    put(token, definition);
+    put(request_id, definition);
 }
 
 /* Each epoch's board is the same on every node, and its ties are those of the version that was
@@ -668,10 +668,10 @@ TEST(a_concurrent_second_change_is_a_conflict)
     sim_run(&sim, 5);
     /* Both are in the log, but the second had no effect. */
     assert_int_equal(sim.defined_count, 2);
-    assert_true(sim.defined.token == 3);
+    assert_true(sim.defined.request_id == 3);
     assert_int_equal(sim.defined.status, STATUS_CONFLICT);
     (void)run_until_defined(3);
-    assert_true(sim.defined.token == 2);
+    assert_true(sim.defined.request_id == 2);
     assert_int_equal(sim.defined.status, STATUS_OK);
     sim_fini(&sim);
 }
@@ -782,7 +782,7 @@ TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
     sim_event(&sim, 0, &stop);
     define(3, 30);
     assert_int_equal(sim.defined_count, 2);
-    assert_true(sim.defined.token == 3);
+    assert_true(sim.defined.request_id == 3);
     assert_int_equal(sim.defined.status, STATUS_NOT_LEADER);
     (void)run_until_defined(3);
     assert_int_equal(sim.defined.status, STATUS_OK);

@@ -20,8 +20,8 @@
 static struct load {
     uint32_t node; /* receives the claims */
     uint32_t rounds, judged, unavailable;
-    uint64_t first_token;  /* earlier claims do not count for `answered` */
-    bool answered[RANGES]; /* the range has judged a claim */
+    uint64_t first_request_id; /* earlier claims do not count for `answered` */
+    bool answered[RANGES];     /* the range has judged a claim */
 } load;
 
 static void count_reply(const struct reply *reply)
@@ -31,7 +31,7 @@ static void count_reply(const struct reply *reply)
         return;
     }
     load.judged++;
-    if (reply->token >= load.first_token)
+    if (reply->request_id >= load.first_request_id)
         load.answered[reply->place] = true;
 }
 
@@ -45,7 +45,7 @@ static void run_loaded(uint32_t ms)
             actions[range] =
                 play_next_claim(&play, range, load.rounds % PLAY_EACH, PLAY_OWN)->action;
         load.rounds++;
-        sim_send(sim, load.node, ++play.token, actions, RANGES);
+        sim_send(sim, load.node, ++play.request_id, actions, RANGES);
         sim_run(sim, LOAD_MS);
     }
 }
@@ -54,7 +54,7 @@ static void run_loaded(uint32_t ms)
 static uint32_t ms_until_all_answer(void)
 {
     uint32_t ms = 0;
-    load.first_token = play.token + 1;
+    load.first_request_id = play.request_id + 1;
     memset(load.answered, 0, sizeof load.answered);
     for (; memchr(load.answered, false, sizeof load.answered) != NULL; ms += LOAD_MS) {
         assert_true(ms < WAIT_MS);
@@ -123,7 +123,7 @@ static void set_round_trip(uint32_t ms)
 {
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
-        .settings_command = {.token = ++play.token,
+        .settings_command = {.request_id = ++play.request_id,
                              .change = {.which = SETTING_ROUND_TRIP, .values.round_trip_ms = ms}},
     };
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);

@@ -98,7 +98,7 @@ TEST(a_leaderless_range_is_named_and_so_is_its_effect_on_settling)
         stranger++;
     /* A forwarded claim leaves a route to the leader. */
     play_begin(&play, play_hunt(1));
-    sim_send(sim, stranger, ++play.token, &play_next_claim(&play, 2, 0, PLAY_OWN)->action, 1);
+    sim_send(sim, stranger, ++play.request_id, &play_next_claim(&play, 2, 0, PLAY_OWN)->action, 1);
     sim_run(sim, 100);
     sim->silent_group = 2;
     for (uint32_t node = 0; node < sim->count; node++) {

@@ -139,7 +139,7 @@ static enum outcome spend_at(struct scene *scene, uint64_t t_us)
 {
     scene->t_us = t_us;
     const struct verdict verdict = judged(scene);
-    if (verdict.took_token) {
+    if (verdict.spent_allowance) {
         scene->player.has_bucket = true;
         scene->player.bucket = verdict.bucket;
     }
@@ -184,18 +184,18 @@ TEST(the_largest_rate_is_counted_exactly)
     scene_init(&scene);
     scene.definition.rate_claims = RATE_CLAIMS_MAX;
     scene.definition.rate_per_ms = RATE_PER_MS_MAX;
-    const uint64_t token = UINT64_C(1000) * RATE_PER_MS_MAX;
-    const uint64_t full = token * RATE_CLAIMS_MAX;
+    const uint64_t claim_units = UINT64_C(1000) * RATE_PER_MS_MAX;
+    const uint64_t full = claim_units * RATE_CLAIMS_MAX;
     assert_int_equal(spend_at(&scene, T_US), OUTCOME_FOUND);
-    assert_true(scene.player.bucket.units == full - token);
+    assert_true(scene.player.bucket.units == full - claim_units);
     assert_int_equal(spend_at(&scene, T_US + 1), OUTCOME_FOUND);
-    assert_true(scene.player.bucket.units == full - 2 * token + RATE_CLAIMS_MAX);
+    assert_true(scene.player.bucket.units == full - 2 * claim_units + RATE_CLAIMS_MAX);
     scene.player.bucket.units = 0;
-    assert_int_equal(spend_at(&scene, T_US + token), OUTCOME_FOUND);
-    assert_true(scene.player.bucket.units == (token - 1) * RATE_CLAIMS_MAX - token);
+    assert_int_equal(spend_at(&scene, T_US + claim_units), OUTCOME_FOUND);
+    assert_true(scene.player.bucket.units == (claim_units - 1) * RATE_CLAIMS_MAX - claim_units);
     scene.player.bucket.units = 0;
-    assert_int_equal(spend_at(&scene, T_US + 2 * token), OUTCOME_FOUND);
-    assert_true(scene.player.bucket.units == full - token);
+    assert_int_equal(spend_at(&scene, T_US + 2 * claim_units), OUTCOME_FOUND);
+    assert_true(scene.player.bucket.units == full - claim_units);
     scene_fini(&scene);
 }
 
@@ -393,7 +393,7 @@ TEST(a_rate_goes_by_when_claims_were_made_and_never_back)
     assert_int_equal(outcome(&scene), OUTCOME_RATE_LIMITED);
     scene.action.time_ms = T_MS - 50000;
     const struct verdict verdict = judged(&scene);
-    assert_true(verdict.took_token);
+    assert_true(verdict.spent_allowance);
     assert_int_equal(verdict.bucket.at_us, T_US - 50000000);
     /* Older times add no units, and do not move the bucket's clock back. */
     scene.player.bucket = (struct bucket){.units = 10000000, .at_us = T_US - 20000000};

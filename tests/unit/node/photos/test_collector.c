@@ -245,9 +245,9 @@ TEST(a_periodic_pass_that_fails_is_repeated_after_a_minute)
 {
     start(stage_no_text);
     run_s(6 * MINUTE_S);
-    const uint64_t passes = stage.node.metrics.photo_passes, asked = stage.node.last_token;
+    const uint64_t passes = stage.node.metrics.photo_passes, asked = stage.node.last_request_id;
     stage.node.deaf = true;
-    for (unsigned i = 0; i < 16 * MINUTE_S && stage.node.last_token == asked; i++)
+    for (unsigned i = 0; i < 16 * MINUTE_S && stage.node.last_request_id == asked; i++)
         run_s(1);
     stage.node.deaf = false;
     stage_fail_query(&stage.node);
@@ -312,14 +312,14 @@ TEST(the_unclaimed_upload_of_a_deleted_hunt_goes_within_five_minutes)
 /* Answers the collector's next query for the usage. */
 static void answer_usage(const struct query_reply *answer)
 {
-    const uint64_t last = stage.node.last_token;
+    const uint64_t last = stage.node.last_request_id;
     stage.node.deaf = true;
-    for (unsigned i = 0; i < LISTING_S && stage.node.last_token == last; i++)
+    for (unsigned i = 0; i < LISTING_S && stage.node.last_request_id == last; i++)
         run_s(1);
     stage.node.deaf = false;
     assert_int_equal(stage.node.kept.kind, QUERY_USAGE);
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
-    asked->token = 0;
+    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
+    asked->request_id = 0;
     asked->on_answer(asked->context, answer);
 }
 

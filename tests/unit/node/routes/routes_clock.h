@@ -56,8 +56,8 @@ static inline void stage_release_query(struct node *node)
 
 static inline void stage_fail_query(struct node *node)
 {
-    struct asked *asked = stage_find(node, node->kept.token);
-    asked->token = 0;
+    struct asked *asked = stage_find(node, node->kept.request_id);
+    asked->request_id = 0;
     asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 

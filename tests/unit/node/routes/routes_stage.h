@@ -42,7 +42,7 @@
 
 /* A pending call into the core. */
 struct asked {
-    uint64_t token; /* 0: free */
+    uint64_t request_id; /* 0: free */
     struct result *results;
     uint32_t count, left;
     node_results_fn *on_results;
@@ -58,7 +58,7 @@ struct node {
     struct config config;
     struct now now;
     bool wrote;
-    uint64_t last_token;
+    uint64_t last_request_id;
     uint32_t load;        /* returned by node_load() */
     struct alarms alarms; /* returned by node_alarms() */
     struct history history;
@@ -94,8 +94,9 @@ struct stage {
 static struct asked *stage_ask(struct node *node, void *context)
 {
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (node->asked[i].token == 0) {
-            node->asked[i] = (struct asked){.token = ++node->last_token, .context = context};
+        if (node->asked[i].request_id == 0) {
+            node->asked[i] =
+                (struct asked){.request_id = ++node->last_request_id, .context = context};
             return &node->asked[i];
         }
     }
@@ -103,10 +104,10 @@ static struct asked *stage_ask(struct node *node, void *context)
     return NULL;
 }
 
-static struct asked *stage_find(struct node *node, uint64_t token)
+static struct asked *stage_find(struct node *node, uint64_t request_id)
 {
     for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (node->asked[i].token == token)
+        if (node->asked[i].request_id == request_id)
             return &node->asked[i];
     }
     fail_msg("a reply matches no request");
@@ -115,7 +116,7 @@ static struct asked *stage_find(struct node *node, uint64_t token)
 
 static void stage_result(struct node *node, const struct reply *reply)
 {
-    struct asked *asked = stage_find(node, reply->token);
+    struct asked *asked = stage_find(node, reply->request_id);
     if (asked->results == NULL) {
         fail_msg("a reply matches no request");
         return;
@@ -144,14 +145,14 @@ static void stage_carry_out(struct node *node, const struct effect *effect)
             stage_result(node, &effect->reply.replies[i]);
         return;
     case EFFECT_QUERIED:
-        asked = *stage_find(node, effect->queried.token);
-        stage_find(node, effect->queried.token)->token = 0;
+        asked = *stage_find(node, effect->queried.request_id);
+        stage_find(node, effect->queried.request_id)->request_id = 0;
         CHECK(asked.on_answer != NULL);
         asked.on_answer(asked.context, effect->queried.reply);
         return;
     case EFFECT_DEFINED:
-        asked = *stage_find(node, effect->defined.token);
-        stage_find(node, effect->defined.token)->token = 0;
+        asked = *stage_find(node, effect->defined.request_id);
+        stage_find(node, effect->defined.request_id)->request_id = 0;
         CHECK(asked.on_defined != NULL);
         asked.on_defined(asked.context, effect);
         return;
@@ -214,7 +215,8 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     asked->results = calloc(count, sizeof *asked->results);
     assert_non_null(asked->results);
     const struct cluster_event event = {
-        .kind = EVENT_ACTIONS, .actions = {.token = asked->token, .list = actions, .count = count}};
+        .kind = EVENT_ACTIONS,
+        .actions = {.request_id = asked->request_id, .list = actions, .count = count}};
     stage_step(node, &event);
 }
 
@@ -223,7 +225,7 @@ void node_query(struct node *node, const struct query *query, node_answer_fn *fn
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
     node->kept = *query;
-    node->kept.token = asked->token;
+    node->kept.request_id = asked->request_id;
     if (!node->deaf)
         stage_step(node, &(struct cluster_event){.kind = EVENT_QUERY, .query = node->kept});
 }
@@ -235,8 +237,9 @@ void node_player_command(struct node *node, const struct player_command *command
     asked->on_answer = fn;
     if (node->deaf)
         return;
-    stage_step(node, &(struct cluster_event){.kind = EVENT_PLAYER_COMMAND,
-                                             .command = {.token = asked->token, .what = command}});
+    stage_step(node, &(struct cluster_event){
+                         .kind = EVENT_PLAYER_COMMAND,
+                         .command = {.request_id = asked->request_id, .what = command}});
 }
 
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
@@ -245,7 +248,8 @@ void node_correct(struct node *node, const struct correction *correction, node_a
     struct asked *asked = stage_ask(node, context);
     asked->on_answer = fn;
     const struct cluster_event event = {
-        .kind = EVENT_CORRECT, .correct = {.token = asked->token, .correction = correction}};
+        .kind = EVENT_CORRECT,
+        .correct = {.request_id = asked->request_id, .correction = correction}};
     stage_step(node, &event);
 }
 
@@ -259,7 +263,7 @@ void node_define(struct node *node, const struct define_command *command, node_d
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     struct cluster_event event = {.kind = EVENT_DEFINE, .define = *command};
-    event.define.token = asked->token;
+    event.define.request_id = asked->request_id;
     stage_step(node, &event);
 }
 
@@ -269,7 +273,7 @@ void node_member_command(struct node *node, const struct member_command *command
     struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    event.member_state.token = asked->token;
+    event.member_state.request_id = asked->request_id;
     if (!node->deaf)
         stage_step(node, &event);
 }
@@ -280,7 +284,8 @@ void node_change_settings(struct node *node, const struct settings_change *chang
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     const struct cluster_event event = {
-        .kind = EVENT_SETTINGS, .settings_command = {.token = asked->token, .change = *change}};
+        .kind = EVENT_SETTINGS,
+        .settings_command = {.request_id = asked->request_id, .change = *change}};
     if (!node->deaf)
         stage_step(node, &event);
 }
@@ -291,7 +296,7 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *command};
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
-    event.hunt_command.token = asked->token;
+    event.hunt_command.request_id = asked->request_id;
     if (!node->deaf)
         stage_step(node, &event);
 }
@@ -325,9 +330,9 @@ void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, vo
     struct asked *asked = stage_ask(node, context);
     asked->on_defined = fn;
     if (!node->deaf)
-        stage_step(node,
-                   &(struct cluster_event){.kind = EVENT_BACKED_UP,
-                                           .backed_up = {.token = asked->token, .epoch = epoch}});
+        stage_step(node, &(struct cluster_event){
+                             .kind = EVENT_BACKED_UP,
+                             .backed_up = {.request_id = asked->request_id, .epoch = epoch}});
 }
 
 /* There is no disk to back up. */

@@ -890,7 +890,7 @@ TEST(an_answer_after_the_server_has_closed_goes_nowhere)
     stage->node.deaf = true;
     const int fd = stage_connect(stage);
     stage_send(fd, &(struct asking){.method = "GET", .path = "/v1/hunts/harbour/players/" PLAYER});
-    for (unsigned i = 0; i < PATIENCE && stage->node.asked[0].token == 0; i++)
+    for (unsigned i = 0; i < PATIENCE && stage->node.asked[0].request_id == 0; i++)
         stage_turn(stage);
     assert_int_equal(stage->node.kept.kind, QUERY_PLAYER);
     http_server_close(stage->server);
@@ -899,7 +899,7 @@ TEST(an_answer_after_the_server_has_closed_goes_nowhere)
     stage->routes = NULL;
     stage_step(&stage->node,
                &(struct cluster_event){.kind = EVENT_QUERY, .query = stage->node.kept});
-    assert_int_equal(stage->node.asked[0].token, 0);
+    assert_int_equal(stage->node.asked[0].request_id, 0);
     (void)close(fd);
 }
 
@@ -915,13 +915,13 @@ TEST(closing_the_server_between_two_commands_drops_the_second)
                                     .type = "application/json",
                                     .body = "{\"name\":\"Anna\"}"});
     const struct asked *look_up = &stage->node.asked[0];
-    for (unsigned i = 0; i < PATIENCE && look_up->token == 0; i++)
+    for (unsigned i = 0; i < PATIENCE && look_up->request_id == 0; i++)
         stage_turn(stage);
-    const uint64_t last = stage->node.last_token;
+    const uint64_t last = stage->node.last_request_id;
     look_up->on_answer(look_up->context, &(struct query_reply){.status = STATUS_OK});
     http_server_close(stage->server);
     stage->server = NULL;
     stage_turn(stage);
-    assert_int_equal(stage->node.last_token, last);
+    assert_int_equal(stage->node.last_request_id, last);
     (void)close(fd);
 }

@@ -382,10 +382,10 @@ TEST(forwarded_requests_of_the_public_take_no_share)
     struct query queries[SHARE_RECENT_QUERIES_MAX + 1];
     stage.node.deaf = true;
     for (size_t i = 0; i <= SHARE_RECENT_QUERIES_MAX; i++) {
-        const uint64_t last = stage.node.last_token;
+        const uint64_t last = stage.node.last_request_id;
         begin_forwarded("GET", PATH "/awards", "", "");
         queries[i] = stage.node.kept;
-        assert_int_equal(queries[i].token, last + 1);
+        assert_int_equal(queries[i].request_id, last + 1);
     }
     for (size_t i = 0; i <= SHARE_RECENT_QUERIES_MAX; i++) {
         reply.status = 0;

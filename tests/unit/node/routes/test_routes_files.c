@@ -52,7 +52,7 @@ TEST_FIXTURE(open_with_full_queue, close_stage);
 static void fail_proposal(struct stage *stage, uint64_t token)
 {
     const struct effect failure = {.kind = EFFECT_DEFINED,
-                                   .defined = {.token = token, .status = STATUS_UNKNOWN}};
+                                   .defined = {.request_id = token, .status = STATUS_UNKNOWN}};
     stage_carry_out(&stage->node, &failure);
 }
 
@@ -61,7 +61,7 @@ TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue)
     struct stage *stage = *state;
     finish_upload(stage, start_upload(stage, UPLOADS, NULL));
     assert_problem(503, "overloaded", "");
-    fail_proposal(stage, stage->node.last_token);
+    fail_proposal(stage, stage->node.last_request_id);
     for (unsigned i = 0; i < UPLOADS; i++) {
         finish_upload(stage, fds[i]);
         assert_status(i == 0 ? 504 : 200);
@@ -74,10 +74,10 @@ TEST(uploads_are_proposed_one_at_a_time_from_a_bounded_queue)
 TEST(uploads_that_wait_for_a_deleted_hunt_get_404)
 {
     struct stage *stage = *state;
-    const uint64_t token = stage->node.last_token;
+    const uint64_t request_id = stage->node.last_request_id;
     call(stage, "DELETE", "/v1/hunts/harbour");
     assert_status(200);
-    fail_proposal(stage, token);
+    fail_proposal(stage, request_id);
     for (unsigned i = 0; i < UPLOADS; i++) {
         finish_upload(stage, fds[i]);
         assert_problem(404, "unknown_hunt", "hunt");
@@ -91,7 +91,7 @@ TEST(closing_the_server_releases_the_queue)
     stage->server = NULL;
     routes_free(stage->routes);
     stage->routes = NULL;
-    fail_proposal(stage, stage->node.last_token);
+    fail_proposal(stage, stage->node.last_request_id);
     for (unsigned i = 0; i < UPLOADS; i++) {
         char byte;
         assert_true(recv(fds[i], &byte, 1, 0) <= 0);
@@ -105,12 +105,12 @@ TEST_WITH(uploads_that_wait_with_a_revoked_token_get_401, open_stage, close_stag
     const char *organiser = invite_organiser(stage);
     stage->node.deaf = true;
     const int proposed = start_upload(stage, 0, NULL);
-    const uint64_t token = stage->node.last_token;
+    const uint64_t request_id = stage->node.last_request_id;
     const int waiting = start_upload(stage, 1, organiser);
     stage->node.deaf = false;
     call(stage, "DELETE", "/v1/hunts/harbour/organiser");
     assert_status(200);
-    fail_proposal(stage, token);
+    fail_proposal(stage, request_id);
     finish_upload(stage, proposed);
     finish_upload(stage, waiting);
     assert_problem(401, "unauthorized", "");
@@ -122,7 +122,7 @@ TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
     const char *organiser = invite_organiser(stage);
     stage->node.deaf = true;
     fds[0] = start_upload(stage, 0, NULL);
-    const uint64_t token = stage->node.last_token;
+    const uint64_t request_id = stage->node.last_request_id;
     for (unsigned i = 1; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
         stage_source = INADDR_LOOPBACK + i; /* each client has a share too */
         fds[i] = start_upload(stage, i, organiser);
@@ -132,7 +132,7 @@ TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
     finish_upload(stage, fds[ORGANISER_REQUESTS_MAX + 1]);
     assert_problem(503, "overloaded", "");
     fds[ORGANISER_REQUESTS_MAX + 1] = start_upload(stage, UPLOADS, NULL);
-    fail_proposal(stage, token);
+    fail_proposal(stage, request_id);
     for (unsigned i = 0; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
         finish_upload(stage, fds[i]);
         assert_status(i == 0 ? 504 : 200);

@@ -808,9 +808,9 @@ static void reject_query(struct stage *stage)
 {
     const time_t since = time(NULL);
     struct asked *asked = &stage->node.asked[0];
-    while (asked->token == 0)
+    while (asked->request_id == 0)
         spin(stage, since);
-    asked->token = 0;
+    asked->request_id = 0;
     asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 

@@ -533,14 +533,14 @@ TEST(every_caller_is_told_of_the_freeze)
 /* Sends a public request whose query waits until finish_read(). Returns its socket. */
 static int start_read(struct stage *stage, const char *path)
 {
-    const uint64_t token = stage->node.last_token;
+    const uint64_t request_id = stage->node.last_request_id;
     const int fd = stage_connect(stage);
     stage->node.deaf = true;
     stage_send(fd, &(struct asking){.method = "GET", .path = path, .headers = PROXIED});
-    for (unsigned i = 0; i < PATIENCE && stage->node.last_token == token; i++)
+    for (unsigned i = 0; i < PATIENCE && stage->node.last_request_id == request_id; i++)
         stage_turn(stage);
     stage->node.deaf = false;
-    assert_int_equal(stage->node.kept.token, token + 1);
+    assert_int_equal(stage->node.kept.request_id, request_id + 1);
     return fd;
 }
 

@@ -62,9 +62,9 @@ static int close_hunts(void **state)
     http_server_close(stage->server);
     stage->server = NULL;
     for (struct asked *asked = stage->node.asked; asked < stage->node.asked + ASKED_MAX; asked++) {
-        if (asked->token != 0 && asked->on_answer != NULL)
+        if (asked->request_id != 0 && asked->on_answer != NULL)
             asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
-        else if (asked->token != 0)
+        else if (asked->request_id != 0)
             asked->on_results(asked->context, asked->results, asked->count);
         free(asked->results);
     }
@@ -163,7 +163,7 @@ static unsigned pending(const struct stage *stage)
 {
     unsigned count = 0;
     for (size_t i = 0; i < ASKED_MAX; i++)
-        count += stage->node.asked[i].token != 0;
+        count += stage->node.asked[i].request_id != 0;
     return count;
 }
 
@@ -171,7 +171,7 @@ static unsigned pending(const struct stage *stage)
 static void fail_one(struct stage *stage)
 {
     const struct asked asked = stage->node.asked[0];
-    stage->node.asked[0].token = 0;
+    stage->node.asked[0].request_id = 0;
     asked.on_answer(asked.context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 

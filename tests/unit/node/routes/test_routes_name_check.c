@@ -73,12 +73,12 @@ TEST(a_check_reserves_nothing_and_sees_every_earlier_change)
 
 TEST(a_check_without_the_code_learns_nothing_and_costs_no_query)
 {
-    const uint64_t asked = stage.node.last_token;
+    const uint64_t asked = stage.node.last_request_id;
     ask("POST", CHECK_PATH, PUBLICLY, "{\"name\":\"Finance\",\"code\":\"WRONG\"}");
     assert_problem(403, "wrong_code", "code");
     ask("POST", CHECK_PATH, PUBLICLY, "{\"name\":\"Finance\"}");
     assert_problem(400, "missing_field", "code");
-    assert_int_equal(stage.node.last_token, asked);
+    assert_int_equal(stage.node.last_request_id, asked);
 }
 
 TEST(wrong_codes_share_their_budget_with_joins)
@@ -117,7 +117,7 @@ TEST(checks_that_wait_share_a_query)
 {
     int fds[20];
     assert_taken("Finance", true);
-    const uint64_t asked = stage.node.last_token;
+    const uint64_t asked = stage.node.last_request_id;
     const uint64_t began_ms = clock_monotonic_ms();
     for (size_t i = 0; i < sizeof fds / sizeof fds[0]; i++)
         fds[i] = begin_request("POST", CHECK_PATH, PUBLICLY, NAMED("Finance"));
@@ -125,7 +125,7 @@ TEST(checks_that_wait_share_a_query)
         finish_request(fds[i]);
         assert_string_equal(reply.body, "{\"taken\":true}");
     }
-    assert_in_range(stage.node.last_token - asked, 1,
+    assert_in_range(stage.node.last_request_id - asked, 1,
                     (clock_monotonic_ms() - began_ms) / TEAM_CODES_PAUSE_MS);
 }
 
@@ -141,9 +141,9 @@ TEST(a_hunt_above_the_limit_is_not_searched)
     add_players_up_to(1, TEAM_CODES_PLAYERS_MAX);
     assert_taken(TEXT("Team %u", TEAM_CODES_PLAYERS_MAX - 1), true);
     add_players_up_to(TEAM_CODES_PLAYERS_MAX, TEAM_CODES_PLAYERS_MAX + 1);
-    const uint64_t asked = stage.node.last_token;
+    const uint64_t asked = stage.node.last_request_id;
     assert_taken("Finance", false);
-    assert_int_equal(stage.node.last_token, asked);
+    assert_int_equal(stage.node.last_request_id, asked);
 }
 
 TEST(a_check_counts_as_a_join_on_a_busy_node)

@@ -166,17 +166,18 @@ TEST(a_command_that_a_deletion_overtakes_gets_404)
     for (size_t i = 0; i < sizeof askings / sizeof askings[0]; i++) {
         put_json(stage, PAUSE, "{}");
         assert_status(200);
-        const uint64_t token = stage->node.last_token + 1;
+        const uint64_t request_id = stage->node.last_request_id + 1;
         const int fd = stage_connect(stage);
         stage->node.deaf = true;
         stage_send(fd, &askings[i]);
-        for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+        for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
             stage_turn(stage);
         stage->node.deaf = false;
         call(stage, "DELETE", PATH);
         assert_status(200);
-        const struct effect overtaken = {.kind = EFFECT_DEFINED,
-                                         .defined = {.token = token, .status = STATUS_INVALID}};
+        const struct effect overtaken = {
+            .kind = EFFECT_DEFINED,
+            .defined = {.request_id = request_id, .status = STATUS_INVALID}};
         stage_carry_out(&stage->node, &overtaken);
         stage_receive(stage, fd, &reply);
         (void)close(fd);
@@ -188,17 +189,18 @@ TEST(a_command_that_a_deletion_overtakes_gets_404)
 /* The core does not get the request, whose proposal fails with this status instead. */
 static void fail_proposal(struct stage *stage, const struct asking *asking, enum status status)
 {
-    const uint64_t token = stage->node.last_token + 1;
+    const uint64_t request_id = stage->node.last_request_id + 1;
     const int fd = stage_connect(stage);
     stage->node.deaf = true;
     stage_send(fd, asking);
-    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
         stage_turn(stage);
     stage->node.deaf = false;
-    if (stage->node.last_token != token)
+    if (stage->node.last_request_id != request_id)
         fail_msg("%s %s proposed nothing", asking->method, asking->path);
-    stage_carry_out(&stage->node, &(struct effect){.kind = EFFECT_DEFINED,
-                                                   .defined = {.token = token, .status = status}});
+    stage_carry_out(&stage->node,
+                    &(struct effect){.kind = EFFECT_DEFINED,
+                                     .defined = {.request_id = request_id, .status = status}});
     stage_receive(stage, fd, &reply);
     (void)close(fd);
 }
@@ -236,11 +238,11 @@ TEST(a_command_that_a_new_run_overtakes_can_be_retried)
 {
     struct stage *stage = *state;
     const struct asking revocation = {.method = "DELETE", .path = PATH "/organiser"};
-    const uint64_t token = stage->node.last_token + 1;
+    const uint64_t request_id = stage->node.last_request_id + 1;
     const int fd = stage_connect(stage);
     stage->node.deaf = true;
     stage_send(fd, &revocation);
-    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_token < token; turn++)
+    for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
         stage_turn(stage);
     stage->node.deaf = false;
     stage_call(
@@ -249,8 +251,8 @@ TEST(a_command_that_a_new_run_overtakes_can_be_retried)
             .method = "POST", .path = PATH "/runs", .headers = "If-Match: *\r\n", .body = ""},
         &reply);
     assert_status(200);
-    const struct effect overtaken = {.kind = EFFECT_DEFINED,
-                                     .defined = {.token = token, .status = STATUS_INVALID}};
+    const struct effect overtaken = {
+        .kind = EFFECT_DEFINED, .defined = {.request_id = request_id, .status = STATUS_INVALID}};
     stage_carry_out(&stage->node, &overtaken);
     stage_receive(stage, fd, &reply);
     (void)close(fd);

@@ -75,9 +75,9 @@ static void let_core_answer(struct stage *stage)
 
 static void answer(struct stage *stage, const struct query_reply *result)
 {
-    struct asked *place = stage_find(&stage->node, stage->node.kept.token);
+    struct asked *place = stage_find(&stage->node, stage->node.kept.request_id);
     const struct asked asked = *place;
-    place->token = 0;
+    place->request_id = 0;
     stage->node.kept = (struct query){0};
     asked.on_answer(asked.context, result);
 }
@@ -146,9 +146,9 @@ static void get_kept(struct stage *stage)
 {
     uint64_t asked;
     do {
-        asked = stage->node.last_token;
+        asked = stage->node.last_request_id;
         get(stage, PATH "/proof");
-    } while (stage->node.last_token != asked);
+    } while (stage->node.last_request_id != asked);
 }
 
 TEST(concurrent_requests_share_one_update)
@@ -160,7 +160,7 @@ TEST(concurrent_requests_share_one_update)
     assert_non_null(text);
     proofs_free(stage->routes->proofs);
     stage->routes->proofs = proofs_new(&stage->node);
-    const uint64_t asked = stage->node.last_token;
+    const uint64_t asked = stage->node.last_request_id;
     clients[0] = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
     for (size_t i = 1; i < 50; i++) {
@@ -175,7 +175,7 @@ TEST(concurrent_requests_share_one_update)
         assert_status(200);
         assert_string_equal(reply.body, text);
     }
-    assert_true(stage->node.last_token - asked < 10);
+    assert_true(stage->node.last_request_id - asked < 10);
     free(text);
 }
 
@@ -243,10 +243,10 @@ TEST(a_list_beyond_the_line_limit_is_rejected_for_good)
     assert_problem(422, "list_too_long", "");
     assert_non_null(strstr(reply.body, "1048576 lines"));
     assert_null(strstr(reply.body, "retryable"));
-    const uint64_t asked = stage->node.last_token;
+    const uint64_t asked = stage->node.last_request_id;
     call(stage, "GET", PATH "/proof");
     assert_problem(422, "list_too_long", "");
-    assert_int_equal(stage->node.last_token, asked);
+    assert_int_equal(stage->node.last_request_id, asked);
 }
 
 TEST(an_unread_list_counts_as_a_buffer_once_the_cache_drops_it)
@@ -357,12 +357,12 @@ TEST(more_lists_are_served_than_are_updated_or_kept_at_once)
             assert_status(200);
         }
     }
-    const uint64_t asked = stage->node.last_token;
+    const uint64_t asked = stage->node.last_request_id;
     end(stage, ask_for_frozen(stage, 139));
-    assert_int_equal(stage->node.last_token, asked);
+    assert_int_equal(stage->node.last_request_id, asked);
     end(stage, ask_for_frozen(stage, 0));
     assert_status(200);
-    assert_true(stage->node.last_token > asked);
+    assert_true(stage->node.last_request_id > asked);
     http_server_close(server);
 }
 

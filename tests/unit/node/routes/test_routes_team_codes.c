@@ -68,12 +68,12 @@ static int begin_slow_list(const char *code)
     stage.node.deaf = true;
     const int fd = begin_entering(code);
     stage.node.deaf = false;
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
+    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
     page.asked = *asked;
     asked->on_answer = keep_page;
     stage_release_query(&stage.node);
     run_ms(50);
-    assert_int_equal(asked->token, 0);
+    assert_int_equal(asked->request_id, 0);
     return fd;
 }
 
@@ -86,9 +86,9 @@ TEST(a_list_that_began_before_a_card_was_replaced_judges_no_later_request)
 {
     const int earlier = begin_slow_list(team.code);
     const struct caller next = replace_card();
-    const uint64_t asked = stage.node.last_token;
+    const uint64_t asked = stage.node.last_request_id;
     const int replaced = begin_entering(team.code), current = begin_entering(next.code);
-    assert_int_equal(stage.node.last_token, asked); /* they wait, and ask nothing */
+    assert_int_equal(stage.node.last_request_id, asked); /* they wait, and ask nothing */
     deliver_page();
     finish_request(earlier);
     assert_status(200);
@@ -122,7 +122,7 @@ TEST(a_card_is_not_replaced_if_the_players_cannot_be_counted)
     stage.node.deaf = true;
     const int fd = begin_request("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
     stage.node.deaf = false;
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.token);
+    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
     const struct asked count = *asked;
     *asked = (struct asked){0};
     count.on_answer(count.context, &(struct query_reply){.status = STATUS_FULL});
@@ -144,10 +144,10 @@ TEST(a_page_after_the_deadline_is_the_requests_last)
 
 TEST(a_code_that_fits_no_hunt_costs_no_list)
 {
-    const uint64_t asked = stage.node.last_token;
+    const uint64_t asked = stage.node.last_request_id;
     enter("0000-0000-0000");
     assert_problem(403, "wrong_code", "code");
-    assert_int_equal(stage.node.last_token, asked);
+    assert_int_equal(stage.node.last_request_id, asked);
 }
 
 TEST(a_made_up_join_code_that_begins_like_a_generated_one_names_no_hunt)

@@ -64,15 +64,17 @@ static uint64_t ask(struct fixture *fixture, uint64_t now_us, uint32_t count)
         {.kind = ACTION_CLAIM, .seq = 2},
         {.kind = ACTION_CLAIM, .seq = 3},
     };
-    const uint64_t token = requests_add_actions(fixture->requests, now_us, actions, count);
-    if (token != 0)
-        requests_call_results(fixture->requests, token, on_results, fixture);
-    return token;
+    const uint64_t request_id = requests_add_actions(fixture->requests, now_us, actions, count);
+    if (request_id != 0)
+        requests_call_results(fixture->requests, request_id, on_results, fixture);
+    return request_id;
 }
 
-static void reply(struct fixture *fixture, uint64_t token, uint32_t place, enum outcome outcome)
+static void reply(struct fixture *fixture, uint64_t request_id, uint32_t place,
+                  enum outcome outcome)
 {
-    const struct reply chunk = {.token = token, .place = place, .result = {.outcome = outcome}};
+    const struct reply chunk = {
+        .request_id = request_id, .place = place, .result = {.outcome = outcome}};
     requests_result(fixture->requests, &chunk);
 }
 
@@ -84,12 +86,12 @@ static uint32_t give_up_all(struct fixture *fixture)
 TEST(results_are_given_in_their_places_when_all_are_in)
 {
     struct fixture *fixture = *state;
-    const uint64_t token = ask(fixture, 0, 3);
-    reply(fixture, token, 2, OUTCOME_TAP);
-    reply(fixture, token, 0, OUTCOME_FOUND);
+    const uint64_t request_id = ask(fixture, 0, 3);
+    reply(fixture, request_id, 2, OUTCOME_TAP);
+    reply(fixture, request_id, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     assert_string_equal(fixture->story, "");
-    reply(fixture, token, 1, OUTCOME_NOTHING);
+    reply(fixture, request_id, 1, OUTCOME_NOTHING);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     assert_string_equal(fixture->story, "results found nothing tap ");
     assert_int_equal(requests_count(fixture->requests), 0);
@@ -105,12 +107,12 @@ static void on_named(void *context, const struct result *results, uint32_t count
 TEST(a_treasures_name_outlives_the_definition_it_came_from)
 {
     struct fixture *fixture = *state;
-    const uint64_t token = ask(fixture, 0, 2);
-    requests_call_results(fixture->requests, token, on_named, fixture);
+    const uint64_t request_id = ask(fixture, 0, 2);
+    requests_call_results(fixture->requests, request_id, on_named, fixture);
     char *name = strdup("anchor");
     assert_non_null(name);
     requests_result(fixture->requests,
-                    &(struct reply){.token = token,
+                    &(struct reply){.request_id = request_id,
                                     .place = 0,
                                     .result = {.outcome = OUTCOME_FOUND, .treasure_id = name}});
     memset(name, 'x', strlen(name));
@@ -119,7 +121,7 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
     memset(longest, 'a', NAME_LENGTH_MAX);
     longest[NAME_LENGTH_MAX] = '\0';
     requests_result(fixture->requests,
-                    &(struct reply){.token = token,
+                    &(struct reply){.request_id = request_id,
                                     .place = 1,
                                     .result = {.outcome = OUTCOME_FOUND, .treasure_id = longest}});
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
@@ -131,12 +133,12 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
 TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
 {
     struct fixture *fixture = *state;
-    const uint64_t token = ask(fixture, 100, 2);
-    reply(fixture, token, 1, OUTCOME_FOUND);
+    const uint64_t request_id = ask(fixture, 100, 2);
+    reply(fixture, request_id, 1, OUTCOME_FOUND);
     assert_int_equal(requests_expire(fixture->requests, 100), 0);
     assert_int_equal(requests_expire(fixture->requests, 101), 1);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
-    reply(fixture, token, 0, OUTCOME_FOUND);
+    reply(fixture, request_id, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     assert_string_equal(fixture->story, "results unavailable found ");
 }
@@ -161,17 +163,17 @@ TEST(a_full_table_rejects_requests)
 {
     struct fixture *fixture = *state;
     for (int round = 0; round < 3; round++) {
-        uint64_t tokens[CAPACITY];
+        uint64_t request_ids[CAPACITY];
         for (int i = 0; i < CAPACITY; i++) {
-            tokens[i] = ask(fixture, 0, 2);
-            assert_int_not_equal(tokens[i], 0);
+            request_ids[i] = ask(fixture, 0, 2);
+            assert_int_not_equal(request_ids[i], 0);
         }
         assert_int_equal(ask(fixture, 0, 1), 0);
         assert_int_equal(requests_add(fixture->requests, 0), 0);
         assert_int_equal(requests_actions(fixture->requests), 2 * CAPACITY);
         for (int i = 0; i < CAPACITY; i++) {
-            reply(fixture, tokens[(i * 3 + round) % CAPACITY], 0, OUTCOME_FOUND);
-            reply(fixture, tokens[(i * 3 + round) % CAPACITY], 1, OUTCOME_FOUND);
+            reply(fixture, request_ids[(i * 3 + round) % CAPACITY], 0, OUTCOME_FOUND);
+            reply(fixture, request_ids[(i * 3 + round) % CAPACITY], 1, OUTCOME_FOUND);
         }
         requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
         assert_int_equal(requests_count(fixture->requests), 0);
@@ -204,7 +206,7 @@ TEST(queries_and_definitions_are_answered_or_time_out)
     requests_answer(fixture->requests, timed, &yes);
     const struct effect conflict = {
         .kind = EFFECT_DEFINED,
-        .defined = {.token = definition, .status = STATUS_CONFLICT},
+        .defined = {.request_id = definition, .status = STATUS_CONFLICT},
     };
     requests_defined(fixture->requests, &conflict);
     assert_int_equal(give_up_all(fixture), 1);
@@ -225,10 +227,10 @@ TEST(a_proposal_that_expires_has_an_unknown_outcome)
 TEST(strange_tokens_are_ignored)
 {
     struct fixture *fixture = *state;
-    const uint64_t token = ask(fixture, 0, 1);
+    const uint64_t request_id = ask(fixture, 0, 1);
     reply(fixture, 0, 0, OUTCOME_FOUND);
     reply(fixture, UINT64_MAX, 0, OUTCOME_FOUND);
-    reply(fixture, token + 1, 0, OUTCOME_FOUND);
+    reply(fixture, request_id + 1, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     assert_string_equal(fixture->story, "");
 }
@@ -237,10 +239,10 @@ TEST(what_is_answered_is_counted_with_the_time_it_took)
 {
     struct fixture *fixture = *state;
     const struct metrics *metrics = &fixture->metrics;
-    const uint64_t token = ask(fixture, 1000, 2);
+    const uint64_t request_id = ask(fixture, 1000, 2);
     requests_call_answer(fixture->requests, requests_add(fixture->requests, 1000), on_answer,
                          fixture);
-    reply(fixture, token, 0, OUTCOME_FOUND);
+    reply(fixture, request_id, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     assert_int_equal(metrics->actions[OUTCOME_FOUND], 0);
 

@@ -198,9 +198,10 @@ static enum status pass_on(const struct result *lost)
         .kind = CORRECTION_GRANT, .hunt = PLAY_HUNT, .player = lost->player, .as_of = lost->hlc};
     assert_int_equal(name_set(&grant.key, lost->treasure_id, strlen(lost->treasure_id)), STATUS_OK);
     sim_event(sim, sim_leader(sim, UP),
-              &(struct cluster_event){.kind = EVENT_CORRECT,
-                                      .correct = {.token = ++play.token, .correction = &grant}});
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &grant}});
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     return sim->answer.status;
 }
 

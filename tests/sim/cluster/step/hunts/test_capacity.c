@@ -38,7 +38,7 @@ static void set_players_max(uint32_t players_max)
     const uint32_t before = sim->defined_count;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
-        .settings_command = {.token = ++play.token,
+        .settings_command = {.request_id = ++play.request_id,
                              .change = {SETTING_PLAYERS_MAX, {.players_max = players_max}}}};
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
     SIM_AWAIT(sim, sim->defined_count != before, WAIT_MS);
@@ -73,7 +73,7 @@ static enum outcome join(uint32_t range, uint32_t number)
         sim_settle(sim);
         (void)play_send(&play, sent);
         sim_run(sim, 50);
-        const struct result *result = sim_result(sim, sent->token, 0);
+        const struct result *result = sim_result(sim, sent->request_id, 0);
         if (result != NULL && result->outcome != OUTCOME_UNAVAILABLE)
             return result->outcome;
     }

@@ -155,7 +155,7 @@ TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
     const uint16_t number = PLAY_HUNT + 1;
     struct definition *definition = hunt_named("park");
     sim->silent_group = 1;
-    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, definition);
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.request_id, definition);
     definition_free(definition);
     await_defined(sim->defined_count + 1);
     assert_int_equal(sim->defined.status, STATUS_NOT_FOUND);
@@ -178,7 +178,7 @@ TEST(a_hunt_whose_first_upload_was_cancelled_can_be_deleted)
 
 static const struct query_reply *await_answer(void)
 {
-    SIM_AWAIT(sim, sim->answer_token == play.token, 8000);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 8000);
     return &sim->answer;
 }
 
@@ -196,7 +196,7 @@ static void assert_old_number_is_rejected(void)
         assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
     }
     sim_ask(sim, follower,
-            &(struct query){.kind = QUERY_AWARDS, .token = ++play.token, .limit = 10});
+            &(struct query){.kind = QUERY_AWARDS, .request_id = ++play.request_id, .limit = 10});
     assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
 }
 

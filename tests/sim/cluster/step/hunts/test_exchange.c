@@ -259,8 +259,8 @@ TEST(summaries_are_pulled_from_others_when_the_leader_is_dead)
     const uint32_t range = 2;
     const uint32_t stranger = stranger_to(range);
     struct play_sent *sent = play_next_claim(&play, range, 1, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, stranger, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, stranger, sent->request_id, &sent->action, 1);
     sim_run(sim, 50);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
     const uint32_t leader = sim_leader(sim, range);

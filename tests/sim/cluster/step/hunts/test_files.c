@@ -65,7 +65,7 @@ static uint32_t assert_files(uint32_t count)
 static void set_state(uint32_t node, enum member_state member_state)
 {
     const struct cluster_event event = {.kind = EVENT_MEMBER_STATE,
-                                        .member_state = {.token = ++play.token,
+                                        .member_state = {.request_id = ++play.request_id,
                                                          .node = sim->members[node].id,
                                                          .member_state = member_state}};
     const uint32_t before = sim->defined_count;

@@ -93,7 +93,7 @@ static struct result claim_until_judged(uint32_t player, uint16_t treasure)
     struct play_sent *sent = play_next_claim(&play, late_range, player, treasure);
     for (uint32_t tries = 0; tries < 100; tries++) {
         (void)play_send(&play, sent);
-        while (sim_result(sim, sent->token, 0) == NULL)
+        while (sim_result(sim, sent->request_id, 0) == NULL)
             sim_run(sim, 1);
         if (play_answer(&play, sent)->outcome != OUTCOME_UNAVAILABLE)
             break;
@@ -144,7 +144,7 @@ TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
     assert_int_equal(STATUS_OK, publish(other_hunt(1), true)->status);
     run_until_in_force(OTHER);
     const struct hunt_command deletion = {
-        .token = ++play.token, .kind = HUNT_DELETE, .hunt = OTHER};
+        .request_id = ++play.request_id, .kind = HUNT_DELETE, .hunt = OTHER};
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = deletion});
     sim_run(sim, 3 * EPOCH_MS);
@@ -155,7 +155,7 @@ TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
     struct player_command naming = play_naming(&play.players[late_range][0], "late");
     naming.hunt = OTHER;
     play_ask_player_command(&play, leader, &naming);
-    assert_int_equal(play.token, sim->answer_token);
+    assert_int_equal(play.request_id, sim->answer_request_id);
     assert_int_equal(STATUS_NOT_LEADER, sim->answer.done.status);
 }
 
@@ -576,8 +576,8 @@ TEST(a_small_hunt_does_not_wait_for_a_large_one)
     sim_settle(sim);
     start_publishing(large_hunt("large"), false);
     sim_run(sim, 50);
-    const uint64_t large_token = play.token;
-    assert_int_not_equal(large_token, publish(other_hunt(1), false)->token);
+    const uint64_t large_request_id = play.request_id;
+    assert_int_not_equal(large_request_id, publish(other_hunt(1), false)->request_id);
     assert_int_equal(STATUS_OK, sim->defined.status);
     assert_true(range_state_learned(leading(63), 0) == 0);
     assert_int_equal(0, await_reply(1)->missing_count);

@@ -228,9 +228,10 @@ TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
     const struct player_command erasure =
         play_erasure(&play.players[2][0], &play.players[2][2 * PLAYERS]);
     assert_true(is_listed(0, &ban.player) && is_listed(0, &erasure.player));
-    sim_event(sim, sim_leader(sim, 0),
-              &(struct cluster_event){.kind = EVENT_CORRECT,
-                                      .correct = {.token = ++play.token, .correction = &ban}});
+    sim_event(
+        sim, sim_leader(sim, 0),
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.request_id = ++play.request_id, .correction = &ban}});
     play_ask_player_command(&play, 0, &erasure);
     pass_epochs(3);
     sim_off(sim, 2);
@@ -261,7 +262,7 @@ TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
         assert_partial_on(0, 2 * PLAYERS);
         sim_ask(sim, sim_leader(sim, 0),
                 &(struct query){.kind = QUERY_PLAYER,
-                                .token = ++play.token,
+                                .request_id = ++play.request_id,
                                 .hunt = PLAY_HUNT,
                                 .player = play.players[0][0],
                                 .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
@@ -307,7 +308,7 @@ static void claim_as(uint32_t number, uint32_t seq, uint16_t treasure)
                                   .player = numbered(number),
                                   .time_ms = (int64_t)(SIM_START_US / 1000),
                                   .x = 100 * treasure};
-    sim_send(sim, 0, ++play.token, &action, 1);
+    sim_send(sim, 0, ++play.request_id, &action, 1);
 }
 
 /* The player who moves up was on no list at the freeze, and has taken the lead since. */
@@ -326,9 +327,10 @@ TEST(a_ban_moves_the_next_player_onto_a_full_board)
     claim_as(BOARD_TOP, 2, PLAY_OWN + 1);
     pass_epochs(2);
     const struct correction ban = {.kind = CORRECTION_BAN, .player = numbered(0)};
-    sim_event(sim, 0,
-              &(struct cluster_event){.kind = EVENT_CORRECT,
-                                      .correct = {.token = ++play.token, .correction = &ban}});
+    sim_event(
+        sim, 0,
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.request_id = ++play.request_id, .correction = &ban}});
     pass_epochs(2);
     struct global_board *board = public_board(0);
     const struct global_hunt *hunt = global_board_hunt(board, PLAY_HUNT);

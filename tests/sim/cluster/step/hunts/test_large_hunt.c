@@ -44,7 +44,7 @@ static void load(uint16_t hunt, uint32_t players, uint32_t seq)
             .kind = ACTION_CLAIM, .hunt = hunt, .seq = seq, .x = 100 * (int32_t)(PLAY_OWN + seq)};
         memcpy(action->player.bytes, &number, sizeof number);
         if (number % BATCH == BATCH - 1) {
-            sim_send(sim, 0, ++play.token, actions, BATCH);
+            sim_send(sim, 0, ++play.request_id, actions, BATCH);
             sim_run(sim, 1);
         }
     }

@@ -41,7 +41,7 @@ static enum status appoint(uint8_t number)
 /* Does not wait for the reply. */
 static void submit(uint32_t node, struct hunt_command command)
 {
-    command.token = ++play.token;
+    command.request_id = ++play.request_id;
     sim_event(sim, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 
@@ -66,7 +66,7 @@ static struct definition *hunt_for(uint32_t max)
 static void submit_hunt(uint32_t node, uint32_t max)
 {
     struct definition *definition = hunt_for(max);
-    sim_define(sim, node, ++play.token, definition);
+    sim_define(sim, node, ++play.request_id, definition);
     definition_free(definition);
 }
 
@@ -152,7 +152,7 @@ TEST(of_a_token_and_a_larger_limit_only_the_first_applies)
     found(0);
     submit(await_leader(), command_for(1));
     submit_hunt(await_leader(), 1000);
-    AWAIT(sim->defined.token == play.token);
+    AWAIT(sim->defined.request_id == play.request_id);
     assert_int_equal(sim->defined.status, STATUS_INVALID);
     assert_organiser(1);
     assert_int_equal(appoint(0), STATUS_OK);

@@ -278,7 +278,7 @@ TEST(a_pause_is_rejected_while_a_resume_is_undecided)
     pause_hunt();
     const struct cluster_event resume = {
         .kind = EVENT_HUNT,
-        .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT},
+        .hunt_command = {.request_id = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT},
     };
     sim_event(sim, 0, &resume);
     assert_int_equal(order(HUNT_PAUSE, false)->status, STATUS_CONFLICT);
@@ -295,7 +295,10 @@ TEST(a_retried_resume_waits_for_the_same_version)
     pause_hunt();
     const struct cluster_event event = {
         .kind = EVENT_HUNT,
-        .hunt_command = {.token = 7000, .kind = HUNT_RESUME, .hunt = PLAY_HUNT, .extends = true},
+        .hunt_command = {.request_id = 7000,
+                         .kind = HUNT_RESUME,
+                         .hunt = PLAY_HUNT,
+                         .extends = true},
     };
     const uint32_t answers = sim->defined_count;
     sim->silent_group = 1; /* so that it cannot be decided yet */

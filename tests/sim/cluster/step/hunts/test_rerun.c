@@ -63,7 +63,7 @@ static enum status command(struct hunt_command given)
 /* Does not wait for the reply. */
 static void submit(struct hunt_command given)
 {
-    given.token = ++play.token;
+    given.request_id = ++play.request_id;
     sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = given});
 }
 
@@ -86,7 +86,7 @@ static struct result first_claim(uint16_t hunt, uint32_t range, uint16_t treasur
     struct play_sent *sent = play_next_claim(&play, range, 0, treasure);
     sent->action.hunt = hunt;
     (void)play_send(&play, sent);
-    AWAIT(sim_result(sim, sent->token, 0) != NULL);
+    AWAIT(sim_result(sim, sent->request_id, 0) != NULL);
     return *play_answer(&play, sent);
 }
 
@@ -351,7 +351,7 @@ TEST(a_publication_and_a_rerun_from_the_same_version_exclude_each_other)
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct hunt_command outdated = rerun_of(harbour(), true);
     struct definition *changed = play_hunt(2);
-    sim_define(sim, leader(), ++play.token, changed);
+    sim_define(sim, leader(), ++play.request_id, changed);
     assert_int_equal(STATUS_CONFLICT, command(outdated));
     run_until_in_force();
     sim_run(sim, 3 * EPOCH_MS);
@@ -361,7 +361,7 @@ TEST(a_publication_and_a_rerun_from_the_same_version_exclude_each_other)
 
     submit(rerun_of(harbour(), true));
     changed->treasures[PLAY_RARE].supply = 3;
-    sim_define(sim, leader(), ++play.token, changed);
+    sim_define(sim, leader(), ++play.request_id, changed);
     definition_free(changed);
     sim_run(sim, 3 * EPOCH_MS);
     assert_int_equal(PLAY_HUNT + 1, harbour()->number);

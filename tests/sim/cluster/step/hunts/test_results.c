@@ -344,7 +344,7 @@ TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
 static struct player_command_result execute(struct player_command command)
 {
     play_ask_player_command(&play, 0, &command);
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(STATUS_OK, sim->answer.status);
     return sim->answer.done;
 }
@@ -388,8 +388,9 @@ TEST(only_an_organiser_adds_or_names_a_player_after_the_end)
 static void start_pausing(void)
 {
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
-              &(struct cluster_event){.kind = EVENT_HUNT,
-                                      .hunt_command = {.token = ++play.token, .kind = HUNT_PAUSE}});
+              &(struct cluster_event){
+                  .kind = EVENT_HUNT,
+                  .hunt_command = {.request_id = ++play.request_id, .kind = HUNT_PAUSE}});
 }
 
 /* A new player claims in the range. OUTCOME_NOT_OPEN stands for a pause. */
@@ -600,11 +601,11 @@ TEST(a_pause_from_level_13_does_not_lapse)
 
 static struct engine_corrected correct(struct correction correction)
 {
-    sim_event(
-        sim, sim_leader(sim, 0),
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}});
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    sim_event(sim, sim_leader(sim, 0),
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &correction}});
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(STATUS_OK, sim->answer.status);
     return sim->answer.corrected;
 }

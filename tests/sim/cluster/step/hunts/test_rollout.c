@@ -48,7 +48,7 @@ static size_t start_rollout(uint32_t number, uint16_t treasures)
 {
     struct definition *hunt = hunt_new(number, treasures);
     const size_t bytes = definition_bytes(hunt);
-    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.token, hunt);
+    sim_define(sim, sim_leader(sim, GROUP_SYSTEM), ++play.request_id, hunt);
     definition_free(hunt);
     return bytes;
 }
@@ -288,8 +288,8 @@ static void claim_during_endless_rollouts(uint32_t hunts)
             sim_run(sim, 10);
         }
         for (uint32_t range = 0; range < RANGES; range++) {
-            assert_non_null(sim_result(sim, sent[range]->token, 0));
-            assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent[range]->token, 0)->outcome);
+            assert_non_null(sim_result(sim, sent[range]->request_id, 0));
+            assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent[range]->request_id, 0)->outcome);
         }
     }
     for (uint32_t i = 1; i <= hunts; i++)
@@ -352,7 +352,7 @@ static enum outcome stop_during_rollout(bool has_system_replica, bool gets_decid
     sim_run(sim, 5 * EPOCH_MS / 2);
     const struct play_sent *sent = play_claim(&play, range, 0, PLAY_OWN);
     sim_run(sim, 100);
-    assert_null(sim_result(sim, sent->token, 0));
+    assert_null(sim_result(sim, sent->request_id, 0));
 
     sim_event(sim, node, &(struct cluster_event){.kind = EVENT_STOP});
     if (gets_decided)

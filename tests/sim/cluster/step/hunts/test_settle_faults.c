@@ -155,7 +155,7 @@ static void flood_send(struct flood *flood, struct action *actions, uint32_t cou
     if (count == 0)
         return;
     sim->reply_count = 0;
-    sim_send(sim, 0, ++play.token, actions, count);
+    sim_send(sim, 0, ++play.request_id, actions, count);
     sim_run(sim, 1);
     flood->sent += count;
 }

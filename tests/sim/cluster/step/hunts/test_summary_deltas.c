@@ -93,7 +93,7 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
                                      .x = 100 * treasure};
     for (uint32_t at = 0; at < players; at += ACTIONS_PER_REQUEST_MAX) {
         const uint32_t left = players - at;
-        sim_send(sim, sim_leader(sim, 0), ++play.token, actions + at,
+        sim_send(sim, sim_leader(sim, 0), ++play.request_id, actions + at,
                  left < ACTIONS_PER_REQUEST_MAX ? left : ACTIONS_PER_REQUEST_MAX);
         sim_run(sim, 8);
     }
@@ -393,9 +393,10 @@ TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
     assert_merged(close_epoch(), 1, 1);
     assert_frozen_entry(7, "second");
     const struct correction ban = {.kind = CORRECTION_BAN, .hunt = 1, .player = player_of(7)};
-    sim_event(sim, sim_leader(sim, hash_range(hash_player(&ban.player), RANGES)),
-              &(struct cluster_event){.kind = EVENT_CORRECT,
-                                      .correct = {.token = ++play.token, .correction = &ban}});
+    sim_event(
+        sim, sim_leader(sim, hash_range(hash_player(&ban.player), RANGES)),
+        &(struct cluster_event){.kind = EVENT_CORRECT,
+                                .correct = {.request_id = ++play.request_id, .correction = &ban}});
     assert_merged(close_epoch(), 1, 1);
     assert_frozen_entry(7, NULL);
     assert_idle_epoch_is_free();

@@ -100,10 +100,10 @@ TEST(a_node_that_joins_knows_the_cluster_soon)
     /* Two nodes cannot have more than one voter. The second accepts claims and forwards them. */
     assert_true(all_have_voters(1));
     struct play_sent *sent = play_next_claim(&play, 2, 7, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, 1, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, 1, sent->request_id, &sent->action, 1);
     sim_run(sim, 50);
-    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->token, 0)->outcome);
+    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->request_id, 0)->outcome);
     play_fini(&play);
 }
 
@@ -246,8 +246,8 @@ TEST(no_claim_is_refused_while_the_cluster_grows)
     for (uint32_t ms = 0; ms < 4000; ms += 100) {
         for (uint32_t range = 0; range < RANGES; range++) {
             struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
-            sent->token = ++play.token;
-            sim_send(sim, ms / 100 % 3, sent->token, &sent->action, 1);
+            sent->request_id = ++play.request_id;
+            sim_send(sim, ms / 100 % 3, sent->request_id, &sent->action, 1);
         }
         number++;
         sim_run(sim, 100);
@@ -255,7 +255,7 @@ TEST(no_claim_is_refused_while_the_cluster_grows)
     sim_run(sim, 3000);
     assert_true(all_have_voters(3));
     for (uint32_t i = RANGES * 5; i < play.sent_count; i++) {
-        const struct result *result = sim_result(sim, play.sent[i].token, 0);
+        const struct result *result = sim_result(sim, play.sent[i].request_id, 0);
         assert_non_null(result);
         /* A claim that reached a node before it was a member. */
         if (result->outcome == OUTCOME_UNAVAILABLE && i < RANGES * 12)
@@ -276,10 +276,10 @@ TEST(five_nodes_hold_three_replicas_of_each_range)
     /* Nodes beyond the first three only forward. */
     for (uint32_t node = 0; node < 5; node++) {
         struct play_sent *sent = play_next_claim(&play, node, 20, PLAY_OWN);
-        sent->token = ++play.token;
-        sim_send(sim, node, sent->token, &sent->action, 1);
+        sent->request_id = ++play.request_id;
+        sim_send(sim, node, sent->request_id, &sent->action, 1);
         sim_run(sim, 100);
-        assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->token, 0)->outcome);
+        assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->request_id, 0)->outcome);
     }
     play_fini(&play);
 }
@@ -298,18 +298,18 @@ TEST(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs)
     while (cluster_voters(core(router), 0) > 0)
         router++;
     struct play_sent *first = play_next_claim(&play, 0, 20, PLAY_OWN);
-    first->token = ++play.token;
-    sim_send(sim, router, first->token, &first->action, 1);
+    first->request_id = ++play.request_id;
+    sim_send(sim, router, first->request_id, &first->action, 1);
     sim_run(sim, 100);
     const uint32_t leader = sim_leader(sim, 0);
     sim->nodes[leader].mute = sim->nodes[leader].deaf = true;
     struct play_sent *sent = play_next_claim(&play, 0, 21, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, router, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, router, sent->request_id, &sent->action, 1);
     uint32_t ms = 0;
-    for (; sim_result(sim, sent->token, 0) == NULL; ms++)
+    for (; sim_result(sim, sent->request_id, 0) == NULL; ms++)
         sim_run(sim, 1);
-    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->token, 0)->outcome);
+    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->request_id, 0)->outcome);
     /* After a second it asks others, who may have to find out themselves. */
     assert_true(ms < 2000);
     play_fini(&play);

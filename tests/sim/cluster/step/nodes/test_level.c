@@ -59,7 +59,7 @@ static void play_on(struct play *play)
     for (uint32_t range = 0; range < RANGES; range++) {
         const uint32_t number = play->seqs[range][0]; /* claims so far, each by a new player */
         const struct play_sent *sent = play_claim(play, range, 0, (uint16_t)(PLAY_OWN + number));
-        SIM_AWAIT(&play->sim, sim_result(&play->sim, sent->token, 0) != NULL, 1000);
+        SIM_AWAIT(&play->sim, sim_result(&play->sim, sent->request_id, 0) != NULL, 1000);
         assert_int_equal(play_answer(play, sent)->outcome, OUTCOME_FOUND);
     }
 }
@@ -135,11 +135,11 @@ enum { SUBJECT = 7, FRIEND, BYSTANDER };
 /* The same action once more. */
 static struct result ask_again(struct play *play, const struct play_sent *sent)
 {
-    const uint64_t token = ++play->token;
-    sim_send(&play->sim, sim_leader(&play->sim, sent->range), token, &sent->action, 1);
+    const uint64_t request_id = ++play->request_id;
+    sim_send(&play->sim, sim_leader(&play->sim, sent->range), request_id, &sent->action, 1);
     sim_run(&play->sim, 50);
-    assert_non_null(sim_result(&play->sim, token, 0));
-    return *sim_result(&play->sim, token, 0);
+    assert_non_null(sim_result(&play->sim, request_id, 0));
+    return *sim_result(&play->sim, request_id, 0);
 }
 
 /* Under the first release a player could jump to the last seq. Later releases allow it only in

@@ -193,17 +193,17 @@ TEST(claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer
     /* It goes to the leader, whose answer never comes. */
     sim->nodes[leader].mute = true;
     struct play_sent *sent = play_next_claim(&play, 0, 1, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, other, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, other, sent->request_id, &sent->action, 1);
     sim_run(sim, 2);
     sim->nodes[leader].mute = false;
     sim_off(sim, leader);
     uint32_t ms = 0;
-    for (; sim_result(sim, sent->token, 0) == NULL; ms++) {
+    for (; sim_result(sim, sent->request_id, 0) == NULL; ms++) {
         assert_true(ms < 2000);
         sim_run(sim, 1);
     }
-    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->token, 0)->outcome);
+    assert_int_equal(OUTCOME_FOUND, sim_result(sim, sent->request_id, 0)->outcome);
     play_fini(&play);
 }
 

@@ -31,9 +31,10 @@ static uint32_t replicas_on(uint32_t node)
 
 static void set_state(uint32_t node, enum member_state member_state)
 {
-    const struct cluster_event event = {
-        .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = 1, .node = sim.members[node].id, .member_state = member_state}};
+    const struct cluster_event event = {.kind = EVENT_MEMBER_STATE,
+                                        .member_state = {.request_id = 1,
+                                                         .node = sim.members[node].id,
+                                                         .member_state = member_state}};
     sim_event(&sim, sim_leader(&sim, GROUP_SYSTEM), &event);
 }
 

@@ -588,12 +588,13 @@ TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
     const uint32_t node = sim_leader(sim, RANGE);
     uint64_t term;
     sim->nodes[node].mute = true;
-    sim_ask(sim, node,
-            &(struct query){.kind = QUERY_PLAYER, .token = ++play.token, .consistent = true});
-    assert_int_not_equal(sim->answer_token, play.token);
+    sim_ask(
+        sim, node,
+        &(struct query){.kind = QUERY_PLAYER, .request_id = ++play.request_id, .consistent = true});
+    assert_int_not_equal(sim->answer_request_id, play.request_id);
     deliver(node, UINT64_MAX, 1, replacement(node));
     assert_false(cluster_leads(core(node), RANGE, &term));
-    assert_int_equal(sim->answer_token, play.token);
+    assert_int_equal(sim->answer_request_id, play.request_id);
     assert_int_equal(sim->answer.status, STATUS_NOT_LEADER);
     set_contacts_again(node);
     assert_false(cluster_may_use_id(core(node)));
@@ -989,8 +990,8 @@ TEST(request_ids_differ_between_boots)
         sim_restart(sim, node);
         sim_run(sim, WATERMARK_MS);
         memset(seen.request_ids, 0, sizeof seen.request_ids);
-        sim_send(sim, node, ++play.token, &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action,
-                 1);
+        sim_send(sim, node, ++play.request_id,
+                 &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action, 1);
         const struct player_command naming = play_naming(&play.players[RANGE][boot], "Anna");
         play_ask_player_command(&play, node, &naming);
         sim_ask(sim, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});

@@ -75,7 +75,7 @@ static void change(void)
     static uint32_t changes;
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play.token,
+        .member_state = {.request_id = ++play.request_id,
                          .node = sim->members[3].id,
                          .member_state =
                              changes++ % 2 == 0 ? MEMBER_STATE_PASSIVE : MEMBER_STATE_FULL},
@@ -89,10 +89,10 @@ static void change_a_setting(void)
     const struct settings_change raise = {
         .which = SETTING_PLAYERS_MAX,
         .values.players_max = system_state_live_settings(system_of(leader()))->players_max + 1};
-    sim_event(
-        sim, leader(),
-        &(struct cluster_event){.kind = EVENT_SETTINGS,
-                                .settings_command = {.token = ++play.token, .change = raise}});
+    sim_event(sim, leader(),
+              &(struct cluster_event){
+                  .kind = EVENT_SETTINGS,
+                  .settings_command = {.request_id = ++play.request_id, .change = raise}});
 }
 
 static void count_afresh(void)
@@ -204,7 +204,7 @@ TEST(a_node_behind_the_bytes_kept_gets_one_copy)
         /* Ranges hear of a version through their leader's copy, so these are cancelled. */
         struct definition *definition = wide_hunt((uint32_t)version, 0);
         bytes += definition_bytes(definition);
-        sim_define(sim, leader(), ++play.token, definition);
+        sim_define(sim, leader(), ++play.request_id, definition);
         definition_free(definition);
         sim_run(sim, 10);
     }
@@ -237,7 +237,7 @@ TEST(the_system_group_moves_without_copies_for_the_others)
     found(0);
     const struct cluster_event drain = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play.token,
+        .member_state = {.request_id = ++play.request_id,
                          .node = sim->members[0].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };

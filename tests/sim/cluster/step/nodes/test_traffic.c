@@ -213,7 +213,7 @@ TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
     const uint32_t node = NODES - 1;
     sim_event(&sim, sim_leader(&sim, GROUP_SYSTEM),
               &(struct cluster_event){.kind = EVENT_MEMBER_STATE,
-                                      .member_state = {.token = 1,
+                                      .member_state = {.request_id = 1,
                                                        .node = sim.members[node].id,
                                                        .member_state = MEMBER_STATE_DRAINING}});
     sim_run(&sim, MOVES_MS);

@@ -45,7 +45,7 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->place);
         if (sent->treasure != treasure || result == NULL || !outcome_accepted(result->outcome))
             continue;
         const struct result receipt = play_receipt(&play, sent);
@@ -386,9 +386,10 @@ TEST(a_list_is_not_final_until_it_counts_a_correction)
                                      .points = 7};
     play_run_to_epoch(&play, sim_epoch(sim) + 1);
     sim_event(sim, sim_leader(sim, 0),
-              &(struct cluster_event){.kind = EVENT_CORRECT,
-                                      .correct = {.token = ++play.token, .correction = &bonus}});
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &bonus}});
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(sim->answer.corrected.status, STATUS_OK);
     for (uint32_t node = 0; node < NODES; node++)
         assert_false(is_final(node));

@@ -28,7 +28,7 @@ static struct result send_photo(uint8_t picture)
     sent->action = sample_photo_claim(sent->action, &id,
                                       sample_photo(picture, (SIM_START_US + sim->now_us) / 1000));
     (void)play_send(&play, sent);
-    SIM_AWAIT(sim, sim_result(sim, sent->token, 0) != NULL, 1000);
+    SIM_AWAIT(sim, sim_result(sim, sent->request_id, 0) != NULL, 1000);
     sim_run(sim, 2);
     return *play_answer(&play, sent);
 }

@@ -104,8 +104,9 @@ static void depose(void)
                 continue;
             successor = node;
             sim_run(&sim, 5 * TRIP_MS);
-            sim_event(&sim, node,
-                      &(struct cluster_event){.kind = EVENT_SETTINGS, .settings_command.token = 1});
+            sim_event(
+                &sim, node,
+                &(struct cluster_event){.kind = EVENT_SETTINGS, .settings_command.request_id = 1});
         }
     }
     assert_int_equal(STATUS_OK, sim.defined.status);

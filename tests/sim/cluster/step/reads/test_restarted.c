@@ -44,7 +44,7 @@ static uint32_t node_of(uint64_t id)
 static void command(struct player_command what)
 {
     play_ask_player_command(&play, sim_leader(sim, RANGE), &what);
-    SIM_AWAIT(sim, sim->answer_token == play.token, ASKING_MS);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, ASKING_MS);
     assert_int_equal(sim->answer.status, STATUS_OK);
     assert_int_equal(sim->answer.done.status, STATUS_OK);
 }

@@ -71,7 +71,7 @@ static enum status set_replicas(uint32_t replicas)
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM),
               &(struct cluster_event){
                   .kind = EVENT_SETTINGS,
-                  .settings_command = {.token = 1,
+                  .settings_command = {.request_id = 1,
                                        .change = {SETTING_REPLICAS, {.replicas = replicas}}}});
     SIM_AWAIT(sim, sim->defined_count > before, PATIENCE_MS);
     return sim->defined.status;

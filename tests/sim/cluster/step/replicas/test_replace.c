@@ -364,8 +364,8 @@ TEST(a_node_that_drains_can_stop_and_be_removed)
 static const struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, range, number, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, node, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, node, sent->request_id, &sent->action, 1);
     return sent;
 }
 
@@ -577,7 +577,7 @@ TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
     const uint32_t first = (leader + 1) % NODES, second = (leader + 2) % NODES;
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play.token,
+        .member_state = {.request_id = ++play.request_id,
                          .node = sim->members[first].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };

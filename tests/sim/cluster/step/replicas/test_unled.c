@@ -60,7 +60,7 @@ static void drain(uint32_t node)
 {
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play.token,
+        .member_state = {.request_id = ++play.request_id,
                          .node = sim->members[node].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };

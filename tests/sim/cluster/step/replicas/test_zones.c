@@ -34,15 +34,16 @@ static void prefer(const char *zone)
     struct settings_change change = {.which = SETTING_PREFERRED_ZONE};
     memcpy(change.values.preferred_zone.text, zone, strlen(zone));
     command(&(struct cluster_event){.kind = EVENT_SETTINGS,
-                                    .settings_command = {.token = 1, .change = change}});
+                                    .settings_command = {.request_id = 1, .change = change}});
     assert_string_equal(zone, cluster_live_settings(system_leader())->preferred_zone.text);
 }
 
 static void set_state(uint32_t node, enum member_state member_state)
 {
-    command(&(struct cluster_event){
-        .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = 1, .node = sim.members[node].id, .member_state = member_state}});
+    command(&(struct cluster_event){.kind = EVENT_MEMBER_STATE,
+                                    .member_state = {.request_id = 1,
+                                                     .node = sim.members[node].id,
+                                                     .member_state = member_state}});
 }
 
 /* Returns a hexadecimal digit for each node: the number of ranges that it leads. */

@@ -93,21 +93,21 @@ static void depose(uint32_t node)
 static const struct play_sent *send_claim(uint32_t node, uint32_t number)
 {
     struct play_sent *sent = play_next_claim(&play, RANGE, number, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, node, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, node, sent->request_id, &sent->action, 1);
     return sent;
 }
 
 static enum outcome await_outcome(const struct play_sent *sent)
 {
-    SIM_AWAIT(sim, sim_result(sim, sent->token, 0) != NULL, HELD_MS);
+    SIM_AWAIT(sim, sim_result(sim, sent->request_id, 0) != NULL, HELD_MS);
     return play_answer(&play, sent)->outcome;
 }
 
 static uint64_t send_command(uint32_t node, const struct player_command *command)
 {
     play_ask_player_command(&play, node, command);
-    return play.token;
+    return play.request_id;
 }
 
 static uint64_t send_name(uint32_t node, const char *name)
@@ -117,9 +117,9 @@ static uint64_t send_name(uint32_t node, const char *name)
 }
 
 /* Returns STATUS_NOT_LEADER if the outcome is unknown, and otherwise the command's own status. */
-static enum status await_status(uint64_t token)
+static enum status await_status(uint64_t request_id)
 {
-    SIM_AWAIT(sim, sim->answer_token == token, HELD_MS);
+    SIM_AWAIT(sim, sim->answer_request_id == request_id, HELD_MS);
     const struct query_reply *reply = &sim->answer;
     return reply->status == STATUS_OK ? reply->done.status : reply->status;
 }
@@ -127,11 +127,11 @@ static enum status await_status(uint64_t token)
 static void correct(enum correction_kind kind)
 {
     const struct correction correction = {.kind = kind, .hunt = PLAY_HUNT, .player = *player()};
-    sim_event(
-        sim, leader(),
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}});
-    assert_int_equal(await_status(play.token), STATUS_OK);
+    sim_event(sim, leader(),
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &correction}});
+    assert_int_equal(await_status(play.request_id), STATUS_OK);
 }
 
 static void assert_called(const char *expected)
@@ -207,10 +207,10 @@ TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
 TEST(a_name_whose_reply_is_late_is_acknowledged)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
-    const uint64_t token = send_name(follower(), "Anna");
+    const uint64_t request_id = send_name(follower(), "Anna");
     sim_run(sim, RESENT_MS);
     deliver(leader(), follower(), &net.withheld.message);
-    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(await_status(request_id), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
@@ -227,11 +227,11 @@ TEST(a_batch_of_bans_is_not_resent)
 TEST(a_name_that_outlives_its_leaders_term_is_applied_once)
 {
     const uint32_t deposed = leader();
-    const uint64_t token = send_name(follower(), "Anna");
+    const uint64_t request_id = send_name(follower(), "Anna");
     while (play_count_records(&play, deposed, RANGE, 1, RECORD_NAME) == 0)
         sim_run(sim, 1);
     depose(deposed);
-    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(await_status(request_id), STATUS_OK);
     sim_run(sim, HELD_MS);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
@@ -255,10 +255,10 @@ static void assert_unreplicated_name_is_retried(uint32_t claims)
         (void)send_claim(deposed, i);
         sim_run(sim, 5);
     }
-    const uint64_t token = send_name(asked, "Anna");
+    const uint64_t request_id = send_name(asked, "Anna");
     await_successor(deposed);
     sim->nodes[deposed].mute = false;
-    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(await_status(request_id), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
@@ -289,7 +289,7 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
     }
     const uint32_t chunks = sim->chunks;
     sim->nodes[deposed].deaf_to = SIM_NO_GROUP;
-    for (uint32_t ms = 0; sim->answer_token != first; ms += SOON_MS) {
+    for (uint32_t ms = 0; sim->answer_request_id != first; ms += SOON_MS) {
         assert_true(ms < HELD_MS);
         (void)play_now(&play, RANGE, 1, PLAY_OWN);
     }
@@ -314,11 +314,11 @@ TEST(a_name_that_finds_the_leaders_queue_full_is_retried)
         sim->nodes[node].stuck = true;
     for (uint32_t i = 0; i < QUEUE_FULL; i++)
         (void)send_name(leader(), "Anna");
-    const uint64_t token = send_name(follower(), "Bea");
+    const uint64_t request_id = send_name(follower(), "Bea");
     sim_run(sim, SOON_MS);
     for (uint32_t node = 0; node < REPLICAS; node++)
         sim->nodes[node].stuck = false;
-    assert_int_equal(await_status(token), STATUS_OK);
+    assert_int_equal(await_status(request_id), STATUS_OK);
     assert_called("Bea");
 }
 
@@ -369,10 +369,10 @@ static enum status redirect_first_copy_late(uint32_t copies)
     const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
     assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
     withhold_first(MESSAGE_PLAYER_COMMAND);
-    const uint64_t token = send_command(follower(), &command);
+    const uint64_t request_id = send_command(follower(), &command);
     SIM_AWAIT(sim, net.count == copies, HELD_MS);
     deliver(follower(), OUTSIDER, &net.withheld.message);
-    return await_status(token);
+    return await_status(request_id);
 }
 
 TEST(a_refusal_is_passed_on_after_a_late_redirect_of_the_only_other_copy)

@@ -24,8 +24,8 @@ static uint32_t another(uint32_t range)
 
 static struct play_sent *send_to(uint32_t node, struct play_sent *sent)
 {
-    sent->token = ++play.token;
-    sim_send(sim, node, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, node, sent->request_id, &sent->action, 1);
     return sent;
 }
 
@@ -36,7 +36,7 @@ static struct play_sent *claim_at(uint32_t node, uint32_t range, uint32_t number
 
 static const struct result *answer(const struct play_sent *sent)
 {
-    return sim_result(sim, sent->token, 0);
+    return sim_result(sim, sent->request_id, 0);
 }
 
 /* Runs until the result arrives, and returns the time taken. */
@@ -85,12 +85,12 @@ TEST(a_request_over_all_ranges_is_answered_whole_and_once)
             actions[count++] = play_next_claim(&play, range, number, PLAY_OWN)->action;
     }
     const uint32_t before = sim->reply_count;
-    const uint64_t token = ++play.token;
-    sim_send(sim, 1, token, actions, count);
+    const uint64_t request_id = ++play.request_id;
+    sim_send(sim, 1, request_id, actions, count);
     sim_run(sim, SOON_MS);
     assert_int_equal(count, sim->reply_count - before);
     for (uint32_t place = 0; place < count; place++) {
-        const struct result *result = sim_result(sim, token, place);
+        const struct result *result = sim_result(sim, request_id, place);
         assert_non_null(result);
         assert_int_equal(OUTCOME_FOUND, result->outcome);
         assert_true(player_id_equal(&actions[place].player, &result->player));
@@ -104,11 +104,11 @@ TEST(the_actions_of_a_player_are_judged_in_their_order)
     struct action actions[10];
     for (uint32_t i = 0; i < 10; i++)
         actions[i] = play_next_claim(&play, 2, 0, (uint16_t)(PLAY_OWN + i))->action;
-    const uint64_t token = ++play.token;
-    sim_send(sim, another(2), token, actions, 10);
+    const uint64_t request_id = ++play.request_id;
+    sim_send(sim, another(2), request_id, actions, 10);
     sim_run(sim, SOON_MS);
     for (uint32_t i = 0; i < 10; i++)
-        assert_int_equal((i + 1) * PLAY_OWN_POINTS, sim_result(sim, token, i)->score);
+        assert_int_equal((i + 1) * PLAY_OWN_POINTS, sim_result(sim, request_id, i)->score);
     play_fini(&play);
 }
 
@@ -415,11 +415,11 @@ TEST(forwards_in_flight_are_bounded)
     }
     uint32_t sent = 0;
     while (sent + REQUEST <= CAPACITY) {
-        sim_send(sim, node, ++play.token, actions, REQUEST);
+        sim_send(sim, node, ++play.request_id, actions, REQUEST);
         sent += REQUEST;
     }
     assert_int_equal(0, sim->reply_count);
-    sim_send(sim, node, ++play.token, actions, REQUEST);
+    sim_send(sim, node, ++play.request_id, actions, REQUEST);
     assert_int_equal(sent + REQUEST - CAPACITY, sim->reply_count);
     for (uint32_t i = 0; i < sim->reply_count; i++)
         assert_int_equal(OUTCOME_UNAVAILABLE, sim->replies[i].result.outcome);

@@ -35,7 +35,7 @@ static void drain_stranger(void)
 {
     const struct cluster_event event = {
         .kind = EVENT_MEMBER_STATE,
-        .member_state = {.token = ++play.token,
+        .member_state = {.request_id = ++play.request_id,
                          .node = sim->members[STRANGER].id,
                          .member_state = MEMBER_STATE_DRAINING},
     };
@@ -82,8 +82,8 @@ TEST(a_new_leader_is_found_without_a_claim)
     sim_off(sim, home);
     sim_run(sim, AWAY_MS);
     struct play_sent *sent = play_next_claim(&play, range, 0, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, STRANGER, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, STRANGER, sent->request_id, &sent->action, 1);
     sim_run(sim, AWAY_MS);
     assert_int_equal(OUTCOME_FOUND, play_answer(&play, sent)->outcome);
     const uint32_t deputy = sim_leader(sim, range);

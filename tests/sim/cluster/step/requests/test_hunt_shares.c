@@ -158,7 +158,7 @@ static struct action reaction_of(uint16_t hunt)
 
 static void send_action(struct action action)
 {
-    sim_send(sim, sim_leader(sim, 0), ++play.token, &action, 1);
+    sim_send(sim, sim_leader(sim, 0), ++play.request_id, &action, 1);
 }
 
 static enum outcome await_action(struct action action)
@@ -175,7 +175,7 @@ static void send_many(enum action_kind kind, uint32_t player, uint32_t count)
     static struct action actions[ACTIONS_PER_REQUEST_MAX];
     for (uint32_t i = 0; i < count; i++)
         actions[i] = kind == ACTION_CLAIM ? claim_of(GREEDY, player, i) : reaction_of(GREEDY);
-    sim_send(sim, sim_leader(sim, 0), ++play.token, actions, count);
+    sim_send(sim, sim_leader(sim, 0), ++play.request_id, actions, count);
 }
 
 static void add_players(uint16_t hunt, uint32_t count)
@@ -205,15 +205,15 @@ static struct correction with_long_reason(struct correction correction)
 
 static void send_correction(struct correction correction)
 {
-    sim_event(
-        sim, sim_leader(sim, 0),
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}});
+    sim_event(sim, sim_leader(sim, 0),
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &correction}});
 }
 
 static void await_answer(void)
 {
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
 }
 
 static enum status await_correction(struct correction correction)
@@ -732,7 +732,7 @@ static void send_name(uint16_t hunt)
 static void send_query(uint16_t hunt)
 {
     const struct query query = {
-        .kind = QUERY_FINDERS, .token = ++play.token, .hunt = hunt, .limit = 1};
+        .kind = QUERY_FINDERS, .request_id = ++play.request_id, .hunt = hunt, .limit = 1};
     sim_ask(sim, sim_leader(sim, 0), &query);
 }
 

@@ -32,7 +32,7 @@ static void change(struct entrance join)
 
 static const struct query_reply *answered(void)
 {
-    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_request_id != play.request_id; ms++) {
         assert_true(ms <= HELD_MS);
         sim_run(sim, 1);
     }
@@ -60,10 +60,10 @@ static enum status join(uint32_t range, uint32_t number)
 static void send_correction(enum correction_kind kind, uint32_t range, uint32_t number)
 {
     const struct correction correction = {.kind = kind, .player = play.players[range][number]};
-    sim_event(
-        sim, sim_leader(sim, range),
-        &(struct cluster_event){.kind = EVENT_CORRECT,
-                                .correct = {.token = ++play.token, .correction = &correction}});
+    sim_event(sim, sim_leader(sim, range),
+              &(struct cluster_event){
+                  .kind = EVENT_CORRECT,
+                  .correct = {.request_id = ++play.request_id, .correction = &correction}});
 }
 
 static enum status correct(enum correction_kind kind, uint32_t range, uint32_t number)

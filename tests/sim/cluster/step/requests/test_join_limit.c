@@ -65,7 +65,7 @@ static enum status join_hunt(uint16_t hunt, uint32_t range)
     while (sim->nodes[node].off)
         node = (node + 1) % sim->count;
     send_join(node, hunt, range);
-    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_request_id != play.request_id; ms++) {
         assert_true(ms <= HELD_MS);
         sim_run(sim, 1);
     }
@@ -275,10 +275,10 @@ TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
     sim->fate = lose_requests_of_first_hunt;
     send_join(sim_leader(sim, range), PLAY_HUNT, range);
     send_join(sim_leader(sim, range), OTHER, range);
-    const uint64_t token = play.token;
+    const uint64_t request_id = play.request_id;
     send_join(sim_leader(sim, range), PLAY_HUNT, range);
     sim_run(sim, 500);
-    assert_int_equal(sim->answer_token, token);
+    assert_int_equal(sim->answer_request_id, request_id);
     assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
 

@@ -95,8 +95,8 @@ static uint32_t two_of(uint32_t nodes)
 static const struct play_sent *send_claim(uint32_t node, uint32_t range)
 {
     struct play_sent *sent = play_next_claim(&play, range, node, PLAY_OWN);
-    sent->token = ++play.token;
-    sim_send(sim, node, sent->token, &sent->action, 1);
+    sent->request_id = ++play.request_id;
+    sim_send(sim, node, sent->request_id, &sent->action, 1);
     return sent;
 }
 
@@ -111,7 +111,7 @@ static void assert_fails_at_once(uint32_t node, uint32_t range)
     assert_int_equal(play_answer(&play, send_claim(node, range))->outcome, OUTCOME_UNAVAILABLE);
     for (uint32_t i = 0; i < COMMANDS; i++) {
         send_name(node, range);
-        assert_int_equal(sim->answer_token, play.token);
+        assert_int_equal(sim->answer_request_id, play.request_id);
         assert_int_equal(sim->answer.status, STATUS_NOT_LEADER);
     }
 }
@@ -120,7 +120,9 @@ static void assert_served(uint32_t node, uint32_t range, uint32_t within_ms)
 {
     const struct play_sent *sent = send_claim(node, range);
     send_name(node, range);
-    SIM_AWAIT(sim, sim->answer_token == play.token && sim_result(sim, sent->token, 0) != NULL,
+    SIM_AWAIT(sim,
+              sim->answer_request_id == play.request_id &&
+                  sim_result(sim, sent->request_id, 0) != NULL,
               within_ms);
     assert_int_not_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
     assert_int_equal(sim->answer.status, STATUS_OK);

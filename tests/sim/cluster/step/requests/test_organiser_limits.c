@@ -39,13 +39,13 @@ static uint64_t log_end(void)
 
 static const struct sim_defined *await_reply(void)
 {
-    SIM_AWAIT(sim, sim->defined.token == play.token, 30000);
+    SIM_AWAIT(sim, sim->defined.request_id == play.request_id, 30000);
     return &sim->defined;
 }
 
 static void submit(uint32_t number, bool by_organiser, struct hunt_command command)
 {
-    command.token = ++play.token;
+    command.request_id = ++play.request_id;
     command.hunt = hunt_of(number)->number;
     command.by_organiser = by_organiser;
     sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
@@ -91,7 +91,7 @@ static struct definition *hunt_new(uint32_t number, uint16_t treasures)
 static const struct sim_defined *define(struct definition *definition, bool by_organiser)
 {
     const struct define_command command = {
-        .token = ++play.token, .definition = definition, .by_organiser = by_organiser};
+        .request_id = ++play.request_id, .definition = definition, .by_organiser = by_organiser};
     sim_event(sim, leader(), &(struct cluster_event){.kind = EVENT_DEFINE, .define = command});
     definition_free(definition);
     return await_reply();
@@ -452,7 +452,7 @@ static uint32_t submit_until_refused(uint32_t number, bool by_organiser)
 {
     for (uint32_t count = 0;; count++) {
         submit(number, by_organiser, message(++serial));
-        if (sim->defined.token == play.token)
+        if (sim->defined.request_id == play.request_id)
             return count;
     }
 }

@@ -40,7 +40,7 @@ static struct player_id other_of(const struct player_id *player, uint8_t first)
 static uint32_t answered(uint32_t ms_max)
 {
     uint32_t ms = 0;
-    for (; sim->answer_token != play.token; ms++) {
+    for (; sim->answer_request_id != play.request_id; ms++) {
         assert_true(ms <= ms_max);
         sim_run(sim, 1);
     }
@@ -330,7 +330,7 @@ TEST(commands_beyond_the_cap_are_rejected)
     sim_off(sim, 2);
     for (int i = 0; i < 256; i++)
         send_name(0, 0, 0, "Anna");
-    assert_int_not_equal(sim->answer_token, play.token);
+    assert_int_not_equal(sim->answer_request_id, play.request_id);
     send_name(0, 0, 0, "Anna");
     (void)answered(0);
     assert_int_equal(sim->answer.status, STATUS_FULL);

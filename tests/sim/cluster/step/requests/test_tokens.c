@@ -28,7 +28,7 @@ static void begin(uint32_t max)
 /* Runs until the latest request is answered. */
 static const struct query_reply *answered(uint32_t ms_max)
 {
-    for (uint32_t ms = 0; sim->answer_token != play.token; ms++) {
+    for (uint32_t ms = 0; sim->answer_request_id != play.request_id; ms++) {
         assert_true(ms <= ms_max);
         sim_run(sim, 1);
     }
@@ -74,13 +74,13 @@ static struct result claim(uint32_t node, uint32_t range, uint32_t number, uint1
     struct play_sent *sent =
         play_next_claim(&play, range, number, (uint16_t)(PLAY_OWN + play.seqs[range][number]));
     sent->action.generation = generation;
-    sent->token = ++play.token;
-    sim_send(sim, node, sent->token, &sent->action, 1);
-    for (uint32_t ms = 0; sim_result(sim, sent->token, 0) == NULL; ms++) {
+    sent->request_id = ++play.request_id;
+    sim_send(sim, node, sent->request_id, &sent->action, 1);
+    for (uint32_t ms = 0; sim_result(sim, sent->request_id, 0) == NULL; ms++) {
         assert_true(ms <= HELD_MS);
         sim_run(sim, 1);
     }
-    return *sim_result(sim, sent->token, 0);
+    return *sim_result(sim, sent->request_id, 0);
 }
 
 static void assert_refused(const struct result *result)
@@ -199,7 +199,7 @@ static void send_read(uint32_t node, uint16_t generation)
 {
     sim_ask(sim, node,
             &(struct query){.kind = QUERY_PLAYER,
-                            .token = ++play.token,
+                            .request_id = ++play.request_id,
                             .hunt = PLAY_HUNT,
                             .player = play.players[1][0],
                             .generation = generation});
@@ -270,9 +270,10 @@ TEST(unknown_tokens_are_rejected_in_batches_and_change_nothing)
     for (uint32_t i = 0; i < ACTIONS_PER_REQUEST_MAX; i++)
         actions[i] = action;
     for (uint32_t i = 0; i < REQUESTS; i++)
-        events[i] = (struct cluster_event){
-            .kind = EVENT_ACTIONS,
-            .actions = {.token = ++play.token, .list = actions, .count = ACTIONS_PER_REQUEST_MAX}};
+        events[i] = (struct cluster_event){.kind = EVENT_ACTIONS,
+                                           .actions = {.request_id = ++play.request_id,
+                                                       .list = actions,
+                                                       .count = ACTIONS_PER_REQUEST_MAX}};
     const uint64_t before = cluster_applied(core(leader), 1);
     sim->replied = count_rejection;
     sim_turn(sim, leader, events, REQUESTS);

@@ -79,7 +79,7 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     restore(epoch, boards);
     for (uint32_t i = 0; i < early; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->token, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->place);
         assert_non_null(result);
         assert_true(play_receipt(&play, sent).hlc == result->hlc);
     }
@@ -116,7 +116,7 @@ TEST(a_restore_keeps_names_and_erasures)
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
         play_ask_player_command(&play, 0, &commands[i]);
         sim_run(sim, 50);
-        assert_int_equal(sim->answer_token, play.token);
+        assert_int_equal(sim->answer_request_id, play.request_id);
         assert_int_equal(sim->answer.done.status, STATUS_OK);
     }
     const uint64_t epoch = sim_epoch(sim);
@@ -268,8 +268,8 @@ TEST(entries_are_not_offered_until_they_are_on_the_local_disk)
 static enum status note(uint64_t epoch)
 {
     const uint32_t before = sim->defined_count;
-    const struct cluster_event taken = {.kind = EVENT_BACKED_UP,
-                                        .backed_up = {.token = ++play.token, .epoch = epoch}};
+    const struct cluster_event taken = {
+        .kind = EVENT_BACKED_UP, .backed_up = {.request_id = ++play.request_id, .epoch = epoch}};
     sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &taken);
     SIM_AWAIT(sim, sim->defined_count != before, 1000);
     return sim->defined.status;

@@ -85,7 +85,7 @@ static void assert_all_purged(void)
 static void command(const struct player_command *what)
 {
     play_ask_player_command(&play, sim_leader(sim, 0), what);
-    SIM_AWAIT(sim, sim->answer_token == play.token, 1000);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(STATUS_OK, sim->answer.done.status);
 }
 

@@ -545,7 +545,7 @@ TEST(a_stopping_leader_whose_only_follower_needs_a_snapshot_answers_and_finishes
     sim_run(sim, 10);
     sim_event(sim, leader, &(struct cluster_event){.kind = EVENT_STOP});
     sim_run(sim, 5000);
-    assert_null(sim_result(sim, sent->token, 0));
+    assert_null(sim_result(sim, sent->request_id, 0));
 
     SIM_AWAIT(sim, !cluster_busy(core(leader)), 4500);
     assert_int_equal(play_answer(&play, sent)->outcome, OUTCOME_UNAVAILABLE);
