@@ -5,9 +5,9 @@
  * in one process from one seed. Not thread-safe.
  *
  * A turn is any number of steps followed by cluster_turn_end(). Perform each step's effects in
- * order before the next step. All writes of a turn carry one ticket and must become durable
- * atomically and in order, which EVENT_PERSISTED(ticket) reports. If effects->more is set, end the
- * turn and step EVENT_CONTINUE before any other event.
+ * order before the next step. All writes of a turn carry one `write_seq` and must become durable
+ * atomically and in order, which EVENT_PERSISTED(write_seq) reports. If effects->more is set, end
+ * the turn and step EVENT_CONTINUE before any other event.
  *
  * After cluster_new, step EVENT_FOUND or EVENT_JOIN, or restore: for each stored group
  * EVENT_RESTORE_SNAPSHOT (its snapshot's chunks, if any) and EVENT_RESTORE (hard state and entries,
@@ -95,7 +95,7 @@ enum event_kind {
     EVENT_MESSAGE,       /* from a peer */
     EVENT_LINK,          /* a peer link changed state */
     EVENT_BULK_PROGRESS, /* from `link.node`: a probe, or a part of a longer bulk message */
-    EVENT_PERSISTED,     /* all writes up to a ticket are durable */
+    EVENT_PERSISTED,     /* all writes up to a `write_seq` are durable */
     EVENT_LOG_READ,      /* the result of READ_LOG */
     EVENT_QUERY,
     EVENT_CORRECT,        /* ban a player, adjust a score or void a claim */
@@ -219,7 +219,7 @@ struct cluster_event {
             uint64_t node;
             enum members_link what;
         } link;
-        uint64_t ticket;
+        uint64_t write_seq;
         struct {
             uint32_t group;
             uint64_t first;
@@ -305,11 +305,11 @@ void cluster_free(struct cluster *cluster);
 MUST_USE enum status cluster_step(struct cluster *cluster, const struct now *now,
                                   const struct cluster_event *event, struct effects *effects);
 
-/* Ends the turn: releases the effects' memory and advances the ticket. */
+/* Ends the turn: releases the effects' memory and advances the `write_seq`. */
 void cluster_turn_end(struct cluster *cluster);
 
-/* The ticket of this turn's writes. */
-uint64_t cluster_ticket(const struct cluster *cluster);
+/* The `write_seq` of this turn's writes. */
+uint64_t cluster_write_seq(const struct cluster *cluster);
 
 /* When EVENT_TICK is due next, in monotonic microseconds. */
 uint64_t cluster_next_tick_us(const struct cluster *cluster);

@@ -6,13 +6,13 @@
  * tail), turns libraft's updates into effects, holds messages until the state they depend on is
  * durable, and returns committed entries in order.
  *
- * Durability. All effects of one turn carry one ticket; group_persisted(ticket) reports that this
- * turn's writes and all earlier ones are on disk. A message is sent once the group's newest write
- * is durable. A leader's AppendEntries waits only for its term to be durable, so that replicas
- * write in parallel. A sole voter also waits for its own disk, until the CHANGE that adds a voter
- * is durable: it re-elects itself without asking anyone, so an entry that reached a learner but not
- * the voter's disk could otherwise be replaced by another with the same index and term. For the
- * same reason a sole voter starts by incrementing its term and voting for itself.
+ * Durability. All effects of one turn carry one `write_seq`; group_persisted(write_seq) reports
+ * that this turn's writes and all earlier ones are on disk. A message is sent once the group's
+ * newest write is durable. A leader's AppendEntries waits only for its term to be durable, so that
+ * replicas write in parallel. A sole voter also waits for its own disk, until the CHANGE that adds
+ * a voter is durable: it re-elects itself without asking anyone, so an entry that reached a learner
+ * but not the voter's disk could otherwise be replaced by another with the same index and term. For
+ * the same reason a sole voter starts by incrementing its term and voting for itself.
  *
  * Slow disks. A leader steps down if a quorum is silent for an election timeout, and replies wait
  * for the disk. So while a write takes longer than a heartbeat interval, a follower also answers
@@ -105,10 +105,10 @@ struct group_config {
     const struct timeouts *timeouts; /* likewise, and may change between calls; NULL: the base */
 };
 
-/* Context of a call: the time, the ticket, and where its effects go. */
+/* Context of a call: the time, the `write_seq`, and where its effects go. */
 struct group_turn {
     uint64_t now_ms;
-    uint64_t ticket;          /* above 0; increases with each turn */
+    uint64_t write_seq;       /* above 0; increases with each turn */
     struct effects *effects;  /* must have space for GROUP_EFFECTS_MAX at each call */
     struct arena *arena;      /* lives until the end of the turn */
     struct range_set *called; /* if not NULL, a range's group adds its number */
@@ -179,8 +179,8 @@ void group_node_gone(struct group *group, uint64_t now_ms, uint64_t node);
 void group_receive(struct group *group, const struct group_turn *turn,
                    const struct group_message *message);
 
-/* Reports that all writes through `ticket` are durable. */
-void group_persisted(struct group *group, const struct group_turn *turn, uint64_t ticket);
+/* Reports that all writes through `write_seq` are durable. */
+void group_persisted(struct group *group, const struct group_turn *turn, uint64_t write_seq);
 
 /* Returns true if a write is pending. Otherwise group_persisted() can be omitted. */
 bool group_awaits_disk(const struct group *group);

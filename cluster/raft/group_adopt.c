@@ -28,7 +28,7 @@ static void forget_log(struct group *group, const struct group_turn *turn)
     if (group->terms.last_index > group->terms.base) {
         struct effect *effect = effects_add(turn->effects, EFFECT_TRUNCATE);
         effect->group = group->config.group;
-        effect->ticket = turn->ticket;
+        effect->write_seq = turn->write_seq;
         effect->truncate.from = group->terms.base + 1;
     }
     group->restored_index = 0;
@@ -45,11 +45,11 @@ static void begin_after(struct group *group, const struct group_turn *turn,
 {
     struct effect *effect = effects_add(turn->effects, EFFECT_COMPACT);
     effect->group = group->config.group;
-    effect->ticket = turn->ticket;
+    effect->write_seq = turn->write_seq;
     effect->compact.index = base->index;
     effect->compact.term = base->term;
     effect->compact.through = base->index;
-    group->write_ticket = turn->ticket;
+    group->newest_write_seq = turn->write_seq;
 
     group->base = *base;
     group->base_before = base->index;

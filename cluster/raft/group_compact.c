@@ -39,11 +39,11 @@ static void cut_log(struct group *group, const struct group_turn *turn, uint64_t
     const struct group_base *base = &group->base;
     struct effect *effect = effects_add(turn->effects, EFFECT_COMPACT);
     effect->group = group->config.group;
-    effect->ticket = turn->ticket;
+    effect->write_seq = turn->write_seq;
     effect->compact.index = base->index;
     effect->compact.term = base->term;
     effect->compact.through = through;
-    group->write_ticket = turn->ticket;
+    group->newest_write_seq = turn->write_seq;
 
     libraft_compact(group, turn, through);
     if (through > group->terms.base)

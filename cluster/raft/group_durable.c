@@ -8,11 +8,11 @@ void durable_write_state(struct group *group, const struct group_turn *turn,
 {
     struct effect *effect = effects_add(turn->effects, EFFECT_HARD_STATE);
     effect->group = group->config.group;
-    effect->ticket = turn->ticket;
+    effect->write_seq = turn->write_seq;
     effect->hard_state = *hard_state;
     effect->hard_state.replica = group->config.replica;
-    group->state_ticket = turn->ticket;
-    group->write_ticket = turn->ticket;
+    group->state_write_seq = turn->write_seq;
+    group->newest_write_seq = turn->write_seq;
 }
 
 static uint64_t smaller(uint64_t a, uint64_t b)
@@ -26,7 +26,7 @@ static void truncate(struct group *group, const struct group_turn *turn, uint64_
     CHECK(from > group->commit);
     struct effect *effect = effects_add(turn->effects, EFFECT_TRUNCATE);
     effect->group = group->config.group;
-    effect->ticket = turn->ticket;
+    effect->write_seq = turn->write_seq;
     effect->truncate.from = from;
 
     terms_truncate(&group->terms, from);
@@ -39,16 +39,16 @@ static void truncate(struct group *group, const struct group_turn *turn, uint64_
         group->writes[i].last = smaller(group->writes[i].last, from - 1);
 }
 
-static void note_write(struct group *group, uint64_t ticket, uint64_t last)
+static void note_write(struct group *group, uint64_t write_seq, uint64_t last)
 {
-    if (group->writes_count > 0 && group->writes[group->writes_count - 1].ticket == ticket) {
+    if (group->writes_count > 0 && group->writes[group->writes_count - 1].write_seq == write_seq) {
         group->writes[group->writes_count - 1].last = last;
         return;
     }
     group->writes = array_reserve(group->writes, sizeof *group->writes, group->writes_count,
                                   &group->writes_capacity, 8);
     CHECK(group->writes != NULL);
-    group->writes[group->writes_count++] = (struct written){ticket, last};
+    group->writes[group->writes_count++] = (struct written){write_seq, last};
 }
 
 void durable_write_entries(struct group *group, const struct group_turn *turn, uint64_t first,
@@ -73,19 +73,19 @@ void durable_write_entries(struct group *group, const struct group_turn *turn, u
     }
     struct effect *effect = effects_add(turn->effects, EFFECT_APPEND);
     effect->group = group->config.group;
-    effect->ticket = turn->ticket;
+    effect->write_seq = turn->write_seq;
     effect->append.first = first;
     effect->append.entries = list;
     effect->append.count = count;
-    group->write_ticket = turn->ticket;
-    note_write(group, turn->ticket, group->terms.last_index);
+    group->newest_write_seq = turn->write_seq;
+    note_write(group, turn->write_seq, group->terms.last_index);
 }
 
-/* Advances durable_index over the writes through this ticket. */
-static void collect(struct group *group, uint64_t ticket)
+/* Advances durable_index over the writes through this `write_seq`. */
+static void collect(struct group *group, uint64_t write_seq)
 {
     uint32_t done = 0;
-    while (done < group->writes_count && group->writes[done].ticket <= ticket) {
+    while (done < group->writes_count && group->writes[done].write_seq <= write_seq) {
         if (group->writes[done].last > group->durable_index)
             group->durable_index = group->writes[done].last;
         done++;
@@ -96,22 +96,22 @@ static void collect(struct group *group, uint64_t ticket)
     CHECK(group->durable_index <= group->terms.last_index);
 }
 
-void group_persisted(struct group *group, const struct group_turn *turn, uint64_t ticket)
+void group_persisted(struct group *group, const struct group_turn *turn, uint64_t write_seq)
 {
-    CHECK(ticket <= turn->ticket);
+    CHECK(write_seq <= turn->write_seq);
     if (!group_enter(group, turn))
         return;
-    if (ticket > group->durable_ticket) {
-        group->durable_ticket = ticket;
+    if (write_seq > group->durable_write_seq) {
+        group->durable_write_seq = write_seq;
         group->disk_ms = group->now_ms;
-        collect(group, ticket);
+        collect(group, write_seq);
     }
     group_leave(group, turn);
 }
 
 bool group_awaits_disk(const struct group *group)
 {
-    return !group->broken && group->write_ticket > group->durable_ticket;
+    return !group->broken && group->newest_write_seq > group->durable_write_seq;
 }
 
 void durable_report(struct group *group, const struct group_turn *turn)

@@ -45,7 +45,7 @@
 
 /* A pending write: the last index that it makes durable, lowered by later truncations. */
 struct written {
-    uint64_t ticket, last;
+    uint64_t write_seq, last;
 };
 
 /* Entries read from the log: the caller's (only during group_log_read) or copies to be applied. */
@@ -100,15 +100,15 @@ struct group {
     struct raft_entry *restored;
     uint32_t restored_count, restored_capacity;
 
-    uint64_t now_ms;        /* never decreases */
-    uint64_t turn_ticket;   /* of the newest turn */
-    uint32_t effects_limit; /* of this call */
+    uint64_t now_ms;         /* never decreases */
+    uint64_t turn_write_seq; /* of the newest turn */
+    uint32_t effects_limit;  /* of this call */
 
-    uint64_t durable_ticket; /* all writes through it are durable */
-    uint64_t state_ticket;   /* the newest write of term and vote */
-    uint64_t write_ticket;   /* the newest write */
-    uint64_t disk_ms;        /* since when we have waited for the disk without any progress */
-    struct written *writes;  /* pending, oldest first */
+    uint64_t durable_write_seq; /* all writes through it are durable */
+    uint64_t state_write_seq;   /* the newest write of term and vote */
+    uint64_t newest_write_seq;  /* the newest write */
+    uint64_t disk_ms;           /* since when we have waited for the disk without any progress */
+    struct written *writes;     /* pending, oldest first */
     uint32_t writes_count, writes_capacity;
     uint64_t durable_index;
 

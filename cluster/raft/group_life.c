@@ -48,13 +48,14 @@ static void follow_timeouts(struct group *group)
 bool group_enter(struct group *group, const struct group_turn *turn)
 {
     CHECK(effects_have_space(turn->effects, GROUP_EFFECTS_MAX));
-    CHECK(turn->ticket > 0);
-    CHECK(turn->ticket >= group->turn_ticket);
+    CHECK(turn->write_seq > 0);
+    CHECK(turn->write_seq >= group->turn_write_seq);
     if (turn->called != NULL)
         range_set_add(turn->called, group->config.group);
-    /* A new ticket means a new turn, so the previous turn's effects are no longer referenced. */
-    if (turn->ticket > group->turn_ticket) {
-        group->turn_ticket = turn->ticket;
+    /* A new `write_seq` means a new turn, so the previous turn's effects are no longer referenced.
+     */
+    if (turn->write_seq > group->turn_write_seq) {
+        group->turn_write_seq = turn->write_seq;
         tail_release(&group->tail);
     }
     if (turn->now_ms > group->now_ms)

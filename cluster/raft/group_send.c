@@ -35,8 +35,8 @@ void send_hold(struct group *group, const struct group_message *message, uint64_
     struct held_message held = {
         .message = *message,
         .node = node,
-        .after_ticket =
-            waits_for_own_disk(group, message) ? group->write_ticket : group->state_ticket,
+        .after_write_seq =
+            waits_for_own_disk(group, message) ? group->newest_write_seq : group->state_write_seq,
     };
     if (message->type == GROUP_APPEND && compact_prefers_snapshot(group, message))
         compact_strand(group, message->to);
@@ -59,7 +59,7 @@ void send_sign_of_life(struct group *group)
                     .to = group->leader,
                     .term = libraft_term(group)},
         .node = group->leader_node,
-        .after_ticket = group->state_ticket,
+        .after_write_seq = group->state_write_seq,
     };
     outbox_add(&group->outbox, &held);
 }
@@ -302,7 +302,7 @@ static bool send_outbox(struct group *group, const struct group_turn *turn)
             outbox_remove(&group->outbox, i);
             continue;
         }
-        if (held->after_ticket > group->durable_ticket) {
+        if (held->after_write_seq > group->durable_write_seq) {
             i++;
             continue;
         }

@@ -15,8 +15,8 @@
 
 struct held_message {
     struct group_message message;
-    uint64_t node;         /* destination */
-    uint64_t after_ticket; /* sent once this ticket is durable */
+    uint64_t node;            /* destination */
+    uint64_t after_write_seq; /* sent once this `write_seq` is durable */
 };
 
 struct outbox {

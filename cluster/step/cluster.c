@@ -51,7 +51,7 @@ struct cluster *cluster_new(const struct cluster_config *config)
     if (cluster == NULL)
         return NULL;
     cluster->config = *config;
-    cluster->ticket = 1;
+    cluster->write_seq = 1;
     hlc_init(&cluster->hlc);
     arena_init(&cluster->arena);
     level_begin(cluster);
@@ -138,8 +138,8 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
 
 static void persisted(struct cluster *cluster, const struct cluster_event *event)
 {
-    if (event->ticket > cluster->persisted_ticket)
-        cluster->persisted_ticket = event->ticket;
+    if (event->write_seq > cluster->persisted_write_seq)
+        cluster->persisted_write_seq = event->write_seq;
     level_persisted(cluster);
     watermark_persisted(cluster, event->write);
     dispatch_sweep(cluster, SWEEP_PERSISTED);
@@ -303,12 +303,12 @@ void cluster_turn_end(struct cluster *cluster)
     snapshot_send_turn_end(cluster);
     moves_turn_end(cluster);
     scatter_turn_end(cluster);
-    cluster->ticket++;
+    cluster->write_seq++;
 }
 
-uint64_t cluster_ticket(const struct cluster *cluster)
+uint64_t cluster_write_seq(const struct cluster *cluster)
 {
-    return cluster->ticket;
+    return cluster->write_seq;
 }
 
 uint64_t cluster_next_tick_us(const struct cluster *cluster)

@@ -30,7 +30,7 @@ struct group_turn cluster_group_turn(struct cluster *cluster)
 {
     return (struct group_turn){
         .now_ms = cluster_raft_ms(cluster),
-        .ticket = cluster->ticket,
+        .write_seq = cluster->write_seq,
         .effects = cluster->effects,
         .arena = &cluster->arena,
         .called = &cluster->worklists.touched,

@@ -73,7 +73,7 @@ struct cluster {
     struct effects *effects; /* of this step */
     bool page_answered;      /* a reply of this step points into the state, so applying must wait */
     struct arena arena;      /* of this turn */
-    uint64_t ticket, persisted_ticket;
+    uint64_t write_seq, persisted_write_seq;
     size_t proposed_bytes; /* proposed in this turn */
     uint64_t next_tick_us;
     struct quiesce quiesce;

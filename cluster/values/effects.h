@@ -76,9 +76,10 @@ enum note_level {
 
 struct effect {
     enum effect_kind kind;
-    uint32_t group;  /* HARD_STATE, APPEND, TRUNCATE, READ_LOG, SNAPSHOT_*, COMPACT, DROP */
-    uint64_t ticket; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of a ticket
-                      * become durable together and in order, then EVENT_PERSISTED follows */
+    uint32_t group; /* HARD_STATE, APPEND, TRUNCATE, READ_LOG, SNAPSHOT_*, COMPACT, DROP */
+    uint64_t
+        write_seq; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of a `write_seq`
+                    * become durable together and in order, then EVENT_PERSISTED follows */
     union {
         struct {
             uint64_t node;

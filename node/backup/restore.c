@@ -45,10 +45,10 @@ static int fail(const struct backup_restore *restoring, enum status status, cons
 
 /* --- The directory ---------------------------------------------------------------------------- */
 
-static void on_written(void *context, uint64_t ticket, enum status status)
+static void on_written(void *context, uint64_t write_seq, enum status status)
 {
     (void)context;
-    (void)ticket;
+    (void)write_seq;
     (void)status; /* reported by store_drain() */
 }
 

@@ -51,10 +51,10 @@ static enum status scan_group(void *context, const struct store_group *group)
 
 /* --- Opening ---------------------------------------------------------------------------------- */
 
-static void on_written(void *context, uint64_t ticket, enum status status)
+static void on_written(void *context, uint64_t write_seq, enum status status)
 {
     (void)context;
-    (void)ticket;
+    (void)write_seq;
     (void)status; /* reported by store_drain() */
 }
 

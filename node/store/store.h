@@ -3,9 +3,9 @@
  *
  * The event-loop thread builds a turn (an atomic write batch) with the calls below and passes it to
  * store_submit(). The log thread writes all queued turns as one record with one fsync (group
- * commit), then calls `completed(context, ticket, status)` once with the highest ticket of that
- * write. Turns become durable in submission order. Within a turn, operations apply in call order: a
- * truncation followed by an append at the same index leaves the new entry.
+ * commit), then calls `completed(context, write_seq, status)` once with the highest `write_seq` of
+ * that write. Turns become durable in submission order. Within a turn, operations apply in call
+ * order: a truncation followed by an append at the same index leaves the new entry.
  *
  * After a failed write or fsync the store is dead: `completed` is called once with the error, and
  * later submissions are rejected. An fsync is never retried, because the kernel may have dropped
@@ -44,7 +44,7 @@ struct store_settings {
     uint32_t level;              /* the highest level that this program supports; 0: LEVEL_FIRST */
     bool read_only;              /* no file changes, and no turns, until store_allow_writes() */
     struct write_budget *budget; /* for flushes and compactions, told of each write; may be NULL */
-    void (*completed)(void *context, uint64_t ticket, enum status status);
+    void (*completed)(void *context, uint64_t write_seq, enum status status);
     void *context;
 };
 
@@ -111,13 +111,13 @@ void store_drop(struct store *store, uint32_t group);
 /* Stores a small named value, such as the node id. `name`: 1 to STORE_META_NAME_MAX characters. */
 void store_put_meta(struct store *store, const char *name, const void *value, size_t bytes);
 
-/* Queues the turn for writing. `ticket` must be greater than all earlier ones.
+/* Queues the turn for writing. `write_seq` must be greater than all earlier ones.
  * - STATUS_FULL: the queue is full, which an empty queue never is. The turn is kept and may grow;
  *   submit it again after a completion.
  * - STATUS_TOO_LARGE: the turn alone exceeds backlog_bytes_max. Part of it is lost, so the store is
  *   dead from here on.
  * - STATUS_IO: the store is dead. */
-MUST_USE enum status store_submit(struct store *store, uint64_t ticket);
+MUST_USE enum status store_submit(struct store *store, uint64_t write_seq);
 
 /* Keeps the next write from starting before this monotonic time, which must be near, because more
  * turns are expected that can share its fsync. */

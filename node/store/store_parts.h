@@ -25,7 +25,7 @@ struct store_buffer {
     uint8_t *data;
     size_t used;
     size_t capacity;
-    uint64_t ticket; /* of the newest turn */
+    uint64_t write_seq; /* of the newest turn */
     uint64_t turns;
     uint8_t level;   /* the directory's new level; 0: unchanged */
     bool overflowed; /* an operation did not fit: the turn is incomplete */
@@ -42,7 +42,7 @@ struct store {
     rocksdb_block_based_table_options_t *table_options;
     rocksdb_readoptions_t *get_options;
     rocksdb_writeoptions_t *write_options;
-    void (*completed)(void *context, uint64_t ticket, enum status status);
+    void (*completed)(void *context, uint64_t write_seq, enum status status);
     void *context;
 
     struct store_buffer building;       /* event-loop thread only */

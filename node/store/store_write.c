@@ -183,7 +183,7 @@ static void buffer_swap(struct store_buffer *a, struct store_buffer *b)
 }
 
 /* Appends the turn to the queue. Returns false if it does not fit. */
-static bool queue_turn(struct store *store, uint64_t ticket)
+static bool queue_turn(struct store *store, uint64_t write_seq)
 {
     struct store_buffer *building = &store->building;
     struct store_buffer *queued = &store->queued;
@@ -198,15 +198,15 @@ static bool queue_turn(struct store *store, uint64_t ticket)
         if (building->level > queued->level)
             queued->level = building->level;
     }
-    CHECK(queued->turns == 0 || ticket > queued->ticket);
+    CHECK(queued->turns == 0 || write_seq > queued->write_seq);
     store->taken += bytes;
-    queued->ticket = ticket;
+    queued->write_seq = write_seq;
     queued->turns++;
     buffer_clear(building);
     return true;
 }
 
-enum status store_submit(struct store *store, uint64_t ticket)
+enum status store_submit(struct store *store, uint64_t write_seq)
 {
     enum status status = STATUS_OK;
     worker_lock(&store->worker);
@@ -215,7 +215,7 @@ enum status store_submit(struct store *store, uint64_t ticket)
     } else if (store->building.overflowed) {
         store->dead = true;
         status = STATUS_TOO_LARGE;
-    } else if (!queue_turn(store, ticket)) {
+    } else if (!queue_turn(store, write_seq)) {
         status = STATUS_FULL;
     }
     worker_unlock(&store->worker);
@@ -396,7 +396,7 @@ void store_log_run(void *context)
         note_written(store, status);
         worker_unlock(&store->worker);
 
-        store->completed(store->context, store->writing.ticket, status);
+        store->completed(store->context, store->writing.write_seq, status);
         if (status == STATUS_OK && store->writing.used > 0)
             prepare_next(store);
         buffer_clear(&store->writing);

@@ -32,7 +32,7 @@ MUST_USE enum status identity_random(uint64_t *ret_number);
 uint64_t identity_next_boot(uint64_t last, uint64_t now_us, uint64_t random);
 
 /* Loads or creates the identity, and durably assigns a new boot number. The store must be freshly
- * opened; ticket 0 is used. If `has_groups`, the store must have an identity and a cluster (a
+ * opened; `write_seq` 0 is used. If `has_groups`, the store must have an identity and a cluster (a
  * member need not have groups). STATUS_CORRUPT: it does not, or they are malformed; STATUS_IO. */
 MUST_USE enum status identity_load(struct identity *ret_identity, struct store *store,
                                    bool has_groups, uint64_t now_us);

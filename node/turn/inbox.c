@@ -33,13 +33,13 @@ static void announce(struct inbox *inbox)
         (void)eventfd_write(inbox->wake, 1); /* cannot overflow: once per take */
 }
 
-void inbox_written(struct inbox *inbox, uint64_t ticket, enum status status)
+void inbox_written(struct inbox *inbox, uint64_t write_seq, enum status status)
 {
     (void)pthread_mutex_lock(&inbox->mutex);
     if (status != STATUS_OK && inbox->news.status == STATUS_OK)
         inbox->news.status = status;
-    if (status == STATUS_OK && ticket > inbox->news.ticket)
-        inbox->news.ticket = ticket;
+    if (status == STATUS_OK && write_seq > inbox->news.write_seq)
+        inbox->news.write_seq = write_seq;
     announce(inbox);
 }
 

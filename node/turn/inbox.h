@@ -10,7 +10,7 @@
 #include "node/store/snapshots.h"
 
 struct inbox_updates {
-    uint64_t ticket;    /* turns up to this one are durable, if `status` is OK */
+    uint64_t write_seq; /* turns up to this one are durable, if `status` is OK */
     enum status status; /* the first write error */
     /* The latest progress report and the latest result of the current snapshot. */
     bool written_any, stored_any;
@@ -30,7 +30,7 @@ MUST_USE enum status inbox_init(struct inbox *inbox);
 void inbox_fini(struct inbox *inbox);
 
 /* Reports a completed log write. Thread-safe. */
-void inbox_written(struct inbox *inbox, uint64_t ticket, enum status status);
+void inbox_written(struct inbox *inbox, uint64_t write_seq, enum status status);
 
 /* Posts a snapshot's WRITTEN or STORED report. Thread-safe. */
 void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report);

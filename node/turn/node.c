@@ -20,9 +20,9 @@ static bool is_ready(struct node *node)
     const char *reason;
     if (!node->running || !cluster_ready(node->cluster, &reason))
         return false;
-    if (node->ready_ticket == 0)
-        node->ready_ticket = node->unsubmitted != 0 ? node->unsubmitted : node->submitted;
-    return node->durable >= node->ready_ticket;
+    if (node->ready_write_seq == 0)
+        node->ready_write_seq = node->unsubmitted != 0 ? node->unsubmitted : node->submitted;
+    return node->durable >= node->ready_write_seq;
 }
 
 static void watch_rejoin(struct node *node)

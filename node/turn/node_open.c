@@ -20,9 +20,9 @@
 /* --- Opening ---------------------------------------------------------------------------------- */
 
 /* Runs on the log thread. */
-static void on_written(void *context, uint64_t ticket, enum status status)
+static void on_written(void *context, uint64_t write_seq, enum status status)
 {
-    inbox_written(context, ticket, status);
+    inbox_written(context, write_seq, status);
 }
 
 /* Varies the memtable size by node. Nodes hold much the same data, so with equal sizes they would

@@ -56,7 +56,7 @@ struct held_snapshot {
     struct store_snapshot reference; /* recorded in the log store, perhaps not yet durably */
     struct store_snapshot stored;    /* the newest file on disk */
     uint64_t through;                /* the log is, or will be, compacted through here */
-    uint64_t ticket;                 /* of the write with the reference; 0: durable */
+    uint64_t write_seq;              /* of the write with the reference; 0: durable */
     bool dropped;                    /* that write drops the group instead */
 };
 
@@ -147,16 +147,16 @@ struct node {
     struct outsider outsiders[OUTSIDER_KINDS];
     struct admission admission;
 
-    bool running;                /* the core has started and may be stepped */
-    bool open;                   /* the current turn has at least one step */
-    bool more;                   /* EVENT_CONTINUE must precede any other event */
-    bool wrote;                  /* this turn has writes */
-    bool gathers;                /* a batch of actions is open */
-    bool calling;                /* a request's callback is running */
-    bool work_scheduled;         /* `work` is scheduled */
-    bool disk_full;              /* below the reserve: reject requests that grow the log */
-    uint64_t unsubmitted;        /* ticket of a turn that the store could not queue yet; 0: none */
-    uint64_t submitted, durable; /* the newest ticket in each state */
+    bool running;         /* the core has started and may be stepped */
+    bool open;            /* the current turn has at least one step */
+    bool more;            /* EVENT_CONTINUE must precede any other event */
+    bool wrote;           /* this turn has writes */
+    bool gathers;         /* a batch of actions is open */
+    bool calling;         /* a request's callback is running */
+    bool work_scheduled;  /* `work` is scheduled */
+    bool disk_full;       /* below the reserve: reject requests that grow the log */
+    uint64_t unsubmitted; /* `write_seq` of a turn that the store could not queue yet; 0: none */
+    uint64_t submitted, durable; /* the newest `write_seq` in each state */
     uint64_t submitted_us;       /* start of the write in progress */
     uint64_t batching_since_us;
     struct pace pace;
@@ -182,7 +182,7 @@ struct node {
     void (*ready)(void *context);                           /* NULL once called */
     void (*rejoin)(void *context, enum rejoin_aside aside); /* NULL once called */
     void *ready_context;
-    uint64_t ready_ticket;          /* last write before becoming ready; 0: not ready yet */
+    uint64_t ready_write_seq;       /* last write before becoming ready; 0: not ready yet */
     void (*stopped)(void *context); /* NULL unless a stop is in progress */
     void *stopped_context;
 };

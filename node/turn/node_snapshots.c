@@ -1,6 +1,7 @@
 /* Coordinates snapshots between the core, the snapshot thread and the log store. Per group, it
- * tracks the file the log store refers to, any newer stored file, and the ticket of the write with
- * the latest reference. Once that is durable, older files and the compacted log are deleted. */
+ * tracks the file the log store refers to, any newer stored file, and the `write_seq` of the write
+ * with the latest reference. Once that is durable, older files and the compacted log are deleted.
+ */
 #include <stdlib.h>
 
 #include "cluster/base/array.h"
@@ -98,7 +99,7 @@ static void compact(struct node *node, const struct effect *effect)
     store_compact(node->store, effect->group, &compaction);
     held->through = effect->compact.through;
     held->dropped = false;
-    held->ticket = cluster_ticket(node->cluster);
+    held->write_seq = cluster_write_seq(node->cluster);
     node->wrote = true;
 }
 
@@ -110,7 +111,7 @@ static void drop(struct node *node, uint32_t group)
     *held = (struct held_snapshot){
         .group = group,
         .dropped = true,
-        .ticket = cluster_ticket(node->cluster),
+        .write_seq = cluster_write_seq(node->cluster),
     };
     store_drop(node->store, group);
     node->wrote = true;
@@ -257,11 +258,11 @@ void node_snapshots_durable(struct node *node)
 {
     for (uint32_t i = 0; i < node->held.count; i++) {
         struct held_snapshot *held = &node->held.list[i];
-        if (held->ticket == 0 || held->ticket > node->durable)
+        if (held->write_seq == 0 || held->write_seq > node->durable)
             continue;
         const uint64_t first = held->dropped ? UINT64_MAX : held->reference.index;
         const uint64_t through = held->dropped ? UINT64_MAX : held->through;
-        held->ticket = 0;
+        held->write_seq = 0;
         held->dropped = false;
         snapshots_keep(node->snapshots, held->group, first, through);
     }
@@ -270,7 +271,7 @@ void node_snapshots_durable(struct node *node)
 bool node_snapshots_deleting(const struct node *node)
 {
     for (uint32_t i = 0; i < node->held.count; i++) {
-        if (node->held.list[i].ticket != 0)
+        if (node->held.list[i].write_seq != 0)
             return true;
     }
     return snapshots_deleting(node->snapshots);

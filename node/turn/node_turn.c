@@ -222,7 +222,7 @@ static void end_turn(struct node *node)
     if (!node->open)
         return;
     if (node->wrote)
-        node->unsubmitted = cluster_ticket(node->cluster);
+        node->unsubmitted = cluster_write_seq(node->cluster);
     node->open = false;
     node->wrote = false;
     cluster_turn_end(node->cluster);
@@ -428,7 +428,7 @@ static bool step_due(struct node *node)
     if (node->persisted_due) {
         node->persisted_due = false;
         event.kind = EVENT_PERSISTED;
-        event.ticket = node->durable;
+        event.write_seq = node->durable;
         event.write = identity_last_write(node->store);
     } else if (node->tick_due) {
         node->tick_due = false;
@@ -492,8 +492,8 @@ void turn_drain_inbox(struct node *node)
         return;
     if (news.status != STATUS_OK)
         die_of_refused_write(node, news.status);
-    if (news.ticket > node->durable) {
-        node->durable = news.ticket;
+    if (news.write_seq > node->durable) {
+        node->durable = news.write_seq;
         node->persisted_due = true;
         const uint64_t sync_us = clock_monotonic_us() - node->submitted_us;
         node->submitted_us += sync_us;

@@ -788,11 +788,11 @@ TEST(a_flipped_bit_in_the_manifest_loses_nothing_silently)
 
 static int acknowledged_to = -1; /* the pipe that the writing child reports to */
 
-static void report_completed(void *context, uint64_t ticket, enum status status)
+static void report_completed(void *context, uint64_t write_seq, enum status status)
 {
     (void)context;
     EXPECT(status == STATUS_OK);
-    EXPECT(write(acknowledged_to, &ticket, sizeof ticket) == (ssize_t)sizeof ticket);
+    EXPECT(write(acknowledged_to, &write_seq, sizeof write_seq) == (ssize_t)sizeof write_seq);
 }
 
 /* Appends turns as fast as possible, until it is killed. */
@@ -843,17 +843,17 @@ static void kill_while_writing(struct place *place, struct rng *rng)
     acknowledged_to = ends[1];
     const pid_t pid = start_child(write_until_killed, place, 0);
     (void)close(ends[1]);
-    uint64_t ticket = 0;
+    uint64_t write_seq = 0;
     for (uint64_t left = 1 + rng_next(rng) % 40; left > 0; left--)
-        assert_int_equal(read(ends[0], &ticket, sizeof ticket), sizeof ticket);
+        assert_int_equal(read(ends[0], &write_seq, sizeof write_seq), sizeof write_seq);
     (void)kill(pid, SIGKILL);
     int how = 0;
     assert_int_equal(waitpid(pid, &how, 0), pid);
     assert_true(WIFSIGNALED(how));
-    while (read(ends[0], &ticket, sizeof ticket) == (ssize_t)sizeof ticket)
+    while (read(ends[0], &write_seq, sizeof write_seq) == (ssize_t)sizeof write_seq)
         continue;
     (void)close(ends[0]);
-    acknowledged = ticket;
+    acknowledged = write_seq;
     run_children(check_after_kill, place, 1);
 }
 

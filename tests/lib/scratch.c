@@ -8,10 +8,10 @@
 
 #include <cmocka.h>
 
-static void ignore(void *context, uint64_t ticket, enum status status)
+static void ignore(void *context, uint64_t write_seq, enum status status)
 {
     (void)context;
-    (void)ticket;
+    (void)write_seq;
     (void)status;
 }
 
@@ -50,6 +50,6 @@ void scratch_close(struct scratch *scratch)
 
 void scratch_submit(struct scratch *scratch)
 {
-    assert_int_equal(store_submit(scratch->store, ++scratch->ticket), STATUS_OK);
+    assert_int_equal(store_submit(scratch->store, ++scratch->write_seq), STATUS_OK);
     assert_int_equal(store_drain(scratch->store), STATUS_OK);
 }

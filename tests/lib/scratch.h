@@ -10,7 +10,7 @@ struct scratch {
     char path[FOLDER_BYTES + 8];
     struct store_settings settings; /* may be changed before opening */
     struct store *store;            /* NULL: closed */
-    uint64_t ticket;
+    uint64_t write_seq;
 };
 
 /* Makes the folder; the store is not opened. */

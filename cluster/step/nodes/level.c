@@ -419,16 +419,17 @@ void level_mark(struct cluster *cluster, uint32_t level)
         !effects_have_space(cluster->effects, 1))
         return;
     struct effect *effect = effects_add(cluster->effects, EFFECT_MARK);
-    effect->ticket = cluster->ticket;
+    effect->write_seq = cluster->write_seq;
     effect->mark.level = level;
     levels->marking = level;
-    levels->marking_ticket = cluster->ticket;
+    levels->marking_write_seq = cluster->write_seq;
 }
 
 void level_persisted(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
-    if (levels->marking <= levels->marked || cluster->persisted_ticket < levels->marking_ticket)
+    if (levels->marking <= levels->marked ||
+        cluster->persisted_write_seq < levels->marking_write_seq)
         return;
     levels->marked = levels->marking;
     levels->advertise_ms = 0;

@@ -48,8 +48,8 @@ struct level_peer {
 
 struct levels {
     uint32_t marked;  /* the directory's durable mark */
-    uint32_t marking; /* the mark being written under marking_ticket */
-    uint64_t marking_ticket;
+    uint32_t marking; /* the mark being written under marking_write_seq */
+    uint64_t marking_write_seq;
     uint32_t mark;  /* on the system group's leader: the mark to request */
     uint64_t index; /* of the last LEVEL proposed */
     uint64_t started_ms;

@@ -95,14 +95,14 @@ void watermark_persisted(struct cluster *cluster, uint64_t write)
     struct watermarks *watermarks = &cluster->watermarks;
     watermarks->written_ms = cluster_now_ms(cluster);
     const bool checked = !cluster->starting.asks || cluster->starting.checked;
-    if (checked && cluster->persisted_ticket >= watermarks->checked_ticket &&
+    if (checked && cluster->persisted_write_seq >= watermarks->checked_write_seq &&
         write > watermarks->own)
         watermarks->own = write;
 }
 
 void watermark_checked(struct cluster *cluster)
 {
-    cluster->watermarks.checked_ticket = cluster->ticket;
+    cluster->watermarks.checked_write_seq = cluster->write_seq;
 }
 
 void watermark_heard(struct cluster *cluster, uint64_t node, uint64_t boot)

@@ -23,8 +23,8 @@ struct cluster_event;
 
 /* This node's watermark and the highest seen from each peer. */
 struct watermarks {
-    uint64_t own;            /* the last durable write that may be reported */
-    uint64_t checked_ticket; /* of the write that records this start's check */
+    uint64_t own;               /* the last durable write that may be reported */
+    uint64_t checked_write_seq; /* of the write that records this start's check */
     uint64_t reported_ms, kept_ms;
     uint64_t written_ms; /* when a write last became durable */
     uint64_t logged_ms;  /* when a replica last wrote an entry or a vote */

@@ -238,7 +238,7 @@ static void begin_sweep(struct cluster *cluster, enum sweep_kind kind)
 static void report_persisted(struct cluster *cluster, struct group *group)
 {
     const struct group_turn turn = cluster_group_turn(cluster);
-    group_persisted(group, &turn, cluster->persisted_ticket);
+    group_persisted(group, &turn, cluster->persisted_write_seq);
 }
 
 static void sweep_range(struct cluster *cluster, enum sweep_kind kind, uint32_t range)

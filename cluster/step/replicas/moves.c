@@ -164,13 +164,13 @@ static void write_drop(struct cluster *cluster, uint32_t group)
     struct moves *moves = &cluster->moves;
     struct effect *drop = effects_add(cluster->effects, EFFECT_DROP);
     drop->group = group;
-    drop->ticket = cluster->ticket;
+    drop->write_seq = cluster->write_seq;
     purge_dropped(cluster);
     struct effect *remember = effects_add(cluster->effects, EFFECT_REMEMBER);
     remember->remember.what = REMEMBER_DROPPED;
     remember->remember.index = system_known_index(cluster);
     moves->dropped_index = remember->remember.index;
-    moves->dropped_ticket = cluster->ticket;
+    moves->dropped_write_seq = cluster->write_seq;
 }
 
 static bool drop(struct cluster *cluster, struct local_replica *replica)
@@ -214,7 +214,7 @@ bool moves_drop(struct cluster *cluster)
             all = false;
     }
     return all && system_known_index(cluster) >= moves->dropped_index &&
-           cluster->persisted_ticket >= moves->dropped_ticket;
+           cluster->persisted_write_seq >= moves->dropped_write_seq;
 }
 
 void moves_turn_end(struct cluster *cluster)

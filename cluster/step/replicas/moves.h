@@ -36,7 +36,7 @@ struct moves {
 
     uint64_t led_ms;        /* when the local system replica last knew a leader */
     uint64_t dropped_index; /* the system log index of the last drop */
-    uint64_t dropped_ticket;
+    uint64_t dropped_write_seq;
     /* Dropped in this turn; freed after it, as effects may point into them. */
     uint32_t dropped_count;
     struct range_replica *dropped[MOVES_AT_ONCE];

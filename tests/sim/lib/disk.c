@@ -25,7 +25,7 @@ struct disk_operation {
 
 struct disk_turn {
     struct disk_turn *next;
-    uint64_t ticket, done_us;
+    uint64_t write_seq, done_us;
     size_t bytes; /* of entries */
     bool urgent;  /* has an operation that cannot be deferred */
     struct disk_operation *first, **end;
@@ -179,7 +179,7 @@ void disk_add(struct disk *disk, const struct effect *effect)
     disk->open->end = &operation->next;
 }
 
-bool disk_submit(struct disk *disk, uint64_t ticket, uint64_t done_us)
+bool disk_submit(struct disk *disk, uint64_t write_seq, uint64_t done_us)
 {
     struct disk_turn *turn = disk->open;
     if (turn == NULL || !turn->urgent)
@@ -187,7 +187,7 @@ bool disk_submit(struct disk *disk, uint64_t ticket, uint64_t done_us)
     disk->open = NULL;
     if (turn->bytes > disk->turn_bytes_max)
         disk->turn_bytes_max = turn->bytes;
-    turn->ticket = ticket;
+    turn->write_seq = write_seq;
     turn->done_us = done_us;
     *disk->end = turn;
     disk->end = &turn->next;
@@ -349,12 +349,12 @@ static void make_durable(struct disk *disk)
 
 uint64_t disk_sync(struct disk *disk, uint64_t now_us)
 {
-    uint64_t ticket = 0;
+    uint64_t write_seq = 0;
     while (disk->first != NULL && disk->first->done_us <= now_us) {
-        ticket = disk->first->ticket;
+        write_seq = disk->first->write_seq;
         make_durable(disk);
     }
-    return ticket;
+    return write_seq;
 }
 
 void disk_crash(struct disk *disk, struct rng *rng)

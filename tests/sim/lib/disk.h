@@ -61,7 +61,7 @@ void disk_add(struct disk *disk, const struct effect *effect);
 
 /* Ends the turn; its writes become durable at `done_us`. Returns false if the turn is empty or has
  * only writes that are deferred to the next one. */
-bool disk_submit(struct disk *disk, uint64_t ticket, uint64_t done_us);
+bool disk_submit(struct disk *disk, uint64_t write_seq, uint64_t done_us);
 
 /* Returns true if a truncation of the group is pending, so that some stored entries are
  * obsolete. */
@@ -70,7 +70,7 @@ bool disk_truncates(const struct disk *disk, uint32_t group);
 /* Returns when the next turn becomes durable, or UINT64_MAX if none is pending. */
 uint64_t disk_next_us(const struct disk *disk);
 
-/* Makes all due turns durable. Returns their highest ticket, or 0 if none was due. */
+/* Makes all due turns durable. Returns their highest `write_seq`, or 0 if none was due. */
 uint64_t disk_sync(struct disk *disk, uint64_t now_us);
 
 void disk_crash(struct disk *disk, struct rng *rng);

@@ -103,10 +103,10 @@ static void carry_out(struct group_disk *disk, struct group_disk_write *write)
     }
 }
 
-void group_disk_sync(struct group_disk *disk, uint64_t ticket)
+void group_disk_sync(struct group_disk *disk, uint64_t write_seq)
 {
     uint32_t done = 0;
-    while (done < disk->write_count && disk->writes[done].effect.ticket <= ticket) {
+    while (done < disk->write_count && disk->writes[done].effect.write_seq <= write_seq) {
         carry_out(disk, &disk->writes[done]);
         done++;
     }

@@ -1,7 +1,7 @@
 /* tests/sim/lib/group_disk.h -- A simulated disk for one replica's log, which loses unsynced writes
  * in a crash.
  *
- * Writes are queued by ticket. A sync covers whole tickets, in order. */
+ * Writes are queued by `write_seq`. A sync covers whole turns, in order. */
 #ifndef CAIRN_TESTS_SIM_LIB_GROUP_DISK_H
 #define CAIRN_TESTS_SIM_LIB_GROUP_DISK_H
 
@@ -32,8 +32,8 @@ struct group_disk {
     struct group_disk_log durable;
     struct group_disk_write *writes;
     uint32_t write_count, write_capacity;
-    uint64_t sync_due_ms; /* valid while writes are queued */
-    uint64_t sync_ticket; /* the last ticket that sync covers */
+    uint64_t sync_due_ms;    /* valid while writes are queued */
+    uint64_t sync_write_seq; /* the last `write_seq` that sync covers */
     uint32_t sync_ms_min, sync_ms_max;
     bool held; /* stalled: syncs nothing */
     struct group_disk_read read;
@@ -45,8 +45,8 @@ void group_disk_fini(struct group_disk *disk);
 /* Queues a HARD_STATE, TRUNCATE, APPEND or COMPACT. */
 void group_disk_write(struct group_disk *disk, const struct effect *effect);
 
-/* Makes all writes up to the ticket durable. */
-void group_disk_sync(struct group_disk *disk, uint64_t ticket);
+/* Makes all writes up to the `write_seq` durable. */
+void group_disk_sync(struct group_disk *disk, uint64_t write_seq);
 
 /* Discards all unsynced writes. */
 void group_disk_lose(struct group_disk *disk);

@@ -150,7 +150,7 @@ static struct group_turn turn_of(struct group_world *world, struct group_world_n
     world->effects->count = 0;
     return (struct group_turn){
         .now_ms = world->now_ms,
-        .ticket = node->ticket,
+        .write_seq = node->write_seq,
         .effects = world->effects,
         .arena = &world->arena,
     };
@@ -306,10 +306,10 @@ static void end_turn(struct group_world *world, struct group_world_node *node)
     if (disk->write_count > 0 && disk->sync_due_ms == 0) {
         disk->sync_due_ms =
             world->now_ms + rng_between(&world->rng, disk->sync_ms_min, disk->sync_ms_max);
-        disk->sync_ticket = node->ticket;
+        disk->sync_write_seq = node->write_seq;
     }
     arena_reset(&world->arena, 0);
-    node->ticket++;
+    node->write_seq++;
 }
 
 static bool deliver(struct group_world *world, struct group_world_node *node)
@@ -336,17 +336,17 @@ static bool deliver(struct group_world *world, struct group_world_node *node)
 }
 
 /* An entry that was neither sent nor synced may be replaced by a different one after a crash. */
-static void sync_upto(struct group_world *world, struct group_disk *disk, uint64_t ticket)
+static void sync_upto(struct group_world *world, struct group_disk *disk, uint64_t write_seq)
 {
     for (uint32_t i = 0; i < disk->write_count; i++) {
         const struct effect *effect = &disk->writes[i].effect;
-        if (effect->ticket > ticket || effect->kind != EFFECT_APPEND)
+        if (effect->write_seq > write_seq || effect->kind != EFFECT_APPEND)
             continue;
         for (uint32_t k = 0; k < effect->append.count; k++)
             group_checker_entry(&world->checker, effect->append.first + k,
                                 &disk->writes[i].entries[k]);
     }
-    group_disk_sync(disk, ticket);
+    group_disk_sync(disk, write_seq);
 }
 
 static bool finish_sync(struct group_world *world, struct group_world_node *node)
@@ -355,9 +355,9 @@ static bool finish_sync(struct group_world *world, struct group_world_node *node
     if (disk->held || disk->sync_due_ms == 0 || disk->sync_due_ms > world->now_ms)
         return false;
     disk->sync_due_ms = 0;
-    sync_upto(world, disk, disk->sync_ticket);
+    sync_upto(world, disk, disk->sync_write_seq);
     struct group_turn turn = turn_of(world, node);
-    group_persisted(node->group, &turn, disk->sync_ticket);
+    group_persisted(node->group, &turn, disk->sync_write_seq);
     carry_out(world, node);
     return true;
 }
@@ -445,7 +445,7 @@ static struct group_world_node *begin_life(struct group_world *world, uint64_t n
     };
     node->group = group_new(&config);
     CHECK(node->group != NULL);
-    node->ticket++;
+    node->write_seq++;
     node->applied = 0;
     node->was_leader = false;
     return node;
@@ -497,7 +497,7 @@ void group_world_crash(struct group_world *world, uint64_t number)
     /* A sync may have finished without being reported. */
     if (disk->write_count > 0 && rng_chance(&world->rng, 1, 2)) {
         const uint64_t some = rng_below(&world->rng, disk->write_count);
-        sync_upto(world, disk, disk->writes[some].effect.ticket);
+        sync_upto(world, disk, disk->writes[some].effect.write_seq);
     }
     stop(world, number);
 }

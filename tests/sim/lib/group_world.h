@@ -31,7 +31,7 @@ struct group_world_node {
     struct group *group; /* NULL: down */
     struct flow *flow;
     struct group_disk disk;
-    uint64_t ticket;
+    uint64_t write_seq;
     uint64_t applied, last_value;
     uint64_t seen_term; /* highest, across restarts */
     bool was_leader;

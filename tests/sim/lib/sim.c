@@ -375,7 +375,7 @@ static void carry_out(struct sim *sim, uint32_t node, const struct effect *effec
 static void end_turn(struct sim *sim, uint32_t node)
 {
     struct sim_node *it = &sim->nodes[node];
-    (void)disk_submit(&it->disk, cluster_ticket(it->core), sim->now_us + STEP_US);
+    (void)disk_submit(&it->disk, cluster_write_seq(it->core), sim->now_us + STEP_US);
     cluster_turn_end(it->core);
     sim->turn_chunks = 0;
 }
@@ -770,10 +770,10 @@ static void deliver(struct sim *sim)
 static void wake(struct sim *sim, uint32_t node)
 {
     struct sim_node *it = &sim->nodes[node];
-    const uint64_t ticket = it->stuck ? 0 : disk_sync(&it->disk, sim->now_us);
-    if (ticket > 0) {
+    const uint64_t write_seq = it->stuck ? 0 : disk_sync(&it->disk, sim->now_us);
+    if (write_seq > 0) {
         const struct cluster_event event = {
-            .kind = EVENT_PERSISTED, .ticket = ticket, .write = it->disk.writes};
+            .kind = EVENT_PERSISTED, .write_seq = write_seq, .write = it->disk.writes};
         sim_event(sim, node, &event);
     }
     struct cluster_event report;

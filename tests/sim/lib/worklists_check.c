@@ -46,7 +46,7 @@ static const char *check_range(const struct cluster *cluster, const struct range
 static bool misses_contradiction(const struct cluster *cluster)
 {
     const struct hunt_numbers *numbers = &cluster->hunt_numbers;
-    const uint32_t range = (uint32_t)(cluster->ticket % (cluster->range_end + 1));
+    const uint32_t range = (uint32_t)(cluster->write_seq % (cluster->range_end + 1));
     return numbers->system_index != 0 && numbers->system_index == system_known_index(cluster) &&
            !range_set_has(&numbers->unverified, range) && !hunt_numbers_agree(cluster, range);
 }

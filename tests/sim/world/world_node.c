@@ -116,7 +116,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
     case EFFECT_COMPACT:
     case EFFECT_DROP:
     case EFFECT_MARK:
-        CHECK(effect->ticket == cluster_ticket(node->core));
+        CHECK(effect->write_seq == cluster_write_seq(node->core));
         disk_add(&node->disk, effect);
         break;
     case EFFECT_REMEMBER:
@@ -205,7 +205,7 @@ static void end_turn(struct world *world, struct node *node)
     const uint64_t begin = node->disk_free_us > world->now_us ? node->disk_free_us : world->now_us;
     if (shares_sync(world, begin - world->now_us))
         sync_us = 0;
-    if (disk_submit(&node->disk, cluster_ticket(node->core), begin + sync_us))
+    if (disk_submit(&node->disk, cluster_write_seq(node->core), begin + sync_us))
         node->disk_free_us = begin + sync_us;
     cluster_turn_end(node->core);
     links_follow(node);
@@ -464,10 +464,10 @@ void node_wake(struct world *world, struct node *node)
     }
     if (faults_paused(world, node))
         return;
-    const uint64_t ticket = disk_sync(&node->disk, world->now_us);
-    if (ticket > 0) {
+    const uint64_t write_seq = disk_sync(&node->disk, world->now_us);
+    if (write_seq > 0) {
         const struct cluster_event event = {
-            .kind = EVENT_PERSISTED, .ticket = ticket, .write = node->disk.writes};
+            .kind = EVENT_PERSISTED, .write_seq = write_seq, .write = node->disk.writes};
         node_event(world, node, &event);
     }
     struct cluster_event report;

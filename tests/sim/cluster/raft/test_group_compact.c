@@ -273,7 +273,7 @@ static enum status start(uint64_t index, uint64_t first, uint32_t count,
         };
         status = group_restore(group, &entry);
     }
-    const struct group_turn turn = {.ticket = 1, .effects = effects, .arena = &arena};
+    const struct group_turn turn = {.write_seq = 1, .effects = effects, .arena = &arena};
     if (status == STATUS_OK)
         status = group_start(group, &turn, &held);
     if (status == STATUS_OK)

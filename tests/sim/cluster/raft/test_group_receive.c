@@ -26,13 +26,13 @@ static void end_turn(void)
 {
     effects->count = 0;
     arena_reset(&arena, 0);
-    turn.ticket++;
+    turn.write_seq++;
 }
 
-static void persist(uint64_t ticket)
+static void persist(uint64_t write_seq)
 {
     effects->count = 0;
-    group_persisted(group, &turn, ticket);
+    group_persisted(group, &turn, write_seq);
 }
 
 static void new_group(void)
@@ -44,7 +44,7 @@ static void new_group(void)
     group_free(group);
     group = group_new(&config);
     assert_non_null(group);
-    turn.ticket++;
+    turn.write_seq++;
 }
 
 static void found(void)
@@ -52,7 +52,7 @@ static void found(void)
     new_group();
     group_bootstrap(group, &turn, founders, 3, NULL);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     end_turn();
 }
 
@@ -178,7 +178,7 @@ TEST(entries_are_acknowledged_when_they_are_on_disk)
     assert_int_equal(find(EFFECT_APPEND)->append.first, 2);
     assert_int_equal(find(EFFECT_APPEND)->append.count, 2);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(find(EFFECT_SEND)->send.node, 12);
     assert_int_equal(answer()->to, 2);
     assert_int_equal(answer()->from_node, 11);
@@ -194,7 +194,7 @@ TEST(a_vote_is_sent_once_it_is_on_disk)
     assert_null(find(EFFECT_SEND));
     assert_int_equal(find(EFFECT_HARD_STATE)->hard_state.vote, 3);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_true(answer()->vote_result.granted);
     assert_int_equal(answer()->term, 5);
 }
@@ -210,7 +210,7 @@ static bool wins_vote(uint64_t candidate, uint64_t term)
     receive(&vote);
     if (find(EFFECT_SEND) == NULL) {
         end_turn();
-        persist(turn.ticket - 1);
+        persist(turn.write_seq - 1);
     }
     return answer()->vote_result.granted;
 }
@@ -221,7 +221,7 @@ TEST(a_vote_in_a_term_that_is_already_stored_waits_for_the_disk_too)
     receive(&vote);
     assert_int_equal(find(EFFECT_HARD_STATE)->hard_state.vote, 0);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     end_turn();
     vote = message_of(GROUP_VOTE, 3, 5);
     vote.vote.last_index = vote.vote.last_term = 1;
@@ -229,7 +229,7 @@ TEST(a_vote_in_a_term_that_is_already_stored_waits_for_the_disk_too)
     assert_null(find(EFFECT_SEND));
     assert_int_equal(find(EFFECT_HARD_STATE)->hard_state.vote, 3);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_true(answer()->vote_result.granted);
 }
 
@@ -250,7 +250,7 @@ TEST(truncated_entries_are_not_reported_as_persisted)
 {
     const struct log_entry old[] = {command(2), command(2), command(2)};
     take_entries(2, 2, 1, old, 3);
-    const uint64_t old_ticket = turn.ticket;
+    const uint64_t old_write_seq = turn.write_seq;
     end_turn();
     const struct log_entry newer[] = {command(3)};
     take_entries(3, 3, 2, newer, 1);
@@ -258,10 +258,10 @@ TEST(truncated_entries_are_not_reported_as_persisted)
     assert_true(find(EFFECT_TRUNCATE) < find(EFFECT_APPEND));
     end_turn();
 
-    persist(old_ticket);
+    persist(old_write_seq);
     assert_int_equal(view().durable_index, 2);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(view().durable_index, 3);
     assert_int_equal(answer()->to, 3);
     assert_int_equal(answer()->append_result.last_index, 3);
@@ -272,14 +272,14 @@ TEST(a_truncation_also_removes_durable_entries)
     const struct log_entry old[] = {command(2), command(2), command(2)};
     take_entries(2, 2, 1, old, 3);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(view().durable_index, 4);
     end_turn();
     const struct log_entry newer[] = {command(3)};
     take_entries(3, 3, 2, newer, 1);
     assert_int_equal(view().durable_index, 2);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(view().durable_index, 3);
 }
 
@@ -292,7 +292,7 @@ TEST(an_old_leaders_first_entries_are_not_acknowledged_in_the_new_term)
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     end_turn();
     /* Replica 2, which has our vote, sent this before. If it leads now, it must not believe that we
      * have anything. */
@@ -368,7 +368,7 @@ TEST(a_rejected_pre_vote_carries_the_newer_term)
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     end_turn();
     struct group_message late = message_of(GROUP_VOTE, 3, 4);
     late.vote.last_index = late.vote.last_term = 1;
@@ -416,7 +416,7 @@ TEST(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat)
     assert_int_equal(view().dropped, 0);
     assert_int_equal(view().leader, 2);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     receive(&more);
     assert_int_equal(view().last_index, 4);
 }
@@ -427,7 +427,7 @@ TEST(replicas_that_we_do_not_know_may_ask_for_votes_and_lead)
     vote.vote.last_index = vote.vote.last_term = 1;
     receive(&vote);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(find(EFFECT_SEND)->send.node, 17);
     assert_true(answer()->vote_result.granted);
     end_turn();
@@ -458,7 +458,7 @@ TEST(entries_that_contradict_committed_ones_break_the_group)
     /* Everything is dropped from now on. */
     receive(&message);
     group_tick(group, &turn);
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(effects->count, 0);
     assert_int_equal(group_next_tick(group), UINT64_MAX);
     uint64_t index;
@@ -639,7 +639,7 @@ static void become_leader(void)
         turn.now_ms += 10;
         group_tick(group, &turn);
         end_turn();
-        persist(turn.ticket - 1);
+        persist(turn.write_seq - 1);
         if (view().role == GROUP_CANDIDATE) {
             struct group_message granted = message_of(GROUP_VOTE_RESULT, 2, view().term);
             granted.vote_result.granted = true;
@@ -678,7 +678,7 @@ TEST(impossible_acknowledgements_are_dropped)
     assert_int_equal(group_match(group, 2), 2);
     /* Our own disk has not confirmed the write yet, so only one of three has it. */
     assert_int_equal(view().commit_index, 1);
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     assert_int_equal(view().commit_index, 2);
     assert_true(group_ready_to_lead(group));
 }
@@ -777,7 +777,7 @@ TEST(appends_awaiting_a_log_read_are_dropped_on_step_down)
     assert_false(view().broken);
     assert_int_equal(effects->count, 0);
     end_turn();
-    persist(turn.ticket - 1);
+    persist(turn.write_seq - 1);
     for (uint32_t i = 0; i < effects->count; i++) {
         assert_int_equal(effects->list[i].kind, EFFECT_SEND);
         assert_int_equal(effects->list[i].send.message->group.type, GROUP_APPEND_RESULT);
@@ -883,7 +883,7 @@ TEST(no_message_whatsoever_aborts)
         taken += view().dropped == dropped;
         end_turn();
         if (rng_chance(&rng, 1, 3))
-            persist(turn.ticket - 1 - rng_below(&rng, 2));
+            persist(turn.write_seq - 1 - rng_below(&rng, 2));
         if (rng_chance(&rng, 1, 3))
             apply_all();
         if (rng_chance(&rng, 1, 50)) {

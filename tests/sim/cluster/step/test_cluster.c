@@ -337,9 +337,9 @@ TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
     sim_run(&sim, 1000); /* the epoch ends while the disk is stalled */
     assert_int_equal(sim.answer_count, 0);
 
-    const uint64_t ticket = disk_sync(&sim.nodes[0].disk, UINT64_MAX);
-    assert_true(ticket > 0);
-    const struct cluster_event event = {.kind = EVENT_PERSISTED, .ticket = ticket};
+    const uint64_t write_seq = disk_sync(&sim.nodes[0].disk, UINT64_MAX);
+    assert_true(write_seq > 0);
+    const struct cluster_event event = {.kind = EVENT_PERSISTED, .write_seq = write_seq};
     const struct now now = {.monotonic_us = 1000000 + sim.now_us,
                             .physical_us = SIM_START_US + sim.now_us};
     static struct effects effects;

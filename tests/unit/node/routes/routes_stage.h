@@ -185,13 +185,13 @@ static void stage_step(struct node *node, const struct cluster_event *event)
         stage_step_once(node, &next);
         more = node->effects->more;
         next = (struct cluster_event){.kind = EVENT_CONTINUE};
-        const uint64_t ticket = cluster_ticket(node->cluster);
+        const uint64_t write_seq = cluster_write_seq(node->cluster);
         cluster_turn_end(node->cluster);
         if (more || !node->wrote)
             continue;
         node->wrote = false;
         more = true;
-        next = (struct cluster_event){.kind = EVENT_PERSISTED, .ticket = ticket};
+        next = (struct cluster_event){.kind = EVENT_PERSISTED, .write_seq = write_seq};
     }
 }
 

@@ -27,7 +27,7 @@
 struct observer {
     pthread_mutex_t mutex;
     pthread_cond_t changed;
-    uint64_t ticket;
+    uint64_t write_seq;
     enum status status;
     unsigned calls;
     bool held;
@@ -43,11 +43,11 @@ struct fixture {
     struct store_error error;
 };
 
-static void note_completed(void *context, uint64_t ticket, enum status status)
+static void note_completed(void *context, uint64_t write_seq, enum status status)
 {
     struct observer *observer = context;
     (void)pthread_mutex_lock(&observer->mutex);
-    observer->ticket = ticket;
+    observer->write_seq = write_seq;
     observer->status = status;
     observer->calls++;
     (void)pthread_cond_broadcast(&observer->changed);
@@ -134,9 +134,9 @@ static int teardown(void **state)
 
 TEST_FIXTURE(setup, teardown);
 
-static void submit_and_wait(struct fixture *fixture, uint64_t ticket)
+static void submit_and_wait(struct fixture *fixture, uint64_t write_seq)
 {
-    assert_int_equal(store_submit(fixture->store, ticket), STATUS_OK);
+    assert_int_equal(store_submit(fixture->store, write_seq), STATUS_OK);
     assert_int_equal(store_drain(fixture->store), STATUS_OK);
 }
 
@@ -637,7 +637,7 @@ TEST(turns_that_wait_together_are_one_write)
     assert_int_equal(measures.writes, 2);
     assert_int_equal(measures.backlog_bytes, 0);
     assert_int_equal(fixture->observer.calls, 2);
-    assert_int_equal(fixture->observer.ticket, 6);
+    assert_int_equal(fixture->observer.write_seq, 6);
     assert_int_equal(fixture->observer.status, STATUS_OK);
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=x 2:1=x 3:1=x 4:1=x 5:1=x\n");
 }
@@ -666,7 +666,7 @@ TEST(an_empty_turn_is_reported_without_a_write)
     struct store_measures measures;
     store_measure(fixture->store, &measures);
     assert_int_equal(measures.writes, 0);
-    assert_int_equal(fixture->observer.ticket, 12);
+    assert_int_equal(fixture->observer.write_seq, 12);
 }
 
 TEST(what_rocksdb_says_of_stalls_is_understood)
@@ -725,11 +725,11 @@ TEST(a_full_store_keeps_the_turn_for_a_later_submit)
     assert_int_equal(store_submit(fixture->store, 3), STATUS_FULL);
     observer_release(&fixture->observer);
     assert_int_equal(store_drain(fixture->store), STATUS_OK);
-    assert_int_equal(fixture->observer.ticket, 2);
+    assert_int_equal(fixture->observer.write_seq, 2);
 
     append_zeros(fixture->store, 3, 10);
     submit_and_wait(fixture, 3);
-    assert_int_equal(fixture->observer.ticket, 3);
+    assert_int_equal(fixture->observer.write_seq, 3);
     const struct store_span span = {.group = 1, .first_index = 1, .bytes_max = 2 << 20};
     struct store_entries entries;
     assert_int_equal(store_read(fixture->store, &span, &entries, NULL), STATUS_OK);
@@ -1095,7 +1095,7 @@ TEST(a_failed_write_kills_the_store_and_loses_nothing_acknowledged)
     }
     assert_int_equal(acknowledged, 3);
     assert_int_equal(fixture->observer.status, STATUS_IO);
-    assert_int_equal(fixture->observer.ticket, 4);
+    assert_int_equal(fixture->observer.write_seq, 4);
     assert_int_equal(fixture->observer.calls, 4);
     assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
 

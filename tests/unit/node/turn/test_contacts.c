@@ -108,7 +108,7 @@ TEST(what_is_malformed_is_corruption)
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         struct contacts contacts = {.count = 0};
         store_put_meta(scratch->store, "contacts", lengths[i], sizeof lengths[i]);
-        assert_int_equal(store_submit(scratch->store, ++scratch->ticket), STATUS_OK);
+        assert_int_equal(store_submit(scratch->store, ++scratch->write_seq), STATUS_OK);
         assert_int_equal(store_drain(scratch->store), STATUS_OK);
         assert_int_equal(contacts_load(&contacts, scratch->store), STATUS_CORRUPT);
     }

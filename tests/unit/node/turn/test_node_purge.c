@@ -38,10 +38,10 @@ int rocksdb_property_int(rocksdb_t *db, const char *propname, uint64_t *out_val)
     return 0;
 }
 
-static void ignore_write(void *context, uint64_t ticket, enum status status)
+static void ignore_write(void *context, uint64_t write_seq, enum status status)
 {
     (void)context;
-    (void)ticket;
+    (void)write_seq;
     (void)status;
 }
 

@@ -441,8 +441,9 @@ TEST(watermarks_are_exchanged_before_the_member_list_is_known)
 
 static void report_first_write(void)
 {
-    sim_event(sim, 0,
-              &(struct cluster_event){.kind = EVENT_PERSISTED, .ticket = 1, .write = HIGH_WRITE});
+    sim_event(
+        sim, 0,
+        &(struct cluster_event){.kind = EVENT_PERSISTED, .write_seq = 1, .write = HIGH_WRITE});
 }
 
 TEST(writes_do_not_raise_the_watermark_until_the_check_is_durable)

@@ -34,11 +34,11 @@ static void begin(uint32_t ranges)
 }
 
 /* Counts the node's ranges whose group has been called in this turn or a later one. */
-static uint32_t visited_since(uint32_t node, uint64_t ticket)
+static uint32_t visited_since(uint32_t node, uint64_t write_seq)
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < sim.settings.ranges; range++)
-        count += replicas_group(core(node), range)->turn_ticket >= ticket;
+        count += replicas_group(core(node), range)->turn_write_seq >= write_seq;
     return count;
 }
 
@@ -64,9 +64,9 @@ TEST(a_claim_visits_only_its_range)
     begin(MANY_RANGES);
     const uint32_t leader = sim_leader(&sim, claim_range());
     const uint64_t applied = cluster_applied(core(leader), claim_range());
-    uint64_t tickets[NODES], ticks[NODES];
+    uint64_t write_seqs[NODES], ticks[NODES];
     for (uint32_t node = 0; node < NODES; node++) {
-        tickets[node] = cluster_ticket(core(node));
+        write_seqs[node] = cluster_write_seq(core(node));
         ticks[node] = sim.nodes[node].ticks;
     }
     sim_send(&sim, (leader + 1) % NODES, 1, &CLAIM, 1);
@@ -75,7 +75,7 @@ TEST(a_claim_visits_only_its_range)
     assert_int_equal(cluster_applied(core(leader), claim_range()), applied + 1);
     for (uint32_t node = 0; node < NODES; node++) {
         assert_true(sim.nodes[node].ticks >= ticks[node] + 2);
-        assert_int_equal(visited_since(node, tickets[node]), 1);
+        assert_int_equal(visited_since(node, write_seqs[node]), 1);
     }
     sim_fini(&sim);
 }
