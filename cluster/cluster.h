@@ -473,7 +473,7 @@ bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
 
 /* Readiness for load balancers. Like cluster_stays_ready, but a node that has been ready once and
  * sees a majority of the members overlooks the groups without a quorum (step/nodes/readiness.h). */
-bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reason);
+bool cluster_accepts_traffic(const struct cluster *cluster, const char **ret_reason);
 
 /* Returns true, and the term, if this node leads the group (a range or GROUP_SYSTEM). */
 bool cluster_leads(const struct cluster *cluster, uint32_t group, uint64_t *ret_term);

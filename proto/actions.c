@@ -13,7 +13,7 @@
 
 static void *take(void *arena, size_t bytes)
 {
-    return arena_take(arena, bytes);
+    return arena_alloc(arena, bytes);
 }
 
 static void give_back(void *arena, void *bytes)
@@ -187,7 +187,7 @@ static char *text_of(const char *text)
 static struct actions_bytes pack(struct arena *arena, const ProtobufCMessage *message)
 {
     const size_t bytes = protobuf_c_message_get_packed_size(message);
-    uint8_t *data = arena_take(arena, bytes > 0 ? bytes : 1);
+    uint8_t *data = arena_alloc(arena, bytes > 0 ? bytes : 1);
     CHECK(protobuf_c_message_pack(message, data) == bytes);
     return (struct actions_bytes){data, bytes};
 }
@@ -197,7 +197,7 @@ static Cairn__V1__Stored *stored_of(struct arena *arena, const struct result *re
                                     bool includes_treasure)
 {
     const struct stored *first = &result->remark.first;
-    Cairn__V1__Stored *message = arena_take(arena, sizeof *message);
+    Cairn__V1__Stored *message = arena_alloc(arena, sizeof *message);
     cairn__v1__stored__init(message);
     message->outcome = (Cairn__V1__Outcome)first->outcome;
     message->points = first->points;
@@ -257,8 +257,8 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
                                          uint32_t count)
 {
     Cairn__V1__HuntReply reply = CAIRN__V1__HUNT_REPLY__INIT;
-    Cairn__V1__Result *messages = arena_take(arena, count * sizeof *messages);
-    reply.results = arena_take(arena, count * sizeof(Cairn__V1__Result *));
+    Cairn__V1__Result *messages = arena_alloc(arena, count * sizeof *messages);
+    reply.results = arena_alloc(arena, count * sizeof(Cairn__V1__Result *));
     reply.n_results = count;
     size_t bytes_max = 0;
     for (uint32_t i = 0; i < count; i++) {
@@ -266,7 +266,7 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
         reply.results[i] = &messages[i];
         bytes_max += result_bytes_max(&results[i]);
     }
-    uint8_t *data = arena_take(arena, bytes_max);
+    uint8_t *data = arena_alloc(arena, bytes_max);
     const size_t bytes = protobuf_c_message_pack(&reply.base, data);
     CHECK(bytes <= bytes_max);
     return (struct actions_bytes){data, bytes};
@@ -274,7 +274,7 @@ struct actions_bytes actions_reply_write(struct arena *arena, const struct resul
 
 static Cairn__V1__Claim *claim_of(struct arena *arena, const struct action *action)
 {
-    Cairn__V1__Claim *claim = arena_take(arena, sizeof *claim);
+    Cairn__V1__Claim *claim = arena_alloc(arena, sizeof *claim);
     cairn__v1__claim__init(claim);
     claim->player = binary_of(&action->player);
     claim->seq = action->seq;
@@ -288,7 +288,7 @@ static Cairn__V1__Claim *claim_of(struct arena *arena, const struct action *acti
 
 static Cairn__V1__Reaction *reaction_of(struct arena *arena, const struct action *action)
 {
-    Cairn__V1__Reaction *reaction = arena_take(arena, sizeof *reaction);
+    Cairn__V1__Reaction *reaction = arena_alloc(arena, sizeof *reaction);
     cairn__v1__reaction__init(reaction);
     reaction->player = binary_of(&action->player);
     reaction->seq = action->seq;
@@ -304,8 +304,8 @@ struct actions_bytes actions_request_write(struct arena *arena, const char *hunt
     Cairn__V1__HuntRequest request;
     cairn__v1__hunt_request__init(&request);
     request.hunt = text_of(hunt);
-    request.claims = arena_take(arena, actions->count * sizeof(Cairn__V1__Claim *));
-    request.reactions = arena_take(arena, actions->count * sizeof(Cairn__V1__Reaction *));
+    request.claims = arena_alloc(arena, actions->count * sizeof(Cairn__V1__Claim *));
+    request.reactions = arena_alloc(arena, actions->count * sizeof(Cairn__V1__Reaction *));
     for (uint32_t i = 0; i < actions->count; i++) {
         const struct action *action = &actions->list[i];
         if (action->kind == ACTION_CLAIM)
@@ -384,7 +384,7 @@ enum status actions_reply_read(struct actions_results *ret_results, struct arena
         cairn__v1__hunt_reply__unpack(&allocator, body.bytes, body.data);
     if (reply == NULL)
         return STATUS_INVALID;
-    struct result *results = arena_take(arena, reply->n_results * sizeof *results);
+    struct result *results = arena_alloc(arena, reply->n_results * sizeof *results);
     for (size_t i = 0; i < reply->n_results; i++) {
         if (!read_result(reply->results[i], &results[i]))
             return STATUS_INVALID;

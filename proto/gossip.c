@@ -11,7 +11,7 @@
 
 static void *take(void *arena, size_t bytes)
 {
-    return arena_take(arena, bytes);
+    return arena_alloc(arena, bytes);
 }
 
 static void give_back(void *arena, void *bytes)
@@ -30,7 +30,7 @@ static char *text_of(const char *text)
 static Cairn__Peer__V1__MemberDetails *write_details(struct arena *arena,
                                                      const struct member_details *details)
 {
-    Cairn__Peer__V1__MemberDetails *message = arena_take(arena, sizeof *message);
+    Cairn__Peer__V1__MemberDetails *message = arena_alloc(arena, sizeof *message);
     cairn__peer__v1__member_details__init(message);
     message->name = text_of(details->name.text);
     message->zone = text_of(details->zone.text);
@@ -54,7 +54,7 @@ static void write_leads(Cairn__Peer__V1__MemberHints *message, const struct memb
 static Cairn__Peer__V1__MemberHints *write_hints(struct arena *arena,
                                                  const struct member_hints *hints)
 {
-    Cairn__Peer__V1__MemberHints *message = arena_take(arena, sizeof *message);
+    Cairn__Peer__V1__MemberHints *message = arena_alloc(arena, sizeof *message);
     cairn__peer__v1__member_hints__init(message);
     message->version = hints->version;
     message->actions_per_s = hints->actions_per_s;
@@ -72,16 +72,17 @@ static Cairn__Peer__V1__MemberHints *write_hints(struct arena *arena,
 static Cairn__Peer__V1__Rumour *write_rumour(struct arena *arena, const struct rumour *rumour)
 {
     CHECK(rumour->accusation_count <= OBSERVERS_MAX);
-    Cairn__Peer__V1__Rumour *message = arena_take(arena, sizeof *message);
+    Cairn__Peer__V1__Rumour *message = arena_alloc(arena, sizeof *message);
     cairn__peer__v1__rumour__init(message);
     message->id = rumour->id;
     message->boot = rumour->life.boot;
     message->incarnation = rumour->life.incarnation;
     message->liveness = (Cairn__Peer__V1__Liveness)rumour->life.liveness;
     message->n_accusations = rumour->accusation_count;
-    message->accusations = arena_take(arena, OBSERVERS_MAX * sizeof(Cairn__Peer__V1__Accusation *));
+    message->accusations =
+        arena_alloc(arena, OBSERVERS_MAX * sizeof(Cairn__Peer__V1__Accusation *));
     for (uint32_t i = 0; i < rumour->accusation_count; i++) {
-        message->accusations[i] = arena_take(arena, sizeof(Cairn__Peer__V1__Accusation));
+        message->accusations[i] = arena_alloc(arena, sizeof(Cairn__Peer__V1__Accusation));
         cairn__peer__v1__accusation__init(message->accusations[i]);
         message->accusations[i]->observer = rumour->accusations[i].observer;
         message->accusations[i]->refused = rumour->accusations[i].refused;
@@ -97,7 +98,7 @@ static ProtobufCBinaryData write_buckets(struct arena *arena, const uint64_t *bu
 {
     const size_t bytes = GOSSIP_BUCKETS * sizeof *buckets;
     struct writer writer;
-    writer_init(&writer, arena_take(arena, bytes), bytes);
+    writer_init(&writer, arena_alloc(arena, bytes), bytes);
     for (uint32_t i = 0; i < GOSSIP_BUCKETS; i++)
         put_u64(&writer, buckets[i]);
     CHECK(writer_ok(&writer));
@@ -118,11 +119,11 @@ struct gossip_bytes gossip_write(struct arena *arena, const struct gossip *messa
         gossip.buckets = write_buckets(arena, message->buckets);
     gossip.n_rumours = message->rumour_count;
     gossip.rumours =
-        arena_take(arena, (message->rumour_count + 1) * sizeof(Cairn__Peer__V1__Rumour *));
+        arena_alloc(arena, (message->rumour_count + 1) * sizeof(Cairn__Peer__V1__Rumour *));
     for (uint32_t i = 0; i < message->rumour_count; i++)
         gossip.rumours[i] = write_rumour(arena, &message->rumours[i]);
     const size_t bytes = cairn__peer__v1__gossip__get_packed_size(&gossip);
-    uint8_t *data = arena_take(arena, bytes + 1);
+    uint8_t *data = arena_alloc(arena, bytes + 1);
     CHECK(cairn__peer__v1__gossip__pack(&gossip, data) == bytes);
     return (struct gossip_bytes){data, bytes};
 }
@@ -137,7 +138,7 @@ static bool read_name(struct name *name, const char *text)
 static const struct member_details *read_details(struct arena *arena,
                                                  const Cairn__Peer__V1__MemberDetails *message)
 {
-    struct member_details *details = arena_take(arena, sizeof *details);
+    struct member_details *details = arena_alloc(arena, sizeof *details);
     *details = (struct member_details){0};
     if (!read_name(&details->name, message->name))
         return NULL;
@@ -161,7 +162,7 @@ static void read_release(char release[RELEASE_LENGTH_MAX + 1], const char *text)
 static const struct member_hints *read_hints(struct arena *arena,
                                              const Cairn__Peer__V1__MemberHints *message)
 {
-    struct member_hints *hints = arena_take(arena, sizeof *hints);
+    struct member_hints *hints = arena_alloc(arena, sizeof *hints);
     *hints = (struct member_hints){
         .version = message->version,
         .actions_per_s = message->actions_per_s,
@@ -214,7 +215,7 @@ static bool read_rumour(struct arena *arena, const Cairn__Peer__V1__Rumour *mess
 
 static const uint64_t *read_buckets(struct arena *arena, const ProtobufCBinaryData *bytes)
 {
-    uint64_t *buckets = arena_take(arena, GOSSIP_BUCKETS * sizeof *buckets);
+    uint64_t *buckets = arena_alloc(arena, GOSSIP_BUCKETS * sizeof *buckets);
     struct reader reader;
     reader_init(&reader, bytes->data, bytes->len);
     for (uint32_t i = 0; i < GOSSIP_BUCKETS; i++)
@@ -239,7 +240,7 @@ static bool read_gossip(struct arena *arena, const Cairn__Peer__V1__Gossip *mess
         if (gossip->buckets == NULL)
             return false;
     }
-    struct rumour *rumours = arena_take(arena, (message->n_rumours + 1) * sizeof *rumours);
+    struct rumour *rumours = arena_alloc(arena, (message->n_rumours + 1) * sizeof *rumours);
     for (size_t i = 0; i < message->n_rumours; i++) {
         if (!read_rumour(arena, message->rumours[i], &rumours[i]))
             return false;

@@ -46,7 +46,7 @@ static void write_positions(const struct event_positions *positions, const struc
 static const struct event_positions *read_positions(const struct range_set *ranges,
                                                     struct arena *arena, struct reader *reader)
 {
-    struct event_positions *positions = arena_take(arena, sizeof *positions);
+    struct event_positions *positions = arena_alloc(arena, sizeof *positions);
     for (uint32_t range = 0; range < RANGES_MAX; range++)
         positions->through[range] = range_set_has(ranges, range) ? take_u64(reader) : 0;
     return positions;
@@ -120,7 +120,7 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
 static bool read_texts(struct hunt_event *event, bool shown, struct arena *arena,
                        struct reader *reader)
 {
-    struct hunt_event_texts *texts = arena_take(arena, sizeof *texts);
+    struct hunt_event_texts *texts = arena_alloc(arena, sizeof *texts);
     memset(texts, 0, sizeof *texts);
     texts->reason.shown = shown;
     event->texts = texts;
@@ -191,7 +191,7 @@ bool peer_events_read(struct query_reply_message *reply, struct arena *arena, st
     if (more > 1 || count > QUERY_LIMIT_MAX ||
         count * (size_t)EVENT_BYTES_MIN > reader_left(reader))
         return false;
-    struct hunt_event *list = arena_take(arena, count * sizeof *list);
+    struct hunt_event *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         if (!read_event(&list[i], arena, reader) || !range_set_has(&reply->ranges, list[i].range) ||
             (i > 0 && !is_earlier(&list[i - 1], &list[i])))

@@ -92,7 +92,7 @@ static bool read_append(struct group_message *message, struct arena *arena, stru
     const uint32_t count = take_u32(reader);
     if (!reader_ok(reader) || count > PEER_ENTRIES_MAX)
         return false;
-    struct log_entry *entries = arena_take(arena, (count + 1) * sizeof *entries);
+    struct log_entry *entries = arena_alloc(arena, (count + 1) * sizeof *entries);
     for (uint32_t i = 0; i < count; i++) {
         if (!read_entry(&entries[i], reader))
             return false;

@@ -92,7 +92,7 @@ static bool read_forward(struct forward_message *forward, bool tokens, struct ar
     const uint32_t count = take_u32(reader);
     if (!reader_ok(reader) || count == 0 || count > FORWARD_ACTIONS_MAX)
         return false;
-    struct forwarded_action *list = arena_take(arena, count * sizeof *list);
+    struct forwarded_action *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].number = take_u64(reader);
         const uint16_t generation = tokens ? take_u16(reader) : 0;
@@ -107,14 +107,14 @@ static bool read_forward(struct forward_message *forward, bool tokens, struct ar
 
 static bool read_ask(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct query_message *ask = arena_take(arena, sizeof *ask);
+    struct query_message *ask = arena_alloc(arena, sizeof *ask);
     message->query = ask;
     return peer_query_read(ask, arena, reader);
 }
 
 static bool read_player_command(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct player_command_message *command = arena_take(arena, sizeof *command);
+    struct player_command_message *command = arena_alloc(arena, sizeof *command);
     message->command = command;
     return peer_player_command_read(command, reader);
 }
@@ -122,14 +122,14 @@ static bool read_player_command(struct message *message, struct arena *arena, st
 static bool read_player_command_result(struct message *message, struct arena *arena,
                                        struct reader *reader)
 {
-    struct player_command_result_message *done = arena_take(arena, sizeof *done);
+    struct player_command_result_message *done = arena_alloc(arena, sizeof *done);
     message->player_command_result = done;
     return peer_player_command_result_read(done, reader);
 }
 
 static bool read_query_reply(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct query_reply_message *reply = arena_take(arena, sizeof *reply);
+    struct query_reply_message *reply = arena_alloc(arena, sizeof *reply);
     message->query_reply = reply;
     return peer_query_reply_read(reply, arena, reader);
 }
@@ -179,7 +179,7 @@ static void write_content(const struct message *message, struct writer *writer)
         peer_system_write(message, writer);
         return;
     case MESSAGE_SNAPSHOT:
-    case MESSAGE_SNAPSHOT_TAKEN:
+    case MESSAGE_SNAPSHOT_ACK:
         peer_snapshot_write(message, writer);
         return;
     case MESSAGE_QUERY:
@@ -293,7 +293,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_QUOTA_REQUEST:
         return peer_system_read(message, arena, reader);
     case MESSAGE_SNAPSHOT:
-    case MESSAGE_SNAPSHOT_TAKEN:
+    case MESSAGE_SNAPSHOT_ACK:
         return peer_snapshot_read(message, reader);
     case MESSAGE_QUERY:
         return read_ask(message, arena, reader);

@@ -76,7 +76,7 @@ static bool read_watermark(struct watermark_message *watermark, struct arena *ar
     watermark->hears = (flags & WATERMARK_HEARS) != 0;
     watermark->votes = (flags & WATERMARK_VOTES) != 0;
     watermark->replaced = (flags & WATERMARK_REPLACED) != 0;
-    char *text = arena_take(arena, (size_t)bytes + 1);
+    char *text = arena_alloc(arena, (size_t)bytes + 1);
     memcpy(text, address, bytes);
     text[bytes] = '\0';
     watermark->address = text;
@@ -97,7 +97,7 @@ static bool read_gossip(struct message *message, struct arena *arena, struct rea
 {
     const size_t bytes = reader_left(reader);
     const uint8_t *data = take_bytes(reader, bytes);
-    struct gossip *gossip = arena_take(arena, sizeof *gossip);
+    struct gossip *gossip = arena_alloc(arena, sizeof *gossip);
     message->gossip = gossip;
     return gossip_read(gossip, arena, (struct gossip_bytes){data, bytes}) == STATUS_OK;
 }
@@ -127,7 +127,7 @@ static void write_level(const struct level_message *level, struct writer *writer
 
 static bool read_level(struct level_message *level, struct arena *arena, struct reader *reader)
 {
-    struct level_command *command = arena_take(arena, sizeof *command);
+    struct level_command *command = arena_alloc(arena, sizeof *command);
     *command = (struct level_command){0};
     level->node = take_u64(reader);
     level->boot = take_u64(reader);
@@ -174,7 +174,7 @@ static bool read_reach(struct reach_message *reach, struct arena *arena, struct 
     const uint8_t stalled = take_u8(reader), count = take_u8(reader);
     if (hears > 2 || avoids > 1 || stalled > 1 || count > NODES_MAX)
         return false;
-    struct reach_entry *list = arena_take(arena, NODES_MAX * sizeof *list);
+    struct reach_entry *list = arena_alloc(arena, NODES_MAX * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].node = take_u64(reader);
         list[i].boot = take_u64(reader);

@@ -305,7 +305,7 @@ static bool read_treasures(struct query_reply_message *reply, struct arena *aren
     const uint32_t count = take_u32(reader);
     if (count > TREASURE_NUMBERS_MAX || count * (size_t)TREASURE_BYTES > reader_left(reader))
         return false;
-    struct treasure_report *list = arena_take(arena, count * sizeof *list);
+    struct treasure_report *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].treasure = take_u16(reader);
         list[i].supply = take_u32(reader);
@@ -346,7 +346,7 @@ static bool read_winners(struct query_reply_message *reply, struct arena *arena,
     const uint32_t count = take_u32(reader);
     if (count > ASK_LIMIT_MAX || count * (size_t)WINNER_BYTES_MIN > reader_left(reader))
         return false;
-    struct award_winner *list = arena_take(arena, count * sizeof *list);
+    struct award_winner *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         struct engine_award *award = &list[i].award;
         award->treasure = take_u16(reader);
@@ -407,7 +407,7 @@ static void write_neighbours(const struct neighbour *list, uint32_t count, struc
 static const struct neighbour *read_neighbours(uint32_t count, struct arena *arena,
                                                struct reader *reader)
 {
-    struct neighbour *list = arena_take(arena, count * sizeof *list);
+    struct neighbour *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         if (!read_neighbour(&list[i], reader))
             return NULL;
@@ -609,9 +609,9 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     if (flags > (reply->kind == ASK_WRONG_ANSWERS ? 3 : 1) || count > ASK_LIMIT_MAX ||
         count * (size_t)LINE_BYTES_MIN > reader_left(reader))
         return false;
-    struct list_line *list = arena_take(arena, count * sizeof *list);
+    struct list_line *list = arena_alloc(arena, count * sizeof *list);
     uint16_t *treasures =
-        players ? arena_take(arena, LIST_TREASURES_MAX * sizeof *treasures) : NULL;
+        players ? arena_alloc(arena, LIST_TREASURES_MAX * sizeof *treasures) : NULL;
     uint32_t used = 0;
     for (uint32_t i = 0; i < count; i++) {
         list[i] = (struct list_line){0};
@@ -663,7 +663,7 @@ static bool read_usage(struct query_reply_message *reply, struct arena *arena,
     reply->has_throttled = (flags & 1) != 0;
     reply->has_attempts = (flags & 2) != 0;
     reply->has_photos = (flags & 4) != 0;
-    struct hunt_usage *list = arena_take(arena, count * sizeof *list);
+    struct hunt_usage *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i].players = take_u64(reader);
         list[i].finds = take_u64(reader);

@@ -135,7 +135,7 @@ bool peer_results_read(struct results_message *message, struct arena *arena, str
     const uint32_t count = take_u32(reader);
     if (!reader_ok(reader) || count == 0 || count > FORWARD_ACTIONS_MAX)
         return false;
-    struct forwarded_result *list = arena_take(arena, count * sizeof *list);
+    struct forwarded_result *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         if (!read_one(&list[i], reader))
             return false;
@@ -182,7 +182,7 @@ bool peer_remarks_read(struct remarks_message *message, struct arena *arena, str
     const uint32_t count = take_u32(reader);
     if (!reader_ok(reader) || count == 0 || count > FORWARD_ACTIONS_MAX)
         return false;
-    struct forwarded_remark *list = arena_take(arena, count * sizeof *list);
+    struct forwarded_remark *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         if (!read_remark(&list[i], reader))
             return false;

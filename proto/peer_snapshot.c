@@ -38,7 +38,7 @@ static bool read_snapshot(struct snapshot_message *snapshot, struct reader *read
 }
 
 /* u32 group, u64 from, u64 to, u64 index, u32 chunks */
-static void write_taken(const struct snapshot_taken_message *taken, struct writer *writer)
+static void write_taken(const struct snapshot_ack_message *taken, struct writer *writer)
 {
     put_u32(writer, taken->group);
     put_u64(writer, taken->from);
@@ -47,7 +47,7 @@ static void write_taken(const struct snapshot_taken_message *taken, struct write
     put_u32(writer, taken->chunks);
 }
 
-static void read_taken(struct snapshot_taken_message *taken, struct reader *reader)
+static void read_taken(struct snapshot_ack_message *taken, struct reader *reader)
 {
     taken->group = take_u32(reader);
     taken->from = take_u64(reader);
@@ -62,8 +62,8 @@ void peer_snapshot_write(const struct message *message, struct writer *writer)
     case MESSAGE_SNAPSHOT:
         write_snapshot(&message->snapshot, writer);
         return;
-    case MESSAGE_SNAPSHOT_TAKEN:
-        write_taken(&message->snapshot_taken, writer);
+    case MESSAGE_SNAPSHOT_ACK:
+        write_taken(&message->snapshot_ack, writer);
         return;
     default:
         UNREACHABLE();
@@ -75,8 +75,8 @@ bool peer_snapshot_read(struct message *message, struct reader *reader)
     switch (message->kind) {
     case MESSAGE_SNAPSHOT:
         return read_snapshot(&message->snapshot, reader);
-    case MESSAGE_SNAPSHOT_TAKEN:
-        read_taken(&message->snapshot_taken, reader);
+    case MESSAGE_SNAPSHOT_ACK:
+        read_taken(&message->snapshot_ack, reader);
         return true;
     default:
         UNREACHABLE();

@@ -44,7 +44,7 @@ static bool read_changes(struct system_changes_message *changes, struct arena *a
     const uint32_t count = take_u32(reader);
     if (!reader_ok(reader) || more > 1 || count == 0 || count > SYSTEM_CHANGES_MAX)
         return false;
-    struct log_entry *entries = arena_take(arena, count * sizeof *entries);
+    struct log_entry *entries = arena_alloc(arena, count * sizeof *entries);
     for (uint32_t i = 0; i < count; i++) {
         const uint32_t bytes = take_u32(reader);
         if (bytes > ENTRY_BYTES_MAX)
@@ -72,7 +72,7 @@ static bool read_sizes(struct range_sizes_message *sizes, struct arena *arena,
     const uint32_t count = take_u32(reader);
     if (count > RANGES_MAX)
         return false;
-    struct range_size *list = count > 0 ? arena_take(arena, count * sizeof *list) : NULL;
+    struct range_size *list = count > 0 ? arena_alloc(arena, count * sizeof *list) : NULL;
     for (uint32_t i = 0; i < count; i++) {
         list[i].range = take_u32(reader);
         list[i].bytes = take_u32(reader);

@@ -50,7 +50,7 @@ static enum status apply_record(struct bench_ranges *ranges, uint32_t range,
                                 const struct record *record, struct range_applied *ret_applied)
 {
     const size_t bytes = record_bytes(record);
-    uint8_t *data = arena_take(&ranges->arena, bytes);
+    uint8_t *data = arena_alloc(&ranges->arena, bytes);
     const enum status encoded = record_encode(record, data, bytes);
     CHECK(encoded == STATUS_OK);
     return apply(ranges, range, data, bytes, ret_applied);
@@ -64,7 +64,7 @@ static uint64_t stamp(const struct bench_ranges *ranges)
 static enum status start_hunt(struct bench_ranges *ranges, const struct bench_hunt *hunt)
 {
     const size_t bytes = definition_bytes(hunt->definition);
-    uint8_t *text = arena_take(&ranges->arena, bytes);
+    uint8_t *text = arena_alloc(&ranges->arena, bytes);
     struct writer writer;
     writer_init(&writer, text, bytes);
     definition_encode(hunt->definition, &writer);
@@ -264,7 +264,7 @@ static void list_awarded(struct bench_ranges *ranges, struct settle_input *input
 {
     const struct engine *engine = range_state_engine(ranges->states[0]);
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
-    struct engine_awarded *list = arena_take(&ranges->arena, (count + 1) * sizeof *list);
+    struct engine_awarded *list = arena_alloc(&ranges->arena, (count + 1) * sizeof *list);
     (void)engine_awarded_list(engine, list, count);
     input->awarded = list;
     input->awarded_count = count;
@@ -273,7 +273,7 @@ static void list_awarded(struct bench_ranges *ranges, struct settle_input *input
 
 static enum status apply_share(struct bench_ranges *ranges, const struct settle_share *share)
 {
-    uint8_t *body = arena_take(&ranges->arena, SETTLE_PART_BYTES_MAX);
+    uint8_t *body = arena_alloc(&ranges->arena, SETTLE_PART_BYTES_MAX);
     const uint32_t parts = settle_parts(share);
     for (uint32_t part = 1; part <= parts; part++) {
         struct writer writer;

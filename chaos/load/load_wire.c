@@ -142,7 +142,7 @@ static struct actions_bytes write_protobuf(struct load_wire *wire, const char *h
 {
     CHECK(claims->count <= ACTIONS_PER_REQUEST_MAX);
     struct request_actions actions = {.count = claims->count};
-    actions.list = arena_take(&wire->arena, claims->count * sizeof actions.list[0]);
+    actions.list = arena_alloc(&wire->arena, claims->count * sizeof actions.list[0]);
     for (uint32_t i = 0; i < claims->count; i++) {
         const struct load_claim *claim = claims->list[i];
         actions.list[i] = (struct action){.kind = ACTION_CLAIM,
@@ -251,7 +251,7 @@ static bool scan_results(struct load_wire *wire, const struct http_response *res
         member_of(json_scan(response->body, response->body_bytes), "results", JSON_KIND_ARRAY);
     if (array == NULL || array->size == 0)
         return false;
-    struct result *list = arena_take(&wire->arena, array->size * sizeof *list);
+    struct result *list = arena_alloc(&wire->arena, array->size * sizeof *list);
     const struct json_value *object = array + 1;
     for (uint32_t i = 0; i < array->size; i++, object = json_scan_next(object)) {
         if (!scan_result(&list[i], object))

@@ -6,7 +6,7 @@ set_target_properties(cairnd-planted PROPERTIES
     OUTPUT_NAME cairnd RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/planted" EXCLUDE_FROM_ALL ON)
 foreach(name
         store_append rocksdb_write group_persisted group_next_committed range_state_new
-        range_restore_take range_state_begin_apply requests_result requests_deliver snapshots_commit
+        range_restore_finish range_state_begin_apply requests_result requests_deliver snapshots_commit
         group_compact engine_close_epoch engine_settle engine_correct group_transfer purge_need
         query_list_read photo_past_claiming)
     target_link_options(cairnd-planted PRIVATE "LINKER:--wrap=${name}")

@@ -56,12 +56,12 @@ static struct range_state *read_back(struct snapshot_writer *writer, uint32_t ra
     for (uint32_t bytes = snapshot_next(writer, chunk); bytes > 0;
          bytes = snapshot_next(writer, chunk)) {
         struct snapshot_item item;
-        CHECK(snapshot_take(&reader, chunk, bytes, &item) == STATUS_OK);
+        CHECK(snapshot_read_chunk(&reader, chunk, bytes, &item) == STATUS_OK);
         CHECK(!item.whole || range_restore_item(restore, &item) == STATUS_OK);
     }
     struct settings ignored;
     struct group_base base;
-    struct range_state *copy = range_restore_take(restore, &ignored, &base);
+    struct range_state *copy = range_restore_finish(restore, &ignored, &base);
     snapshot_reader_fini(&reader);
     range_restore_free(restore);
     return copy;

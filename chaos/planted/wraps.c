@@ -68,10 +68,10 @@ WRAP(struct range_state *, range_state_new, const struct settings *settings, uin
     return __real_range_state_new(settings, range, index_secret);
 }
 
-WRAP(struct range_state *, range_restore_take, struct range_restore *restore,
+WRAP(struct range_state *, range_restore_finish, struct range_restore *restore,
      struct settings *ret_settings, struct group_base *ret_base)
 {
-    struct range_state *state = __real_range_restore_take(restore, ret_settings, ret_base);
+    struct range_state *state = __real_range_restore_finish(restore, ret_settings, ret_base);
     if (state != NULL)
         forget_restored(state, ret_base->term);
     return state;
@@ -163,7 +163,7 @@ WRAP(void, query_list_read, struct cluster *cluster, const struct query_message 
     struct range_set left = all;
     if (ask->kind == ASK_PHOTOS && ask->every_hunt) {
         response->ranges = (struct range_set){0};
-        for (uint32_t range = 0; range_set_take(&left, &range);) {
+        for (uint32_t range = 0; range_set_pop(&left, &range);) {
             if (!chance_hits("CAIRN_OVERLOOK", range))
                 range_set_add(&response->ranges, range);
         }

@@ -55,7 +55,7 @@ static struct arena_block *block_with_capacity(struct arena *arena, size_t size)
     return *link;
 }
 
-void *arena_take(struct arena *arena, size_t size)
+void *arena_alloc(struct arena *arena, size_t size)
 {
     const size_t alignment = alignof(max_align_t);
     CHECK(size <= SIZE_MAX / 2);

@@ -20,7 +20,7 @@ void arena_fini(struct arena *arena);
 
 /* Returns `size` uninitialised bytes, aligned for any type. Aborts if out of memory: the core
  * cannot continue without it, and a restart loses nothing. */
-void *arena_take(struct arena *arena, size_t size);
+void *arena_alloc(struct arena *arena, size_t size);
 
 /* Returns the total size of all blocks, used or not. */
 size_t arena_bytes(const struct arena *arena);

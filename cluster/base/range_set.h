@@ -31,7 +31,7 @@ static inline void range_set_drop(struct range_set *set, uint32_t range)
 }
 
 /* Removes the lowest member from *range on, and stores it there. Returns false if there is none. */
-static inline bool range_set_take(struct range_set *set, uint32_t *range)
+static inline bool range_set_pop(struct range_set *set, uint32_t *range)
 {
     uint64_t mask = UINT64_MAX << (*range % 64);
     for (uint32_t i = *range / 64; i < RANGE_SET_WORDS; i++, mask = UINT64_MAX) {

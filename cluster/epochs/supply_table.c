@@ -13,7 +13,7 @@ static int compare_rows(const void *left, const void *right)
 struct supply_table supply_table_of(const struct definition *definition, uint16_t hunt,
                                     uint32_t version, struct arena *arena)
 {
-    struct supply_row *rows = arena_take(arena, (definition->treasure_count + 1U) * sizeof *rows);
+    struct supply_row *rows = arena_alloc(arena, (definition->treasure_count + 1U) * sizeof *rows);
     uint32_t count = 0;
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];

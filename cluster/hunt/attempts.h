@@ -35,7 +35,7 @@ enum attempt_kind {
 };
 
 /* An emptied row names no photo, but still counts as a try. */
-struct taken_photo {
+struct photo_row {
     struct photo photo; /* all zeros once the row is emptied */
     uint32_t seq;       /* of the find */
     uint16_t days;      /* of retention */
@@ -50,7 +50,7 @@ struct attempt {
     uint8_t kind; /* enum attempt_kind */
     union {
         struct answer_text answer; /* WRONG and LATE; empty after an erasure */
-        struct taken_photo taken;  /* PHOTO */
+        struct photo_row taken;    /* PHOTO */
         struct timer_state timer;  /* TIMER */
         uint16_t hunt;             /* SOLD_OUT; set by attempts_add() */
         /* TIMES; its `cost` is that of the attempts at the finish. */
@@ -62,7 +62,7 @@ struct attempt {
 };
 
 /* The state of such a row in a snapshot. */
-enum taken_state { TAKEN_KEPT = 0, TAKEN_EMPTIED = 1, TAKEN_REJECTED = 2 };
+enum photo_row_state { PHOTO_ROW_KEPT = 0, PHOTO_ROW_EMPTIED = 1, PHOTO_ROW_REJECTED = 2 };
 
 static inline bool attempt_has_photo(const struct attempt *attempt)
 {

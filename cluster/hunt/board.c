@@ -24,7 +24,7 @@ _Static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cac
 struct board {
     struct score_tree scores;
     uint32_t range;
-    bool changed; /* since board_take_changed() */
+    bool changed; /* since board_collect_changed() */
     uint64_t renames;
 
     struct board_entry threshold; /* after pruning: entries that rank after it are not candidates */
@@ -415,7 +415,7 @@ uint64_t board_renames(const struct board *board)
     return board->renames;
 }
 
-bool board_take_changed(struct board *board)
+bool board_collect_changed(struct board *board)
 {
     const bool changed = board->changed;
     board->changed = false;

@@ -81,7 +81,7 @@ void board_renamed(struct board *board);
 uint64_t board_renames(const struct board *board);
 
 /* Returns true if the board is new, or may have changed since the last call. */
-bool board_take_changed(struct board *board);
+bool board_collect_changed(struct board *board);
 
 uint64_t board_players(const struct board *board);
 

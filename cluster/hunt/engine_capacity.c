@@ -79,7 +79,7 @@ bool engine_admits_attempts(const struct engine *engine, uint16_t hunt, uint32_t
            share_admits(held, (uint64_t)attempts->count + count - 1, attempts->capacity);
 }
 
-uint64_t engine_take_work(struct engine *engine)
+uint64_t engine_collect_work(struct engine *engine)
 {
     const uint64_t work = engine->work;
     engine->work = 0;

@@ -46,7 +46,7 @@ uint32_t engine_history(const struct engine *engine, const struct action *action
 
 /* Returns the work (work.h) that the engine has done since the last call, apart from WORK_ACTION
  * for each action. */
-uint64_t engine_take_work(struct engine *engine);
+uint64_t engine_collect_work(struct engine *engine);
 
 /* All pending claims; those of the open epoch; and its distinct reactions. */
 const struct share_tally *engine_pending_claims(const struct engine *engine);

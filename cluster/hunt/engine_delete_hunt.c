@@ -40,7 +40,7 @@ static void copy_player(struct engine_deletion *deletion, uint32_t slot)
         to->players.misses[to->players.count - 1] = from->players.misses[slot];
     to->players.seen_s[to->players.count - 1] = from->players.seen_s[slot];
     if (old->taps != 0) {
-        player->taps = tap_pool_take(&to->players.taps);
+        player->taps = tap_pool_alloc(&to->players.taps);
         *tap_pool_modify(&to->players.taps, player->taps) =
             *tap_pool_at(&from->players.taps, old->taps);
     }

@@ -44,7 +44,7 @@ struct engine {
     uint64_t settled_digest;
     struct engine_tally tally;
     struct engine_rank *ranks;
-    uint64_t work;            /* since engine_take_work() */
+    uint64_t work;            /* since engine_collect_work() */
     struct intern_pool *pool; /* NULL: none */
 };
 

@@ -141,7 +141,7 @@ static bool take_taps(struct reader *reader, struct players *players, struct pla
         return false;
     if (count == 0)
         return reader_ok(reader);
-    player->taps = tap_pool_take(&players->taps);
+    player->taps = tap_pool_alloc(&players->taps);
     struct tap_set *set = tap_pool_modify(&players->taps, player->taps);
     for (uint8_t i = 0; i < count; i++) {
         if (!take_pattern(reader, &set->patterns[i]))
@@ -400,14 +400,15 @@ static bool may_attempt(const struct engine *engine, const struct player *player
                                         : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
 }
 
-static bool take_photo(struct taken_photo *taken, struct reader *reader)
+static bool take_photo(struct photo_row *taken, struct reader *reader)
 {
-    *taken = (struct taken_photo){.seq = take_u32(reader)};
+    *taken = (struct photo_row){.seq = take_u32(reader)};
     taken->days = take_u16(reader);
     const uint8_t state = take_u8(reader);
-    taken->rejected = state == TAKEN_REJECTED;
+    taken->rejected = state == PHOTO_ROW_REJECTED;
     return reader_ok(reader) && taken->days >= 1 && taken->days <= PHOTO_DAYS_MAX &&
-           (state == TAKEN_KEPT ? photo_decode(&taken->photo, reader) : state <= TAKEN_REJECTED);
+           (state == PHOTO_ROW_KEPT ? photo_decode(&taken->photo, reader)
+                                    : state <= PHOTO_ROW_REJECTED);
 }
 
 static bool take_timer(struct timer_state *timer, struct reader *reader)

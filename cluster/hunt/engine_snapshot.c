@@ -356,9 +356,9 @@ static void put_photo(struct writer *writer, const struct attempt *attempt)
 {
     put_u32(writer, attempt->taken.seq);
     put_u16(writer, attempt->taken.days);
-    put_u8(writer, attempt_has_photo(attempt) ? TAKEN_KEPT
-                   : attempt->taken.rejected  ? TAKEN_REJECTED
-                                              : TAKEN_EMPTIED);
+    put_u8(writer, attempt_has_photo(attempt) ? PHOTO_ROW_KEPT
+                   : attempt->taken.rejected  ? PHOTO_ROW_REJECTED
+                                              : PHOTO_ROW_EMPTIED);
     if (attempt_has_photo(attempt))
         photo_encode(&attempt->taken.photo, writer);
 }

@@ -19,7 +19,7 @@ void graveyard_close(struct graveyard *graveyard)
     *graveyard = (struct graveyard){0};
 }
 
-void graveyard_take(struct graveyard *graveyard, struct definition *definition)
+void graveyard_add(struct graveyard *graveyard, struct definition *definition)
 {
     if (!graveyard->open || definition == NULL) {
         definition_free(definition);

@@ -20,6 +20,6 @@ void graveyard_close(struct graveyard *graveyard);
 
 /* Takes ownership of a definition that is no longer needed; accepts NULL. Aborts if out of memory,
  * because a replica that cannot apply its log must stop. */
-void graveyard_take(struct graveyard *graveyard, struct definition *definition);
+void graveyard_add(struct graveyard *graveyard, struct definition *definition);
 
 #endif

@@ -216,7 +216,7 @@ const struct tap_set *players_taps(const struct players *players, const struct p
 void players_click(struct players *players, struct player *player, uint16_t treasure, uint64_t t_us)
 {
     if (player->taps == 0)
-        player->taps = tap_pool_take(&players->taps);
+        player->taps = tap_pool_alloc(&players->taps);
     taps_click(tap_pool_modify(&players->taps, player->taps), treasure, t_us);
 }
 

@@ -31,7 +31,7 @@ struct tap_set *tap_pool_modify(struct tap_pool *pool, uint32_t reference)
     return &pool->sets[reference - 1];
 }
 
-uint32_t tap_pool_take(struct tap_pool *pool)
+uint32_t tap_pool_alloc(struct tap_pool *pool)
 {
     const uint32_t reference = pool->free_list;
     if (reference == 0) {

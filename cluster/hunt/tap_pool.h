@@ -23,7 +23,7 @@ struct tap_pool {
 void tap_pool_fini(struct tap_pool *pool);
 
 /* Allocates a zeroed set, and returns its reference. The other sets may move. */
-uint32_t tap_pool_take(struct tap_pool *pool);
+uint32_t tap_pool_alloc(struct tap_pool *pool);
 
 /* The set must be empty. */
 void tap_pool_release(struct tap_pool *pool, uint32_t reference);

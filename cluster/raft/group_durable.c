@@ -60,7 +60,7 @@ void durable_write_entries(struct group *group, const struct group_turn *turn, u
     CHECK(first == group->terms.last_index + 1);
     CHECK(first == tail_last(&group->tail) + 1);
 
-    struct log_entry *list = arena_take(turn->arena, count * sizeof *list);
+    struct log_entry *list = arena_alloc(turn->arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         list[i] = (struct log_entry){
             .term = entries[i].term,

@@ -476,7 +476,7 @@ static struct raft_entry *copy_entries(const struct group_turn *turn,
     uint8_t *block = tail_block(bytes);
     if (block == NULL)
         return NULL;
-    struct raft_entry *copies = arena_take(turn->arena, count * sizeof *copies);
+    struct raft_entry *copies = arena_alloc(turn->arena, count * sizeof *copies);
     size_t at = 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct log_entry *entry = &message->append.entries[i];

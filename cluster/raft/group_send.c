@@ -87,7 +87,7 @@ static bool expired(const struct group *group, const struct group_message *messa
 static void emit(struct group *group, const struct group_turn *turn,
                  const struct held_message *held, const struct log_entry *entries, uint32_t count)
 {
-    struct message *message = arena_take(turn->arena, sizeof *message);
+    struct message *message = arena_alloc(turn->arena, sizeof *message);
     *message = (struct message){.kind = MESSAGE_GROUP, .group = held->message};
     if (held->message.type == GROUP_APPEND) {
         message->group.append.entries = entries;
@@ -110,7 +110,7 @@ static bool entry_to_send(const struct group *group, const struct group_turn *tu
     if (index < given->first || index - given->first >= given->count)
         return false;
     const struct log_entry *entry = &given->entries[index - given->first];
-    uint8_t *copy = arena_take(turn->arena, entry->bytes);
+    uint8_t *copy = arena_alloc(turn->arena, entry->bytes);
     memcpy(copy, entry->data, entry->bytes);
     *ret_entry = *entry;
     ret_entry->data = copy;
@@ -242,7 +242,7 @@ static bool send_batch(struct group *group, const struct group_turn *turn,
     struct group_message batch = follower->next.message;
     if (batch.append.count > GROUP_APPEND_ENTRIES_MAX)
         batch.append.count = GROUP_APPEND_ENTRIES_MAX;
-    struct log_entry *list = arena_take(turn->arena, batch.append.count * sizeof *list);
+    struct log_entry *list = arena_alloc(turn->arena, batch.append.count * sizeof *list);
     uint32_t cost = 0;
     const uint32_t count = gather(group, turn, &batch, capacity, list, &cost);
     if (count == 0)

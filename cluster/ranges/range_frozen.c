@@ -50,7 +50,7 @@ bool range_frozen_sources(struct range_frozen *frozen, struct engine *engine, ui
             freeze.source.ties = definition->ties;
             freeze.source.board = (*view)->board;
             freeze.source.awards = (*view)->awards;
-            freeze.source.unchanged = !board_take_changed((*view)->board);
+            freeze.source.unchanged = !board_collect_changed((*view)->board);
         }
         list[(*ret_count)++] = freeze;
     }

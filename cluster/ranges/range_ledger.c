@@ -22,19 +22,19 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
     if (engine_pending(engine) > 0)
         lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
     if (lists->claim_count > 0) {
-        struct engine_claim *claims = arena_take(arena, lists->claim_count * sizeof *claims);
+        struct engine_claim *claims = arena_alloc(arena, lists->claim_count * sizeof *claims);
         (void)engine_candidates(engine, epoch, claims, lists->claim_count);
         lists->claims = claims;
     }
     lists->reaction_count = engine_given(engine, NULL, 0);
     if (lists->reaction_count > 0) {
-        struct engine_reaction *given = arena_take(arena, lists->reaction_count * sizeof *given);
+        struct engine_reaction *given = arena_alloc(arena, lists->reaction_count * sizeof *given);
         (void)engine_given(engine, given, lists->reaction_count);
         lists->reactions = given;
     }
     const uint32_t voided = engine_returned(engine, epoch, NULL, 0);
     if (voided > 0) {
-        struct engine_returned *returned = arena_take(arena, voided * sizeof *returned);
+        struct engine_returned *returned = arena_alloc(arena, voided * sizeof *returned);
         lists->returned_count = engine_returned(engine, epoch, returned, voided);
         lists->returned = returned;
     }
@@ -43,7 +43,7 @@ static void read_engine(const struct engine *engine, uint64_t epoch, struct aren
 static const struct ledger_claim *list_claims(const struct engine_claim *first, uint32_t count,
                                               struct arena *arena)
 {
-    struct ledger_claim *claims = arena_take(arena, count * sizeof *claims);
+    struct ledger_claim *claims = arena_alloc(arena, count * sizeof *claims);
     for (uint32_t i = 0; i < count; i++) {
         claims[i] = (struct ledger_claim){
             .player = first[i].player,
@@ -59,7 +59,7 @@ static const struct ledger_claim *list_claims(const struct engine_claim *first, 
 static const uint64_t *list_stamps(const struct engine_claim *first, uint32_t count,
                                    struct arena *arena)
 {
-    uint64_t *stamps = arena_take(arena, count * sizeof *stamps);
+    uint64_t *stamps = arena_alloc(arena, count * sizeof *stamps);
     for (uint32_t i = 0; i < count; i++)
         stamps[i] = first[i].hlc;
     return stamps;
@@ -90,7 +90,7 @@ static void take_treasures(struct range_ledger_lists *lists, struct arena *arena
     const uint32_t left = lists->claim_count - lists->claim_at;
     const uint32_t most = left < TREASURE_NUMBERS_MAX ? left : TREASURE_NUMBERS_MAX;
     struct ledger_treasure *treasures =
-        most > 0 ? arena_take(arena, most * sizeof *treasures) : NULL;
+        most > 0 ? arena_alloc(arena, most * sizeof *treasures) : NULL;
     while (treasures != NULL && lists->claim_at < lists->claim_count &&
            lists->claims[lists->claim_at].hunt == hunt->hunt)
         treasures[hunt->treasure_count++] = take_treasure(lists, arena);
@@ -102,7 +102,7 @@ static void take_reactions(struct range_ledger_lists *lists, struct arena *arena
 {
     const uint32_t most = lists->reaction_count - lists->reaction_at;
     struct ledger_reaction *reactions =
-        most > 0 ? arena_take(arena, most * sizeof *reactions) : NULL;
+        most > 0 ? arena_alloc(arena, most * sizeof *reactions) : NULL;
     while (lists->reaction_at < lists->reaction_count &&
            lists->reactions[lists->reaction_at].hunt == hunt->hunt) {
         const struct engine_reaction *given = &lists->reactions[lists->reaction_at++];
@@ -116,7 +116,7 @@ static void take_returns(struct range_ledger_lists *lists, struct arena *arena,
                          struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->returned_count - lists->returned_at;
-    struct ledger_return *returns = most > 0 ? arena_take(arena, most * sizeof *returns) : NULL;
+    struct ledger_return *returns = most > 0 ? arena_alloc(arena, most * sizeof *returns) : NULL;
     while (lists->returned_at < lists->returned_count &&
            lists->returned[lists->returned_at].hunt == hunt->hunt) {
         const struct engine_returned *returned = &lists->returned[lists->returned_at++];
@@ -154,7 +154,7 @@ void range_ledger(const struct engine *engine, struct range_supplies *supplies, 
     read_engine(engine, epoch, &scratch, &lists);
     if (supplies != NULL)
         lists.table_count = range_supplies_announce(supplies, engine, arena, lists.tables);
-    struct ledger_hunt *hunts = arena_take(arena, HUNTS_MAX * sizeof *hunts);
+    struct ledger_hunt *hunts = arena_alloc(arena, HUNTS_MAX * sizeof *hunts);
     uint32_t count = 0;
     for (uint16_t hunt = next_hunt(&lists); hunt < HUNTS_MAX; hunt = next_hunt(&lists)) {
         CHECK(count < HUNTS_MAX);

@@ -67,7 +67,7 @@ static bool move_times(struct range_state *state, struct coming *coming)
         definition_resumed_shared(state->pool, coming->definition, hlc_us(start) / 1000);
     if (moved == NULL)
         return false;
-    graveyard_take(&state->graveyard, coming->definition);
+    graveyard_add(&state->graveyard, coming->definition);
     coming->definition = moved;
     return true;
 }

@@ -208,7 +208,7 @@ static enum status restore_part(struct range_restore *restore, const struct snap
     }
     bool ignored = false;
     status =
-        settling_take(&state->settling, part, state->settling.term, state->settle_next, &ignored);
+        settling_add(&state->settling, part, state->settling.term, state->settle_next, &ignored);
     if (status != STATUS_OK)
         return status;
     return ignored || settling_complete(&state->settling) ? STATUS_CORRUPT : STATUS_OK;
@@ -280,8 +280,8 @@ enum status range_restore_item(struct range_restore *restore, const struct snaps
     }
 }
 
-struct range_state *range_restore_take(struct range_restore *restore, struct settings *ret_settings,
-                                       struct group_base *ret_base)
+struct range_state *range_restore_finish(struct range_restore *restore,
+                                         struct settings *ret_settings, struct group_base *ret_base)
 {
     struct range_state *state = restore->state;
     CHECK(state != NULL);

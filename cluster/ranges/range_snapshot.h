@@ -53,7 +53,8 @@ MUST_USE enum status range_restore_item(struct range_restore *restore,
                                         const struct snapshot_item *item);
 
 /* After the last item, hands over the state, with the snapshot's cluster settings and Raft base. */
-struct range_state *range_restore_take(struct range_restore *restore, struct settings *ret_settings,
-                                       struct group_base *ret_base);
+struct range_state *range_restore_finish(struct range_restore *restore,
+                                         struct settings *ret_settings,
+                                         struct group_base *ret_base);
 
 #endif

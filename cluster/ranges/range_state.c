@@ -152,7 +152,7 @@ static enum status close_through(struct range_state *state, uint64_t epoch, stru
     CHECK(applied->summary_count == 0);
     /* Every run but the last ends at a version's activation. */
     const size_t runs_max = state->coming_count + 1;
-    applied->summaries = arena_take(arena, runs_max * sizeof(struct summary *));
+    applied->summaries = arena_alloc(arena, runs_max * sizeof(struct summary *));
     enum status status = STATUS_OK;
     while (status == STATUS_OK && state->open_epoch <= epoch) {
         CHECK(applied->summary_count < runs_max);
@@ -261,13 +261,13 @@ static enum status apply_actions(struct range_state *state, const struct range_p
         applied->ignored = true;
         return STATUS_OK;
     }
-    struct action *actions = arena_take(position->arena, record->count * sizeof *actions);
+    struct action *actions = arena_alloc(position->arena, record->count * sizeof *actions);
     if (decode_actions(record, state->level, actions) == 0) {
         applied->ignored = true;
         return STATUS_OK;
     }
     applied->count = record->count;
-    applied->results = arena_take(position->arena, record->count * sizeof *applied->results);
+    applied->results = arena_alloc(position->arena, record->count * sizeof *applied->results);
 
     struct moment moment;
     if (!find_moment(state, position, record, record->count, &moment)) {
@@ -319,7 +319,7 @@ static enum status apply_correction(struct range_state *state,
         return status;
     moment.paused = range_closing_paused(state, moment.hlc);
     moment.paused_at_ms = range_state_paused_at_ms(state, record->hunt);
-    struct engine_corrected *corrected = arena_take(position->arena, sizeof *corrected);
+    struct engine_corrected *corrected = arena_alloc(position->arena, sizeof *corrected);
     engine_correct(state->engine, &correction, &moment, corrected);
     applied->corrected = corrected;
     if (corrected->known)
@@ -470,8 +470,8 @@ static enum status apply_settle(struct range_state *state, const struct range_po
         applied->ignored = true;
         return STATUS_OK;
     }
-    status = settling_take(&state->settling, part, position->term, state->settle_next,
-                           &applied->ignored);
+    status =
+        settling_add(&state->settling, part, position->term, state->settle_next, &applied->ignored);
     if (status != STATUS_OK || applied->ignored)
         return status;
     if (decided > 0) {

@@ -113,7 +113,7 @@ bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
 
 /* Returns false if VERSION for this epoch would be ignored, because a version of the hunt is
  * unresolved or too many are waiting. */
-bool range_state_takes_version(const struct range_state *state, uint16_t hunt, uint64_t epoch);
+bool range_state_accepts_version(const struct range_state *state, uint16_t hunt, uint64_t epoch);
 /* Returns true if the definition might be deferred (range_versions.h), should it arrive late. */
 bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
                            const struct definition *definition);

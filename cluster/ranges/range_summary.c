@@ -21,7 +21,7 @@ static uint32_t list_sources(struct engine *engine, struct summary_source source
         sources[count++] = (struct summary_source){.hunt = hunt,
                                                    .ties = ties_now(engine, hunt),
                                                    .board = board,
-                                                   .unchanged = !board_take_changed(board)};
+                                                   .unchanged = !board_collect_changed(board)};
     }
     return count;
 }

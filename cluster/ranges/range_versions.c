@@ -19,7 +19,7 @@ static void drop_coming(struct range_state *state, uint32_t at)
 
 void range_versions_discard(struct range_state *state, uint32_t at)
 {
-    graveyard_take(&state->graveyard, state->coming[at].definition);
+    graveyard_add(&state->graveyard, state->coming[at].definition);
     drop_coming(state, at);
 }
 
@@ -48,8 +48,8 @@ static void end_hunt(struct range_state *state, const struct coming *last)
     engine_end(state->engine, last->hunt);
     range_pauses_end(&state->pauses, last->hunt, range_state_pause(state, last->hunt));
     range_frozen_drop(&state->frozen, last->hunt);
-    graveyard_take(&state->graveyard, state->judging[last->hunt]);
-    graveyard_take(&state->graveyard, last->definition);
+    graveyard_add(&state->graveyard, state->judging[last->hunt]);
+    graveyard_add(&state->graveyard, last->definition);
     state->judging[last->hunt] = NULL;
     state->ended.from[last->hunt] =
         state->level >= LEVEL_VERSIONS ? ENDED_AWAITS_DROP : last->active_from;
@@ -79,7 +79,7 @@ enum status range_versions_activate(struct range_state *state, uint16_t hunt)
             continue;
         }
         range_pauses_end(&state->pauses, due.hunt, due.resumed);
-        graveyard_take(&state->graveyard, state->judging[due.hunt]);
+        graveyard_add(&state->graveyard, state->judging[due.hunt]);
         state->judging[due.hunt] = due.definition;
         drop_coming(state, at);
         uint64_t last;
@@ -116,7 +116,7 @@ static bool replaces(const struct range_state *state, uint64_t epoch, const stru
     return epoch <= waiting->active_from || epoch <= state->open_epoch;
 }
 
-bool range_state_takes_version(const struct range_state *state, uint16_t hunt, uint64_t epoch)
+bool range_state_accepts_version(const struct range_state *state, uint16_t hunt, uint64_t epoch)
 {
     uint32_t kept = 0, replaced = 0;
     for (uint32_t i = 0; i < state->coming_count; i++) {
@@ -202,7 +202,7 @@ static enum status take_version(struct range_state *state, const struct record *
     struct version_body body;
     if (hunt >= HUNTS_MAX || record->version <= state->learned[hunt] ||
         record->epoch == RECORD_NO_EPOCH ||
-        !range_state_takes_version(state, hunt, record->epoch) ||
+        !range_state_accepts_version(state, hunt, record->epoch) ||
         !version_body_decode(&body, record))
         return STATUS_INVALID;
     struct definition *definition;

@@ -39,8 +39,8 @@ static bool fits(const struct settling *settling, const struct settle_part *part
            same_run(settling->parts[0], part);
 }
 
-enum status settling_take(struct settling *settling, struct settle_part *part, uint64_t term,
-                          uint64_t next, bool *ret_ignored)
+enum status settling_add(struct settling *settling, struct settle_part *part, uint64_t term,
+                         uint64_t next, bool *ret_ignored)
 {
     *ret_ignored = !fits(settling, part, term, next);
     if (*ret_ignored) {
@@ -70,7 +70,7 @@ static void join_awarded(const struct settling *settling, struct arena *arena,
                          struct engine_settlement *settlement)
 {
     struct engine_awarded *list =
-        arena_take(arena, settlement->awarded_count * sizeof *list + sizeof *list);
+        arena_alloc(arena, settlement->awarded_count * sizeof *list + sizeof *list);
     uint32_t at = 0;
     for (uint32_t i = 0; i < settling->count; i++) {
         for (uint32_t j = 0; j < settling->parts[i]->awarded_count; j++)
@@ -83,7 +83,7 @@ static void join_winners(const struct settling *settling, struct arena *arena,
                          struct engine_settlement *settlement)
 {
     struct engine_winner *list =
-        arena_take(arena, settlement->winner_count * sizeof *list + sizeof *list);
+        arena_alloc(arena, settlement->winner_count * sizeof *list + sizeof *list);
     uint32_t at = 0;
     for (uint32_t i = 0; i < settling->count; i++) {
         for (uint32_t j = 0; j < settling->parts[i]->winner_count; j++)
@@ -96,7 +96,7 @@ static void join_reactions(const struct settling *settling, struct arena *arena,
                            struct engine_settlement *settlement)
 {
     struct engine_reaction *list =
-        arena_take(arena, settlement->reaction_count * sizeof *list + sizeof *list);
+        arena_alloc(arena, settlement->reaction_count * sizeof *list + sizeof *list);
     uint32_t at = 0;
     for (uint32_t i = 0; i < settling->count; i++) {
         for (uint32_t j = 0; j < settling->parts[i]->reaction_count; j++) {

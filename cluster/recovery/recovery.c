@@ -105,7 +105,7 @@ enum status recovery_chunk(struct recovery *recovery, uint32_t place, const uint
         recovery->reads = place;
     }
     bool ended;
-    const enum status status = state_reader_take(&recovery->reader, data, bytes, &ended);
+    const enum status status = state_reader_feed(&recovery->reader, data, bytes, &ended);
     return status == STATUS_OK && ended ? take_state(recovery, place) : status;
 }
 
@@ -395,7 +395,7 @@ static enum status read_back(struct recovery *recovery, uint32_t place, uint8_t 
     while (status == STATUS_OK && !ended) {
         const uint32_t bytes = snapshot_next(writer, chunk);
         if (bytes > 0)
-            status = state_reader_take(&recovery->reader, chunk, bytes, &ended);
+            status = state_reader_feed(&recovery->reader, chunk, bytes, &ended);
         else
             status = snapshot_failed(writer) ? STATUS_NO_MEMORY : STATUS_CORRUPT;
     }

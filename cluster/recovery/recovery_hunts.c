@@ -177,7 +177,7 @@ static enum status follow(struct recovery *recovery, uint32_t range, const struc
 {
     const uint64_t from = version->active_from_epoch, present = recovery->config.first_epoch;
     if (hunt_active_in(hunt, from > present ? from : present) != version ||
-        !range_state_takes_version(recovery->ranges[range], hunt->number, from))
+        !range_state_accepts_version(recovery->ranges[range], hunt->number, from))
         return STATUS_OK;
     struct record record = {
         .kind = RECORD_VERSION, .hunt = hunt->number, .version = version->version, .epoch = from};

@@ -181,7 +181,7 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
 static struct engine_winner *list_winners(struct arena *arena, const struct settlement *settlement,
                                           uint32_t range, uint32_t *ret_count)
 {
-    struct engine_winner *list = arena_take(arena, (settlement->winner_count + 1) * sizeof *list);
+    struct engine_winner *list = arena_alloc(arena, (settlement->winner_count + 1) * sizeof *list);
     *ret_count = 0;
     for (uint32_t i = 0; i < settlement->winner_count; i++) {
         const struct settle_winner *winner = &settlement->winners[i];
@@ -196,7 +196,7 @@ static struct engine_reaction *list_reactions(struct arena *arena,
                                               uint32_t *ret_count)
 {
     struct engine_reaction *list =
-        arena_take(arena, (settlement->reaction_count + 1) * sizeof *list);
+        arena_alloc(arena, (settlement->reaction_count + 1) * sizeof *list);
     *ret_count = 0;
     for (uint32_t i = 0; i < settlement->reaction_count; i++) {
         const struct settle_reaction *given = &settlement->reactions[i];

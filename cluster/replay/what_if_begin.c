@@ -61,7 +61,7 @@ static void adopt_names(struct what_if *what_if, const struct engine *engine)
 static bool has_awards(struct what_if *what_if, const struct engine *engine)
 {
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
-    struct engine_awarded *list = arena_take(&what_if->arena, (count + 1) * sizeof *list);
+    struct engine_awarded *list = arena_alloc(&what_if->arena, (count + 1) * sizeof *list);
     (void)engine_awarded_list(engine, list, count);
     for (uint32_t i = 0; i < count; i++) {
         if (list[i].hunt == what_if->hunt)

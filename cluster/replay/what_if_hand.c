@@ -77,7 +77,7 @@ static struct record record_of(struct what_if *what_if, const struct what_if_lan
                                const struct correction *correction)
 {
     struct record record;
-    correction_write(correction, arena_take(&what_if->arena, CORRECTION_BODY_BYTES_MAX), &record);
+    correction_write(correction, arena_alloc(&what_if->arena, CORRECTION_BODY_BYTES_MAX), &record);
     record.level = lane->record.level;
     record.stamp = lane->record.stamp;
     record.uncertainty_us = lane->record.uncertainty_us;
@@ -131,7 +131,7 @@ static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
                        const struct correction *grant)
 {
     /* The ban may differ from the real history's, in which the player may not even exist. */
-    struct player_page *page = arena_take(&what_if->arena, sizeof *page);
+    struct player_page *page = arena_alloc(&what_if->arena, sizeof *page);
     const struct moment moment = {.level = range_state_level(lane->changed)};
     engine_player(range_state_engine(lane->changed), grant->hunt, &grant->player, &moment, page);
     const struct correction neutral = {.kind = page->banned ? CORRECTION_BAN : CORRECTION_UNBAN,

@@ -28,7 +28,7 @@ bool lane_apply_record(struct what_if *what_if, struct what_if_lane *lane, bool 
                        const struct record *record, struct range_applied *ret_applied)
 {
     const size_t bytes = record_bytes(record);
-    uint8_t *data = arena_take(&what_if->arena, bytes);
+    uint8_t *data = arena_alloc(&what_if->arena, bytes);
     const enum status status = record_encode(record, data, bytes);
     CHECK(status == STATUS_OK);
     const struct log_entry entry = {
@@ -55,7 +55,7 @@ static bool apply_restamped(struct what_if *what_if, struct what_if_lane *lane,
     struct reader reader;
     struct writer writer;
     reader_init(&reader, record.body, record.body_bytes);
-    writer_init(&writer, arena_take(&what_if->arena, capacity), capacity);
+    writer_init(&writer, arena_alloc(&what_if->arena, capacity), capacity);
     for (uint32_t left = record.count; left-- > 0;) {
         const uint64_t hlc = range_state_last_hlc(lane->played) - left;
         struct action action;

@@ -15,7 +15,7 @@ static bool only_ours(const struct what_if *what_if, struct arena *arena,
     for (uint32_t i = 0; i < ledger->ledger->hunt_count; i++) {
         if (ledger->ledger->hunts[i].hunt != what_if->hunt)
             continue;
-        struct ledger *ours = arena_take(arena, sizeof *ours);
+        struct ledger *ours = arena_alloc(arena, sizeof *ours);
         *ours = (struct ledger){.complete = ledger->ledger->complete,
                                 .hunt_count = 1,
                                 .hunts = &ledger->ledger->hunts[i]};
@@ -30,7 +30,7 @@ static void list_awarded(struct what_if *what_if, const struct engine *engine,
                          struct settle_input *input)
 {
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
-    struct engine_awarded *list = arena_take(&what_if->arena, (count + 1) * sizeof *list);
+    struct engine_awarded *list = arena_alloc(&what_if->arena, (count + 1) * sizeof *list);
     (void)engine_awarded_list(engine, list, count);
     for (uint32_t i = 0; i < count; i++) {
         if (list[i].hunt == what_if->hunt)
@@ -173,10 +173,10 @@ static void make_share(struct what_if *what_if, const struct what_if_lane *lane,
                 .through = computed->through,
                 .ranges = what_if->settings.ranges,
                 .settled_digest = logged->settled_digest,
-                .awarded = arena_take(arena, awarded * sizeof(struct engine_awarded)),
-                .winners = arena_take(arena, winners * sizeof(struct settle_winner)),
-                .reactions = arena_take(arena, reactions * sizeof(struct settle_reaction)),
-                .reaction_ranges = arena_take(arena, reactions * sizeof(uint32_t)),
+                .awarded = arena_alloc(arena, awarded * sizeof(struct engine_awarded)),
+                .winners = arena_alloc(arena, winners * sizeof(struct settle_winner)),
+                .reactions = arena_alloc(arena, reactions * sizeof(struct settle_reaction)),
+                .reaction_ranges = arena_alloc(arena, reactions * sizeof(uint32_t)),
             },
         .logged = logged,
         .computed = computed,
@@ -277,7 +277,7 @@ bool settle_again(struct what_if *what_if, struct what_if_lane *lane)
     struct settle_part *part;
     bool ignored;
     if (settle_decode_part(&part, lane->record.body, lane->record.body_bytes) != STATUS_OK ||
-        settling_take(&lane->settling, part, lane->entry.term, next, &ignored) != STATUS_OK)
+        settling_add(&lane->settling, part, lane->entry.term, next, &ignored) != STATUS_OK)
         return what_if_fail(what_if, WHAT_IF_NO_MEMORY);
     if (range_state_settle_next(lane->played) == next)
         return lane_skip(what_if, lane, true);

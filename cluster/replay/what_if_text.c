@@ -59,7 +59,7 @@ bool text_learn_changed(struct what_if *what_if, struct what_if_lane *lane,
     struct record record = lane->record;
     record.version += lane->version_offset;
     record.body_bytes = definition_bytes(version);
-    uint8_t *body = arena_take(&what_if->arena, record.body_bytes);
+    uint8_t *body = arena_alloc(&what_if->arena, record.body_bytes);
     struct writer writer;
     writer_init(&writer, body, record.body_bytes);
     definition_encode(version, &writer);
@@ -230,7 +230,7 @@ static bool shift_text(struct what_if *what_if, struct what_if_lane *lane,
 static bool schedule_text(struct what_if *what_if, struct what_if_lane *lane, uint32_t resumed)
 {
     const size_t bytes = TREASURE_NUMBERS_MAX * sizeof(uint64_t);
-    uint64_t *first_epochs = arena_take(&what_if->arena, bytes);
+    uint64_t *first_epochs = arena_alloc(&what_if->arena, bytes);
     const uint64_t began = engine_first_epoch(range_state_engine(lane->played), what_if->hunt);
     for (uint32_t number = 0; number < TREASURE_NUMBERS_MAX; number++)
         first_epochs[number] = began;

@@ -107,7 +107,7 @@ void snapshot_reader_init(struct snapshot_reader *reader);
 void snapshot_reader_fini(struct snapshot_reader *reader);
 
 /* Consumes the next chunk, which is untrusted. Can return STATUS_CORRUPT or STATUS_NO_MEMORY. */
-MUST_USE enum status snapshot_take(struct snapshot_reader *reader, const void *chunk, size_t bytes,
-                                   struct snapshot_item *ret_item);
+MUST_USE enum status snapshot_read_chunk(struct snapshot_reader *reader, const void *chunk,
+                                         size_t bytes, struct snapshot_item *ret_item);
 
 #endif

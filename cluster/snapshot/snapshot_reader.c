@@ -82,8 +82,8 @@ static bool end_ok(const struct snapshot_reader *reader, const struct snapshot_i
     return take_u32(&payload) == reader->chunks && reader_done(&payload);
 }
 
-enum status snapshot_take(struct snapshot_reader *reader, const void *chunk, size_t bytes,
-                          struct snapshot_item *ret_item)
+enum status snapshot_read_chunk(struct snapshot_reader *reader, const void *chunk, size_t bytes,
+                                struct snapshot_item *ret_item)
 {
     *ret_item = (struct snapshot_item){0};
     struct snapshot_item_header header;

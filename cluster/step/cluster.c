@@ -102,34 +102,34 @@ static void take_request(struct cluster *cluster, const struct cluster_event *ev
 {
     switch (event->kind) {
     case EVENT_QUERY:
-        query_take(cluster, &event->query);
+        query_handle(cluster, &event->query);
         return;
     case EVENT_CORRECT:
-        corrections_take(cluster, event);
+        corrections_handle(cluster, event);
         return;
     case EVENT_DEFINE:
         rollout_define(cluster, event);
         return;
     case EVENT_LEVEL:
-        level_take_command(cluster, event->level_command);
+        level_handle_command(cluster, event->level_command);
         return;
     case EVENT_MEMBER_STATE:
         member_states_command(cluster, event);
         return;
     case EVENT_SETTINGS:
-        settings_commands_take(cluster, &event->settings_command);
+        settings_commands_handle(cluster, &event->settings_command);
         return;
     case EVENT_PLAYER_COMMAND:
-        player_commands_take(cluster, event);
+        player_commands_handle(cluster, event);
         return;
     case EVENT_HUNT:
-        hunt_commands_take(cluster, &event->hunt_command);
+        hunt_commands_handle(cluster, &event->hunt_command);
         return;
     case EVENT_PULL_SYSTEM:
         system_copy_pull(cluster, event->pull_from);
         return;
     case EVENT_READ_INDEX:
-        read_index_take(cluster, event->round);
+        read_index_handle(cluster, event->round);
         return;
     default:
         UNREACHABLE();
@@ -165,7 +165,7 @@ static enum status take_storage(struct cluster *cluster, const struct cluster_ev
         backup_hold(cluster, event->purge_epoch);
         return STATUS_OK;
     case EVENT_BACKED_UP:
-        backup_taken(cluster, event);
+        backup_record(cluster, event);
         return STATUS_OK;
     default:
         UNREACHABLE();
@@ -224,7 +224,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
         forward_flush(cluster);
         return STATUS_OK;
     case EVENT_ACTIONS:
-        actions_take(cluster, event);
+        actions_handle(cluster, event);
         return STATUS_OK;
     case EVENT_MESSAGE:
         return receive_message(cluster, event);

@@ -89,7 +89,7 @@ static void receive_for_requests(struct cluster *cluster, uint64_t from,
         forward_remarked(cluster, from, &message->remarks);
         break;
     case MESSAGE_QUERY:
-        serving_take(cluster, from, message->query);
+        serving_handle(cluster, from, message->query);
         break;
     case MESSAGE_QUERY_REPLY:
         scatter_answered(cluster, from, message->query_reply);
@@ -154,8 +154,8 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
         break;
     case MESSAGE_SNAPSHOT:
         return receive_chunk(cluster, from, &message->snapshot);
-    case MESSAGE_SNAPSHOT_TAKEN:
-        snapshot_send_acked(cluster, from, &message->snapshot_taken);
+    case MESSAGE_SNAPSHOT_ACK:
+        snapshot_send_acked(cluster, from, &message->snapshot_ack);
         break;
     case MESSAGE_FORWARD:
     case MESSAGE_FORWARD_TOKENS:

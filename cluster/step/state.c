@@ -58,7 +58,7 @@ bool cluster_has_work(const struct cluster *cluster)
 
 struct effect *cluster_send(struct cluster *cluster, uint64_t node, const struct message *message)
 {
-    struct message *sent = arena_take(&cluster->arena, sizeof *sent);
+    struct message *sent = arena_alloc(&cluster->arena, sizeof *sent);
     *sent = *message;
     struct effect *effect = effects_add(cluster->effects, EFFECT_SEND);
     effect->send.node = node;
@@ -71,7 +71,7 @@ void cluster_note(struct cluster *cluster, enum note_level level, const char *fo
     enum { TEXT_BYTES = 512 };
     if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX))
         return; /* log messages must not displace required effects */
-    char *text = arena_take(&cluster->arena, TEXT_BYTES);
+    char *text = arena_alloc(&cluster->arena, TEXT_BYTES);
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text, TEXT_BYTES, format, arguments);
@@ -86,7 +86,7 @@ const char *cluster_group_name(struct cluster *cluster, uint32_t group)
     enum { NAME_BYTES = 24 };
     if (group == GROUP_SYSTEM)
         return "the system group";
-    char *name = arena_take(&cluster->arena, NAME_BYTES);
+    char *name = arena_alloc(&cluster->arena, NAME_BYTES);
     (void)snprintf(name, NAME_BYTES, "range %u", (unsigned)group);
     return name;
 }

@@ -148,7 +148,7 @@ static enum status free_hunt(struct system_state *state, struct hunt *hunt)
     if (hunt->ended_from == 0 || hunt->freed)
         return STATUS_INVALID;
     while (hunt->version_count > 0)
-        graveyard_take(&state->graveyard, hunt->versions[--hunt->version_count].definition);
+        graveyard_add(&state->graveyard, hunt->versions[--hunt->version_count].definition);
     memset(&hunt->names, 0, sizeof hunt->names);
     memset(hunt->first_epochs, 0, sizeof hunt->first_epochs);
     memset(&hunt->delays, 0, sizeof hunt->delays);
@@ -214,6 +214,6 @@ void hunt_command_activated(struct system_state *state, struct hunt *hunt,
              STATUS_INVALID)
         return; /* only a forged snapshot has such an amendment */
     CHECK(definition != NULL);
-    graveyard_take(&state->graveyard, version->definition);
+    graveyard_add(&state->graveyard, version->definition);
     version->definition = definition;
 }

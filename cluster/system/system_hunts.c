@@ -180,7 +180,7 @@ static void forget_version(struct system_state *state, struct hunt *hunt, uint64
 {
     const uint32_t at =
         hunt_versions_evictable(hunt, state->level, epoch_of(stamp, state->settings.epoch_ms));
-    graveyard_take(&state->graveyard, hunt->versions[at].definition);
+    graveyard_add(&state->graveyard, hunt->versions[at].definition);
     hunt->version_count--;
     memmove(&hunt->versions[at], &hunt->versions[at + 1],
             (hunt->version_count - at) * sizeof hunt->versions[0]);
@@ -427,7 +427,7 @@ static struct definition *writable_definition(struct system_state *state,
     if (state->graveyard.open && version->in_snapshot) {
         struct definition *copy = definition_copy(version->definition);
         CHECK(copy != NULL);
-        graveyard_take(&state->graveyard, version->definition);
+        graveyard_add(&state->graveyard, version->definition);
         version->definition = copy;
         version->in_snapshot = false;
     }

@@ -673,8 +673,8 @@ enum status system_restore_item(struct system_restore *restore, const struct sna
     }
 }
 
-struct system_state *system_restore_take(struct system_restore *restore,
-                                         struct group_base *ret_base)
+struct system_state *system_restore_finish(struct system_restore *restore,
+                                           struct group_base *ret_base)
 {
     struct system_state *state = restore->state;
     CHECK(state != NULL);

@@ -56,10 +56,10 @@ void system_restore_expect_copy(struct system_restore *restore);
 /* Returns a member of the state being restored, or NULL if unknown or the head is still unread. */
 const struct member *system_restore_member(const struct system_restore *restore, uint64_t id);
 
-/* Like range_restore_item() and range_restore_take(). */
+/* Like range_restore_item() and range_restore_finish(). */
 MUST_USE enum status system_restore_item(struct system_restore *restore,
                                          const struct snapshot_item *item);
-struct system_state *system_restore_take(struct system_restore *restore,
-                                         struct group_base *ret_base);
+struct system_state *system_restore_finish(struct system_restore *restore,
+                                           struct group_base *ret_base);
 
 #endif

@@ -260,7 +260,7 @@ struct snapshot_message {
 };
 
 /* Acknowledges `chunks` chunks, so that more may be sent. */
-struct snapshot_taken_message {
+struct snapshot_ack_message {
     uint32_t group;
     uint64_t from, to; /* replica numbers; 0 if not a replica */
     uint64_t index;
@@ -343,7 +343,7 @@ enum message_kind {
     MESSAGE_REFUSED = 8,
     MESSAGE_SYSTEM_PULL = 9,
     MESSAGE_SNAPSHOT = 10,
-    MESSAGE_SNAPSHOT_TAKEN = 11,
+    MESSAGE_SNAPSHOT_ACK = 11,
     MESSAGE_GOSSIP = 12,
     MESSAGE_LEVEL = 13,
     MESSAGE_WATERMARK = 14,
@@ -406,7 +406,7 @@ struct message {
         struct range_sizes_message range_sizes;
         struct read_index_message read_index;
         struct snapshot_message snapshot;
-        struct snapshot_taken_message snapshot_taken;
+        struct snapshot_ack_message snapshot_ack;
         struct watermark_message watermark;
         const struct gossip *gossip; /* membership; the data it points to has the same lifetime */
         const struct query_message *query;

@@ -22,7 +22,7 @@ static struct ctl_answer get_with_retries(struct ctl *ctl, const char *target)
 }
 
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
-                                 ctl_take_page *take, void *context)
+                                 ctl_page_fn *take, void *context)
 {
     char target[CTL_TARGET_BYTES], next[2 * CTL_TARGET_BYTES] = "";
     if (!ctl_target(target, pattern, words))
@@ -42,7 +42,7 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
     }
 }
 
-struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_take_page *take,
+struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *take,
                                     void *context)
 {
     struct ctl_answer answer = ctl_read_pages(

@@ -247,7 +247,7 @@ static void take_seat(struct feeds *feeds, struct seat *seat,
 {
     seat->caller = subscription->caller;
     seat->privileged = is_privileged(subscription);
-    seats_take(&feeds->seats, seat);
+    seats_acquire(&feeds->seats, seat);
 }
 
 /* --- New streams */
@@ -298,7 +298,7 @@ static void start_stream(struct feeds *feeds, const struct feed_subscription *su
         http_stream_close(stream);
         return;
     }
-    follower->reader = readers_take(feeds->readers, stream, follower);
+    follower->reader = readers_add(feeds->readers, stream, follower);
     struct bundle *greeting = follower->reader != NULL ? greet(follower) : NULL;
     if (greeting != NULL)
         readers_send(feeds->readers, follower->reader, greeting);

@@ -228,7 +228,7 @@ static void on_news(evutil_socket_t fd, short what, void *context)
     worker_unlock(&readers->worker);
 }
 
-struct feed_reader *readers_take(struct readers *readers, struct http_stream *stream, void *owner)
+struct feed_reader *readers_add(struct readers *readers, struct http_stream *stream, void *owner)
 {
     struct feed_reader *reader = calloc(1, sizeof *reader);
     if (reader == NULL) {

@@ -4,7 +4,7 @@
  * Each reader gets its data in call order. A channel is a list of readers that are sent the same
  * chunks (bundle.h):
  *
- *   readers_take --> readers_send ... --> readers_join --> readers_broadcast
+ *   readers_add --> readers_send ... --> readers_join --> readers_broadcast
  *
  * A slow consumer is disconnected once more than READER_BYTES_MAX would be buffered for it. Data
  * from readers is discarded. All functions are called on the event loop. */
@@ -48,7 +48,7 @@ void readers_free(struct readers *readers);
 
 /* Takes over the connection; `owner` is passed to the callback. If out of memory, closes the
  * connection and returns NULL. */
-struct feed_reader *readers_take(struct readers *readers, struct http_stream *stream, void *owner);
+struct feed_reader *readers_add(struct readers *readers, struct http_stream *stream, void *owner);
 
 /* Sends the bundle to one reader, which later reports READY. The caller keeps its reference. */
 void readers_send(struct readers *readers, struct feed_reader *reader, struct bundle *bundle);

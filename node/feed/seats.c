@@ -2,7 +2,7 @@
 
 #include "cluster/base/check.h"
 
-void seats_take(struct seats *seats, struct seat *seat)
+void seats_acquire(struct seats *seats, struct seat *seat)
 {
     const uint16_t slot = seat->caller.slot;
     CHECK(!seat->taken);

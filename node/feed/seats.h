@@ -33,7 +33,7 @@ struct seats {
 };
 
 /* The seat's other members must be set, and it must not move until it is released. */
-void seats_take(struct seats *seats, struct seat *seat);
+void seats_acquire(struct seats *seats, struct seat *seat);
 /* Idempotent. */
 void seats_release(struct seats *seats, struct seat *seat);
 

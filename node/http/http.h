@@ -320,8 +320,9 @@ typedef void http_inside_fn(void *context, const void *head, size_t head_bytes, 
 /* Copies a complete request and dispatches it to the handler. `answered` is called once, inside the
  * reply, unless the server is closed first. STATUS_INVALID: not a complete request.
  * STATUS_NO_MEMORY. Nothing is called on failure. */
-MUST_USE enum status http_server_take_inside(struct http_server *server, const char *text,
-                                             size_t bytes, http_inside_fn *answered, void *context);
+MUST_USE enum status http_server_handle_inside(struct http_server *server, const char *text,
+                                               size_t bytes, http_inside_fn *answered,
+                                               void *context);
 
 /* Returns true for an internal request, whose authorisation and CORS checks are already done. */
 bool http_request_is_inside(const struct http_request *request);

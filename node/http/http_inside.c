@@ -51,8 +51,8 @@ static struct http_connection *new_connection(struct http_server *server, const 
     return connection;
 }
 
-enum status http_server_take_inside(struct http_server *server, const char *text, size_t bytes,
-                                    http_inside_fn *answered, void *context)
+enum status http_server_handle_inside(struct http_server *server, const char *text, size_t bytes,
+                                      http_inside_fn *answered, void *context)
 {
     CHECK(answered != NULL);
     struct http_connection *connection = new_connection(server, text, bytes);

@@ -271,7 +271,7 @@ static enum status propose_key(struct csv_reading *reading)
         if (!read_row(reading, &trial, reading->fields))
             continue;
         reading->fields->votes = &votes;
-        status = places_take(&trial, reading->fields);
+        status = places_add(&trial, reading->fields);
     }
     places_fini(&trial);
     csv_rows_rewind(&reading->rows, first);
@@ -302,13 +302,13 @@ static enum status read_rows(struct csv_reading *reading)
         }
         /* A station of several rows is complete only when the next one starts. */
         if (!table->stacked || before != NULL)
-            status = places_take(places, table->stacked ? before : row);
+            status = places_add(places, table->stacked ? before : row);
         stacked = 1;
         before = row;
         row = &reading->fields[before == reading->fields];
     }
     if (status == STATUS_OK && table->stacked && before != NULL)
-        status = places_take(places, before);
+        status = places_add(places, before);
     csv_ask_about_keys(table, places);
     if (first > 0)
         csv_ask_about_marks(table, first, false, places);

@@ -140,7 +140,7 @@ static enum status read_one(struct geojson_reading *reading, const struct tree_n
     fields_begin(fields, node->line, &reading->places->ignored);
     fields->position = read_geometry(fields->ignored, geometry);
     if (fields->position.state == POSITION_SHAPE)
-        return places_take(reading->places, fields);
+        return places_add(reading->places, fields);
     if (!check_crs(reading->places, node) ||
         (geometry != node && !check_crs(reading->places, geometry)))
         return STATUS_OK;
@@ -155,7 +155,7 @@ static enum status read_one(struct geojson_reading *reading, const struct tree_n
         fields->position.remark = fault_position_from_link;
     }
     if (fields->position.state != POSITION_ABSENT)
-        return places_take(reading->places, fields);
+        return places_add(reading->places, fields);
     places_skip(reading->places, fields);
     return STATUS_OK;
 }

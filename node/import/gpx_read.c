@@ -62,7 +62,7 @@ static enum status end_waypoint(struct xml_reading *reading)
         (void)quoted(fields->reference, number);
         fields_set(fields, PLACE_FIELD_NAME, title);
     }
-    return places_take(reading->places, fields);
+    return places_add(reading->places, fields);
 }
 
 enum status gpx_end(struct xml_reading *reading, const char *name)

@@ -145,7 +145,7 @@ enum status import_read_position(struct import_places *places, const char *bytes
     }
     if (fields.position.state == POSITION_ABSENT || fields.position.state == POSITION_SHAPE)
         fields.position = position_invalid(fault_invalid_position__pasted());
-    const enum status status = places_take(places, &fields);
+    const enum status status = places_add(places, &fields);
     place_ids_assign(places);
     return status == STATUS_OK ? places_list_imported(places) : status;
 }

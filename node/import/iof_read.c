@@ -149,7 +149,7 @@ static enum status take_control(struct xml_reading *reading)
                       fault_several_scores(use->score, use->other_score));
     if (fields->position.state == POSITION_ABSENT)
         fields->position = position_invalid(fault_not_georeferenced());
-    return places_take(reading->places, fields);
+    return places_add(reading->places, fields);
 }
 
 enum status iof_end(struct xml_reading *reading, const char *name)

@@ -85,7 +85,7 @@ static enum status end_placemark(struct xml_reading *reading)
         reading->fields.position = position_invalid(fault_several_positions());
     else if (reading->fields.position.state == POSITION_ABSENT)
         reading->fields.position = position_invalid(fault_invalid_point());
-    return places_take(reading->places, &reading->fields);
+    return places_add(reading->places, &reading->fields);
 }
 
 /* A relative link in an archive leads to a file that is read anyway. */

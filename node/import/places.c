@@ -349,7 +349,7 @@ enum status places_reject_line(struct import_places *places, uint32_t line, stru
     return list_row(places, &place, false);
 }
 
-enum status places_take(struct import_places *places, struct place_fields *fields)
+enum status places_add(struct import_places *places, struct place_fields *fields)
 {
     if (fields->position.state == POSITION_SHAPE) {
         places->ignored.counts[IGNORED_SHAPE]++;

@@ -112,7 +112,7 @@ static inline const char *places_unless_empty(const char *text)
 void places_fini(struct import_places *places);
 
 /* Converts the fields and adds the place, or records errors. May return STATUS_NO_MEMORY. */
-MUST_USE enum status places_take(struct import_places *places, struct place_fields *fields);
+MUST_USE enum status places_add(struct import_places *places, struct place_fields *fields);
 
 /* Lists a line that has no fields as left out, with this error. May return STATUS_NO_MEMORY. */
 MUST_USE enum status places_reject_line(struct import_places *places, uint32_t line,

@@ -49,7 +49,7 @@ uint32_t peers_queue_drop_before(struct frame_queue *queue, uint64_t before_ms);
  * the queue is empty. */
 size_t peers_queue_first(const struct frame_queue *queue, size_t bytes_max);
 /* Removes the frames that peers_queue_first measured. */
-void peers_queue_take(struct frame_queue *queue, size_t bytes);
+void peers_queue_consume(struct frame_queue *queue, size_t bytes);
 
 /* The sequence numbers received from one node, for rejecting replayed messages. */
 struct sender {
@@ -144,7 +144,7 @@ void peers_log_drop(const struct link *link, enum drop_reason reason, uint64_t c
 /* peers_send.c */
 void peers_send_link(struct peers *peers, struct link *link);
 /* Returns true if the link is up, and to a boot that understands probes. */
-bool peers_takes_probes(const struct link *link);
+bool peers_accepts_probes(const struct link *link);
 /* Gives up the bulk connection, if there is one, and logs and counts that. */
 void peers_replace_bulk(struct peers *peers, struct link *link);
 /* Sends one message although the link is not up: a different node answered at its address. */

@@ -93,7 +93,7 @@ size_t peers_queue_first(const struct frame_queue *queue, size_t bytes_max)
     return bytes;
 }
 
-void peers_queue_take(struct frame_queue *queue, size_t bytes)
+void peers_queue_consume(struct frame_queue *queue, size_t bytes)
 {
     uint32_t n = 0;
     while (n < queue->count && queue->frames[n].end <= bytes)

@@ -51,7 +51,7 @@ static bool send_envelope(struct peers *peers, struct link *link, size_t bytes, 
     link->owes_ms = 0;
     if (bytes == 0)
         return true;
-    peers_queue_take(&link->queue, bytes);
+    peers_queue_consume(&link->queue, bytes);
     link->sent = envelope.number;
     /* Messages sent under another id are not acknowledged. */
     if (link->since_ms == 0 && !link->is_address && peers->speaks_as == peers->settings.node)
@@ -88,7 +88,7 @@ static bool has_bulk_conn(struct peers *peers, const struct link *link)
     return boot != 0 && !link->is_address && sender != NULL && sender->boot == boot;
 }
 
-bool peers_takes_probes(const struct link *link)
+bool peers_accepts_probes(const struct link *link)
 {
     return link->up && link->probed_boot != 0 && link->probed_boot == peer_conn_boot(link->conn);
 }
@@ -124,7 +124,7 @@ static bool send_queued_bulk(struct peers *peers, struct link *link)
     const size_t bytes = peers_queue_first(&link->bulk, PEERS_BULK_BYTES);
     if (!send_on_bulk_conn(peers, link, NUMBER_BULK, link->bulk.data, bytes))
         return false;
-    peers_queue_take(&link->bulk, bytes);
+    peers_queue_consume(&link->bulk, bytes);
     return true;
 }
 
@@ -146,7 +146,7 @@ static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t n
         const enum bulk_state state = bulk_state(link->apart);
         const uint32_t stall_ms = timeouts_extend(&peers->timeouts, BULK_STALL_MS, BULK_TRIPS);
         if (state == BULK_IDLE ||
-            (state == BULK_BUSY && (peers_takes_probes(link) || passed_ms < stall_ms)))
+            (state == BULK_BUSY && (peers_accepts_probes(link) || passed_ms < stall_ms)))
             return state == BULK_IDLE;
         peers_replace_bulk(peers, link);
     }
@@ -160,13 +160,13 @@ static bool is_bulk_conn_idle(struct peers *peers, struct link *link, uint64_t n
 
 static bool has_bulk_to_send(const struct link *link)
 {
-    return link->bulk.count > 0 || (link->probe_due && peers_takes_probes(link));
+    return link->bulk.count > 0 || (link->probe_due && peers_accepts_probes(link));
 }
 
 static void send_bulk(struct peers *peers, struct link *link, uint64_t now_ms)
 {
     while (has_bulk_to_send(link) && is_bulk_conn_idle(peers, link, now_ms)) {
-        const bool probes = peers_takes_probes(link) && (link->probe_due || !link->probed);
+        const bool probes = peers_accepts_probes(link) && (link->probe_due || !link->probed);
         if (!(probes ? send_probe : send_queued_bulk)(peers, link))
             return;
         link->bulk_conn_ms = now_ms;
@@ -190,7 +190,7 @@ static bool add_bulk(struct link *link, uint64_t now_ms)
     if (link->queue.used + bytes > ENVELOPE_BODY_MAX ||
         !peers_queue_add(&link->queue, link->bulk.data, bytes, now_ms))
         return false;
-    peers_queue_take(&link->bulk, bytes);
+    peers_queue_consume(&link->bulk, bytes);
     return true;
 }
 
@@ -225,7 +225,7 @@ static bool talks_to_itself(const struct peers *peers, const struct link *link)
 void peers_send_link(struct peers *peers, struct link *link)
 {
     if (talks_to_itself(peers, link)) {
-        peers_queue_take(&link->queue, link->queue.used);
+        peers_queue_consume(&link->queue, link->queue.used);
         return;
     }
     const uint64_t now_ms = peers_now_ms();

@@ -162,7 +162,7 @@ static void replace(struct peers *peers, struct link *link, uint64_t now_ms)
     peers->measures.replaced++;
     if (peer_conn_node(link->conn) == 0) /* possibly a different, unidentified node */
         (void)where_missed(&link->where, ETIMEDOUT);
-    if (peers_takes_probes(link))
+    if (peers_accepts_probes(link))
         hang_up_main(link);
     else
         peers_hang_up(link);

@@ -83,7 +83,7 @@ void rpc_client_on_response(struct rpc *rpc, struct rpc_node *node,
         rpc->passed_by++;
         return;
     }
-    switch (incoming_take(rpc, &pending->answer, frame)) {
+    switch (incoming_receive(rpc, &pending->answer, frame)) {
     case INCOMING_IGNORED:
         rpc->passed_by++;
         return;

@@ -61,8 +61,8 @@ enum incoming_step {
     INCOMING_MORE,
     INCOMING_WHOLE,
 };
-enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct payload_frame *frame);
+enum incoming_step incoming_receive(struct rpc *rpc, struct incoming *incoming,
+                                    const struct payload_frame *frame);
 void incoming_fini(struct rpc *rpc, struct incoming *incoming);
 
 /* --- Nodes ------------------------------------------------------------------------------------ */

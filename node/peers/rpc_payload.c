@@ -127,8 +127,8 @@ static bool fits(const struct incoming *incoming, const struct payload_frame *fr
     return frame->bytes == incoming->bytes && !here && frame->index < incoming->taken + RPC_WINDOW;
 }
 
-enum incoming_step incoming_take(struct rpc *rpc, struct incoming *incoming,
-                                 const struct payload_frame *frame)
+enum incoming_step incoming_receive(struct rpc *rpc, struct incoming *incoming,
+                                    const struct payload_frame *frame)
 {
     if (incoming->bytes == 0)
         incoming->bytes = frame->bytes;

@@ -73,7 +73,7 @@ static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_
 static void take_frame(struct rpc *rpc, struct rpc_request *request,
                        const struct payload_frame *frame)
 {
-    switch (incoming_take(rpc, &request->call, frame)) {
+    switch (incoming_receive(rpc, &request->call, frame)) {
     case INCOMING_IGNORED:
         rpc->passed_by++;
         return;

@@ -207,7 +207,7 @@ static bool take_event(struct relay_feed *feed, struct sse_bytes data, struct re
     /* Fail before the cursor advances, so that the event is fetched again from another node. */
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         return false;
-    if (status == STATUS_OK && place_take(place, &event))
+    if (status == STATUS_OK && position_advance(place, &event))
         batch_add(batch, &event);
     feed->announced = status == STATUS_NOT_FOUND && data.bytes > 0 &&
                       feed->settings->announces_runs &&

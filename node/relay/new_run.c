@@ -29,7 +29,7 @@ static bool announce(struct relay_batch *batch, struct relay_position *place, ui
     char text[256];
     struct relay_event event = {
         .type = "new_run", .hlc = first_hlc - 1, .time_ms = hlc_us(first_hlc) / 1000, .text = text};
-    if (!is_due(place, event.hlc) || !place_take(place, &event))
+    if (!is_due(place, event.hlc) || !position_advance(place, &event))
         return false;
     (void)snprintf(event.id, sizeof event.id, "0-%" PRIu64, event.hlc);
     event.bytes =

@@ -47,7 +47,7 @@ void place_set_cursor(struct relay_position *place, const char *cursor)
     (void)snprintf(place->cursor, sizeof place->cursor, "%s", cursor);
 }
 
-bool place_take(struct relay_position *place, const struct relay_event *event)
+bool position_advance(struct relay_position *place, const struct relay_event *event)
 {
     if (event->hlc <= place->last[event->range])
         return false;

@@ -32,6 +32,6 @@ void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batc
 void place_set_cursor(struct relay_position *place, const char *cursor);
 
 /* Records an event. Returns false if it is a duplicate. */
-bool place_take(struct relay_position *place, const struct relay_event *event);
+bool position_advance(struct relay_position *place, const struct relay_event *event);
 
 #endif

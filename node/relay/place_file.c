@@ -188,12 +188,12 @@ static bool pass_sealed(FILE *dead)
 }
 
 /* Offers each dead letter, and copies those that are not taken to `left`. */
-static bool offer(FILE *dead, int left, place_file_take *take, void *context)
+static bool offer(FILE *dead, int left, position_file_deliver_fn *take, void *context)
 {
     char *line = NULL, *copy = NULL, *body;
     size_t capacity = 0;
     bool written = true;
-    enum place_file_taken taken = PLACE_FILE_LEFT;
+    enum position_file_delivery taken = PLACE_FILE_LEFT;
     while (written && getline(&line, &capacity, dead) >= 0) {
         char id[EVENT_ID_BYTES];
         free(copy);
@@ -201,7 +201,7 @@ static bool offer(FILE *dead, int left, place_file_take *take, void *context)
         written = copy != NULL;
         if (written && taken != PLACE_FILE_LEFT_ALL)
             taken = read_dead(line, id, &body) ? take(context, id, body) : PLACE_FILE_LEFT;
-        if (written && taken != PLACE_FILE_TAKEN)
+        if (written && taken != POSITION_FILE_DELIVERED)
             written = write_whole(left, copy);
     }
     free(line);
@@ -210,7 +210,8 @@ static bool offer(FILE *dead, int left, place_file_take *take, void *context)
 }
 
 /* The old file stays locked, for any process that has already opened it. */
-enum status place_file_redeliver(struct place_file *file, place_file_take *take, void *context)
+enum status place_file_redeliver(struct place_file *file, position_file_deliver_fn *take,
+                                 void *context)
 {
     char next[PATH_MAX + 8];
     (void)snprintf(next, sizeof next, "%s.new", file->dead_path);

@@ -42,13 +42,14 @@ MUST_USE enum status place_file_seal(const struct place_file *file, const char *
 
 /* Offers the dead letters for redelivery, oldest first, and removes those that are taken. Returns
  * STATUS_IO with errno set. */
-enum place_file_taken {
-    PLACE_FILE_TAKEN,
+enum position_file_delivery {
+    POSITION_FILE_DELIVERED,
     PLACE_FILE_LEFT,
     PLACE_FILE_LEFT_ALL, /* keep this one and all later ones, without offering them */
 };
-typedef enum place_file_taken place_file_take(void *context, const char *id, char *body);
-MUST_USE enum status place_file_redeliver(struct place_file *file, place_file_take *take,
+typedef enum position_file_delivery position_file_deliver_fn(void *context, const char *id,
+                                                             char *body);
+MUST_USE enum status place_file_redeliver(struct place_file *file, position_file_deliver_fn *take,
                                           void *context);
 
 #endif

@@ -279,7 +279,7 @@ static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
 
 /* Redelivers a dead letter, with one attempt only: the operator is watching the result. Live events
  * wait meanwhile, so a receiver that hangs ends the redelivery. */
-static enum place_file_taken send_again(void *context, const char *id, char *body)
+static enum position_file_delivery send_again(void *context, const char *id, char *body)
 {
     const struct webhook *webhook = context;
     struct webhook_call call = {.body = body};
@@ -297,7 +297,7 @@ static enum place_file_taken send_again(void *context, const char *id, char *bod
                     : "redelivery failed: the event stays in the dead-letter file",
               LOG_FIELDS(log_text("event", id), log_text("why", why)));
     if (taken)
-        return PLACE_FILE_TAKEN;
+        return POSITION_FILE_DELIVERED;
     if (clock_monotonic_ms() < hangs_ms)
         return PLACE_FILE_LEFT;
     log_write(LOG_LEVEL_ERROR,

@@ -17,7 +17,7 @@ struct taking {
 static enum status take_info(struct taking *taking, const uint8_t *data, uint32_t bytes)
 {
     struct snapshot_item item;
-    const enum status status = snapshot_take(&taking->reader, data, bytes, &item);
+    const enum status status = snapshot_read_chunk(&taking->reader, data, bytes, &item);
     if (status != STATUS_OK || !item.whole)
         return status;
     taking->done = snapshot_info_read(taking->info, &item);
@@ -28,7 +28,7 @@ static enum status take_info(struct taking *taking, const uint8_t *data, uint32_
 static enum status take_chunk(struct taking *taking, const uint8_t *data, uint32_t bytes)
 {
     if (taking->state != NULL)
-        return state_reader_take(taking->state, data, bytes, &taking->done);
+        return state_reader_feed(taking->state, data, bytes, &taking->done);
     const enum status status = take_info(taking, data, bytes);
     return status == STATUS_OK && taking->done ? STATUS_TRUNCATED : status;
 }

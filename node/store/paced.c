@@ -21,7 +21,7 @@ enum status paced_write_out(struct paced *paced, uint64_t written)
     while (status == STATUS_OK && paced->paid < written) {
         const uint64_t end = paced->started + WRITE_BUDGET_PORTION_BYTES;
         const uint64_t through = written < end ? written : end;
-        write_budget_take(paced->budget, through - paced->paid, false);
+        write_budget_acquire(paced->budget, through - paced->paid, false);
         paced->paid = through;
         if (through < end)
             break; /* the rest waits for more, or for the final fsync */

@@ -50,7 +50,7 @@ class paced_table final : public rocksdb::FSWritableFileOwnerWrapper
         const auto priority = GetIOPriority();
         const bool urgent = priority == rocksdb::Env::IO_HIGH || priority == rocksdb::Env::IO_USER;
         for (; status.ok() && written - started >= portion; started += portion) {
-            write_budget_take(budget, portion, urgent);
+            write_budget_acquire(budget, portion, urgent);
             status = target()->RangeSync(started, portion, options, debug);
         }
         return status;

@@ -110,7 +110,7 @@ static uint64_t book(struct write_budget *budget, uint64_t bytes, bool urgent, u
     return due_us;
 }
 
-void write_budget_take(struct write_budget *budget, uint64_t bytes, bool urgent)
+void write_budget_acquire(struct write_budget *budget, uint64_t bytes, bool urgent)
 {
     if (budget == NULL)
         return;

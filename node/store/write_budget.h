@@ -32,7 +32,7 @@ void write_budget_enforce(struct write_budget *budget, bool enforce);
 
 /* Blocks until `bytes` may be written. Urgent bytes are a flush's, without which the log would
  * stall: they use the budget first. */
-void write_budget_take(struct write_budget *budget, uint64_t bytes, bool urgent);
+void write_budget_acquire(struct write_budget *budget, uint64_t bytes, bool urgent);
 
 /* A completed write of the log. */
 struct log_written {

@@ -57,7 +57,7 @@ void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report)
     announce(inbox);
 }
 
-bool inbox_take(struct inbox *inbox, struct inbox_updates *ret_news)
+bool inbox_drain(struct inbox *inbox, struct inbox_updates *ret_news)
 {
     eventfd_t count;
     (void)eventfd_read(inbox->wake, &count);

@@ -36,6 +36,6 @@ void inbox_written(struct inbox *inbox, uint64_t write_seq, enum status status);
 void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report);
 
 /* Takes the pending updates; returns false if there are none. Event-loop thread only. */
-bool inbox_take(struct inbox *inbox, struct inbox_updates *ret_news);
+bool inbox_drain(struct inbox *inbox, struct inbox_updates *ret_news);
 
 #endif

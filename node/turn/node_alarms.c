@@ -267,7 +267,7 @@ void node_monitor(struct node *node)
     if (!node->running || cluster_settings(node->cluster) == NULL)
         return;
     struct survey survey;
-    survey_take(&survey, node->cluster, time_us / 1000);
+    survey_collect(&survey, node->cluster, time_us / 1000);
     if (survey.apart == NULL)
         history_add(&node->history, &survey, verdict_is_down(&alarms));
 }

@@ -278,7 +278,7 @@ void node_snapshots_effect(struct node *node, const struct effect *effect);
 snapshot_report_fn node_snapshots_report;
 
 /* Processes the snapshot thread's reports. A disk error ends the process. */
-void node_snapshots_take(struct node *node, const struct inbox_updates *news);
+void node_snapshots_handle(struct node *node, const struct inbox_updates *news);
 
 /* Returns the next event that results from those reports; false if there is none. */
 bool node_snapshots_event(struct node *node, struct cluster_event *ret_event);

@@ -65,7 +65,7 @@ static bool route(struct node *node, uint64_t to, bool bulk, const struct writer
     };
     const size_t capacity = PEER_RELAYED_HEAD + frame->used;
     struct writer writer;
-    writer_init(&writer, arena_take(&node->outgoing, capacity), capacity);
+    writer_init(&writer, arena_alloc(&node->outgoing, capacity), capacity);
     peer_relayed_write(&relayed, &writer);
     return enqueue(node, detour.via, bulk, writer.data, writer.used);
 }
@@ -78,7 +78,7 @@ void node_peers_send(struct node *node, const struct effect *effect)
         drop_oversized(node, effect, capacity);
         return;
     }
-    uint8_t *frame = arena_take(&node->outgoing, capacity);
+    uint8_t *frame = arena_alloc(&node->outgoing, capacity);
     struct writer writer;
     writer_init(&writer, frame, capacity);
     peer_message_write(message, &writer);
@@ -98,7 +98,7 @@ bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *fr
     CHECK(frame->bytes <= NODE_FRAME_BYTES);
     const size_t capacity = PEER_FRAME_HEAD + frame->bytes;
     struct writer writer;
-    writer_init(&writer, arena_take(&node->outgoing, capacity), capacity);
+    writer_init(&writer, arena_alloc(&node->outgoing, capacity), capacity);
     peer_frame_write(frame, &writer);
     const bool sent = route(node, to, true, &writer);
     arena_reset(&node->outgoing, PEER_ARENA_KEPT);

@@ -218,7 +218,7 @@ static void take_stored(struct node *node, const struct snapshot_report *report)
     node->held.stored_due = true;
 }
 
-void node_snapshots_take(struct node *node, const struct inbox_updates *news)
+void node_snapshots_handle(struct node *node, const struct inbox_updates *news)
 {
     if (news->written_any && snapshots_is_current(node->snapshots, &news->written)) {
         node->held.written = news->written;

@@ -488,7 +488,7 @@ void turn_run(struct node *node)
 void turn_drain_inbox(struct node *node)
 {
     struct inbox_updates news;
-    if (!inbox_take(&node->inbox, &news))
+    if (!inbox_drain(&node->inbox, &news))
         return;
     if (news.status != STATUS_OK)
         die_of_refused_write(node, news.status);
@@ -500,7 +500,7 @@ void turn_drain_inbox(struct node *node)
         histogram_add(&node->metrics.sync, sync_us, 1);
         node_snapshots_durable(node);
     }
-    node_snapshots_take(node, &news);
+    node_snapshots_handle(node, &news);
     node->flush_due = true;
     if (node->unsubmitted != 0)
         submit(node);

@@ -107,7 +107,7 @@ void survey_broken_links(struct broken_links *ret_links, const struct cluster *c
     survey_list_links(ret_links, members, cluster_members(cluster, members), rows);
 }
 
-void survey_take(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms)
+void survey_collect(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms)
 {
     const struct settings *settings = cluster_settings(cluster);
     struct cluster_health health;

@@ -38,7 +38,7 @@ struct survey {
 };
 
 /* Needs the cluster's settings. Call it on the event-loop thread, between steps. */
-void survey_take(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms);
+void survey_collect(struct survey *ret_survey, const struct cluster *cluster, uint64_t time_ms);
 
 /* Reports name this many broken links, and count the rest. */
 #define BROKEN_LINKS_LISTED 16

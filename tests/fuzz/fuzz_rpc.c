@@ -103,7 +103,7 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
     (void)rpc_response_index(answer, bytes);
     play.answer = answer;
     play.answer_bytes = bytes;
-    CHECK(http_server_take_inside(server, reading, sizeof reading - 1, count_answer, NULL) ==
+    CHECK(http_server_handle_inside(server, reading, sizeof reading - 1, count_answer, NULL) ==
           STATUS_OK);
     play.answer = NULL;
     CHECK(play.answered == before + 1);
@@ -132,7 +132,7 @@ static void answer_all(void)
     while (asked != NULL) {
         CHECK(text[bytes] == '\0');
         (void)rpc_wants_index(text, bytes);
-        if (http_server_take_inside(server, text, bytes, answer_peer, asked) != STATUS_OK)
+        if (http_server_handle_inside(server, text, bytes, answer_peer, asked) != STATUS_OK)
             rpc_reject(asked);
         asked = rpc_next_request(play.rpc, &text, &bytes);
     }

@@ -35,7 +35,7 @@ static void apply(struct range_state *state, uint64_t index, struct record *reco
     arena_init(&arena);
     record->stamp = hlc_add(range_state_last_hlc(state), 1);
     const size_t bytes = record_bytes(record);
-    uint8_t *data = arena_take(&arena, bytes);
+    uint8_t *data = arena_alloc(&arena, bytes);
     CHECK(record_encode(record, data, bytes) == STATUS_OK);
     const struct log_entry entry = {
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
@@ -247,7 +247,7 @@ static void write_items(struct range_state *state, const struct settings *settin
     uint32_t bytes;
     while ((bytes = snapshot_next(writer, chunk)) > 0) {
         struct snapshot_item item;
-        CHECK(snapshot_take(&reader, chunk, bytes, &item) == STATUS_OK);
+        CHECK(snapshot_read_chunk(&reader, chunk, bytes, &item) == STATUS_OK);
         if (!item.whole)
             continue;
         CHECK(items->count < ITEMS_MAX);
@@ -275,7 +275,7 @@ static struct range_state *read_items(const struct items *items, struct settings
         status = range_restore_item(restore, &items->list[i]);
     struct group_base base;
     struct range_state *state =
-        status == STATUS_OK ? range_restore_take(restore, ret_settings, &base) : NULL;
+        status == STATUS_OK ? range_restore_finish(restore, ret_settings, &base) : NULL;
     range_restore_free(restore);
     if (state != NULL) {
         CHECK(tells);
@@ -350,7 +350,7 @@ static void read_chunks(struct fuzz_input *input)
         size_t bytes;
         uint8_t *chunk = fuzz_bytes(input, fuzz_u16(input), &bytes);
         struct snapshot_item item;
-        status = snapshot_take(&reader, chunk, bytes, &item);
+        status = snapshot_read_chunk(&reader, chunk, bytes, &item);
         free(chunk);
     }
     snapshot_reader_fini(&reader);

@@ -90,7 +90,7 @@ static void write_items(struct system_state *state, bool as_copy, struct system_
     for (uint32_t bytes; (bytes = snapshot_next(writer, chunk)) > 0; items->count++) {
         struct snapshot_item *item = &items->list[items->count];
         CHECK(items->count < ITEMS_MAX);
-        CHECK(snapshot_take(&reader, chunk, bytes, item) == STATUS_OK && item->whole);
+        CHECK(snapshot_read_chunk(&reader, chunk, bytes, item) == STATUS_OK && item->whole);
         items->bytes[items->count] =
             fuzz_bytes(&(struct fuzz_input){item->data, item->size}, item->size, &item->size);
         item->data = items->bytes[items->count];
@@ -113,7 +113,7 @@ static struct system_state *read_items(const struct system_items *items, bool as
         for (uint32_t time = 0; time < items->times[i] && status == STATUS_OK; time++)
             status = system_restore_item(restore, &items->list[i]);
     }
-    struct system_state *state = status == STATUS_OK ? system_restore_take(restore, &base) : NULL;
+    struct system_state *state = status == STATUS_OK ? system_restore_finish(restore, &base) : NULL;
     system_restore_free(restore);
     return state;
 }

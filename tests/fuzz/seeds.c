@@ -602,7 +602,7 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_RANGE_SIZES},
         {.kind = MESSAGE_RANGE_SIZES, .range_sizes = {.list = sizes, .count = 2}},
         {.kind = MESSAGE_SNAPSHOT, .snapshot = {.group = 1, .data = some, .bytes = 10}},
-        {.kind = MESSAGE_SNAPSHOT_TAKEN, .snapshot_taken = {.group = 1, .chunks = 2}},
+        {.kind = MESSAGE_SNAPSHOT_ACK, .snapshot_ack = {.group = 1, .chunks = 2}},
         {.kind = MESSAGE_WATERMARK,
          .watermark = {.kind = WATERMARK_REQUEST, .node = 1, .boot = 2, .address = "tcp://a:1"}},
     };

@@ -98,7 +98,7 @@ static enum status count_chunk(void *context, uint32_t chunk, bool last, const u
     struct snapshot_item item;
     if (chunk == 0)
         snapshot_reader_init(&census->snapshot);
-    assert_int_equal(snapshot_take(&census->snapshot, data, bytes, &item), STATUS_OK);
+    assert_int_equal(snapshot_read_chunk(&census->snapshot, data, bytes, &item), STATUS_OK);
     if (item.whole) {
         assert_int_equal(item.level, sample.level);
         census->sections[item.section] = true;

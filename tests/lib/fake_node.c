@@ -262,7 +262,7 @@ static void handle_protobuf(struct fake *fake, struct http_request *request)
     assert_int_equal(actions_read(&actions, &read, 0, PLANE_FLAT, &fault), STATUS_OK);
     json_t *claims = claims_of(&actions);
     json_t *judged = json_array();
-    struct result *results = arena_take(&arena, actions.count * sizeof *results);
+    struct result *results = arena_alloc(&arena, actions.count * sizeof *results);
     for (uint32_t i = 0; i < actions.count; i++) {
         json_t *result = judge(fake, json_array_get(claims, i));
         results[i] = (struct result){

@@ -87,13 +87,13 @@ struct range_state *range_fixture_restored(struct range_fixture *fixture, uint32
     enum status status = range_snapshot_begin(fixture->state, &settings, &base, &writer);
     for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
         struct snapshot_item item;
-        status = snapshot_take(&reader, chunk, bytes, &item);
+        status = snapshot_read_chunk(&reader, chunk, bytes, &item);
         if (status == STATUS_OK && item.whole)
             status = range_restore_item(restore, &item);
     }
     CHECK(status == STATUS_OK);
     range_snapshot_end(fixture->state, writer);
-    struct range_state *state = range_restore_take(restore, &settings, &base);
+    struct range_state *state = range_restore_finish(restore, &settings, &base);
     snapshot_reader_fini(&reader);
     range_restore_free(restore);
     return state;

@@ -232,8 +232,8 @@ static uint32_t pull_boards(struct cluster *cluster)
     uint64_t oldest, newest;
     if (!epochs_due(cluster, &oldest, &newest))
         return 0;
-    bool *seen = arena_take(&cluster->arena, RANGES_MAX * sizeof *seen);
-    uint32_t *missing = arena_take(&cluster->arena, RANGES_MAX * sizeof *missing);
+    bool *seen = arena_alloc(&cluster->arena, RANGES_MAX * sizeof *seen);
+    uint32_t *missing = arena_alloc(&cluster->arena, RANGES_MAX * sizeof *missing);
     memset(seen, 0, RANGES_MAX * sizeof *seen);
     uint32_t asked = 0;
     for (uint64_t epoch = newest + 1; epoch-- > oldest;) {

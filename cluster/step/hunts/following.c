@@ -61,7 +61,7 @@ static const struct hunt_version *next_version(const struct cluster *cluster,
         if (hunt_active_in(hunt, from > present ? from : present) != version &&
             !can_amend(local, hunt, version))
             continue;
-        return range_state_takes_version(local->state, hunt->number, from) &&
+        return range_state_accepts_version(local->state, hunt->number, from) &&
                        !awaits_namesake(cluster, local, hunt)
                    ? version
                    : NULL;

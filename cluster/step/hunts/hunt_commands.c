@@ -62,7 +62,7 @@ static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_com
 {
     struct writer writer;
     *ret_bytes = FILE_INFO_BYTES + (size_t)command->file.bytes;
-    uint8_t *body = arena_take(&cluster->arena, *ret_bytes);
+    uint8_t *body = arena_alloc(&cluster->arena, *ret_bytes);
     writer_init(&writer, body, *ret_bytes);
     file_info_encode(&command->file, &writer);
     put_bytes(&writer, command->content, command->file.bytes);
@@ -74,7 +74,7 @@ static const uint8_t *encode_organiser(struct cluster *cluster, struct organiser
                                        size_t *ret_bytes)
 {
     struct writer writer;
-    uint8_t *body = arena_take(&cluster->arena, ORGANISER_BYTES_MAX);
+    uint8_t *body = arena_alloc(&cluster->arena, ORGANISER_BYTES_MAX);
     writer_init(&writer, body, ORGANISER_BYTES_MAX);
     if (cluster_level(cluster) < LEVEL_PHOTOS)
         organiser.photos_mib = 0;
@@ -194,7 +194,7 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
         (void)rollout_propose_for(cluster, caller, &record);
 }
 
-void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command)
+void hunt_commands_handle(struct cluster *cluster, const struct hunt_command *command)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     if (cluster_level(cluster) < level_needed(command->kind) ||

@@ -7,7 +7,7 @@
 struct cluster;
 struct hunt_command;
 
-void hunt_commands_take(struct cluster *cluster, const struct hunt_command *command);
+void hunt_commands_handle(struct cluster *cluster, const struct hunt_command *command);
 /* On the system group's leader, proposes FREE so that a deleted hunt's number can be reused. */
 void hunt_commands_tick(struct cluster *cluster);
 

@@ -132,7 +132,7 @@ static bool list_missing(struct cluster *cluster, const struct system_request *r
                          struct effect *what)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
-    uint32_t *missing = arena_take(&cluster->arena, ranges * sizeof *missing);
+    uint32_t *missing = arena_alloc(&cluster->arena, ranges * sizeof *missing);
     what->defined.missing = missing;
     what->defined.missing_count = 0;
     for (uint32_t range = 0; range < ranges; range++) {
@@ -171,7 +171,7 @@ static uint64_t propose_definition(struct cluster *cluster, struct system_caller
         rollout_refuse(cluster, caller.request_id, STATUS_TOO_LARGE);
         return 0;
     }
-    uint8_t *body = arena_take(&cluster->arena, record.body_bytes);
+    uint8_t *body = arena_alloc(&cluster->arena, record.body_bytes);
     struct writer writer;
     writer_init(&writer, body, record.body_bytes);
     definition_encode(definition, &writer);
@@ -258,7 +258,7 @@ static void poll_read(struct cluster *cluster, struct system_request *request)
 {
     const enum system_read_state state = cluster_system_read(cluster, &request->read);
     if (state == SYSTEM_READ_PENDING) {
-        read_index_take(cluster, request->read.round);
+        read_index_handle(cluster, request->read.round);
     } else if (state == SYSTEM_READ_CONFIRMED && request->kind == RECORD_PAUSE) {
         request->reads = false;
         request->applied = true;

@@ -199,7 +199,7 @@ static void list_awarded(struct cluster *cluster, const struct engine *engine,
                          struct settle_input *input)
 {
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
-    struct engine_awarded *list = arena_take(&cluster->arena, (count + 1) * sizeof *list);
+    struct engine_awarded *list = arena_alloc(&cluster->arena, (count + 1) * sizeof *list);
     (void)engine_awarded_list(engine, list, count);
     input->awarded = list;
     input->awarded_count = count;

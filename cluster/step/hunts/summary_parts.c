@@ -26,7 +26,7 @@ struct summary_transfer {
 static const uint8_t *encode(struct cluster *cluster, const struct summary_offer *offer,
                              size_t offset, size_t bytes)
 {
-    uint8_t *data = arena_take(&cluster->arena, bytes);
+    uint8_t *data = arena_alloc(&cluster->arena, bytes);
     summary_encode(offer->summary, offer->base, offset, data, bytes);
     return data;
 }

@@ -109,7 +109,7 @@ static void log_stalled(struct cluster *cluster)
 static void judge_clock(struct cluster *cluster)
 {
     struct clocks *clocks = &cluster->clocks;
-    struct skew_sample *samples = arena_take(&cluster->arena, MEMBERS_MAX * sizeof *samples);
+    struct skew_sample *samples = arena_alloc(&cluster->arena, MEMBERS_MAX * sizeof *samples);
     const struct skew_view view = {
         .samples = samples,
         .count = members_clocks(cluster->membership.members, &cluster->now, samples),

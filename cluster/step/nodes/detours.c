@@ -186,7 +186,7 @@ static void update_unlinked(struct cluster *cluster, struct node_link *link, uin
 
 static struct reach_message describe(struct cluster *cluster)
 {
-    struct reach_entry *list = arena_take(&cluster->arena, NODES_MAX * sizeof *list);
+    struct reach_entry *list = arena_alloc(&cluster->arena, NODES_MAX * sizeof *list);
     uint32_t count = 0;
     for (uint32_t i = 0; i < cluster->links.count && count < NODES_MAX; i++) {
         const struct node_link *link = &cluster->links.list[i];

@@ -52,7 +52,7 @@ static void send_member(struct cluster *cluster, uint64_t node, const struct mem
                         bool needs_copy)
 {
     level_advertise_member(cluster, node, member);
-    uint8_t *body = arena_take(&cluster->arena, BODY_BYTES_MAX + 1);
+    uint8_t *body = arena_alloc(&cluster->arena, BODY_BYTES_MAX + 1);
     uint32_t bytes = write_member(cluster, member, body);
     if (!needs_copy && cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES)
         body[bytes++] = 1;

@@ -131,7 +131,7 @@ static void send(struct cluster *cluster, uint64_t to, const struct level_messag
 {
     if (known_here(cluster) == LEVEL_FIRST)
         return;
-    struct level_command *command = arena_take(&cluster->arena, sizeof *command);
+    struct level_command *command = arena_alloc(&cluster->arena, sizeof *command);
     *command = cluster->levels.command;
     struct message message = {.kind = MESSAGE_LEVEL, .level = *level};
     message.level.command = command;
@@ -613,7 +613,7 @@ static void continue_raising(struct cluster *cluster)
         return;
     struct level_command command = levels->command;
     command.level = next;
-    level_take_command(cluster, &command);
+    level_handle_command(cluster, &command);
 }
 
 void level_tick(struct cluster *cluster)
@@ -628,7 +628,7 @@ void level_tick(struct cluster *cluster)
     advertise_to_all(cluster);
 }
 
-void level_take_command(struct cluster *cluster, const struct level_command *command)
+void level_handle_command(struct cluster *cluster, const struct level_command *command)
 {
     struct level_command newest = *command;
     const uint64_t now = hlc_now(&cluster->hlc, cluster->now.physical_us);

@@ -67,7 +67,7 @@ void level_begin(struct cluster *cluster);
 void level_tick(struct cluster *cluster);
 void level_link(struct cluster *cluster, const struct cluster_event *event);
 void level_received(struct cluster *cluster, const struct cluster_event *event);
-void level_take_command(struct cluster *cluster, const struct level_command *command);
+void level_handle_command(struct cluster *cluster, const struct level_command *command);
 
 /* Records that this boot of a node was seen. Returns the entry of its newest boot. */
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);

@@ -63,7 +63,7 @@ void links_dial(struct cluster *cluster, uint64_t node, const char *address)
 {
     find_or_add(cluster, node)->needed_ms = cluster_now_ms(cluster);
     const size_t bytes = strlen(address) + 1;
-    char *copy = arena_take(&cluster->arena, bytes);
+    char *copy = arena_alloc(&cluster->arena, bytes);
     memcpy(copy, address, bytes);
     struct effect *effect = effects_add(cluster->effects, EFFECT_DIAL);
     effect->dial.node = node;

@@ -61,7 +61,7 @@ void membership_free(struct cluster *cluster)
 
 static void *copy(struct cluster *cluster, const void *from, size_t bytes)
 {
-    void *to = arena_take(&cluster->arena, bytes);
+    void *to = arena_alloc(&cluster->arena, bytes);
     memcpy(to, from, bytes);
     return to;
 }
@@ -259,7 +259,7 @@ void membership_list(struct cluster *cluster)
     const uint32_t count = system_state_members(cluster->system);
     if (count == 0)
         return;
-    struct members_listed *list = arena_take(&cluster->arena, count * sizeof *list);
+    struct members_listed *list = arena_alloc(&cluster->arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {
         const struct member *member = system_state_member(cluster->system, i);
         list[i] = (struct members_listed){.id = member->id, .details = {.name = member->name}};

@@ -79,7 +79,7 @@ void read_index_tick(struct cluster *cluster)
     }
 }
 
-void read_index_take(struct cluster *cluster, uint64_t round)
+void read_index_handle(struct cluster *cluster, uint64_t round)
 {
     if (round > cluster->read_index.wanted)
         cluster->read_index.wanted = round;

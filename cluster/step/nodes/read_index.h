@@ -30,7 +30,7 @@ struct read_index {
 };
 
 /* Handles EVENT_READ_INDEX. */
-void read_index_take(struct cluster *cluster, uint64_t round);
+void read_index_handle(struct cluster *cluster, uint64_t round);
 void read_index_tick(struct cluster *cluster);
 
 /* Handles MESSAGE_READ_INDEX and its echo. */

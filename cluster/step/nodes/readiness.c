@@ -176,7 +176,7 @@ static bool reaches_any_range(const struct cluster *cluster)
     return false;
 }
 
-bool cluster_takes_traffic(const struct cluster *cluster, const char **ret_reason)
+bool cluster_accepts_traffic(const struct cluster *cluster, const char **ret_reason)
 {
     if (!cluster->readiness.was_ready)
         return cluster_ready(cluster, ret_reason);

@@ -1,7 +1,7 @@
 /* cluster/step/nodes/readiness.h -- The readiness checks; cluster.h declares them.
  *
- * cluster_takes_traffic() overlooks groups without a quorum. Rolling updates and disruption budgets
- * can still rely on it, because of two conditions:
+ * cluster_accepts_traffic() overlooks groups without a quorum. Rolling updates and disruption
+ * budgets can still rely on it, because of two conditions:
  * - A process that has just started passes only once each of its groups that has a quorum has a
  *   leader, and it has caught up.
  * - The node must see a majority of the members, so those through which a group has lost its quorum

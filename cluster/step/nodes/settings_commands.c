@@ -4,7 +4,7 @@
 #include "cluster/step/hunts/rollout.h"
 #include "cluster/step/state.h"
 
-void settings_commands_take(struct cluster *cluster, const struct settings_command *command)
+void settings_commands_handle(struct cluster *cluster, const struct settings_command *command)
 {
     if (cluster_level(cluster) < settings_change_level(&command->change)) {
         rollout_refuse(cluster, command->request_id, STATUS_UNSUPPORTED);

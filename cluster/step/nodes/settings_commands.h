@@ -7,6 +7,6 @@ struct cluster;
 struct settings_command;
 
 /* Proposes the change on the system group's leader, and replies with DEFINED. */
-void settings_commands_take(struct cluster *cluster, const struct settings_command *command);
+void settings_commands_handle(struct cluster *cluster, const struct settings_command *command);
 
 #endif

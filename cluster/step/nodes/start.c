@@ -150,8 +150,8 @@ bool start_is_replaceable(const struct start_view *view, const struct replica *r
     return others > voters / 2 && listen(view).running == view->count;
 }
 
-bool start_takes_part(const struct start_view *view, const struct replica *replicas, uint32_t count,
-                      uint64_t candidate)
+bool start_participates(const struct start_view *view, const struct replica *replicas,
+                        uint32_t count, uint64_t candidate)
 {
     uint32_t voters = 0, others = candidate != 0 && node_answers(view, candidate);
     bool votes = false;

@@ -125,7 +125,7 @@ bool start_is_replaceable(const struct start_view *view, const struct replica *r
 /* Returns true if the local replica may start in a group with these replicas. The list is empty if
  * it has no configuration yet. `candidate` is a node that has asked for its vote, or 0. That node
  * counts as a voter, because the group may have gained voters while this node was down. */
-bool start_takes_part(const struct start_view *view, const struct replica *replicas, uint32_t count,
-                      uint64_t candidate);
+bool start_participates(const struct start_view *view, const struct replica *replicas,
+                        uint32_t count, uint64_t candidate);
 
 #endif

@@ -156,7 +156,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
 {
     struct group_view state;
     group_view(replica->group, &state);
-    if (start_takes_part(view, state.replicas, state.replica_count, replica->candidate))
+    if (start_participates(view, state.replicas, state.replica_count, replica->candidate))
         return true;
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL)
@@ -173,7 +173,7 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
     struct replica voters[PLACED_MAX];
     for (uint32_t i = 0; i < placed->count; i++)
         voters[i] = (struct replica){.node = placed->list[i].node, .role = REPLICA_VOTER};
-    return outdated && start_takes_part(view, voters, placed->count, replica->candidate);
+    return outdated && start_participates(view, voters, placed->count, replica->candidate);
 }
 
 /* Starts the groups that may start. The rest wait for more responses or for capacity. */

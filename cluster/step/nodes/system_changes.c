@@ -66,7 +66,7 @@ static uint32_t copy_entries(struct cluster *cluster, uint64_t after, struct log
         bytes += entry.bytes;
         if (i > 0 && bytes > RESPONSE_BYTES)
             return i;
-        uint8_t *data = arena_take(&cluster->arena, entry.bytes);
+        uint8_t *data = arena_alloc(&cluster->arena, entry.bytes);
         memcpy(data, entry.data, entry.bytes);
         ret_list[i] = (struct log_entry){.data = data, .bytes = entry.bytes};
     }
@@ -84,7 +84,7 @@ bool system_changes_send(struct cluster *cluster, uint64_t node, uint64_t have)
         return true; /* the node pulls again */
     const uint32_t most = caps_or(cluster->config.caps.system_changes, SYSTEM_CHANGES_MAX);
     const uint32_t wanted = known - have < most ? (uint32_t)(known - have) : most;
-    struct log_entry *list = arena_take(&cluster->arena, wanted * sizeof *list);
+    struct log_entry *list = arena_alloc(&cluster->arena, wanted * sizeof *list);
     const uint32_t count = copy_entries(cluster, have, list, wanted);
     const struct message message = {
         .kind = MESSAGE_SYSTEM_CHANGES,

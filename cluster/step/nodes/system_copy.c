@@ -96,7 +96,7 @@ static void send_chunk(struct cluster *cluster, uint64_t node, uint32_t at)
 {
     const struct system_copy *copy = &cluster->system_copy;
     const struct system_copy_chunk *chunk = &copy->chunks[at];
-    uint8_t *data = arena_take(&cluster->arena, chunk->bytes);
+    uint8_t *data = arena_alloc(&cluster->arena, chunk->bytes);
     memcpy(data, chunk->data, chunk->bytes);
     const struct message message = {
         .kind = MESSAGE_SNAPSHOT,
@@ -287,7 +287,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
     copy->taken_ms = cluster_now_ms(cluster);
     bool ended;
     const enum status status =
-        state_reader_take(&copy->reader, message->data, message->bytes, &ended);
+        state_reader_feed(&copy->reader, message->data, message->bytes, &ended);
     if (ended)
         return adopt(cluster);
     if (status != STATUS_OK)

@@ -190,7 +190,7 @@ static bool may_defer(const struct cluster *cluster)
 static void keep(struct cluster *cluster)
 {
     struct watermarks *watermarks = &cluster->watermarks;
-    struct heard_write *heard = arena_take(&cluster->arena, NODES_MAX * sizeof *heard);
+    struct heard_write *heard = arena_alloc(&cluster->arena, NODES_MAX * sizeof *heard);
     uint32_t count = 0;
     for (uint32_t i = 0; i < watermarks->count; i++) {
         const struct watermark *watermark = &watermarks->list[i];
@@ -251,7 +251,7 @@ static bool hears_another(struct cluster *cluster, const struct watermark_messag
 static const char *copy_text(struct cluster *cluster, const char *text)
 {
     const size_t bytes = strlen(text) + 1;
-    return memcpy(arena_take(&cluster->arena, bytes), text, bytes);
+    return memcpy(arena_alloc(&cluster->arena, bytes), text, bytes);
 }
 
 struct effect *watermark_send_to(struct cluster *cluster, const char *address,

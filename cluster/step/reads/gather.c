@@ -83,10 +83,10 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
     case ASK_PHOTOS:
-        lines_take(&scatter->lines, response);
+        lines_merge(&scatter->lines, response);
         return;
     case ASK_EVENTS:
-        events_take(scatter->events, response);
+        events_merge(scatter->events, response);
         return;
     case ASK_USAGE:
         query_usage_add(scatter->usage, response);
@@ -103,7 +103,8 @@ static void list_treasures(struct cluster *cluster, const struct scatter *scatte
     const uint32_t end = awards->more
                              ? awards->winners[awards->winner_count - 1].award.treasure + 1U
                              : TREASURE_NUMBERS_MAX;
-    struct treasure_awards *list = arena_take(&cluster->arena, TREASURE_NUMBERS_MAX * sizeof *list);
+    struct treasure_awards *list =
+        arena_alloc(&cluster->arena, TREASURE_NUMBERS_MAX * sizeof *list);
     uint32_t winner = 0;
     for (uint32_t number = after->treasure; number < end; number++) {
         struct treasure_awards *treasure = &list[awards->treasure_count];
@@ -194,7 +195,7 @@ static void list_around(struct cluster *cluster, struct scatter *scatter,
     const uint32_t above_count = leave_out(&scatter->above, &scatter->query.player);
     const uint32_t below_count = leave_out(&scatter->below, &scatter->query.player);
     const struct neighbour *higher = scatter->above.rows, *lower = scatter->below.rows;
-    struct around_entry *list = arena_take(&cluster->arena, limit * sizeof *list);
+    struct around_entry *list = arena_alloc(&cluster->arena, limit * sizeof *list);
     const uint32_t half = least(above_count, limit / 2);
     const uint32_t below = least(below_count, limit - 1 - half);
     const uint32_t above = least(above_count, limit - 1 - below);

@@ -25,7 +25,7 @@ void query_answer(struct cluster *cluster, uint64_t request_id, const struct que
 
 struct query_reply *query_new_reply(struct cluster *cluster, enum status status)
 {
-    struct query_reply *reply = arena_take(&cluster->arena, sizeof *reply);
+    struct query_reply *reply = arena_alloc(&cluster->arena, sizeof *reply);
     memset(reply, 0, sizeof *reply);
     reply->status = status;
     return reply;
@@ -122,7 +122,7 @@ static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct open_places *places)
 {
     const struct engine *engine = range_state_engine(local->state);
-    struct open_treasure *list = arena_take(&cluster->arena, (places->count + 1U) * sizeof *list);
+    struct open_treasure *list = arena_alloc(&cluster->arena, (places->count + 1U) * sizeof *list);
     for (uint16_t i = 0; i < places->count; i++) {
         const uint16_t place = places->list[i];
         CHECK(place < places->definition->treasure_count);
@@ -151,7 +151,7 @@ static const uint64_t *find_handovers(struct cluster *cluster, const struct engi
                                       const struct query *query, const struct player_page *page)
 {
     static const char prefix[] = "handed-";
-    uint64_t *list = arena_take(&cluster->arena, page->won_count * sizeof *list);
+    uint64_t *list = arena_alloc(&cluster->arena, page->won_count * sizeof *list);
     for (uint16_t i = 0; i < page->won_count; i++) {
         const char *id = engine_treasure_id(engine, query->hunt, page->won[i]);
         struct name key = {0};
@@ -171,13 +171,13 @@ static void explain_score(struct cluster *cluster, const struct engine *engine,
 {
     const uint32_t held = (uint32_t)player->page.found_count + player->page.won_count;
     if (held > 0) {
-        struct engine_earned *earned = arena_take(&cluster->arena, held * sizeof *earned);
+        struct engine_earned *earned = arena_alloc(&cluster->arena, held * sizeof *earned);
         player->earned_count = engine_earned(engine, query->hunt, &query->player, earned, held);
         player->earned = earned;
     }
     if (player->page.corrected) {
         struct engine_audit *notices =
-            arena_take(&cluster->arena, ENGINE_NOTICES_MAX * sizeof *notices);
+            arena_alloc(&cluster->arena, ENGINE_NOTICES_MAX * sizeof *notices);
         player->notice_count = engine_notices(engine, query->hunt, &query->player, notices);
         player->notices = notices;
     }
@@ -258,7 +258,7 @@ static void answer_done(struct cluster *cluster, const struct range_replica *loc
                         const struct query *query)
 {
     const struct engine *engine = range_state_engine(local->state);
-    struct engine_audit *list = arena_take(&cluster->arena, ENGINE_AUDIT_MAX * sizeof *list);
+    struct engine_audit *list = arena_alloc(&cluster->arena, ENGINE_AUDIT_MAX * sizeof *list);
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);
     reply->behind_since_ms = cluster_behind_since_ms(cluster, local->replica.number);
     reply->by_hand.range = local->replica.number;
@@ -302,7 +302,7 @@ static void answer_now(struct cluster *cluster, const struct range_replica *loca
 static void answer_ranges(struct cluster *cluster, const struct query *query)
 {
     struct range_answer *list =
-        arena_take(&cluster->arena, (cluster->range_end + 1) * sizeof *list);
+        arena_alloc(&cluster->arena, (cluster->range_end + 1) * sizeof *list);
     uint32_t count = 0;
     for (uint32_t i = 0; i < cluster->range_end; i++) {
         struct range_replica *local = cluster->range_replicas[i];
@@ -352,7 +352,7 @@ static void wait_for_barrier(struct cluster *cluster, struct range_replica *loca
     proposals_wait(cluster, local, &waiting->waiter);
 }
 
-void query_take(struct cluster *cluster, const struct query *query)
+void query_handle(struct cluster *cluster, const struct query *query)
 {
     if (query->kind == QUERY_RANGES) {
         answer_ranges(cluster, query);

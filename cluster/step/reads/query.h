@@ -14,7 +14,7 @@ struct cluster;
 struct range_replica;
 struct waiter;
 
-void query_take(struct cluster *cluster, const struct query *query);
+void query_handle(struct cluster *cluster, const struct query *query);
 /* Serves a linearizable read, once the barrier entry that it proposed has been applied. */
 void query_applied(struct cluster *cluster, const struct range_replica *local,
                    const struct waiter *waiter);

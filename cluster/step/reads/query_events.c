@@ -34,7 +34,7 @@ static const struct row_order newest_first = {sizeof(struct mark), compare_newes
 
 static struct selection select_marks(struct arena *arena, uint32_t capacity, bool newest)
 {
-    return selection_take(newest ? &newest_first : &oldest_first, capacity, arena);
+    return selection_alloc(newest ? &newest_first : &oldest_first, capacity, arena);
 }
 
 /* The selected marks, oldest first. */
@@ -117,7 +117,7 @@ static struct marks find(struct cluster *cluster, const struct query_message *as
     const uint32_t ranges = count_ranges(&response->ranges);
     struct selection selection = select_marks(arena, ask->limit, ask->newest);
     struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
-    own.places = arena_take(arena, ask->limit * sizeof *own.places);
+    own.places = arena_alloc(arena, ask->limit * sizeof *own.places);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&response->ranges, range))
             continue;
@@ -134,14 +134,14 @@ static void read_marked(struct cluster *cluster, const struct query_message *ask
                         struct marks *marks, struct query_reply_message *response)
 {
     struct arena *arena = &cluster->arena;
-    struct hunt_event *list = arena_take(arena, (marks->count + 1U) * sizeof *list);
+    struct hunt_event *list = arena_alloc(arena, (marks->count + 1U) * sizeof *list);
     struct hunt_event_texts *texts = NULL;
     uint32_t bytes = 0, done = 0;
     for (; done < marks->count; done++) {
         const uint32_t at = marks->newest ? marks->count - 1 - done : done;
         const struct mark *mark = &marks->list[at];
         if (texts == NULL)
-            texts = arena_take(arena, sizeof *texts);
+            texts = arena_alloc(arena, sizeof *texts);
         engine_read_event(engine_of(cluster, mark->range), &mark->place, texts, &list[at]);
         list[at].banned = list[at].banned && (ask->types & HUNT_EVENTS_MARK_BANNED) != 0;
         if (list[at].texts != NULL)
@@ -159,7 +159,7 @@ static void read_marked(struct cluster *cluster, const struct query_message *ask
 void query_events_read(struct cluster *cluster, const struct query_message *ask,
                        struct query_reply_message *response)
 {
-    struct event_positions *positions = arena_take(&cluster->arena, sizeof *positions);
+    struct event_positions *positions = arena_alloc(&cluster->arena, sizeof *positions);
     memset(positions, 0, sizeof *positions);
     response->reached = positions;
     struct marks marks = find(cluster, ask, response, positions);
@@ -247,7 +247,7 @@ static bool keep(struct events *events, const struct query_reply_message *respon
     return true;
 }
 
-void events_take(struct events *events, const struct query_reply_message *response)
+void events_merge(struct events *events, const struct query_reply_message *response)
 {
     const bool kept = response->event_count == 0 || keep(events, response);
     events->more = events->more || response->more || !kept;
@@ -280,8 +280,8 @@ void events_answer(struct cluster *cluster, const struct events *events,
 {
     struct arena *arena = &cluster->arena;
     const struct marks marks = merge_reports(arena, events);
-    struct event_positions *cursor = arena_take(arena, sizeof *cursor);
-    struct hunt_event *list = arena_take(arena, events->limit * sizeof *list);
+    struct event_positions *cursor = arena_alloc(arena, sizeof *cursor);
+    struct hunt_event *list = arena_alloc(arena, events->limit * sizeof *list);
     for (uint32_t i = 0; i < marks.count; i++)
         list[i] = *marks.list[i].event;
     *cursor = events->reached;

@@ -23,7 +23,7 @@ void events_free(struct events *events);
 const struct event_positions *events_from(const struct events *events);
 
 /* Adds a response. If out of memory, drops it and sets `more`. */
-void events_take(struct events *events, const struct query_reply_message *response);
+void events_merge(struct events *events, const struct query_reply_message *response);
 
 /* Merges the responses in the turn's arena. `silent` holds the ranges that did not respond. */
 void events_answer(struct cluster *cluster, const struct events *events,

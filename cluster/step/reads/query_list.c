@@ -57,7 +57,7 @@ static bool copy_line(struct list_line *to, const struct list_line *from, uint16
     return true;
 }
 
-static void lines_merge(struct lines *lines, const struct list_line *more, uint32_t count)
+static void insert_lines(struct lines *lines, const struct list_line *more, uint32_t count)
 {
     struct list_line *merged = lines->spare;
     uint16_t *treasures = lines->spare_treasures;
@@ -80,14 +80,14 @@ static void lines_merge(struct lines *lines, const struct list_line *more, uint3
         end_at(lines, made);
 }
 
-void lines_take(struct lines *lines, const struct query_reply_message *response)
+void lines_merge(struct lines *lines, const struct query_reply_message *response)
 {
     lines->through = earlier(lines->through, response->through);
     lines->final &= response->final;
     lines->full |= response->full;
     if (response->applied < lines->applied)
         lines->applied = response->applied;
-    lines_merge(lines, response->lines, response->line_count);
+    insert_lines(lines, response->lines, response->line_count);
 }
 
 struct list_answer lines_page(const struct lines *lines, uint32_t limit)
@@ -172,9 +172,9 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     const uint32_t count = count_ranges(cluster, ranges);
     const uint32_t looks =
         count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
-    struct selection found = selection_take(&found_order, ask->limit, arena);
+    struct selection found = selection_alloc(&found_order, ask->limit, arena);
     struct engine_scan rolled = {.capacity = ask->limit};
-    rolled.entries = arena_take(arena, ask->limit * sizeof *rolled.entries);
+    rolled.entries = arena_alloc(arena, ask->limit * sizeof *rolled.entries);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
@@ -197,7 +197,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
 static void read_players(struct cluster *cluster, const struct query_message *ask,
                          struct lines *lines)
 {
-    struct engine_holder *holder = arena_take(&cluster->arena, sizeof *holder);
+    struct engine_holder *holder = arena_alloc(&cluster->arena, sizeof *holder);
     const uint32_t level = cluster_level(cluster); /* older peers reject newer members */
     uint32_t used = 0;
     size_t extra_bytes = 0;
@@ -297,7 +297,7 @@ static void read_photos(const struct cluster *cluster, struct lines *lines)
 static uint64_t lowest_applied(const struct cluster *cluster, struct range_set left)
 {
     uint64_t lowest = UINT64_MAX;
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         const uint64_t applied = range_state_last_hlc(cluster->range_replicas[range]->state);
         lowest = applied < lowest ? applied : lowest;
     }
@@ -306,7 +306,7 @@ static uint64_t lowest_applied(const struct cluster *cluster, struct range_set l
 
 static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, struct range_set left)
 {
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (!engine_admits_attempt(engine_of(cluster, range), hunt, false))
             return true;
     }
@@ -319,7 +319,7 @@ static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, st
 static bool may_be_final(const struct cluster *cluster, const struct query_message *ask,
                          struct range_set left)
 {
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (!engine_counts_all(engine_of(cluster, range), ask->hunt, ask->before))
             return false;
     }
@@ -336,7 +336,7 @@ void query_list_read(struct cluster *cluster, const struct query_message *ask,
                      struct query_reply_message *response)
 {
     struct lines lines;
-    lines_init(&lines, ask->limit, arena_take(&cluster->arena, lines_bytes(ask->limit)));
+    lines_init(&lines, ask->limit, arena_alloc(&cluster->arena, lines_bytes(ask->limit)));
     find_lines(cluster, ask, &response->ranges, &lines);
     if (ask->kind == ASK_PLAYERS)
         read_players(cluster, ask, &lines);

@@ -25,7 +25,7 @@ struct lines {
 size_t lines_bytes(uint32_t capacity);
 void lines_init(struct lines *lines, uint32_t capacity, void *memory);
 
-void lines_take(struct lines *lines, const struct query_reply_message *response);
+void lines_merge(struct lines *lines, const struct query_reply_message *response);
 
 /* Returns up to `limit` rows of the complete prefix, without copying, and the next cursor. */
 struct list_answer lines_page(const struct lines *lines, uint32_t limit);

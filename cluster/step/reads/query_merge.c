@@ -16,10 +16,10 @@ struct selection selection_make(const struct row_order *order, uint32_t capacity
     return (struct selection){.order = order, .capacity = capacity, .rows = memory};
 }
 
-struct selection selection_take(const struct row_order *order, uint32_t capacity,
-                                struct arena *arena)
+struct selection selection_alloc(const struct row_order *order, uint32_t capacity,
+                                 struct arena *arena)
 {
-    return selection_make(order, capacity, arena_take(arena, selection_bytes(order, capacity)));
+    return selection_make(order, capacity, arena_alloc(arena, selection_bytes(order, capacity)));
 }
 
 void selection_finish(struct selection *selection)

@@ -28,8 +28,8 @@ struct selection {
 size_t selection_bytes(const struct row_order *order, uint32_t capacity);
 struct selection selection_make(const struct row_order *order, uint32_t capacity, void *memory);
 /* The same, with memory from the arena. */
-struct selection selection_take(const struct row_order *order, uint32_t capacity,
-                                struct arena *arena);
+struct selection selection_alloc(const struct row_order *order, uint32_t capacity,
+                                 struct arena *arena);
 void selection_add(struct selection *selection, const void *rows, uint32_t count);
 /* Sorts `rows` and truncates it to the capacity. `count` and `cut` are valid from then on. */
 void selection_finish(struct selection *selection);

@@ -82,8 +82,8 @@ static struct selection read_winners(const struct query_reading *reading)
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
-    struct selection winners = selection_take(&winners_order, limit, arena);
-    struct engine_award *own = arena_take(arena, limit * sizeof *own);
+    struct selection winners = selection_alloc(&winners_order, limit, arena);
+    struct engine_award *own = arena_alloc(arena, limit * sizeof *own);
     for (uint32_t range = 0; next_range(reading, &range); range++)
         read_winners_of(reading, range, &winners, own);
     selection_finish(&winners);
@@ -131,7 +131,7 @@ static void read_treasures(const struct query_reading *reading,
     const bool full = response->winner_count == ask->limit;
     const uint32_t end = full ? response->winners[response->winner_count - 1].award.treasure + 1U
                               : TREASURE_NUMBERS_MAX;
-    struct treasure_report *list = arena_take(&reading->cluster->arena, end * sizeof *list);
+    struct treasure_report *list = arena_alloc(&reading->cluster->arena, end * sizeof *list);
     for (uint32_t number = ask->after.treasure; number < end; number++) {
         /* Counts only rise, so most treasures need no look at every range. */
         const bool awarded = engine_awarded(any, ask->hunt, (uint16_t)number) > 0;
@@ -214,11 +214,11 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 {
     struct arena *arena = &reading->cluster->arena;
     const uint32_t limit = reading->ask->limit;
-    struct selection above = selection_take(&above_order, limit, arena);
-    struct selection below = selection_take(&below_order, limit, arena);
+    struct selection above = selection_alloc(&above_order, limit, arena);
+    struct selection below = selection_alloc(&below_order, limit, arena);
     struct engine_neighbours own = {.limit = limit};
-    own.above = arena_take(arena, limit * sizeof *own.above);
-    own.below = arena_take(arena, limit * sizeof *own.below);
+    own.above = arena_alloc(arena, limit * sizeof *own.above);
+    own.below = arena_alloc(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
         engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
                           &own);

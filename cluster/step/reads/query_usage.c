@@ -26,10 +26,10 @@ static void add_range(struct hunt_usage list[HUNTS_MAX], const struct engine *en
 
 void query_usage_read(struct cluster *cluster, struct query_reply_message *response)
 {
-    struct hunt_usage *list = arena_take(&cluster->arena, HUNTS_MAX * sizeof *list);
+    struct hunt_usage *list = arena_alloc(&cluster->arena, HUNTS_MAX * sizeof *list);
     memset(list, 0, HUNTS_MAX * sizeof *list);
     struct range_set left = response->ranges;
-    for (uint32_t range = 0; range_set_take(&left, &range);)
+    for (uint32_t range = 0; range_set_pop(&left, &range);)
         add_range(list, range_state_engine(cluster_range_state(cluster, range)));
     uint64_t term;
     response->has_throttled = cluster_leads(cluster, GROUP_SYSTEM, &term);

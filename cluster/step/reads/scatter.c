@@ -192,7 +192,7 @@ static uint64_t next_number(struct cluster *cluster)
 
 static void send_asked(struct cluster *cluster, const struct scatter *scatter, struct asked *asked)
 {
-    struct query_message *ask = arena_take(&cluster->arena, sizeof *ask);
+    struct query_message *ask = arena_alloc(&cluster->arena, sizeof *ask);
     asked->number = next_number(cluster);
     *ask = scatter->ask;
     ask->number = asked->number;
@@ -525,7 +525,7 @@ static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
 static bool is_hopeless(const struct cluster *cluster, const struct scatter *scatter)
 {
     struct range_set left = scatter->ask.ranges;
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (!cluster_range_lost(cluster, range) || cluster_range_readable(cluster, range) ||
             next_holder(cluster, scatter, range) != 0)
             return false;
@@ -546,7 +546,7 @@ static void give_up(struct cluster *cluster, struct scatter *scatter)
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_NOT_LEADER);
     const struct range_set left = gather_missing(scatter);
-    uint32_t *list = arena_take(&cluster->arena, RANGES_MAX * sizeof *list);
+    uint32_t *list = arena_alloc(&cluster->arena, RANGES_MAX * sizeof *list);
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (range_set_has(&left, range))
             list[reply->missing.count++] = range;

@@ -19,7 +19,7 @@ uint64_t serving_work(const struct query_reply_message *response)
 {
     uint64_t row = 4 * WORK_COPY;
     struct range_set left = response->ranges;
-    for (uint32_t range = 0; range_set_take(&left, &range);)
+    for (uint32_t range = 0; range_set_pop(&left, &range);)
         row += response->kind == ASK_AROUND ? 3 * WORK_COPY : WORK_COPY / 2;
     uint64_t work = row * (response->line_count + response->winner_count + response->event_count +
                            response->above_count + response->below_count);
@@ -35,7 +35,7 @@ static bool may_serve(const struct cluster *cluster)
 
 static void serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
 {
-    struct query_reply_message *response = arena_take(&cluster->arena, sizeof *response);
+    struct query_reply_message *response = arena_alloc(&cluster->arena, sizeof *response);
     query_read(cluster, ask, response);
     cluster->serving.work += serving_work(response);
     cluster_send(cluster, node,
@@ -70,7 +70,7 @@ static void dequeue(struct serving *serving)
     free(waiting);
 }
 
-void serving_take(struct cluster *cluster, uint64_t node, const struct query_message *ask)
+void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *ask)
 {
     if (cluster_settings(cluster) == NULL || node == 0)
         return;

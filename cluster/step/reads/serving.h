@@ -24,7 +24,7 @@ struct serving {
 /* Returns the work of reading a response, or of merging it. */
 uint64_t serving_work(const struct query_reply_message *response);
 
-void serving_take(struct cluster *cluster, uint64_t node, const struct query_message *ask);
+void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *ask);
 void serving_tick(struct cluster *cluster);
 void serving_free(struct cluster *cluster);
 

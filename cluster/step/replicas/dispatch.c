@@ -279,7 +279,7 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
             begin_sweep(cluster, kind);
             range = 0;
         }
-        if (sweep->stage == 0 && range_set_take(&sweep->left, &range))
+        if (sweep->stage == 0 && range_set_pop(&sweep->left, &range))
             sweep_range(cluster, kind, range);
         else
             sweep->running = sweep_node(cluster, kind, sweep->stage++);
@@ -289,7 +289,7 @@ static bool run_sweep(struct cluster *cluster, enum sweep_kind kind)
 
 static void charge(struct cluster *cluster, struct range_replica *local, uint64_t entry_work)
 {
-    const uint64_t work = engine_take_work(range_state_engine(local->state));
+    const uint64_t work = engine_collect_work(range_state_engine(local->state));
     local->replica.applied_work += work;
     apply_budget_charge(cluster, local->replica.number, work + entry_work);
 }
@@ -371,10 +371,10 @@ static enum status apply_range(struct cluster *cluster, struct range_replica *lo
 /* Takes the next range that has entries to apply, cyclically. */
 static bool take_ready(struct cluster *cluster, uint32_t *range)
 {
-    if (range_set_take(&cluster->worklists.ready, range))
+    if (range_set_pop(&cluster->worklists.ready, range))
         return true;
     *range = 0;
-    return range_set_take(&cluster->worklists.ready, range);
+    return range_set_pop(&cluster->worklists.ready, range);
 }
 
 static enum status apply_all(struct cluster *cluster)

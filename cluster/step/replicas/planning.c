@@ -187,7 +187,7 @@ static uint32_t next_steps(struct cluster *cluster, const struct plan_nodes *nod
 {
     const uint32_t replicas = cluster_replicas(cluster);
     const uint32_t steps_max = caps_or(cluster->config.caps.plan_steps, STEPS_AT_ONCE);
-    struct placement *planned = arena_take(&cluster->arena, sizeof *planned);
+    struct placement *planned = arena_alloc(&cluster->arena, sizeof *planned);
     placement_copy(planned, system_state_placement(cluster->system));
     return cluster_level(cluster) >= LEVEL_MOVES && replicas >= MOVED_REPLICAS_MIN
                ? plan_round(planned, nodes, replicas, ret_steps, steps_max)

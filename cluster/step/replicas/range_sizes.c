@@ -34,7 +34,7 @@ static struct range_sizes_message measure(struct cluster *cluster)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     const uint64_t shared = sizeof(struct range_replica) + definitions_bytes(cluster);
-    struct range_size *list = arena_take(&cluster->arena, ranges * sizeof *list);
+    struct range_size *list = arena_alloc(&cluster->arena, ranges * sizeof *list);
     uint32_t count = 0;
     for (uint32_t range = 0; range < ranges; range++) {
         if (!cluster_serves(cluster, range))

@@ -163,7 +163,7 @@ static uint32_t founding_level(const struct cluster_event *event)
 static uint8_t *found_record(struct cluster *cluster, const struct cluster_event *event,
                              uint32_t *ret_bytes)
 {
-    uint8_t *body = arena_take(&cluster->arena, FOUND_BYTES_MAX);
+    uint8_t *body = arena_alloc(&cluster->arena, FOUND_BYTES_MAX);
     struct writer writer;
     writer_init(&writer, body, FOUND_BYTES_MAX);
     found_encode(event->found.settings, event->found.members, event->found.count, &writer);
@@ -179,7 +179,7 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
         .body_bytes = writer.used,
     };
     const size_t bytes = record_bytes(&record);
-    uint8_t *data = arena_take(&cluster->arena, bytes);
+    uint8_t *data = arena_alloc(&cluster->arena, bytes);
     const enum status encoded = record_encode(&record, data, bytes);
     CHECK(encoded == STATUS_OK);
     *ret_bytes = (uint32_t)bytes;

@@ -27,7 +27,7 @@ struct cluster_event;
 
 /* The local replica of a range or of the system group. */
 struct local_replica {
-    uint64_t applied_work; /* engine_take_work(), since the start */
+    uint64_t applied_work; /* engine_collect_work(), since the start */
     uint32_t number;       /* the range, or GROUP_SYSTEM */
     bool readable;         /* group_is_current() has held since the start */
     struct group *group;

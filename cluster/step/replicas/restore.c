@@ -95,7 +95,7 @@ enum status restore_snapshot(struct cluster *cluster, const struct restored_chun
     restoring->bytes += chunk->bytes;
     bool ended;
     const enum status status =
-        state_reader_take(&restoring->reader, chunk->data, chunk->bytes, &ended);
+        state_reader_feed(&restoring->reader, chunk->data, chunk->bytes, &ended);
     if (status != STATUS_OK)
         return status;
     if (ended != chunk->last)

@@ -76,7 +76,7 @@ static void update(struct worklists *lists, uint32_t range, const struct range_r
 void worklists_update(struct cluster *cluster)
 {
     struct worklists *lists = &cluster->worklists;
-    for (uint32_t range = 0; range_set_take(&lists->touched, &range);)
+    for (uint32_t range = 0; range_set_pop(&lists->touched, &range);)
         update(lists, range, cluster->range_replicas[range]);
 }
 

@@ -35,7 +35,7 @@ static struct reply make_reply(struct origin origin, const struct result *result
 void actions_reply(struct cluster *cluster, struct origin origin, const struct result *result)
 {
     CHECK(origin.node == 0);
-    struct reply *reply = arena_take(&cluster->arena, sizeof *reply);
+    struct reply *reply = arena_alloc(&cluster->arena, sizeof *reply);
     *reply = make_reply(origin, result);
     struct effect *effect = NULL;
     /* Adjacent replies share an effect, so rejecting a large request adds only one. */
@@ -251,32 +251,32 @@ static bool make_space(struct cluster *cluster, struct range_replica *local, str
            batch_grow(batch);
 }
 
-enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
-                                    struct origin origin, struct result *ret_refusal)
+enum batch_result actions_add_to_batch(struct cluster *cluster, const struct action *action,
+                                       struct origin origin, struct result *ret_refusal)
 {
     if (cluster_settings(cluster) == NULL)
-        return TAKEN_ELSEWHERE;
+        return BATCH_NOT_LEADER;
     if (is_too_new(cluster, action)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
-        return TAKEN_REFUSED;
+        return BATCH_REJECTED;
     }
     const uint32_t range = range_of(cluster, action);
     struct range_replica *local = cluster_range_replica(cluster, range);
     if (local == NULL || local->state == NULL || !group_leads(local->replica.group) ||
         cluster->stopping || following_awaits_system(cluster, range))
-        return TAKEN_ELSEWHERE;
+        return BATCH_NOT_LEADER;
     if (!following_catch_up(cluster, local, action->hunt)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
-        return TAKEN_REFUSED;
+        return BATCH_REJECTED;
     }
     const enum token_state token = engine_token_state(
         range_state_engine(local->state), action->hunt, &action->player, action->generation);
     if (token == TOKEN_REVOKED) {
         *ret_refusal = token_rejection(action);
-        return TAKEN_REFUSED;
+        return BATCH_REJECTED;
     }
     if (token == TOKEN_VALID && refuse(cluster, local, action, ret_refusal))
-        return TAKEN_REFUSED;
+        return BATCH_REJECTED;
 
     struct range_actions *actions = &local->actions;
     struct batch *batch = token == TOKEN_VALID ? &actions->batch : &actions->unknown_tokens;
@@ -284,7 +284,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
     origin.work = token == TOKEN_VALID ? estimate_work(cluster, local, action) : 0;
     if (!make_space(cluster, local, batch, action->hunt, origin.work)) {
         *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
-        return TAKEN_REFUSED;
+        return BATCH_REJECTED;
     }
     struct action logged = at_level(cluster, action);
     spell_emoji(local, &logged);
@@ -293,7 +293,7 @@ enum taken_actions actions_take_one(struct cluster *cluster, const struct action
         worklists_touch(cluster, range);
     }
     batch_add(cluster, actions, batch, &logged, origin);
-    return TAKEN;
+    return BATCH_ADDED;
 }
 
 /* A stopping node accepts nothing new. */
@@ -306,13 +306,13 @@ static bool may_forward(const struct cluster *cluster)
 static void take(struct cluster *cluster, const struct action *action, struct origin origin)
 {
     struct result refusal;
-    const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
-    if (taken == TAKEN)
+    const enum batch_result taken = actions_add_to_batch(cluster, action, origin, &refusal);
+    if (taken == BATCH_ADDED)
         return;
-    if (taken == TAKEN_ELSEWHERE) {
+    if (taken == BATCH_NOT_LEADER) {
         if (may_forward(cluster)) {
             const struct action sent = at_level(cluster, action);
-            if (forward_take(cluster, range_of(cluster, action), &sent, origin))
+            if (forward_enqueue(cluster, range_of(cluster, action), &sent, origin))
                 return;
         }
         refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
@@ -320,7 +320,7 @@ static void take(struct cluster *cluster, const struct action *action, struct or
     actions_reply(cluster, origin, &refusal);
 }
 
-void actions_take(struct cluster *cluster, const struct cluster_event *event)
+void actions_handle(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(event->actions.count <= ACTIONS_PER_REQUEST_MAX);
     for (uint32_t i = 0; i < event->actions.count; i++) {
@@ -387,7 +387,7 @@ void actions_flush(struct cluster *cluster, struct range_replica *local)
 static void reply_to_requests(struct cluster *cluster, const struct flight *flight,
                               const struct result *results, const bool *retried)
 {
-    struct reply *replies = arena_take(&cluster->arena, flight->count * sizeof *replies);
+    struct reply *replies = arena_alloc(&cluster->arena, flight->count * sizeof *replies);
     uint32_t count = 0;
     for (uint32_t i = 0; i < flight->count; i++) {
         const struct origin *origin = &flight->origins[i];
@@ -412,7 +412,7 @@ static struct action next_action(struct reader *reader)
 /* Returns the results in the turn's arena. */
 static const struct result *reject_tokens(struct cluster *cluster, const struct flight *flight)
 {
-    struct result *results = arena_take(&cluster->arena, flight->count * sizeof *results);
+    struct result *results = arena_alloc(&cluster->arena, flight->count * sizeof *results);
     struct reader reader;
     reader_init(&reader, flight->bytes, flight->used);
     for (uint32_t i = 0; i < flight->count; i++) {
@@ -433,8 +433,8 @@ static void abandon(struct cluster *cluster, const struct range_replica *local,
 {
     const uint32_t range = local->replica.number;
     const bool superseded = group_term(local->replica.group) > flight->term;
-    struct result *refusals = arena_take(&cluster->arena, flight->count * sizeof *refusals);
-    bool *retried = arena_take(&cluster->arena, flight->count * sizeof *retried);
+    struct result *refusals = arena_alloc(&cluster->arena, flight->count * sizeof *refusals);
+    bool *retried = arena_alloc(&cluster->arena, flight->count * sizeof *retried);
     struct reader reader;
     reader_init(&reader, flight->bytes, flight->used);
     for (uint32_t i = 0; i < flight->count; i++) {
@@ -444,7 +444,7 @@ static void abandon(struct cluster *cluster, const struct range_replica *local,
         action.generation = origin.generation;
         refusals[i] = result_refused(&action.player, action.seq, OUTCOME_UNAVAILABLE);
         retried[i] = superseded && origin.node == 0 && may_forward(cluster) &&
-                     forward_take(cluster, range, &action, origin);
+                     forward_enqueue(cluster, range, &action, origin);
     }
     reply_to_requests(cluster, flight, refusals, retried);
     if (superseded)

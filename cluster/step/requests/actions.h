@@ -81,16 +81,17 @@ uint32_t actions_batched(const struct range_actions *actions);
 bool actions_finished(const struct range_actions *actions);
 
 /* Accepts the actions of a local request. */
-void actions_take(struct cluster *cluster, const struct cluster_event *event);
+void actions_handle(struct cluster *cluster, const struct cluster_event *event);
 
 /* The result of adding an action to its range's batch. */
-enum taken_actions {
-    TAKEN,
-    TAKEN_REFUSED,   /* rejected, with a result */
-    TAKEN_ELSEWHERE, /* this node does not lead the range, or not yet */
+enum batch_result {
+    BATCH_ADDED,
+    BATCH_REJECTED,   /* rejected, with a result */
+    BATCH_NOT_LEADER, /* this node does not lead the range, or not yet */
 };
-MUST_USE enum taken_actions actions_take_one(struct cluster *cluster, const struct action *action,
-                                             struct origin origin, struct result *ret_refusal);
+MUST_USE enum batch_result actions_add_to_batch(struct cluster *cluster,
+                                                const struct action *action, struct origin origin,
+                                                struct result *ret_refusal);
 
 void actions_flush(struct cluster *cluster, struct range_replica *local);
 

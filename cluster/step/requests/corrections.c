@@ -140,7 +140,7 @@ static enum status admit(const struct cluster *cluster, const struct range_repli
     return hunt_shares_admit_correction(local, correction, &empty) ? STATUS_FULL : STATUS_TOO_LARGE;
 }
 
-void corrections_take(struct cluster *cluster, const struct cluster_event *event)
+void corrections_handle(struct cluster *cluster, const struct cluster_event *event)
 {
     struct range_replica *local = led_replica(cluster, event->correct.correction);
     if (cluster_level(cluster) < correction_level(event->correct.correction) || local == NULL) {

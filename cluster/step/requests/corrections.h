@@ -17,7 +17,7 @@ struct waiter;
 
 /* Rejects an organiser's correction with STATUS_TOO_LARGE if the hunt has used up its corrections
  * in this range (hunt_shares.h). */
-void corrections_take(struct cluster *cluster, const struct cluster_event *event);
+void corrections_handle(struct cluster *cluster, const struct cluster_event *event);
 
 /* Proposes the corrections that had to wait. */
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local);

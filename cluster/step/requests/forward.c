@@ -53,7 +53,7 @@ static void list_remove(struct forward_list *list, struct forward *forward)
         list->last = forward->previous;
 }
 
-static struct forward *place_take(struct cluster *cluster)
+static struct forward *position_advance(struct cluster *cluster)
 {
     struct forwards *forwards = &cluster->forwards;
     struct forward *forward = forwards->unused;
@@ -103,11 +103,11 @@ static struct forward *find_number(const struct cluster *cluster, uint64_t numbe
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-bool forward_take(struct cluster *cluster, uint32_t range, const struct action *action,
-                  struct origin origin)
+bool forward_enqueue(struct cluster *cluster, uint32_t range, const struct action *action,
+                     struct origin origin)
 {
     CHECK(origin.node == 0);
-    struct forward *forward = cluster_range_lost(cluster, range) ? NULL : place_take(cluster);
+    struct forward *forward = cluster_range_lost(cluster, range) ? NULL : position_advance(cluster);
     if (forward == NULL)
         return false;
     forward->range = range;
@@ -177,7 +177,7 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
 {
     if (outgoing->count == outgoing->capacity) {
         const uint32_t capacity = outgoing->capacity == 0 ? 32 : 2 * outgoing->capacity;
-        struct forwarded_action *list = arena_take(&cluster->arena, capacity * sizeof *list);
+        struct forwarded_action *list = arena_alloc(&cluster->arena, capacity * sizeof *list);
         if (outgoing->count > 0)
             memcpy(list, outgoing->list, outgoing->count * sizeof *list);
         outgoing->list = list;
@@ -194,12 +194,12 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
 static void take_here(struct cluster *cluster, struct forward *forward)
 {
     struct result refusal;
-    const enum taken_actions taken =
-        actions_take_one(cluster, &forward->action, forward->origin, &refusal);
-    if (taken == TAKEN_ELSEWHERE)
+    const enum batch_result taken =
+        actions_add_to_batch(cluster, &forward->action, forward->origin, &refusal);
+    if (taken == BATCH_NOT_LEADER)
         return;
     list_remove(&cluster->forwards.waiting, forward);
-    if (taken == TAKEN_REFUSED)
+    if (taken == BATCH_REJECTED)
         give_up(cluster, forward, &refusal);
     else
         place_give(&cluster->forwards, forward);
@@ -299,7 +299,7 @@ void forward_flush(struct cluster *cluster)
     forwards->fresh = false;
     if (forwards->waiting.first == NULL)
         return;
-    struct outgoings *outgoings = arena_take(&cluster->arena, sizeof *outgoings);
+    struct outgoings *outgoings = arena_alloc(&cluster->arena, sizeof *outgoings);
     outgoings->count = 0;
     struct forward *forward = forwards->waiting.first;
     while (forward != NULL && cluster_has_capacity(cluster)) {
@@ -335,7 +335,7 @@ static void send_remarks(struct cluster *cluster, uint64_t node,
         if (!results[i].judged || !results[i].result.remark.known)
             continue;
         if (list == NULL)
-            list = arena_take(&cluster->arena, (count - i) * sizeof *list);
+            list = arena_alloc(&cluster->arena, (count - i) * sizeof *list);
         list[remarks++] = (struct forwarded_remark){.number = results[i].number,
                                                     .hlc = results[i].result.hlc,
                                                     .remark = results[i].result.remark};
@@ -363,11 +363,11 @@ static bool refuse_one(struct cluster *cluster, uint64_t node,
     const struct origin origin = {.node = node, .request_id = forwarded->number};
     const struct action *action = &forwarded->action;
     struct result refusal;
-    const enum taken_actions taken = actions_take_one(cluster, action, origin, &refusal);
-    if (taken == TAKEN)
+    const enum batch_result taken = actions_add_to_batch(cluster, action, origin, &refusal);
+    if (taken == BATCH_ADDED)
         return false;
     *answer = (struct forwarded_result){.number = forwarded->number};
-    if (taken == TAKEN_REFUSED) {
+    if (taken == BATCH_REJECTED) {
         answer->judged = true;
         answer->result = refusal;
         return true;
@@ -384,7 +384,7 @@ void forward_received(struct cluster *cluster, uint64_t node, const struct forwa
     if (message->count == 0 || message->count > FORWARD_ACTIONS_MAX || node == 0)
         return;
     struct forwarded_result *answers =
-        arena_take(&cluster->arena, message->count * sizeof *answers);
+        arena_alloc(&cluster->arena, message->count * sizeof *answers);
     uint32_t count = 0;
     for (uint32_t i = 0; i < message->count; i++)
         count += refuse_one(cluster, node, &message->list[i], &answers[count]);
@@ -424,7 +424,7 @@ static void answer_node(struct cluster *cluster, const struct flight *flight,
         if (list == NULL) {
             const uint32_t left = flight->count - i;
             const uint32_t capacity = left < FORWARD_ACTIONS_MAX ? left : FORWARD_ACTIONS_MAX;
-            list = arena_take(&cluster->arena, capacity * sizeof *list);
+            list = arena_alloc(&cluster->arena, capacity * sizeof *list);
         }
         list[count++] = answer_of(flight, i, outcome);
         done[i] = true;
@@ -446,7 +446,7 @@ static void answer_nodes(struct cluster *cluster, const struct flight *flight,
         if (flight->origins[i].node == 0 || (done != NULL && done[i]))
             continue;
         if (done == NULL) {
-            done = arena_take(&cluster->arena, flight->count * sizeof *done);
+            done = arena_alloc(&cluster->arena, flight->count * sizeof *done);
             memset(done, 0, flight->count * sizeof *done);
         }
         answer_node(cluster, flight, outcome, i, done);

@@ -61,8 +61,8 @@ MUST_USE enum status forward_begin(struct cluster *cluster);
 void forward_free(struct cluster *cluster);
 
 /* Returns false if the range is lost, or all slots are in use. */
-MUST_USE bool forward_take(struct cluster *cluster, uint32_t range, const struct action *action,
-                           struct origin origin);
+MUST_USE bool forward_enqueue(struct cluster *cluster, uint32_t range, const struct action *action,
+                              struct origin origin);
 
 /* Sends the waiting actions whose leader is known, and fails those past their deadline. */
 void forward_flush(struct cluster *cluster);

@@ -66,7 +66,7 @@ void hunt_numbers_tick(struct cluster *cluster)
     struct hunt_numbers *numbers = &cluster->hunt_numbers;
     struct range_set left = is_compared(cluster) ? numbers->unverified : all_ranges(cluster);
     *numbers = (struct hunt_numbers){.system_index = system_known_index(cluster)};
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (!hunt_numbers_agree(cluster, range))
             range_set_add(&numbers->unverified, range);
     }
@@ -77,7 +77,7 @@ bool cluster_hunt_outdated(const struct cluster *cluster, const struct hunt *hun
     struct range_set left = is_compared(cluster) && hunt->ended_from == 0
                                 ? cluster->hunt_numbers.unverified
                                 : all_ranges(cluster);
-    for (uint32_t range = 0; range_set_take(&left, &range);) {
+    for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (contradicts(cluster_range_state(cluster, range), hunt))
             return true;
     }

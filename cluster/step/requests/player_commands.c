@@ -62,7 +62,7 @@ static void reply(struct cluster *cluster, uint64_t request_id, enum status stat
 static void respond(struct cluster *cluster, uint64_t node,
                     const struct player_command_result_message *what)
 {
-    struct player_command_result_message *message = arena_take(&cluster->arena, sizeof *message);
+    struct player_command_result_message *message = arena_alloc(&cluster->arena, sizeof *message);
     *message = *what;
     cluster_send(
         cluster, node,
@@ -292,7 +292,7 @@ static void check_proposal(const struct cluster *cluster, struct waiting_player_
 
 static void send_on(struct cluster *cluster, struct waiting_player_command *waiting, uint64_t node)
 {
-    struct player_command_message *message = arena_take(&cluster->arena, sizeof *message);
+    struct player_command_message *message = arena_alloc(&cluster->arena, sizeof *message);
     /* The id includes the boot number, so responses from before a restart do not match. */
     waiting->sent_number = cluster->config.self.boot << 32 | ++cluster->player_commands.last_number;
     waiting->node = node;
@@ -435,7 +435,7 @@ static struct waiting_player_command *add(struct cluster *cluster,
     return waiting;
 }
 
-void player_commands_take(struct cluster *cluster, const struct cluster_event *event)
+void player_commands_handle(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t request_id = event->command.request_id;
     CHECK(is_player_command(event->command.what->kind));

@@ -34,7 +34,7 @@ struct player_commands {
     uint64_t last_number;
 };
 
-void player_commands_take(struct cluster *cluster, const struct cluster_event *event);
+void player_commands_handle(struct cluster *cluster, const struct cluster_event *event);
 void player_commands_received(struct cluster *cluster, uint64_t node,
                               const struct player_command_message *message);
 void player_commands_answered(struct cluster *cluster, uint64_t node,

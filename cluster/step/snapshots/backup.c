@@ -31,7 +31,7 @@ static bool is_over(const struct cluster *cluster, uint64_t epoch, uint32_t epoc
 }
 
 /* A future epoch is rejected because it would hide every backup taken until then. */
-void backup_taken(struct cluster *cluster, const struct cluster_event *event)
+void backup_record(struct cluster *cluster, const struct cluster_event *event)
 {
     const uint64_t request_id = event->backed_up.request_id;
     const struct settings *settings = cluster_settings(cluster);

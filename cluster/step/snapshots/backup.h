@@ -26,6 +26,6 @@ bool backup_awaits_purge(const struct cluster *cluster, uint64_t first, uint64_t
 
 /* Handles EVENT_BACKED_UP. The backup is recorded in the system log, so that every node reports it
  * even if the nodes that served it are gone. */
-void backup_taken(struct cluster *cluster, const struct cluster_event *event);
+void backup_record(struct cluster *cluster, const struct cluster_event *event);
 
 #endif

@@ -42,5 +42,5 @@ enum snapshot_decision snapshot_policy(const struct snapshot_facts *facts)
 {
     if (!facts->applied || !is_due(facts) || is_held(facts))
         return SNAPSHOT_WAIT;
-    return facts->transfer ? SNAPSHOT_ABORT_AND_TAKE : SNAPSHOT_TAKE;
+    return facts->transfer ? SNAPSHOT_ABORT_AND_START : SNAPSHOT_START;
 }

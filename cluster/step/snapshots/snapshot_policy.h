@@ -53,8 +53,8 @@ struct snapshot_facts {
 
 enum snapshot_decision {
     SNAPSHOT_WAIT,
-    SNAPSHOT_TAKE,
-    SNAPSHOT_ABORT_AND_TAKE, /* aborts the transfer */
+    SNAPSHOT_START,
+    SNAPSHOT_ABORT_AND_START, /* aborts the transfer */
 };
 
 enum snapshot_decision snapshot_policy(const struct snapshot_facts *facts);

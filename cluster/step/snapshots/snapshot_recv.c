@@ -24,12 +24,12 @@ static void acknowledge(struct cluster *cluster, const struct snapshot_message *
     struct group_view view;
     group_view(group, &view);
     const struct message answer = {
-        .kind = MESSAGE_SNAPSHOT_TAKEN,
-        .snapshot_taken = {.group = message->group,
-                           .from = group_replica(group),
-                           .to = view.leader,
-                           .index = message->index,
-                           .chunks = chunks},
+        .kind = MESSAGE_SNAPSHOT_ACK,
+        .snapshot_ack = {.group = message->group,
+                         .from = group_replica(group),
+                         .to = view.leader,
+                         .index = message->index,
+                         .chunks = chunks},
     };
     cluster_send(cluster, node, &answer);
 }
@@ -99,7 +99,7 @@ static enum status read_chunk(struct cluster *cluster, const struct snapshot_mes
 {
     bool ended;
     const enum status status =
-        state_reader_take(&cluster->snapshot_recv.reader, message->data, message->bytes, &ended);
+        state_reader_feed(&cluster->snapshot_recv.reader, message->data, message->bytes, &ended);
     if (status != STATUS_OK)
         return status;
     if (ended != message->last)
@@ -116,7 +116,7 @@ static void take(struct cluster *cluster, const struct snapshot_message *message
         return;
     }
     cluster->snapshot_recv.heard_ms = cluster_now_ms(cluster);
-    uint8_t *copy = arena_take(&cluster->arena, message->bytes);
+    uint8_t *copy = arena_alloc(&cluster->arena, message->bytes);
     memcpy(copy, message->data, message->bytes);
     snapshot_file_chunk(cluster, copy, message->bytes);
     if (message->last)

@@ -269,7 +269,7 @@ void snapshot_send_tick(struct cluster *cluster)
 /* Returns false if out of memory. */
 static bool make_chunk(struct cluster *cluster, struct snapshot_send *send)
 {
-    uint8_t *space = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
+    uint8_t *space = arena_alloc(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
     const uint32_t bytes = snapshot_next(send->writer, space);
     uint8_t *data = bytes > 0 ? malloc(bytes) : NULL;
     if (data == NULL)
@@ -287,7 +287,7 @@ static bool make_chunk(struct cluster *cluster, struct snapshot_send *send)
 static void send_chunk(struct cluster *cluster, struct snapshot_send *send)
 {
     const struct snapshot_send_chunk *chunk = &send->window[send->sent % SNAPSHOT_SEND_WINDOW];
-    uint8_t *copy = arena_take(&cluster->arena, chunk->bytes);
+    uint8_t *copy = arena_alloc(&cluster->arena, chunk->bytes);
     memcpy(copy, chunk->data, chunk->bytes);
     const struct message message = {
         .kind = MESSAGE_SNAPSHOT,
@@ -344,7 +344,7 @@ static void back_off(const struct cluster *cluster, struct snapshot_send *send)
 }
 
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
-                         const struct snapshot_taken_message *message)
+                         const struct snapshot_ack_message *message)
 {
     const uint32_t lane = lane_of(cluster, message->group);
     if (lane == SNAPSHOT_SENDS)

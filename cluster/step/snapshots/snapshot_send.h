@@ -60,7 +60,7 @@ void snapshot_send_tick(struct cluster *cluster);
 /* Sends the next chunk, if possible. */
 void snapshot_send_work(struct cluster *cluster);
 void snapshot_send_acked(struct cluster *cluster, uint64_t node,
-                         const struct snapshot_taken_message *message);
+                         const struct snapshot_ack_message *message);
 /* Returns true if the group's state is being transferred. */
 bool snapshot_send_is_active(const struct cluster *cluster, uint32_t group);
 bool snapshot_send_any(const struct cluster *cluster);

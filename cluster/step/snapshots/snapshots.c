@@ -105,12 +105,12 @@ void snapshots_tick(struct cluster *cluster)
         const enum snapshot_decision decision = snapshot_policy(&facts);
         if (decision == SNAPSHOT_WAIT)
             continue;
-        if (decision == SNAPSHOT_ABORT_AND_TAKE)
+        if (decision == SNAPSHOT_ABORT_AND_START)
             snapshot_send_abort(cluster, replica->number,
                                 facts.purge == PURGE_OVERRIDES_TRANSFER
                                     ? "erased data must be purged first"
                                     : "the log has grown too much during the transfer");
-        purge_snapshot_begins(replica, decision == SNAPSHOT_ABORT_AND_TAKE);
+        purge_snapshot_begins(replica, decision == SNAPSHOT_ABORT_AND_START);
         snapshots->place = place + 1;
         begin(cluster, replica);
         return;
@@ -142,7 +142,7 @@ static void write_chunk(struct cluster *cluster)
     struct snapshot_schedule *snapshots = &cluster->snapshots;
     if (!snapshot_file_has_capacity(cluster) || snapshots->turn_chunks >= TURN_CHUNKS_MAX)
         return;
-    uint8_t *chunk = arena_take(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
+    uint8_t *chunk = arena_alloc(&cluster->arena, SNAPSHOT_CHUNK_BYTES_MAX);
     const uint32_t bytes = snapshot_next(snapshots->writer, chunk);
     if (snapshot_failed(snapshots->writer)) {
         snapshot_file_abort(cluster, "out of memory");

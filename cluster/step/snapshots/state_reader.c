@@ -29,11 +29,11 @@ bool state_reader_active(const struct state_reader *reader)
     return reader->range != NULL || reader->system != NULL;
 }
 
-enum status state_reader_take(struct state_reader *reader, const uint8_t *data, uint32_t bytes,
+enum status state_reader_feed(struct state_reader *reader, const uint8_t *data, uint32_t bytes,
                               bool *ret_ended)
 {
     struct snapshot_item item;
-    enum status status = snapshot_take(&reader->snapshot, data, bytes, &item);
+    enum status status = snapshot_read_chunk(&reader->snapshot, data, bytes, &item);
     if (status == STATUS_OK && item.whole)
         status = reader->system != NULL ? system_restore_item(reader->system, &item)
                                         : range_restore_item(reader->range, &item);
@@ -45,11 +45,11 @@ void state_reader_finish(struct state_reader *reader, struct read_state *ret_sta
 {
     *ret_state = (struct read_state){0};
     if (reader->system != NULL) {
-        ret_state->system = system_restore_take(reader->system, &ret_state->base);
+        ret_state->system = system_restore_finish(reader->system, &ret_state->base);
         ret_state->settings = *system_state_settings(ret_state->system);
     } else {
         ret_state->range =
-            range_restore_take(reader->range, &ret_state->settings, &ret_state->base);
+            range_restore_finish(reader->range, &ret_state->settings, &ret_state->base);
     }
     state_reader_end(reader);
 }

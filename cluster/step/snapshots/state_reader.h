@@ -37,7 +37,7 @@ bool state_reader_active(const struct state_reader *reader);
 
 /* Decodes the next chunk, which may be untrusted, and sets *ret_ended after the last. Returns
  * STATUS_CORRUPT if it is not a snapshot of this group, or STATUS_NO_MEMORY. */
-MUST_USE enum status state_reader_take(struct state_reader *reader, const uint8_t *data,
+MUST_USE enum status state_reader_feed(struct state_reader *reader, const uint8_t *data,
                                        uint32_t bytes, bool *ret_ended);
 
 /* After the last chunk, transfers the state to the caller and ends the read. */

@@ -286,7 +286,7 @@ static void reply_cluster(struct http_request *request, const struct routes *rou
                           const struct query_reply *reply, bool with_history)
 {
     struct survey survey;
-    survey_take(&survey, node_cluster(routes->node), node_now(routes->node).physical_us / 1000);
+    survey_collect(&survey, node_cluster(routes->node), node_now(routes->node).physical_us / 1000);
     const struct system_state *system = routes_system_state(routes);
     struct cluster_report report = {
         .routes = routes,
@@ -387,7 +387,7 @@ void routes_get_ready(const struct call *call)
     node_alarms(call->routes->node, &alarms);
     if (http_server_is_draining(http_request_server(call->request)))
         refuse_not_ready(call->request, &alarms, "this node is shutting down");
-    else if (asks_for_traffic(call->request) ? cluster_takes_traffic(cluster, &reason)
+    else if (asks_for_traffic(call->request) ? cluster_accepts_traffic(cluster, &reason)
                                              : cluster_stays_ready(cluster, &reason))
         reply_ready(call->request, &alarms);
     else

@@ -113,8 +113,8 @@ static bool admit(const struct call *call, struct join_attempt *attempt)
 {
     attempt->delayed = join_budget_slot_spent(call->routes->join_budget, attempt);
     return routes_admit_join(call, attempt) &&
-           (!attempt->delayed || shares_take(call->routes->shares, call->request,
-                                             &(struct share_need){.kind = SHARE_CODES}));
+           (!attempt->delayed || shares_acquire(call->routes->shares, call->request,
+                                                &(struct share_need){.kind = SHARE_CODES}));
 }
 
 /* A request that waits for its turn or for a list starts again, so the budget admits it and is

@@ -124,8 +124,8 @@ void routes_get_file(const struct call *call)
         return;
     /* Trusted callers take the share too, since it bounds the memory of the responses. */
     if (!http_request_is_inside(call->request) &&
-        !shares_take(call->routes->shares, call->request,
-                     &(struct share_need){.kind = SHARE_FILES}))
+        !shares_acquire(call->routes->shares, call->request,
+                        &(struct share_need){.kind = SHARE_FILES}))
         return;
     struct call amended = *call;
     amended.amendment =

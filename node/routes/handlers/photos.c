@@ -135,7 +135,7 @@ static bool admit_turn(const struct call *call, const struct hunt *hunt)
 {
     if (http_request_received_us(call->request) != http_request_arrived_us(call->request))
         return true;
-    const uint64_t wait_us = photo_limits_take_turn(call, hunt);
+    const uint64_t wait_us = photo_limits_acquire_turn(call, hunt);
     if (wait_us > 0)
         routes_postpone(call, wait_us);
     return wait_us == 0;

@@ -127,8 +127,8 @@ static void fetched(struct http_request *request, const struct http_answer *answ
 
 static void fetch(const struct call *call, const struct hunt *hunt, const struct file_hash *hash)
 {
-    if (!shares_take(call->routes->shares, call->request,
-                     &(struct share_need){.kind = SHARE_FILES}))
+    if (!shares_acquire(call->routes->shares, call->request,
+                        &(struct share_need){.kind = SHARE_FILES}))
         return;
     char name[FILE_HASH_TEXT_BYTES], path[HTTP_PATH_BYTES_MAX];
     (void)snprintf(path, sizeof path, "/v1/hunts/%s/files/%s", hunt->name.text,

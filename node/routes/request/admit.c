@@ -19,7 +19,7 @@ bool routes_admit_load(const struct call *call)
 bool routes_admit_share(const struct call *call, const struct share_need *need)
 {
     return http_request_is_privileged(call->request) || routes_sees_all(call) ||
-           shares_take(call->routes->shares, call->request, need);
+           shares_acquire(call->routes->shares, call->request, need);
 }
 
 bool routes_admit_read(const struct call *call, const struct query *query)

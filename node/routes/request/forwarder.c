@@ -51,7 +51,7 @@ static bool answer_next(struct forwarder *forwarder)
     if (asked == NULL)
         return false;
     http_inside_fn *answered = rpc_wants_index(text, bytes) ? answered_with_index : answered_inside;
-    if (http_server_take_inside(forwarder->server, text, bytes, answered, asked) != STATUS_OK)
+    if (http_server_handle_inside(forwarder->server, text, bytes, answered, asked) != STATUS_OK)
         rpc_reject(asked);
     return true;
 }

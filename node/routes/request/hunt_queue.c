@@ -45,7 +45,7 @@ static void done(void *context)
     take_out(reading);
     end_turn(queue, &reading->hunt);
     begin_next(queue);
-    routes_reading_take(reading);
+    routes_reading_finish(reading);
 }
 
 /* Called when the request is rejected while it waits, or the server closes. */

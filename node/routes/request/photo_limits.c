@@ -135,7 +135,7 @@ void photo_limits_charge(const struct call *call, const struct hunt *hunt,
                 charge_of(1, http_request_body_bytes(call->request)), now_us);
 }
 
-uint64_t photo_limits_take_turn(const struct call *call, const struct hunt *hunt)
+uint64_t photo_limits_acquire_turn(const struct call *call, const struct hunt *hunt)
 {
     static const struct rate pace = {.burst = 1, .per_s = PHOTO_PACE_BYTES_PER_S};
     uint64_t *full_us = &call->routes->photo_rates->pace_full_us[hunt->number];

@@ -37,6 +37,6 @@ void photo_limits_charge(const struct call *call, const struct hunt *hunt,
 #define PHOTO_PACE_WAIT_MAX_US UINT64_C(8000000)
 
 /* Gives the upload its turn, and returns the time until then. */
-uint64_t photo_limits_take_turn(const struct call *call, const struct hunt *hunt);
+uint64_t photo_limits_acquire_turn(const struct call *call, const struct hunt *hunt);
 
 #endif

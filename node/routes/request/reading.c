@@ -32,7 +32,7 @@ void routes_reading_init(struct reading *reading, const struct call *call,
     reading->job = (struct body_job){.work = work, .done = done, .drop = drop, .context = reading};
 }
 
-void routes_reading_take(struct reading *reading)
+void routes_reading_finish(struct reading *reading)
 {
     struct http_path path;
     http_request_detach(reading->request);
@@ -53,7 +53,7 @@ static void done(void *context)
 {
     struct reading *reading = context;
     shares_return(reading->request, SHARE_BODIES);
-    routes_reading_take(reading);
+    routes_reading_finish(reading);
 }
 
 /* Called when the server closes. */

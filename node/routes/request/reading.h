@@ -37,9 +37,9 @@ struct reading {
  * queue is full (503), or if the request has to wait for its client's share. */
 void routes_read_large(const struct call *call, struct reading *reading);
 
-/* For a queue: prepares `reading->job`, whose `done` must call routes_reading_take(). */
+/* For a queue: prepares `reading->job`, whose `done` must call routes_reading_finish(). */
 void routes_reading_init(struct reading *reading, const struct call *call,
                          void (*done)(void *reading));
-void routes_reading_take(struct reading *reading);
+void routes_reading_finish(struct reading *reading);
 
 #endif

@@ -278,7 +278,8 @@ static struct share *find_share(struct shares *shares, uint16_t slot, enum share
     return &all[kind];
 }
 
-bool shares_take(struct shares *shares, struct http_request *request, const struct share_need *need)
+bool shares_acquire(struct shares *shares, struct http_request *request,
+                    const struct share_need *need)
 {
     const enum share_kind kind = need->kind;
     CHECK(kind > SHARE_NONE && kind < SHARE_KINDS);

@@ -5,7 +5,7 @@
  * is still full after SHARES_WAIT_MS. This limits concurrency, not rate: a crowd behind one address
  * is served as fast as its requests complete.
  *
- *   shares_take --> waiting --> running --> shares_return, or the end of the request
+ *   shares_acquire --> waiting --> running --> shares_return, or the end of the request
  *         |            +--> 503    ^
  *         +------------------------+
  *
@@ -80,8 +80,8 @@ struct share_need {
 
 /* Returns true if the request may go on now, which includes that it already has this kind of share.
  * Otherwise it has been answered, or will be either resumed with the share or answered. */
-bool shares_take(struct shares *shares, struct http_request *request,
-                 const struct share_need *need);
+bool shares_acquire(struct shares *shares, struct http_request *request,
+                    const struct share_need *need);
 /* Gives back the request's share of this kind, if it has one, before the request ends. */
 void shares_return(struct http_request *request, enum share_kind kind);
 

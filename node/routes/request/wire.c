@@ -292,7 +292,7 @@ static void reply_lz4(struct wire_scratch *scratch, struct http_request *request
                       struct actions_bytes body)
 {
     const size_t capacity = frame_lz4_bytes_max(body.bytes);
-    void *frame = arena_take(&scratch->arena, capacity);
+    void *frame = arena_alloc(&scratch->arena, capacity);
     const size_t bytes = frame_lz4_encode(frame, capacity, body.data, body.bytes);
     if (bytes == 0)
         routes_refuse_memory(request);

@@ -111,7 +111,7 @@ static void write_record(struct range_play *play, struct record *record,
     record->stamp = hlc_from_us(play->now_us);
     record->uncertainty_us = (uint32_t)rng_below(&play->rng, 1000);
     const size_t bytes = record_bytes(record);
-    uint8_t *data = arena_take(&play->arena, bytes);
+    uint8_t *data = arena_alloc(&play->arena, bytes);
     CHECK(record_encode(record, data, bytes) == STATUS_OK);
     const struct log_entry entry = {
         .term = 3, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)bytes};
@@ -134,7 +134,7 @@ static void learn(struct range_play *play, uint16_t hunt)
     struct record record = {.kind = RECORD_LEARN,
                             .hunt = hunt,
                             .version = play->hunts[hunt].version + 1,
-                            .body = arena_take(&play->arena, bytes),
+                            .body = arena_alloc(&play->arena, bytes),
                             .body_bytes = bytes};
     struct writer writer;
     writer_init(&writer, (void *)(uintptr_t)record.body, bytes);
@@ -195,8 +195,8 @@ static void change_hunt(struct range_play *play)
 static void act(struct range_play *play)
 {
     const uint32_t count = 1 + (uint32_t)rng_below(&play->rng, BATCH_MAX);
-    uint8_t *body = arena_take(&play->arena, BATCH_MAX * ACTION_BYTES_MAX);
-    uint16_t *hunts = arena_take(&play->arena, BATCH_MAX * sizeof *hunts);
+    uint8_t *body = arena_alloc(&play->arena, BATCH_MAX * ACTION_BYTES_MAX);
+    uint16_t *hunts = arena_alloc(&play->arena, BATCH_MAX * sizeof *hunts);
     struct writer writer;
     writer_init(&writer, body, BATCH_MAX * ACTION_BYTES_MAX);
     for (uint32_t i = 0; i < count; i++) {
@@ -245,7 +245,7 @@ static struct settlement *compute(struct range_play *play, uint64_t through)
           STATUS_OK);
     input.ledgers = ledgers;
     const uint32_t count = engine_awarded_list(engine, NULL, 0);
-    struct engine_awarded *awarded = arena_take(&play->arena, (count + 1) * sizeof *awarded);
+    struct engine_awarded *awarded = arena_alloc(&play->arena, (count + 1) * sizeof *awarded);
     (void)engine_awarded_list(engine, awarded, count);
     input.awarded = awarded;
     input.awarded_count = count;
@@ -281,7 +281,7 @@ static void settle(struct range_play *play)
         play->all_settled_next = range_state_settle_next(play->state);
     const struct settle_share share = {.settlement = settlement,
                                        .all_settled_next = play->all_settled_next};
-    uint8_t *body = arena_take(&play->arena, SETTLE_PART_BYTES_MAX);
+    uint8_t *body = arena_alloc(&play->arena, SETTLE_PART_BYTES_MAX);
     for (uint32_t part = 1; part <= settle_parts(&share); part++) {
         struct writer writer;
         writer_init(&writer, body, SETTLE_PART_BYTES_MAX);
@@ -307,7 +307,7 @@ void range_play_half_settle(struct range_play *play)
         .awarded_count = 1,
         .awarded = &awarded,
     };
-    uint8_t *body = arena_take(&play->arena, SETTLE_PART_BYTES_MAX);
+    uint8_t *body = arena_alloc(&play->arena, SETTLE_PART_BYTES_MAX);
     struct writer writer;
     writer_init(&writer, body, SETTLE_PART_BYTES_MAX);
     settle_put_part(&part, &writer);

@@ -499,5 +499,5 @@ enum service probe_ready_traffic(struct outage *outage, struct node *node)
 {
     (void)outage;
     const char *reason;
-    return cluster_takes_traffic(node->core, &reason) ? SERVICE_WORKS : SERVICE_UNREADY;
+    return cluster_accepts_traffic(node->core, &reason) ? SERVICE_WORKS : SERVICE_UNREADY;
 }

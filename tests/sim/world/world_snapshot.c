@@ -100,7 +100,7 @@ static void note_made(struct seen_snapshot *seen, struct range_restore *restore)
 {
     struct settings settings;
     struct group_base base;
-    struct range_state *made = range_restore_take(restore, &settings, &base);
+    struct range_state *made = range_restore_finish(restore, &settings, &base);
     seen->made_state = range_state_digest(made);
     seen->made_engine = engine_digest(range_state_engine(made));
     range_state_free(made);
@@ -130,7 +130,7 @@ static uint64_t write_out(struct snapshot_writer *writer, struct range_restore *
     while (ok && (bytes = snapshot_next(writer, chunk)) > 0) {
         digest = hash_chain(digest, chunk, bytes);
         struct snapshot_item item;
-        ok = snapshot_take(&reader, chunk, bytes, &item) == STATUS_OK;
+        ok = snapshot_read_chunk(&reader, chunk, bytes, &item) == STATUS_OK;
         if (ok && item.whole && restore != NULL)
             ok = range_restore_item(restore, &item) == STATUS_OK;
     }

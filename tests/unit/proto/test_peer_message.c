@@ -365,8 +365,8 @@ static const struct message samples[] = {
     {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .counts.used = 3}},
     {.kind = MESSAGE_LEFT, .left = {.group = 1, .replica = UINT64_MAX}},
     {.kind = MESSAGE_PROMOTED, .left = {.group = 2, .replica = 7}},
-    {.kind = MESSAGE_SNAPSHOT_TAKEN,
-     .snapshot_taken = {.group = 1, .from = 2, .to = 3, .index = 4, .chunks = 5}},
+    {.kind = MESSAGE_SNAPSHOT_ACK,
+     .snapshot_ack = {.group = 1, .from = 2, .to = 3, .index = 4, .chunks = 5}},
 };
 #define SAMPLES (sizeof samples / sizeof samples[0])
 
@@ -1000,7 +1000,7 @@ TEST(kinds_that_are_not_known_are_passed_over)
     }
     assert_true(peer_frame_next(&body, &frame));
     assert_int_equal(STATUS_OK, peer_message_read(&read, &arena, &frame));
-    assert_int_equal(MESSAGE_SNAPSHOT_TAKEN, read.kind);
+    assert_int_equal(MESSAGE_SNAPSHOT_ACK, read.kind);
     assert_false(peer_frame_next(&body, &frame));
     assert_true(reader_ok(&body));
     arena_fini(&arena);

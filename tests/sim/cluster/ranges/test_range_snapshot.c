@@ -80,7 +80,7 @@ static struct range_state *read_file(const struct file *file, struct group_base 
     enum status status = STATUS_OK;
     for (uint32_t i = 0; i < file->count && status == STATUS_OK; i++) {
         struct snapshot_item item;
-        status = snapshot_take(&reader, file->chunks[i].data, file->chunks[i].bytes, &item);
+        status = snapshot_read_chunk(&reader, file->chunks[i].data, file->chunks[i].bytes, &item);
         if (status == STATUS_OK && item.whole)
             status = range_restore_item(restore, &item);
         ended = item.ended;
@@ -88,7 +88,7 @@ static struct range_state *read_file(const struct file *file, struct group_base 
     assert_true(status == STATUS_OK || status == STATUS_CORRUPT);
     struct settings settings;
     struct range_state *state =
-        status == STATUS_OK && ended ? range_restore_take(restore, &settings, ret_base) : NULL;
+        status == STATUS_OK && ended ? range_restore_finish(restore, &settings, ret_base) : NULL;
     snapshot_reader_fini(&reader);
     range_restore_free(restore);
     return state;
@@ -571,7 +571,7 @@ static void apply(struct range_state *made, struct record *record)
 static void exercise(struct range_play *play, struct range_state *made)
 {
     arena_reset(&play->arena, (size_t)4 << 20);
-    uint8_t *body = arena_take(&play->arena, SETTLE_PART_BYTES_MAX);
+    uint8_t *body = arena_alloc(&play->arena, SETTLE_PART_BYTES_MAX);
     struct writer writer;
     writer_init(&writer, body, SETTLE_PART_BYTES_MAX);
     for (uint32_t i = 0; i < 30; i++) {

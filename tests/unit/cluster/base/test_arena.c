@@ -14,9 +14,9 @@ TEST(every_allocation_is_aligned_for_any_type)
     struct arena arena;
     arena_init(&arena);
     for (size_t size = 0; size <= 100; size++)
-        assert_int_equal((uintptr_t)arena_take(&arena, size) % alignof(max_align_t), 0);
-    assert_int_equal((uintptr_t)arena_take(&arena, LARGE + 1) % alignof(max_align_t), 0);
-    assert_int_equal((uintptr_t)arena_take(&arena, 1) % alignof(max_align_t), 0);
+        assert_int_equal((uintptr_t)arena_alloc(&arena, size) % alignof(max_align_t), 0);
+    assert_int_equal((uintptr_t)arena_alloc(&arena, LARGE + 1) % alignof(max_align_t), 0);
+    assert_int_equal((uintptr_t)arena_alloc(&arena, 1) % alignof(max_align_t), 0);
     arena_fini(&arena);
 }
 
@@ -34,7 +34,7 @@ TEST(allocations_are_disjoint_and_stable)
         for (size_t i = 0; i < CHUNKS; i++) {
             sizes[i] = (size_t)rng_below(&rng, rng_chance(&rng, 1, 100) ? LARGE : 2000);
             asked += sizes[i];
-            places[i] = arena_take(&arena, sizes[i]);
+            places[i] = arena_alloc(&arena, sizes[i]);
             memset(places[i], (int)(i % 251), sizes[i]);
         }
         assert_true(arena.used >= asked);
@@ -52,11 +52,11 @@ TEST(a_reset_keeps_what_it_may_keep)
 {
     struct arena arena;
     arena_init(&arena);
-    void *first = arena_take(&arena, 100);
-    (void)arena_take(&arena, 100);
+    void *first = arena_alloc(&arena, 100);
+    (void)arena_alloc(&arena, 100);
     arena_reset(&arena, LARGE);
     assert_non_null(arena.first);
-    assert_ptr_equal(arena_take(&arena, 100), first);
+    assert_ptr_equal(arena_alloc(&arena, 100), first);
     arena_fini(&arena);
 }
 
@@ -64,16 +64,16 @@ TEST(a_reset_frees_what_is_beyond)
 {
     struct arena arena;
     arena_init(&arena);
-    (void)arena_take(&arena, 100);
-    (void)arena_take(&arena, 5 * LARGE);
+    (void)arena_alloc(&arena, 100);
+    (void)arena_alloc(&arena, 5 * LARGE);
     arena_reset(&arena, LARGE);
     /* One block is left; the next turn can still allocate any size. */
     assert_non_null(arena.first);
-    memset(arena_take(&arena, 5 * LARGE), 1, 5 * LARGE);
-    memset(arena_take(&arena, 100), 2, 100);
+    memset(arena_alloc(&arena, 5 * LARGE), 1, 5 * LARGE);
+    memset(arena_alloc(&arena, 100), 2, 100);
     arena_reset(&arena, 0);
     assert_null(arena.first);
-    memset(arena_take(&arena, 100), 3, 100);
+    memset(arena_alloc(&arena, 100), 3, 100);
     arena_fini(&arena);
 }
 
@@ -85,7 +85,7 @@ TEST(a_turn_like_the_last_one_takes_no_new_memory)
     void *places[CHUNKS];
     for (int turn = 0; turn < 5; turn++) {
         for (size_t i = 0; i < CHUNKS; i++) {
-            void *place = arena_take(&arena, 50000);
+            void *place = arena_alloc(&arena, 50000);
             if (turn > 0)
                 assert_ptr_equal(place, places[i]);
             places[i] = place;
@@ -100,10 +100,10 @@ TEST(all_blocks_are_counted_used_or_not)
     struct arena arena;
     arena_init(&arena);
     assert_int_equal(arena_bytes(&arena), 0);
-    (void)arena_take(&arena, 5 * LARGE);
+    (void)arena_alloc(&arena, 5 * LARGE);
     const size_t large = arena_bytes(&arena);
     assert_true(large >= 5 * (size_t)LARGE);
-    (void)arena_take(&arena, 100);
+    (void)arena_alloc(&arena, 100);
     assert_true(arena_bytes(&arena) > large);
     arena_reset(&arena, large);
     assert_int_equal(arena_bytes(&arena), large);

@@ -78,7 +78,7 @@ static struct summary *close_epoch(struct story *story)
         if (board == NULL)
             continue;
         struct summary_source source = {
-            .hunt = hunt, .board = board, .unchanged = !board_take_changed(board)};
+            .hunt = hunt, .board = board, .unchanged = !board_collect_changed(board)};
         sources[input.count++] = source;
         source.awards = awards;
         if ((story->frozen >> hunt & 1) != 0)

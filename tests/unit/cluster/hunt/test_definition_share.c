@@ -83,12 +83,12 @@ static struct range_state *restored(struct range_state *range)
     snapshot_reader_init(&reader);
     for (uint32_t bytes; (bytes = snapshot_next(writer, chunk)) > 0;) {
         struct snapshot_item item;
-        assert_int_equal(STATUS_OK, snapshot_take(&reader, chunk, bytes, &item));
+        assert_int_equal(STATUS_OK, snapshot_read_chunk(&reader, chunk, bytes, &item));
         if (item.whole)
             assert_int_equal(STATUS_OK, range_restore_item(restore, &item));
     }
     struct settings read;
-    struct range_state *copy = range_restore_take(restore, &read, &base);
+    struct range_state *copy = range_restore_finish(restore, &read, &base);
     snapshot_reader_fini(&reader);
     range_restore_free(restore);
     range_snapshot_end(range, writer);

@@ -23,7 +23,7 @@ TEST(sets_are_empty_when_taken_and_all_differ)
 {
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++) {
-        assert_int_equal(tap_pool_take(&pool), i);
+        assert_int_equal(tap_pool_alloc(&pool), i);
         assert_true(is_empty(&pool, i));
         taps_click(tap_pool_modify(&pool, i), (uint16_t)i, i);
     }
@@ -36,13 +36,13 @@ TEST(sets_given_back_are_taken_again_the_newest_first_and_empty)
 {
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++)
-        assert_int_equal(tap_pool_take(&pool), i);
+        assert_int_equal(tap_pool_alloc(&pool), i);
     tap_pool_release(&pool, 2);
     tap_pool_release(&pool, 4);
     tap_pool_release(&pool, 1);
     const uint32_t expected[] = {1, 4, 2};
     for (uint32_t i = 0; i < 3; i++) {
-        const uint32_t reference = tap_pool_take(&pool);
+        const uint32_t reference = tap_pool_alloc(&pool);
         assert_int_equal(reference, expected[i]);
         assert_true(is_empty(&pool, reference));
     }
@@ -53,12 +53,12 @@ TEST(sets_given_back_are_taken_again_the_newest_first_and_empty)
 TEST(a_set_that_serves_again_knows_nothing_of_its_last_player)
 {
     struct tap_pool pool = {0};
-    const uint32_t first = tap_pool_take(&pool);
+    const uint32_t first = tap_pool_alloc(&pool);
     taps_click(tap_pool_modify(&pool, first), 7, 1000);
     taps_click(tap_pool_modify(&pool, first), 7, 2000);
     taps_forget(tap_pool_modify(&pool, first), 7);
     tap_pool_release(&pool, first);
-    assert_int_equal(tap_pool_take(&pool), first);
+    assert_int_equal(tap_pool_alloc(&pool), first);
     assert_true(is_empty(&pool, first));
     assert_int_equal(taps_count(tap_pool_at(&pool, first), 7, 2000, 1000), 0);
     tap_pool_fini(&pool);

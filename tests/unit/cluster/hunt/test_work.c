@@ -87,9 +87,9 @@ TEST(a_claim_costs_by_the_finds_of_a_player_beyond_the_bits_of_their_record)
     }
     const struct action retry = stage_claim(stage, 1, 1, 0, 0);
     assert_int_equal(engine_history(stage->engine, &retry), STAGE_TREASURES);
-    (void)engine_take_work(stage->engine);
+    (void)engine_collect_work(stage->engine);
     assert_true(stage_judge(stage, &retry).replayed);
-    assert_int_equal(engine_take_work(stage->engine), WORK_VISIT * STAGE_TREASURES);
+    assert_int_equal(engine_collect_work(stage->engine), WORK_VISIT * STAGE_TREASURES);
     stage_fini(stage);
 }
 
@@ -101,7 +101,7 @@ TEST(a_new_player_costs_only_if_an_index_doubles)
     stage->engine = engine_new(&(struct engine_config){
         .players_max = PLAYERS, .receipts_max = PLAYERS, .epoch_ms = STAGE_EPOCH_MS});
     stage_activate(stage);
-    (void)engine_take_work(stage->engine);
+    (void)engine_collect_work(stage->engine);
     uint64_t costly = 0, highest = 0;
     for (uint32_t i = 0; i < PLAYERS; i++) {
         struct action claim = stage_claim(stage, 1, 1, 0, 0);
@@ -109,7 +109,7 @@ TEST(a_new_player_costs_only_if_an_index_doubles)
         const struct moment moment = stage_next(stage);
         memcpy(claim.player.bytes + 4, &i, sizeof i);
         engine_judge_all(stage->engine, &claim, 1, &moment, &result);
-        const uint64_t work = engine_take_work(stage->engine);
+        const uint64_t work = engine_collect_work(stage->engine);
         costly += work > 0;
         highest = work > highest ? work : highest;
     }

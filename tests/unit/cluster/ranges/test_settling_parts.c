@@ -19,7 +19,7 @@ static const struct settle_part RUN = {
     .all_settled_next = NEXT - 5,
 };
 
-/* A part and its lists in one block, as settling_take() expects. */
+/* A part and its lists in one block, as settling_add() expects. */
 struct block {
     struct settle_part part;
     struct engine_awarded awarded[2];
@@ -59,7 +59,7 @@ static struct settle_part *part_of(const struct settle_part *header, uint16_t fi
 static bool take(struct settling *settling, const struct settle_part *header, uint64_t term)
 {
     bool ignored = true;
-    assert_int_equal(settling_take(settling, part_of(header, 0), term, NEXT, &ignored), STATUS_OK);
+    assert_int_equal(settling_add(settling, part_of(header, 0), term, NEXT, &ignored), STATUS_OK);
     return !ignored;
 }
 
@@ -209,12 +209,12 @@ TEST(what_is_finished_is_forgotten)
     bool ignored = true;
     struct settle_part header = RUN;
     header.parts = 1;
-    assert_int_equal(settling_take(&settling, part_of(&header, 0), TERM, NEXT + 4, &ignored),
+    assert_int_equal(settling_add(&settling, part_of(&header, 0), TERM, NEXT + 4, &ignored),
                      STATUS_OK);
     assert_true(ignored);
     header.from = NEXT + 4;
     header.through = NEXT + 4;
-    assert_int_equal(settling_take(&settling, part_of(&header, 0), TERM, NEXT + 4, &ignored),
+    assert_int_equal(settling_add(&settling, part_of(&header, 0), TERM, NEXT + 4, &ignored),
                      STATUS_OK);
     assert_false(ignored);
     assert_true(settling_complete(&settling));
@@ -258,7 +258,7 @@ TEST(the_lists_of_all_parts_are_joined_in_their_order)
         header.awarded_count = header.winner_count = header.reaction_count = counts[i];
         bool ignored;
         struct settle_part *part = part_of(&header, i == 2 ? 2 : 0);
-        assert_int_equal(settling_take(&settling, part, TERM, NEXT, &ignored), STATUS_OK);
+        assert_int_equal(settling_add(&settling, part, TERM, NEXT, &ignored), STATUS_OK);
         assert_false(ignored);
     }
     struct arena arena;

@@ -38,11 +38,11 @@ static const struct age {
 
 /* For a snapshot that is due, while the holds last: by the purge's need, backup and transfer. */
 static const enum snapshot_decision HELD[][2][2] = {
-    [PURGE_NOT_DUE] = {{SNAPSHOT_TAKE, SNAPSHOT_WAIT}, {SNAPSHOT_WAIT, SNAPSHOT_WAIT}},
-    [PURGE_DUE] = {{SNAPSHOT_TAKE, SNAPSHOT_WAIT}, {SNAPSHOT_WAIT, SNAPSHOT_WAIT}},
-    [PURGE_OVERRIDES_BACKUP] = {{SNAPSHOT_TAKE, SNAPSHOT_WAIT}, {SNAPSHOT_TAKE, SNAPSHOT_WAIT}},
-    [PURGE_OVERRIDES_TRANSFER] = {{SNAPSHOT_TAKE, SNAPSHOT_ABORT_AND_TAKE},
-                                  {SNAPSHOT_TAKE, SNAPSHOT_ABORT_AND_TAKE}},
+    [PURGE_NOT_DUE] = {{SNAPSHOT_START, SNAPSHOT_WAIT}, {SNAPSHOT_WAIT, SNAPSHOT_WAIT}},
+    [PURGE_DUE] = {{SNAPSHOT_START, SNAPSHOT_WAIT}, {SNAPSHOT_WAIT, SNAPSHOT_WAIT}},
+    [PURGE_OVERRIDES_BACKUP] = {{SNAPSHOT_START, SNAPSHOT_WAIT}, {SNAPSHOT_START, SNAPSHOT_WAIT}},
+    [PURGE_OVERRIDES_TRANSFER] = {{SNAPSHOT_START, SNAPSHOT_ABORT_AND_START},
+                                  {SNAPSHOT_START, SNAPSHOT_ABORT_AND_START}},
 };
 
 static struct snapshot_facts idle_range(uint32_t range, uint32_t ranges)
@@ -63,7 +63,7 @@ static void check_every_hold(struct snapshot_facts facts, bool due, bool release
         facts.purge = (enum purge_need)(i / 4);
         enum snapshot_decision expected = HELD[facts.purge][facts.backup][facts.transfer];
         if (released)
-            expected = facts.transfer ? SNAPSHOT_ABORT_AND_TAKE : SNAPSHOT_TAKE;
+            expected = facts.transfer ? SNAPSHOT_ABORT_AND_START : SNAPSHOT_START;
         else if (!due && facts.purge == PURGE_NOT_DUE)
             expected = SNAPSHOT_WAIT;
         facts.applied = true;

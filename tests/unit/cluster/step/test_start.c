@@ -239,7 +239,7 @@ static bool takes_part(const char *roles, const struct start_peer *peers, uint32
             .role = roles[i] == 'v' ? REPLICA_VOTER : REPLICA_LEARNER,
         };
     const struct start_view view = {.node = US, .write = WRITE, .peers = peers, .count = count};
-    return start_takes_part(&view, replicas, replica_count, 0);
+    return start_participates(&view, replicas, replica_count, 0);
 }
 
 TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
@@ -274,13 +274,13 @@ TEST(a_candidate_counts_as_one_voter_once_it_has_responded)
     for (uint32_t i = 0; i < 5; i++)
         replicas[i] =
             (struct replica){.number = i + 1, .node = i == 0 ? US : i, .role = REPLICA_VOTER};
-    assert_true(start_takes_part(&view, replicas, 3, 7));
-    assert_false(start_takes_part(&view, replicas, 3, 8));
-    assert_false(start_takes_part(&view, replicas, 3, 9));
-    assert_false(start_takes_part(&view, replicas, 5, 7));
+    assert_true(start_participates(&view, replicas, 3, 7));
+    assert_false(start_participates(&view, replicas, 3, 8));
+    assert_false(start_participates(&view, replicas, 3, 9));
+    assert_false(start_participates(&view, replicas, 5, 7));
     const struct start_view later = {.node = US, .write = WRITE, .peers = peers, .count = 3};
-    assert_true(start_takes_part(&later, replicas, 5, 7));
-    assert_false(start_takes_part(&later, replicas, 5, 1));
+    assert_true(start_participates(&later, replicas, 5, 7));
+    assert_false(start_participates(&later, replicas, 5, 1));
 }
 
 TEST(a_replica_is_not_replaceable_while_another_process_has_its_id)

@@ -251,13 +251,13 @@ static struct transfer run(struct transfer transfer)
         transfer.meanwhile();
     for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
         struct snapshot_item item;
-        assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
+        assert_int_equal(snapshot_read_chunk(&reader, chunk, bytes, &item), STATUS_OK);
         item.size -= transfer.loses_byte && item.section == SECTION_FILES;
         status = item.whole ? system_restore_item(restore, &item) : STATUS_OK;
         transfer.chunks++;
         transfer.bytes += bytes;
     }
-    transfer.state = status == STATUS_OK ? system_restore_take(restore, &base) : NULL;
+    transfer.state = status == STATUS_OK ? system_restore_finish(restore, &base) : NULL;
     system_snapshot_end(replica, writer);
     system_restore_free(restore);
     snapshot_reader_fini(&reader);

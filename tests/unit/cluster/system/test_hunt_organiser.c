@@ -304,7 +304,7 @@ static size_t restore_at(uint32_t read_as)
     snapshot_reader_init(&reader);
     for (uint32_t bytes; status == STATUS_OK && (bytes = snapshot_next(writer, chunk)) > 0;) {
         struct snapshot_item item;
-        assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
+        assert_int_equal(snapshot_read_chunk(&reader, chunk, bytes, &item), STATUS_OK);
         item.level = read_as;
         status = system_restore_item(restore, &item);
         size += item.size;
@@ -312,7 +312,7 @@ static size_t restore_at(uint32_t read_as)
     system_snapshot_end(replica, writer);
     if (status == STATUS_OK) {
         system_state_free(replica);
-        replica = system_restore_take(restore, &base);
+        replica = system_restore_finish(restore, &base);
     }
     system_restore_free(restore);
     snapshot_reader_fini(&reader);

@@ -700,14 +700,14 @@ static size_t finish_and_read(struct system_state *system, struct snapshot_write
     for (uint32_t bytes = snapshot_next(writer, chunk); bytes > 0;
          bytes = snapshot_next(writer, chunk)) {
         struct snapshot_item item;
-        assert_int_equal(snapshot_take(&reader, chunk, bytes, &item), STATUS_OK);
+        assert_int_equal(snapshot_read_chunk(&reader, chunk, bytes, &item), STATUS_OK);
         if (item.whole)
             assert_int_equal(system_restore_item(restore, &item), STATUS_OK);
         all += bytes;
     }
     system_snapshot_end(system, writer);
     struct group_base again;
-    *ret_again = system_restore_take(restore, &again);
+    *ret_again = system_restore_finish(restore, &again);
     assert_int_equal(again.index, base.index);
     system_restore_free(restore);
     snapshot_reader_fini(&reader);

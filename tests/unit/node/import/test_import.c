@@ -291,7 +291,7 @@ TEST(any_character_survives_in_a_hint)
             fields_set(&fields, PLACE_FIELD_HINT, text);
             fields_set(&fields, PLACE_FIELD_NAME, text);
             fields_set(&fields, PLACE_FIELD_NOTE, text);
-            assert_int_equal(places_take(&places, &fields), STATUS_OK);
+            assert_int_equal(places_add(&places, &fields), STATUS_OK);
         }
         assert_int_equal(places.count, 1000);
         assert_int_equal(places.faults.count, 0);

@@ -216,11 +216,11 @@ TEST(cursor_before_repeats_a_batch)
 TEST(an_event_is_new_above_the_last_of_its_range)
 {
     static struct relay_position place;
-    assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
-    assert_false(place_take(&place, &(struct relay_event){.range = 3, .hlc = 7}));
-    assert_true(place_take(&place, &(struct relay_event){.range = 4, .hlc = 5}));
-    assert_false(place_take(&place, &(struct relay_event){.range = 3, .hlc = 6}));
-    assert_true(place_take(&place, &(struct relay_event){.range = 3, .hlc = 8}));
+    assert_true(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_false(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_true(position_advance(&place, &(struct relay_event){.range = 4, .hlc = 5}));
+    assert_false(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 6}));
+    assert_true(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 8}));
 }
 
 TEST(a_cursor_has_a_stamp)
@@ -339,13 +339,13 @@ TEST(the_position_survives_a_restart)
 }
 
 /* Accepts all but the first event of range 3, and hangs at the first one of range 4. */
-static enum place_file_taken take(void *context, const char *id, char *body)
+static enum position_file_delivery take(void *context, const char *id, char *body)
 {
     char *seen = context;
     (void)snprintf(seen + strlen(seen), 256 - strlen(seen), "%s%s;", id, body);
     if (strcmp(id, "4-1") == 0)
         return PLACE_FILE_LEFT_ALL;
-    return strcmp(id, "3-1") == 0 ? PLACE_FILE_LEFT : PLACE_FILE_TAKEN;
+    return strcmp(id, "3-1") == 0 ? PLACE_FILE_LEFT : POSITION_FILE_DELIVERED;
 }
 
 TEST(dead_letters_can_be_redelivered_until_a_restore)

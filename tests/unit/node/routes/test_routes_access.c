@@ -323,7 +323,7 @@ static void begin_forwarded(const char *method, const char *path, const char *he
                             method, path, headers, strlen(body), body);
     reply.status = 0;
     assert_int_equal(
-        http_server_take_inside(stage.server, text, strlen(text), on_forwarded_reply, NULL),
+        http_server_handle_inside(stage.server, text, strlen(text), on_forwarded_reply, NULL),
         STATUS_OK);
 }
 

@@ -35,7 +35,7 @@ static struct write_budget_measures measure(const struct write_budget *budget)
 static void *write_a_mib(void *budget)
 {
     for (uint64_t at = 0; at < MIB; at += WRITE_BUDGET_PORTION_BYTES)
-        write_budget_take(budget, WRITE_BUDGET_PORTION_BYTES, false);
+        write_budget_acquire(budget, WRITE_BUDGET_PORTION_BYTES, false);
     return NULL;
 }
 
@@ -57,7 +57,7 @@ static atomic_bool writer_started;
 static void *write_for_an_hour(void *budget)
 {
     writer_started = true;
-    write_budget_take(budget, 3600 * FIXED_S, false);
+    write_budget_acquire(budget, 3600 * FIXED_S, false);
     return NULL;
 }
 
@@ -68,7 +68,7 @@ TEST(a_flush_passes_other_writers_and_the_end_of_the_limit_releases_them)
     while (!writer_started)
         (void)sched_yield();
     for (int i = 0; i < 4; i++)
-        write_budget_take(*state, MIB, true);
+        write_budget_acquire(*state, MIB, true);
     assert_int_equal(measure(*state).bytes, 4 * MIB);
     write_budget_enforce(*state, false);
     assert_int_equal(pthread_join(thread, NULL), 0);

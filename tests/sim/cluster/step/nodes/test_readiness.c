@@ -176,7 +176,7 @@ TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads)
     sim_run(&sim, MOVES_MS);
     sim.nodes[LAST].deaf = sim.nodes[LAST].mute = true;
     sim_run(&sim, NOTICED_MS);
-    assert_false(cluster_takes_traffic(sim.nodes[LAST].core, &reason));
+    assert_false(cluster_accepts_traffic(sim.nodes[LAST].core, &reason));
     for (uint32_t range = 0; range < RANGES; range++)
         assert_true(cluster_behind_since_ms(sim.nodes[LAST].core, range) != 0);
 }

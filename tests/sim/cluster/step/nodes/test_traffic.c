@@ -25,7 +25,7 @@ static struct voters {
 static bool takes_traffic(uint32_t node)
 {
     const char *reason;
-    return cluster_takes_traffic(sim.nodes[node].core, &reason);
+    return cluster_accepts_traffic(sim.nodes[node].core, &reason);
 }
 
 static bool stays_ready(uint32_t node)

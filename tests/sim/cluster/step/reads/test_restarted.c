@@ -307,7 +307,7 @@ TEST(hearing_a_leader_does_not_make_a_replica_readable)
     assert_in_range(read_events(node), PLAYERS, 10);
     assert_false(cluster_ready(core(node), &reason));
     assert_false(cluster_stays_ready(core(node), &reason));
-    assert_false(cluster_takes_traffic(core(node), &reason));
+    assert_false(cluster_accepts_traffic(core(node), &reason));
     lose_range(2);
     assert_int_equal(ask(node, QUERY_PLAYER, ERASED, 0), STATUS_NOT_LEADER);
     assert_int_equal(read_page(node, ERASED, 0), STATUS_OK);

@@ -21,7 +21,7 @@ static enum sim_fate fate(const struct message *message)
 {
     seen.snapshots +=
         message->kind == MESSAGE_SNAPSHOT && message->snapshot.to != 0 && message->snapshot.last;
-    seen.declined += message->kind == MESSAGE_SNAPSHOT_TAKEN && message->snapshot_taken.chunks == 0;
+    seen.declined += message->kind == MESSAGE_SNAPSHOT_ACK && message->snapshot_ack.chunks == 0;
     seen.left += message->kind == MESSAGE_LEFT;
     seen.sizes += message->kind == MESSAGE_RANGE_SIZES;
     if (seen.loses == 0 || (message->kind != MESSAGE_RANGE_SIZES && message->kind != MESSAGE_LEFT &&

@@ -295,13 +295,13 @@ static bool is_chunk(const struct message *message)
 /* Every seventh chunk or answer. */
 static enum sim_fate lossy(const struct message *message)
 {
-    const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_TAKEN;
+    const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_ACK;
     return counts && faults++ % 7 == 1 ? SIM_LOST : SIM_ARRIVES;
 }
 
 static enum sim_fate doubling(const struct message *message)
 {
-    const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_TAKEN;
+    const bool counts = is_chunk(message) || message->kind == MESSAGE_SNAPSHOT_ACK;
     return counts && ++faults > 0 ? SIM_TWICE : SIM_ARRIVES;
 }
 
