@@ -167,11 +167,11 @@ struct define_command {
  * progress); INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. A pause,
  * message or file that the hunt has already is not logged again. */
 enum hunt_command_kind {
-    HUNT_PAUSE,    /* `missing` lists the ranges that have yet to pause */
-    HUNT_RESUME,   /* creates a version */
-    HUNT_TELL,     /* shows `text` to all players; empty: clears it */
-    HUNT_DELETE,   /* creates a final version */
-    HUNT_PUT_FILE, /* fails with FULL at a limit (system/hunt_files.h) */
+    HUNT_PAUSE,       /* `missing` lists the ranges that have yet to pause */
+    HUNT_RESUME,      /* creates a version */
+    HUNT_SET_MESSAGE, /* shows `text` to all players; empty: clears it */
+    HUNT_DELETE,      /* creates a final version */
+    HUNT_PUT_FILE,    /* fails with FULL at a limit (system/hunt_files.h) */
     HUNT_DELETE_FILE,
     /* Fails with CONFLICT if the hunt exceeds an organiser's limits (system/hunt_organiser.h), and
      * with INVALID if it has no active version. */

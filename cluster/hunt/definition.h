@@ -190,7 +190,7 @@ struct hunt_route {
 };
 
 /* The settings for self-registration (`join`). */
-struct entrance {
+struct join_settings {
     struct code code; /* none: players cannot join, and claims come from a trusted back end */
     uint32_t max;     /* maximum number of players; 0: unlimited */
     bool reuse;       /* banned and erased players do not count towards `max` */
@@ -243,7 +243,7 @@ struct definition {
                            * requires LEVEL_PLAYER_TIMING */
     uint32_t rate_claims; /* 0: off */
     uint32_t rate_per_ms;
-    struct entrance join;
+    struct join_settings join;
     bool public_finds; /* `public: [finds]`: anyone may see who found what */
     bool unlisted;     /* `listed: false`: only trusted callers see the hunt in lists */
     bool keep_answers; /* wrong answers are stored for the organiser */

@@ -55,7 +55,7 @@ void hunt_organiser_check_quotas(const struct definition *definition,
                                  const struct organiser *organiser,
                                  struct definition_faults *faults)
 {
-    const struct entrance *join = &definition->join;
+    const struct join_settings *join = &definition->join;
     const uint32_t players_max = organiser->players_max;
     if (!code_given(&join->code))
         definition_fault(faults, "join", fault_over_quota__no_join(players_max));

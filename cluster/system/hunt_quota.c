@@ -13,14 +13,14 @@
 
 bool hunt_quota_reused(const struct hunt *hunt)
 {
-    const struct entrance *entrance = hunt_entrance(hunt);
-    return entrance != NULL && entrance->max != 0 && entrance->reuse;
+    const struct join_settings *join = hunt_join_settings(hunt);
+    return join != NULL && join->max != 0 && join->reuse;
 }
 
 bool hunt_quota_limited(const struct hunt *hunt)
 {
-    const struct entrance *entrance = hunt_entrance(hunt);
-    return entrance != NULL && entrance->max != 0;
+    const struct join_settings *join = hunt_join_settings(hunt);
+    return join != NULL && join->max != 0;
 }
 
 void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt)
@@ -35,7 +35,7 @@ void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt)
 
 int64_t hunt_quota_pool(const struct hunt *hunt)
 {
-    const int64_t max = hunt_quota_limited(hunt) ? hunt_entrance(hunt)->max : 0;
+    const int64_t max = hunt_quota_limited(hunt) ? hunt_join_settings(hunt)->max : 0;
     return max + (hunt_quota_reused(hunt) ? hunt->quotas.released : 0) - hunt->quotas.held;
 }
 

@@ -106,26 +106,26 @@ bool hunt_version_confirmed(const struct hunt_version *version)
     return version->confirmed_from != RECORD_NO_EPOCH;
 }
 
-static const struct entrance *entrance_of(const struct hunt_version *version)
+static const struct join_settings *join_settings_of(const struct hunt_version *version)
 {
     const struct definition *definition = version != NULL ? version->definition : NULL;
     return definition != NULL && code_given(&definition->join.code) ? &definition->join : NULL;
 }
 
-const struct entrance *hunt_entrance(const struct hunt *hunt)
+const struct join_settings *hunt_join_settings(const struct hunt *hunt)
 {
-    return entrance_of(hunt_newest_active(hunt));
+    return join_settings_of(hunt_newest_active(hunt));
 }
 
-const struct entrance *hunt_undecided_entrance(const struct hunt *hunt)
+const struct join_settings *hunt_undecided_join_settings(const struct hunt *hunt)
 {
-    return entrance_of(hunt_undecided(hunt));
+    return join_settings_of(hunt_undecided(hunt));
 }
 
 bool hunt_requires_tokens(const struct hunt *hunt)
 {
     const struct hunt_version *active = hunt_newest_active(hunt);
-    return entrance_of(active != NULL ? active : hunt_undecided(hunt)) != NULL;
+    return join_settings_of(active != NULL ? active : hunt_undecided(hunt)) != NULL;
 }
 
 bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch)

@@ -157,10 +157,10 @@ bool hunt_paused(const struct hunt *hunt, uint64_t epoch);
 
 /* Returns the `join` settings of the newest active or scheduled version, or NULL if players cannot
  * join by themselves and the back end is trusted. */
-const struct entrance *hunt_entrance(const struct hunt *hunt);
+const struct join_settings *hunt_join_settings(const struct hunt *hunt);
 /* The same for the undecided version, which the system group's leader may have activated already.
  */
-const struct entrance *hunt_undecided_entrance(const struct hunt *hunt);
+const struct join_settings *hunt_undecided_join_settings(const struct hunt *hunt);
 /* Returns true if the hunt has `join`, also while its first version is undecided. */
 bool hunt_requires_tokens(const struct hunt *hunt);
 bool hunt_finds_public(const struct hunt *hunt, uint64_t epoch);

@@ -195,7 +195,7 @@ static void note_ids(const struct tree *tree, const struct definition *definitio
 void hunt_note_join(const struct tree *tree, const struct definition *definition,
                     struct hunt_faults *notes)
 {
-    const struct entrance *join = &definition->join;
+    const struct join_settings *join = &definition->join;
     /* Without `join`, the organiser's own app decides whether players see the ids. */
     if (!code_given(&join->code))
         return;
@@ -215,7 +215,7 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
 
 /* --- Changes ---------------------------------------------------------------------------------- */
 
-static void note_join_change(const struct entrance *before, const struct entrance *after,
+static void note_join_change(const struct join_settings *before, const struct join_settings *after,
                              struct hunt_faults *notes)
 {
     if (!code_given(&before->code))

@@ -249,7 +249,7 @@ static void check_organiser(const struct hunt *hunt)
     if (hunt->organiser.players_max == 0)
         return;
     hunt_organiser_check(hunt, &hunt->organiser, &faults);
-    CHECK(faults.count == 0 && hunt->ended_from == 0 && hunt_entrance(hunt) != NULL);
+    CHECK(faults.count == 0 && hunt->ended_from == 0 && hunt_join_settings(hunt) != NULL);
     CHECK(hunt->organiser.players_max <= PLAYERS_MAX_LIMIT);
 }
 

@@ -52,7 +52,7 @@ static struct system_state *sample_state(void)
     for (uint16_t hunt = 0; hunt < 2; hunt++) {
         struct definition *definition = fuzz_definition(&(struct fuzz_input){0});
         definition->hunt.text[0] = (char)('a' + hunt);
-        definition->join = (struct entrance){.code = {"A"}, .max = 8};
+        definition->join = (struct join_settings){.code = {"A"}, .max = 8};
         writer_init(&writer, body, sizeof body);
         definition_encode(definition, &writer);
         definition_free(definition);

@@ -785,7 +785,7 @@ static void write_released_places(void)
     const size_t found_bytes = write_found(found, sizeof found);
     struct definition *definition = fuzz_definition(&input);
     struct writer writer;
-    definition->join = (struct entrance){.code = {"A"}, .max = 8, .reuse = true};
+    definition->join = (struct join_settings){.code = {"A"}, .max = 8, .reuse = true};
     writer_init(&writer, text, sizeof text);
     definition_encode(definition, &writer);
     definition_free(definition);
@@ -835,7 +835,7 @@ static void write_organiser(void)
     const size_t found_bytes = write_found(found, sizeof found);
     struct definition *definition = fuzz_definition(&input);
     struct writer writer;
-    definition->join = (struct entrance){.code = {"A"}, .max = 8};
+    definition->join = (struct join_settings){.code = {"A"}, .max = 8};
     writer_init(&writer, text, sizeof text);
     definition_encode(definition, &writer);
     definition_free(definition);

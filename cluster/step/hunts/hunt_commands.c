@@ -127,7 +127,7 @@ static bool is_repeated(const struct cluster *cluster, const struct hunt *hunt,
 {
     if (hunt == NULL || hunt->ended_from != 0 || rollout_changes(cluster, hunt))
         return false;
-    if (command->kind == HUNT_TELL)
+    if (command->kind == HUNT_SET_MESSAGE)
         return strlen(hunt->message) == command->text_bytes &&
                (command->text_bytes == 0 ||
                 memcmp(hunt->message, command->text, command->text_bytes) == 0);
@@ -149,7 +149,7 @@ static void propose_command(struct cluster *cluster, const struct hunt *hunt,
         record.body = command->text;
         record.body_bytes = command->text_bytes;
         break;
-    case HUNT_TELL:
+    case HUNT_SET_MESSAGE:
         record.kind = RECORD_MESSAGE;
         record.body = command->text;
         record.body_bytes = command->text_bytes;

@@ -35,7 +35,7 @@ static bool admits_find(const struct cluster *cluster, const struct engine *engi
                         uint64_t waiting)
 {
     const struct hunt *known = system_state_hunt(cluster->system, hunt);
-    if (known == NULL || hunt_entrance(known) == NULL)
+    if (known == NULL || hunt_join_settings(known) == NULL)
         return true;
     const struct usage usage = engine_usage(engine, RESOURCE_FINDS);
     const uint64_t held = engine_hunt_usage(engine, hunt, RESOURCE_FINDS) + waiting;

@@ -144,8 +144,8 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
 static uint32_t count_unreserved(const struct cluster *cluster, const struct range_replica *local,
                                  const struct hunt *hunt)
 {
-    const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance == NULL || (entrance->max != 0 && hunt->organiser.players_max == 0) ||
+    const struct join_settings *join = hunt_join_settings(hunt);
+    if (join == NULL || (join->max != 0 && hunt->organiser.players_max == 0) ||
         !hunt_shares_contended(cluster, hunt->number))
         return UINT32_MAX;
     const struct engine *engine = range_state_engine(local->state);
@@ -162,7 +162,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     /* Without a version, this node's state would say that the hunt has no limit. */
     if (hunt == NULL || hunt_newest_active(hunt) == NULL)
         return JOIN_QUOTA_PENDING;
-    const struct entrance *entrance = hunt_entrance(hunt);
+    const struct join_settings *join = hunt_join_settings(hunt);
     const uint32_t vacant = count_free(cluster, local, hunt);
     const uint32_t unreserved = count_unreserved(cluster, local, hunt);
     struct writer writer;
@@ -178,12 +178,12 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
     /* A retry needs no place; the engine answers it. */
     if (engine_generation(engine, hunt->number, &command->player) != 0) {
         /* Joining again would name a player who has no name. */
-        if (entrance != NULL && entrance->fixed_names && !command->by_admin)
+        if (join != NULL && join->fixed_names && !command->by_admin)
             player_command_set_entry(
                 command, &(struct player_entry){.first_generation = entry.first_generation});
         return JOIN_QUOTA_GRANTED;
     }
-    if (entrance != NULL && entrance->closed && !command->by_admin)
+    if (join != NULL && join->closed && !command->by_admin)
         return JOIN_QUOTA_CLOSED;
     if (!command->by_admin &&
         range_closing_roster(local->state, hunt->number, hlc_from_us(cluster->now.physical_us)))

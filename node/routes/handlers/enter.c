@@ -48,9 +48,9 @@ static struct hunt_matches match_join_code(const struct call *call, const struct
     struct hunt_matches matches = {0};
     for (uint32_t i = 0; is_generated(code) && i < system_state_hunts(system); i++) {
         const struct hunt *hunt = system_state_hunt(system, i);
-        const struct entrance *entrance = routes_hunt_exists(hunt) ? hunt_entrance(hunt) : NULL;
-        if (entrance != NULL &&
-            sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0)
+        const struct join_settings *join =
+            routes_hunt_exists(hunt) ? hunt_join_settings(hunt) : NULL;
+        if (join != NULL && sodium_memcmp(join->code.text, code->text, sizeof code->text) == 0)
             matches.list[matches.count++] = hunt;
     }
     return matches;

@@ -191,8 +191,9 @@ static void set_message(const struct call *call, const struct hunt *hunt, const 
     if (routes_author_role(call) == AUTHOR_ORGANISER)
         organiser_text_sanitise(text);
     command(call, hunt,
-            (struct hunt_command){
-                .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = strlen(text)},
+            (struct hunt_command){.kind = HUNT_SET_MESSAGE,
+                                  .text = (const uint8_t *)text,
+                                  .text_bytes = strlen(text)},
             message_set);
 }
 
@@ -215,7 +216,7 @@ void routes_delete_message(const struct call *call)
 {
     const struct hunt *hunt = routes_hunt_to_command(call);
     if (hunt != NULL)
-        command(call, hunt, (struct hunt_command){.kind = HUNT_TELL}, message_set);
+        command(call, hunt, (struct hunt_command){.kind = HUNT_SET_MESSAGE}, message_set);
 }
 
 /* --- Deleting --------------------------------------------------------------------------------- */

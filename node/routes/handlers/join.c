@@ -256,22 +256,22 @@ static void entered_again(const struct call *call, void *state, const struct que
 /* --- Joining */
 
 /* Returns the hunt's entrance, or NULL after replying with an error. */
-static const struct entrance *find_entrance(const struct call *call, const struct hunt *hunt)
+static const struct join_settings *find_join_settings(const struct call *call,
+                                                      const struct hunt *hunt)
 {
-    const struct entrance *entrance = hunt_entrance(hunt);
-    if (entrance == NULL && (hunt_undecided_entrance(hunt) != NULL ||
-                             !cluster_system_current(node_cluster(call->routes->node))))
+    const struct join_settings *join = hunt_join_settings(hunt);
+    if (join == NULL && (hunt_undecided_join_settings(hunt) != NULL ||
+                         !cluster_system_current(node_cluster(call->routes->node))))
         routes_refuse_stale(call->request);
-    else if (entrance == NULL)
+    else if (join == NULL)
         routes_refuse(call->request, 403, "no_join", "hunt",
                       "this hunt does not allow joining; its players use the organiser's app");
-    return entrance;
+    return join;
 }
 
-static bool is_code_of(const struct entrance *entrance, const struct code *code)
+static bool is_code_of(const struct join_settings *join, const struct code *code)
 {
-    return entrance != NULL &&
-           sodium_memcmp(entrance->code.text, code->text, sizeof code->text) == 0;
+    return join != NULL && sodium_memcmp(join->code.text, code->text, sizeof code->text) == 0;
 }
 
 static void refuse_code(const struct call *call, const struct join_request *request)
@@ -287,11 +287,11 @@ static void refuse_code(const struct call *call, const struct join_request *requ
 static bool check_code(const struct call *call, const struct hunt *hunt,
                        const struct join_request *request)
 {
-    if (is_code_of(hunt_entrance(hunt), &request->code))
+    if (is_code_of(hunt_join_settings(hunt), &request->code))
         return true;
     join_budget_note_wrong(call->routes->join_budget, &request->attempt);
     if (cluster_system_current(node_cluster(call->routes->node)) &&
-        !is_code_of(hunt_undecided_entrance(hunt), &request->code))
+        !is_code_of(hunt_undecided_join_settings(hunt), &request->code))
         refuse_code(call, request);
     else
         routes_refuse_stale(call->request);
@@ -307,14 +307,14 @@ static void charge(const struct call *call, const struct join_request *request)
 
 /* Parses the request and implements ACCESS_JOIN_CODE. Returns false after replying with an error.
  */
-static bool open_entrance(const struct call *call, const struct hunt *hunt, join_parse_fn *parse,
-                          struct join_request *ret_request)
+static bool open_join(const struct call *call, const struct hunt *hunt, join_parse_fn *parse,
+                      struct join_request *ret_request)
 {
-    const struct entrance *entrance = find_entrance(call, hunt);
-    if (entrance == NULL)
+    const struct join_settings *join = find_join_settings(call, hunt);
+    if (join == NULL)
         return false;
-    ret_request->attempt = routes_join_attempt(call, hunt->name.text,
-                                               strlen(entrance->code.text) < JOIN_CODE_SAFE_LENGTH);
+    ret_request->attempt =
+        routes_join_attempt(call, hunt->name.text, strlen(join->code.text) < JOIN_CODE_SAFE_LENGTH);
     if (!parse(call, ret_request))
         return false;
     if (ret_request->has_code &&
@@ -364,7 +364,7 @@ void routes_join_hunt(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !open_entrance(call, hunt, take_request, &wanted))
+    if (hunt == NULL || !open_join(call, hunt, take_request, &wanted))
         return;
     charge(call, &wanted);
     struct name division;
@@ -407,7 +407,7 @@ static bool admit_newcomer(const struct call *call, const struct hunt *hunt)
 {
     const uint32_t epoch_ms = cluster_settings(node_cluster(call->routes->node))->epoch_ms;
     const uint64_t epoch = node_now(call->routes->node).physical_us / 1000 / epoch_ms;
-    if (hunt_entrance(hunt)->closed)
+    if (hunt_join_settings(hunt)->closed)
         routes_refuse_from(call->request, entry_refusals, STATUS_FORBIDDEN);
     else if (hunt_has_ended(hunt, epoch_ms, epoch))
         routes_refuse_from(call->request, entry_refusals, STATUS_ENDED);
@@ -422,7 +422,7 @@ void routes_check_name(const struct call *call)
 {
     struct join_request wanted = {.key = ""};
     const struct hunt *hunt = routes_path_hunt(call);
-    if (hunt == NULL || !open_entrance(call, hunt, take_name_check, &wanted) ||
+    if (hunt == NULL || !open_join(call, hunt, take_name_check, &wanted) ||
         !(is_by_admin(call, &wanted) || admit_newcomer(call, hunt)))
         return;
     const bool searches = team_codes_offered(call, hunt);

@@ -109,11 +109,11 @@ static const struct hunt *find_hunt(const struct call *call, const struct player
 /* Checks that a player token is the named player's own, and that the hunt lets players rename. */
 static bool admit_own_name(const struct call *call, const struct hunt *hunt, uint16_t generation)
 {
-    const struct entrance *entrance = hunt_entrance(hunt);
+    const struct join_settings *join = hunt_join_settings(hunt);
     if (generation == 0)
         routes_refuse(call->request, 403, "other_player", "player",
                       "the token belongs to another player");
-    else if (entrance != NULL && entrance->fixed_names)
+    else if (join != NULL && join->fixed_names)
         routes_refuse(call->request, 403, "admin_only", NULL,
                       "the organiser sets names in this hunt");
     else

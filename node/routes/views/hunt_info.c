@@ -77,14 +77,14 @@ static void write_frame(struct json_text *text, const struct definition *definit
         json_text_add_signed(text, "frozen_at_ms", definition->frozen_at_ms);
 }
 
-static void write_entrance(struct json_text *text, const struct entrance *entrance)
+static void write_join_settings(struct json_text *text, const struct join_settings *join)
 {
-    if (entrance == NULL)
+    if (join == NULL)
         return;
     json_text_add_bool(text, "join", true);
-    routes_write_flag(text, "join_closed", entrance->closed);
-    if (entrance->open)
-        json_text_add_string(text, "join_code", entrance->code.text);
+    routes_write_flag(text, "join_closed", join->closed);
+    if (join->open)
+        json_text_add_string(text, "join_code", join->code.text);
 }
 
 static void write_entry(struct json_text *text, const struct hunt *hunt, struct hunt_status status)
@@ -98,7 +98,7 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
     json_text_add_number(text, "version", version->version);
     json_text_add_quoted(text, "active_from_epoch", version->active_from_epoch);
     json_text_add_number(text, "treasures", version->definition->treasure_count);
-    write_entrance(text, hunt_entrance(hunt));
+    write_join_settings(text, hunt_join_settings(hunt));
     write_play(text, hunt, status.paused);
     routes_write_text(text, "message", hunt->message);
     if (version->definition->unlisted)

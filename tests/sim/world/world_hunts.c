@@ -113,7 +113,7 @@ void hunts_wake(struct world *world)
         .at = at, .number = hunts->last, .request_id = ++world->next_request_id};
     struct cluster_event event = {.kind = EVENT_HUNT,
                                   .hunt_command = {.request_id = hunts->asked.request_id,
-                                                   .kind = HUNT_TELL,
+                                                   .kind = HUNT_SET_MESSAGE,
                                                    .hunt = hunt->number,
                                                    .text = (const uint8_t *)text,
                                                    .text_bytes = (size_t)bytes}};

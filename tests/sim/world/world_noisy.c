@@ -226,7 +226,7 @@ void noisy_command(struct noisy *noisy, enum operation operation, enum sender se
 struct hunt_command noisy_new_message(struct noisy *noisy, const struct played_hunt *hunt)
 {
     const int bytes = snprintf(noisy->text, sizeof noisy->text, "%u", (unsigned)++noisy->serial);
-    return (struct hunt_command){.kind = HUNT_TELL,
+    return (struct hunt_command){.kind = HUNT_SET_MESSAGE,
                                  .hunt = hunt->number,
                                  .text = (const uint8_t *)noisy->text,
                                  .text_bytes = (size_t)bytes};

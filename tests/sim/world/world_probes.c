@@ -234,8 +234,8 @@ enum service probe_join_limited(struct outage *outage, struct node *node)
     const struct engine *engine = range_state_engine(cluster_range_state(leader->core, range));
     const bool has_place =
         engine_join_report(engine, hunt->number, false).used < hunt_quota(system, hunt, range);
-    return has_place || (service == SERVICE_FULL &&
-                         count_occupied(outage, leader, hunt->number) < hunt_entrance(hunt)->max)
+    return has_place || (service == SERVICE_FULL && count_occupied(outage, leader, hunt->number) <
+                                                        hunt_join_settings(hunt)->max)
                ? SERVICE_WRONG
                : service;
 }

@@ -113,9 +113,9 @@ static void check_organiser_quota(struct world *world, const struct node *node)
 {
     const struct hunt *hunt = hunt_at(world, node);
     if (hunt != NULL && hunt->organiser.players_max != 0 &&
-        hunt_entrance(hunt)->max > hunt->organiser.players_max)
+        hunt_join_settings(hunt)->max > hunt->organiser.players_max)
         world_fail(world, "n%u: `join.max` is %u, above the organiser's quota of %u",
-                   node->number + 1, hunt_entrance(hunt)->max, hunt->organiser.players_max);
+                   node->number + 1, hunt_join_settings(hunt)->max, hunt->organiser.players_max);
 }
 
 /* The new limit is near the number of players, or far above it, which hands out many places. */
@@ -233,7 +233,7 @@ void quotas_fill(struct world *world)
     if (world->report->failed)
         return;
     const struct node *leader = world_system_leader(world);
-    const uint32_t max = hunt_entrance(hunt_at(world, leader))->max;
+    const uint32_t max = hunt_join_settings(hunt_at(world, leader))->max;
     const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_PLACES;
     const uint32_t before = count_entered(world);
     if (max > before + FILL_PLAYERS_MAX)

@@ -64,7 +64,7 @@ void runs_choose(struct world *world, struct played_hunt *hunt)
 {
     if (hunt != world->runs.hunt)
         return;
-    struct entrance *join = &hunt->wanted->join;
+    struct join_settings *join = &hunt->wanted->join;
     CHECK(code_set(&join->code, "WELCOME", strlen("WELCOME")) == STATUS_OK);
     join->max = (uint32_t)rng_between(&world->runs.rng, PLACES_LEAST, PLACES_MOST);
     struct treasure *first = &hunt->wanted->treasures[0];
@@ -308,7 +308,7 @@ static void check_run(struct world *world, const struct node *node, const struct
         world_fail(world, "n%u has lost an acknowledged change of a picture", node->number + 1);
     if (must_show(node, &runs->rerunning) && runs->ended == runs->hunt)
         world_fail(world, "running %s again was acknowledged, but had no effect", runs->hunt->name);
-    if (quota != 0 && hunt_entrance(hunt)->max > quota)
+    if (quota != 0 && hunt_join_settings(hunt)->max > quota)
         world_fail(world, "n%u: `join.max` is above the organiser's quota", node->number + 1);
 }
 

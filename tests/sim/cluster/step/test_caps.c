@@ -13,7 +13,7 @@
 static void set_hunt_message(uint32_t node)
 {
     const struct hunt_command command = {
-        .request_id = ++play.request_id, .kind = HUNT_TELL, .hunt = PLAY_HUNT};
+        .request_id = ++play.request_id, .kind = HUNT_SET_MESSAGE, .hunt = PLAY_HUNT};
     sim_event(sim, node, &(struct cluster_event){.kind = EVENT_HUNT, .hunt_command = command});
 }
 

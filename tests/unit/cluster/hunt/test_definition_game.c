@@ -171,7 +171,7 @@ TEST(each_new_key_alone_requires_level_10)
     hunt->has_closes_at = true;
     hunt->late_ms = 1;
     assert_requires_level_10("`late_ms`");
-    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+    hunt->join = (struct join_settings){.code = {"K7"}, .fixed_names = true};
     assert_requires_level_10("`join.rename: false`");
 }
 
@@ -377,7 +377,8 @@ static void begin_with_every_key(void)
     hunt->route.last = name_of("t2");
     hunt->has_closes_at = true;
     hunt->late_ms = 9;
-    hunt->join = (struct entrance){.code = {"K7"}, .max = 5, .fixed_names = true, .open = true};
+    hunt->join =
+        (struct join_settings){.code = {"K7"}, .max = 5, .fixed_names = true, .open = true};
     hunt->lobby = hunt->keep_answers = true;
     give_retired(1, "Statue");
     give_choices(0, 2);
@@ -517,7 +518,7 @@ TEST(a_hunt_without_the_keys_of_level_12_keeps_its_bytes)
         "\1\0x"
         "\1A"; /* one answer */
     begin(1);
-    hunt->join = (struct entrance){.code = {"K7"}, .fixed_names = true};
+    hunt->join = (struct join_settings){.code = {"K7"}, .fixed_names = true};
     give_answers(0, 1);
     treasures[0].answers[0] = (struct treasure_answer){"x", {"A"}};
     size_t bytes;

@@ -149,7 +149,7 @@ TEST(a_photo_treasure_needs_join_and_excludes_other_ways_to_find_it)
         assert_string_equal(faulty_field(), "treasures[1].photo");
     }
     treasures[POND] = valid;
-    stage->definition.join = (struct entrance){0};
+    stage->definition.join = (struct join_settings){0};
     assert_string_equal(faulty_field(), "treasures[0].photo");
 }
 

@@ -248,7 +248,7 @@ TEST(joining_must_be_limited_to_the_quota)
     definition = hunt_named("a", 0);
     assert_excluded(&definition, "join.max", "is required in this hunt, and must be at most 30");
     definition = hunt_named("a", 0);
-    definition.join = (struct entrance){0};
+    definition.join = (struct join_settings){0};
     assert_excluded(&definition, "join", "is required in this hunt, with a `max` of at most 30");
     definition = hunt_named("a", QUOTA);
     definition.join.reuse = true;

@@ -52,7 +52,7 @@ static int set_up(void **state)
     replica = system_state_new();
     assert_non_null(replica);
     struct definition *definition = sample_hunt(1, 1);
-    definition->join = (struct entrance){.code = {"A"}, .max = JOIN_MAX, .reuse = true};
+    definition->join = (struct join_settings){.code = {"A"}, .max = JOIN_MAX, .reuse = true};
     assert_int_equal(apply(sample_found()), STATUS_OK);
     assert_int_equal(apply(sample_define(definition)), STATUS_OK);
     definition_free(definition);

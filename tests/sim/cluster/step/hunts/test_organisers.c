@@ -59,7 +59,7 @@ static void assert_organiser(uint8_t number)
 static struct definition *hunt_for(uint32_t max)
 {
     struct definition *definition = play_hunt(1);
-    definition->join = (struct entrance){.code = {"A"}, .max = max};
+    definition->join = (struct join_settings){.code = {"A"}, .max = max};
     return definition;
 }
 

@@ -102,7 +102,7 @@ static void assert_first_claims(uint16_t hunt, enum outcome outcome, bool replay
 static struct definition *joinable_hunt(void)
 {
     struct definition *definition = play_hunt(1);
-    definition->join = (struct entrance){.code = {"A"}, .max = QUOTA};
+    definition->join = (struct join_settings){.code = {"A"}, .max = QUOTA};
     return definition;
 }
 
@@ -152,9 +152,9 @@ TEST(the_new_run_has_no_scores_prizes_pause_or_message)
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE}));
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_RESUME}));
     assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_PAUSE}));
-    assert_int_equal(STATUS_OK,
-                     command((struct hunt_command){
-                         .kind = HUNT_TELL, .text = (const uint8_t *)"Bye", .text_bytes = 3}));
+    assert_int_equal(STATUS_OK, command((struct hunt_command){.kind = HUNT_SET_MESSAGE,
+                                                              .text = (const uint8_t *)"Bye",
+                                                              .text_bytes = 3}));
     const uint64_t instance = definition_of(harbour())->instance;
     run_again();
     assert_int_equal(3, sim->defined.version);

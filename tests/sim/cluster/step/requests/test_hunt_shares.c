@@ -46,7 +46,7 @@ static struct definition *hunt_of(uint16_t hunt, uint16_t treasures, uint32_t su
     struct definition *definition = definition_new(treasures);
     assert_non_null(definition);
     assert_int_equal(name_set(&definition->hunt, name, strlen(name)), STATUS_OK);
-    definition->join = (struct entrance){.code = {"A"}, .max = PLAY_EACH};
+    definition->join = (struct join_settings){.code = {"A"}, .max = PLAY_EACH};
     definition->emoji_count = 1;
     definition->emoji[0] = PLAY_FIRE;
     definition->treasure_count = treasures;

@@ -10,7 +10,7 @@
 #define EPOCH_MS 1000
 #define HELD_MS  3200 /* how long a command waits for a leader */
 
-static struct definition *hunt_with(struct entrance join)
+static struct definition *hunt_with(struct join_settings join)
 {
     struct definition *definition = play_hunt(1);
     definition->join = join;
@@ -18,13 +18,13 @@ static struct definition *hunt_with(struct entrance join)
     return definition;
 }
 
-static void begin(struct entrance join)
+static void begin(struct join_settings join)
 {
     sim_init_with_snapshots(sim, NODES, RANGES, EPOCH_MS, 2048);
     play_begin(&play, hunt_with(join));
 }
 
-static void change(struct entrance join)
+static void change(struct join_settings join)
 {
     play_define(&play, hunt_with(join));
     play_run_to_epoch(&play, sim->defined.active_from_epoch + 1);
@@ -83,7 +83,7 @@ static void fill_three(void)
 
 TEST(a_ban_or_an_erasure_frees_one_place_for_any_range)
 {
-    begin((struct entrance){.max = 3, .reuse = true});
+    begin((struct join_settings){.max = 3, .reuse = true});
     fill_three();
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
     assert_int_equal(join(1, 0), STATUS_OK);
@@ -111,7 +111,7 @@ static void expect_hunt_full(const struct query_reply *reply)
 TEST(at_most_32_joins_wait_for_a_place_to_be_released)
 {
     enum { WAITING = 32, JOINS = 50 };
-    begin((struct entrance){.max = 3, .reuse = true});
+    begin((struct join_settings){.max = 3, .reuse = true});
     fill_three();
     const uint32_t before = sim->answer_count;
     sim->answered = expect_hunt_full;
@@ -128,7 +128,7 @@ TEST(at_most_32_joins_wait_for_a_place_to_be_released)
 
 TEST(an_unban_takes_a_place_or_is_rejected)
 {
-    begin((struct entrance){.max = 3, .reuse = true});
+    begin((struct join_settings){.max = 3, .reuse = true});
     fill_three();
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
@@ -144,7 +144,7 @@ TEST(an_unban_takes_a_place_or_is_rejected)
 
 TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
 {
-    begin((struct entrance){.max = 3, .reuse = true});
+    begin((struct join_settings){.max = 3, .reuse = true});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
     sim->silent_group = GROUP_SYSTEM;
@@ -155,13 +155,13 @@ TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
 
 TEST(enabling_reuse_frees_the_places_of_those_who_are_still_banned)
 {
-    begin((struct entrance){.max = 3});
+    begin((struct join_settings){.max = 3});
     fill_three();
     for (uint32_t number = 0; number < 3; number++)
         assert_int_equal(correct(CORRECTION_BAN, 0, number), STATUS_OK);
     assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
     assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
-    change((struct entrance){.max = 3, .reuse = true});
+    change((struct join_settings){.max = 3, .reuse = true});
     assert_int_equal(join(1, 0), STATUS_OK);
     assert_int_equal(join(0, 3), STATUS_OK);
     assert_int_equal(join(2, 0), STATUS_TOO_LARGE);
@@ -170,7 +170,7 @@ TEST(enabling_reuse_frees_the_places_of_those_who_are_still_banned)
 
 TEST(without_reuse_an_unban_takes_no_place)
 {
-    begin((struct entrance){.max = 2});
+    begin((struct join_settings){.max = 2});
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_BAN, 0, 0), STATUS_OK);
     assert_int_equal(correct(CORRECTION_UNBAN, 0, 0), STATUS_OK);
@@ -212,7 +212,7 @@ TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
         struct rng rng;
         rng_init(&rng, seed);
         print_message("seed %u\n", (unsigned)seed);
-        begin((struct entrance){.max = MAX, .reuse = true});
+        begin((struct join_settings){.max = MAX, .reuse = true});
         sim->fate = quota_messages_are_unreliable;
         for (uint32_t round = 0; round < 60; round++) {
             for (uint32_t i = 0; i < 6; i++)
@@ -239,21 +239,21 @@ TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
 
 TEST(a_closed_hunt_admits_only_those_who_have_joined)
 {
-    begin((struct entrance){0});
+    begin((struct join_settings){0});
     assert_int_equal(join(0, 0), STATUS_OK);
-    change((struct entrance){.closed = true});
+    change((struct join_settings){.closed = true});
     for (uint32_t node = 0; node < NODES; node++) {
         assert_int_equal(command(node, entry(0, 1)), STATUS_FORBIDDEN);
         assert_int_equal(command(node, entry(0, 0)), STATUS_OK);
     }
-    change((struct entrance){0});
+    change((struct join_settings){0});
     assert_int_equal(join(0, 1), STATUS_OK);
     play_fini(&play);
 }
 
 TEST(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit)
 {
-    begin((struct entrance){.closed = true, .max = NODES});
+    begin((struct join_settings){.closed = true, .max = NODES});
     for (uint32_t node = 0; node <= NODES; node++) {
         struct player_command team = entry(0, node);
         team.by_admin = true;
@@ -265,7 +265,7 @@ TEST(the_administrator_joins_a_closed_hunt_at_any_node_up_to_its_limit)
 
 TEST(a_rename_in_flight_does_not_undo_the_removal_of_a_name)
 {
-    begin((struct entrance){0});
+    begin((struct join_settings){0});
     const struct player_id *player = &play.players[0][0];
     const struct player_command removal = play_naming(player, "");
     struct player_command rename = play_naming(player, "Rude");

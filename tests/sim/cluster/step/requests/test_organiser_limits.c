@@ -63,7 +63,7 @@ static struct hunt_command message(uint32_t number)
     static char text[16];
     const int length = snprintf(text, sizeof text, "%u", (unsigned)number);
     return (struct hunt_command){
-        .kind = HUNT_TELL, .text = (const uint8_t *)text, .text_bytes = (size_t)length};
+        .kind = HUNT_SET_MESSAGE, .text = (const uint8_t *)text, .text_bytes = (size_t)length};
 }
 
 static struct hunt_command picture(uint32_t number, uint32_t bytes)
@@ -81,7 +81,7 @@ static struct definition *hunt_new(uint32_t number, uint16_t treasures)
     memset(hint, 'h', sizeof hint);
     struct definition *hunt = sample_hunt(treasures, 1 + serial);
     (void)snprintf(hunt->hunt.text, sizeof hunt->hunt.text, "h%u", (unsigned)number);
-    hunt->join = (struct entrance){.code = {"A"}, .max = QUOTA};
+    hunt->join = (struct join_settings){.code = {"A"}, .max = QUOTA};
     for (uint16_t i = 0; i < treasures; i++)
         hunt->treasures[i].hint = definition_text(hunt, hint, sizeof hint);
     return hunt;

@@ -464,7 +464,7 @@ TEST(a_deleted_hunt_leaves_the_ranges_and_the_system_group)
     static const char message[] = "Meet at the crypt";
     begin(ONLY_PURGES);
     const struct hunt_command tell = {
-        .kind = HUNT_TELL, .text = (const uint8_t *)message, .text_bytes = strlen(message)};
+        .kind = HUNT_SET_MESSAGE, .text = (const uint8_t *)message, .text_bytes = strlen(message)};
     assert_int_equal(STATUS_OK, play_ordered(&play, &tell)->status);
     assert_int_equal(STATUS_OK,
                      play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status);
