@@ -46,12 +46,13 @@ enum players_order {
 };
 
 /* A position in a cross-range list ordered by (stamp, range). */
-struct list_place {
+struct list_position {
     uint64_t hlc;
     uint32_t range; /* RANGES_MAX: after all ranges */
 };
 
-static inline bool list_place_before(const struct list_place *a, const struct list_place *b)
+static inline bool list_position_before(const struct list_position *a,
+                                        const struct list_position *b)
 {
     return a->hlc != b->hlc ? a->hlc < b->hlc : a->range < b->range;
 }
@@ -80,7 +81,7 @@ struct query {
 
     /* The lists: continue after this position; {0, 0} is the start. A pinned PLAYERS query
      * uses the board of `epoch` while it is retained, and otherwise the newest. */
-    struct list_place beyond;
+    struct list_position beyond;
     uint16_t treasure;        /* FINDERS */
     bool sold_out;            /* FINDERS, from LEVEL_GIFTS: the sold-out claims instead */
     enum players_order order; /* PLAYERS */
@@ -192,7 +193,7 @@ struct around_answer {
 /* One row of a list: a player as of a board, the current state of a claim, a wrong answer or a
  * photo. */
 struct list_line {
-    struct list_place place; /* of the player's first action, or of the claim */
+    struct list_position position; /* of the player's first action, or of the claim */
     struct player_id player;
     struct player_name name; /* the current name; "": none */
     /* PLAYERS. */
@@ -242,7 +243,7 @@ struct list_answer {
     const struct list_line *lines;
     uint32_t count;
     bool more; /* continue after `next` */
-    struct list_place next;
+    struct list_position next;
 };
 
 /* A page of events in (hlc, range) order. A range that does not respond in time keeps its cursor,

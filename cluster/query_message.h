@@ -13,7 +13,7 @@
 #include "cluster/hunt/engine.h"
 #include "cluster/query.h"
 
-#define LIST_END ((struct list_place){UINT64_MAX, RANGES_MAX})
+#define LIST_END ((struct list_position){UINT64_MAX, RANGES_MAX})
 
 /* One more than a page, to detect whether another page follows. */
 #define ASK_LIMIT_MAX (QUERY_LIMIT_MAX + 1)
@@ -21,7 +21,7 @@
 enum ask_kind {
     ASK_SETTLED = 1,       /* the ranges' settlement progress */
     ASK_AWARDS = 2,        /* the winners up to that point */
-    ASK_PLACE = 3,         /* a player's current board entry */
+    ASK_BOARD_ENTRY = 3,   /* a player's current board entry */
     ASK_AROUND = 4,        /* the neighbours of that entry */
     ASK_PLAYERS = 5,       /* the list of players */
     ASK_FINDERS = 6,       /* the claims on a treasure */
@@ -65,16 +65,16 @@ struct query_message {
     /* AWARDS: winners after this position, from epochs before `settled_next`. */
     struct engine_award_position after;
     uint64_t settled_next;
-    struct player_id player;  /* PLACE, or with `one_player` */
-    struct board_entry place; /* AROUND */
-    uint64_t before;          /* the first stamp not included in the sender's board */
-    struct list_place beyond; /* the lists: continue after this position */
-    uint16_t treasure;        /* FINDERS */
-    bool sold_out;            /* FINDERS */
-    enum players_order order; /* PLAYERS */
-    bool one_player;          /* WRONG_ANSWERS, PHOTOS */
-    bool late;                /* WRONG_ANSWERS */
-    bool every_hunt;          /* PHOTOS: `hunt` is unused */
+    struct player_id player;     /* PLACE, or with `one_player` */
+    struct board_entry centre;   /* AROUND */
+    uint64_t before;             /* the first stamp not included in the sender's board */
+    struct list_position beyond; /* the lists: continue after this position */
+    uint16_t treasure;           /* FINDERS */
+    bool sold_out;               /* FINDERS */
+    enum players_order order;    /* PLAYERS */
+    bool one_player;             /* WRONG_ANSWERS, PHOTOS */
+    bool late;                   /* WRONG_ANSWERS */
+    bool every_hunt;             /* PHOTOS: `hunt` is unused */
     /* EVENTS: as in struct query. */
     uint32_t types;
     bool newest;
@@ -116,10 +116,10 @@ struct query_reply_message {
     /* The lists: in position order, complete up to `through`. */
     uint32_t line_count;
     const struct list_line *lines;
-    struct list_place through; /* LIST_END: the list is complete */
-    bool final;                /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
-    bool full;                 /* WRONG_ANSWERS, from LEVEL_ATTEMPT_LIMITS on: as in list_answer */
-    uint64_t applied;          /* PHOTOS: likewise */
+    struct list_position through; /* LIST_END: the list is complete */
+    bool final;                   /* PLAYERS: only nodes of release 0.4.0 and earlier read it */
+    bool full;        /* WRONG_ANSWERS, from LEVEL_ATTEMPT_LIMITS on: as in list_answer */
+    uint64_t applied; /* PHOTOS: likewise */
     /* EVENTS: in (hlc, range) order, with the cursor that each range has reached. */
     uint32_t event_count;
     const struct hunt_event *events;

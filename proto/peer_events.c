@@ -105,7 +105,7 @@ static void write_event(const struct hunt_event *event, struct writer *writer)
     if (event->elapsed_s != 0)
         put_u32(writer, event->elapsed_s);
     if (event->type == HUNT_EVENT_WON) {
-        put_u32(writer, event->place);
+        put_u32(writer, event->rank);
         put_u32(writer, event->uncertainty_us);
     }
     if (names_claim(event->type))
@@ -158,7 +158,7 @@ static bool read_event(struct hunt_event *event, struct arena *arena, struct rea
         reader->failed |= event->elapsed_s == 0;
     }
     if (type == HUNT_EVENT_WON) {
-        event->place = take_u32(reader);
+        event->rank = take_u32(reader);
         event->uncertainty_us = take_u32(reader);
     }
     if (names_claim(event->type))

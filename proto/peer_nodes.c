@@ -39,7 +39,7 @@ static void write_watermark(const struct watermark_message *watermark, struct wr
     put_u64(writer, watermark->node);
     put_u64(writer, watermark->boot);
     put_u64(writer, watermark->write);
-    put_u32(writer, watermark->place);
+    put_u32(writer, watermark->handle);
     put_u64(writer, watermark->from);
     put_u64(writer, watermark->cluster);
     put_u8(writer, (uint8_t)((watermark->founds ? WATERMARK_FOUNDS : 0) |
@@ -59,7 +59,7 @@ static bool read_watermark(struct watermark_message *watermark, struct arena *ar
     watermark->node = take_u64(reader);
     watermark->boot = take_u64(reader);
     watermark->write = take_u64(reader);
-    watermark->place = take_u32(reader);
+    watermark->handle = take_u32(reader);
     watermark->from = take_u64(reader);
     watermark->cluster = take_u64(reader);
     const uint8_t flags = take_u8(reader);

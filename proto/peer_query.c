@@ -173,13 +173,13 @@ static void read_place(struct board_entry *place, struct reader *reader)
     peer_player_read(&place->player, reader);
 }
 
-static void write_list_place(const struct list_place *place, struct writer *writer)
+static void write_list_place(const struct list_position *place, struct writer *writer)
 {
     put_u64(writer, place->hlc);
     put_u32(writer, place->range);
 }
 
-static void read_list_place(struct list_place *place, struct reader *reader)
+static void read_list_place(struct list_position *place, struct reader *reader)
 {
     place->hlc = take_u64(reader);
     place->range = take_u32(reader);
@@ -201,15 +201,15 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
     put_u32(writer, query->limit);
     if (query->kind == ASK_AWARDS) {
         put_u16(writer, query->after.treasure);
-        put_u32(writer, query->after.place);
+        put_u32(writer, query->after.rank);
         put_u64(writer, query->settled_next);
         if (query->before != 0)
             put_u64(writer, query->before);
-    } else if (query->kind == ASK_PLACE) {
+    } else if (query->kind == ASK_BOARD_ENTRY) {
         peer_player_write(&query->player, writer);
         put_u64(writer, query->before);
     } else if (query->kind == ASK_AROUND) {
-        write_place(&query->place, writer);
+        write_place(&query->centre, writer);
         put_u64(writer, query->before);
     } else if (ask_is_list(query->kind)) {
         write_list_place(&query->beyond, writer);
@@ -262,17 +262,17 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
     query->limit = take_u32(reader);
     if (kind == ASK_AWARDS) {
         query->after.treasure = take_u16(reader);
-        query->after.place = take_u32(reader);
+        query->after.rank = take_u32(reader);
         query->settled_next = take_u64(reader);
         if (reader_left(reader) > 0) {
             query->before = take_u64(reader);
             reader->failed |= query->before == 0;
         }
-    } else if (kind == ASK_PLACE) {
+    } else if (kind == ASK_BOARD_ENTRY) {
         peer_player_read(&query->player, reader);
         query->before = take_u64(reader);
     } else if (kind == ASK_AROUND) {
-        read_place(&query->place, reader);
+        read_place(&query->centre, reader);
         query->before = take_u64(reader);
     } else if (ask_is_list(query->kind)) {
         read_list_query(query, reader);
@@ -325,7 +325,7 @@ static void write_winners(const struct query_reply_message *reply, struct writer
     for (uint32_t i = 0; i < reply->winner_count; i++) {
         const struct engine_award *award = &reply->winners[i].award;
         put_u16(writer, award->treasure);
-        put_u32(writer, award->place);
+        put_u32(writer, award->rank);
         peer_player_write(&award->player, writer);
         put_u32(writer, award->seq);
         put_u32(writer, award->uncertainty_us);
@@ -350,7 +350,7 @@ static bool read_winners(struct query_reply_message *reply, struct arena *arena,
     for (uint32_t i = 0; i < count; i++) {
         struct engine_award *award = &list[i].award;
         award->treasure = take_u16(reader);
-        award->place = take_u32(reader);
+        award->rank = take_u32(reader);
         peer_player_read(&award->player, reader);
         award->seq = take_u32(reader);
         award->uncertainty_us = take_u32(reader);
@@ -583,7 +583,7 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
         const struct list_line *line = &reply->lines[i];
-        write_list_place(&line->place, writer);
+        write_list_place(&line->position, writer);
         peer_player_write(&line->player, writer);
         put_string(writer, line->name.text);
         if (reply->kind == ASK_PLAYERS)
@@ -615,10 +615,10 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     uint32_t used = 0;
     for (uint32_t i = 0; i < count; i++) {
         list[i] = (struct list_line){0};
-        read_list_place(&list[i].place, reader);
+        read_list_place(&list[i].position, reader);
         peer_player_read(&list[i].player, reader);
         if (!peer_name_read(&list[i].name, reader) ||
-            (i > 0 && !list_place_before(&list[i - 1].place, &list[i].place)) ||
+            (i > 0 && !list_position_before(&list[i - 1].position, &list[i].position)) ||
             !(players                      ? read_player_line(&list[i], treasures, &used, reader)
               : reply->kind == ASK_FINDERS ? read_finder_line(&list[i], reader)
               : reply->kind == ASK_PHOTOS  ? read_photo_line(&list[i], reader)
@@ -693,7 +693,7 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
         write_treasures(reply, writer);
         write_winners(reply, writer);
         return;
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
         put_u8(writer, reply->known);
         write_neighbour(&reply->self, writer);
         return;
@@ -735,7 +735,7 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
         return true;
     case ASK_AWARDS:
         return read_treasures(reply, arena, reader) && read_winners(reply, arena, reader);
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
         return read_self(reply, reader);
     case ASK_AROUND:
         return read_around(reply, arena, reader);

@@ -2,7 +2,7 @@
 
 #include "cluster/base/check.h"
 
-static void write_place(const struct summary_place *place, struct writer *writer)
+static void write_place(const struct summary_position *place, struct writer *writer)
 {
     put_u32(writer, place->range);
     put_u64(writer, place->from);
@@ -13,7 +13,7 @@ static void write_place(const struct summary_place *place, struct writer *writer
 
 static void write_part(const struct summary_part_message *part, struct writer *writer)
 {
-    write_place(&part->place, writer);
+    write_place(&part->position, writer);
     put_u8(writer, part->whole);
     put_u32(writer, part->size);
     if (part->bytes > 0)
@@ -51,7 +51,7 @@ void peer_summary_write(const struct message *message, struct writer *writer)
     }
 }
 
-static void read_place(struct summary_place *place, struct reader *reader)
+static void read_place(struct summary_position *place, struct reader *reader)
 {
     place->range = take_u32(reader);
     place->from = take_u64(reader);
@@ -80,7 +80,7 @@ static bool read_summary(struct summary_message *summary, struct reader *reader)
 
 static bool read_part(struct summary_part_message *part, struct reader *reader)
 {
-    read_place(&part->place, reader);
+    read_place(&part->position, reader);
     const uint8_t whole = take_u8(reader);
     part->whole = whole == 1;
     part->size = take_u32(reader);
@@ -88,7 +88,7 @@ static bool read_part(struct summary_part_message *part, struct reader *reader)
     part->data = take_bytes(reader, part->bytes);
     if (whole > 1 || part->bytes > SUMMARY_PART_BYTES || (part->bytes == 0) != (part->size == 0))
         return false;
-    const uint64_t end = (uint64_t)part->place.offset + part->bytes;
+    const uint64_t end = (uint64_t)part->position.offset + part->bytes;
     return part->size == 0 || end == part->size ||
            (end < part->size && part->bytes == SUMMARY_PART_BYTES);
 }

@@ -54,15 +54,15 @@ static bool is_in_place(const struct proof_line *lines, const struct proof_line 
     const struct proof_line **newest = &latest->lines[hash % LATEST_MAX];
     const struct proof_line *last = before(lines, line, *newest);
     *newest = line;
-    return last == NULL ? line->place == 1
-                        : line->place == last->place + 1 && compare_claims(last, line) < 0;
+    return last == NULL ? line->rank == 1
+                        : line->rank == last->rank + 1 && compare_claims(last, line) < 0;
 }
 
 /* The last line with this place must be its award. Voids are manual, and so rare. */
 static bool takes_back_an_award(const struct proof_line *lines, const struct proof_line *line)
 {
     for (const struct proof_line *at = line; at-- != lines;) {
-        if (at->place == line->place && name_equal(&at->treasure, &line->treasure))
+        if (at->rank == line->rank && name_equal(&at->treasure, &line->treasure))
             return at->word == PROOF_WON && at->range == line->range && at->seq == line->seq &&
                    memcmp(at->tag, line->tag, sizeof at->tag) == 0;
     }
@@ -101,7 +101,7 @@ enum proof_fault proof_check_list(const struct proof_document *document, struct 
     for (uint64_t i = 0; i < document->count; i++) {
         *ret_at = i + 1;
         if (lines[i].word == PROOF_WON && !is_in_place(lines, &lines[i], &latest))
-            return PROOF_BAD_PLACE;
+            return PROOF_BAD_RANK;
         if (lines[i].word == PROOF_VOID && !takes_back_an_award(lines, &lines[i]))
             return PROOF_BAD_VOID;
     }

@@ -22,7 +22,7 @@ size_t proof_line_write(char text[PROOF_LINE_BYTES], const struct proof_line *li
     const int length = snprintf(
         text, PROOF_LINE_BYTES,
         "%s %s %" PRIu32 " %" PRIu64 " %" PRIu64 " %" PRIu32 " %" PRIu64 " %" PRIu32 " %s %" PRIu32,
-        words[line->word], line->treasure.text, line->place, line->epoch, line->hlc, line->range,
+        words[line->word], line->treasure.text, line->rank, line->epoch, line->hlc, line->range,
         line->log_index, line->uncertainty_us, tag, line->seq);
     CHECK(length > 0 && length < PROOF_LINE_BYTES);
     return (size_t)length;
@@ -74,7 +74,7 @@ enum status proof_line_read(struct proof_line *ret_line, const char *text, size_
         return STATUS_INVALID;
     struct proof_line line = {
         .word = word_of(&fields[0]),
-        .place = (uint32_t)number(&fields[2]),
+        .rank = (uint32_t)number(&fields[2]),
         .epoch = number(&fields[3]),
         .hlc = number(&fields[4]),
         .range = (uint32_t)number(&fields[5]),

@@ -29,7 +29,7 @@ enum proof_word {
 struct proof_line {
     enum proof_word word;
     struct name treasure;
-    uint32_t place; /* from 1 for limited treasures, otherwise 0 */
+    uint32_t rank; /* from 1 for limited treasures, otherwise 0 */
     uint64_t epoch;
     uint64_t hlc;
     uint32_t range;

@@ -42,7 +42,7 @@ static void take_award(struct proof_entry *taken_back, size_t count, const struc
     if (award->word != PROOF_WON || found == NULL)
         return;
     found->line.treasure = award->treasure;
-    found->line.place = award->place;
+    found->line.rank = award->rank;
     found->line.seq = award->seq;
     memcpy(found->line.tag, award->tag, sizeof found->line.tag);
 }
@@ -64,7 +64,7 @@ size_t proof_find_awards(struct proof_entry *taken_back, size_t count,
     }
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
-        if (taken_back[i].line.place > 0)
+        if (taken_back[i].line.rank > 0)
             taken_back[kept++] = taken_back[i];
     }
     return kept;
@@ -78,7 +78,7 @@ static int compare_entries(const void *first, const void *second)
         order = compare(a->line.word, b->line.word);
     if (order == 0)
         order = compare(a->treasure, b->treasure);
-    return order != 0 ? order : compare(a->line.place, b->line.place);
+    return order != 0 ? order : compare(a->line.rank, b->line.rank);
 }
 
 void proof_sort_entries(struct proof_entry *entries, size_t count)

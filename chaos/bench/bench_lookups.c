@@ -21,8 +21,8 @@ static void ask(const struct bench_ranges *ranges, uint32_t number, struct bench
     lookup->player = bench_players_id(number);
     const uint32_t range = bench_ranges_of(&lookup->player);
     struct board_entry place;
-    const bool known = engine_place(range_state_engine(ranges->states[range]), BENCH_HUNT,
-                                    &lookup->player, &place);
+    const bool known = engine_board_entry(range_state_engine(ranges->states[range]), BENCH_HUNT,
+                                          &lookup->player, &place);
     CHECK(known);
     lookup->score = place.score;
 }
@@ -67,8 +67,8 @@ uint64_t bench_lookups_around(const struct bench_ranges *ranges, uint32_t player
         struct board_entry place;
         if (i == WARM_UP_QUERIES)
             started = bench_clock_ns();
-        const bool known =
-            engine_place(range_state_engine(ranges->states[range]), BENCH_HUNT, &player, &place);
+        const bool known = engine_board_entry(range_state_engine(ranges->states[range]), BENCH_HUNT,
+                                              &player, &place);
         CHECK(known);
         for (uint32_t other = 0; other < BENCH_RANGES; other++) {
             engine_neighbours(range_state_engine(ranges->states[other]), BENCH_HUNT, &place, &near);

@@ -16,7 +16,7 @@ void pardon_correct(correct_fn *correct, struct engine *engine, const struct cor
 {
     struct board_entry place;
     if (asked->kind == CORRECTION_VOID || !chosen(moment->hlc) ||
-        !engine_place(engine, asked->hunt, &asked->player, &place)) {
+        !engine_board_entry(engine, asked->hunt, &asked->player, &place)) {
         correct(engine, asked, moment, ret_corrected);
         return;
     }

@@ -8,7 +8,7 @@
 #include "cluster/base/little_endian.h"
 #include "cluster/epochs/digest.h"
 
-_Static_assert(GLOBAL_PLACES >= 2 * BOARD_TOP, "the map of players must stay half empty");
+_Static_assert(GLOBAL_SLOTS >= 2 * BOARD_TOP, "the map of players must stay half empty");
 _Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
 
 /* The cost of listing an entry, relative to that of one pass over a bucket. */
@@ -174,10 +174,10 @@ static uint32_t open_lanes(const struct global_hunt_merge *merge, struct global_
 
 static void place_player(struct global_hunt *hunt, const struct player_id *player, uint32_t at)
 {
-    uint64_t place = hash_player(player) % GLOBAL_PLACES;
-    while (hunt->places[place] != 0)
-        place = (place + 1) % GLOBAL_PLACES;
-    hunt->places[place] = (uint16_t)(at + 1);
+    uint64_t place = hash_player(player) % GLOBAL_SLOTS;
+    while (hunt->slots[place] != 0)
+        place = (place + 1) % GLOBAL_SLOTS;
+    hunt->slots[place] = (uint16_t)(at + 1);
 }
 
 /* Equal times are a true tie, whereas equal real stamps of two ranges are not. */
@@ -204,7 +204,7 @@ struct global_hunt_labels {
     /* A hash table by id. Players keep the ids of removed divisions, so each can have another. */
     struct global_hunt_division {
         uint16_t entries, last;
-    } divisions[GLOBAL_PLACES];
+    } divisions[GLOBAL_SLOTS];
 };
 
 /* Copies a text to the hunt's `names`, and sets *ret_at to its offset. The buffer grows by
@@ -238,8 +238,8 @@ static struct global_hunt_division *find_division(const struct global_hunt *hunt
                                                   const struct summary_cursor *cursor)
 {
     const size_t bytes = cursor->division_bytes;
-    uint64_t place = hash_bytes(cursor->division, bytes) % GLOBAL_PLACES;
-    for (; labels->divisions[place].entries != 0; place = (place + 1) % GLOBAL_PLACES) {
+    uint64_t place = hash_bytes(cursor->division, bytes) % GLOBAL_SLOTS;
+    for (; labels->divisions[place].entries != 0; place = (place + 1) % GLOBAL_SLOTS) {
         const char *id = hunt->names + hunt->entries[labels->divisions[place].last].division;
         if (strncmp(id, cursor->division, bytes) == 0 && id[bytes] == '\0')
             break;
@@ -406,9 +406,9 @@ void global_hunt_release(struct global_hunt *hunt)
 const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
                                              const struct player_id *player)
 {
-    uint64_t place = hash_player(player) % GLOBAL_PLACES;
-    for (; hunt->places[place] != 0; place = (place + 1) % GLOBAL_PLACES) {
-        const struct global_entry *entry = &hunt->entries[hunt->places[place] - 1];
+    uint64_t place = hash_player(player) % GLOBAL_SLOTS;
+    for (; hunt->slots[place] != 0; place = (place + 1) % GLOBAL_SLOTS) {
+        const struct global_entry *entry = &hunt->entries[hunt->slots[place] - 1];
         if (player_id_equal(&entry->entry.player, player))
             return entry;
     }

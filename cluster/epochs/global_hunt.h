@@ -22,7 +22,7 @@ struct global_entry {
     uint32_t division_rank;
 };
 
-#define GLOBAL_PLACES 2048
+#define GLOBAL_SLOTS 2048
 
 struct global_hunt {
     atomic_uint references;
@@ -41,8 +41,8 @@ struct global_hunt {
     /* Frozen boards only: the last public epoch, and the awards up to then by treasure number. */
     uint64_t frozen_last;
     uint32_t *awards;
-    size_t bytes;                   /* memory used, for metrics */
-    uint16_t places[GLOBAL_PLACES]; /* hash table by player: entry index + 1; 0: free */
+    size_t bytes;                 /* memory used, for metrics */
+    uint16_t slots[GLOBAL_SLOTS]; /* hash table by player: entry index + 1; 0: free */
 };
 
 /* A merge in progress. It runs in stages, each of which passes over the sections' buckets once, so

@@ -415,7 +415,7 @@ static void fill_winners(struct settlement *settlement, const struct scratch *sc
             .hunt = winner->hunt,
             .treasure = winner->treasure,
             .range = winner->range,
-            .place = winner->place,
+            .rank = winner->place,
             .epoch = winner->epoch,
             .claim = claim_of(winner),
         };

@@ -44,7 +44,7 @@ int settle_ledger_compare(const void *left, const void *right);
 struct settle_winner {
     uint16_t hunt, treasure;
     uint32_t range;
-    uint32_t place; /* 1-based, cluster-wide */
+    uint32_t rank;  /* 1-based, cluster-wide */
     uint64_t epoch; /* of the claim */
     struct ledger_claim
         claim; /* from a complete ledger only its hlc, until settlement_identify() */

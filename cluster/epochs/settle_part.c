@@ -130,7 +130,7 @@ static void put_winner(struct writer *writer, const struct engine_winner *winner
 {
     put_u16(writer, winner->hunt);
     put_u16(writer, winner->treasure);
-    put_u32(writer, winner->place);
+    put_u32(writer, winner->rank);
     put_bytes(writer, winner->player.bytes, sizeof winner->player.bytes);
     put_u32(writer, winner->seq);
     put_u32(writer, winner->uncertainty_us);
@@ -141,7 +141,7 @@ struct engine_winner settle_own_winner(const struct settle_winner *winner)
     return (struct engine_winner){
         .hunt = winner->hunt,
         .treasure = winner->treasure,
-        .place = winner->place,
+        .rank = winner->rank,
         .player = winner->claim.player,
         .seq = winner->claim.seq,
         .uncertainty_us = winner->claim.uncertainty_us,
@@ -287,14 +287,14 @@ static bool read_winners(struct reader *reader, struct settle_part *part)
         struct engine_winner *winner = &part->winners[i];
         winner->hunt = take_u16(reader);
         winner->treasure = take_u16(reader);
-        winner->place = take_u32(reader);
+        winner->rank = take_u32(reader);
         const uint8_t *player = take_bytes(reader, sizeof winner->player.bytes);
         winner->seq = take_u32(reader);
         winner->uncertainty_us = take_u32(reader);
         const uint64_t key =
-            (uint64_t)winner->hunt << 48 | (uint64_t)winner->treasure << 32 | winner->place;
+            (uint64_t)winner->hunt << 48 | (uint64_t)winner->treasure << 32 | winner->rank;
         if (!reader_ok(reader) || player == NULL || winner->hunt >= HUNTS_MAX ||
-            winner->treasure >= TREASURE_NUMBERS_MAX || winner->place == 0 ||
+            winner->treasure >= TREASURE_NUMBERS_MAX || winner->rank == 0 ||
             winner->seq < SEQ_MIN || key <= last)
             return false;
         memcpy(winner->player.bytes, player, sizeof winner->player.bytes);

@@ -30,10 +30,10 @@ static struct award *award_open(struct awards *awards, uint32_t reference)
 static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uint32_t place)
 {
     const struct award *last = awards_at(awards, chain->last);
-    if (last != NULL && last->place <= place)
+    if (last != NULL && last->rank <= place)
         return &award_open(awards, chain->last)->next;
     uint32_t *link = &chain->first;
-    while (*link != 0 && awards_at(awards, *link)->place <= place)
+    while (*link != 0 && awards_at(awards, *link)->rank <= place)
         link = &award_open(awards, *link)->next;
     return link;
 }
@@ -62,7 +62,7 @@ void awards_add(struct awards *awards, struct award_chain *chain, const struct a
 {
     CHECK(award->receipt > 0);
     reserve(awards); /* first, because `link` may point into the array */
-    uint32_t *link = find_link(awards, chain, award->place);
+    uint32_t *link = find_link(awards, chain, award->rank);
     struct award *added = append_reserved(awards, award);
     added->next = *link;
     *link = awards->count;

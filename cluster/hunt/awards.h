@@ -12,7 +12,7 @@
 struct award {
     uint32_t receipt; /* reference, never 0 */
     uint32_t player;  /* slot in the player array */
-    uint32_t place;   /* from 1, cluster-wide */
+    uint32_t rank;    /* from 1, cluster-wide */
     uint32_t uncertainty_us;
     uint32_t next; /* reference to the next place; 0: none */
 };

@@ -20,7 +20,7 @@ void name_index_add_text(struct name_index *index, const char *text, uint16_t pl
 {
     CHECK(index->count < TREASURE_NUMBERS_MAX);
     CHECK(place != NAME_INDEX_NONE);
-    index->entries[index->count++] = (struct name_index_entry){.text = text, .place = place};
+    index->entries[index->count++] = (struct name_index_entry){.text = text, .value = place};
 }
 
 /* No two entries are equal, so the result does not depend on qsort's stability. */
@@ -29,7 +29,7 @@ static int compare_entries(const void *left, const void *right)
     const struct name_index_entry *a = left;
     const struct name_index_entry *b = right;
     const int order = strcmp(a->text, b->text);
-    return order != 0 ? order : (a->place > b->place) - (a->place < b->place);
+    return order != 0 ? order : (a->value > b->value) - (a->value < b->value);
 }
 
 void name_index_sort(struct name_index *index)
@@ -52,7 +52,7 @@ uint16_t name_index_find(const struct name_index *index, const struct name *name
     }
     if (low == index->count || strcmp(index->entries[low].text, name->text) != 0)
         return NAME_INDEX_NONE;
-    return index->entries[low].place;
+    return index->entries[low].value;
 }
 
 void name_index_treasures(struct name_index *index, const struct definition *definition)

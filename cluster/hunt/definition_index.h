@@ -13,7 +13,7 @@ struct name_index {
     uint16_t count;
     struct name_index_entry {
         const char *text;
-        uint16_t place; /* the caller's value for the name */
+        uint16_t value; /* the caller's value for the name */
     } entries[TREASURE_NUMBERS_MAX];
 };
 

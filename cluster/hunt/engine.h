@@ -273,7 +273,7 @@ struct engine_awarded {
 /* A claim of this range that has won. */
 struct engine_winner {
     uint16_t hunt, treasure;
-    uint32_t place; /* from 1, cluster-wide */
+    uint32_t rank; /* from 1, cluster-wide */
     struct player_id player;
     uint32_t seq;
     uint32_t uncertainty_us;
@@ -387,7 +387,7 @@ struct engine_entry {
     struct name division;    /* used at the first join only; "": none */
     bool own;                /* the player has requested it, and so chosen the name */
     bool closed;             /* only a player who has joined gets their token, and no name is set */
-    uint32_t places;         /* the limit on engine_places_used() */
+    uint32_t slots;          /* the limit on engine_join_slots_used() */
     uint16_t first_generation; /* of the token that the key gives; 0 means 1 */
     uint64_t hlc;
 };
@@ -443,10 +443,10 @@ struct engine_join_counts engine_join_counts(const struct engine *engine, uint16
 struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse);
 
 /* Returns the count that the `places` of a join, an unban and a return are compared with. */
-uint32_t engine_places_used(const struct engine *engine, uint16_t hunt);
+uint32_t engine_join_slots_used(const struct engine *engine, uint16_t hunt);
 
 /* Gives back places until `places` are used, so a repetition changes nothing. */
-void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places);
+void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t places);
 
 /* Returns the seq that the player's next action must exceed. */
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
@@ -511,11 +511,11 @@ struct player_page {
      * but needs unlock_reactions - reactions more reactions. */
     uint16_t open[TREASURES_MAX], locked[TREASURES_MAX];
     uint8_t how[TREASURE_NUMBERS_MAX]; /* by the number of a found treasure: enum how */
-    struct page_place {
-        uint8_t step;        /* its position in the player's route, from 1; 0: not on the route */
-        uint8_t tips;        /* taken, if the player holds it */
-        bool other;          /* its `one_of` group gives the player another member */
-    } places[TREASURES_MAX]; /* by index into the active definition */
+    struct page_treasure {
+        uint8_t step; /* its position in the player's route, from 1; 0: not on the route */
+        uint8_t tips; /* taken, if the player holds it */
+        bool other;   /* its `one_of` group gives the player another member */
+    } treasures[TREASURES_MAX]; /* by index into the active definition */
 };
 
 /* Fills the page (43 KB) as of `moment`. While the hunt is open, a treasure is open if its
@@ -569,7 +569,7 @@ uint32_t engine_reactions(const struct engine *engine, uint16_t hunt,
  * precedes all. It returns their number, at most `capacity`. Awards are kept permanently. */
 struct engine_award {
     uint16_t treasure;
-    uint32_t place;
+    uint32_t rank;
     struct player_id player;
     uint32_t seq;
     uint32_t uncertainty_us;
@@ -583,7 +583,7 @@ struct engine_award {
 };
 struct engine_award_position {
     uint16_t treasure;
-    uint32_t place;
+    uint32_t rank;
 };
 uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
                        struct engine_award_position after, struct engine_award *list,
@@ -595,8 +595,8 @@ uint32_t engine_awarded_through(const struct engine *engine, uint16_t hunt, uint
                                 uint64_t epoch);
 
 /* Returns the player's current board entry; false if they are unknown or banned. */
-bool engine_place(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                  struct board_entry *ret_place);
+bool engine_board_entry(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        struct board_entry *ret_place);
 
 /* engine_neighbours lists this range's players, with or without points, who rank closest to the
  * entry `place`, which may be another range's: at most `limit` on each side, in board order. The

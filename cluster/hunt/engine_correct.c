@@ -162,7 +162,7 @@ static enum status ban(const struct engine_correct_work *work)
     if (player->banned)
         return STATUS_OK;
     (void)record_correction(work, &(struct corrected){0});
-    engine_hunt(work->engine, player->hunt)->holders -= player_holds_place(player);
+    engine_hunt(work->engine, player->hunt)->holders -= player_holds_join_slot(player);
     player->banned = true;
     note_change(work->engine, player, work->moment->hlc);
     board_leave(engine_hunt(work->engine, player->hunt)->board, &change);
@@ -178,12 +178,12 @@ static enum status unban(const struct engine_correct_work *work)
     if (!player->banned)
         return STATUS_OK;
     if (work->request->limited && player->generation != 0 && !player->erased &&
-        engine_places_used(work->engine, player->hunt) >= work->request->places)
+        engine_join_slots_used(work->engine, player->hunt) >= work->request->slots)
         return STATUS_TOO_LARGE;
     (void)record_correction(work, &(struct corrected){0});
     player->banned = false;
     hunt->unbans++;
-    hunt->holders += player_holds_place(player);
+    hunt->holders += player_holds_join_slot(player);
     note_change(work->engine, player, work->moment->hlc);
     board_join(board);
     change.before = 0;

@@ -44,7 +44,7 @@ bool engine_is_replacement(const struct engine *engine, uint16_t hunt,
 
 static void mark_erased(struct engine *engine, struct player *player)
 {
-    engine_hunt(engine, player->hunt)->holders -= player_holds_place(player);
+    engine_hunt(engine, player->hunt)->holders -= player_holds_join_slot(player);
     players_touch(&engine->players, player);
     player->erased = true;
 }

@@ -80,20 +80,20 @@ static enum hunt_event_type decided_type(const struct engine *engine,
 }
 
 static void enter(struct engine_events_walk *walk, enum hunt_event_type type, uint32_t player,
-                  const struct engine_event_place *place)
+                  const struct engine_event_position *place)
 {
     struct engine_events *events = walk->events;
     const struct player *record = &walk->engine->players.records[player];
     if ((events->types >> type & 1) != 0 && record->hunt == events->hunt &&
         !(record->banned && (events->types & HUNT_EVENTS_SKIP_BANNED) != 0))
-        events->places[events->count++] = *place;
+        events->positions[events->count++] = *place;
 }
 
 static void visit_receipt(struct engine_events_walk *walk, uint32_t at)
 {
     const struct receipt *receipt = &walk->engine->receipts.list[at];
     enter(walk, judged_type(receipt), receipt->player,
-          &(struct engine_event_place){.hlc = receipt->hlc, .at = at});
+          &(struct engine_event_position){.hlc = receipt->hlc, .at = at});
 }
 
 static void visit_decision(struct engine_events_walk *walk, uint32_t at)
@@ -102,7 +102,7 @@ static void visit_decision(struct engine_events_walk *walk, uint32_t at)
     uint32_t player;
     const enum hunt_event_type type = decided_type(walk->engine, decision, &player);
     enter(walk, type, player,
-          &(struct engine_event_place){.hlc = decision->hlc, .at = at, .decided = true});
+          &(struct engine_event_position){.hlc = decision->hlc, .at = at, .decided = true});
 }
 
 /* --- Forwards --------------------------------------------------------------------------------- */
@@ -178,9 +178,9 @@ void engine_last_events(const struct engine *engine, struct engine_events *event
          events->looks--)
         step_back(&walk);
     for (uint32_t i = 0; i < events->count / 2; i++) {
-        const struct engine_event_place first = events->places[i];
-        events->places[i] = events->places[events->count - 1 - i];
-        events->places[events->count - 1 - i] = first;
+        const struct engine_event_position first = events->positions[i];
+        events->positions[i] = events->positions[events->count - 1 - i];
+        events->positions[events->count - 1 - i] = first;
     }
 }
 
@@ -210,7 +210,7 @@ static void fill_won(const struct engine *engine, const struct award *award,
     const struct receipt *receipt = receipts_at(&engine->receipts, award->receipt);
     event->epoch = epoch_of(engine_counts_from(engine, receipt), engine->config.epoch_ms);
     event->points = (int32_t)receipt->points;
-    event->place = award->place;
+    event->rank = award->rank;
     event->uncertainty_us = award->uncertainty_us;
     event->claim_hlc = receipt->hlc;
     fill_claim(receipt, event);
@@ -234,7 +234,7 @@ static void fill_corrected(const struct engine *engine, const struct corrected *
     fill_claim(receipt, event);
 }
 
-void engine_read_event(const struct engine *engine, const struct engine_event_place *place,
+void engine_read_event(const struct engine *engine, const struct engine_event_position *place,
                        struct hunt_event_texts *texts, struct hunt_event *ret_event)
 {
     struct hunt_event event = {

@@ -14,7 +14,7 @@
 #include "cluster/values/hunt_event.h"
 
 /* An event's stamp and location in the engine. */
-struct engine_event_place {
+struct engine_event_position {
     uint64_t hlc;
     uint32_t at;
     bool decided; /* `at` indexes the decisions; otherwise the receipts */
@@ -22,11 +22,12 @@ struct engine_event_place {
 
 struct engine_events {
     uint16_t hunt;
-    uint32_t types;                    /* bit mask */
-    uint64_t after, before;            /* exclusive bounds on the stamps */
-    uint32_t looks;                    /* budget of records to visit, at least 1; decremented */
-    uint32_t capacity;                 /* at least 1 */
-    struct engine_event_place *places; /* the caller's, of `capacity` entries; in stamp order */
+    uint32_t types;         /* bit mask */
+    uint64_t after, before; /* exclusive bounds on the stamps */
+    uint32_t looks;         /* budget of records to visit, at least 1; decremented */
+    uint32_t capacity;      /* at least 1 */
+    struct engine_event_position
+        *positions; /* the caller's, of `capacity` entries; in stamp order */
     uint32_t count;
     uint64_t through; /* the result is complete up to this stamp; UINT64_MAX: entirely */
 };
@@ -36,7 +37,7 @@ void engine_first_events(const struct engine *engine, struct engine_events *even
 void engine_last_events(const struct engine *engine, struct engine_events *events);
 
 /* Reads one event. Its texts, if any, are written to `texts`. */
-void engine_read_event(const struct engine *engine, const struct engine_event_place *place,
+void engine_read_event(const struct engine *engine, const struct engine_event_position *place,
                        struct hunt_event_texts *texts, struct hunt_event *ret_event);
 
 #endif

@@ -138,7 +138,7 @@ struct attempts_made engine_attempts_made(const struct engine *engine, const str
                                           uint16_t treasure);
 
 /* Returns the player's current board entry. */
-struct board_entry engine_place_of(const struct engine *engine, const struct player *player);
+struct board_entry engine_board_entry_of(const struct engine *engine, const struct player *player);
 
 /* Returns the stamp from which boards count a receipt's points. */
 uint64_t engine_counts_from(const struct engine *engine, const struct receipt *receipt);
@@ -177,7 +177,7 @@ uint32_t engine_add_correction(struct engine *engine, struct player *player,
                                const struct moment *moment);
 
 /* Returns true if the player counts towards `join.max` in a hunt with `join.reuse`. */
-static inline bool player_holds_place(const struct player *player)
+static inline bool player_holds_join_slot(const struct player *player)
 {
     return player->generation != 0 && !player->banned && !player->erased;
 }

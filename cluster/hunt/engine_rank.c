@@ -63,7 +63,7 @@ static uint64_t group_of(unsigned hunt, int64_t score)
 static bool put(const struct engine *engine, uint32_t slot)
 {
     const struct player *player = &engine->players.records[slot];
-    const struct board_entry entry = engine_place_of(engine, player);
+    const struct board_entry entry = engine_board_entry_of(engine, player);
     const struct rank_key key = {
         .group = group_of(player->hunt | (player->banned ? BANNED : 0), entry.score),
         .stamp = entry.hlc,
@@ -171,7 +171,7 @@ static uint32_t offer_side(const struct engine *engine, uint16_t hunt, bool abov
 {
     const struct engine_rank *ranks = engine->ranks;
     const uint32_t limit = above ? nearest->above.limit : nearest->below.limit;
-    struct rank_cursor at = find_place(engine, hunt, &nearest->place);
+    struct rank_cursor at = find_place(engine, hunt, &nearest->centre);
     uint32_t examined = 0, slot;
     for (uint32_t offered = 0; offered <= limit; examined++) {
         const struct rank_key *key = above ? rank_index_previous(&ranks->ranks, &at, &slot)
@@ -193,7 +193,7 @@ static void offer_slot(const struct engine *engine, uint16_t hunt, uint32_t slot
     const struct player *player = &engine->players.records[slot];
     if (player->hunt != hunt || player->banned)
         return;
-    const struct board_entry entry = engine_place_of(engine, player);
+    const struct board_entry entry = engine_board_entry_of(engine, player);
     nearest_offer(nearest, &entry);
 }
 

@@ -109,8 +109,8 @@ static void list_remaining(const struct page_view *view, struct player_page *pag
         if (holdings_own(holdings, treasure->number) ||
             holdings_pending(holdings, treasure->number))
             continue;
-        page->places[place].other = !itinerary_assigns(view->itinerary, place);
-        if (page->places[place].other ||
+        page->treasures[place].other = !itinerary_assigns(view->itinerary, place);
+        if (page->treasures[place].other ||
             (start_closed && timer_role(definition, treasure) == TIMER_START))
             continue;
         const bool missed = rules_window_ended(treasure, view->t_us);
@@ -133,10 +133,10 @@ static void list_steps(const struct itinerary *itinerary, struct player_page *pa
     itinerary_steps(itinerary, steps);
     for (uint16_t place = 0; place < definition->treasure_count; place++) {
         if (stations->treasures[place].station != STATIONS_NONE)
-            page->places[place].step = steps[stations->treasures[place].station];
+            page->treasures[place].step = steps[stations->treasures[place].station];
     }
     if (stations->last != STATIONS_NONE)
-        page->places[stations->last].step = (uint8_t)(definition->route.station_count + 1);
+        page->treasures[stations->last].step = (uint8_t)(definition->route.station_count + 1);
 }
 
 static void list_held_tips(const struct engine *engine, const struct itinerary *itinerary,
@@ -146,7 +146,7 @@ static void list_held_tips(const struct engine *engine, const struct itinerary *
     for (uint16_t place = 0; place < itinerary->definition->treasure_count; place++) {
         const struct treasure *treasure = &itinerary->definition->treasures[place];
         if (treasure->tip_count > 0 && holdings_own(holdings, treasure->number))
-            page->places[place].tips =
+            page->treasures[place].tips =
                 (uint8_t)engine_attempts_made(engine, holdings->player, treasure->number).tips;
     }
 }
@@ -297,7 +297,7 @@ static void fill_award(const struct engine *engine, uint16_t treasure, const str
     CHECK(award->player < engine->players.count);
     *ret_award = (struct engine_award){
         .treasure = treasure,
-        .place = award->place,
+        .rank = award->rank,
         .player = engine->players.records[award->player].id,
         .seq = receipt->seq,
         .uncertainty_us = award->uncertainty_us,
@@ -320,7 +320,7 @@ uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
     for (uint32_t number = after.treasure; number < numbers && count < capacity; number++) {
         const struct award *award = awards_at(&engine->awards, found->awards[number].chain.first);
         for (; award != NULL && count < capacity; award = awards_at(&engine->awards, award->next)) {
-            if (number > after.treasure || award->place > after.place)
+            if (number > after.treasure || award->rank > after.rank)
                 fill_award(engine, (uint16_t)number, award, &list[count++]);
         }
     }
@@ -337,13 +337,13 @@ uint32_t engine_awarded_through(const struct engine *engine, uint16_t hunt, uint
     const struct award *award = awards_at(&engine->awards, found->awards[treasure].chain.first);
     uint32_t place = 0;
     while (award != NULL && receipts_at(&engine->receipts, award->receipt)->hlc < before) {
-        place = award->place;
+        place = award->rank;
         award = awards_at(&engine->awards, award->next);
     }
     return place;
 }
 
-struct board_entry engine_place_of(const struct engine *engine, const struct player *player)
+struct board_entry engine_board_entry_of(const struct engine *engine, const struct player *player)
 {
     return (struct board_entry){
         .score = player->score,
@@ -353,13 +353,13 @@ struct board_entry engine_place_of(const struct engine *engine, const struct pla
     };
 }
 
-bool engine_place(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                  struct board_entry *ret_place)
+bool engine_board_entry(const struct engine *engine, uint16_t hunt, const struct player_id *player,
+                        struct board_entry *ret_place)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
     if (known == NULL || known->banned)
         return false;
-    *ret_place = engine_place_of(engine, known);
+    *ret_place = engine_board_entry_of(engine, known);
     return true;
 }
 
@@ -367,7 +367,7 @@ void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct 
                        struct engine_neighbours *neighbours)
 {
     struct nearest nearest = {
-        .place = *place,
+        .centre = *place,
         .above = {.entries = neighbours->above, .limit = neighbours->limit},
         .below = {.entries = neighbours->below, .limit = neighbours->limit},
     };

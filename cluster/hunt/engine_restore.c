@@ -62,7 +62,7 @@ enum status engine_restore_hunt(struct engine_restore *restore, struct reader *r
     engine->hunts[number] = hunt;
     restore->known_hunts |= UINT64_C(1) << number;
     restore->judging[number] = version;
-    hunt->returned_places = restore->level >= LEVEL_RETURNED_PLACES ? take_u32(reader) : 0;
+    hunt->returned_slots = restore->level >= LEVEL_RETURNED_SLOTS ? take_u32(reader) : 0;
     const enum status status = hunt_state_restore(hunt, reader, restore->level);
     return status == STATUS_OK && !reader_done(reader) ? STATUS_CORRUPT : status;
 }
@@ -298,10 +298,10 @@ static bool take_award(struct awards *awards, struct reader *reader)
     struct award *award = awards_append(awards, &(struct award){0});
     award->receipt = take_u32(reader);
     award->player = take_u32(reader);
-    award->place = take_u32(reader);
+    award->rank = take_u32(reader);
     award->uncertainty_us = take_u32(reader);
     award->next = take_u32(reader);
-    return reader_ok(reader) && award->receipt > 0 && award->place > 0;
+    return reader_ok(reader) && award->receipt > 0 && award->rank > 0;
 }
 
 static bool take_received(struct received *received, struct reader *reader)
@@ -542,7 +542,7 @@ enum status engine_restore_finish(struct engine_restore *restore)
         struct hunt_state *hunt = engine_hunt(engine, player->hunt);
         if (player->score_from > hunt->score_from)
             hunt->score_from = player->score_from;
-        hunt->holders += player_holds_place(player);
+        hunt->holders += player_holds_join_slot(player);
         if (player->banned)
             continue;
         board_join(hunt->board);

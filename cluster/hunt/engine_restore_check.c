@@ -342,12 +342,12 @@ static bool check_chain(struct audit *audit, uint16_t hunt, uint16_t treasure, u
         if (at > awards->count || audit->chained[at - 1])
             return false;
         const struct award *award = &awards->list[at - 1];
-        if (!award_fits(audit, award, hunt, treasure) || award->place < place)
+        if (!award_fits(audit, award, hunt, treasure) || award->rank < place)
             return false;
         audit->chained[at - 1] = true;
         audit->awarded[award->receipt - 1] = true;
         (*seen)++;
-        place = award->place;
+        place = award->rank;
         last = at;
     }
     return chain->last == last;

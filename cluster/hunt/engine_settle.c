@@ -276,7 +276,7 @@ static void apply_winner(struct engine *engine, const struct engine_settlement *
     const struct award award = {
         .receipt = reference,
         .player = players_slot(&engine->players, player),
-        .place = winner->place,
+        .rank = winner->rank,
         .uncertainty_us = winner->uncertainty_us,
     };
     struct hunt_state *hunt = engine_hunt(engine, winner->hunt);

@@ -157,7 +157,7 @@ size_t engine_hunt_bytes(const struct engine *engine, uint16_t hunt)
     const struct hunt_state *known = engine_hunt(engine, hunt);
     if (known == NULL)
         return 0;
-    size_t bytes = 2 + 4 + 2 + 2 + (engine->level >= LEVEL_RETURNED_PLACES ? 4U : 0);
+    size_t bytes = 2 + 4 + 2 + 2 + (engine->level >= LEVEL_RETURNED_SLOTS ? 4U : 0);
     for (uint16_t i = 0; i < known->emoji_count; i++)
         bytes += 1U + known->emoji[i].length;
     for (uint16_t i = 0; i < known->names_count; i++)
@@ -172,8 +172,8 @@ void engine_put_hunt(const struct engine *engine, uint16_t hunt, struct writer *
     CHECK(known != NULL);
     put_u16(writer, hunt);
     put_u32(writer, known->version);
-    if (engine->level >= LEVEL_RETURNED_PLACES)
-        put_u32(writer, known->returned_places);
+    if (engine->level >= LEVEL_RETURNED_SLOTS)
+        put_u32(writer, known->returned_slots);
     put_u16(writer, known->emoji_count);
     for (uint16_t i = 0; i < known->emoji_count; i++)
         put_counted(writer, known->emoji[i].text, known->emoji[i].length);
@@ -294,7 +294,7 @@ static void put_award(struct writer *writer, const void *element)
     const struct award *award = element;
     put_u32(writer, award->receipt);
     put_u32(writer, award->player);
-    put_u32(writer, award->place);
+    put_u32(writer, award->rank);
     put_u32(writer, award->uncertainty_us);
     put_u32(writer, award->next);
 }

@@ -13,10 +13,10 @@ static void set_generation(struct engine *engine, struct player *player, uint16_
     struct hunt_state *hunt = engine_hunt(engine, player->hunt);
     CHECK(generation > player->generation);
     hunt->entered += player->generation == 0;
-    hunt->holders -= player_holds_place(player);
+    hunt->holders -= player_holds_join_slot(player);
     players_touch(&engine->players, player);
     player->generation = generation;
-    hunt->holders += player_holds_place(player);
+    hunt->holders += player_holds_join_slot(player);
 }
 
 static bool may_name_self(const struct engine *engine, const struct player *player)
@@ -56,7 +56,7 @@ enum status engine_enter_player(struct engine *engine, uint16_t hunt, const stru
         return STATUS_CONFLICT;
     if (entry->closed)
         return generation != 0 ? STATUS_OK : STATUS_ENDED;
-    if (generation == 0 && engine_places_used(engine, hunt) >= entry->places)
+    if (generation == 0 && engine_join_slots_used(engine, hunt) >= entry->slots)
         return STATUS_TOO_LARGE;
     if (player == NULL && players_full(&engine->players))
         return STATUS_FULL;
@@ -120,7 +120,7 @@ struct engine_join_counts engine_join_counts(const struct engine *engine, uint16
     return (struct engine_join_counts){.entered = known->entered,
                                        .taken = taken,
                                        .released = taken - known->holders,
-                                       .returned = known->returned_places};
+                                       .returned = known->returned_slots};
 }
 
 struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse)
@@ -131,16 +131,16 @@ struct join_report engine_join_report(const struct engine *engine, uint16_t hunt
                                 .returned = counts.returned};
 }
 
-uint32_t engine_places_used(const struct engine *engine, uint16_t hunt)
+uint32_t engine_join_slots_used(const struct engine *engine, uint16_t hunt)
 {
     return engine_join_report(engine, hunt, engine->level >= LEVEL_JOIN_CONTROL).used;
 }
 
-void engine_return_places(struct engine *engine, uint16_t hunt, uint32_t places)
+void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t places)
 {
-    const uint32_t used = engine_places_used(engine, hunt);
+    const uint32_t used = engine_join_slots_used(engine, hunt);
     if (engine_hunt(engine, hunt) != NULL && places > used)
-        engine_hunt(engine, hunt)->returned_places += places - used;
+        engine_hunt(engine, hunt)->returned_slots += places - used;
 }
 
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt, const struct player_id *id)

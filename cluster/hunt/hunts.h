@@ -43,11 +43,11 @@ struct settled_awards {
 struct hunt_state {
     struct intern_pool *pool; /* NULL: nothing is shared */
     struct board *board;
-    uint64_t score_from;      /* stamp after which boards count all of its players' points */
-    uint32_t entered;         /* players who have, or had, a token */
-    uint32_t holders;         /* of these, the ones who are neither banned nor erased */
-    uint32_t unbans;          /* of any player */
-    uint32_t returned_places; /* of `join.max` */
+    uint64_t score_from;     /* stamp after which boards count all of its players' points */
+    uint32_t entered;        /* players who have, or had, a token */
+    uint32_t holders;        /* of these, the ones who are neither banned nor erased */
+    uint32_t unbans;         /* of any player */
+    uint32_t returned_slots; /* of `join.max` */
 
     /* The active version; NULL and 0 when there is none yet. */
     const struct definition *definition; /* owned by the caller */

@@ -57,7 +57,7 @@ static void offer(struct nearest_side *side, const struct board_entry *entry, bo
 
 void nearest_offer(struct nearest *nearest, const struct board_entry *entry)
 {
-    const int order = board_entry_compare(entry, &nearest->place);
+    const int order = board_entry_compare(entry, &nearest->centre);
     if (order < 0)
         offer(&nearest->above, entry, true);
     else if (order > 0)

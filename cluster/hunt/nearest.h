@@ -15,7 +15,7 @@ struct nearest_side {
 };
 
 struct nearest {
-    struct board_entry place;         /* an entry equal to it is excluded */
+    struct board_entry centre;        /* an entry equal to it is excluded */
     struct nearest_side above, below; /* before and after it in board_entry_compare's order */
 };
 

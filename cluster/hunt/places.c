@@ -263,7 +263,7 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
     while (scan->at < places->count && places->firsts[scan->at] <= scan->last) {
         const struct places_site *site = &places->sites[scan->at++];
         if (geo_within(&scan->spot, &site->spot, site->reach, &ret_hit->square)) {
-            ret_hit->place = site->place;
+            ret_hit->index = site->place;
             return true;
         }
     }
@@ -284,7 +284,7 @@ static const struct places_site *find_site(const struct places *places, uint32_t
 static bool hits(const struct places_site *site, const struct spot *spot,
                  struct places_hit *ret_hit)
 {
-    *ret_hit = (struct places_hit){.place = site->place};
+    *ret_hit = (struct places_hit){.index = site->place};
     return site->reach == 0 ||
            (spot != NULL && geo_within(spot, &site->spot, site->reach, &ret_hit->square));
 }

@@ -32,7 +32,7 @@ void places_release(const struct places *places);
  *     struct places_scan scan = places_around(places, &spot);
  *     while (places_next(&scan, &hit)) ... */
 struct places_hit {
-    uint16_t place;  /* index into the definition's treasures */
+    uint16_t index;  /* index into the definition's treasures */
     uint64_t square; /* the squared distance */
 };
 

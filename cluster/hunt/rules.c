@@ -311,17 +311,17 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
 {
     struct holdings *holdings = itinerary->holdings;
     const struct definition *definition = trial->hunt->definition;
-    const struct treasure *treasure = &definition->treasures[hit->place];
+    const struct treasure *treasure = &definition->treasures[hit->index];
     if (!rules_unlocked(treasure, trial->player) ||
         !rules_requires_met(definition, treasure, holdings))
         return (struct rules_candidate){.class = CLASS_NONE};
     if (itinerary->stations != NULL && !holdings_own(holdings, treasure->number) &&
-        !itinerary_allows(itinerary, hit->place))
+        !itinerary_allows(itinerary, hit->index))
         return (struct rules_candidate){.class = CLASS_NONE};
     struct rules_candidate candidate = {
         .class = classify(trial, treasure, holdings),
         .square = hit->square,
-        .place = hit->place,
+        .place = hit->index,
     };
     if (trial->timer != NULL && candidate.class == CLASS_FREE)
         judge_timed(trial, &candidate);
@@ -374,7 +374,7 @@ static struct rules_candidate best_candidate(const struct trial *trial, const st
 
 static bool has_supply_left(const struct hunt_state *hunt, const struct places_hit *hit)
 {
-    const struct treasure *treasure = &hunt->definition->treasures[hit->place];
+    const struct treasure *treasure = &hunt->definition->treasures[hit->index];
     return treasure->supply > 0 && hunt_state_left(hunt, treasure->number) > 0;
 }
 
@@ -387,7 +387,7 @@ bool rules_at_limited(const struct hunt_state *hunt, const struct action *claim)
         return false;
     if (claim->request == REQUEST_ANSWER &&
         places_named(hunt->places, claim->treasure, here, false, &hit) &&
-        question_needs_name(&hunt->definition->treasures[hit.place]))
+        question_needs_name(&hunt->definition->treasures[hit.index]))
         return has_supply_left(hunt, &hit);
     if (code_given(&claim->code))
         return places_coded(hunt->places, &claim->code, here, &hit) && has_supply_left(hunt, &hit);

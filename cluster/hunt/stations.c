@@ -35,8 +35,8 @@ static void link_groups(struct stations *stations, const struct name_index *inde
     for (uint16_t i = 0; i < index->count; i++) {
         const bool continues =
             i + 1 < index->count && strcmp(index->entries[i].text, index->entries[i + 1].text) == 0;
-        stations->treasures[index->entries[i].place] = (struct stations_treasure){
-            .next = index->entries[continues ? i + 1 : start].place,
+        stations->treasures[index->entries[i].value] = (struct stations_treasure){
+            .next = index->entries[continues ? i + 1 : start].value,
             .station = STATIONS_NONE,
         };
         if (!continues)

@@ -129,8 +129,8 @@ uint64_t members_next_us(const struct members *members)
 /* Messages still in flight from a node's earlier boot are stale. */
 static bool is_stale(const struct members *members, struct members_sender sender)
 {
-    const uint32_t place = roster_place(members, sender.id);
-    return place != PLACE_NONE && sender.boot < members->entries[place].life.boot;
+    const uint32_t place = roster_index(members, sender.id);
+    return place != ROSTER_NONE && sender.boot < members->entries[place].life.boot;
 }
 
 static void answer(struct members *members, const struct now *now, uint64_t from,
@@ -193,8 +193,8 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
                   enum members_link link, struct members_output *output)
 {
     begin(members, now, output);
-    const uint32_t place = roster_place(members, id);
-    if (place == PLACE_NONE || place == SELF || members->leaving)
+    const uint32_t place = roster_index(members, id);
+    if (place == ROSTER_NONE || place == SELF || members->leaving)
         return;
     if (link == MEMBERS_LINK_REFUSED)
         take_refusal(members, place, output);
@@ -210,12 +210,12 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
 static enum status list_one(struct members *members, const struct members_listed *listed)
 {
     CHECK(listed->id != 0);
-    uint32_t place = roster_place(members, listed->id);
+    uint32_t place = roster_index(members, listed->id);
     if (place == SELF)
         return STATUS_OK;
-    if (place == PLACE_NONE)
+    if (place == ROSTER_NONE)
         place = roster_add(members, listed->id, &listed->details);
-    if (place == PLACE_NONE)
+    if (place == ROSTER_NONE)
         return STATUS_FULL;
     members->entries[place].listed = true;
     return STATUS_OK;

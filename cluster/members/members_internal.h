@@ -115,12 +115,12 @@ struct members {
 
 /* members_roster.c: the member table. */
 
-#define PLACE_NONE UINT32_MAX
+#define ROSTER_NONE UINT32_MAX
 
-uint32_t roster_place(const struct members *members, uint64_t id); /* PLACE_NONE: unknown */
+uint32_t roster_index(const struct members *members, uint64_t id); /* ROSTER_NONE: unknown */
 
 /* Adds a member. If the table is full, evicts an unlisted member that has failed or left, or
- * returns PLACE_NONE if there is none. */
+ * returns ROSTER_NONE if there is none. */
 uint32_t roster_add(struct members *members, uint64_t id, const struct member_details *details);
 void roster_drop(struct members *members, uint32_t place);
 

@@ -77,16 +77,16 @@ void merge_rumour(struct members *members, const struct rumour *rumour, enum mer
 {
     if (!is_valid(rumour))
         return;
-    uint32_t place = roster_place(members, rumour->id);
+    uint32_t place = roster_index(members, rumour->id);
     const bool lives = rumour->life.liveness != LIVENESS_UNHEARD;
     if (place == SELF) {
         if (lives)
             refute(members, &rumour->life);
         return;
     }
-    if (place == PLACE_NONE && lives)
+    if (place == ROSTER_NONE && lives)
         place = roster_add(members, rumour->id, rumour->details);
-    if (place == PLACE_NONE)
+    if (place == ROSTER_NONE)
         return;
     if (lives)
         take_life(members, place, rumour, output);

@@ -158,9 +158,9 @@ struct members_bundle news_for(struct members *members, uint64_t to, struct memb
 {
     const uint32_t first = output->rumour_count;
     /* Every message to an accused member carries the accusation, so that it can refute it. */
-    const uint32_t place = roster_place(members, to);
-    uint32_t without = PLACE_NONE;
-    if (place != PLACE_NONE && members->entries[place].life.liveness > LIVENESS_ALIVE &&
+    const uint32_t place = roster_index(members, to);
+    uint32_t without = ROSTER_NONE;
+    if (place != ROSTER_NONE && members->entries[place].life.liveness > LIVENESS_ALIVE &&
         add_life(members, place, output))
         without = place;
     /* Every message carries our newest hints, so losing one does no lasting harm. */
@@ -231,7 +231,7 @@ void news_flush(struct members *members, struct members_output *output)
         return;
     members->next_flush_us = members->last_us + FLUSH_US;
     const uint32_t first = output->rumour_count;
-    add_picks(members, &picks, count, PLACE_NONE, output);
+    add_picks(members, &picks, count, ROSTER_NONE, output);
     const struct gossip message = {
         .kind = GOSSIP_NEWS,
         .rumours = &output->rumours[first],

@@ -110,8 +110,8 @@ static uint64_t choose(struct members *members)
 {
     const uint64_t wanted = members->probe_next;
     members->probe_next = 0;
-    const uint32_t place = wanted != 0 ? roster_place(members, wanted) : PLACE_NONE;
-    if (place != PLACE_NONE && life_routable(&members->entries[place].life))
+    const uint32_t place = wanted != 0 ? roster_index(members, wanted) : ROSTER_NONE;
+    if (place != ROSTER_NONE && life_routable(&members->entries[place].life))
         return wanted;
     return roster_next(members);
 }
@@ -147,13 +147,13 @@ static bool is_being_introduced(const struct members *members, const struct entr
 static void probe_timed_out(struct members *members, struct members_output *output)
 {
     struct probe *probe = &members->probe;
-    const uint32_t place = roster_place(members, probe->target);
+    const uint32_t place = roster_index(members, probe->target);
     probe->active = false;
-    if (place != PLACE_NONE && is_being_introduced(members, &members->entries[place]))
+    if (place != ROSTER_NONE && is_being_introduced(members, &members->entries[place]))
         return;
     const uint32_t silent = probe->helpers > probe->nacks ? probe->helpers - probe->nacks : 0;
     suspect_adjust_health(members, probe->helpers > 0 ? (int)silent : 1);
-    if (place != PLACE_NONE)
+    if (place != ROSTER_NONE)
         suspect_accuse(members, place, false, output);
 }
 
@@ -259,8 +259,8 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
     }
     ack_probe(members, message->probe, from);
     struct ping *ping = find_ping(members, message->probe, from);
-    const uint32_t place = roster_place(members, from);
-    if (ping != NULL && place != PLACE_NONE) {
+    const uint32_t place = roster_index(members, from);
+    if (ping != NULL && place != ROSTER_NONE) {
         members->entries[place].answered = true;
         ping_times_add(&members->entries[place].ping_times, now->monotonic_us,
                        now->monotonic_us - ping->sent_us);
@@ -276,7 +276,7 @@ void probe_request(struct members *members, const struct now *now, uint64_t from
                    const struct gossip *message, struct members_output *output)
 {
     if (message->target == members->entries[SELF].id || message->target == from ||
-        roster_place(members, message->target) == PLACE_NONE)
+        roster_index(members, message->target) == ROSTER_NONE)
         return;
     struct ping *ping = new_ping(members, now, PING_RELAY, message->target);
     ping->requester = from;

@@ -28,8 +28,8 @@ struct members_view members_at(const struct members *members, uint32_t place)
 
 bool members_find(const struct members *members, uint64_t id, struct members_view *ret_view)
 {
-    const uint32_t place = roster_place(members, id);
-    if (place == PLACE_NONE)
+    const uint32_t place = roster_index(members, id);
+    if (place == ROSTER_NONE)
         return false;
     *ret_view = members_at(members, place);
     return true;

@@ -33,13 +33,13 @@ static uint32_t rank_of(const struct members *members, uint64_t id)
     return low;
 }
 
-uint32_t roster_place(const struct members *members, uint64_t id)
+uint32_t roster_index(const struct members *members, uint64_t id)
 {
     const uint32_t rank = rank_of(members, id);
     if (rank == members->count)
-        return PLACE_NONE;
+        return ROSTER_NONE;
     const uint32_t place = members->by_id[rank];
-    return members->entries[place].id == id ? place : PLACE_NONE;
+    return members->entries[place].id == id ? place : ROSTER_NONE;
 }
 
 /* Suspicion is excluded because it is transient and resolves itself. */
@@ -70,13 +70,13 @@ static void count_life(struct members *members, const struct life *life, uint32_
 /* Finds the unlisted member that has been dead longest. */
 static uint32_t find_spare(const struct members *members)
 {
-    uint32_t spare = PLACE_NONE;
+    uint32_t spare = ROSTER_NONE;
     for (uint32_t i = 1; i < members->count; i++) {
         const struct entry *entry = &members->entries[i];
         const bool dead =
             entry->life.liveness == LIVENESS_FAILED || entry->life.liveness == LIVENESS_LEFT;
         if (dead && !entry->listed &&
-            (spare == PLACE_NONE || entry->since_us < members->entries[spare].since_us))
+            (spare == ROSTER_NONE || entry->since_us < members->entries[spare].since_us))
             spare = i;
     }
     return spare;
@@ -106,11 +106,11 @@ static void enter(struct members *members, uint32_t place)
 
 uint32_t roster_add(struct members *members, uint64_t id, const struct member_details *details)
 {
-    CHECK(roster_place(members, id) == PLACE_NONE);
+    CHECK(roster_index(members, id) == ROSTER_NONE);
     if (members->count == members->members_max) {
         const uint32_t spare = find_spare(members);
-        if (spare == PLACE_NONE)
-            return PLACE_NONE;
+        if (spare == ROSTER_NONE)
+            return ROSTER_NONE;
         roster_drop(members, spare);
     }
     CHECK(members->count < members->members_max);

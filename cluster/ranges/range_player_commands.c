@@ -44,7 +44,7 @@ static enum status enter_player(struct engine *engine, const struct record *reco
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     struct engine_entry entry = {
-        .places = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
+        .slots = take_u32(&reader), .hlc = moment->hlc, .own = record->kind == RECORD_OWN_ENTER};
     entry.closed = entry.own && moment->roster_closed;
     struct player_entry sent;
     if (!player_entry_read(&sent, record->body, record->body_bytes, moment->level))
@@ -119,7 +119,7 @@ uint32_t range_player_command(struct engine *engine, const struct record *record
     struct board_entry place = {.score = 0};
     *ret_done = (struct player_command_result){.status = apply(engine, record, moment, ranges),
                                                .hlc = moment->hlc};
-    if (engine_place(engine, record->hunt, &record->player, &place))
+    if (engine_board_entry(engine, record->hunt, &record->player, &place))
         ret_done->score = place.score;
     if (player_command_level(record->kind) < LEVEL_TOKENS)
         return 1;

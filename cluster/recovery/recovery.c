@@ -23,8 +23,8 @@ struct recovery *recovery_new(const struct recovery_config *config)
     if (recovery == NULL)
         return NULL;
     recovery->config = *config;
-    recovery->reads = RECOVERY_PLACES;
-    recovery->unreadable = RECOVERY_PLACES;
+    recovery->reads = RECOVERY_GROUPS;
+    recovery->unreadable = RECOVERY_GROUPS;
     arena_init(&recovery->arena);
     return recovery;
 }
@@ -76,7 +76,7 @@ static enum status take_state(struct recovery *recovery, uint32_t place)
 {
     struct read_state read;
     state_reader_finish(&recovery->reader, &read);
-    recovery->reads = RECOVERY_PLACES;
+    recovery->reads = RECOVERY_GROUPS;
     if (place == RECOVERY_SYSTEM)
         recovery->system = read.system;
     else
@@ -93,9 +93,9 @@ static enum status take_state(struct recovery *recovery, uint32_t place)
 enum status recovery_chunk(struct recovery *recovery, uint32_t place, const uint8_t *data,
                            uint32_t bytes)
 {
-    CHECK(place < RECOVERY_PLACES);
+    CHECK(place < RECOVERY_GROUPS);
     if (recovery->reads != place) {
-        if (recovery->reads != RECOVERY_PLACES || recovery->logs[place].left)
+        if (recovery->reads != RECOVERY_GROUPS || recovery->logs[place].left)
             return STATUS_CORRUPT;
         const enum status begun =
             state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret,
@@ -167,9 +167,9 @@ static enum status apply_until_end(struct recovery *recovery, uint32_t range, ui
 enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t index,
                            const struct log_entry *entry)
 {
-    CHECK(place < RECOVERY_PLACES);
+    CHECK(place < RECOVERY_GROUPS);
     struct recovered_log *log = &recovery->logs[place];
-    if (recovery->reads != RECOVERY_PLACES)
+    if (recovery->reads != RECOVERY_GROUPS)
         return STATUS_CORRUPT;
     /* The log may still contain entries that the snapshot covers. */
     if (index <= log->index)
@@ -231,7 +231,7 @@ static uint32_t lost_replicas(const struct recovery *recovery, const uint64_t *n
                               uint32_t count, struct member lost[NODES_MAX])
 {
     uint32_t found = 0;
-    for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
+    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
         const struct replica_set *replicas = &recovery->logs[place].replicas;
         for (uint32_t i = 0; i < replicas->count && found < NODES_MAX; i++) {
             const uint64_t node = replicas->list[i].node;
@@ -267,7 +267,7 @@ bool recovery_needless(const struct recovery *recovery, const uint64_t *nodes, u
 {
     if (recovery->settings.ranges == 0 || !recovery->logs[RECOVERY_SYSTEM].left)
         return false;
-    for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
+    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
         if (place >= recovery->settings.ranges && place != RECOVERY_SYSTEM)
             continue;
         const struct replica_set *replicas = &recovery->logs[place].replicas;
@@ -336,7 +336,7 @@ struct named_photo *recovery_list_photos(const struct recovery *recovery)
 static uint64_t highest_replica(const struct recovery *recovery)
 {
     uint64_t highest = 0;
-    for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
+    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
         const struct replica_set *replicas = &recovery->logs[place].replicas;
         for (uint32_t i = 0; i < replicas->count; i++) {
             const uint64_t number = replicas->list[i].number;
@@ -371,7 +371,7 @@ static enum status create_missing_states(struct recovery *recovery)
 /* Advances index and term past everything seen, as if an entry had made this the only replica. */
 static void advance_logs(struct recovery *recovery, const struct recovery_log *above)
 {
-    for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
+    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
         struct recovered_log *log = &recovery->logs[place];
         log->index = (above[place].index > log->index ? above[place].index : log->index) + 1;
         /* libraft treats a snapshot at index 1 as entry 1, and never sends it to a new replica. */
@@ -419,9 +419,9 @@ static enum status read_back_all(struct recovery *recovery)
 }
 
 enum status recovery_finish(struct recovery *recovery,
-                            const struct recovery_log above[RECOVERY_PLACES])
+                            const struct recovery_log above[RECOVERY_GROUPS])
 {
-    CHECK(recovery->reads == RECOVERY_PLACES);
+    CHECK(recovery->reads == RECOVERY_GROUPS);
     enum status status = create_missing_states(recovery);
     if (status == STATUS_OK)
         status = recovery_reconcile_hunts(recovery);

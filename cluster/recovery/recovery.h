@@ -36,7 +36,7 @@
 
 /* `place` is a group's index: a range's number, or RECOVERY_SYSTEM for the system group. */
 #define RECOVERY_SYSTEM RANGES_MAX
-#define RECOVERY_PLACES (RANGES_MAX + 1)
+#define RECOVERY_GROUPS (RANGES_MAX + 1)
 
 /* --- Choosing the logs ------------------------------------------------------------------------ */
 
@@ -52,7 +52,7 @@ struct recovery_directory {
     uint64_t cluster; /* 0: none */
     uint64_t node;
     uint64_t made_of; /* the cluster that this one was recovered from; 0: it was founded */
-    struct recovery_log logs[RECOVERY_PLACES];
+    struct recovery_log logs[RECOVERY_GROUPS];
 };
 
 enum recovery_verdict {
@@ -67,8 +67,8 @@ enum recovery_verdict {
 struct recovery_choice {
     enum recovery_verdict verdict;
     uint32_t at;                      /* index of the offending directory */
-    uint32_t newest[RECOVERY_PLACES]; /* directory with the group's newest log; `count`: none */
-    struct recovery_log above[RECOVERY_PLACES]; /* highest term and index in any directory */
+    uint32_t newest[RECOVERY_GROUPS]; /* directory with the group's newest log; `count`: none */
+    struct recovery_log above[RECOVERY_GROUPS]; /* highest term and index in any directory */
 };
 
 /* Picks each group's newest log. The new cluster is written to the first directory. */
@@ -136,9 +136,9 @@ struct named_photo *recovery_list_photos(const struct recovery *recovery);
  * comes from recovery_choose(). Returns STATUS_NOT_FOUND if the settings are unknown,
  * STATUS_CORRUPT or STATUS_NO_MEMORY. */
 MUST_USE enum status recovery_finish(struct recovery *recovery,
-                                     const struct recovery_log above[RECOVERY_PLACES]);
+                                     const struct recovery_log above[RECOVERY_GROUPS]);
 
-/* Returns the index of the group whose new snapshot failed verification, or RECOVERY_PLACES. */
+/* Returns the index of the group whose new snapshot failed verification, or RECOVERY_GROUPS. */
 uint32_t recovery_invalid_group(const struct recovery *recovery);
 
 /* A limited treasure with an award that some range knows was voided, but that is valid again

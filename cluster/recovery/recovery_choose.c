@@ -60,7 +60,7 @@ void recovery_choose(const struct recovery_directory *const *directories, uint32
     if (ret_choice->verdict != RECOVERY_POSSIBLE)
         return;
     bool any = false;
-    for (uint32_t place = 0; place < RECOVERY_PLACES; place++) {
+    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
         choose_log(directories, count, place, ret_choice);
         any |= ret_choice->newest[place] < count;
     }

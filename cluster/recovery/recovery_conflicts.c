@@ -30,7 +30,7 @@ static uint32_t list_valid(const struct engine *engine, const struct engine_awar
             if (!read[i].voided && list != NULL)
                 list[valid] = read[i];
             valid += !read[i].voided;
-            after.place = read[i].place;
+            after.rank = read[i].rank;
         }
     }
     return valid;
@@ -49,7 +49,7 @@ static uint32_t list_all_valid(const struct recovery *recovery, const struct eng
 static int by_place(const void *left, const void *right)
 {
     const struct engine_award *a = left, *b = right;
-    return (a->place > b->place) - (a->place < b->place);
+    return (a->rank > b->rank) - (a->rank < b->rank);
 }
 
 static enum status check_treasure(struct recovery *recovery, const struct engine_awarded *of)

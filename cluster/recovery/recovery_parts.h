@@ -31,15 +31,15 @@ struct recovery {
         struct replica_set replicas; /* latest configuration in the log */
         bool left;                   /* a snapshot or an entry of the group survived */
         bool ended;                  /* the remaining entries are after `last_epoch` */
-    } logs[RECOVERY_PLACES];
-    uint32_t reads; /* index of the group that `reader` is reading; RECOVERY_PLACES: none */
+    } logs[RECOVERY_GROUPS];
+    uint32_t reads; /* index of the group that `reader` is reading; RECOVERY_GROUPS: none */
     struct state_reader reader;
     struct arena arena;
     uint64_t first_epoch;         /* of the new cluster */
     uint64_t dropped[RANGES_MAX]; /* bitmap of deleted hunts to ignore in the range's ledgers */
     struct recovery_conflict *conflicts;
     uint32_t conflict_count;
-    uint32_t unreadable; /* index of a group whose new snapshot is invalid; RECOVERY_PLACES: none */
+    uint32_t unreadable; /* index of a group whose new snapshot is invalid; RECOVERY_GROUPS: none */
 };
 
 /* Applies a record to a range as if its leader had proposed it. */

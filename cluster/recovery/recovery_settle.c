@@ -269,7 +269,7 @@ static enum status decide(struct deciding *deciding)
     struct settlement *decided;
     status = settle_some(deciding, UNDECIDED, from, &decided);
     if (status == STATUS_OK)
-        status = supplies_assign_places(supplies, decided);
+        status = supplies_assign_ranks(supplies, decided);
     if (status == STATUS_OK)
         status = supplies_list(supplies, true);
     if (status == STATUS_OK)

@@ -68,7 +68,7 @@ static void each_award(const struct engine *engine, uint16_t hunt,
         for (uint32_t i = 0; i < count; i++) {
             if (!fn(context, &list[i]))
                 return;
-            after = (struct engine_award_position){list[i].treasure, list[i].place};
+            after = (struct engine_award_position){list[i].treasure, list[i].rank};
         }
     }
 }
@@ -232,8 +232,8 @@ static bool mark_taken(void *context, const struct engine_award *award)
     struct recovery_supplies_taken *taken = context;
     if (award->treasure != taken->treasure)
         return false;
-    if (award->place <= taken->count)
-        taken->places[award->place] = true;
+    if (award->rank <= taken->count)
+        taken->places[award->rank] = true;
     return true;
 }
 
@@ -260,13 +260,13 @@ static enum status give_places(const struct supplies *supplies, struct settle_wi
         do
             place++;
         while (place <= taken.count && taken.places[place]);
-        winners[i].place = place;
+        winners[i].rank = place;
     }
     free(taken.places);
     return STATUS_OK;
 }
 
-enum status supplies_assign_places(struct supplies *supplies, struct settlement *settlement)
+enum status supplies_assign_ranks(struct supplies *supplies, struct settlement *settlement)
 {
     uint32_t first = 0;
     for (uint32_t i = 0; i < settlement->winner_count; i++) {
@@ -281,8 +281,8 @@ enum status supplies_assign_places(struct supplies *supplies, struct settlement 
             if (status != STATUS_OK)
                 return status;
         }
-        if (winner->place > supply->awarded)
-            supply->awarded = winner->place;
+        if (winner->rank > supply->awarded)
+            supply->awarded = winner->rank;
         first = i + 1;
     }
     return STATUS_OK;

@@ -42,7 +42,7 @@ MUST_USE enum status supplies_list(struct supplies *supplies, bool final);
 
 /* Assigns places to the winners of a settlement that was computed from the earlier totals. Can
  * return STATUS_NO_MEMORY. */
-MUST_USE enum status supplies_assign_places(struct supplies *supplies,
-                                            struct settlement *settlement);
+MUST_USE enum status supplies_assign_ranks(struct supplies *supplies,
+                                           struct settlement *settlement);
 
 #endif

@@ -100,7 +100,7 @@ struct range_state *what_if_state(const struct what_if *what_if, uint32_t range,
 
 /* --- Report ----------------------------------------------------------------------------------- */
 
-struct what_if_place {
+struct what_if_standing {
     int64_t score;
     uint32_t elapsed_s; /* of a timed finish; 0: none */
     uint64_t rank; /* as on the board; 0: unranked, because the player is banned or never played */
@@ -108,7 +108,7 @@ struct what_if_place {
 
 struct what_if_player {
     struct player_id player;
-    struct what_if_place played, changed;
+    struct what_if_standing played, changed;
 };
 
 /* Lists the players whose score, time or rank differs, sorted by the better of their two ranks. The
@@ -118,7 +118,7 @@ MUST_USE enum status what_if_players(const struct what_if *what_if,
 
 struct what_if_winner {
     const char *treasure; /* its name, owned by the state */
-    uint32_t place;       /* in claim order, from 1 */
+    uint32_t rank;        /* in claim order, from 1 */
     struct player_id player;
     uint32_t seq;
 };

@@ -61,14 +61,14 @@ static struct global_board *board_now(const struct what_if *what_if, bool change
     return board;
 }
 
-static struct what_if_place place_of(const struct what_if *what_if, uint32_t range, bool changed,
-                                     const struct global_board *board,
-                                     const struct player_id *player)
+static struct what_if_standing place_of(const struct what_if *what_if, uint32_t range, bool changed,
+                                        const struct global_board *board,
+                                        const struct player_id *player)
 {
     struct board_entry entry;
-    if (!engine_place(engine_of(what_if, range, changed), what_if->hunt, player, &entry))
-        return (struct what_if_place){0};
-    return (struct what_if_place){
+    if (!engine_board_entry(engine_of(what_if, range, changed), what_if->hunt, player, &entry))
+        return (struct what_if_standing){0};
+    return (struct what_if_standing){
         .score = entry.score,
         .elapsed_s = board_stamp_seconds(entry.hlc),
         .rank = global_board_rank(board, what_if->hunt, entry.score, player),
@@ -196,13 +196,13 @@ static bool add_awards(const struct what_if *what_if, const struct engine *engin
         for (uint32_t i = 0; i < count; i++) {
             const struct what_if_winner winner = {
                 .treasure = engine_treasure_id(engine, what_if->hunt, list[i].treasure),
-                .place = list[i].place,
+                .rank = list[i].rank,
                 .player = list[i].player,
                 .seq = list[i].seq,
             };
             if (!list[i].voided && !add_winner(winners, &winner))
                 return false;
-            after = (struct engine_award_position){list[i].treasure, list[i].place};
+            after = (struct engine_award_position){list[i].treasure, list[i].rank};
         }
     } while (count == AWARDS_READ);
     return true;
@@ -212,7 +212,7 @@ static int compare_winners(const void *left, const void *right)
 {
     const struct what_if_winner *a = left, *b = right;
     const int names = strcmp(a->treasure, b->treasure);
-    return names != 0 ? names : (a->place > b->place) - (a->place < b->place);
+    return names != 0 ? names : (a->rank > b->rank) - (a->rank < b->rank);
 }
 
 enum status what_if_winners(const struct what_if *what_if, bool changed,

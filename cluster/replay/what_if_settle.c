@@ -119,7 +119,7 @@ static void add_winners(struct what_if_settle_share *share, bool below)
             .hunt = winner->hunt,
             .treasure = winner->treasure,
             .range = share->range,
-            .place = winner->place,
+            .rank = winner->rank,
             .claim = {.player = winner->player,
                       .seq = winner->seq,
                       .uncertainty_us = winner->uncertainty_us},

@@ -5,7 +5,7 @@
  * share of the pool (step/requests/join_quota.c), finally just the places that it needs.
  *
  * Places come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
- * erasures have released. From LEVEL_RETURNED_PLACES on, it returns its unused ones once the pool
+ * erasures have released. From LEVEL_RETURNED_SLOTS on, it returns its unused ones once the pool
  * is empty, or negative because `max` was lowered; they then count against its quota as if players
  * had taken them. No count ever falls, which is why a stale copy or a duplicate is harmless. */
 #include "cluster/base/check.h"
@@ -28,7 +28,7 @@ void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt)
     struct join_quotas *quotas = &hunt->quotas;
     quotas->held = quotas->released = 0;
     for (uint32_t i = 0; i < state->settings.ranges; i++) {
-        quotas->held += quotas->ranges[i].places - quotas->ranges[i].reported.returned;
+        quotas->held += quotas->ranges[i].slots - quotas->ranges[i].reported.returned;
         quotas->released += quotas->ranges[i].reported.released;
     }
 }
@@ -43,7 +43,7 @@ uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hun
                         uint32_t used)
 {
     CHECK(range < state->settings.ranges);
-    const uint32_t own = hunt->quotas.ranges[range].places;
+    const uint32_t own = hunt->quotas.ranges[range].slots;
     /* Players who joined before there was a limit count too. */
     const int64_t pool = hunt_quota_pool(hunt) - (used > own ? used - own : 0);
     if (pool <= 0)
@@ -60,8 +60,8 @@ static uint32_t scale_down(const struct hunt *hunt, uint32_t range)
     const uint64_t limit = (uint64_t)(hunt_quota_pool(hunt) + hunt->quotas.held);
     uint64_t before = 0;
     for (uint32_t i = 0; i < range; i++)
-        before += hunt->quotas.ranges[i].places;
-    const uint64_t through = before + hunt->quotas.ranges[range].places;
+        before += hunt->quotas.ranges[i].slots;
+    const uint64_t through = before + hunt->quotas.ranges[range].slots;
     return (uint32_t)(through * limit / held - before * limit / held);
 }
 
@@ -71,8 +71,8 @@ uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, u
     if (!hunt_quota_limited(hunt))
         return UINT32_MAX;
     if (hunt_quota_pool(hunt) >= 0)
-        return hunt->quotas.ranges[range].places;
-    return state->level >= LEVEL_RETURNED_PLACES ? 0 : scale_down(hunt, range);
+        return hunt->quotas.ranges[range].slots;
+    return state->level >= LEVEL_RETURNED_SLOTS ? 0 : scale_down(hunt, range);
 }
 
 bool hunt_quota_is_news(const struct range_quota *quota, const struct join_report *report)
@@ -97,10 +97,10 @@ bool hunt_quota_apply(struct system_state *state, const struct record *record)
     reader_init(&reader, record->body, record->body_bytes);
     struct range_quota *quota = quota_of(state, record, take_u32(&reader));
     const uint32_t places = take_u32(&reader);
-    if (!reader_done(&reader) || quota == NULL || places <= quota->places ||
-        places - quota->places > hunt_quota_pool(state->hunts[record->hunt]))
+    if (!reader_done(&reader) || quota == NULL || places <= quota->slots ||
+        places - quota->slots > hunt_quota_pool(state->hunts[record->hunt]))
         return false;
-    quota->places = places;
+    quota->slots = places;
     hunt_quota_add_up(state, state->hunts[record->hunt]);
     return true;
 }
@@ -115,7 +115,7 @@ bool hunt_quota_apply_counts(struct system_state *state, const struct record *re
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     struct range_quota *quota = quota_of(state, record, take_u32(&reader));
-    const bool returns = state->level >= LEVEL_RETURNED_PLACES;
+    const bool returns = state->level >= LEVEL_RETURNED_SLOTS;
     struct join_report report = {.used = take_u32(&reader)};
     report.released = take_u32(&reader);
     report.returned = returns ? take_u32(&reader) : 0;
@@ -125,7 +125,7 @@ bool hunt_quota_apply_counts(struct system_state *state, const struct record *re
                   : report.released > quota->reported.released))
         return false;
     /* More are used if players joined, or were unbanned, before there was a quota for that. */
-    raise_to(&quota->places, report.used);
+    raise_to(&quota->slots, report.used);
     raise_to(&quota->reported.used, returns ? report.used : 0);
     raise_to(&quota->reported.released, report.released);
     raise_to(&quota->reported.returned, report.returned);
@@ -138,7 +138,7 @@ void hunt_quota_begin(const struct system_state *state, struct hunt *hunt)
     if (hunt_quota_granted(state, hunt))
         return;
     for (uint32_t i = 0; i < state->settings.ranges; i++)
-        hunt->quotas.ranges[i].places =
+        hunt->quotas.ranges[i].slots =
             (uint32_t)(hunt_quota_pool(hunt) / (2 * (int64_t)state->settings.ranges));
     hunt_quota_add_up(state, hunt);
 }
@@ -146,7 +146,7 @@ void hunt_quota_begin(const struct system_state *state, struct hunt *hunt)
 bool hunt_quota_granted(const struct system_state *state, const struct hunt *hunt)
 {
     for (uint32_t i = 0; i < state->settings.ranges; i++) {
-        if (hunt->quotas.ranges[i].places != 0)
+        if (hunt->quotas.ranges[i].slots != 0)
             return true;
     }
     return false;

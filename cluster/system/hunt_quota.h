@@ -12,8 +12,8 @@ struct hunt;
 struct system_state;
 
 struct range_quota {
-    uint32_t places;             /* ever granted; at least each of the reported counts */
-    struct join_report reported; /* only `released` below LEVEL_RETURNED_PLACES */
+    uint32_t slots;              /* ever granted; at least each of the reported counts */
+    struct join_report reported; /* only `released` below LEVEL_RETURNED_SLOTS */
 };
 
 struct join_quotas {

@@ -267,7 +267,7 @@ bool placement_next(const struct placement *placement, const uint64_t *nodes, ui
         const uint64_t node = choose_node(placement, nodes, node_count, place);
         if (node == 0)
             continue;
-        *ret_step = (struct placement_step){.place = place, .node = node};
+        *ret_step = (struct placement_step){.group_index = place, .node = node};
         return true;
     }
     return false;

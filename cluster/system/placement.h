@@ -110,7 +110,7 @@ uint32_t placement_copies(uint32_t replicas, uint32_t nodes);
  * replicas; a tie goes to the earliest in `nodes`. Replicas on other nodes are neither counted nor
  * removed. It returns false if no group both needs and can take another. */
 struct placement_step {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t node;
 };
 bool placement_next(const struct placement *placement, const uint64_t *nodes, uint32_t node_count,

@@ -162,13 +162,14 @@ static bool apply(struct placement *placement, const struct plan_step *step)
 {
     uint64_t number;
     switch (step->kind) {
-    case PLAN_PLACE:
-        return placement_put(placement, step->place, step->what, &number) == STATUS_OK &&
-               (step->leaves == 0 || placement_mark_leaving(placement, step->place, step->leaves));
+    case PLAN_ADD:
+        return placement_put(placement, step->group_index, step->what, &number) == STATUS_OK &&
+               (step->leaves == 0 ||
+                placement_mark_leaving(placement, step->group_index, step->leaves));
     case PLAN_LEAVE:
-        return placement_mark_leaving(placement, step->place, step->what);
+        return placement_mark_leaving(placement, step->group_index, step->what);
     case PLAN_LEAD:
-        return placement_set_leader(placement, step->place, step->what);
+        return placement_set_leader(placement, step->group_index, step->what);
     }
     UNREACHABLE();
 }
@@ -179,10 +180,10 @@ static void take(struct plan *plan, const struct plan_step *step)
     plan->steps[plan->step_count++] = *step;
     if (plan->changed == NULL)
         return;
-    unindex_group(plan, step->place);
+    unindex_group(plan, step->group_index);
     const bool applied = apply(plan->changed, step);
     CHECK(applied);
-    index_group(plan, step->place);
+    index_group(plan, step->group_index);
 }
 
 /* --- Replica counts --------------------------------------------------------------------------- */
@@ -275,8 +276,8 @@ static bool next_place(const struct plan *plan, uint32_t place, struct plan_step
     if (node == NODES_MAX)
         return false;
     *ret_step = (struct plan_step){
-        .kind = PLAN_PLACE,
-        .place = place,
+        .kind = PLAN_ADD,
+        .group_index = place,
         .what = plan->nodes->list[node].id,
         .leaves = moves && plan->wanted >= whole_of(plan, place) ? find_draining(plan, place) : 0,
     };
@@ -314,8 +315,8 @@ static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step
     const uint32_t whole = whole_of(plan, place);
     if (plan->nodes->leaderless[place] || (others ? kept < whole : kept <= whole))
         return false;
-    *ret_step =
-        (struct plan_step){.kind = PLAN_LEAVE, .place = place, .what = choose_leaving(plan, place)};
+    *ret_step = (struct plan_step){
+        .kind = PLAN_LEAVE, .group_index = place, .what = choose_leaving(plan, place)};
     return true;
 }
 
@@ -360,7 +361,7 @@ static void move(const struct plan *plan, uint32_t place, uint32_t from, uint32_
     }
     CHECK(leaves != 0);
     *ret_step = (struct plan_step){
-        .kind = PLAN_PLACE, .place = place, .what = plan->nodes->list[to].id, .leaves = leaves};
+        .kind = PLAN_ADD, .group_index = place, .what = plan->nodes->list[to].id, .leaves = leaves};
 }
 
 /* Moves the replica on the fullest of the nodes `from` that can go to one of the nodes `to`. */
@@ -503,7 +504,7 @@ static void lead(struct plan *plan, struct leading *leading, uint32_t place, uin
     uint64_t number;
     const bool there = placement_find(plan->placement, place, plan->nodes->list[node].id, &number);
     CHECK(there);
-    take(plan, &(struct plan_step){.kind = PLAN_LEAD, .place = place, .what = number});
+    take(plan, &(struct plan_step){.kind = PLAN_LEAD, .group_index = place, .what = number});
     count_leader(plan, leading, place);
 }
 
@@ -679,7 +680,7 @@ static uint32_t find_overloaded(const struct plan *plan)
 static struct plan_wait move_obstacle(const struct plan *plan)
 {
     if (plan->returns == 0)
-        return (struct plan_wait){.obstacle = PLAN_BUSY, .place = find_moving(plan)};
+        return (struct plan_wait){.obstacle = PLAN_BUSY, .group_index = find_moving(plan)};
     uint32_t away = 0;
     while ((plan->returns & node_bit(away)) == 0)
         away++;
@@ -700,7 +701,7 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
     if (held.obstacle != PLAN_FREE && take_steps(&plan, steps, SWAP_STEPS) > 0)
         *ret_wait = held;
     else if (leaderless < placement->group_count)
-        *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .place = leaderless};
+        *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .group_index = leaderless};
     else if (overloaded < NODES_MAX)
         *ret_wait =
             (struct plan_wait){.obstacle = PLAN_OVERLOADED, .node = nodes->list[overloaded].id};

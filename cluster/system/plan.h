@@ -60,16 +60,16 @@ struct plan_nodes {
 };
 
 enum plan_kind {
-    PLAN_PLACE, /* add a replica on a node */
+    PLAN_ADD,   /* add a replica on a node */
     PLAN_LEAVE, /* mark a replica as leaving */
     PLAN_LEAD,  /* make a replica the preferred leader */
 };
 
 struct plan_step {
     enum plan_kind kind;
-    uint32_t place;  /* the group's index */
-    uint64_t what;   /* PLACE: the node; else the replica's number */
-    uint64_t leaves; /* PLACE: the replica that it replaces; 0: none */
+    uint32_t group_index; /* the group's index */
+    uint64_t what;        /* PLACE: the node; else the replica's number */
+    uint64_t leaves;      /* PLACE: the replica that it replaces; 0: none */
 };
 
 /* Picks up to `steps_max` steps, and applies them to `placement`, which is the caller's copy.
@@ -90,8 +90,8 @@ enum plan_obstacle {
 
 struct plan_wait {
     enum plan_obstacle obstacle;
-    uint64_t node;  /* AWAY, OVERLOADED */
-    uint32_t place; /* BUSY, LEADERLESS: the group */
+    uint64_t node;        /* AWAY, OVERLOADED */
+    uint32_t group_index; /* BUSY, LEADERLESS: the group */
 };
 
 void plan_waits(const struct placement *placement, const struct plan_nodes *nodes,

@@ -215,8 +215,8 @@ void system_recover_entered(struct system_state *state, uint16_t number, uint32_
     CHECK(range < state->settings.ranges);
     struct hunt *hunt = state->hunts[number];
     struct range_quota *quota = &hunt->quotas.ranges[range];
-    if (hunt_quota_limited(hunt) && counts->used > quota->places)
-        quota->places = counts->used;
+    if (hunt_quota_limited(hunt) && counts->used > quota->slots)
+        quota->slots = counts->used;
     /* The range may have lost records that it had reported. It reports further ones itself. */
     lower_to(&quota->reported.used, counts->used);
     lower_to(&quota->reported.released, counts->released);

@@ -121,10 +121,10 @@ static void put_quotas(const struct system_state *state, struct writer *writer,
     put_u64(writer, hunt->began_plus_1);
     put_u16(writer, (uint16_t)count);
     for (uint32_t i = 0; i < count; i++)
-        put_u32(writer, quotas[i].places);
+        put_u32(writer, quotas[i].slots);
     for (uint32_t i = 0; state->level >= LEVEL_JOIN_CONTROL && i < count; i++)
         put_u32(writer, quotas[i].reported.released);
-    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_PLACES && i < count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_SLOTS && i < count; i++) {
         put_u32(writer, quotas[i].reported.used);
         put_u32(writer, quotas[i].reported.returned);
     }
@@ -138,15 +138,15 @@ static bool take_quotas(const struct system_state *state, struct reader *reader,
         return false;
     struct range_quota *quotas = hunt->quotas.ranges;
     for (uint32_t i = 0; i < count; i++)
-        quotas[i].places = take_u32(reader);
+        quotas[i].slots = take_u32(reader);
     for (uint32_t i = 0; state->level >= LEVEL_JOIN_CONTROL && i < count; i++) {
         quotas[i].reported.released = take_u32(reader);
-        reader->failed |= quotas[i].reported.released > quotas[i].places;
+        reader->failed |= quotas[i].reported.released > quotas[i].slots;
     }
-    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_PLACES && i < count; i++) {
+    for (uint32_t i = 0; state->level >= LEVEL_RETURNED_SLOTS && i < count; i++) {
         quotas[i].reported.used = take_u32(reader);
         quotas[i].reported.returned = take_u32(reader);
-        reader->failed |= quotas[i].reported.used > quotas[i].places ||
+        reader->failed |= quotas[i].reported.used > quotas[i].slots ||
                           quotas[i].reported.returned > quotas[i].reported.used;
     }
     hunt_quota_add_up(state, hunt);

@@ -181,7 +181,7 @@ static bool read_place(const struct system_state *state, const struct record *re
     struct reader reader;
     uint32_t group;
     reader_init(&reader, record->body, record->body_bytes);
-    if (!place_decode(&group, ret_what, &reader) ||
+    if (!replica_record_decode(&group, ret_what, &reader) ||
         (group != UINT32_MAX && group >= state->settings.ranges))
         return false;
     *ret_place = group == UINT32_MAX ? state->settings.ranges : group;
@@ -338,7 +338,7 @@ static enum status apply_record(struct system_state *state, const struct record 
         return status_of(apply_member(state, record));
     case RECORD_JOIN:
         return apply_join(state, record);
-    case RECORD_PLACE:
+    case RECORD_ADD_REPLICA:
         return status_of(apply_place(state, record));
     case RECORD_LEAVE:
         return status_of(apply_leave(state, record));

@@ -117,7 +117,7 @@ void correction_write(const struct correction *correction, uint8_t body[CORRECTI
     put_counted(&writer, correction->reason.text, correction->reason.text_bytes);
     put_counted(&writer, correction->reason.by, correction->reason.by_bytes);
     if (correction->limited)
-        put_u32(&writer, correction->places);
+        put_u32(&writer, correction->slots);
     if (correction->as_of != 0)
         put_u64(&writer, correction->as_of);
     CHECK(writer_ok(&writer));
@@ -191,7 +191,7 @@ bool correction_read(struct correction *ret_correction, const struct record *rec
     correction.limited = correction.kind == CORRECTION_UNBAN &&
                          record->level >= LEVEL_JOIN_CONTROL && reader_left(&reader) > 0;
     if (correction.limited)
-        correction.places = take_u32(&reader);
+        correction.slots = take_u32(&reader);
     const bool backdated = correction.kind == CORRECTION_GRANT && !correction.skip &&
                            !correction.award && record->level >= LEVEL_AS_OF &&
                            reader_left(&reader) > 0;

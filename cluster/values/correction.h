@@ -82,8 +82,8 @@ struct correction {
     uint64_t as_of;  /* GRANT: the stamp of the player's lost or sold-out claim or stored answer */
     int64_t start_ms, finish_ms; /* TIME; 0: it stays */
     struct reason reason;
-    bool limited;    /* UNBAN: the player needs a place; set by the range's leader */
-    uint32_t places; /* with `limited`: the range's join quota */
+    bool limited;   /* UNBAN: the player needs a place; set by the range's leader */
+    uint32_t slots; /* with `limited`: the range's join quota */
 };
 
 /* Returns true if the kind has no event of its own, but that of the find which it may add. */

@@ -57,7 +57,7 @@ enum remembered {
  */
 struct reply {
     uint64_t request_id;
-    uint32_t place;
+    uint32_t index;
     struct result result;
 };
 

@@ -63,7 +63,7 @@ struct hunt_event {
     enum how how;       /* FOUND */
     uint32_t elapsed_s; /* FOUND: the time of a timer's finish; 0: none */
     /* WON. */
-    uint32_t place; /* from 1 */
+    uint32_t rank; /* from 1 */
     uint32_t uncertainty_us;
     uint64_t claim_hlc; /* of VOIDED too */
     /* VOIDED, ADJUSTED, BANNED, UNBANNED, ERASED; else NULL. */

@@ -76,20 +76,20 @@
 #define LEVEL_ORGANISERS 11 /* organiser tokens and their quotas */
 
 /* Level 12. */
-#define LEVEL_VERSIONS        12 /* hunt versions are decided first, and ranges follow (rollout.h) */
-#define LEVEL_EXTEND_PHASE    12 /* `resume --extend` goes by the phase in which the pause began */
-#define LEVEL_TOKEN_INSTANCE  12 /* a player token is valid for one creation of a hunt */
-#define LEVEL_HASHED_STARTS   12 /* `route.starts` holds no erased player's id */
-#define LEVEL_RETURNED_PLACES 12 /* ranges return unused places of `join.max` */
-#define LEVEL_HUNT_SHARES     12 /* a hunt gets a bounded share of a range's tables */
-#define LEVEL_RERUN           12 /* a hunt can be run again */
-#define LEVEL_ROLES           12 /* corrections record their author's role */
-#define LEVEL_USAGE           12 /* ranges report what each hunt uses */
-#define LEVEL_LATE_JOINS      12 /* a player's claims cannot predate their join */
-#define LEVEL_OWN_NAMES       12 /* ranges record which names the players chose themselves */
-#define LEVEL_QUESTIONS       12 /* named claims; kinds of question, tips, skips, wrong answers */
-#define LEVEL_GRANTS          12 /* the organiser counts a treasure as found, or skips it */
-#define LEVEL_OPEN_JOIN       12 /* `join.open`, `lobby`, `voucher` */
+#define LEVEL_VERSIONS       12 /* hunt versions are decided first, and ranges follow (rollout.h) */
+#define LEVEL_EXTEND_PHASE   12 /* `resume --extend` goes by the phase in which the pause began */
+#define LEVEL_TOKEN_INSTANCE 12 /* a player token is valid for one creation of a hunt */
+#define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no erased player's id */
+#define LEVEL_RETURNED_SLOTS 12 /* ranges return unused places of `join.max` */
+#define LEVEL_HUNT_SHARES    12 /* a hunt gets a bounded share of a range's tables */
+#define LEVEL_RERUN          12 /* a hunt can be run again */
+#define LEVEL_ROLES          12 /* corrections record their author's role */
+#define LEVEL_USAGE          12 /* ranges report what each hunt uses */
+#define LEVEL_LATE_JOINS     12 /* a player's claims cannot predate their join */
+#define LEVEL_OWN_NAMES      12 /* ranges record which names the players chose themselves */
+#define LEVEL_QUESTIONS      12 /* named claims; kinds of question, tips, skips, wrong answers */
+#define LEVEL_GRANTS         12 /* the organiser counts a treasure as found, or skips it */
+#define LEVEL_OPEN_JOIN      12 /* `join.open`, `lobby`, `voucher` */
 
 /* Level 13. */
 #define LEVEL_SUPPLY_TABLES  13 /* ledgers announce supplies, and list every pending claim */

@@ -97,7 +97,7 @@ struct quota_request_message {
     enum quota_request_kind {
         QUOTA_WANTED,   /* with `used` only */
         QUOTA_RELEASED, /* from LEVEL_JOIN_CONTROL; without `returned`, and `released` is not 0 */
-        QUOTA_COUNTED,  /* from LEVEL_RETURNED_PLACES */
+        QUOTA_COUNTED,  /* from LEVEL_RETURNED_SLOTS */
     } kind;
     struct join_report counts;
 };
@@ -178,7 +178,7 @@ struct pull_message {
 #define SUMMARY_PART_BYTES (UINT32_C(1) << 20)
 
 /* An offset in an encoded summary. As MESSAGE_SUMMARY_PART_PULL, it requests the part there. */
-struct summary_place {
+struct summary_position {
     uint32_t range;
     uint64_t from, through; /* the summary's epochs */
     uint64_t digest;        /* identifies the summary and its encoding to the sender */
@@ -186,7 +186,7 @@ struct summary_place {
 };
 
 struct summary_part_message {
-    struct summary_place place;
+    struct summary_position position;
     bool whole;    /* as in a summary_message */
     uint32_t size; /* of the summary; 0: the sender no longer has it */
     const uint8_t *data;
@@ -309,7 +309,7 @@ struct watermark_message {
     enum watermark_kind kind;
     uint64_t node, boot; /* the sender's; RESPONSE: the requester's */
     uint64_t write;      /* RESPONSE: the requester's highest known watermark; 0: none */
-    uint32_t place;      /* REQUEST: the sender's handle for the receiver; echoed */
+    uint32_t handle;     /* REQUEST: the sender's handle for the receiver; echoed */
     bool founds;         /* REQUEST, RESPONSE: the sender is empty and may found a cluster */
     /* RESPONSE */
     uint64_t from;       /* the responder */
@@ -398,7 +398,7 @@ struct message {
         struct summary_message summary;
         struct pull_message pull;
         struct summary_part_message summary_part;
-        struct summary_place summary_part_pull;
+        struct summary_position summary_part_pull;
         struct join_message join;
         struct refused_message refused;
         struct system_pull_message system_pull;

@@ -57,21 +57,21 @@ enum record_kind {
     RECORD_BAN_JOINED = 37, /* LEVEL_JOIN_CONTROL; body: values/player_command.h */
     RECORD_CAPACITY = 40,   /* LEVEL_CAPACITY; body: u32 the cluster's players_max */
     /* Following the system group's decisions (LEVEL_VERSIONS), in place of LEARN and RESOLVE. */
-    RECORD_VERSION = 44,   /* hunt, version, its first epoch; body: ranges/version_record.h */
-    RECORD_DROP = 45,      /* hunt, its tombstone's version; no range judges it from `epoch` on */
-    RECORD_RETURN = 49,    /* LEVEL_RETURNED_PLACES; hunt; body: u32 for engine_return_places() */
+    RECORD_VERSION = 44, /* hunt, version, its first epoch; body: ranges/version_record.h */
+    RECORD_DROP = 45,    /* hunt, its tombstone's version; no range judges it from `epoch` on */
+    RECORD_RETURN = 49,  /* LEVEL_RETURNED_SLOTS; hunt; body: u32 for engine_return_join_slots() */
     RECORD_OWN_ENTER = 53, /* LEVEL_OWN_NAMES; an ENTER that the player requested */
     RECORD_GRANT = 51,     /* LEVEL_GRANTS; a correction that gives the player a treasure */
     RECORD_DIVISION = 55,  /* LEVEL_DIVISIONS; a player command; body: the id; empty: none */
     RECORD_TIME = 56,      /* LEVEL_TIMERS; a correction that repairs the player's timer */
     /* In the system group's log. */
-    RECORD_FOUND = 16,    /* body: the settings and first members (values/settings.h) */
-    RECORD_DEFINE = 17,   /* body: a definition */
-    RECORD_ACTIVATE = 18, /* hunt, version, epoch */
-    RECORD_CANCEL = 19,   /* hunt, version */
-    RECORD_MEMBER = 20,   /* body: a member's updated details */
-    RECORD_JOIN = 21,     /* body: a new member */
-    RECORD_PLACE = 22,    /* body: the group and node of a new replica */
+    RECORD_FOUND = 16,       /* body: the settings and first members (values/settings.h) */
+    RECORD_DEFINE = 17,      /* body: a definition */
+    RECORD_ACTIVATE = 18,    /* hunt, version, epoch */
+    RECORD_CANCEL = 19,      /* hunt, version */
+    RECORD_MEMBER = 20,      /* body: a member's updated details */
+    RECORD_JOIN = 21,        /* body: a new member */
+    RECORD_ADD_REPLICA = 22, /* body: the group and node of a new replica */
     RECORD_LEVEL = 23, /* LEVEL_UPGRADES; raises the cluster's level to the record's version; body:
                         * the excluded members */
     RECORD_LEAVE = 24, /* LEVEL_MOVES; body: a replica to remove from its group */

@@ -90,13 +90,13 @@ bool member_state_decode(uint64_t *ret_node, enum member_state *ret_member_state
     return true;
 }
 
-void place_encode(uint32_t group, uint64_t node, struct writer *writer)
+void replica_record_encode(uint32_t group, uint64_t node, struct writer *writer)
 {
     put_u32(writer, group);
     put_u64(writer, node);
 }
 
-bool place_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader)
+bool replica_record_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader)
 {
     const uint32_t group = take_u32(reader);
     const uint64_t node = take_u64(reader);

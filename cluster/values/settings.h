@@ -78,10 +78,10 @@ void member_state_encode(uint64_t node, enum member_state member_state, struct w
 bool member_state_decode(uint64_t *ret_node, enum member_state *ret_member_state,
                          struct reader *reader);
 
-/* The body of RECORD_PLACE: u32 group, u64 node. */
-#define PLACE_BYTES 12
-void place_encode(uint32_t group, uint64_t node, struct writer *writer);
-bool place_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader);
+/* The body of RECORD_ADD_REPLICA: u32 group, u64 node. */
+#define REPLICA_RECORD_BYTES 12
+void replica_record_encode(uint32_t group, uint64_t node, struct writer *writer);
+bool replica_record_decode(uint32_t *ret_group, uint64_t *ret_node, struct reader *reader);
 
 /* Members that were excluded because they were unreachable when the cluster's level rose. Their
  * messages are ignored. Encoded as a u16 count, then the u64 ids in ascending order. */

@@ -129,7 +129,7 @@ static enum status read_parts(struct backup_reading *reading)
 static enum status make_states(struct backup_reading *reading, const struct recovery_config *given,
                                uint64_t now_us)
 {
-    static const struct recovery_log above[RECOVERY_PLACES]; /* no lower bound beyond the logs */
+    static const struct recovery_log above[RECOVERY_GROUPS]; /* no lower bound beyond the logs */
     const struct backup_head *head = &reading->file.head;
     struct recovery_config config = *given;
     config.last_epoch = head->epoch;
@@ -145,7 +145,7 @@ static enum status make_states(struct backup_reading *reading, const struct reco
         return refuse(reading, "its header does not match the cluster's settings");
     const enum status finished = recovery_finish(reading->recovery, above);
     reading->place = recovery_invalid_group(reading->recovery);
-    if (reading->place != RECOVERY_PLACES)
+    if (reading->place != RECOVERY_GROUPS)
         return refuse(reading, "a node could not start with the snapshot that is built from it");
     return check_content(reading, finished);
 }

@@ -137,7 +137,7 @@ static void report_list(struct verify *verify, const struct verify_kept *kept,
         report(verify, kept, false,
                "the lines do not match the signature: at least one was changed");
         return;
-    case PROOF_BAD_PLACE:
+    case PROOF_BAD_RANK:
         report(verify, kept, false,
                "line %" PRIu64
                ": the signer awarded a place out of sequence, or against the order of claims",

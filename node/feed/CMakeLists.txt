@@ -3,7 +3,7 @@ cairn_sources(cairn_node
     feed.c
     feed_pages.c
     feeds.c
-    place.c
+    position.c
     reader.c
     readers.c
     seats.c

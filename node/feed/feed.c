@@ -256,10 +256,10 @@ static void on_events(void *context, const struct query_reply *reply)
         !feed_knows_treasures(&hunt, &reply->events))
         return;
     const struct events_answer *answer = &reply->events;
-    struct feed_position *position = place_new(answer->cursor, feed->ranges);
+    struct feed_position *position = feed_position_new(answer->cursor, feed->ranges);
     if (position == NULL)
         return; /* the next query returns the same events */
-    place_release(feed->position);
+    feed_position_release(feed->position);
     feed->position = position;
     feed->more = answer->more;
     apply_visibility(feed, &hunt); /* before an id can skip withheld events */
@@ -323,7 +323,7 @@ static void end_waits(struct feed *feed, const struct feed_hunt *hunt, uint64_t 
 void feed_free(struct feed *feed)
 {
     feed_pages_drop(feed);
-    place_release(feed->position);
+    feed_position_release(feed->position);
     for (enum event_view view = EVENT_VIEW_WHOLE; view < EVENT_VIEWS; view++)
         json_text_fini(&feed->states[view].text);
     TAILQ_REMOVE(&feed->feeds->list, feed, entry);

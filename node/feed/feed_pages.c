@@ -17,7 +17,7 @@ static bool is_caught_up(const struct feed *feed, const struct feed_position *pl
                          enum event_view view)
 {
     return feed->position == NULL ||
-           place_covers(place, feed->position, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
+           feed_position_covers(place, feed->position, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
 }
 
 /* --- Pages ------------------------------------------------------------------------------------ */
@@ -28,8 +28,8 @@ static void free_page(struct feed_page *page)
     TAILQ_REMOVE(&feed->pages, page, entry);
     feed->page_count--;
     feed->pages_asked -= page->asked ? 1 : 0;
-    place_release(page->from);
-    place_release(page->to);
+    feed_position_release(page->from);
+    feed_position_release(page->to);
     bundle_release(page->bundle);
     free(page);
 }
@@ -47,9 +47,9 @@ void feed_pages_drop(struct feed *feed)
 static bool is_page_of(const struct feed_page *page, const struct feed_follower *follower)
 {
     if (page->view != follower->channel->view || page->types != follower->channel->types ||
-        page->newest != follower->newest || (page->from == NULL) != (follower->place == NULL))
+        page->newest != follower->newest || (page->from == NULL) != (follower->position == NULL))
         return false;
-    return page->from == NULL || place_equal(page->from, follower->place);
+    return page->from == NULL || feed_position_equal(page->from, follower->position);
 }
 
 /* Returns true if the page was the last one when it was read, and the feed has advanced since. */
@@ -105,7 +105,7 @@ static struct feed_page *new_page(const struct feed_follower *follower)
     if (page == NULL)
         return NULL;
     page->feed = feed;
-    page->from = follower->place != NULL ? place_share(follower->place) : NULL;
+    page->from = follower->position != NULL ? feed_position_share(follower->position) : NULL;
     page->newest = follower->newest;
     page->view = channel->view;
     page->types = channel->types;
@@ -137,15 +137,15 @@ static void go_live(struct feed_follower *follower)
     struct channel *channel = follower->channel;
     struct feed *feed = channel->feed;
     if (feed->position == NULL)
-        feed->position = place_share(follower->place);
+        feed->position = feed_position_share(follower->position);
     if (channel->live == 0) {
         channel->state = feed->states[channel->view].digest;
         channel->sent_us = follower->sent_us;
     }
     send_state(follower);
     readers_join(feed->feeds->readers, follower->reader, channel->number);
-    place_release(follower->place);
-    follower->place = NULL;
+    feed_position_release(follower->position);
+    follower->position = NULL;
     follower->live = true;
     channel->live++;
 }
@@ -154,7 +154,8 @@ static void go_live(struct feed_follower *follower)
 static bool try_to_go_live(struct feed_follower *follower)
 {
     const struct channel *channel = follower->channel;
-    if (follower->place == NULL || !is_caught_up(channel->feed, follower->place, channel->view))
+    if (follower->position == NULL ||
+        !is_caught_up(channel->feed, follower->position, channel->view))
         return false;
     go_live(follower);
     return true;
@@ -178,8 +179,8 @@ static void take_page(struct feed_follower *follower, const struct feed_page *pa
 {
     struct feeds *feeds = page->feed->feeds;
     const uint64_t now_us = clock_monotonic_us();
-    place_release(follower->place);
-    follower->place = place_share(page->to);
+    feed_position_release(follower->position);
+    follower->position = feed_position_share(page->to);
     follower->newest = 0;
     if (page->bundle != NULL) {
         follower->ready = false;
@@ -204,7 +205,7 @@ static bool write_page(struct feed_page *page, const struct feed_hunt *hunt,
     struct feed *feed = page->feed;
     struct stream_text *text = &feed->feeds->text;
     const struct feed_batch batch = {.hunt = hunt, .answer = answer, .view = page->view};
-    page->to = place_new(answer->cursor, feed->ranges);
+    page->to = feed_position_new(answer->cursor, feed->ranges);
     page->more = answer->more;
     if (page->to == NULL)
         return false;

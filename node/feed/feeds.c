@@ -183,7 +183,7 @@ static void free_follower(struct feed_follower *follower)
     channel->live -= follower->live ? 1 : 0;
     channel->feed->feeds->measures.streams--;
     seats_release(&channel->feed->feeds->seats, &follower->seat);
-    place_release(follower->place);
+    feed_position_release(follower->position);
     free(follower);
     if (TAILQ_EMPTY(&channel->followers))
         free_channel(channel);
@@ -270,8 +270,8 @@ static struct feed_follower *new_follower(struct channel *channel,
 {
     struct feed_follower *follower = calloc(1, sizeof *follower);
     if (follower != NULL && subscription->newest == 0)
-        follower->place = place_new(subscription->after, channel->feed->ranges);
-    if (follower == NULL || (subscription->newest == 0 && follower->place == NULL)) {
+        follower->position = feed_position_new(subscription->after, channel->feed->ranges);
+    if (follower == NULL || (subscription->newest == 0 && follower->position == NULL)) {
         free(follower);
         return NULL;
     }
@@ -355,15 +355,16 @@ void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscript
 /* Returns false if the waiter may be behind the feed, or if out of memory. */
 static bool is_up_to_date(struct feed *feed, const struct feed_subscription *subscription)
 {
-    struct feed_position *place = place_new(subscription->after, feed->ranges);
+    struct feed_position *place = feed_position_new(subscription->after, feed->ranges);
     if (place == NULL)
         return false;
-    const bool covers = feed->position == NULL ||
-                        place_covers(place, feed->position,
-                                     subscription->view == EVENT_VIEW_WHOLE ? 0 : feed->before);
+    const bool covers =
+        feed->position == NULL ||
+        feed_position_covers(place, feed->position,
+                             subscription->view == EVENT_VIEW_WHOLE ? 0 : feed->before);
     if (feed->position == NULL)
-        feed->position = place_share(place);
-    place_release(place);
+        feed->position = feed_position_share(place);
+    feed_position_release(place);
     return covers;
 }
 

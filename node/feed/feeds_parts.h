@@ -10,7 +10,7 @@
 
 #include "node/feed/bundle.h"
 #include "node/feed/feeds.h"
-#include "node/feed/place.h"
+#include "node/feed/position.h"
 #include "node/feed/readers.h"
 #include "node/feed/seats.h"
 #include "node/feed/stream_text.h"
@@ -24,8 +24,8 @@ struct feed_follower {
     struct seat seat;
     struct channel *channel;
     struct feed_reader *reader;
-    struct feed_position *place; /* in the feed; NULL if live or starting with the newest */
-    uint64_t organiser;          /* of its subscription */
+    struct feed_position *position; /* in the feed; NULL if live or starting with the newest */
+    uint64_t organiser;             /* of its subscription */
     uint32_t newest;
     struct feed_page *awaits; /* the pending page, or NULL */
     uint64_t state;           /* hash of the last state message sent */

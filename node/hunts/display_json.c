@@ -31,13 +31,13 @@ void display_index_init(struct display_index *index, const struct definition *de
     *index = (struct display_index){.definition = definition};
     for (uint16_t i = 0; definition != NULL && i < definition->treasure_count; i++) {
         if (definition->treasures[i].number < TREASURE_NUMBERS_MAX)
-            index->places[definition->treasures[i].number] = (uint16_t)(i + 1);
+            index->indexes[definition->treasures[i].number] = (uint16_t)(i + 1);
     }
 }
 
 const struct treasure *display_index_find(const struct display_index *index, uint16_t number)
 {
-    const uint16_t place = number < TREASURE_NUMBERS_MAX ? index->places[number] : 0;
+    const uint16_t place = number < TREASURE_NUMBERS_MAX ? index->indexes[number] : 0;
     return place != 0 ? &index->definition->treasures[place - 1] : NULL;
 }
 

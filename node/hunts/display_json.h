@@ -19,7 +19,7 @@ const struct treasure *display_treasure(const struct definition *definition, uin
 /* The same in constant time, for a response that names thousands. It retains the definition. */
 struct display_index {
     const struct definition *definition;
-    uint16_t places[TREASURE_NUMBERS_MAX]; /* by number, plus 1; 0: none */
+    uint16_t indexes[TREASURE_NUMBERS_MAX]; /* by number, plus 1; 0: none */
 };
 void display_index_init(struct display_index *index, const struct definition *definition);
 const struct treasure *display_index_find(const struct display_index *index, uint16_t number);

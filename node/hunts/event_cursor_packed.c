@@ -62,11 +62,11 @@ static void put_code(struct digit_writer *writer, uint64_t value, unsigned order
 
 static int compare_places(const void *a, const void *b)
 {
-    return list_place_before(b, a) - list_place_before(a, b);
+    return list_position_before(b, a) - list_position_before(a, b);
 }
 
 /* Returns the order of the code in which the distances take the fewest bits. */
-static unsigned best_order(const struct list_place *places, uint32_t count, uint64_t previous)
+static unsigned best_order(const struct list_position *places, uint32_t count, uint64_t previous)
 {
     uint32_t lengths[US_BITS + 1] = {0}, best_bits = UINT32_MAX;
     unsigned best = 0;
@@ -86,12 +86,12 @@ static unsigned best_order(const struct list_place *places, uint32_t count, uint
 
 size_t event_cursor_pack(char *suffix, size_t capacity, const struct event_cursor *cursor)
 {
-    struct list_place places[RANGES_MAX];
+    struct list_position places[RANGES_MAX];
     struct digit_writer writer = {.text = suffix, .capacity = capacity};
     uint32_t count = 0;
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (cursor->beyond.through[range] != 0)
-            places[count++] = (struct list_place){cursor->beyond.through[range], range};
+            places[count++] = (struct list_position){cursor->beyond.through[range], range};
     }
     qsort(places, count, sizeof places[0], compare_places);
     uint64_t previous = cursor->complete;

@@ -60,7 +60,7 @@ static void write_treasure(struct json_text *text, const struct event_labels *la
 
 static void write_won(struct json_text *text, const struct hunt_event *event)
 {
-    json_text_add_number(text, "place", event->place);
+    json_text_add_number(text, "place", event->rank);
     json_text_add_quoted(text, "claim_hlc", event->claim_hlc);
     json_text_add_number(text, "uncertainty_us", event->uncertainty_us);
 }

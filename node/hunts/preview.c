@@ -112,7 +112,7 @@ static enum status start_engine(struct preview *preview)
         return status;
     /* Reactions reach only a player who is known. */
     return engine_enter_player(preview->engine, HUNT, &preview->player,
-                               &(struct engine_entry){.places = 1, .hlc = moment->hlc});
+                               &(struct engine_entry){.slots = 1, .hlc = moment->hlc});
 }
 
 struct preview *preview_new(struct definition *definition, const struct player_id *player,
@@ -165,7 +165,7 @@ static void settle(struct preview *preview)
     const uint32_t place = engine_awarded(engine, HUNT, claim.treasure) + 1;
     const struct engine_awarded awarded = {.treasure = claim.treasure, .awarded = place};
     const struct engine_winner winner = {
-        .treasure = claim.treasure, .place = place, .player = claim.player, .seq = claim.seq};
+        .treasure = claim.treasure, .rank = place, .player = claim.player, .seq = claim.seq};
     const struct engine_settlement settlement = {
         .through = epoch,
         .final_epoch = preview->moment.epoch,

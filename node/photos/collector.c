@@ -57,7 +57,7 @@ struct collector {
     enum collector_phase phase;
     uint64_t began_us;
     struct collector_pass pass;
-    struct list_place cursor;
+    struct list_position cursor;
     bool more, deletes, is_alone;
     struct photo_job job;
     struct photo_store *store, *source;
@@ -118,7 +118,7 @@ static void on_page(void *context, const struct query_reply *reply)
         return;
     }
     collector->more = reply->list.more;
-    collector->cursor = collector->more ? reply->list.next : (struct list_place){0};
+    collector->cursor = collector->more ? reply->list.next : (struct list_position){0};
     if (pass->wanted_count > 0)
         continue_with(collector, PHASE_COPY);
     else if (collector->more)
@@ -296,7 +296,7 @@ static void begin_if_due(struct collector *collector, const struct photos_status
     collector->began_us = now_us;
     collector->store = photos_store(collector->photos);
     collector->source = photos_source(collector->photos);
-    collector->cursor = (struct list_place){0};
+    collector->cursor = (struct list_position){0};
     collector->source_error = (struct photo_error){""};
     collector->source_is_store = false;
     note_retention(collector);

@@ -243,7 +243,7 @@ static void report_conflict(const struct recovery_conflict *conflict)
     for (uint32_t i = 0; i < conflict->winner_count; i++) {
         const struct engine_award *award = &conflict->winners[i];
         player_id_format(player, &award->player);
-        (void)printf("  place %-4u player %s seq %u\n", (unsigned)award->place, player,
+        (void)printf("  place %-4u player %s seq %u\n", (unsigned)award->rank, player,
                      (unsigned)award->seq);
     }
     (void)printf("After the recovery, repeat each lost void: cairnctl void %s PLAYER SEQ\n"
@@ -257,7 +257,7 @@ static int build(struct recover_work *work)
 {
     const enum status status = recovery_finish(work->recovery, work->choice.above);
     const uint32_t unreadable = recovery_invalid_group(work->recovery);
-    if (unreadable != RECOVERY_PLACES) {
+    if (unreadable != RECOVERY_GROUPS) {
         log_write(LOG_LEVEL_ERROR,
                   "a node could not start with the recovered state; nothing was changed. Try "
                   "without the oldest --with directory, or restore a backup",

@@ -8,12 +8,12 @@
 
 #define PATH_BYTES 4096
 
-/* Returns a group's index in the recovery's arrays, or RECOVERY_PLACES if its id is invalid. */
+/* Returns a group's index in the recovery's arrays, or RECOVERY_GROUPS if its id is invalid. */
 static uint32_t survivor_group_index(uint32_t group)
 {
     if (group == GROUP_SYSTEM)
         return RECOVERY_SYSTEM;
-    return group < RANGES_MAX ? group : RECOVERY_PLACES;
+    return group < RANGES_MAX ? group : RECOVERY_GROUPS;
 }
 
 /* --- Finding the end of each log -------------------------------------------------------------- */
@@ -38,7 +38,7 @@ static enum status scan_group(void *context, const struct store_group *group)
 {
     struct survivor_scan *scan = context;
     const uint32_t place = survivor_group_index(group->group);
-    if (place == RECOVERY_PLACES)
+    if (place == RECOVERY_GROUPS)
         return STATUS_CORRUPT;
     scan->log = &scan->survivor->summary.logs[place];
     *scan->log = (struct recovery_log){

@@ -6,8 +6,8 @@ cairn_library(cairn_events SYSTEM
         erasure_group.c
         event.c
         new_run.c
-        place.c
-        place_file.c
+        position.c
+        position_file.c
         sse.c
         time_text.c
         webhook_sign.c)

@@ -237,7 +237,7 @@ void deliveries_update_position(const struct deliveries *deliveries,
     if (!has_begun_all(deliveries, batch))
         return;
     if (before == UINT64_MAX)
-        place_set_cursor(place, batch->cursor);
+        position_set_cursor(place, batch->cursor);
     else
         cursor_cut(place->cursor, batch->cursor, before);
 }

@@ -22,7 +22,7 @@
 #include <stdint.h>
 
 #include "node/relay/event.h"
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 
 #define DELIVERIES_MAX 32
 

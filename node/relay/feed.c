@@ -215,7 +215,7 @@ static bool take_event(struct relay_feed *feed, struct sse_bytes data, struct re
     if (feed->sse.id[0] != '\0' && !cursor_is_valid(feed->sse.id))
         return false;
     if (feed->sse.id[0] != '\0')
-        place_set_cursor(place, feed->sse.id);
+        position_set_cursor(place, feed->sse.id);
     return true;
 }
 

@@ -6,7 +6,7 @@
 
 #include "cluster/base/status.h"
 #include "node/relay/event.h"
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 
 #define FEED_NODES_MAX 64
 

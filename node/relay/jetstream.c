@@ -223,7 +223,7 @@ static enum status read_last(struct jetstream *jetstream, const char *subject,
         place->last[range] = strtoull(strchr(id, '-') + 1, NULL, 10);
     if (sequence > *newest && natsMsgHeader_Get(message, CURSOR_FIELD, &cursor) == NATS_OK &&
         cursor_is_valid(cursor)) {
-        place_set_cursor(place, cursor);
+        position_set_cursor(place, cursor);
         *newest = sequence;
     }
     natsMsg_Destroy(message);

@@ -8,7 +8,7 @@
 #define CAIRN_NODE_RELAY_NEW_RUN_H
 
 #include "node/relay/event.h"
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 
 /* Adds the event to the batch, which must have capacity, if `message` is the state of a later run
  * than the one whose events were taken. Returns true if it did. */

@@ -104,7 +104,7 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     if (status != STATUS_OK)
         return status;
     memcpy(postgres->cursor, cursor, sizeof cursor);
-    place_set_cursor(ret_place, cursor);
+    position_set_cursor(ret_place, cursor);
     return STATUS_OK;
 }
 

@@ -177,7 +177,7 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         enum status status = sink->open(sink, &relay.place, &fault);
         if (status == STATUS_OK) {
             if (relay.place.cursor[0] == '\0')
-                place_set_cursor(&relay.place, relay.begin);
+                position_set_cursor(&relay.place, relay.begin);
             if (relay.stall_log.times == 0 || clock_monotonic_ms() >= relay.status_ms)
                 log_status(&relay, "relaying");
             status = pass_on(&relay, &fault);

@@ -7,7 +7,7 @@
 
 #include "cluster/base/status.h"
 #include "node/relay/event.h"
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 
 /* An error message. It never contains a secret. */
 struct sink_fault {

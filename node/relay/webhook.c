@@ -13,7 +13,7 @@
 #include "node/base/log.h"
 #include "node/relay/delivery.h"
 #include "node/relay/sink.h"
-#include "node/relay/place_file.h"
+#include "node/relay/position_file.h"
 #include "node/relay/stop.h"
 #include "node/relay/time_text.h"
 #include "node/relay/stall_log.h"
@@ -28,7 +28,7 @@ struct webhook {
     struct sink sink;
     const struct sink_settings *settings;
     struct caller caller;
-    struct place_file file;
+    struct position_file file;
     struct relay_position place; /* as stored in the state file */
     CURLM *multi;
     struct deliveries deliveries;
@@ -86,8 +86,8 @@ static void open_deliveries(struct webhook *webhook, const struct relay_batch *b
 static enum status put_aside(struct webhook *webhook, struct delivery *delivery, const char *why,
                              struct sink_fault *fault)
 {
-    const enum status status = place_file_add_dead_letter(&webhook->file, delivery->id, why,
-                                                          call_of(webhook, delivery)->body);
+    const enum status status = position_file_add_dead_letter(&webhook->file, delivery->id, why,
+                                                             call_of(webhook, delivery)->body);
     if (status != STATUS_OK) {
         sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return status;
@@ -213,7 +213,7 @@ static enum status keep_place(struct webhook *webhook, const struct relay_batch 
     deliveries_update_position(&webhook->deliveries, batch, &place);
     if (memcmp(&place, &webhook->place, sizeof place) == 0)
         return STATUS_OK;
-    const enum status status = place_file_write(&webhook->file, &place);
+    const enum status status = position_file_write(&webhook->file, &place);
     if (status != STATUS_OK)
         sink_fault_set(fault, "state file: ", strerror(errno));
     else
@@ -251,7 +251,7 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
 
 static enum status seal(const struct webhook *webhook, const char *id, struct sink_fault *fault)
 {
-    const enum status status = place_file_seal(&webhook->file, id);
+    const enum status status = position_file_seal(&webhook->file, id);
     if (status != STATUS_OK)
         sink_fault_set(fault, DEAD_FILE, strerror(errno));
     return status;
@@ -299,10 +299,10 @@ static enum position_file_delivery send_again(void *context, const char *id, cha
     if (taken)
         return POSITION_FILE_DELIVERED;
     if (clock_monotonic_ms() < hangs_ms)
-        return PLACE_FILE_LEFT;
+        return POSITION_FILE_LEFT;
     log_write(LOG_LEVEL_ERROR,
               "the receiver hangs: the remaining events stay in the dead-letter file", NULL);
-    return PLACE_FILE_LEFT_ALL;
+    return POSITION_FILE_LEFT_ALL;
 }
 
 static const char *waits_webhook(const struct sink *sink)
@@ -316,14 +316,15 @@ static enum status open_webhook(struct sink *sink, struct relay_position *ret_pl
 {
     struct webhook *webhook = (struct webhook *)sink;
     webhook->place = (struct relay_position){.cursor = ""};
-    const enum status status = place_file_read(&webhook->file, &webhook->place);
+    const enum status status = position_file_read(&webhook->file, &webhook->place);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
         sink_fault_set(fault, "state file: ",
                        status == STATUS_IO ? strerror(errno)
                                            : "malformed, or written for another hunt");
         return status;
     }
-    if (webhook->again && place_file_redeliver(&webhook->file, send_again, webhook) != STATUS_OK) {
+    if (webhook->again &&
+        position_file_redeliver(&webhook->file, send_again, webhook) != STATUS_OK) {
         sink_fault_set(fault, DEAD_FILE, strerror(errno));
         return STATUS_IO;
     }
@@ -365,7 +366,8 @@ struct sink *webhook_sink(const struct sink_settings *settings)
         (void)fputs("cairn-relay: webhooks need --state FILE to store the cursor\n", stderr);
         return NULL;
     }
-    const enum status status = place_file_open(&webhook.file, settings->state_file, settings->hunt);
+    const enum status status =
+        position_file_open(&webhook.file, settings->state_file, settings->hunt);
     if (status != STATUS_OK) {
         (void)fprintf(stderr, "cairn-relay: %s: %s\n", settings->state_file,
                       status == STATUS_CONFLICT ? "locked by another relay" : strerror(errno));

@@ -150,7 +150,7 @@ static bool find_movers(const struct prize *prize, struct mover **ret_list, uint
     for (int i = 0; i < 2; i++) {
         for (uint32_t j = 0; j < prize->count[i]; j++, at++) {
             list[at].player = prize->winners[i][j].player;
-            list[at].places[i] = prize->winners[i][j].place;
+            list[at].places[i] = prize->winners[i][j].rank;
         }
     }
     qsort(list, all, sizeof *list, order_of_ids);
@@ -297,7 +297,7 @@ static json_t *player_json(const struct what_if *what_if, const struct player_id
     return object;
 }
 
-static json_t *place_json(const struct what_if_place *place)
+static json_t *place_json(const struct what_if_standing *place)
 {
     if (place->rank == 0)
         return json_null();
@@ -312,7 +312,7 @@ static json_t *winners_json(const struct what_if *what_if, const struct prize *p
     for (uint32_t i = 0; i < prize->count[which]; i++) {
         const struct what_if_winner *winner = &prize->winners[which][i];
         json_t *object = player_json(what_if, &winner->player);
-        (void)json_object_set_new(object, "place", json_integer(winner->place));
+        (void)json_object_set_new(object, "place", json_integer(winner->rank));
         (void)json_object_set_new(object, "seq", json_integer(winner->seq));
         (void)json_array_append_new(list, object);
     }

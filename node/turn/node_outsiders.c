@@ -98,7 +98,7 @@ static void respond(struct node *node, const struct watermark_message *probe)
         .watermark = {.kind = WATERMARK_RESPONSE,
                       .node = probe->node,
                       .boot = probe->boot,
-                      .place = UINT32_MAX,
+                      .handle = UINT32_MAX,
                       .from = node->identity.node,
                       .cluster = node->identity.cluster,
                       .member = true,

@@ -253,10 +253,10 @@ void requests_result(struct requests *requests, const struct reply *reply)
     if (request == NULL)
         return;
     CHECK(request->kind == REQUEST_RESULTS);
-    CHECK(reply->place < request->count);
-    CHECK(request->results[reply->place].outcome == OUTCOME_NONE);
+    CHECK(reply->index < request->count);
+    CHECK(request->results[reply->index].outcome == OUTCOME_NONE);
     CHECK(reply->result.outcome != OUTCOME_NONE);
-    struct result *result = &request->results[reply->place];
+    struct result *result = &request->results[reply->index];
     const enum why suspected = result->why;
     *result = reply->result;
     if (result->why == WHY_NONE &&
@@ -265,7 +265,7 @@ void requests_result(struct requests *requests, const struct reply *reply)
     if (result->treasure_id != NULL) {
         const size_t bytes = strlen(result->treasure_id) + 1;
         CHECK(bytes <= sizeof request->names->text);
-        result->treasure_id = memcpy(request->names[reply->place].text, result->treasure_id, bytes);
+        result->treasure_id = memcpy(request->names[reply->index].text, result->treasure_id, bytes);
     }
     if (--request->missing == 0)
         answer(requests, request);

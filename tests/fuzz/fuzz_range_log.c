@@ -371,7 +371,7 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
                                      .hunt = record.hunt,
                                      .player = record.player,
                                      .limited = true,
-                                     .places = how / 32};
+                                     .slots = how / 32};
     uint8_t body[CORRECTION_BODY_BYTES_MAX + BAN_JOINED_BYTES_MAX], *raw = NULL;
     record.body = body;
     record.body_bytes = ban_joined_write(&ban, body);
@@ -381,7 +381,7 @@ static void step_fair_play(struct lab *lab, struct fuzz_input *input)
         record.body = raw = fuzz_bytes(input, fuzz_u8(input) % 32, &record.body_bytes);
     if (how % 4 == 3)
         record.kind = how < 128 ? RECORD_OWN_NAME : RECORD_RETURN;
-    record.level = record.kind == RECORD_RETURN ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL;
+    record.level = record.kind == RECORD_RETURN ? LEVEL_RETURNED_SLOTS : LEVEL_JOIN_CONTROL;
     record.stamp = stamp_after(lab, 1);
     apply_record(lab, &record);
     free(raw);

@@ -3,7 +3,7 @@
 #include "cluster/base/hash.h"
 #include "node/relay/event.h"
 #include "node/relay/new_run.h"
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 #include "node/relay/sse.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -45,7 +45,7 @@ static void read_part(const uint8_t *data, size_t size)
     CHECK(part->from <= part->through);
     CHECK(part->part >= 1 && part->part <= part->parts);
     for (uint32_t i = 0; i < part->winner_count; i++)
-        CHECK(part->winners[i].place >= 1 && part->winners[i].seq >= SEQ_MIN);
+        CHECK(part->winners[i].rank >= 1 && part->winners[i].seq >= SEQ_MIN);
     for (uint32_t i = 0; i < part->reaction_count; i++)
         CHECK(strlen(part->reactions[i].reaction.emoji.text) ==
               part->reactions[i].reaction.emoji.length);
@@ -169,8 +169,8 @@ static void check_winners(const struct scene *scene, const struct settlement *se
         const struct settle_winner *winner = &settlement->winners[i];
         CHECK(winner->treasure < TREASURES);
         CHECK(winner->epoch < EPOCHS);
-        CHECK(winner->place == ++awarded[winner->treasure]);
-        CHECK(winner->place <= scene->supply[winner->epoch][winner->treasure]);
+        CHECK(winner->rank == ++awarded[winner->treasure]);
+        CHECK(winner->rank <= scene->supply[winner->epoch][winner->treasure]);
     }
 }
 

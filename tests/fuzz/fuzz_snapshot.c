@@ -153,7 +153,7 @@ static void run_timers(struct range_state *state, uint64_t index)
                              .body_bytes = 5};
     apply(state, index + 2, &record);
     struct board_entry entry;
-    CHECK(engine_place(range_state_engine(state), 0, &repair.player, &entry) &&
+    CHECK(engine_board_entry(range_state_engine(state), 0, &repair.player, &entry) &&
           board_stamp_seconds(entry.hlc) > 1 && engine_has_divisions(range_state_engine(state)));
 }
 
@@ -186,7 +186,7 @@ static void give_prizes(struct range_state *state, uint64_t index)
         .awarded_count = 1,
         .awarded = &(struct engine_awarded){.awarded = 1},
         .winner_count = 1,
-        .winners = &(struct engine_winner){.place = 1, .player = fuzz_player(0), .seq = 2}};
+        .winners = &(struct engine_winner){.rank = 1, .player = fuzz_player(0), .seq = 2}};
     close_one(state, index);
     struct writer writer;
     writer_init(&writer, body, sizeof body);

@@ -32,13 +32,13 @@ static void step_raw(struct system_state *const states[2], struct fuzz_input *in
 /* PLACE, LEAVE, GONE and VOTER over a small set of groups, nodes and replicas. */
 static void step_move(struct system_state *const states[2], struct fuzz_input *input)
 {
-    static const enum record_kind kinds[] = {RECORD_PLACE, RECORD_LEAVE, RECORD_GONE};
-    uint8_t body[PLACE_BYTES], data[RECORD_HEADER_BYTES + PLACE_BYTES + 8];
+    static const enum record_kind kinds[] = {RECORD_ADD_REPLICA, RECORD_LEAVE, RECORD_GONE};
+    uint8_t body[REPLICA_RECORD_BYTES], data[RECORD_HEADER_BYTES + REPLICA_RECORD_BYTES + 8];
     const uint8_t how = fuzz_u8(input);
     const bool promotes = how % 16 == 15;
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    place_encode(how >= 0xc0 ? UINT32_MAX : how / 3 % 4, fuzz_u8(input) % 16, &writer);
+    replica_record_encode(how >= 0xc0 ? UINT32_MAX : how / 3 % 4, fuzz_u8(input) % 16, &writer);
     const struct record record = {.kind = promotes ? RECORD_VOTER : kinds[how % 3],
                                   .level = promotes ? LEVEL_MORE_REPLICAS : 3,
                                   .stamp = 1,
@@ -61,7 +61,7 @@ static void step_quota(struct system_state *const states[2], struct fuzz_input *
     for (int count = 0; count < 1 + reports + returns; count++)
         put_u32(&writer, how >= 0xc0 ? UINT32_MAX - fuzz_u8(input) : fuzz_u8(input));
     const struct record record = {.kind = reports ? RECORD_JOIN_COUNTS : RECORD_JOIN_QUOTA,
-                                  .level = returns ? LEVEL_RETURNED_PLACES : LEVEL_JOIN_CONTROL,
+                                  .level = returns ? LEVEL_RETURNED_SLOTS : LEVEL_JOIN_CONTROL,
                                   .stamp = 1,
                                   .hunt = how / 16 % 4,
                                   .body = body,
@@ -202,13 +202,13 @@ static void check_places(const struct system_state *state, const struct hunt *hu
     for (uint32_t i = 0; i < system_state_settings(state)->ranges; i++) {
         const struct range_quota *quota = &hunt->quotas.ranges[i];
         const uint32_t places = hunt_quota(state, hunt, i);
-        CHECK(quota->reported.released <= quota->places);
-        CHECK(quota->reported.returned <= quota->places);
+        CHECK(quota->reported.released <= quota->slots);
+        CHECK(quota->reported.returned <= quota->slots);
         usable += places > quota->reported.returned ? places - quota->reported.returned : 0;
-        held += quota->places - quota->reported.returned;
+        held += quota->slots - quota->reported.returned;
         limit += hunt_quota_reused(hunt) ? quota->reported.released : 0;
     }
-    const uint64_t lowered = system_state_level(state) >= LEVEL_RETURNED_PLACES ? 0 : limit;
+    const uint64_t lowered = system_state_level(state) >= LEVEL_RETURNED_SLOTS ? 0 : limit;
     CHECK(held > UINT32_MAX || usable == (held <= limit ? held : lowered));
     CHECK(held >= limit || hunt_quota_due(state, hunt, 0, 0) > 0);
 }

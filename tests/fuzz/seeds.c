@@ -581,7 +581,7 @@ static void write_peer_rest(void)
         {.kind = MESSAGE_PAUSED, .paused = {.range = 1, .number = 2}},
         {.kind = MESSAGE_SUMMARY, .summary = {.whole = true, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SUMMARY_PART,
-         .summary_part = {.place = {1, 2, 3, 4, 5}, .size = 15, .data = some, .bytes = 10}},
+         .summary_part = {.position = {1, 2, 3, 4, 5}, .size = 15, .data = some, .bytes = 10}},
         {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
         {.kind = MESSAGE_PULL, .pull = {.range = 1, .epoch = 2}},
         {.kind = MESSAGE_PULL, .pull = {1, 2, true, 3, 4}},
@@ -615,19 +615,19 @@ static void write_peer_rest(void)
 static void write_peer_queries(void)
 {
     static const struct treasure_report treasure = {.treasure = 1, .supply = 2, .awarded = 1};
-    static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .place = 1}};
+    static const struct award_winner winner = {.range = 1, .award = {.treasure = 1, .rank = 1}};
     static const struct neighbour neighbours[2] = {{.counted = true, .score = 1},
                                                    {.score = 2, .name = {"Anna"}}};
     static const uint16_t treasures[2] = {1, 2};
     static const struct list_line lines[2] = {
-        {.place = {.hlc = 1},
+        {.position = {.hlc = 1},
          .outcome = OUTCOME_LOST,
          .found = 1,
          .won = 1,
          .division = {"sales"},
          .timer = {.known = true, .times = {1, 5001, 1000, 4, 7}},
          .treasures = treasures},
-        {.place = {.hlc = 2},
+        {.position = {.hlc = 2},
          .outcome = OUTCOME_FOUND,
          .how = HOW_FAILED,
          .counted = true,

@@ -344,7 +344,7 @@ static void make_golden(struct place *place, unsigned worker)
     _exit(0);
 }
 
-static struct place *place_new(struct story story)
+static struct place *feed_position_new(struct story story)
 {
     const char *temporary = getenv("TMPDIR");
     struct place *place = calloc(1, sizeof *place);
@@ -359,7 +359,7 @@ static struct place *place_new(struct story story)
 
 static struct place *place_filled(struct story story)
 {
-    struct place *place = place_new(story);
+    struct place *place = feed_position_new(story);
     run_children(make_golden, place, 1);
     char path[PATH_MAX];
     find_name(place->log, place->golden, "", ".log");
@@ -867,7 +867,7 @@ static void mark_live(struct place *place, unsigned worker)
 
 TEST(no_acknowledged_turn_is_lost_by_kill_9)
 {
-    struct place *place = place_new((struct story){0});
+    struct place *place = feed_position_new((struct story){0});
     run_children(mark_live, place, 1);
     struct rng rng;
     rng_init(&rng, 9);

@@ -47,7 +47,7 @@ static uint64_t digest_awards(const struct engine *engine, uint64_t seed,
     while (award != NULL) {
         struct chunk chunk;
         chunk_init(&chunk);
-        put_u32(&chunk.writer, award->place);
+        put_u32(&chunk.writer, award->rank);
         put_id(&chunk.writer, &engine->players.records[award->player].id);
         put_u32(&chunk.writer, receipts_at(&engine->receipts, award->receipt)->seq);
         put_u32(&chunk.writer, award->uncertainty_us);
@@ -83,8 +83,8 @@ static uint64_t digest_hunt(const struct engine *engine, uint64_t seed, uint16_t
         put_u32(&chunk.writer, hunt->holders);
         put_u32(&chunk.writer, hunt->unbans);
     }
-    if (hunt->returned_places != 0)
-        put_u32(&chunk.writer, hunt->returned_places);
+    if (hunt->returned_slots != 0)
+        put_u32(&chunk.writer, hunt->returned_slots);
     uint64_t digest = chunk_digest(seed, &chunk);
     for (uint16_t i = 0; i < hunt->names_count; i++) {
         chunk_init(&chunk);

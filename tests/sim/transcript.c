@@ -164,7 +164,7 @@ static bool join_if_due(struct transcript *game, const struct player_id *player)
         return true;
     if (late && hunt->late_ms > 0 && (int64_t)t_us < hunt->closes_at_ms * 1000)
         return false;
-    const struct engine_entry entry = {.places = UINT32_MAX, .hlc = game->moment.hlc};
+    const struct engine_entry entry = {.slots = UINT32_MAX, .hlc = game->moment.hlc};
     CHECK(engine_enter_player(game->engine, 0, player, &entry) == STATUS_OK);
     struct json_text *text = begin_line(game);
     json_text_add_player(text, "join", player);

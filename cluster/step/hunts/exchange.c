@@ -140,7 +140,8 @@ void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_m
     summary_parts_send(cluster, node, &offer);
 }
 
-void exchange_part_pulled(struct cluster *cluster, uint64_t node, const struct summary_place *place)
+void exchange_part_pulled(struct cluster *cluster, uint64_t node,
+                          const struct summary_position *place)
 {
     const struct settings *settings = cluster_settings(cluster);
     if (settings == NULL || place->range >= settings->ranges || node == 0)
@@ -446,13 +447,13 @@ enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                    const struct summary_part_message *part)
 {
     const struct settings *settings = cluster_settings(cluster);
-    if (settings == NULL || part->place.range >= settings->ranges || node == 0)
+    if (settings == NULL || part->position.range >= settings->ranges || node == 0)
         return STATUS_OK;
     struct summary_message message = {
         .whole = part->whole, .data = part->data, .bytes = part->bytes};
     struct exchange_triage found = {.wanted = true};
     enum status status = STATUS_OK;
-    if (part->place.offset == 0 && part->size > 0)
+    if (part->position.offset == 0 && part->size > 0)
         status = triage(cluster, node, &message, &found);
     if (status != STATUS_OK || !found.wanted)
         return status;

@@ -44,7 +44,7 @@ MUST_USE enum status exchange_received(struct cluster *cluster, uint64_t node,
                                        const struct summary_message *message);
 /* The same for one part of a large summary. `place` names the summary and a byte offset in it. */
 void exchange_part_pulled(struct cluster *cluster, uint64_t node,
-                          const struct summary_place *place);
+                          const struct summary_position *place);
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part);
 /* Sends a pull request for the range's summary of the epoch. Returns false if none was sent. */

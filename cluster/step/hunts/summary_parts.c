@@ -13,8 +13,8 @@
 #define RETRIES_MAX 2
 
 struct summary_transfer {
-    uint64_t node;             /* the sender */
-    struct summary_place next; /* the part that is requested */
+    uint64_t node;                /* the sender */
+    struct summary_position next; /* the part that is requested */
     uint32_t size;
     uint8_t *data; /* next.offset bytes: it grows with what arrives, not with what is announced */
     uint64_t asked_ms;
@@ -38,7 +38,8 @@ static uint64_t identify(const struct summary_offer *offer)
                                : summary_canonical_digest(offer->summary);
 }
 
-uint64_t summary_parts_base_epoch(const struct summary_place *place, const struct summary *summary)
+uint64_t summary_parts_base_epoch(const struct summary_position *place,
+                                  const struct summary *summary)
 {
     return place->digest ^ summary->digest;
 }
@@ -49,11 +50,11 @@ static struct message part_at(const struct summary_offer *offer, uint32_t size, 
     const uint32_t left = size - offset;
     return (struct message){
         .kind = MESSAGE_SUMMARY_PART,
-        .summary_part = {.place = {.range = offer->summary->range,
-                                   .from = offer->summary->from,
-                                   .through = offer->summary->through,
-                                   .digest = identify(offer),
-                                   .offset = offset},
+        .summary_part = {.position = {.range = offer->summary->range,
+                                      .from = offer->summary->from,
+                                      .through = offer->summary->through,
+                                      .digest = identify(offer),
+                                      .offset = offset},
                          .whole = offer->whole,
                          .size = size,
                          .bytes = left < SUMMARY_PART_BYTES ? left : SUMMARY_PART_BYTES},
@@ -86,8 +87,8 @@ void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_o
     cluster_send(cluster, node, &message);
 }
 
-void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct summary_place *place,
-                          const struct summary_offer *offer)
+void summary_parts_answer(struct cluster *cluster, uint64_t node,
+                          const struct summary_position *place, const struct summary_offer *offer)
 {
     const uint32_t size = offer != NULL && identify(offer) == place->digest ? size_of(offer) : 0;
     if (place->offset > 0 && place->offset < size) {
@@ -97,7 +98,8 @@ void summary_parts_answer(struct cluster *cluster, uint64_t node, const struct s
         cluster_send(cluster, node, &message);
         return;
     }
-    const struct message gone = {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = *place}};
+    const struct message gone = {.kind = MESSAGE_SUMMARY_PART,
+                                 .summary_part = {.position = *place}};
     cluster_send(cluster, node, &gone);
 }
 
@@ -128,7 +130,7 @@ static void ask(struct cluster *cluster, struct summary_transfer *transfer)
 }
 
 static bool waits_for(const struct summary_transfer *transfer, uint64_t node,
-                      const struct summary_place *place)
+                      const struct summary_position *place)
 {
     return transfer != NULL && transfer->node == node && transfer->next.digest == place->digest &&
            transfer->next.offset == place->offset;
@@ -169,18 +171,19 @@ enum status summary_parts_received(struct cluster *cluster, uint64_t node,
                                    const struct summary_part_message *part,
                                    struct summary_message *ret_summary, uint8_t **ret_data)
 {
-    CHECK(part->place.range < RANGES_MAX);
-    struct summary_transfer **slots = cluster->summary_parts.transfers[part->place.range];
+    CHECK(part->position.range < RANGES_MAX);
+    struct summary_transfer **slots = cluster->summary_parts.transfers[part->position.range];
     *ret_data = NULL;
-    if (part->place.offset == 0 && part->size > 0 && slots[part->whole] == NULL) {
+    if (part->position.offset == 0 && part->size > 0 && slots[part->whole] == NULL) {
         struct summary_transfer *begun = malloc(sizeof *begun);
         if (begun == NULL)
             return STATUS_NO_MEMORY;
-        *begun = (struct summary_transfer){.node = node, .next = part->place, .size = part->size};
+        *begun =
+            (struct summary_transfer){.node = node, .next = part->position, .size = part->size};
         slots[part->whole] = begun;
     }
-    const bool whole = waits_for(slots[1], node, &part->place);
-    if (!waits_for(slots[whole], node, &part->place))
+    const bool whole = waits_for(slots[1], node, &part->position);
+    if (!waits_for(slots[whole], node, &part->position))
         return STATUS_OK;
     const enum status status = advance(cluster, &slots[whole], part, ret_data);
     *ret_summary = (struct summary_message){.whole = whole, .data = *ret_data, .bytes = part->size};

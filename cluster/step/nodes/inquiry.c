@@ -114,7 +114,7 @@ static void ask(struct cluster *cluster, uint32_t place)
                       .node = cluster->config.node,
                       .boot = cluster->config.self.boot,
                       .write = cluster->config.directory.write,
-                      .place = place,
+                      .handle = place,
                       .founds = cluster->starting.founds,
                       .address = cluster->config.self.peer},
     };
@@ -189,14 +189,14 @@ void inquiry_tick(struct cluster *cluster)
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    if (answer->place >= inquiry->count || inquiry->asked[answer->place].to == 0)
+    if (answer->handle >= inquiry->count || inquiry->asked[answer->handle].to == 0)
         return false;
     const bool ourselves = answer->from == cluster->config.node;
     if (!cluster->starting.checked && answer->address[0] != '\0')
         inquiry->listed_here = strcmp(answer->address, cluster->config.self.peer) == 0;
-    const bool optional = inquiry->peers[answer->place].optional;
-    inquiry->asked[answer->place].answered_ms = cluster_now_ms(cluster);
-    inquiry->peers[answer->place] = (struct start_peer){
+    const bool optional = inquiry->peers[answer->handle].optional;
+    inquiry->asked[answer->handle].answered_ms = cluster_now_ms(cluster);
+    inquiry->peers[answer->handle] = (struct start_peer){
         .says = ourselves        ? START_SAYS_OURSELVES
                 : answer->member ? START_SAYS_MEMBER
                                  : START_SAYS_EMPTY,

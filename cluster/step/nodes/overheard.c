@@ -77,7 +77,7 @@ static void ask(struct cluster *cluster, struct overheard_member *member)
         .watermark = {.kind = WATERMARK_REQUEST,
                       .node = cluster->config.node,
                       .boot = cluster->config.self.boot,
-                      .place = member->handle,
+                      .handle = member->handle,
                       .address = cluster->config.self.peer},
     };
     watermark_send_to(cluster, member->address, &message);
@@ -98,10 +98,10 @@ void overheard_tick(struct cluster *cluster)
 void overheard_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
     struct overheard *overheard = &cluster->starting.overheard;
-    if (answer->member || answer->place < START_PEERS_MAX)
+    if (answer->member || answer->handle < START_PEERS_MAX)
         return;
     for (uint32_t at = overheard->count; at-- > 0;) {
-        if (overheard->list[at].handle != answer->place)
+        if (overheard->list[at].handle != answer->handle)
             continue;
         cluster_note(cluster, NOTE_INFO, "the node at %s is no longer in a cluster",
                      overheard->list[at].address);

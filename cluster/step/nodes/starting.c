@@ -438,7 +438,7 @@ enum status starts_answered(struct cluster *cluster, uint64_t sender,
         return STATUS_OK;
     if (starting->founds && answer->member)
         overheard_note(cluster, sender, OVERHEARD_CONTACT,
-                       cluster->inquiry.asked[answer->place].address);
+                       cluster->inquiry.asked[answer->handle].address);
     return work(cluster);
 }
 
@@ -460,7 +460,7 @@ void starts_former(struct cluster *cluster, const struct cluster_event *event)
         .watermark = {.kind = WATERMARK_RESPONSE,
                       .node = event->former.node,
                       .boot = event->former.boot,
-                      .place = UINT32_MAX,
+                      .handle = UINT32_MAX,
                       .from = cluster->config.node,
                       .cluster = settings->cluster_id,
                       .member = true,

@@ -219,7 +219,7 @@ static void react(struct cluster *cluster, const struct system_change *change)
     if (change->kind == RECORD_FOUND || change->kind == RECORD_JOIN ||
         change->kind == RECORD_MEMBER || change->kind == RECORD_MEMBER_STATE)
         members_changed(cluster);
-    if (change->kind == RECORD_PLACE || change->kind == RECORD_GONE)
+    if (change->kind == RECORD_ADD_REPLICA || change->kind == RECORD_GONE)
         grow_replicas_due(cluster);
     if (change->kind == RECORD_PAUSE && change->status == STATUS_OK)
         pausing_requested(cluster, change->hunt);

@@ -39,10 +39,10 @@ void time_jump_heard(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct watermark_message *answer = &event->received.message->watermark;
     if (!cluster->time_jump.pending || answer->node != cluster->config.node ||
-        answer->boot != cluster->config.self.boot || answer->place >= cluster->inquiry.count ||
+        answer->boot != cluster->config.self.boot || answer->handle >= cluster->inquiry.count ||
         !answer->member || answer->from == cluster->config.node)
         return;
-    cluster->time_jump.peers[answer->place] = (struct peer_clock){
+    cluster->time_jump.peers[answer->handle] = (struct peer_clock){
         .node = answer->from,
         .heard_ms = cluster_now_ms(cluster),
         .offset_us = (int64_t)hlc_us(event->received.stamp) - (int64_t)cluster->now.monotonic_us,

@@ -278,7 +278,7 @@ static void answer(struct cluster *cluster, const struct watermark_message *aske
                       .node = asked->node,
                       .boot = asked->boot,
                       .write = watermark != NULL ? watermark->write : 0,
-                      .place = asked->place,
+                      .handle = asked->handle,
                       .founds = cluster->starting.founds,
                       .from = cluster->config.node,
                       .cluster = settings != NULL ? settings->cluster_id : 0,

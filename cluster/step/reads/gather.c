@@ -71,7 +71,7 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
     case ASK_AWARDS:
         take_awards(scatter, response);
         return;
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
         scatter->known = response->known;
         scatter->self = response->self;
         return;
@@ -115,7 +115,7 @@ static void list_treasures(struct cluster *cluster, const struct scatter *scatte
         while (winner < awards->winner_count && awards->winners[winner].award.treasure == number)
             winner++;
         treasure->winners = winner - treasure->first;
-        const bool listed_before = number == after->treasure && after->place > 0;
+        const bool listed_before = number == after->treasure && after->rank > 0;
         if (treasure->winners > 0 ||
             (!listed_before && (treasure->supply > 0 || treasure->awarded > 0)))
             awards->treasure_count++;

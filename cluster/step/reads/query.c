@@ -119,7 +119,7 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
 static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct range_replica *local,
                                            const struct player_id *player,
-                                           const struct open_places *places)
+                                           const struct open_treasures *places)
 {
     const struct engine *engine = range_state_engine(local->state);
     struct open_treasure *list = arena_alloc(&cluster->arena, (places->count + 1U) * sizeof *list);
@@ -209,13 +209,13 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
         engine_reactions(engine, query->hunt, &query->player, player->received);
     player->definition = engine_definition(engine, query->hunt, &player->version);
     player->epoch = range_state_open_epoch(local->state);
-    struct open_places places = {.hunt = query->hunt,
-                                 .definition = player->definition,
-                                 .hlc = present,
-                                 .hidden = query_hidden_from_player(cluster, query),
-                                 .reactions = page->reactions,
-                                 .list = page->open,
-                                 .count = page->open_count};
+    struct open_treasures places = {.hunt = query->hunt,
+                                    .definition = player->definition,
+                                    .hlc = present,
+                                    .hidden = query_hidden_from_player(cluster, query),
+                                    .reactions = page->reactions,
+                                    .list = page->open,
+                                    .count = page->open_count};
     player->open = describe_open(cluster, local, &query->player, &places);
     places.list = page->locked;
     places.count = page->locked_count;

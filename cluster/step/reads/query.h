@@ -38,7 +38,7 @@ bool query_board_view_open_at(const struct cluster *cluster, uint64_t epoch,
 void query_board_view_close(struct board_view *view);
 
 /* Treasure indexes in the active definition, and the time and reaction count to evaluate at. */
-struct open_places {
+struct open_treasures {
     uint16_t hunt;
     const struct definition *definition;
     uint64_t hlc;
@@ -54,7 +54,7 @@ struct open_places {
  * first stamp that is hidden in that way, or 0. */
 uint64_t query_hidden_from_player(const struct cluster *cluster, const struct query *query);
 /* Sets each `supply_left` to what the frozen board leaves. */
-void query_freeze_supplies(const struct cluster *cluster, const struct open_places *places,
+void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *places,
                            struct open_treasure *list);
 /* Recounts `remaining` and `sold_out` from the frozen supplies that the page shows, so that they do
  * not reveal what has sold out since. */

@@ -51,7 +51,7 @@ uint64_t query_hidden_from_player(const struct cluster *cluster, const struct qu
                : 0;
 }
 
-void query_freeze_supplies(const struct cluster *cluster, const struct open_places *places,
+void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *places,
                            struct open_treasure *list)
 {
     const uint64_t last = epoch_of(places->hidden, cluster_settings(cluster)->epoch_ms) - 1;

@@ -12,8 +12,8 @@
 /* A reference to an event. */
 struct mark {
     uint32_t range;
-    struct engine_event_place place; /* in the range's engine */
-    const struct hunt_event *event;  /* or in a response */
+    struct engine_event_position place; /* in the range's engine */
+    const struct hunt_event *event;     /* or in a response */
 };
 
 static int compare_oldest_first(const void *first, const void *second)
@@ -107,7 +107,7 @@ static void mark_range(struct cluster *cluster, const struct query_message *ask,
     else
         engine_first_events(engine_of(cluster, range), own);
     for (uint32_t i = 0; i < own->count; i++)
-        selection_add(selection, &(struct mark){.range = range, .place = own->places[i]}, 1);
+        selection_add(selection, &(struct mark){.range = range, .place = own->positions[i]}, 1);
 }
 
 static struct marks find(struct cluster *cluster, const struct query_message *ask,
@@ -117,7 +117,7 @@ static struct marks find(struct cluster *cluster, const struct query_message *as
     const uint32_t ranges = count_ranges(&response->ranges);
     struct selection selection = select_marks(arena, ask->limit, ask->newest);
     struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
-    own.places = arena_alloc(arena, ask->limit * sizeof *own.places);
+    own.positions = arena_alloc(arena, ask->limit * sizeof *own.positions);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&response->ranges, range))
             continue;

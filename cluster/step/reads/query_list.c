@@ -28,9 +28,9 @@ void lines_init(struct lines *lines, uint32_t capacity, void *memory)
     lines->spare_treasures = lines->treasures + LIST_TREASURES_MAX;
 }
 
-static struct list_place earlier(struct list_place a, struct list_place b)
+static struct list_position earlier(struct list_position a, struct list_position b)
 {
-    return list_place_before(&a, &b) ? a : b;
+    return list_position_before(&a, &b) ? a : b;
 }
 
 /* Truncates the list to `count` rows and marks the rest as missing. */
@@ -38,7 +38,7 @@ static void end_at(struct lines *lines, uint32_t count)
 {
     CHECK(count > 0);
     lines->count = count;
-    lines->through = earlier(lines->through, lines->list[count - 1].place);
+    lines->through = earlier(lines->through, lines->list[count - 1].position);
 }
 
 /* Copies a row, appending its treasures at `used`. Returns false if they do not fit. */
@@ -65,8 +65,8 @@ static void insert_lines(struct lines *lines, const struct list_line *more, uint
     bool fits = true;
     while (fits && made < lines->capacity && (at < lines->count || next < count)) {
         const bool takes_more =
-            next < count &&
-            (at == lines->count || list_place_before(&more[next].place, &lines->list[at].place));
+            next < count && (at == lines->count ||
+                             list_position_before(&more[next].position, &lines->list[at].position));
         const struct list_line *line = takes_more ? &more[next++] : &lines->list[at++];
         fits = copy_line(&merged[made], line, treasures, &used);
         made += fits;
@@ -97,12 +97,12 @@ struct list_answer lines_page(const struct lines *lines, uint32_t limit)
                                .full = lines->full,
                                .applied = lines->applied};
     while (page.count < limit && page.count < lines->count &&
-           !list_place_before(&lines->through, &lines->list[page.count].place))
+           !list_position_before(&lines->through, &lines->list[page.count].position))
         page.count++;
     if (page.count == limit && limit < lines->count)
-        page.next = lines->list[limit - 1].place;
-    const struct list_place end = LIST_END;
-    page.more = list_place_before(&page.next, &end);
+        page.next = lines->list[limit - 1].position;
+    const struct list_position end = LIST_END;
+    page.more = list_position_before(&page.next, &end);
     return page;
 }
 
@@ -121,7 +121,7 @@ static void scan_range(const struct cluster *cluster, const struct query_message
                        uint32_t range, struct engine_scan *scan)
 {
     const struct engine *engine = engine_of(cluster, range);
-    const struct list_place *beyond = &ask->beyond;
+    const struct list_position *beyond = &ask->beyond;
     scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
     if (ask->kind == ASK_PLAYERS && ask->order >= PLAYERS_MISSES)
         engine_scan_misses(engine, ask->hunt, ask->order == PLAYERS_WRONG_CODES, scan);
@@ -149,16 +149,16 @@ static uint32_t count_ranges(const struct cluster *cluster, const struct range_s
 
 /* A row, before its contents are read. */
 struct found_line {
-    struct list_place place;
+    struct list_position place;
     uint32_t at; /* in the range's engine */
 };
 
 static int compare_found(const void *first, const void *second)
 {
     const struct found_line *a = first, *b = second;
-    if (list_place_before(&a->place, &b->place))
+    if (list_position_before(&a->place, &b->place))
         return -1;
-    return list_place_before(&b->place, &a->place) ? 1 : (a->at > b->at) - (a->at < b->at);
+    return list_position_before(&b->place, &a->place) ? 1 : (a->at > b->at) - (a->at < b->at);
 }
 
 static const struct row_order found_order = {sizeof(struct found_line), compare_found};
@@ -185,13 +185,14 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
             selection_add(
                 &found, &(struct found_line){{rolled.entries[i].hlc, range}, rolled.entries[i].at},
                 1);
-        lines->through = earlier(lines->through, (struct list_place){rolled.through, RANGES_MAX});
+        lines->through =
+            earlier(lines->through, (struct list_position){rolled.through, RANGES_MAX});
     }
     selection_finish(&found);
     const struct found_line *rows = found.rows;
     lines->count = found.count;
     for (uint32_t i = 0; i < found.count; i++)
-        lines->list[i] = (struct list_line){.place = rows[i].place, .seq = rows[i].at};
+        lines->list[i] = (struct list_line){.position = rows[i].place, .seq = rows[i].at};
 }
 
 static void read_players(struct cluster *cluster, const struct query_message *ask,
@@ -203,14 +204,14 @@ static void read_players(struct cluster *cluster, const struct query_message *as
     size_t extra_bytes = 0;
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
-        const struct engine *engine = engine_of(cluster, line->place.range);
+        const struct engine *engine = engine_of(cluster, line->position.range);
         const struct moment now = {
             .hlc = hlc_from_us(cluster->now.physical_us),
             .paused_at_ms = range_state_paused_at_ms(
-                cluster->range_replicas[line->place.range]->state, ask->hunt)};
+                cluster->range_replicas[line->position.range]->state, ask->hunt)};
         engine_read_holder(engine, line->seq, ask->before, holder);
         const struct list_line read = {
-            .place = line->place,
+            .position = line->position,
             .player = holder->player,
             .name = holder->name,
             .score = holder->score,
@@ -243,7 +244,7 @@ static void read_finders(const struct cluster *cluster, bool sold_out, struct li
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_finder finder;
-        const struct engine *engine = engine_of(cluster, line->place.range);
+        const struct engine *engine = engine_of(cluster, line->position.range);
         if (sold_out)
             engine_read_sold_out(engine, line->seq, &finder);
         else
@@ -267,8 +268,8 @@ static void read_wrong_answers(const struct cluster *cluster, struct lines *line
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_wrong_answer wrong;
-        engine_read_wrong_answer(engine_of(cluster, line->place.range), line->seq, &wrong);
-        *line = (struct list_line){.place = line->place,
+        engine_read_wrong_answer(engine_of(cluster, line->position.range), line->seq, &wrong);
+        *line = (struct list_line){.position = line->position,
                                    .player = wrong.player,
                                    .name = wrong.name,
                                    .treasure = wrong.treasure,
@@ -281,8 +282,8 @@ static void read_photos(const struct cluster *cluster, struct lines *lines)
     for (uint32_t i = 0; i < lines->count; i++) {
         struct list_line *line = &lines->list[i];
         struct engine_photo row;
-        engine_read_photo(engine_of(cluster, line->place.range), line->seq, &row);
-        *line = (struct list_line){.place = line->place,
+        engine_read_photo(engine_of(cluster, line->position.range), line->seq, &row);
+        *line = (struct list_line){.position = line->position,
                                    .player = row.player,
                                    .name = row.name,
                                    .banned = row.banned,

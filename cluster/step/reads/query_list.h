@@ -15,7 +15,7 @@ struct lines {
     uint32_t capacity, count;
     struct list_line *list, *spare;        /* `capacity` each */
     uint16_t *treasures, *spare_treasures; /* LIST_TREASURES_MAX each; rows point into them */
-    struct list_place through;             /* the list is complete up to here */
+    struct list_position through;          /* the list is complete up to here */
     bool final;                            /* in every response */
     bool full;                             /* as in list_answer */
     uint64_t applied;                      /* likewise */

@@ -52,8 +52,8 @@ static int compare_winners(const void *first, const void *second)
     const struct award_winner *a = first, *b = second;
     if (a->award.treasure != b->award.treasure)
         return a->award.treasure < b->award.treasure ? -1 : 1;
-    if (a->award.place != b->award.place)
-        return a->award.place < b->award.place ? -1 : 1;
+    if (a->award.rank != b->award.rank)
+        return a->award.rank < b->award.rank ? -1 : 1;
     return (a->range > b->range) - (a->range < b->range);
 }
 

@@ -69,7 +69,7 @@ static void read_winners_of(const struct query_reading *reading, uint32_t range,
     while (read == ask->limit && good < ask->limit) {
         read = engine_awards(engine_of(reading, range), ask->hunt, after, own, ask->limit);
         for (uint32_t i = 0; i < read; i++) {
-            after = (struct engine_award_position){own[i].treasure, own[i].place};
+            after = (struct engine_award_position){own[i].treasure, own[i].rank};
             if (own[i].epoch >= ask->settled_next)
                 continue;
             selection_add(winners, &(struct award_winner){.range = range, .award = own[i]}, 1);
@@ -179,8 +179,8 @@ static void look_up_neighbour(const struct query_reading *reading, struct neighb
 static void read_place(const struct query_reading *reading, struct query_reply_message *response)
 {
     for (uint32_t range = 0; next_range(reading, &range) && !response->known; range++)
-        response->known = engine_place(engine_of(reading, range), reading->ask->hunt,
-                                       &reading->ask->player, &response->self.entry);
+        response->known = engine_board_entry(engine_of(reading, range), reading->ask->hunt,
+                                             &reading->ask->player, &response->self.entry);
     if (response->known)
         look_up_neighbour(reading, &response->self);
 }
@@ -220,7 +220,7 @@ static void read_around(const struct query_reading *reading, struct query_reply_
     own.above = arena_alloc(arena, limit * sizeof *own.above);
     own.below = arena_alloc(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
-        engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->place,
+        engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->centre,
                           &own);
         add_side(&above, own.above, own.above_count);
         add_side(&below, own.below, own.below_count);
@@ -250,7 +250,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
         return true;
     case ASK_AWARDS:
         return range_state_settle_next(state) >= ask->settled_next;
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
     case ASK_AROUND:
     case ASK_PLAYERS:
     case ASK_FINDERS:
@@ -305,7 +305,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
     case ASK_AWARDS:
         read_awards(&reading, ret_response);
         return;
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
         read_place(&reading, ret_response);
         return;
     case ASK_AROUND:

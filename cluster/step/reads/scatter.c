@@ -266,7 +266,7 @@ static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kin
 {
     scatter->ask.kind = kind;
     memset(scatter->holders_asked, 0, sizeof scatter->holders_asked);
-    if (kind == ASK_PLACE || scatter->ask.one_player) {
+    if (kind == ASK_BOARD_ENTRY || scatter->ask.one_player) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
         range_set_add(&scatter->ask.ranges, hash_range(hash_player(&scatter->ask.player), ranges));
         return;
@@ -301,9 +301,9 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
     case ASK_AWARDS:
         end_scatter(cluster, scatter, gather_awards(cluster, scatter));
         return false;
-    case ASK_PLACE:
+    case ASK_BOARD_ENTRY:
         if (scatter->known) {
-            scatter->ask.place = scatter->self.entry;
+            scatter->ask.centre = scatter->self.entry;
             begin(cluster, scatter, ASK_AROUND);
             return true;
         }
@@ -430,7 +430,7 @@ static enum ask_kind first_kind(enum query_kind kind)
     case QUERY_AWARDS:
         return ASK_SETTLED;
     case QUERY_AROUND:
-        return ASK_PLACE;
+        return ASK_BOARD_ENTRY;
     case QUERY_PLAYERS:
         return ASK_PLAYERS;
     case QUERY_FINDERS:

@@ -17,10 +17,10 @@
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
                uint64_t *ret_index)
 {
-    uint8_t body[PLACE_BYTES];
+    uint8_t body[REPLICA_RECORD_BYTES];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    place_encode(group, what, &writer);
+    replica_record_encode(group, what, &writer);
     CHECK(writer_ok(&writer));
     const struct record record = {
         .kind = kind,

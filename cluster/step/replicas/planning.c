@@ -30,12 +30,12 @@
 static bool log_step(struct cluster *cluster, const struct plan_step *step)
 {
     static const enum record_kind kinds[] = {
-        [PLAN_PLACE] = RECORD_PLACE,
+        [PLAN_ADD] = RECORD_ADD_REPLICA,
         [PLAN_LEAVE] = RECORD_LEAVE,
         [PLAN_LEAD] = RECORD_LEAD,
     };
     const uint32_t ranges = cluster_settings(cluster)->ranges;
-    const uint32_t group = step->place == ranges ? GROUP_SYSTEM : step->place;
+    const uint32_t group = step->group_index == ranges ? GROUP_SYSTEM : step->group_index;
     uint64_t *index = &cluster->planning.index;
     return moves_log(cluster, kinds[step->kind], group, step->what, index) &&
            (step->leaves == 0 || moves_log(cluster, RECORD_LEAVE, group, step->leaves, index));
@@ -174,10 +174,10 @@ static uint32_t add_replicas(struct placement *placement, const struct plan_node
     struct placement_step step;
     while (count > 0 && steps < steps_max &&
            placement_next(placement, present, count, placement_copies(replicas, count), &step)) {
-        const enum status placed = placement_put(placement, step.place, step.node, &number);
+        const enum status placed = placement_put(placement, step.group_index, step.node, &number);
         CHECK(placed == STATUS_OK);
-        ret_steps[steps++] =
-            (struct plan_step){.kind = PLAN_PLACE, .place = step.place, .what = step.node};
+        ret_steps[steps++] = (struct plan_step){
+            .kind = PLAN_ADD, .group_index = step.group_index, .what = step.node};
     }
     return steps;
 }
@@ -210,7 +210,7 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
     const struct member *member = system_state_find_member(cluster->system, wait->node);
     const char *name = member != NULL ? member->name.text : "(unknown)";
     const uint32_t ranges = cluster_settings(cluster)->ranges;
-    const uint32_t group = wait->place == ranges ? GROUP_SYSTEM : wait->place;
+    const uint32_t group = wait->group_index == ranges ? GROUP_SYSTEM : wait->group_index;
     char *text = cluster->planning.waits_for;
     const size_t capacity = sizeof cluster->planning.waits_for;
     switch (wait->obstacle) {
@@ -272,7 +272,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     for (uint32_t place = 0; found.obstacle == PLAN_FREE && place < placement->group_count;
          place++) {
         if (placement_staying(placement, place) < placement->groups[place].count)
-            found = (struct plan_wait){.obstacle = PLAN_BUSY, .place = place};
+            found = (struct plan_wait){.obstacle = PLAN_BUSY, .group_index = place};
     }
     describe_wait(cluster, &found);
     planning->look_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : PLAN_MS);

@@ -26,7 +26,7 @@
 static struct reply make_reply(struct origin origin, const struct result *result)
 {
     struct reply reply = {
-        .request_id = origin.request_id, .place = origin.place, .result = *result};
+        .request_id = origin.request_id, .index = origin.index, .result = *result};
     if (origin.in_doubt && !result_consumes_seq(result))
         reply.result = result_refused(&result->player, result->seq, OUTCOME_UNAVAILABLE);
     return reply;
@@ -324,7 +324,7 @@ void actions_handle(struct cluster *cluster, const struct cluster_event *event)
 {
     CHECK(event->actions.count <= ACTIONS_PER_REQUEST_MAX);
     for (uint32_t i = 0; i < event->actions.count; i++) {
-        const struct origin origin = {.request_id = event->actions.request_id, .place = i};
+        const struct origin origin = {.request_id = event->actions.request_id, .index = i};
         take(cluster, &event->actions.list[i], origin);
     }
 }

@@ -21,13 +21,13 @@
 
 enum status forward_begin(struct cluster *cluster)
 {
-    cluster->forwards.places = calloc(FORWARDS_MAX, sizeof *cluster->forwards.places);
-    return cluster->forwards.places != NULL ? STATUS_OK : STATUS_NO_MEMORY;
+    cluster->forwards.slots = calloc(FORWARDS_MAX, sizeof *cluster->forwards.slots);
+    return cluster->forwards.slots != NULL ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
 void forward_free(struct cluster *cluster)
 {
-    free(cluster->forwards.places);
+    free(cluster->forwards.slots);
 }
 
 static void list_add(struct forward_list *list, struct forward *forward)
@@ -60,7 +60,7 @@ static struct forward *position_advance(struct cluster *cluster)
     if (forward != NULL)
         forwards->unused = forward->next;
     else if (forwards->touched < caps_or(cluster->config.caps.forwards, FORWARDS_MAX))
-        forward = &forwards->places[forwards->touched++];
+        forward = &forwards->slots[forwards->touched++];
     else
         return NULL;
     CHECK(!forward->in_use);
@@ -86,7 +86,7 @@ static void place_give(struct forwards *forwards, struct forward *forward)
  *   24 bits boot | 24 bits generation | 16 bits slot */
 static uint64_t number_of(const struct cluster *cluster, const struct forward *forward)
 {
-    const uint64_t place = (uint64_t)(forward - cluster->forwards.places);
+    const uint64_t place = (uint64_t)(forward - cluster->forwards.slots);
     const uint64_t boot = cluster->config.self.boot & 0xffffff;
     return boot << 40 | (uint64_t)(forward->generation & 0xffffff) << 16 | place;
 }
@@ -97,7 +97,7 @@ static struct forward *find_number(const struct cluster *cluster, uint64_t numbe
     const uint32_t place = number & 0xffff;
     if (place >= cluster->forwards.touched)
         return NULL;
-    struct forward *forward = &cluster->forwards.places[place];
+    struct forward *forward = &cluster->forwards.slots[place];
     return forward->in_use && number_of(cluster, forward) == number ? forward : NULL;
 }
 

@@ -44,7 +44,7 @@ struct forward_list {
 };
 
 struct forwards {
-    struct forward *places; /* FORWARDS_MAX slots, touched on first use */
+    struct forward *slots;  /* FORWARDS_MAX slots, touched on first use */
     uint32_t touched;       /* slots ever used */
     uint32_t count;         /* in use */
     struct forward *unused; /* the free list of touched slots */

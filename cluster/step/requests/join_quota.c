@@ -76,13 +76,13 @@ static uint32_t limit_for(const struct cluster *cluster, const struct range_repl
 /* Returns true if the pool may yet have a place, once every range that can has returned its own. */
 static bool awaits_returns(const struct cluster *cluster, const struct hunt *hunt)
 {
-    if (cluster_level(cluster) < LEVEL_RETURNED_PLACES)
+    if (cluster_level(cluster) < LEVEL_RETURNED_SLOTS)
         return false;
     int64_t places = hunt_quota_pool(hunt);
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
         const struct range_quota *quota = &hunt->quotas.ranges[range];
-        if (quota->places > quota->reported.used && !cluster_range_lost(cluster, range))
-            places += quota->places - quota->reported.used;
+        if (quota->slots > quota->reported.used && !cluster_range_lost(cluster, range))
+            places += quota->slots - quota->reported.used;
     }
     return places > 0;
 }
@@ -101,7 +101,7 @@ static bool awaits_release(const struct cluster *cluster, const struct hunt *hun
 static void request_places(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
                            uint32_t used)
 {
-    const uint32_t waiting = cluster_level(cluster) >= LEVEL_RETURNED_PLACES
+    const uint32_t waiting = cluster_level(cluster) >= LEVEL_RETURNED_SLOTS
                                  ? player_commands_joining(cluster, hunt->number, range)
                                  : 0;
     for (uint32_t i = 1; i < waiting && hunt_quota_due(cluster->system, hunt, range, used + 1) > 0;
@@ -200,7 +200,7 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
     unban->limited =
         hunt != NULL && hunt_quota_reused(hunt) && cluster_level(cluster) >= LEVEL_JOIN_CONTROL;
     if (unban->limited)
-        unban->places = limit_for(cluster, local, hunt->number, count_free(cluster, local, hunt));
+        unban->slots = limit_for(cluster, local, hunt->number, count_free(cluster, local, hunt));
 }
 
 /* --- Returning and reporting ------------------------------------------------------------------ */
@@ -232,12 +232,12 @@ static void tick_hunt(struct cluster *cluster, struct range_replica *local, cons
 {
     const struct range_quota *quota = &hunt->quotas.ranges[local->replica.number];
     const struct join_report counts = counts_of(local, hunt);
-    const bool returns = cluster_level(cluster) >= LEVEL_RETURNED_PLACES;
+    const bool returns = cluster_level(cluster) >= LEVEL_RETURNED_SLOTS;
     const bool scarce = returns && hunt_quota_pool(hunt) <= 0;
-    if (scarce && counts.used < quota->places)
-        return_unused(cluster, local, hunt, quota->places - counts.used);
+    if (scarce && counts.used < quota->slots)
+        return_unused(cluster, local, hunt, quota->slots - counts.used);
     /* Joins within the quota need no report until other ranges may wait for its last places. */
-    const bool used_up = (scarce && counts.used == quota->places) || counts.used > quota->places;
+    const bool used_up = (scarce && counts.used == quota->slots) || counts.used > quota->slots;
     const bool due = counts.released > quota->reported.released ||
                      (returns && (counts.returned > quota->reported.returned ||
                                   (used_up && counts.used > quota->reported.used)));
@@ -288,7 +288,7 @@ static void take_report(struct cluster *cluster, const struct hunt *hunt,
     const struct range_quota *quota = &hunt->quotas.ranges[message->range];
     const struct join_report *counts = &message->counts;
     const uint32_t values[] = {counts->used, counts->released, counts->returned};
-    if (cluster_level(cluster) >= LEVEL_RETURNED_PLACES) {
+    if (cluster_level(cluster) >= LEVEL_RETURNED_SLOTS) {
         if (message->kind == QUOTA_COUNTED && hunt_quota_is_news(quota, counts))
             propose(cluster, message, RECORD_JOIN_COUNTS, values, 3);
     } else if (cluster_level(cluster) >= LEVEL_JOIN_CONTROL && message->kind == QUOTA_RELEASED &&
@@ -312,6 +312,6 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     const uint32_t used = message->counts.used;
     const uint32_t places = used + hunt_quota_due(cluster->system, hunt, message->range, used);
     /* Otherwise the pool is empty, or the range has yet to learn of its quota. */
-    if (places > used && used >= hunt->quotas.ranges[message->range].places)
+    if (places > used && used >= hunt->quotas.ranges[message->range].slots)
         propose(cluster, message, RECORD_JOIN_QUOTA, &places, 1);
 }

@@ -26,7 +26,7 @@ struct snapshot_schedule {
     uint64_t log_mark;              /* snapshots_log_mark() at its index */
     uint64_t epoch;                 /* the range's open epoch at its index */
     uint32_t turn_chunks;           /* in this turn */
-    uint32_t place;                 /* the first group to check, round robin */
+    uint32_t group_index;           /* the first group to check, round robin */
 };
 
 /* Returns the size of the log that the replica has applied, in which costly entries count as more.

@@ -84,7 +84,7 @@ enum status cursor_parse(struct cursor *ret_cursor, const char *text)
 void award_cursor_format(char text[AWARD_CURSOR_BYTES], const struct award_cursor *cursor)
 {
     encode(text, &awards,
-           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->epoch, cursor->treasure, cursor->place});
+           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->epoch, cursor->treasure, cursor->rank});
 }
 
 enum status award_cursor_parse(struct award_cursor *ret_cursor, const char *text)
@@ -95,17 +95,17 @@ enum status award_cursor_parse(struct award_cursor *ret_cursor, const char *text
     *ret_cursor = (struct award_cursor){.hunt = (uint16_t)at[0],
                                         .epoch = at[1],
                                         .treasure = (uint16_t)at[2],
-                                        .place = (uint32_t)at[3]};
+                                        .rank = (uint32_t)at[3]};
     const bool valid = ret_cursor->hunt < HUNTS_MAX &&
-                       ret_cursor->treasure < TREASURE_NUMBERS_MAX && ret_cursor->place > 0;
+                       ret_cursor->treasure < TREASURE_NUMBERS_MAX && ret_cursor->rank > 0;
     return valid ? STATUS_OK : STATUS_INVALID;
 }
 
 void list_cursor_format(char text[LIST_CURSOR_BYTES], const struct list_cursor *cursor)
 {
     encode(text, &list,
-           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->treasure, cursor->epoch, cursor->place.hlc,
-                                  cursor->place.range});
+           (uint64_t[FIELDS_MAX]){cursor->hunt, cursor->treasure, cursor->epoch,
+                                  cursor->position.hlc, cursor->position.range});
 }
 
 enum status list_cursor_parse(struct list_cursor *ret_cursor, const char *text)
@@ -116,6 +116,6 @@ enum status list_cursor_parse(struct list_cursor *ret_cursor, const char *text)
     *ret_cursor = (struct list_cursor){.hunt = (uint16_t)at[0],
                                        .treasure = (uint16_t)at[1],
                                        .epoch = at[2],
-                                       .place = {.hlc = at[3], .range = (uint32_t)at[4]}};
-    return ret_cursor->place.range <= RANGES_MAX ? STATUS_OK : STATUS_INVALID;
+                                       .position = {.hlc = at[3], .range = (uint32_t)at[4]}};
+    return ret_cursor->position.range <= RANGES_MAX ? STATUS_OK : STATUS_INVALID;
 }

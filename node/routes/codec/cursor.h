@@ -30,7 +30,7 @@ struct award_cursor {
     uint16_t hunt;
     uint64_t epoch; /* the last epoch whose claims are listed */
     uint16_t treasure;
-    uint32_t place; /* of the last winner returned; 1 is the treasure's first winner */
+    uint32_t rank; /* of the last winner returned; 1 is the treasure's first winner */
 };
 
 /* The encoded struct and a NUL. */
@@ -42,9 +42,9 @@ MUST_USE enum status award_cursor_parse(struct award_cursor *ret_cursor, const c
 /* A cursor into a list that is sorted by stamp. */
 struct list_cursor {
     uint16_t hunt;
-    uint16_t treasure;       /* whose finders are listed, or one of the values below */
-    uint64_t epoch;          /* of the board that players' scores and ranks come from */
-    struct list_place place; /* position in the list: stamp and range */
+    uint16_t treasure;             /* whose finders are listed, or one of the values below */
+    uint64_t epoch;                /* of the board that players' scores and ranks come from */
+    struct list_position position; /* position in the list: stamp and range */
 };
 
 #define LIST_CURSOR_PLAYERS       UINT16_MAX

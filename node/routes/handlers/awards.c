@@ -51,7 +51,7 @@ static void write_winner(struct json_text *text, const struct awards_view *view,
 {
     const struct engine_award *award = &winner->award;
     json_text_object(text);
-    json_text_add_number(text, "place", award->place);
+    json_text_add_number(text, "place", award->rank);
     json_text_add_player(text, "player", &award->player);
     routes_write_text(text, "name", winner->name.text);
     json_text_add_quoted(text, "hlc", award->hlc);
@@ -99,7 +99,7 @@ static void write_next(struct json_text *text, uint16_t hunt, const struct award
     award_cursor_format(next, &(struct award_cursor){.hunt = hunt,
                                                      .epoch = awards->settled_through,
                                                      .treasure = last->treasure,
-                                                     .place = last->place});
+                                                     .rank = last->rank});
     json_text_add_string(text, "next_cursor", next);
 }
 
@@ -186,7 +186,7 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
     }
     query->pinned = true;
     query->epoch = cursor.epoch;
-    query->after = (struct engine_award_position){cursor.treasure, cursor.place};
+    query->after = (struct engine_award_position){cursor.treasure, cursor.rank};
     return true;
 }
 
@@ -264,7 +264,7 @@ static void on_searched(const struct call *call, void *state, const struct query
     if (!keep_winner(&found.awards, &treasure, &view, &search->code) && found.awards.more) {
         const struct engine_award *last =
             &found.awards.winners[found.awards.winner_count - 1].award;
-        search->query.after = (struct engine_award_position){last->treasure, last->place};
+        search->query.after = (struct engine_award_position){last->treasure, last->rank};
         routes_await_turn(call, search_page, search, sizeof *search);
         return;
     }

@@ -34,7 +34,7 @@ static void write_player(struct json_text *text, const struct hunt *hunt,
     routes_write_flag(text, "banned", line->banned);
     routes_write_flag(text, "erased", line->erased);
     json_text_add_number(text, "joined_ms",
-                         hlc_us(line->counted ? line->joined : line->place.hlc) / 1000);
+                         hlc_us(line->counted ? line->joined : line->position.hlc) / 1000);
     if (line->counted) {
         json_text_add_number(text, "misses", line->misses);
         json_text_add_number(text, "wrong_codes", line->wrong_codes);
@@ -61,9 +61,9 @@ static void write_finder(struct json_text *text, const struct list_line *line)
         json_text_add_quoted(text, "as_of", line->as_of);
     if (accepted)
         json_text_add_number(text, "points", line->points);
-    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
-    json_text_add_quoted(text, "hlc", line->place.hlc);
-    json_text_add_number(text, "range", line->place.range);
+    json_text_add_number(text, "time_ms", hlc_us(line->position.hlc) / 1000);
+    json_text_add_quoted(text, "hlc", line->position.hlc);
+    json_text_add_number(text, "range", line->position.range);
     if (accepted)
         json_text_add_quoted(text, "log_index", line->log_index);
     json_text_object_end(text);
@@ -78,7 +78,7 @@ static void write_next(struct json_text *text, const struct list_read *read,
     list_cursor_format(next, &(struct list_cursor){.hunt = read->hunt,
                                                    .treasure = read->treasure,
                                                    .epoch = list->epoch,
-                                                   .place = list->next});
+                                                   .position = list->next});
     json_text_add_string(text, "next_cursor", next);
 }
 
@@ -119,7 +119,7 @@ static void write_photo(struct json_text *text, const struct hunt *hunt,
     routes_write_flag(text, "banned", line->banned);
     json_text_add_string(text, "treasure", hunt->names.names[line->treasure].text);
     json_text_add_quoted(text, "seq", line->seq);
-    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
+    json_text_add_number(text, "time_ms", hlc_us(line->position.hlc) / 1000);
     json_text_add_number(text, "bytes", line->photo.bytes);
     json_text_add_number(text, "expires_ms", photo_expires_ms(&line->photo.id, line->photo_days));
     json_text_object_end(text);
@@ -227,7 +227,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
     }
     query->pinned = true;
     query->epoch = cursor.epoch;
-    query->beyond = cursor.place;
+    query->beyond = cursor.position;
     return true;
 }
 

@@ -58,7 +58,7 @@ static bool add_winner(struct proof_gather *gather, const struct hunt *hunt,
         .open = !award->tagged,
         .line = {.word = PROOF_WON,
                  .treasure = hunt->names.names[award->treasure],
-                 .place = award->place,
+                 .rank = award->rank,
                  .epoch = award->epoch,
                  .hlc = award->hlc,
                  .range = winner->range,
@@ -161,7 +161,7 @@ static bool add_winners(struct proof_gather *gather, const struct hunt *hunt,
 {
     for (uint32_t i = 0; i < awards->winner_count; i++) {
         const struct award_winner *winner = &awards->winners[i];
-        if (winner->award.place > gather->reach.places[winner->award.treasure] &&
+        if (winner->award.rank > gather->reach.last_ranks[winner->award.treasure] &&
             !add_winner(gather, hunt, winner))
             return false;
     }
@@ -172,11 +172,11 @@ static bool add_winners(struct proof_gather *gather, const struct hunt *hunt,
 static void ask_for_more(struct proof_gather *gather, const struct awards_answer *awards)
 {
     const struct engine_award *last = &awards->winners[awards->winner_count - 1].award;
-    const uint32_t known = gather->reach.places[last->treasure];
+    const uint32_t known = gather->reach.last_ranks[last->treasure];
     gather->query.pinned = true;
     gather->query.epoch = awards->settled_through;
     gather->query.after =
-        (struct engine_award_position){last->treasure, known > last->place ? known : last->place};
+        (struct engine_award_position){last->treasure, known > last->rank ? known : last->rank};
     loop_timer_now(gather->next);
 }
 
@@ -186,8 +186,8 @@ static void know_all_winners(struct proof_gather *gather, uint64_t through)
     gather->reach.next_epoch = through + 1;
     for (uint32_t i = 0; i < gather->won; i++) {
         const struct proof_entry *entry = &gather->entries[i];
-        uint32_t *place = &gather->reach.places[entry->treasure];
-        *place = entry->line.place > *place ? entry->line.place : *place;
+        uint32_t *place = &gather->reach.last_ranks[entry->treasure];
+        *place = entry->line.rank > *place ? entry->line.rank : *place;
     }
     /* Without awards there are no voids. A recovered cluster can have awards before it has settled
      * an epoch of its own. */
@@ -253,7 +253,7 @@ struct proof_gather *proof_gather_new(struct node *node, uint16_t hunt,
     gather->query = (struct query){.kind = QUERY_AWARDS,
                                    .hunt = hunt,
                                    .limit = QUERY_LIMIT_MAX,
-                                   .after = {.place = reach->places[0]}};
+                                   .after = {.rank = reach->last_ranks[0]}};
     return gather;
 }
 

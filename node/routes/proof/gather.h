@@ -24,8 +24,8 @@ struct node;
 struct proof_reach {
     uint64_t next_epoch; /* the first epoch not included; all ranges have settled earlier ones */
     uint32_t lines;
-    struct event_positions events;         /* how far voids have been read */
-    uint32_t places[TREASURE_NUMBERS_MAX]; /* the last place awarded, by treasure */
+    struct event_positions events;             /* how far voids have been read */
+    uint32_t last_ranks[TREASURE_NUMBERS_MAX]; /* the last place awarded, by treasure */
 };
 
 enum gather_fault {

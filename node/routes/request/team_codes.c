@@ -20,7 +20,7 @@ struct coded_team {
 struct coded_teams {
     enum { TEAMS_LISTED, TEAMS_ASKING, TEAMS_BETWEEN_PAGES } state;
     uint64_t began_us, ended_us;
-    struct list_place next;
+    struct list_position next;
     bool incomplete;
     uint32_t rows;  /* that were read */
     uint32_t count; /* of those, the players who are not erased */

@@ -106,7 +106,7 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
 }
 
 /* Returns true once the ranges have reported all places of `join.max` as used, which they do from
- * LEVEL_RETURNED_PLACES on. It loops over the ranges, so a player's poll must not come here. */
+ * LEVEL_RETURNED_SLOTS on. It loops over the ranges, so a player's poll must not come here. */
 static bool is_full(const struct routes *routes, const struct hunt *hunt)
 {
     int64_t places = hunt_quota_pool(hunt);
@@ -114,7 +114,7 @@ static bool is_full(const struct routes *routes, const struct hunt *hunt)
         return false;
     const uint32_t ranges = cluster_settings(node_cluster(routes->node))->ranges;
     for (uint32_t i = 0; i < ranges; i++)
-        places += hunt->quotas.ranges[i].places - hunt->quotas.ranges[i].reported.used;
+        places += hunt->quotas.ranges[i].slots - hunt->quotas.ranges[i].reported.used;
     return places <= 0;
 }
 

@@ -71,8 +71,8 @@ static void write_card(struct json_text *text, const struct player_answer *answe
     if (treasure->hint != NULL)
         json_text_add_string(text, "hint", treasure->hint);
     display_write(text, treasure->display);
-    if (answer->page.places[place].step != 0)
-        json_text_add_number(text, "step", answer->page.places[place].step);
+    if (answer->page.treasures[place].step != 0)
+        json_text_add_number(text, "step", answer->page.treasures[place].step);
 }
 
 static const char *role_name(const struct definition *definition, const struct treasure *treasure)
@@ -205,7 +205,7 @@ static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_
 static void add_tips(struct claimed_map *map, const struct player_answer *answer)
 {
     for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
-        const uint32_t taken = answer->page.places[place].tips;
+        const uint32_t taken = answer->page.treasures[place].tips;
         if (taken == 0)
             continue;
         map_key(map, &answer->definition->treasures[place].id);
@@ -344,7 +344,7 @@ void player_page_write_solutions(struct json_text *text, const struct player_ans
     json_text_add_array(text, "solutions");
     for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
         const struct treasure *treasure = &answer->definition->treasures[place];
-        if (treasure->answer_count == 0 || answer->page.places[place].other)
+        if (treasure->answer_count == 0 || answer->page.treasures[place].other)
             continue;
         json_text_object(text);
         write_card(text, answer, place);

@@ -43,7 +43,7 @@ struct wrong_answers *wrong_answers_new(const struct hunt *hunt, const struct qu
                                    .next = {.hunt = hunt->number,
                                             .treasure = LIST_CURSOR_WRONG_ANSWERS,
                                             .epoch = list->epoch,
-                                            .place = list->next}};
+                                            .position = list->next}};
     for (uint32_t i = 0; i < list->count; i++) {
         const struct list_line *line = &list->lines[i];
         /* The ranges can be ahead of this node's view of the system group. */
@@ -105,8 +105,8 @@ static uint32_t write_row(struct json_text *text, const struct definition *defin
     json_text_add_string(text, "answer", line->answer.text);
     routes_write_flag(text, "cut", line->answer.cut);
     const uint32_t work = write_verdict(text, definition, line);
-    json_text_add_number(text, "time_ms", hlc_us(line->place.hlc) / 1000);
-    json_text_add_quoted(text, "hlc", line->place.hlc);
+    json_text_add_number(text, "time_ms", hlc_us(line->position.hlc) / 1000);
+    json_text_add_quoted(text, "hlc", line->position.hlc);
     json_text_object_end(text);
     return work;
 }
@@ -116,7 +116,7 @@ static void write_next(struct json_text *text, const struct wrong_answers *page,
 {
     struct list_cursor cursor = page->next;
     if (written < page->count)
-        cursor.place = page->rows[written - 1].line.place;
+        cursor.position = page->rows[written - 1].line.position;
     else if (!page->more)
         return;
     char next[LIST_CURSOR_BYTES];

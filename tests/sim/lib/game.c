@@ -280,7 +280,7 @@ const struct player_id *game_any_player(struct game *game)
 void game_join(struct game *game, const struct player_id *player, const struct name *division)
 {
     const uint64_t hlc = game_next_moments(game, 1).hlc;
-    const struct engine_entry entry = {.places = UINT32_MAX, .hlc = hlc, .division = *division};
+    const struct engine_entry entry = {.slots = UINT32_MAX, .hlc = hlc, .division = *division};
     const struct model_player_command command = {
         .hunt = GAME_HUNT, .player = *player, .epoch = game->epoch, .hlc = hlc};
     char body[1 + sizeof division->text] = "";

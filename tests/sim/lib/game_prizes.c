@@ -36,7 +36,7 @@ static void rule(struct game *game, struct rulings *rulings, const struct engine
         rulings->winners[rulings->winner_count++] =
             (struct engine_winner){.hunt = claim->hunt,
                                    .treasure = claim->treasure,
-                                   .place = ++total->awarded,
+                                   .rank = ++total->awarded,
                                    .player = claim->player,
                                    .seq = claim->seq};
     if (claim->hunt == GAME_HUNT)

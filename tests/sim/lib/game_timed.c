@@ -144,14 +144,14 @@ static void compare_frozen(struct timed_game *timed)
 /* Each finish's event has its time, and a player's events add up to their score. */
 static void compare_events(struct game *game)
 {
-    static struct engine_event_place places[1 << 13];
+    static struct engine_event_position places[1 << 13];
     static struct hunt_event list[sizeof places / sizeof places[0]];
     struct engine_events events = {.hunt = GAME_HUNT,
                                    .types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = UINT32_MAX,
                                    .capacity = sizeof places / sizeof places[0],
-                                   .places = places};
+                                   .positions = places};
     engine_first_events(game->engine, &events);
     CHECK(events.through == UINT64_MAX);
     for (uint32_t i = 0; i < events.count; i++) {

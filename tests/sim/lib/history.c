@@ -245,8 +245,8 @@ uint32_t history_winners(const struct history *history, const struct history_hun
             engine_awards(history_engine(history, range), hunt->number,
                           (struct engine_award_position){0}, list, HISTORY_AWARDS_MAX);
         for (uint32_t i = 0; i < count; i++) {
-            HISTORY_EXPECT(history, list[i].place < HISTORY_AWARDS_MAX && !taken[list[i].place]);
-            taken[list[i].place] = true;
+            HISTORY_EXPECT(history, list[i].rank < HISTORY_AWARDS_MAX && !taken[list[i].rank]);
+            taken[list[i].rank] = true;
             if (!list[i].voided)
                 ret_list[member_state++] = list[i];
         }
@@ -374,7 +374,7 @@ bool history_has_time(const struct history *history, const struct history_claim 
 {
     const struct engine *engine = history_engine(history, claim->range);
     struct board_entry entry;
-    return engine_place(engine, claim->hunt, &claim->player, &entry) &&
+    return engine_board_entry(engine, claim->hunt, &claim->player, &entry) &&
            entry.hlc == claim->seconds &&
            strcmp(engine_division(engine, claim->hunt, &claim->player).text, "sales") == 0;
 }
@@ -455,7 +455,7 @@ void history_void(struct history *history, struct history_hunt *hunt,
         .kind = EVENT_CORRECT,
         .correct = {.request_id = ++history->request_id, .correction = &correction}};
     claim->voided = true;
-    history->voided_places[hunt->serial][award->place] = true;
+    history->voided_places[hunt->serial][award->rank] = true;
     sim_event(&history->sim, leader_of(history, claim->range), &event);
     AWAIT(history, history->sim.answer_request_id == history->request_id);
     HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);

@@ -442,7 +442,7 @@ static inline bool play_award(const struct play *play, uint32_t node, uint16_t t
         struct engine_award award;
         const uint32_t count =
             engine_awards(play_engine(play, node, range), PLAY_HUNT, before, &award, 1);
-        if (count == 1 && award.treasure == treasure && award.place == place) {
+        if (count == 1 && award.treasure == treasure && award.rank == place) {
             *ret_award = award;
             return true;
         }
@@ -516,8 +516,8 @@ static inline int64_t play_points(const struct play *play, uint32_t node)
     for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
         for (uint32_t i = 0; i < PLAY_EACH; i++) {
             struct board_entry place;
-            if (engine_place(play_engine(play, node, range), PLAY_HUNT, &play->players[range][i],
-                             &place))
+            if (engine_board_entry(play_engine(play, node, range), PLAY_HUNT,
+                                   &play->players[range][i], &place))
                 sum += place.score;
         }
     }

@@ -1015,7 +1015,7 @@ void sim_ask(struct sim *sim, uint32_t node, const struct query *query)
 const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t place)
 {
     for (uint32_t i = sim->reply_count; i-- > 0;) {
-        if (sim->replies[i].request_id == request_id && sim->replies[i].place == place)
+        if (sim->replies[i].request_id == request_id && sim->replies[i].index == place)
             return &sim->replies[i].result;
     }
     return NULL;

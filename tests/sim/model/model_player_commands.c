@@ -102,7 +102,7 @@ uint32_t model_misses(const struct model *model, uint16_t hunt, const struct pla
 
 static uint32_t count_places(const struct model *model, uint32_t range, uint16_t hunt, bool unbans)
 {
-    uint32_t used = model->logs[range].returned_places[hunt];
+    uint32_t used = model->logs[range].returned_slots[hunt];
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *record = &model->records[i];
         if (record->hunt == hunt && record->range == range)
@@ -114,7 +114,7 @@ static uint32_t count_places(const struct model *model, uint32_t range, uint16_t
 void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places)
 {
     const uint32_t used = count_places(model, range, hunt, true);
-    model->logs[range].returned_places[hunt] += places > used ? places - used : 0;
+    model->logs[range].returned_slots[hunt] += places > used ? places - used : 0;
 }
 
 void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,

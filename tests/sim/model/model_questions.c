@@ -300,14 +300,14 @@ static bool same_places(const struct model *model, const struct model_reading *r
         return true;
     const struct viewer viewer = {&version->definition, &reading->player, record};
     for (uint16_t i = 0; i < page->open_count; i++) {
-        if (page->places[page->open[i]].step !=
+        if (page->treasures[page->open[i]].step !=
             model_route_step(&viewer, &viewer.hunt->treasures[page->open[i]]))
             return false;
     }
     for (uint16_t i = 0; i < viewer.hunt->treasure_count; i++) {
         const struct treasure *treasure = &viewer.hunt->treasures[i];
         const bool shown = treasure->tip_count > 0 && model_holds(record, treasure->number);
-        if (page->places[i].tips != (shown ? model_spent(record, treasure->number).tips : 0))
+        if (page->treasures[i].tips != (shown ? model_spent(record, treasure->number).tips : 0))
             return false;
     }
     return true;

@@ -169,7 +169,7 @@ struct range_log {
     uint64_t announces_plus_1; /* model_announce_from(); 0: not yet */
     bool settled_any;
     uint64_t settled_through;
-    uint32_t returned_places[HUNTS_MAX];
+    uint32_t returned_slots[HUNTS_MAX];
 };
 
 struct model {

@@ -388,7 +388,7 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
     struct request *request = find_request(world, node, reply->request_id);
     if (request == NULL)
         return;
-    const uint32_t at = request->places[reply->place];
+    const uint32_t at = request->places[reply->index];
     if (!request->done[at])
         take_result(world, request, at, &reply->result);
     /* A client gets the results of a request together. */

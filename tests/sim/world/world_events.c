@@ -104,7 +104,7 @@ static uint64_t digest_of(const struct hunt_event *event)
         event->type,      event->log_index,
         event->epoch,     event->seq,
         event->treasure,  event->version,
-        event->place,     event->uncertainty_us,
+        event->rank,      event->uncertainty_us,
         event->claim_hlc, (uint64_t)event->points,
         event->how,       event->texts != NULL && event->texts->reason.shown,
         event->elapsed_s};

@@ -27,7 +27,7 @@ struct finder_listing {
     struct model_prize prize;
     struct model_finder *rows;
     uint32_t count, capacity;
-    struct list_place beyond;
+    struct list_position beyond;
     bool more;
 };
 
@@ -178,9 +178,9 @@ bool gifts_answered(struct world *world, const struct effect *effect)
                                       &listing->capacity, 16);
         CHECK(listing->rows != NULL);
         listing->rows[listing->count++] = (struct model_finder){.player = line->player,
-                                                                .hlc = line->place.hlc,
+                                                                .hlc = line->position.hlc,
                                                                 .as_of = line->as_of,
-                                                                .range = line->place.range,
+                                                                .range = line->position.range,
                                                                 .seq = line->seq,
                                                                 .outcome = line->outcome,
                                                                 .gift = line->how == HOW_GRANTED,

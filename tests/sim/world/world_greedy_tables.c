@@ -83,7 +83,7 @@ static struct player_id join_greedy(struct noisy *noisy, uint32_t range)
     return player;
 }
 
-/* Below LEVEL_RETURNED_PLACES, some places stay with other ranges, so the quota has spare ones. */
+/* Below LEVEL_RETURNED_SLOTS, some places stay with other ranges, so the quota has spare ones. */
 void take_players(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;
@@ -94,7 +94,7 @@ void take_players(struct noisy *noisy)
         noisy->banned[i] = join_greedy(noisy, noisy->range);
     for (uint32_t i = 0; i < RUSHERS; i++)
         noisy->rushers[i] = join_greedy(noisy, noisy->range);
-    if (noisy->level >= LEVEL_RETURNED_PLACES) {
+    if (noisy->level >= LEVEL_RETURNED_SLOTS) {
         for (uint32_t i = 0; i < GREEDY_PLAYERS; i++)
             (void)join(noisy, hunt, noisy->range);
         honest_round(noisy);

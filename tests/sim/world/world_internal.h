@@ -383,7 +383,7 @@ struct world_photos {
     struct photo_listing *listings;     /* `count` complete ones, and perhaps an open one */
     uint32_t count, capacity;
     bool open;
-    struct list_place beyond; /* of the open one's next page */
+    struct list_position beyond; /* of the open one's next page */
 };
 
 struct world_timers {

@@ -363,7 +363,7 @@ void noisy_run(struct world *world)
         return;
     world->noisy.phase = &noisy;
     noisy.level = cluster_level(world->nodes[0].core);
-    noisy.quota = GREEDY_PLAYERS * (noisy.level >= LEVEL_RETURNED_PLACES ? 1 : 2);
+    noisy.quota = GREEDY_PLAYERS * (noisy.level >= LEVEL_RETURNED_SLOTS ? 1 : 2);
     noisy.range = (uint32_t)rng_below(noisy.rng, world->settings.ranges);
     create_hunts(&noisy);
     honest_begin(&noisy);

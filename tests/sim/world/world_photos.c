@@ -27,7 +27,7 @@
 #define PATIENCE_US UINT64_C(4000000)
 
 struct listed_photo {
-    struct list_place place;
+    struct list_position place;
     struct photo photo;
     uint64_t instance;
     uint32_t seq;
@@ -92,7 +92,7 @@ static void begin_listing(struct world_photos *photos)
                                      &photos->capacity, 64);
     CHECK(photos->listings != NULL);
     photos->listings[photos->count] = (struct photo_listing){.bound = UINT64_MAX};
-    photos->beyond = (struct list_place){0};
+    photos->beyond = (struct list_position){0};
     photos->open = true;
 }
 
@@ -135,14 +135,14 @@ static void add_row(struct world *world, struct photo_listing *listing,
                     const struct list_line *line)
 {
     if (listing->count > 0 &&
-        !list_place_before(&listing->rows[listing->count - 1].place, &line->place))
+        !list_position_before(&listing->rows[listing->count - 1].place, &line->position))
         world_fail(world, "a listing of photos is out of order, or repeats a row");
     if (listing->pages > 0 && world_mutate(world, WORLD_OMIT_PHOTO))
         return;
     listing->rows =
         array_reserve(listing->rows, sizeof *listing->rows, listing->count, &listing->capacity, 64);
     CHECK(listing->rows != NULL);
-    listing->rows[listing->count++] = (struct listed_photo){.place = line->place,
+    listing->rows[listing->count++] = (struct listed_photo){.place = line->position,
                                                             .photo = line->photo,
                                                             .instance = line->instance,
                                                             .seq = line->seq,
@@ -191,8 +191,8 @@ bool photos_listed(struct world *world, uint64_t epoch)
 
 static int compare_places(const void *key, const void *element)
 {
-    const struct list_place *row = &((const struct listed_photo *)element)->place;
-    return list_place_before(key, row) ? -1 : list_place_before(row, key);
+    const struct list_position *row = &((const struct listed_photo *)element)->place;
+    return list_position_before(key, row) ? -1 : list_position_before(row, key);
 }
 
 static bool is_same(const struct world *world, const struct listed_photo *row,
@@ -234,7 +234,7 @@ static void check_listing(struct world *world, const struct photo_listing *listi
     const struct model_photo *photos = model_photos(model, &count);
     for (const struct model_photo *photo = photos; photo != NULL && photo < photos + count;
          photo++) {
-        const struct list_place place = {photo->hlc, photo->range};
+        const struct list_position place = {photo->hlc, photo->range};
         const struct listed_photo *row = listing->count == 0
                                              ? NULL
                                              : bsearch(&place, listing->rows, listing->count,

@@ -208,7 +208,7 @@ static uint32_t count_occupied(struct outage *outage, const struct node *node, u
         const struct node *leader = world_range_leader(world, range);
         const struct range_quota *quota = &hunt->quotas.ranges[range];
         if (leader == NULL || cluster_range_lost(node->core, range))
-            occupied += quota->places - quota->reported.returned;
+            occupied += quota->slots - quota->reported.returned;
         else
             occupied += engine_join_counts(
                             range_state_engine(cluster_range_state(leader->core, range)), number)

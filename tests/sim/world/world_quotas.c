@@ -234,7 +234,7 @@ void quotas_fill(struct world *world)
         return;
     const struct node *leader = world_system_leader(world);
     const uint32_t max = hunt_join_settings(hunt_at(world, leader))->max;
-    const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_PLACES;
+    const bool returns = cluster_level(leader->core) >= LEVEL_RETURNED_SLOTS;
     const uint32_t before = count_entered(world);
     if (max > before + FILL_PLAYERS_MAX)
         return;

@@ -288,7 +288,7 @@ static void check_same_winners(struct world *world, const struct what_if *what_i
     bool same = counts[0] == counts[1];
     for (uint32_t i = 0; same && i < counts[0]; i++)
         same = strcmp(lists[0][i].treasure, lists[1][i].treasure) == 0 &&
-               lists[0][i].place == lists[1][i].place && lists[0][i].seq == lists[1][i].seq &&
+               lists[0][i].rank == lists[1][i].rank && lists[0][i].seq == lists[1][i].seq &&
                player_id_equal(&lists[0][i].player, &lists[1][i].player);
     if (!same)
         world_fail(world, "what if: nothing was changed, but the winners differ");
@@ -349,7 +349,7 @@ static void check_players(struct replay *replay, const struct what_if *what_if,
     uint32_t count;
     CHECK(what_if_players(what_if, &list, &count) == STATUS_OK);
     for (uint32_t i = 0; i < count && !replay->world->report->failed; i++) {
-        const struct what_if_place *changed = &list[i].changed;
+        const struct what_if_standing *changed = &list[i].changed;
         const uint64_t rank = rank_by(model, replay->hunt, ties, &list[i].player);
         if (changed->rank != rank)
             world_fail(replay->world, "what if: rank %" PRIu64 " is reported as %" PRIu64, rank,
@@ -366,7 +366,7 @@ static void check_receipts(struct replay *replay, const struct what_if *what_if,
     struct model_page page;
     struct board_entry place = {0};
     CHECK(model_player(model, replay->hunt, player, &page));
-    if (engine_place(engine, replay->hunt, player, &place) == page.banned ||
+    if (engine_board_entry(engine, replay->hunt, player, &place) == page.banned ||
         (!page.banned && (place.score != page.score ||
                           board_stamp_seconds(place.hlc) != board_stamp_seconds(page.score_hlc))))
         world_fail(replay->world, "what if: score %" PRId64 " is reported as %" PRId64, page.score,

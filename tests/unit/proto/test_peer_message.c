@@ -110,10 +110,10 @@ static const struct query_message asks[] = {
      .kind = ASK_AWARDS,
      .hunt = HUNTS_MAX - 1,
      .limit = ASK_LIMIT_MAX,
-     .after = {.treasure = TREASURE_NUMBERS_MAX - 1, .place = 6},
+     .after = {.treasure = TREASURE_NUMBERS_MAX - 1, .rank = 6},
      .settled_next = UINT64_MAX},
-    {.number = 3, .kind = ASK_PLACE, .limit = 1, .player = {.bytes = {5}}, .before = 7},
-    {.number = 4, .kind = ASK_AROUND, .limit = 2, .place = PLACE, .before = UINT64_MAX},
+    {.number = 3, .kind = ASK_BOARD_ENTRY, .limit = 1, .player = {.bytes = {5}}, .before = 7},
+    {.number = 4, .kind = ASK_AROUND, .limit = 2, .centre = PLACE, .before = UINT64_MAX},
     {.number = 5, .kind = ASK_PLAYERS, .limit = 1, .beyond = {.hlc = 2, .range = 3}, .before = 4},
     {.number = 6, .kind = ASK_FINDERS, .limit = 1, .treasure = TREASURE_NUMBERS_MAX - 1},
     {.number = 7,
@@ -133,7 +133,7 @@ static const struct treasure_report treasures[] = {
 static const struct award_winner winners[] = {
     {.range = 1,
      .award = {.treasure = 2,
-               .place = 3,
+               .rank = 3,
                .player = {.bytes = {4}},
                .seq = 5,
                .uncertainty_us = 6,
@@ -151,12 +151,12 @@ static const struct neighbour neighbours[] = {
 
 static const uint16_t numbers[] = {0, TREASURE_NUMBERS_MAX - 1, 7};
 static const struct list_line players[] = {
-    {.place = {.hlc = 1}, .player = {.bytes = {1}}, .name = {"Anna"}, .score = -1},
-    {.place = {.hlc = 1, .range = 1}, .score = 9, .found = 2, .won = 1, .treasures = numbers},
-    {.place = {.hlc = 2}, .won = 1, .treasures = numbers, .counted = true, .misses = 3}};
+    {.position = {.hlc = 1}, .player = {.bytes = {1}}, .name = {"Anna"}, .score = -1},
+    {.position = {.hlc = 1, .range = 1}, .score = 9, .found = 2, .won = 1, .treasures = numbers},
+    {.position = {.hlc = 2}, .won = 1, .treasures = numbers, .counted = true, .misses = 3}};
 static const struct list_line finders[] = {
-    {.place = {.hlc = 1}, .seq = 2, .points = 3, .outcome = OUTCOME_LOST, .log_index = 4},
-    {.place = {.hlc = UINT64_MAX, .range = RANGES_MAX}, .outcome = OUTCOME_FOUND}};
+    {.position = {.hlc = 1}, .seq = 2, .points = 3, .outcome = OUTCOME_LOST, .log_index = 4},
+    {.position = {.hlc = UINT64_MAX, .range = RANGES_MAX}, .outcome = OUTCOME_FOUND}};
 
 static const struct hunt_event_texts texts = {
     .key = {"dog"}, .reason = {.text_bytes = 2, .by_bytes = 3, .text = "no", .by = "mia"}};
@@ -175,7 +175,7 @@ static const struct hunt_event events[] = {
     {.type = HUNT_EVENT_WON,
      .hlc = 2,
      .treasure = TREASURE_NUMBERS_MAX - 1,
-     .place = 9,
+     .rank = 9,
      .uncertainty_us = 10,
      .claim_hlc = 11},
     {.type = HUNT_EVENT_LOST, .hlc = 3, .seq = UINT32_MAX},
@@ -198,7 +198,7 @@ static const struct query_reply_message tolds[] = {
      .treasure_count = 2,
      .winners = winners,
      .winner_count = 2},
-    {.number = 3, .kind = ASK_PLACE, .known = true, .self = {.entry = PLACE, .score = 2}},
+    {.number = 3, .kind = ASK_BOARD_ENTRY, .known = true, .self = {.entry = PLACE, .score = 2}},
     {.number = 4,
      .kind = ASK_AROUND,
      .above = neighbours,
@@ -315,7 +315,7 @@ static const struct message samples[] = {
                    .node = 1,
                    .boot = 2,
                    .write = 3,
-                   .place = 4,
+                   .handle = 4,
                    .founds = true,
                    .address = "tcp://n1:7901"}},
     {.kind = MESSAGE_WATERMARK,
@@ -358,8 +358,8 @@ static const struct message samples[] = {
     {.kind = MESSAGE_FORWARD_TOKENS, .forward = {.list = with_tokens, .count = 2}},
     {.kind = MESSAGE_SUMMARY_PART,
      .summary_part =
-         {.place = {1, 2, 3, 4, 5}, .whole = true, .size = 69, .data = blob, .bytes = 64}},
-    {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.place = {1, 2, 3, 4, 5}}},
+         {.position = {1, 2, 3, 4, 5}, .whole = true, .size = 69, .data = blob, .bytes = 64}},
+    {.kind = MESSAGE_SUMMARY_PART, .summary_part = {.position = {1, 2, 3, 4, 5}}},
     {.kind = MESSAGE_SUMMARY_PART_PULL, .summary_part_pull = {1, 2, 3, 4, 5}},
     {.kind = MESSAGE_PULL, .pull = {7, 8, true, 9, 10}},
     {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.range = 1, .hunt = 2, .counts.used = 3}},
@@ -727,7 +727,7 @@ static void assert_within_limits(const struct message *message, size_t bytes)
         break;
     case MESSAGE_SUMMARY_PART:
         assert_true(message->summary_part.size == 0 ||
-                    (uint64_t)message->summary_part.place.offset + message->summary_part.bytes <=
+                    (uint64_t)message->summary_part.position.offset + message->summary_part.bytes <=
                         message->summary_part.size);
         break;
     case MESSAGE_JOIN:

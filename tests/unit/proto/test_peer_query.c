@@ -41,7 +41,7 @@ static int fill_lines(void **state)
 {
     (void)state;
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
-        lines[i] = (struct list_line){.place = {.hlc = i},
+        lines[i] = (struct list_line){.position = {.hlc = i},
                                       .outcome = OUTCOME_WON,
                                       .treasures = numbers,
                                       .counted = true,
@@ -143,9 +143,9 @@ TEST(lines_that_do_not_rise_are_refused)
     struct query_reply_message read;
     struct arena arena;
     arena_init(&arena);
-    lines[1].place.hlc = 0;
+    lines[1].position.hlc = 0;
     struct writer written = write_answer(&finders);
-    lines[1].place.hlc = 1;
+    lines[1].position.hlc = 1;
     assert_false(read_answer(&written, &read, &arena));
     arena_fini(&arena);
     free(written.data);
@@ -381,7 +381,7 @@ TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
 {
     static struct list_line photos[ASK_LIMIT_MAX];
     for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
-        photos[i].place.hlc = i;
+        photos[i].position.hlc = i;
         photos[i].name = lines[i].name;
         photos[i].banned = i % 2 == 1;
         photos[i].seq = UINT32_MAX - i;

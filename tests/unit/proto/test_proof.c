@@ -71,7 +71,7 @@ static struct proof_line winner(uint32_t place, uint64_t epoch, uint64_t hlc)
 {
     return (struct proof_line){.word = PROOF_WON,
                                .treasure = {"bell"},
-                               .place = place,
+                               .rank = place,
                                .epoch = epoch,
                                .hlc = hlc,
                                .range = 2,
@@ -175,11 +175,11 @@ TEST(test_places_follow_each_other_in_the_order_of_claims)
     uint64_t at;
     const struct proof_line gap[2] = {winner(1, 10, 100), winner(3, 10, 200)};
     const struct proof_document with_gap = read_one(text, write_list(text, gap, 2));
-    assert_int_equal(PROOF_BAD_PLACE, proof_check_list(&with_gap, lines, &at));
+    assert_int_equal(PROOF_BAD_RANK, proof_check_list(&with_gap, lines, &at));
     assert_int_equal(2, at);
     const struct proof_line turned[2] = {winner(1, 10, 200), winner(2, 11, 100)};
     const struct proof_document exchanged = read_one(text, write_list(text, turned, 2));
-    assert_int_equal(PROOF_BAD_PLACE, proof_check_list(&exchanged, lines, &at));
+    assert_int_equal(PROOF_BAD_RANK, proof_check_list(&exchanged, lines, &at));
 }
 
 TEST(test_only_what_was_won_is_taken_back_and_once)
@@ -224,7 +224,7 @@ static void assert_told(const struct proof_line *forged, size_t count,
     assert_int_equal(PROOF_SOUND, proof_check_list(&list, lines, &at));
     assert_int_equal(PROOF_REWRITTEN, proof_check_older(lines, count, &older));
     struct proof_line receipt = *victim;
-    receipt.place = 0;
+    receipt.rank = 0;
     assert_int_equal(later, proof_check_receipt(lines, count, &receipt, &at));
     receipt.word = PROOF_PENDING;
     assert_int_equal(at_first, proof_check_receipt(lines, count, &receipt, &at));
@@ -254,8 +254,8 @@ TEST(test_a_winner_who_was_taken_out_is_missed)
 {
     play_honestly();
     struct proof_line forged[3] = {honest[1], honest[2], honest[3]};
-    forged[0].place = 1;
-    forged[1].place = 2;
+    forged[0].rank = 1;
+    forged[1].rank = 2;
     assert_told(forged, 3, &honest[0], PROOF_PASSED_OVER, PROOF_LEFT_OUT);
 }
 
@@ -263,7 +263,7 @@ TEST(test_a_treasure_that_nobody_won_is_noticed)
 {
     play_honestly();
     struct proof_line forged[2] = {honest[3], honest[3]};
-    forged[1].place = 2;
+    forged[1].rank = 2;
     forged[1].hlc = 500;
     assert_told(forged, 2, &honest[0], PROOF_NOBODY, PROOF_LEFT_OUT);
 }
@@ -273,8 +273,8 @@ TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
     play_honestly();
     struct proof_line forged[3] = {winner(1, 10, 50), honest[0], honest[1]};
     forged[0].tag[0] = 99;
-    forged[1].place = 2;
-    forged[2].place = 3;
+    forged[1].rank = 2;
+    forged[2].rank = 3;
     assert_told(forged, 3, &honest[2], PROOF_SOUND, PROOF_LEFT_OUT);
 }
 
@@ -342,7 +342,7 @@ TEST(test_what_was_taken_back_is_named_by_its_award)
     assert_int_equal(2, proof_find_awards(voids, 3, &won, 1, text, bytes));
     for (uint32_t i = 0; i < 2; i++) {
         assert_string_equal("bell", voids[i].line.treasure.text);
-        assert_int_equal(i + 1, voids[i].line.place);
+        assert_int_equal(i + 1, voids[i].line.rank);
         assert_int_equal(i + 1, voids[i].line.tag[0]);
         assert_int_equal(900, voids[i].line.hlc);
     }

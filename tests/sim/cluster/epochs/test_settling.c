@@ -391,7 +391,7 @@ static void add_winners(const struct world *world, uint32_t range,
         settle_input->winners[settle_input->what.winner_count++] = (struct engine_winner){
             .hunt = HUNT,
             .treasure = claim->what.treasure,
-            .place = claim->place,
+            .rank = claim->place,
             .player = claim->what.player,
             .seq = claim->what.seq,
             .uncertainty_us = claim->what.uncertainty_us,
@@ -647,7 +647,7 @@ static void check_awards(const struct world *world, uint32_t range)
             continue;
         uint32_t at = 0;
         while (at < count &&
-               (list[at].treasure != claim->what.treasure || list[at].place != claim->place))
+               (list[at].treasure != claim->what.treasure || list[at].rank != claim->place))
             at++;
         assert_true(at < count);
         assert_true(player_id_equal(&list[at].player, &claim->what.player));
@@ -660,9 +660,8 @@ static void check_awards(const struct world *world, uint32_t range)
     }
     assert_int_equal(winners, count);
     for (uint32_t i = 1; i < count; i++)
-        assert_true(
-            list[i - 1].treasure < list[i].treasure ||
-            (list[i - 1].treasure == list[i].treasure && list[i - 1].place < list[i].place));
+        assert_true(list[i - 1].treasure < list[i].treasure ||
+                    (list[i - 1].treasure == list[i].treasure && list[i - 1].rank < list[i].rank));
     for (uint16_t i = 0; i < TREASURES; i++)
         assert_int_equal(engine_awarded(world->engines[0][range], HUNT, i), world->known[range][i]);
 }

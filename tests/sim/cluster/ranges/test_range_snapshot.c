@@ -296,7 +296,7 @@ TEST(names_their_locks_and_token_generations_are_restored)
     play_records(&play, 100);
     struct engine *engine = range_state_engine(play.state);
     const struct engine_entry entry = {
-        .places = UINT32_MAX, .hlc = range_state_last_hlc(play.state), .name = {"Team"}};
+        .slots = UINT32_MAX, .hlc = range_state_last_hlc(play.state), .name = {"Team"}};
     assert_int_equal(engine_enter_player(engine, 0, &locked, &entry), STATUS_OK);
     assert_int_equal(engine_enter_player(engine, 0, &renamed, &entry), STATUS_OK);
     assert_int_equal(engine_enter_player(engine, 0, &renewed, &entry), STATUS_OK);

@@ -293,7 +293,7 @@ static bool was_voided(struct history *history, const struct history_hunt *hunt,
                        const struct engine_award *award)
 {
     return history_claim_of(history, &award->player)->voided ||
-           history->voided_places[hunt->serial][award->place];
+           history->voided_places[hunt->serial][award->rank];
 }
 
 /* There are no more winners than before unless that was reported, and a report is about voids that

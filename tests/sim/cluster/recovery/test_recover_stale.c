@@ -382,7 +382,7 @@ TEST(a_stale_system_group_takes_the_level_of_the_ranges)
 /* A snapshot can hold a member without a name, but a node would reject it. */
 TEST(a_state_that_a_node_could_not_read_is_rejected)
 {
-    static const struct recovery_log above[RECOVERY_PLACES];
+    static const struct recovery_log above[RECOVERY_GROUPS];
     sim_init_empty(sim, NODES, RANGES, EPOCH_MS);
     struct recovery *recovery =
         recovery_new(&(struct recovery_config){.cluster = 77, .self = {.id = 1, .boot = 1}});

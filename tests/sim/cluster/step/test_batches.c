@@ -25,7 +25,7 @@ static uint32_t reply_count;
 /* A request's token is the index of its first claim, plus one. */
 static void note_reply(const struct reply *reply)
 {
-    const uint64_t index = reply->request_id - 1 + reply->place;
+    const uint64_t index = reply->request_id - 1 + reply->index;
     assert_true(index < PLAYERS_MAX);
     assert_int_equal(outcomes[index], OUTCOME_NONE);
     assert_memory_equal(&reply->result.player, &claims[index].player, sizeof claims[0].player);
@@ -137,7 +137,7 @@ TEST(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried)
     await_outcome(0, WAITING_MAX, OUTCOME_FOUND);
     struct board_entry place;
     assert_false(
-        engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[WAITING_MAX].player, &place));
+        engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[WAITING_MAX].player, &place));
 
     send_claims(leader, WAITING_MAX, count);
     await_outcome(WAITING_MAX, count, OUTCOME_FOUND);
@@ -217,8 +217,8 @@ static void take_lines(const struct list_answer *page)
 {
     for (uint32_t i = 0; i < page->count; i++) {
         const struct list_line *line = &page->lines[i];
-        assert_true(list_place_before(&listing.query.beyond, &line->place));
-        listing.query.beyond = line->place;
+        assert_true(list_position_before(&listing.query.beyond, &line->position));
+        listing.query.beyond = line->position;
         list_player(&line->player);
         for (uint32_t j = 0; j < line->found; j++)
             assert_int_equal(line->treasures[j], PLAY_OWN + j);
@@ -430,6 +430,7 @@ TEST(a_busy_turn_writes_only_its_share_of_a_snapshot)
     sim_settle(sim);
     struct board_entry place;
     for (uint32_t i = 0; i < count; i++)
-        assert_true(engine_place(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));
+        assert_true(
+            engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));
     play_fini(&play);
 }

@@ -32,7 +32,7 @@ static void count_reply(const struct reply *reply)
     }
     load.judged++;
     if (reply->request_id >= load.first_request_id)
-        load.answered[reply->place] = true;
+        load.answered[reply->index] = true;
 }
 
 static void run_loaded(uint32_t ms)

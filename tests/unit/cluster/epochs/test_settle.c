@@ -171,14 +171,14 @@ static void naive_give(struct naive *naive, uint64_t epoch, uint16_t hunt, uint1
         for (uint32_t i = 0; i < naive->candidate_count; i++) {
             const struct settle_winner *next = &naive->candidates[i];
             if (next->epoch != epoch || next->hunt != hunt || next->treasure != treasure ||
-                next->place != 0)
+                next->rank != 0)
                 continue;
             if (best == UINT32_MAX || claimed_earlier(next, &naive->candidates[best]))
                 best = i;
         }
         if (best == UINT32_MAX || *awarded >= naive->supplies[best])
             return;
-        naive->candidates[best].place = ++*awarded;
+        naive->candidates[best].rank = ++*awarded;
     }
 }
 
@@ -188,7 +188,7 @@ static const struct settle_winner *naive_winner(const struct naive *naive,
     for (uint32_t i = 0; i < naive->candidate_count; i++) {
         const struct settle_winner *winner = &naive->candidates[i];
         if (winner->hunt == like->hunt && winner->treasure == like->treasure &&
-            winner->place == like->place)
+            winner->rank == like->rank)
             return winner;
     }
     return NULL;
@@ -198,13 +198,11 @@ static void assert_winners_in_order(const struct settlement *settlement)
 {
     for (uint32_t i = 1; i < settlement->winner_count; i++) {
         const struct settle_winner *last = &settlement->winners[i - 1], *next = last + 1;
-        const uint64_t a =
-            (uint64_t)last->hunt << 48 | (uint64_t)last->treasure << 32 | last->place;
-        const uint64_t b =
-            (uint64_t)next->hunt << 48 | (uint64_t)next->treasure << 32 | next->place;
+        const uint64_t a = (uint64_t)last->hunt << 48 | (uint64_t)last->treasure << 32 | last->rank;
+        const uint64_t b = (uint64_t)next->hunt << 48 | (uint64_t)next->treasure << 32 | next->rank;
         assert_true(a < b);
         if (last->hunt == next->hunt && last->treasure == next->treasure)
-            assert_int_equal(next->place, last->place + 1);
+            assert_int_equal(next->rank, last->rank + 1);
     }
 }
 
@@ -212,7 +210,7 @@ static void assert_as_naive(const struct settlement *settlement, const struct na
 {
     uint32_t won = 0;
     for (uint32_t i = 0; i < naive->candidate_count; i++)
-        won += naive->candidates[i].place != 0;
+        won += naive->candidates[i].rank != 0;
     assert_int_equal(settlement->winner_count, won);
     for (uint32_t i = 0; i < settlement->winner_count; i++) {
         const struct settle_winner *winner = &settlement->winners[i];
@@ -292,8 +290,8 @@ struct winners {
 static int compare_winners(const void *left, const void *right)
 {
     const struct settle_winner *a = left, *b = right;
-    const uint64_t one = (uint64_t)a->hunt << 48 | (uint64_t)a->treasure << 32 | a->place;
-    const uint64_t other = (uint64_t)b->hunt << 48 | (uint64_t)b->treasure << 32 | b->place;
+    const uint64_t one = (uint64_t)a->hunt << 48 | (uint64_t)a->treasure << 32 | a->rank;
+    const uint64_t other = (uint64_t)b->hunt << 48 | (uint64_t)b->treasure << 32 | b->rank;
     return (one > other) - (one < other);
 }
 
@@ -335,7 +333,7 @@ TEST(runs_of_any_length_come_to_the_same)
                 const struct settle_winner *a = &runs->list[i], *b = &single->list[i];
                 assert_int_equal(a->epoch, b->epoch);
                 assert_int_equal(a->range, b->range);
-                assert_int_equal(a->place, b->place);
+                assert_int_equal(a->rank, b->rank);
                 assert_int_equal(a->claim.hlc, b->claim.hlc);
             }
         }
@@ -414,7 +412,7 @@ TEST(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised)
     assert_int_equal(settlement->winner_count, 4);
     assert_int_equal(settlement->winners[3].claim.hlc, 21);
     assert_int_equal(settlement->winners[3].epoch, 3);
-    assert_int_equal(settlement->winners[3].place, 4);
+    assert_int_equal(settlement->winners[3].rank, 4);
     assert_int_equal(settlement->awarded_count, 1);
     assert_int_equal(settlement->awarded[0].hunt, 2);
     assert_int_equal(settlement->awarded[0].treasure, 3);
@@ -438,7 +436,7 @@ TEST(what_was_given_before_counts)
     struct settlement *settlement = NULL;
     assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
     assert_int_equal(settlement->winner_count, 1);
-    assert_int_equal(settlement->winners[0].place, 3);
+    assert_int_equal(settlement->winners[0].rank, 3);
     settlement_free(settlement);
     input.awarded_count = 1;
     assert_int_equal(settle_compute(&input, &settlement), STATUS_OK);
@@ -485,7 +483,7 @@ TEST(a_voided_award_lets_one_more_win_from_the_next_epoch_on)
     assert_int_equal(settlement->winner_count, 2);
     assert_int_equal(settlement->winners[0].claim.hlc, 1);
     assert_int_equal(settlement->winners[1].claim.hlc, 21);
-    assert_int_equal(settlement->winners[1].place, 2);
+    assert_int_equal(settlement->winners[1].rank, 2);
     assert_int_equal(settlement->awarded[0].awarded, 2);
     assert_part_has_return(settlement);
     settlement_free(settlement);
@@ -505,7 +503,7 @@ TEST(a_voided_award_lets_one_more_win_from_the_next_epoch_on)
     struct settlement *next = NULL;
     assert_int_equal(settle_compute(&input, &next), STATUS_OK);
     assert_int_equal(next->winner_count, 1);
-    assert_int_equal(next->winners[0].place, 2);
+    assert_int_equal(next->winners[0].rank, 2);
     settlement_free(next);
     settlement_free(settlement);
 }
@@ -628,7 +626,7 @@ TEST(hundreds_exhaust_a_supply_in_one_epoch_and_the_earliest_win)
     assert_int_equal(settlement->winner_count, 700);
     for (uint32_t i = 0; i < 700; i++) {
         assert_int_equal(settlement->winners[i].claim.hlc, i + 1);
-        assert_int_equal(settlement->winners[i].place, i + 1);
+        assert_int_equal(settlement->winners[i].rank, i + 1);
         assert_int_equal(settlement->winners[i].range, owner[i + 1]);
     }
     assert_int_equal(settlement->awarded[0].awarded, 700);
@@ -685,7 +683,7 @@ static struct big big_new(uint32_t awarded, uint32_t winners, uint32_t reactions
             (struct settle_winner){.hunt = 1,
                                    .treasure = (uint16_t)(i / 1000),
                                    .range = i % 2,
-                                   .place = 1 + i,
+                                   .rank = 1 + i,
                                    .epoch = 70,
                                    .claim = {.player = made_player(i), .seq = 1 + i, .hlc = i}};
     for (uint32_t i = 0; i < reactions; i++) {
@@ -736,7 +734,7 @@ static void join(struct joined *joined, const struct settle_part *part,
         const struct settle_winner *meant = &settlement->winners[joined->winners++];
         assert_int_equal(part->winners[i].hunt, meant->hunt);
         assert_int_equal(part->winners[i].treasure, meant->treasure);
-        assert_int_equal(part->winners[i].place, meant->place);
+        assert_int_equal(part->winners[i].rank, meant->rank);
         assert_int_equal(part->winners[i].seq, meant->claim.seq);
         assert_int_equal(part->winners[i].uncertainty_us, meant->claim.uncertainty_us);
         assert_true(player_id_equal(&part->winners[i].player, &meant->claim.player));
@@ -961,7 +959,7 @@ static uint32_t put_again(const struct settle_part *part, struct writer *writer)
         big.winners[i] =
             (struct settle_winner){.hunt = winner->hunt,
                                    .treasure = winner->treasure,
-                                   .place = winner->place,
+                                   .rank = winner->rank,
                                    .claim = {.player = winner->player,
                                              .seq = winner->seq,
                                              .uncertainty_us = winner->uncertainty_us}};

@@ -82,7 +82,7 @@ static void settle(const struct result *claim)
     const struct moment moment = stage_next(stage);
     struct engine_winner winner = {.hunt = STAGE_HUNT, .treasure = PRIZE};
     if (claim != NULL) {
-        winner.place = ++prize.awarded;
+        winner.rank = ++prize.awarded;
         winner.player = claim->player;
         winner.seq = claim->seq;
     }

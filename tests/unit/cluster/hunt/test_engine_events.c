@@ -6,7 +6,7 @@
 
 #define CAPACITY 64
 
-static struct engine_event_place places[CAPACITY];
+static struct engine_event_position places[CAPACITY];
 static struct hunt_event decoded[CAPACITY];
 static struct hunt_event_texts texts[CAPACITY];
 
@@ -40,7 +40,7 @@ static void settle(struct stage *stage, uint8_t player, uint32_t seq)
     stage->us += STAGE_EPOCH_MS * 1000;
     const struct moment moment = stage_later(stage);
     const struct engine_winner winner = {.hunt = STAGE_HUNT,
-                                         .place = 1,
+                                         .rank = 1,
                                          .player = stage_player(player),
                                          .seq = seq,
                                          .uncertainty_us = 7};
@@ -62,7 +62,7 @@ static struct engine_events request(uint64_t after, uint32_t capacity)
                                   .before = UINT64_MAX,
                                   .looks = 1000,
                                   .capacity = capacity,
-                                  .places = places};
+                                  .positions = places};
 }
 
 static void read_all(const struct stage *stage, const struct engine_events *events)
@@ -122,7 +122,7 @@ TEST(events_are_returned_as_they_happened)
     assert_true(events.through == UINT64_MAX);
     assert_int_equal(decoded[0].seq, 1);
     assert_int_equal(decoded[0].version, 1);
-    assert_int_equal(decoded[3].place, 1);
+    assert_int_equal(decoded[3].rank, 1);
     assert_int_equal(decoded[3].uncertainty_us, 7);
     assert_true(decoded[3].claim_hlc == decoded[0].hlc);
     assert_true(decoded[3].epoch == epoch_of(decoded[3].hlc, STAGE_EPOCH_MS));

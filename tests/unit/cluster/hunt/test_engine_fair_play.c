@@ -39,7 +39,7 @@ static struct player_id numbered(uint32_t number)
 static enum status enter(uint32_t number)
 {
     const struct player_id player = numbered(number);
-    const struct engine_entry entry = {.places = UINT32_MAX, .hlc = next_moment(1).hlc};
+    const struct engine_entry entry = {.slots = UINT32_MAX, .hlc = next_moment(1).hlc};
     return engine_enter_player(stage.engine, STAGE_HUNT, &player, &entry);
 }
 
@@ -134,7 +134,7 @@ TEST(a_ban_by_time_of_joining_goes_on_from_batch_to_batch)
     struct board_entry place;
     for (uint32_t number = 0; number < PLAYERS; number++) {
         const struct player_id player = numbered(number);
-        assert_int_equal(engine_place(stage.engine, STAGE_HUNT, &player, &place),
+        assert_int_equal(engine_board_entry(stage.engine, STAGE_HUNT, &player, &place),
                          number == 0 || number == PLAYERS - 1);
     }
     stage_fini(&stage);
@@ -192,7 +192,7 @@ TEST(deleting_another_hunt_keeps_erasures_and_misses)
     (void)stage_click(&stage, 7, 1, NOWHERE);
     assert_int_equal(enter(1), STATUS_OK);
     assert_int_equal(erase(1, 101), STATUS_OK);
-    const struct engine_entry entry = {.places = 1};
+    const struct engine_entry entry = {.slots = 1};
     assert_int_equal(engine_enter_player(stage.engine, 0, &same, &entry), STATUS_OK);
     struct engine *left = engine_delete_hunt(stage.engine, 1);
     assert_non_null(left);

@@ -314,7 +314,7 @@ TEST(prizes_reactions_and_expired_claims_get_no_grace)
 
 static void join(void)
 {
-    const struct engine_entry entry = {.places = 1, .hlc = stage_next(&stage).hlc};
+    const struct engine_entry entry = {.slots = 1, .hlc = stage_next(&stage).hlc};
     assert_int_equal(engine_enter_player(stage.engine, STAGE_HUNT, &player, &entry), STATUS_OK);
 }
 

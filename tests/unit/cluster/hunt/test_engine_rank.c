@@ -58,7 +58,7 @@ static uint32_t list_all(uint16_t hunt, struct board_entry all[PLAYERS])
     uint32_t count = 0;
     for (uint32_t i = 0; i < PLAYERS; i++) {
         const struct player_id id = player(i);
-        count += engine_place(stage.engine, hunt, &id, &all[count]);
+        count += engine_board_entry(stage.engine, hunt, &id, &all[count]);
     }
     if (count > 0)
         qsort(all, count, sizeof *all, by_board);

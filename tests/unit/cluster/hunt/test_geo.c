@@ -299,8 +299,8 @@ static void check_search(enum plane plane, uint32_t spread, uint32_t seed)
         struct places_scan scan = places_around(places, &spot);
         struct places_hit hit;
         while (places_next(&scan, &hit)) {
-            assert_int_equal(found >> hit.place & 1, 0);
-            found |= UINT64_C(1) << hit.place;
+            assert_int_equal(found >> hit.index & 1, 0);
+            found |= UINT64_C(1) << hit.index;
         }
         assert_true(found == expected);
     }

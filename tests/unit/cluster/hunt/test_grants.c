@@ -138,13 +138,13 @@ TEST(a_grant_is_one_event_and_one_entry_of_the_audit_trail)
     quiz_init(&quiz);
     begin();
     const struct result find = granted(1, 0, true);
-    struct engine_event_place places[4];
+    struct engine_event_position places[4];
     struct engine_events events = {.hunt = STAGE_HUNT,
                                    .types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = 10,
                                    .capacity = 4,
-                                   .places = places};
+                                   .positions = places};
     engine_first_events(quiz.stage.engine, &events);
     assert_int_equal(events.count, 1);
     struct hunt_event_texts texts;

@@ -52,7 +52,7 @@ static void check(struct population *population, const struct board_entry *place
 {
     struct board_entry above[PLAYERS_MAX], below[PLAYERS_MAX];
     struct nearest nearest = {
-        .place = *place,
+        .centre = *place,
         .above = {.entries = above, .limit = limit},
         .below = {.entries = below, .limit = limit},
     };

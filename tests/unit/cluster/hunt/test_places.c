@@ -14,9 +14,9 @@ static void assert_found(const struct places *places, const struct definition *d
     struct places_scan scan = places_around(places, &spot);
     struct places_hit hit;
     while (places_next(&scan, &hit)) {
-        assert_true(hit.place < definition->treasure_count);
-        assert_false(found[hit.place]);
-        found[hit.place] = true;
+        assert_true(hit.index < definition->treasure_count);
+        assert_false(found[hit.index]);
+        found[hit.index] = true;
     }
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];

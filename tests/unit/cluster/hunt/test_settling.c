@@ -64,7 +64,7 @@ static struct engine_winner *name(struct play *play, uint16_t treasure, uint32_t
     struct engine_winner *winner = &play->winners[play->settlement.winner_count++];
     *winner = (struct engine_winner){.hunt = STAGE_HUNT,
                                      .treasure = treasure,
-                                     .place = place,
+                                     .rank = place,
                                      .player = stage_player(player),
                                      .seq = seq,
                                      .uncertainty_us = 77};
@@ -909,7 +909,7 @@ TEST(awards_are_listed_by_treasure_and_place)
     for (uint32_t i = 0; i < 4; i++) {
         const struct player_id id = stage_player(players[i]);
         assert_int_equal(list[i].treasure, i < 3 ? 0 : 2);
-        assert_int_equal(list[i].place, places[i]);
+        assert_int_equal(list[i].rank, places[i]);
         assert_true(player_id_equal(&list[i].player, &id));
         assert_int_equal(list[i].seq, 1);
         assert_true(list[i].hlc == stamps[players[i]]);
@@ -941,10 +941,10 @@ TEST(awards_are_read_page_by_page)
     while ((count = engine_awards(play.stage.engine, STAGE_HUNT, after, page, 3)) > 0) {
         for (uint32_t i = 0; i < count; i++, seen++) {
             assert_int_equal(page[i].treasure, seen / 7);
-            assert_int_equal(page[i].place, seen % 7 + 1);
+            assert_int_equal(page[i].rank, seen % 7 + 1);
         }
         after.treasure = page[count - 1].treasure;
-        after.place = page[count - 1].place;
+        after.rank = page[count - 1].rank;
     }
     assert_int_equal(seen, 14);
     assert_int_equal(engine_awards(play.stage.engine, STAGE_HUNT + 1, after, page, 3), 0);

@@ -42,7 +42,7 @@ static struct settle_part *part_of(const struct settle_part *header, uint16_t fi
             (struct engine_awarded){.hunt = 1, .treasure = number, .awarded = 10U + number};
         block->winners[i] = (struct engine_winner){.hunt = 2,
                                                    .treasure = number,
-                                                   .place = 20U + number,
+                                                   .rank = 20U + number,
                                                    .player = {.bytes = {number}},
                                                    .seq = 30U + number,
                                                    .uncertainty_us = 40U + number};
@@ -234,7 +234,7 @@ static void assert_joined(const struct engine_settlement *settlement)
         const struct engine_winner *winner = &settlement->winners[i];
         assert_int_equal(winner->hunt, 2);
         assert_int_equal(winner->treasure, i);
-        assert_int_equal(winner->place, 20 + i);
+        assert_int_equal(winner->rank, 20 + i);
         assert_int_equal(winner->player.bytes[0], i);
         assert_int_equal(winner->seq, 30 + i);
         assert_int_equal(winner->uncertainty_us, 40 + i);

@@ -367,8 +367,8 @@ static struct what_if_counts judge_rescue(struct played_log *played, uint32_t ra
     struct what_if *what_if = judge(played, 0, text, WHAT_IF_DONE);
     const struct what_if_counts counts = *what_if_counts(what_if);
     struct board_entry place;
-    assert_true(engine_place(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
-                             &(struct player_id){{1}}, &place));
+    assert_true(engine_board_entry(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
+                                   &(struct player_id){{1}}, &place));
     assert_int_equal(place.score, score);
     assert_int_equal(counts.changed, 1);
     what_if_free(what_if);
@@ -415,7 +415,7 @@ TEST(a_grant_that_changed_nothing_lifts_no_ban)
     const struct engine *changed = range_state_engine(what_if_state(what_if, 0, true));
     struct board_entry place;
     assert_int_equal(engine_players(changed), 1);
-    assert_false(engine_place(changed, HUNT, &(struct player_id){{1}}, &place));
+    assert_false(engine_board_entry(changed, HUNT, &(struct player_id){{1}}, &place));
     what_if_free(what_if);
     definition_free(text);
     memory_log_fini(&played.log);
@@ -642,8 +642,8 @@ static uint32_t time_across_missed_resume(bool has_timer)
     write_claim(&played, 1, 2, 1000, 62000);
     struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
     struct board_entry place;
-    assert_true(engine_place(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
-                             &(struct player_id){{1}}, &place));
+    assert_true(engine_board_entry(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
+                                   &(struct player_id){{1}}, &place));
     what_if_free(what_if);
     definition_free(real);
     definition_free(text);

@@ -12,7 +12,7 @@ static struct system_state *replica;
 static enum status apply(struct record record)
 {
     struct system_change change;
-    record.level = LEVEL_RETURNED_PLACES;
+    record.level = LEVEL_RETURNED_SLOTS;
     const struct log_entry entry = sample_entry(&record, 1);
     system_state_apply(replica, entry.data, entry.bytes, &change);
     sample_entry_free(&entry);

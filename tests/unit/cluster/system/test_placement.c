@@ -13,7 +13,8 @@ static uint32_t fill(uint32_t node_count, uint32_t wanted)
     uint32_t steps = 0;
     while (placement_next(&placement, nodes, node_count, wanted, &step)) {
         uint64_t number;
-        assert_int_equal(STATUS_OK, placement_add(&placement, step.place, step.node, &number));
+        assert_int_equal(STATUS_OK,
+                         placement_add(&placement, step.group_index, step.node, &number));
         steps++;
     }
     return steps;
@@ -67,7 +68,7 @@ TEST(the_system_group_comes_first)
     placement_bootstrap(&placement, 16, nodes, 1);
     struct placement_step step;
     assert_true(placement_next(&placement, nodes, 3, 3, &step));
-    assert_int_equal(16, step.place);
+    assert_int_equal(16, step.group_index);
 }
 
 TEST(replicas_spread_evenly_over_nodes)

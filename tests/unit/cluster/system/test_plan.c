@@ -52,16 +52,17 @@ static void carry_out_one(const struct plan_step *step)
 {
     uint64_t number;
     switch (step->kind) {
-    case PLAN_PLACE:
-        assert_int_equal(STATUS_OK, placement_put(&placement, step->place, step->what, &number));
+    case PLAN_ADD:
+        assert_int_equal(STATUS_OK,
+                         placement_put(&placement, step->group_index, step->what, &number));
         assert_true(step->leaves == 0 ||
-                    placement_mark_leaving(&placement, step->place, step->leaves));
+                    placement_mark_leaving(&placement, step->group_index, step->leaves));
         return;
     case PLAN_LEAVE:
-        assert_true(placement_mark_leaving(&placement, step->place, step->what));
+        assert_true(placement_mark_leaving(&placement, step->group_index, step->what));
         return;
     case PLAN_LEAD:
-        assert_true(placement_set_leader(&placement, step->place, step->what));
+        assert_true(placement_set_leader(&placement, step->group_index, step->what));
         return;
     }
     fail();
@@ -170,8 +171,8 @@ TEST(another_node_comes_first_and_the_absent_one_leaves_then)
     lose(2, true);
     struct plan_step step;
     assert_true(plan_next(&step));
-    assert_int_equal(PLAN_PLACE, step.kind);
-    assert_int_equal(RANGES, step.place); /* the system group's */
+    assert_int_equal(PLAN_ADD, step.kind);
+    assert_int_equal(RANGES, step.group_index); /* the system group's */
     assert_int_equal(4, step.what);
     assert_int_equal(2 * (RANGES + 1), carry_out());
     let_go();
@@ -211,7 +212,7 @@ TEST(one_that_is_to_leave_stays_when_its_node_is_back_and_needed)
     lose(4, true);
     struct plan_step step;
     assert_true(plan_next(&step));
-    assert_int_equal(PLAN_PLACE, step.kind);
+    assert_int_equal(PLAN_ADD, step.kind);
     assert_int_equal(2, step.what);
     const uint64_t next = placement.next_number;
     (void)carry_out();
@@ -364,7 +365,7 @@ TEST(ranges_without_a_leader_hold_up_no_other)
         assert_int_equal(nodes.leaderless[place], placement_find(&placement, place, 1, &number));
     }
     assert_int_equal(PLAN_LEADERLESS, obstacle(&wait));
-    assert_true(nodes.leaderless[wait.place]);
+    assert_true(nodes.leaderless[wait.group_index]);
     /* Once they have a leader again, they continue. */
     memset(nodes.leaderless, 0, sizeof nodes.leaderless);
     (void)settle();
@@ -399,7 +400,8 @@ TEST(the_plan_reports_its_obstacle)
     assert_int_equal(PLAN_FREE, obstacle(&wait)); /* it has steps to take */
     (void)carry_out();
     assert_int_equal(PLAN_BUSY, obstacle(&wait));
-    assert_true(placement_staying(&placement, wait.place) < placement.groups[wait.place].count);
+    assert_true(placement_staying(&placement, wait.group_index) <
+                placement.groups[wait.group_index].count);
     let_go();
     nodes.list[4].away = true;
     assert_int_equal(PLAN_AWAY, obstacle(&wait));

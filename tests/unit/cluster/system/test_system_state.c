@@ -724,10 +724,10 @@ static size_t write_and_read(struct system_state *system, struct system_state **
 static enum status apply_move(struct system_state *state, enum record_kind kind, uint32_t group,
                               uint64_t what)
 {
-    uint8_t body[PLACE_BYTES];
+    uint8_t body[REPLICA_RECORD_BYTES];
     struct writer writer;
     writer_init(&writer, body, sizeof body);
-    place_encode(group, what, &writer);
+    replica_record_encode(group, what, &writer);
     const struct record record = {
         .kind = kind, .level = 3, .body = body, .body_bytes = writer.used};
     return apply(state, &record).status;
@@ -743,8 +743,8 @@ TEST(a_replica_leaves_and_is_gone)
     assert_int_equal(apply_member_as(system, RECORD_JOIN, &member), STATUS_OK);
     if (placement->groups[0].count == 1) /* the only replica cannot leave */
         assert_int_equal(apply_move(system, RECORD_LEAVE, 0, first), STATUS_INVALID);
-    assert_int_equal(apply_move(system, RECORD_PLACE, 0, 555), STATUS_OK);
-    assert_int_equal(apply_move(system, RECORD_PLACE, 0, 555), STATUS_INVALID);
+    assert_int_equal(apply_move(system, RECORD_ADD_REPLICA, 0, 555), STATUS_OK);
+    assert_int_equal(apply_move(system, RECORD_ADD_REPLICA, 0, 555), STATUS_INVALID);
     assert_int_equal(apply_move(system, RECORD_LEAVE, 1, first), STATUS_INVALID);
     assert_int_equal(apply_move(system, RECORD_LEAVE, 0, first), STATUS_OK);
     assert_int_equal(apply_move(system, RECORD_LEAVE, 0, first), STATUS_INVALID);

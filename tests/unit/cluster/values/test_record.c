@@ -210,7 +210,7 @@ TEST(the_kinds_of_level_7_are_rejected_below_it)
 
 TEST(an_unban_carries_its_quota_only_from_level_7)
 {
-    struct correction unban = {.kind = CORRECTION_UNBAN, .limited = true, .places = 12}, read;
+    struct correction unban = {.kind = CORRECTION_UNBAN, .limited = true, .slots = 12}, read;
     uint8_t data[CORRECTION_BODY_BYTES_MAX];
     struct record record;
     correction_write(&unban, data, &record);
@@ -219,10 +219,10 @@ TEST(an_unban_carries_its_quota_only_from_level_7)
     record.level = 7;
     assert_true(correction_read(&read, &record));
     assert_true(read.limited);
-    assert_int_equal(read.places, 12);
+    assert_int_equal(read.slots, 12);
     record.body_bytes--;
     assert_false(correction_read(&read, &record));
-    record.body_bytes -= sizeof unban.places - 1;
+    record.body_bytes -= sizeof unban.slots - 1;
     assert_true(correction_read(&read, &record));
     assert_false(read.limited);
 }

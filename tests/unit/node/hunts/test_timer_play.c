@@ -252,12 +252,12 @@ TEST(a_repair_voids_the_finish_and_grants_it_anew_only_once)
     assert_int_equal(engine_digest(game_engine('A')), digest);
     assert_string_equal(game_board(), "1 A 110 9:00");
 
-    struct engine_event_place places[8];
+    struct engine_event_position places[8];
     struct engine_events events = {.types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = 100,
                                    .capacity = 8,
-                                   .places = places};
+                                   .positions = places};
     static const struct {
         int32_t points;
         uint32_t seconds;

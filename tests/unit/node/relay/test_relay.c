@@ -9,8 +9,8 @@
 #include "node/relay/erasure_group.h"
 #include "node/relay/event.h"
 #include "node/relay/new_run.h"
-#include "node/relay/place.h"
-#include "node/relay/place_file.h"
+#include "node/relay/position.h"
+#include "node/relay/position_file.h"
 #include "node/relay/sse.h"
 #include "node/relay/time_text.h"
 #include "node/relay/webhook_sign.h"
@@ -321,20 +321,20 @@ TEST(times_are_in_utc)
 TEST(the_position_survives_a_restart)
 {
     static struct relay_position place, read;
-    struct place_file file, second;
+    struct position_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16];
     folder_make(folder, "relay");
     (void)snprintf(path, sizeof path, "%s/park.json", folder);
-    assert_int_equal(place_file_open(&file, path, "park"), STATUS_OK);
-    assert_int_equal(place_file_open(&second, path, "park"), STATUS_CONFLICT);
-    assert_int_equal(place_file_read(&file, &read), STATUS_NOT_FOUND);
-    place_set_cursor(&place, "c.7");
+    assert_int_equal(position_file_open(&file, path, "park"), STATUS_OK);
+    assert_int_equal(position_file_open(&second, path, "park"), STATUS_CONFLICT);
+    assert_int_equal(position_file_read(&file, &read), STATUS_NOT_FOUND);
+    position_set_cursor(&place, "c.7");
     place.last[3] = UINT64_MAX;
-    assert_int_equal(place_file_write(&file, &place), STATUS_OK);
-    assert_int_equal(place_file_read(&file, &read), STATUS_OK);
+    assert_int_equal(position_file_write(&file, &place), STATUS_OK);
+    assert_int_equal(position_file_read(&file, &read), STATUS_OK);
     assert_memory_equal(&read, &place, sizeof place);
     file.hunt = "other";
-    assert_int_equal(place_file_read(&file, &read), STATUS_INVALID);
+    assert_int_equal(position_file_read(&file, &read), STATUS_INVALID);
     assert_int_equal(folder_remove(folder), 0);
 }
 
@@ -344,31 +344,33 @@ static enum position_file_delivery take(void *context, const char *id, char *bod
     char *seen = context;
     (void)snprintf(seen + strlen(seen), 256 - strlen(seen), "%s%s;", id, body);
     if (strcmp(id, "4-1") == 0)
-        return PLACE_FILE_LEFT_ALL;
-    return strcmp(id, "3-1") == 0 ? PLACE_FILE_LEFT : POSITION_FILE_DELIVERED;
+        return POSITION_FILE_LEFT_ALL;
+    return strcmp(id, "3-1") == 0 ? POSITION_FILE_LEFT : POSITION_FILE_DELIVERED;
 }
 
 TEST(dead_letters_can_be_redelivered_until_a_restore)
 {
-    static struct place_file file, second;
+    static struct position_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16], seen[256] = "";
     folder_make(folder, "relay");
     (void)snprintf(path, sizeof path, "%s/park.json", folder);
-    assert_int_equal(place_file_open(&file, path, "park"), STATUS_OK);
-    assert_int_equal(place_file_seal(&file, "restored-1"), STATUS_OK);
-    assert_int_equal(place_file_add_dead_letter(&file, "1-1", "HTTP 400", "{\"a\":1}"), STATUS_OK);
-    assert_int_equal(place_file_seal(&file, "restored-2"), STATUS_OK);
-    assert_int_equal(place_file_add_dead_letter(&file, "3-1", "said \",\"body\":\"", "{\"b\":{}}"),
+    assert_int_equal(position_file_open(&file, path, "park"), STATUS_OK);
+    assert_int_equal(position_file_seal(&file, "restored-1"), STATUS_OK);
+    assert_int_equal(position_file_add_dead_letter(&file, "1-1", "HTTP 400", "{\"a\":1}"),
                      STATUS_OK);
-    assert_int_equal(place_file_add_dead_letter(&file, "3-2", "HTTP 502", "{}"), STATUS_OK);
-    assert_int_equal(place_file_redeliver(&file, take, seen), STATUS_OK);
+    assert_int_equal(position_file_seal(&file, "restored-2"), STATUS_OK);
+    assert_int_equal(
+        position_file_add_dead_letter(&file, "3-1", "said \",\"body\":\"", "{\"b\":{}}"),
+        STATUS_OK);
+    assert_int_equal(position_file_add_dead_letter(&file, "3-2", "HTTP 502", "{}"), STATUS_OK);
+    assert_int_equal(position_file_redeliver(&file, take, seen), STATUS_OK);
     assert_string_equal(seen, "3-1{\"b\":{}};3-2{};");
-    assert_int_equal(place_file_open(&second, path, "park"), STATUS_CONFLICT);
-    assert_int_equal(place_file_add_dead_letter(&file, "4-1", "HTTP 400", "{}"), STATUS_OK);
-    assert_int_equal(place_file_add_dead_letter(&file, "5-1", "HTTP 400", "{}"), STATUS_OK);
+    assert_int_equal(position_file_open(&second, path, "park"), STATUS_CONFLICT);
+    assert_int_equal(position_file_add_dead_letter(&file, "4-1", "HTTP 400", "{}"), STATUS_OK);
+    assert_int_equal(position_file_add_dead_letter(&file, "5-1", "HTTP 400", "{}"), STATUS_OK);
     for (int i = 0; i < 2; i++) {
         seen[0] = '\0';
-        assert_int_equal(place_file_redeliver(&file, take, seen), STATUS_OK);
+        assert_int_equal(position_file_redeliver(&file, take, seen), STATUS_OK);
         assert_string_equal(seen, "3-1{\"b\":{}};4-1{};");
     }
     assert_int_equal(folder_remove(folder), 0);

@@ -116,7 +116,7 @@ static void settle(struct lab *lab, uint32_t range, uint32_t winning, uint32_t p
     add(lab, range, EPOCH_US, &close);
     struct engine_awarded awarded = {.hunt = HUNT, .treasure = GOLD, .awarded = 1};
     struct engine_winner winner = {
-        .hunt = HUNT, .treasure = GOLD, .place = 1, .player = player_of(player), .seq = 1};
+        .hunt = HUNT, .treasure = GOLD, .rank = 1, .player = player_of(player), .seq = 1};
     const struct settle_part part = {.from = FIRST_EPOCH,
                                      .through = FIRST_EPOCH,
                                      .part = 1,

@@ -121,7 +121,7 @@ static void stage_result(struct node *node, const struct reply *reply)
         fail_msg("a reply matches no request");
         return;
     }
-    asked->results[reply->place] = reply->result;
+    asked->results[reply->index] = reply->result;
     if (--asked->left > 0)
         return;
     const struct asked whole = *asked;

@@ -634,13 +634,13 @@ TEST(other_cursors_of_awards_are_refused)
         assert_get_refused(stage, path, 400, "malformed", "cursor");
     }
     award_cursor_format(
-        text, &(struct award_cursor){.hunt = 1, .epoch = epoch, .treasure = 1, .place = 1});
+        text, &(struct award_cursor){.hunt = 1, .epoch = epoch, .treasure = 1, .rank = 1});
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/awards?cursor=%s", text);
     assert_get_refused(stage, path, 400, "malformed", "cursor");
-    award_cursor_format(text, &(struct award_cursor){.epoch = UINT64_MAX, .place = 1});
+    award_cursor_format(text, &(struct award_cursor){.epoch = UINT64_MAX, .rank = 1});
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/awards?cursor=%s", text);
     assert_get_refused(stage, path, 503, "not_settled", "cursor");
-    award_cursor_format(text, &(struct award_cursor){.epoch = epoch, .treasure = 4095, .place = 1});
+    award_cursor_format(text, &(struct award_cursor){.epoch = epoch, .treasure = 4095, .rank = 1});
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/awards?cursor=%s", text);
     get(stage, path);
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/awards?epoch=%llu&cursor=%s",
@@ -663,7 +663,7 @@ TEST_WITH(a_cursor_of_awards_reads_back_as_it_was_written, NULL, NULL)
         assert_int_equal(read.hunt, cursors[i].hunt);
         assert_true(read.epoch == cursors[i].epoch);
         assert_int_equal(read.treasure, cursors[i].treasure);
-        assert_int_equal(read.place, cursors[i].place);
+        assert_int_equal(read.rank, cursors[i].rank);
     }
 }
 

@@ -108,7 +108,7 @@ TEST(a_lagging_replica_is_awaited)
 TEST(voids_are_queried_before_any_epoch_is_settled)
 {
     const uint64_t last = STAGE_START_US / 1000 / STAGE_EPOCH_MS - 1;
-    const struct award_winner winner = {.award = {.place = 1, .epoch = last}};
+    const struct award_winner winner = {.award = {.rank = 1, .epoch = last}};
     struct stage *stage = *state;
     const int fd = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
@@ -125,7 +125,7 @@ TEST(voids_are_queried_before_any_epoch_is_settled)
 
 TEST(a_treasure_may_be_new_to_this_node)
 {
-    static const struct award_winner winner = {.award = {.treasure = 1, .place = 1}};
+    static const struct award_winner winner = {.award = {.treasure = 1, .rank = 1}};
     struct stage *stage = *state;
     const int fd = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
@@ -223,7 +223,7 @@ static void reply_winners(struct stage *stage, uint32_t count)
     for (uint32_t sent = 0; sent < count;) {
         const uint32_t size = count - sent < QUERY_LIMIT_MAX ? count - sent : QUERY_LIMIT_MAX;
         for (uint32_t i = 0; i < size; i++, sent++)
-            page[i].award = (struct engine_award){.place = sent + 1, .epoch = last, .hlc = sent};
+            page[i].award = (struct engine_award){.rank = sent + 1, .epoch = last, .hlc = sent};
         while (stage->node.kept.kind != QUERY_AWARDS)
             assert_int_equal(event_base_loop(stage->base, EVLOOP_ONCE), 0);
         answer(stage, &(struct query_reply){.status = STATUS_OK,
@@ -299,7 +299,7 @@ TEST(a_list_of_many_lines_and_treasures_is_sound)
         entries[i] = (struct proof_entry){
             .treasure = i % TREASURES,
             .open = true,
-            .line = {.word = PROOF_WON, .place = i / TREASURES + 1, .hlc = i + 1, .seq = 1}};
+            .line = {.word = PROOF_WON, .rank = i / TREASURES + 1, .hlc = i + 1, .seq = 1}};
         (void)snprintf(entries[i].line.treasure.text, sizeof(struct name), "t%u", i % TREASURES);
     }
     struct proof_text *text = proof_text_write(&news);

@@ -74,7 +74,7 @@ static void reply(struct fixture *fixture, uint64_t request_id, uint32_t place,
                   enum outcome outcome)
 {
     const struct reply chunk = {
-        .request_id = request_id, .place = place, .result = {.outcome = outcome}};
+        .request_id = request_id, .index = place, .result = {.outcome = outcome}};
     requests_result(fixture->requests, &chunk);
 }
 
@@ -113,7 +113,7 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
     assert_non_null(name);
     requests_result(fixture->requests,
                     &(struct reply){.request_id = request_id,
-                                    .place = 0,
+                                    .index = 0,
                                     .result = {.outcome = OUTCOME_FOUND, .treasure_id = name}});
     memset(name, 'x', strlen(name));
     free(name);
@@ -122,7 +122,7 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
     longest[NAME_LENGTH_MAX] = '\0';
     requests_result(fixture->requests,
                     &(struct reply){.request_id = request_id,
-                                    .place = 1,
+                                    .index = 1,
                                     .result = {.outcome = OUTCOME_FOUND, .treasure_id = longest}});
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
     char expected[128];

@@ -310,7 +310,7 @@ TEST(parts_may_be_lost_and_repeated)
 static enum sim_fate lose_later_parts(const struct message *message)
 {
     const bool later =
-        message->kind == MESSAGE_SUMMARY_PART && message->summary_part.place.offset > 0;
+        message->kind == MESSAGE_SUMMARY_PART && message->summary_part.position.offset > 0;
     parts_sent += later;
     return later ? SIM_LOST : SIM_ARRIVES;
 }
@@ -335,7 +335,7 @@ static enum sim_fate stall_first_transfer(const struct message *message)
 {
     if (message->kind != MESSAGE_SUMMARY_PART)
         return SIM_ARRIVES;
-    const bool first = message->summary_part.place.offset == 0;
+    const bool first = message->summary_part.position.offset == 0;
     first_parts_sent += first;
     /* The push goes to the three other nodes; a further first part answers a pull. */
     return first || first_parts_sent > 3 ? SIM_ARRIVES : SIM_LOST;

@@ -429,7 +429,7 @@ static void assert_that_the_late_range_awards_the_last_prize(void)
     struct engine_award awards[2];
     assert_int_equal(1, engine_awards(play_leading(&play, late_range), OTHER,
                                       (struct engine_award_position){0}, awards, 2));
-    assert_int_equal(2, awards[0].place);
+    assert_int_equal(2, awards[0].rank);
     assert_int_equal(0, sim->error_count);
     play_assert_replicas_agree(&play);
 }

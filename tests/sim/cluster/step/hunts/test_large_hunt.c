@@ -68,7 +68,7 @@ static void assert_queries_are_cheap(uint32_t node)
     for (uint32_t range = 0; range < sim->settings.ranges; range++) {
         struct board_entry above[LIMIT], below[LIMIT];
         struct nearest nearest = {
-            .place = {.score = PLAY_OWN_POINTS},
+            .centre = {.score = PLAY_OWN_POINTS},
             .above = {.entries = above, .limit = LIMIT},
             .below = {.entries = below, .limit = LIMIT},
         };

@@ -214,7 +214,7 @@ static void collect_probes(void)
         unsigned number;
         if (effect->kind == EFFECT_SEND && effect->send.address != NULL &&
             sscanf(effect->send.address, "tcp://old:%2u", &number) == 1)
-            probe_handles[number] = effect->send.message->watermark.place;
+            probe_handles[number] = effect->send.message->watermark.handle;
     }
 }
 
@@ -225,7 +225,7 @@ static void respond(uint32_t number, bool member)
         .watermark = {.kind = WATERMARK_RESPONSE,
                       .node = sim->members[0].id,
                       .boot = sim->nodes[0].boot,
-                      .place = probe_handles[number],
+                      .handle = probe_handles[number],
                       .from = 2000 + number,
                       .member = member,
                       .address = ""},

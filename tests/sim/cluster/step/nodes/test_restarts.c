@@ -47,8 +47,8 @@ static enum sim_fate watch(const struct message *message)
         seen.response = message->watermark;
         return responses_lost ? SIM_LOST : SIM_ARRIVES;
     }
-    if (message->watermark.place < SIM_NODES_MAX)
-        seen.probes[message->watermark.place]++;
+    if (message->watermark.handle < SIM_NODES_MAX)
+        seen.probes[message->watermark.handle]++;
     return SIM_ARRIVES;
 }
 
@@ -183,7 +183,7 @@ static struct watermark_message probe(uint32_t node, uint32_t as, uint64_t boot,
             (struct watermark_message){.kind = WATERMARK_REQUEST,
                                        .node = id_of(as),
                                        .boot = boot,
-                                       .place = UINT32_MAX,
+                                       .handle = UINT32_MAX,
                                        .address = sim->members[at].peer});
     assert_int_equal(seen.response.from, id_of(node));
     return seen.response;
@@ -195,7 +195,7 @@ static struct watermark_message response_of(uint32_t from)
     return (struct watermark_message){.kind = WATERMARK_RESPONSE,
                                       .node = id_of(0),
                                       .boot = sim->nodes[0].boot,
-                                      .place = from - 1,
+                                      .handle = from - 1,
                                       .from = id_of(from),
                                       .member = true,
                                       .votes = true,

@@ -76,7 +76,7 @@ static int by_place(const void *left, const void *right)
 {
     const struct engine_award *a = &((const struct award_winner *)left)->award;
     const struct engine_award *b = &((const struct award_winner *)right)->award;
-    return a->treasure != b->treasure ? a->treasure - b->treasure : (int)(a->place - b->place);
+    return a->treasure != b->treasure ? a->treasure - b->treasure : (int)(a->rank - b->rank);
 }
 
 /* All winners with claims up to an epoch. */
@@ -103,7 +103,7 @@ static void assert_same_winner(const struct award_winner *a, const struct award_
 {
     assert_int_equal(a->range, b->range);
     assert_int_equal(a->award.treasure, b->award.treasure);
-    assert_int_equal(a->award.place, b->award.place);
+    assert_int_equal(a->award.rank, b->award.rank);
     assert_int_equal(a->award.seq, b->award.seq);
     assert_true(a->award.hlc == b->award.hlc);
     assert_true(a->award.log_index == b->award.log_index);
@@ -140,8 +140,8 @@ static uint32_t list_players(struct board_entry list[RANGES * PLAY_EACH])
     uint32_t count = 0;
     for (uint32_t range = 0; range < RANGES; range++) {
         for (uint32_t i = 0; i < PLAY_EACH; i++)
-            count += engine_place(play_leading(&play, range), PLAY_HUNT, &play.players[range][i],
-                                  &list[count]);
+            count += engine_board_entry(play_leading(&play, range), PLAY_HUNT,
+                                        &play.players[range][i], &list[count]);
     }
     if (count > 0)
         qsort(list, count, sizeof *list, by_board);
@@ -251,7 +251,7 @@ TEST(pages_put_together_are_the_whole_list)
                 break;
             assert_int_equal(heard.reply.awards.winner_count, limit);
             const struct engine_award *last = &heard.winners[limit - 1].award;
-            query.after = (struct engine_award_position){last->treasure, last->place};
+            query.after = (struct engine_award_position){last->treasure, last->rank};
             query.pinned = true;
             query.epoch = through;
             ask(count % NODES, &query);

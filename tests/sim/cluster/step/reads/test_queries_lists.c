@@ -34,9 +34,9 @@ TEST_GROUP_FIXTURE(begin, scenario_end);
 
 static int by_place(const void *left, const void *right)
 {
-    const struct list_place *a = &((const struct list_line *)left)->place;
-    const struct list_place *b = &((const struct list_line *)right)->place;
-    return list_place_before(a, b) ? -1 : list_place_before(b, a);
+    const struct list_position *a = &((const struct list_line *)left)->position;
+    const struct list_position *b = &((const struct list_line *)right)->position;
+    return list_position_before(a, b) ? -1 : list_position_before(b, a);
 }
 
 /* The accepted claims on a treasure, in the published order. */
@@ -51,7 +51,7 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
         const struct result receipt = play_receipt(&play, sent);
         assert_true(count < LISTS_MAX);
         list[count++] = (struct list_line){
-            .place = {result->hlc, result->range},
+            .position = {result->hlc, result->range},
             .player = sent->action.player,
             .seq = sent->action.seq,
             .points = receipt.points,
@@ -97,7 +97,7 @@ static void assert_player_is_right(uint32_t at, uint64_t epoch)
             named |= heard.named[at][k] == sent->treasure && (k < line->found) == is_found;
         assert_int_equal(named, is_found || is_won);
     }
-    assert_true(line->place.hlc == first);
+    assert_true(line->position.hlc == first);
     assert_int_equal(line->found, found);
     assert_int_equal(line->won, won);
     assert_true(line->score == score);
@@ -172,7 +172,7 @@ static uint32_t read_pages(struct query query, void (*meanwhile)(void),
         }
         if (!heard.reply.list.more)
             return count;
-        assert_true(list_place_before(&query.beyond, &heard.reply.list.next));
+        assert_true(list_position_before(&query.beyond, &heard.reply.list.next));
         query.beyond = heard.reply.list.next;
         query.pinned = true;
         query.epoch = heard.reply.list.epoch;

@@ -90,7 +90,7 @@ static void assert_same_awards(void)
     for (uint32_t i = 0; i < awards.reply.awards.winner_count; i++) {
         const struct engine_award *actual = &heard.winners[i].award;
         const struct engine_award *before = &awards.winners[i].award;
-        assert_int_equal(actual->place, before->place);
+        assert_int_equal(actual->rank, before->rank);
         assert_true(actual->hlc == before->hlc);
         assert_true(player_id_equal(&actual->player, &before->player));
     }
@@ -118,8 +118,8 @@ static void assert_same_list(const struct asking *before)
     assert_memory_equal(heard.named, before->named, sizeof heard.named);
     for (uint32_t i = 0; i < before->reply.list.count; i++) {
         const struct list_line *actual = &heard.lines[i], *line = &before->lines[i];
-        assert_true(actual->place.hlc == line->place.hlc &&
-                    actual->place.range == line->place.range);
+        assert_true(actual->position.hlc == line->position.hlc &&
+                    actual->position.range == line->position.range);
         assert_true(player_id_equal(&actual->player, &line->player));
         assert_true(actual->score == line->score && actual->rank == line->rank);
         assert_int_equal(actual->outcome, line->outcome);
@@ -245,7 +245,7 @@ TEST(a_lagging_range_does_not_answer)
     assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
     assert_false(
         speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
-    for (enum ask_kind kind = ASK_PLACE; kind <= ASK_FINDERS; kind++) {
+    for (enum ask_kind kind = ASK_BOARD_ENTRY; kind <= ASK_FINDERS; kind++) {
         struct query_message ask = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
         assert_true(speaks(0, ask));
         ask.before = epoch_start(open + 1, EPOCH_MS);

@@ -68,7 +68,7 @@ static void assert_row(const struct list_line *line, uint32_t picture, uint64_t 
     const struct play_sent *sent = &play.sent[picture];
     assert_memory_equal(&line->photo, &sent->action.photo, sizeof line->photo);
     assert_memory_equal(&line->player, &sent->action.player, sizeof line->player);
-    assert_int_equal(line->place.hlc, play_answer(&play, sent)->hlc);
+    assert_int_equal(line->position.hlc, play_answer(&play, sent)->hlc);
     assert_int_equal(line->seq, sent->action.seq);
     assert_int_equal(line->treasure, PLAY_OWN);
     assert_int_equal(line->photo_days, 7);

@@ -184,8 +184,8 @@ static uint32_t count_on_boards(void)
     uint32_t count = 0;
     struct board_entry place;
     for (uint32_t i = 0; i < RANGES * PLAY_EACH; i++)
-        count += engine_place(play_leading(&play, i % RANGES), PLAY_HUNT,
-                              &play.players[i % RANGES][i / RANGES], &place);
+        count += engine_board_entry(play_leading(&play, i % RANGES), PLAY_HUNT,
+                                    &play.players[i % RANGES][i / RANGES], &place);
     return count;
 }
 

@@ -284,21 +284,21 @@ TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
 
 TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder)
 {
-    begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
+    begin_at(LEVEL_RETURNED_SLOTS - 1, 16, 200);
     set_max(12);
     assert_int_equal(fill_every_range(), 12);
 }
 
 TEST(a_limit_that_was_lowered_before_the_upgrade_becomes_exact)
 {
-    begin_at(LEVEL_RETURNED_PLACES - 1, 16, 200);
+    begin_at(LEVEL_RETURNED_SLOTS - 1, 16, 200);
     join_some(9);
     set_max(12);
     play_power_off(&play);
     for (uint32_t node = 0; node < 3; node++)
         sim->nodes[node].knows = 0;
     play_power_on(&play);
-    SIM_POLL(sim, cluster_level(core(0)) >= LEVEL_RETURNED_PLACES, 60000, 10);
+    SIM_POLL(sim, cluster_level(core(0)) >= LEVEL_RETURNED_SLOTS, 60000, 10);
     sim_run(sim, 100);
     assert_int_equal(fill(ANY_RANGE), 3);
     assert_int_equal(fill_every_range(), 0);

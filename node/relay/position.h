@@ -1,10 +1,10 @@
-/* node/relay/place.h -- The relay's position (its "place") in a hunt's event feed. It deduplicates
- * the feed, which is at-least-once and unordered across ranges.
+/* node/relay/position.h -- The relay's position (its "place") in a hunt's event feed. It
+ * deduplicates the feed, which is at-least-once and unordered across ranges.
  *
  * A cursor holds a stamp up to which no event is missing. Each range's events arrive in order, so
  * an event is new if its stamp is above the last one taken from its range. No I/O. */
-#ifndef CAIRN_NODE_RELAY_PLACE_H
-#define CAIRN_NODE_RELAY_PLACE_H
+#ifndef CAIRN_NODE_RELAY_POSITION_H
+#define CAIRN_NODE_RELAY_POSITION_H
 
 #include "node/relay/event.h"
 
@@ -29,7 +29,7 @@ void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stam
 void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
 /* Sets the cursor, which must be valid or "". */
-void place_set_cursor(struct relay_position *place, const char *cursor);
+void position_set_cursor(struct relay_position *place, const char *cursor);
 
 /* Records an event. Returns false if it is a duplicate. */
 bool position_advance(struct relay_position *place, const struct relay_event *event);

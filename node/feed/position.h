@@ -1,7 +1,7 @@
-/* node/feed/place.h -- A reader's position (a "place") in a hunt's event feed: the last stamp
+/* node/feed/position.h -- A reader's position (a "place") in a hunt's event feed: the last stamp
  * delivered for each range. It takes 8 KB, so readers share it by refcount. Not thread-safe. */
-#ifndef CAIRN_NODE_FEED_PLACE_H
-#define CAIRN_NODE_FEED_PLACE_H
+#ifndef CAIRN_NODE_FEED_POSITION_H
+#define CAIRN_NODE_FEED_POSITION_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -17,16 +17,16 @@ struct feed_position {
 };
 
 /* Copies the positions; NULL means the start of the feed. Returns NULL if out of memory. */
-struct feed_position *place_new(const struct event_positions *positions, uint32_t ranges);
-struct feed_position *place_share(struct feed_position *place);
+struct feed_position *feed_position_new(const struct event_positions *positions, uint32_t ranges);
+struct feed_position *feed_position_share(struct feed_position *place);
 /* Accepts NULL. */
-void place_release(struct feed_position *place);
+void feed_position_release(struct feed_position *place);
 
-bool place_equal(const struct feed_position *a, const struct feed_position *b);
+bool feed_position_equal(const struct feed_position *a, const struct feed_position *b);
 
 /* Returns true if `place` is at or past `other` in every range, counting only stamps below
  * `before`. If `before` is 0, all stamps count. */
-bool place_covers(const struct feed_position *place, const struct feed_position *other,
-                  uint64_t before);
+bool feed_position_covers(const struct feed_position *place, const struct feed_position *other,
+                          uint64_t before);
 
 #endif

@@ -1,4 +1,4 @@
-#include "node/relay/place_file.h"
+#include "node/relay/position_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -21,7 +21,7 @@
 
 #define RESTORED "restored-" /* id prefix of `restored` events */
 
-enum status place_file_open(struct place_file *ret_file, const char *path, const char *hunt)
+enum status position_file_open(struct position_file *ret_file, const char *path, const char *hunt)
 {
     char dead[PATH_MAX];
     if (snprintf(dead, sizeof dead, "%s.dead", path) >= (int)sizeof dead) {
@@ -37,7 +37,7 @@ enum status place_file_open(struct place_file *ret_file, const char *path, const
         errno = error;
         return error == EWOULDBLOCK ? STATUS_CONFLICT : STATUS_IO;
     }
-    *ret_file = (struct place_file){.path = path, .hunt = hunt, .dead = fd};
+    *ret_file = (struct position_file){.path = path, .hunt = hunt, .dead = fd};
     memcpy(ret_file->dead_path, dead, sizeof dead);
     return STATUS_OK;
 }
@@ -52,7 +52,7 @@ static bool read_place(const json_t *value, const char *hunt, struct relay_posit
     if (whose == NULL || strcmp(whose, hunt) != 0 || cursor == NULL ||
         (cursor[0] != '\0' && !cursor_is_valid(cursor)))
         return false;
-    place_set_cursor(place, cursor);
+    position_set_cursor(place, cursor);
     json_object_foreach(last, range, stamp)
     {
         const unsigned long number = strtoul(range, NULL, 10);
@@ -64,7 +64,7 @@ static bool read_place(const json_t *value, const char *hunt, struct relay_posit
     return true;
 }
 
-enum status place_file_read(const struct place_file *file, struct relay_position *ret_place)
+enum status position_file_read(const struct position_file *file, struct relay_position *ret_place)
 {
     FILE *stream = fopen(file->path, "re");
     if (stream == NULL)
@@ -77,7 +77,7 @@ enum status place_file_read(const struct place_file *file, struct relay_position
 }
 
 /* Returns NULL if out of memory. */
-static char *place_text(const struct place_file *file, const struct relay_position *place)
+static char *place_text(const struct position_file *file, const struct relay_position *place)
 {
     json_t *last = json_object();
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
@@ -113,7 +113,8 @@ static bool sync_folder(const char *path)
     return synced;
 }
 
-enum status place_file_write(const struct place_file *file, const struct relay_position *place)
+enum status position_file_write(const struct position_file *file,
+                                const struct relay_position *place)
 {
     char next[PATH_MAX];
     (void)snprintf(next, sizeof next, "%s.new", file->path);
@@ -130,8 +131,8 @@ enum status place_file_write(const struct place_file *file, const struct relay_p
     return written ? STATUS_OK : STATUS_IO;
 }
 
-enum status place_file_add_dead_letter(const struct place_file *file, const char *id,
-                                       const char *why, const char *body)
+enum status position_file_add_dead_letter(const struct position_file *file, const char *id,
+                                          const char *why, const char *body)
 {
     json_t *text = json_string(why); /* untrusted text */
     char *quoted = json_dumps(text, JSON_ENCODE_ANY), *line = NULL;
@@ -146,15 +147,15 @@ enum status place_file_add_dead_letter(const struct place_file *file, const char
     return written ? STATUS_OK : STATUS_IO;
 }
 
-enum status place_file_seal(const struct place_file *file, const char *id)
+enum status position_file_seal(const struct position_file *file, const char *id)
 {
     struct stat about;
     CHECK(strncmp(id, RESTORED, strlen(RESTORED)) == 0);
     if (fstat(file->dead, &about) != 0)
         return STATUS_IO;
-    return about.st_size == 0
-               ? STATUS_OK
-               : place_file_add_dead_letter(file, id, "all that stands above was told again", "{}");
+    return about.st_size == 0 ? STATUS_OK
+                              : position_file_add_dead_letter(
+                                    file, id, "all that stands above was told again", "{}");
 }
 
 /* Parses a line of the dead-letter file. Returns false if it is malformed. */
@@ -172,7 +173,7 @@ static bool read_dead(char *line, char ret_id[EVENT_ID_BYTES], char **ret_body)
     return true;
 }
 
-/* Seeks past the last marker written by place_file_seal. */
+/* Seeks past the last marker written by position_file_seal. */
 static bool pass_sealed(FILE *dead)
 {
     char *line = NULL, *body;
@@ -193,14 +194,14 @@ static bool offer(FILE *dead, int left, position_file_deliver_fn *take, void *co
     char *line = NULL, *copy = NULL, *body;
     size_t capacity = 0;
     bool written = true;
-    enum position_file_delivery taken = PLACE_FILE_LEFT;
+    enum position_file_delivery taken = POSITION_FILE_LEFT;
     while (written && getline(&line, &capacity, dead) >= 0) {
         char id[EVENT_ID_BYTES];
         free(copy);
         copy = strdup(line);
         written = copy != NULL;
-        if (written && taken != PLACE_FILE_LEFT_ALL)
-            taken = read_dead(line, id, &body) ? take(context, id, body) : PLACE_FILE_LEFT;
+        if (written && taken != POSITION_FILE_LEFT_ALL)
+            taken = read_dead(line, id, &body) ? take(context, id, body) : POSITION_FILE_LEFT;
         if (written && taken != POSITION_FILE_DELIVERED)
             written = write_whole(left, copy);
     }
@@ -210,8 +211,8 @@ static bool offer(FILE *dead, int left, position_file_deliver_fn *take, void *co
 }
 
 /* The old file stays locked, for any process that has already opened it. */
-enum status place_file_redeliver(struct place_file *file, position_file_deliver_fn *take,
-                                 void *context)
+enum status position_file_redeliver(struct position_file *file, position_file_deliver_fn *take,
+                                    void *context)
 {
     char next[PATH_MAX + 8];
     (void)snprintf(next, sizeof next, "%s.new", file->dead_path);

@@ -1,4 +1,4 @@
-#include "node/relay/place.h"
+#include "node/relay/position.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -41,7 +41,7 @@ void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batc
     cursor_cut(ret_cursor, batch->cursor, stamp);
 }
 
-void place_set_cursor(struct relay_position *place, const char *cursor)
+void position_set_cursor(struct relay_position *place, const char *cursor)
 {
     CHECK(cursor[0] == '\0' || cursor_is_valid(cursor));
     (void)snprintf(place->cursor, sizeof place->cursor, "%s", cursor);

@@ -1,4 +1,4 @@
-#include "node/feed/place.h"
+#include "node/feed/position.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/base/hash.h"
 
-struct feed_position *place_new(const struct event_positions *positions, uint32_t ranges)
+struct feed_position *feed_position_new(const struct event_positions *positions, uint32_t ranges)
 {
     struct feed_position *place = calloc(1, sizeof *place);
     CHECK(ranges > 0);
@@ -27,13 +27,13 @@ struct feed_position *place_new(const struct event_positions *positions, uint32_
     return place;
 }
 
-struct feed_position *place_share(struct feed_position *place)
+struct feed_position *feed_position_share(struct feed_position *place)
 {
     place->references++;
     return place;
 }
 
-void place_release(struct feed_position *place)
+void feed_position_release(struct feed_position *place)
 {
     if (place == NULL)
         return;
@@ -42,15 +42,15 @@ void place_release(struct feed_position *place)
         free(place);
 }
 
-bool place_equal(const struct feed_position *a, const struct feed_position *b)
+bool feed_position_equal(const struct feed_position *a, const struct feed_position *b)
 {
     return a == b || (a->digest == b->digest && a->ranges == b->ranges &&
                       memcmp(a->positions.through, b->positions.through,
                              a->ranges * sizeof a->positions.through[0]) == 0);
 }
 
-bool place_covers(const struct feed_position *place, const struct feed_position *other,
-                  uint64_t before)
+bool feed_position_covers(const struct feed_position *place, const struct feed_position *other,
+                          uint64_t before)
 {
     const uint64_t last = before - 1; /* 0 wraps to the maximum */
     CHECK(place->ranges == other->ranges);
