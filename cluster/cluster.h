@@ -190,7 +190,7 @@ struct hunt_command {
     enum hunt_command_kind kind;
     uint16_t hunt;
     bool extends;        /* RESUME: shift the hunt's times by the length of the pause */
-    const uint8_t *text; /* TELL: the message; PAUSE: a remark for the log */
+    const uint8_t *text; /* SET_MESSAGE: the message; PAUSE: a remark for the log */
     size_t text_bytes;
     struct file_info file;      /* PUT_FILE; DELETE_FILE: only its hash */
     const uint8_t *content;     /* PUT_FILE: `file.bytes` bytes */
@@ -364,9 +364,9 @@ uint32_t cluster_round_trip_ms(const struct cluster *cluster);
 /* The timeouts in effect on this node. They may allow for more while it starts. */
 const struct timeouts *cluster_timeouts(const struct cluster *cluster);
 
-/* The cluster level, which selects the record version that this node writes as a leader and the
- * rules that judge it (values/record.h). A request that needs a higher level is rejected with that
- * level. */
+/* The cluster level, which selects the record version that this node writes as a leader, and how
+ * that record is applied (values/record.h). A request that needs a higher level is rejected with
+ * that level. */
 uint32_t cluster_level(const struct cluster *cluster);
 /* Returns true if the node is known to run a program below LEVEL_PEERS_MIN. */
 bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node);

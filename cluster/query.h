@@ -158,8 +158,8 @@ struct treasure_awards {
     uint32_t first, winners; /* offset and count in the list of winners */
 };
 
-/* Winners in (treasure, place) order. Counts and winners are as of one epoch that all ranges have
- * settled. */
+/* Winners in (treasure, rank) order. Counts and winners are as of one epoch that all ranges
+ * have settled. */
 struct awards_answer {
     bool settled; /* false: no epoch is settled, and any winners predate a recovery */
     uint64_t settled_through;

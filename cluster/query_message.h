@@ -65,7 +65,7 @@ struct query_message {
     /* AWARDS: winners after this position, from epochs before `settled_next`. */
     struct engine_award_position after;
     uint64_t settled_next;
-    struct player_id player;     /* PLACE, or with `one_player` */
+    struct player_id player;     /* BOARD_ENTRY, or with `one_player` */
     struct board_entry centre;   /* AROUND */
     uint64_t before;             /* the first stamp not included in the sender's board */
     struct list_position beyond; /* the lists: continue after this position */
@@ -103,9 +103,9 @@ struct query_reply_message {
     struct range_set ranges;
     uint64_t behind_since_ms; /* the earliest cluster_behind_since_ms, or 0 */
     uint64_t settled_next;    /* SETTLED: all earlier epochs are settled */
-    bool known;               /* PLACE */
-    struct neighbour self;    /* PLACE: if known */
-    /* AWARDS: the first `limit` winners in (treasure, place) order. Treasures ascend from the
+    bool known;               /* BOARD_ENTRY */
+    struct neighbour self;    /* BOARD_ENTRY: if known */
+    /* AWARDS: the first `limit` winners in (treasure, rank) order. Treasures ascend from the
      * request's position, and end at the last winner's if the list is full. */
     uint32_t treasure_count, winner_count;
     const struct treasure_report *treasures;

@@ -141,22 +141,23 @@ void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_m
 }
 
 void exchange_part_pulled(struct cluster *cluster, uint64_t node,
-                          const struct summary_position *place)
+                          const struct summary_position *position)
 {
     const struct settings *settings = cluster_settings(cluster);
-    if (settings == NULL || place->range >= settings->ranges || node == 0)
+    if (settings == NULL || position->range >= settings->ranges || node == 0)
         return;
-    struct summary_offer offer = offer_for(cluster, place->range, place->through);
+    struct summary_offer offer = offer_for(cluster, position->range, position->through);
     /* The replica may have dropped the boards since the first part. */
-    struct summary *merged = merge_summary(cluster->boards.merge, place->through, place->range);
+    struct summary *merged =
+        merge_summary(cluster->boards.merge, position->through, position->range);
     if (!offer.whole && merged != NULL &&
-        (offer.summary == NULL || summary_canonical_digest(offer.summary) != place->digest))
+        (offer.summary == NULL || summary_canonical_digest(offer.summary) != position->digest))
         offer.summary = merged;
     offer.whole = false; /* only the first part tells */
     if (offer.summary != NULL)
         offer.base =
-            find_base(cluster, place->range, summary_parts_base_epoch(place, offer.summary));
-    summary_parts_answer(cluster, node, place, offer.summary != NULL ? &offer : NULL);
+            find_base(cluster, position->range, summary_parts_base_epoch(position, offer.summary));
+    summary_parts_answer(cluster, node, position, offer.summary != NULL ? &offer : NULL);
 }
 
 /* --- Requests --------------------------------------------------------------------------------- */

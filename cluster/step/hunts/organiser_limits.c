@@ -20,7 +20,7 @@ static uint32_t find_account(const struct cluster *cluster, const struct hunt *h
     return HUNTS_MAX;
 }
 
-/* A new account takes the place of the hunt's number, so there always is one. */
+/* A new account uses the slot of the hunt's number, so there always is one. */
 static struct organiser_account *account_of(struct cluster *cluster, const struct hunt *hunt)
 {
     struct organiser_account *accounts = cluster->rollout.accounts;

@@ -38,10 +38,10 @@ static uint64_t identify(const struct summary_offer *offer)
                                : summary_canonical_digest(offer->summary);
 }
 
-uint64_t summary_parts_base_epoch(const struct summary_position *place,
+uint64_t summary_parts_base_epoch(const struct summary_position *position,
                                   const struct summary *summary)
 {
-    return place->digest ^ summary->digest;
+    return position->digest ^ summary->digest;
 }
 
 /* Fills in all but the data. */
@@ -88,18 +88,19 @@ void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_o
 }
 
 void summary_parts_answer(struct cluster *cluster, uint64_t node,
-                          const struct summary_position *place, const struct summary_offer *offer)
+                          const struct summary_position *position,
+                          const struct summary_offer *offer)
 {
-    const uint32_t size = offer != NULL && identify(offer) == place->digest ? size_of(offer) : 0;
-    if (place->offset > 0 && place->offset < size) {
-        struct message message = part_at(offer, size, place->offset);
+    const uint32_t size = offer != NULL && identify(offer) == position->digest ? size_of(offer) : 0;
+    if (position->offset > 0 && position->offset < size) {
+        struct message message = part_at(offer, size, position->offset);
         message.summary_part.data =
-            encode(cluster, offer, place->offset, message.summary_part.bytes);
+            encode(cluster, offer, position->offset, message.summary_part.bytes);
         cluster_send(cluster, node, &message);
         return;
     }
     const struct message gone = {.kind = MESSAGE_SUMMARY_PART,
-                                 .summary_part = {.position = *place}};
+                                 .summary_part = {.position = *position}};
     cluster_send(cluster, node, &gone);
 }
 
@@ -130,10 +131,10 @@ static void ask(struct cluster *cluster, struct summary_transfer *transfer)
 }
 
 static bool waits_for(const struct summary_transfer *transfer, uint64_t node,
-                      const struct summary_position *place)
+                      const struct summary_position *position)
 {
-    return transfer != NULL && transfer->node == node && transfer->next.digest == place->digest &&
-           transfer->next.offset == place->offset;
+    return transfer != NULL && transfer->node == node &&
+           transfer->next.digest == position->digest && transfer->next.offset == position->offset;
 }
 
 static enum status append(struct summary_transfer *transfer,

@@ -39,14 +39,15 @@ struct summary_offer {
 
 /* Sends the summary, or its first part. */
 void summary_parts_send(struct cluster *cluster, uint64_t node, struct summary_offer *offer);
-/* Returns the last epoch of the base, if `place` is in a delta of this summary. Otherwise the
+/* Returns the last epoch of the base, if `position` is in a delta of this summary. Otherwise the
  * result is arbitrary, and matches no summary. */
-uint64_t summary_parts_base_epoch(const struct summary_position *place,
+uint64_t summary_parts_base_epoch(const struct summary_position *position,
                                   const struct summary *summary);
 /* Responds to a request for a further part. `offer` is NULL if this node has dropped the summary or
  * its base. */
 void summary_parts_answer(struct cluster *cluster, uint64_t node,
-                          const struct summary_position *place, const struct summary_offer *offer);
+                          const struct summary_position *position,
+                          const struct summary_offer *offer);
 
 /* Adds a part. After the last one, sets *ret_summary to the bytes of all, and returns them in
  * *ret_data for the caller to free; otherwise sets *ret_data to NULL. May return STATUS_NO_MEMORY.

@@ -161,7 +161,7 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
                                  timeouts_extend(&cluster->timeouts, TIMEOUTS_BASE_TRIP_MS, 1));
 }
 
-/* A new detour takes the place of a new connection, over which peers introduce themselves. */
+/* A new detour stands in for a new connection, over which peers introduce themselves. */
 static void update_unlinked(struct cluster *cluster, struct node_link *link, uint64_t elapsed_ms)
 {
     struct reach *reach = &link->reach;

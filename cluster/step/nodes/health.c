@@ -4,18 +4,18 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-static uint32_t placed_voters(const struct cluster *cluster, uint32_t place)
+static uint32_t placed_voters(const struct cluster *cluster, uint32_t group_index)
 {
-    return placement_voter_bits(system_state_placement(cluster->system), place,
+    return placement_voter_bits(system_state_placement(cluster->system), group_index,
                                 cluster_replicas(cluster));
 }
 
 /* Uses the local replica's configuration, or else the placement. */
-uint32_t health_voters(const struct cluster *cluster, uint32_t place,
+uint32_t health_voters(const struct cluster *cluster, uint32_t group_index,
                        uint64_t nodes[REPLICA_SET_MAX])
 {
-    const bool system = place == cluster_settings(cluster)->ranges;
-    const struct group *group = replicas_group(cluster, system ? GROUP_SYSTEM : place);
+    const bool system = group_index == cluster_settings(cluster)->ranges;
+    const struct group *group = replicas_group(cluster, system ? GROUP_SYSTEM : group_index);
     struct group_view view = {0};
     uint32_t count = 0;
     if (group != NULL)
@@ -27,8 +27,8 @@ uint32_t health_voters(const struct cluster *cluster, uint32_t place,
     if (view.replica_count > 0)
         return count;
     const struct placement *placement = system_state_placement(cluster->system);
-    const struct placed *placed = &placement->groups[place];
-    const uint32_t voters = placed_voters(cluster, place);
+    const struct placed *placed = &placement->groups[group_index];
+    const uint32_t voters = placed_voters(cluster, group_index);
     for (uint32_t i = 0; i < placed->count; i++) {
         if ((voters >> i & 1) != 0)
             nodes[count++] = placed->list[i].node;
@@ -102,8 +102,8 @@ void cluster_health(const struct cluster *cluster, struct cluster_health *ret_he
     for (uint32_t range = 0; range < settings->ranges; range++)
         look_at_range(cluster, range, ret_health);
     /* A local configuration may name voters that do not know it yet, so the placement counts. */
-    for (uint32_t place = 0; place <= settings->ranges; place++) {
-        const uint32_t spare = placed_spare(cluster, place);
+    for (uint32_t group_index = 0; group_index <= settings->ranges; group_index++) {
+        const uint32_t spare = placed_spare(cluster, group_index);
         if (spare < ret_health->spare_voters)
             ret_health->spare_voters = spare;
     }
@@ -133,13 +133,14 @@ static uint32_t count_learners(const struct placed *placed, const uint64_t *vote
 
 /* The nodes may return before the group hears of their exclusion, and their learners be promoted
  * meanwhile. One such promotion is harmless if the group loses nothing else. */
-static bool keeps_quorum(const struct cluster *cluster, uint32_t place, const uint64_t *nodes,
+static bool keeps_quorum(const struct cluster *cluster, uint32_t group_index, const uint64_t *nodes,
                          uint32_t count)
 {
     uint64_t voters[REPLICA_SET_MAX];
-    const uint32_t voter_count = health_voters(cluster, place, voters);
-    const uint32_t learners = count_learners(
-        &system_state_placement(cluster->system)->groups[place], voters, voter_count, nodes, count);
+    const uint32_t voter_count = health_voters(cluster, group_index, voters);
+    const uint32_t learners =
+        count_learners(&system_state_placement(cluster->system)->groups[group_index], voters,
+                       voter_count, nodes, count);
     uint32_t spared = 0, left = 0;
     for (uint32_t i = 0; i < voter_count; i++) {
         if (is_among(voters[i], nodes, count))
@@ -177,13 +178,13 @@ enum status cluster_check_spare(const struct cluster *cluster, const uint64_t *n
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     enum status status = STATUS_OK;
-    for (uint32_t place = 0; place <= ranges; place++) {
-        if (!keeps_quorum(cluster, place, nodes, count))
+    for (uint32_t group_index = 0; group_index <= ranges; group_index++) {
+        if (!keeps_quorum(cluster, group_index, nodes, count))
             return STATUS_FULL;
-        if (place == ranges || !is_placed_on(cluster, place, nodes, count) ||
-            is_confirmed(cluster, place, nodes, count))
+        if (group_index == ranges || !is_placed_on(cluster, group_index, nodes, count) ||
+            is_confirmed(cluster, group_index, nodes, count))
             continue;
-        if (cluster_behind_since_ms(cluster, place) != 0)
+        if (cluster_behind_since_ms(cluster, group_index) != 0)
             return STATUS_FULL;
         status = STATUS_NOT_LEADER;
     }

@@ -9,8 +9,8 @@
 
 struct cluster;
 
-/* Lists and counts a group's voters. `place` is replicas_placement_index(). Needs the settings. */
-uint32_t health_voters(const struct cluster *cluster, uint32_t place,
+/* Lists and counts the voters of the group at a replicas_placement_index(). Needs the settings. */
+uint32_t health_voters(const struct cluster *cluster, uint32_t group_index,
                        uint64_t nodes[REPLICA_SET_MAX]);
 
 /* Returns false if so many of the group's voters are known to be dead that the others are no

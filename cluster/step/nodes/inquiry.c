@@ -20,37 +20,37 @@
 #define ASK_EMPTY_MS 300
 
 /* Returns `count` if not found. */
-static uint32_t find_place(const struct inquiry *inquiry, uint64_t to)
+static uint32_t find_slot(const struct inquiry *inquiry, uint64_t to)
 {
-    uint32_t place = 0;
-    while (place < inquiry->count && inquiry->asked[place].to != to)
-        place++;
-    return place;
+    uint32_t slot = 0;
+    while (slot < inquiry->count && inquiry->asked[slot].to != to)
+        slot++;
+    return slot;
 }
 
 /* Returns the slot of `to`, or START_PEERS_MAX if the table is full. */
 static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, enum asked_kind kind)
 {
-    const uint32_t known = find_place(inquiry, to), place = find_place(inquiry, 0);
+    const uint32_t known = find_slot(inquiry, to), slot = find_slot(inquiry, 0);
     if (known < inquiry->count)
         return known;
-    if (place == START_PEERS_MAX)
-        return place;
-    if (place == inquiry->count)
+    if (slot == START_PEERS_MAX)
+        return slot;
+    if (slot == inquiry->count)
         inquiry->count++;
-    struct inquiry_asked *asked = &inquiry->asked[place];
+    struct inquiry_asked *asked = &inquiry->asked[slot];
     *asked = (struct inquiry_asked){.to = to, .kind = kind};
     (void)snprintf(asked->address, sizeof asked->address, "%s", address);
-    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING};
     inquiry->ask_ms = 0; /* probe on the next tick */
-    return place;
+    return slot;
 }
 
 /* Responses carry their slot index, so slots are never moved. */
-static void free_place(struct inquiry *inquiry, uint32_t place)
+static void free_slot(struct inquiry *inquiry, uint32_t slot)
 {
-    inquiry->asked[place] = (struct inquiry_asked){0};
-    inquiry->peers[place] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
+    inquiry->asked[slot] = (struct inquiry_asked){0};
+    inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
 }
 
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address)
@@ -66,11 +66,11 @@ bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *
     for (uint32_t i = 0; i < inquiry->count; i++)
         competitors += inquiry->asked[i].kind == ASKED_COMPETITOR && inquiry->asked[i].to != node;
     /* Competitors must not use up the slots of contacts. */
-    const uint32_t place =
+    const uint32_t slot =
         competitors < NODES_MAX ? add(inquiry, node, address, ASKED_COMPETITOR) : START_PEERS_MAX;
-    if (place == START_PEERS_MAX)
+    if (slot == START_PEERS_MAX)
         return false;
-    inquiry->asked[place].spoke_ms = cluster_now_ms(cluster);
+    inquiry->asked[slot].spoke_ms = cluster_now_ms(cluster);
     return true;
 }
 
@@ -94,19 +94,19 @@ void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *e
     struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
         if (inquiry->asked[i].kind == ASKED_CONTACT && !is_contact_kept(&inquiry->asked[i], event))
-            free_place(inquiry, i);
+            free_slot(inquiry, i);
     }
     for (uint32_t i = 0; i < event->join.count; i++) {
-        const uint32_t place =
+        const uint32_t slot =
             add(inquiry, event->join.contacts[i], address_of_contact(event, i), ASKED_CONTACT);
-        if (place < START_PEERS_MAX)
-            inquiry->peers[place].optional = i + event->join.optional >= event->join.count;
+        if (slot < START_PEERS_MAX)
+            inquiry->peers[slot].optional = i + event->join.optional >= event->join.count;
     }
 }
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-static void ask(struct cluster *cluster, uint32_t place)
+static void ask(struct cluster *cluster, uint32_t slot)
 {
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
@@ -114,11 +114,11 @@ static void ask(struct cluster *cluster, uint32_t place)
                       .node = cluster->config.node,
                       .boot = cluster->config.self.boot,
                       .write = cluster->config.directory.write,
-                      .handle = place,
+                      .handle = slot,
                       .founds = cluster->starting.founds,
                       .address = cluster->config.self.peer},
     };
-    const struct inquiry_asked *asked = &cluster->inquiry.asked[place];
+    const struct inquiry_asked *asked = &cluster->inquiry.asked[slot];
     if (asked->kind == ASKED_COMPETITOR)
         watermark_send_to(cluster, asked->address, &message);
     else
@@ -127,11 +127,11 @@ static void ask(struct cluster *cluster, uint32_t place)
 
 /* Returns true if the response is final. A node that stays out keeps probing, to learn which peers
  * are out too, and one that checks its clock, to learn their time. */
-static bool has_answered(const struct cluster *cluster, uint32_t place)
+static bool has_answered(const struct cluster *cluster, uint32_t slot)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
-    const struct start_peer *peer = &inquiry->peers[place];
-    const struct inquiry_asked *asked = &inquiry->asked[place];
+    const struct start_peer *peer = &inquiry->peers[slot];
+    const struct inquiry_asked *asked = &inquiry->asked[slot];
     /* A late response may be from the slot's previous contact. */
     return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
            !peer->hears_us && !peer->forgot && !cluster_checks_clock(cluster) &&
@@ -140,9 +140,9 @@ static bool has_answered(const struct cluster *cluster, uint32_t place)
 
 /* An address that reached this node may be a name that later resolves elsewhere, so it is probed
  * until the start is decided. After that the node would reject its own probe. */
-static bool is_own(const struct cluster *cluster, uint32_t place)
+static bool is_own(const struct cluster *cluster, uint32_t slot)
 {
-    return cluster->inquiry.peers[place].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
+    return cluster->inquiry.peers[slot].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
 }
 
 static void ask_all(struct cluster *cluster)
@@ -167,7 +167,7 @@ static void look_at_silence(struct cluster *cluster)
             peer->says = START_SAYS_NOTHING;
         if (asked->kind == ASKED_COMPETITOR && now_ms - asked->spoke_ms >= INQUIRY_COMPETITOR_MS &&
             now_ms - asked->answered_ms >= INQUIRY_COMPETITOR_MS)
-            free_place(inquiry, i);
+            free_slot(inquiry, i);
     }
 }
 
@@ -237,12 +237,12 @@ uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
 /* --- Member list changes ---------------------------------------------------------------------- */
 
 /* Moves a contact's response to the member that gave it, as the contact's link is closing. */
-static void retire_contact(struct cluster *cluster, uint32_t place)
+static void retire_contact(struct cluster *cluster, uint32_t slot)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    const struct start_peer answer = inquiry->peers[place];
+    const struct start_peer answer = inquiry->peers[slot];
     const struct member *member = system_state_find_member(cluster->system, answer.node);
-    free_place(inquiry, place);
+    free_slot(inquiry, slot);
     if (member == NULL || member->id == cluster->config.node || answer.says != START_SAYS_MEMBER)
         return;
     inquiry->peers[add(inquiry, member->id, member->peer, ASKED_MEMBER)] = answer;
@@ -262,7 +262,7 @@ void inquiry_introduced(struct cluster *cluster, const struct member *member)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     if (!cluster->starting.asks || member->id == cluster->config.node ||
-        find_place(inquiry, member->id) < inquiry->count || !has_waiting_group(cluster))
+        find_slot(inquiry, member->id) < inquiry->count || !has_waiting_group(cluster))
         return;
     links_dial(cluster, member->id, member->peer);
     inquiry_add_member(cluster, member->id, member->peer);
@@ -292,7 +292,7 @@ void inquiry_list_changed(struct cluster *cluster)
 void inquiry_forget(struct cluster *cluster, uint64_t node)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    const uint32_t place = find_place(inquiry, node);
-    if (place < inquiry->count)
-        free_place(inquiry, place);
+    const uint32_t slot = find_slot(inquiry, node);
+    if (slot < inquiry->count)
+        free_slot(inquiry, slot);
 }

@@ -98,8 +98,8 @@ void last_addresses_bootstrap(struct cluster *cluster, const struct member *memb
 
 static bool shares_a_group(const struct cluster *cluster, uint64_t node)
 {
-    for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = replicas_at(cluster, place);
+    for (uint32_t position = 0; position <= cluster->range_end; position++) {
+        const struct local_replica *replica = replicas_at(cluster, position);
         struct group_view view = {0};
         if (replica != NULL)
             group_view(replica->group, &view);

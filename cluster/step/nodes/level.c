@@ -42,7 +42,7 @@ static uint32_t required_now(const struct cluster *cluster)
 /* --- Peer levels ------------------------------------------------------------------------------ */
 
 /* Returns peer_count if not found. */
-static uint32_t find_place(const struct levels *levels, uint64_t node)
+static uint32_t find_index(const struct levels *levels, uint64_t node)
 {
     uint32_t at = 0;
     while (at < levels->peer_count && levels->peers[at].node != node)
@@ -53,12 +53,12 @@ static uint32_t find_place(const struct levels *levels, uint64_t node)
 static const struct level_peer *find_peer(const struct cluster *cluster, uint64_t node)
 {
     const struct levels *levels = &cluster->levels;
-    const uint32_t at = find_place(levels, node);
+    const uint32_t at = find_index(levels, node);
     return at < levels->peer_count ? &levels->peers[at] : NULL;
 }
 
 /* A full table evicts the non-member that was heard least recently. */
-static struct level_peer *place_for(struct cluster *cluster)
+static struct level_peer *alloc_peer(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
     if (levels->peer_count < LEVEL_PEERS_MAX)
@@ -77,11 +77,11 @@ static struct level_peer *place_for(struct cluster *cluster)
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot)
 {
     struct levels *levels = &cluster->levels;
-    const uint32_t at = find_place(levels, node);
+    const uint32_t at = find_index(levels, node);
     const bool known = at < levels->peer_count;
     if (known && levels->peers[at].boot >= boot)
         return &levels->peers[at];
-    struct level_peer *peer = known ? &levels->peers[at] : place_for(cluster);
+    struct level_peer *peer = known ? &levels->peers[at] : alloc_peer(cluster);
     *peer = (struct level_peer){
         .node = node,
         .boot = boot,

@@ -28,18 +28,18 @@ static enum member_state member_state_of(const struct cluster *cluster, const st
 static void note_proposed(struct cluster *cluster, uint64_t node, enum member_state member_state,
                           uint64_t index)
 {
-    struct proposed_member_state *place = NULL;
-    for (uint32_t i = 0; i < NODES_MAX && (place == NULL || place->node != node); i++) {
+    struct proposed_member_state *slot = NULL;
+    for (uint32_t i = 0; i < NODES_MAX && (slot == NULL || slot->node != node); i++) {
         struct proposed_member_state *proposed = &cluster->member_commands.proposed[i];
         if (proposed->node == node || !is_pending(cluster, proposed))
-            place = proposed;
+            slot = proposed;
     }
-    if (place == NULL)
+    if (slot == NULL)
         return; /* every slot has a pending command, one of them for a removed node */
-    *place = (struct proposed_member_state){.node = node,
-                                            .member_state = member_state,
-                                            .index = index,
-                                            .term = group_term(cluster->system_replica->group)};
+    *slot = (struct proposed_member_state){.node = node,
+                                           .member_state = member_state,
+                                           .index = index,
+                                           .term = group_term(cluster->system_replica->group)};
 }
 
 /* Counts the other live members that can hold replicas and, with `may_lead`, lead them. */

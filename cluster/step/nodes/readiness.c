@@ -91,9 +91,9 @@ static bool is_tolerated(const struct cluster *cluster, const struct local_repli
 {
     if ((tolerance & TOLERATE_FAILOVERS) != 0 && group_keeps_up(replica->group))
         return true;
-    const uint32_t place = replicas_placement_index(cluster, replica->number);
+    const uint32_t group_index = replicas_placement_index(cluster, replica->number);
     return (tolerance & TOLERATE_OUTAGES) != 0 && !group_broken(replica->group) &&
-           cluster_now_ms(cluster) < cluster->readiness.outage_until_ms[place];
+           cluster_now_ms(cluster) < cluster->readiness.outage_until_ms[group_index];
 }
 
 /* Returns why the local replicas are not ready, or NULL. */

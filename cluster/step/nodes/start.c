@@ -2,9 +2,9 @@
 
 #include "cluster/base/check.h"
 
-static struct start_decision waits_for(uint32_t place)
+static struct start_decision waits_for(uint32_t peer_index)
 {
-    return (struct start_decision){.verdict = START_WAITS, .waits_for = place};
+    return (struct start_decision){.verdict = START_WAITS, .waits_for = peer_index};
 }
 
 static bool is_member(const struct start_peer *peer)

@@ -67,29 +67,29 @@ static void wait_for_founders(struct cluster *cluster, const struct start_view *
                               "a cluster alone, set cluster.expect to 1");
 }
 
-void start_wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t place)
+void start_wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t peer_index)
 {
     if (!view->founds) {
         start_wait_set_reason(cluster, "the data directory is empty, and neither cluster.found nor "
                                        "cluster.join is set");
         return;
     }
-    if (place == view->count && (!view->joins || view->waited_ms < START_LISTEN_MS)) {
+    if (peer_index == view->count && (!view->joins || view->waited_ms < START_LISTEN_MS)) {
         start_wait_set_reason(
             cluster, "about to found a cluster, unless an existing one contacts this address");
         return;
     }
-    if (place == view->count)
+    if (peer_index == view->count)
         wait_for_founders(cluster, view);
-    else if (view->peers[place].says == START_SAYS_EMPTY)
+    else if (view->peers[peer_index].says == START_SAYS_EMPTY)
         start_wait_set_reason(cluster, "waiting for %s to found the cluster",
-                              cluster->inquiry.asked[place].address);
+                              cluster->inquiry.asked[peer_index].address);
     else
         start_wait_set_reason(
             cluster,
             "waiting for every address in cluster.join to report that it is in no cluster: "
             "%s does not answer; check that it runs and has the same peer.keys",
-            cluster->inquiry.asked[place].address);
+            cluster->inquiry.asked[peer_index].address);
     start_wait_log_reason(cluster);
 }
 
@@ -114,13 +114,13 @@ void start_wait_for_admission(struct cluster *cluster)
     start_wait_log_reason(cluster);
 }
 
-void start_wait_used(struct cluster *cluster, uint32_t place)
+void start_wait_used(struct cluster *cluster, uint32_t peer_index)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
-    if (place < inquiry->count)
+    if (peer_index < inquiry->count)
         start_wait_set_reason(
             cluster, "another process runs as this node, according to %s: waiting for it to stop",
-            inquiry->asked[place].address);
+            inquiry->asked[peer_index].address);
     else if (inquiry->count == 0)
         start_wait_set_reason(cluster,
                               "the data directory names no other node: cluster.join must name one");

@@ -19,9 +19,9 @@ void start_wait_set_reason(struct cluster *cluster, const char *format, ...);
 void start_wait_log_reason(struct cluster *cluster);
 
 /* These set and log the reason, for an empty data directory, for a used one, and for a node that
- * has heard of a cluster. `place` is the decision's `waits_for`. */
-void start_wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t place);
-void start_wait_used(struct cluster *cluster, uint32_t place);
+ * has heard of a cluster. `peer_index` is the decision's `waits_for`. */
+void start_wait_empty(struct cluster *cluster, const struct start_view *view, uint32_t peer_index);
+void start_wait_used(struct cluster *cluster, uint32_t peer_index);
 void start_wait_for_admission(struct cluster *cluster);
 
 #endif

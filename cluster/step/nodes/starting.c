@@ -162,14 +162,14 @@ static bool may_start(const struct cluster *cluster, const struct start_view *vi
     if (settings == NULL)
         return false;
     const struct placement *placement = system_state_placement(cluster->system);
-    const uint32_t place = replicas_placement_index(cluster, replica->number);
-    if (place >= placement->group_count)
+    const uint32_t group_index = replicas_placement_index(cluster, replica->number);
+    if (group_index >= placement->group_count)
         return false;
     bool outdated = false;
     for (uint32_t i = 0; i < state.replica_count; i++)
         outdated |= placement_was_allocated(placement, state.replicas[i].number) &&
-                    placement_replica(placement, place, state.replicas[i].number) == NULL;
-    const struct placed *placed = &placement->groups[place];
+                    placement_replica(placement, group_index, state.replicas[i].number) == NULL;
+    const struct placed *placed = &placement->groups[group_index];
     struct replica voters[PLACED_MAX];
     for (uint32_t i = 0; i < placed->count; i++)
         voters[i] = (struct replica){.node = placed->list[i].node, .role = REPLICA_VOTER};

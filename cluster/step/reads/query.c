@@ -119,17 +119,18 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
 static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct range_replica *local,
                                            const struct player_id *player,
-                                           const struct open_treasures *places)
+                                           const struct open_treasures *treasures)
 {
     const struct engine *engine = range_state_engine(local->state);
-    struct open_treasure *list = arena_alloc(&cluster->arena, (places->count + 1U) * sizeof *list);
-    for (uint16_t i = 0; i < places->count; i++) {
-        const uint16_t place = places->list[i];
-        CHECK(place < places->definition->treasure_count);
-        const struct treasure *treasure = &places->definition->treasures[place];
+    struct open_treasure *list =
+        arena_alloc(&cluster->arena, (treasures->count + 1U) * sizeof *list);
+    for (uint16_t i = 0; i < treasures->count; i++) {
+        const uint16_t treasure_index = treasures->list[i];
+        CHECK(treasure_index < treasures->definition->treasure_count);
+        const struct treasure *treasure = &treasures->definition->treasures[treasure_index];
         const uint32_t needed = treasure->unlock_reactions;
         const struct engine_offer offer =
-            engine_offer(engine, places->hunt, player, place, places->hlc);
+            engine_offer(engine, treasures->hunt, player, treasure_index, treasures->hlc);
         list[i] = (struct open_treasure){
             .points = offer.points,
             .tips = offer.tips,
@@ -137,12 +138,12 @@ static struct open_treasure *describe_open(struct cluster *cluster,
             .rejected = offer.rejected,
             .drop_points = offer.drop_points,
             .drop_ms = offer.drop_ms,
-            .supply_left = engine_left(engine, places->hunt, treasure->number),
-            .reactions_missing = needed > places->reactions ? needed - places->reactions : 0,
+            .supply_left = engine_left(engine, treasures->hunt, treasure->number),
+            .reactions_missing = needed > treasures->reactions ? needed - treasures->reactions : 0,
         };
     }
-    if (places->hidden != 0)
-        query_freeze_supplies(cluster, places, list);
+    if (treasures->hidden != 0)
+        query_freeze_supplies(cluster, treasures, list);
     return list;
 }
 
@@ -209,17 +210,17 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
         engine_reactions(engine, query->hunt, &query->player, player->received);
     player->definition = engine_definition(engine, query->hunt, &player->version);
     player->epoch = range_state_open_epoch(local->state);
-    struct open_treasures places = {.hunt = query->hunt,
-                                    .definition = player->definition,
-                                    .hlc = present,
-                                    .hidden = query_hidden_from_player(cluster, query),
-                                    .reactions = page->reactions,
-                                    .list = page->open,
-                                    .count = page->open_count};
-    player->open = describe_open(cluster, local, &query->player, &places);
-    places.list = page->locked;
-    places.count = page->locked_count;
-    player->locked = describe_open(cluster, local, &query->player, &places);
+    struct open_treasures treasures = {.hunt = query->hunt,
+                                       .definition = player->definition,
+                                       .hlc = present,
+                                       .hidden = query_hidden_from_player(cluster, query),
+                                       .reactions = page->reactions,
+                                       .list = page->open,
+                                       .count = page->open_count};
+    player->open = describe_open(cluster, local, &query->player, &treasures);
+    treasures.list = page->locked;
+    treasures.count = page->locked_count;
+    player->locked = describe_open(cluster, local, &query->player, &treasures);
     if (page->won_count > 0)
         player->handed = find_handovers(cluster, engine, query, page);
     explain_score(cluster, engine, query, player);
@@ -227,7 +228,7 @@ static void answer_player(struct cluster *cluster, const struct range_replica *l
     player->division = engine_division(engine, query->hunt, &query->player);
     cluster->page_answered = true;
     player->settled = find_settled(cluster, local, &player->settled_through);
-    if (places.hidden == 0)
+    if (treasures.hidden == 0)
         rank_player(cluster, local, query, player);
     else
         query_freeze_remaining(player);

@@ -54,7 +54,7 @@ struct open_treasures {
  * first stamp that is hidden in that way, or 0. */
 uint64_t query_hidden_from_player(const struct cluster *cluster, const struct query *query);
 /* Sets each `supply_left` to what the frozen board leaves. */
-void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *places,
+void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *treasures,
                            struct open_treasure *list);
 /* Recounts `remaining` and `sold_out` from the frozen supplies that the page shows, so that they do
  * not reveal what has sold out since. */

@@ -51,14 +51,15 @@ uint64_t query_hidden_from_player(const struct cluster *cluster, const struct qu
                : 0;
 }
 
-void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *places,
+void query_freeze_supplies(const struct cluster *cluster, const struct open_treasures *treasures,
                            struct open_treasure *list)
 {
-    const uint64_t last = epoch_of(places->hidden, cluster_settings(cluster)->epoch_ms) - 1;
-    struct global_board *board = frozen_complete_board(cluster, places->hunt, last);
-    const struct global_hunt *hunt = board != NULL ? global_board_hunt(board, places->hunt) : NULL;
-    for (uint16_t i = 0; i < places->count; i++) {
-        const struct treasure *treasure = &places->definition->treasures[places->list[i]];
+    const uint64_t last = epoch_of(treasures->hidden, cluster_settings(cluster)->epoch_ms) - 1;
+    struct global_board *board = frozen_complete_board(cluster, treasures->hunt, last);
+    const struct global_hunt *hunt =
+        board != NULL ? global_board_hunt(board, treasures->hunt) : NULL;
+    for (uint16_t i = 0; i < treasures->count; i++) {
+        const struct treasure *treasure = &treasures->definition->treasures[treasures->list[i]];
         list[i].supply_left = SUPPLY_HIDDEN;
         if (hunt == NULL || hunt->awards == NULL)
             continue;
@@ -68,12 +69,12 @@ void query_freeze_supplies(const struct cluster *cluster, const struct open_trea
     global_board_release(board);
 }
 
-static uint16_t count_sold_out(const struct definition *definition, const uint16_t *places,
+static uint16_t count_sold_out(const struct definition *definition, const uint16_t *indexes,
                                const struct open_treasure *list, uint16_t count)
 {
     uint16_t sold_out = 0;
     for (uint16_t i = 0; i < count; i++) {
-        if (definition->treasures[places[i]].supply > 0 && list[i].supply_left == 0)
+        if (definition->treasures[indexes[i]].supply > 0 && list[i].supply_left == 0)
             sold_out++;
     }
     return sold_out;

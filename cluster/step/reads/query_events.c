@@ -12,15 +12,15 @@
 /* A reference to an event. */
 struct mark {
     uint32_t range;
-    struct engine_event_position place; /* in the range's engine */
-    const struct hunt_event *event;     /* or in a response */
+    struct engine_event_position position; /* in the range's engine */
+    const struct hunt_event *event;        /* or in a response */
 };
 
 static int compare_oldest_first(const void *first, const void *second)
 {
     const struct mark *a = first, *b = second;
-    if (a->place.hlc != b->place.hlc)
-        return a->place.hlc < b->place.hlc ? -1 : 1;
+    if (a->position.hlc != b->position.hlc)
+        return a->position.hlc < b->position.hlc ? -1 : 1;
     return (a->range > b->range) - (a->range < b->range);
 }
 
@@ -59,7 +59,7 @@ static void end_at_last(const struct marks *marks, const struct event_positions 
                         uint32_t range, uint64_t *through)
 {
     const struct mark *last = &marks->list[marks->count - 1];
-    const uint64_t end = last->place.hlc - (range > last->range);
+    const uint64_t end = last->position.hlc - (range > last->range);
     if (*through > end)
         *through = end > from->through[range] ? end : from->through[range];
 }
@@ -107,7 +107,7 @@ static void mark_range(struct cluster *cluster, const struct query_message *ask,
     else
         engine_first_events(engine_of(cluster, range), own);
     for (uint32_t i = 0; i < own->count; i++)
-        selection_add(selection, &(struct mark){.range = range, .place = own->positions[i]}, 1);
+        selection_add(selection, &(struct mark){.range = range, .position = own->positions[i]}, 1);
 }
 
 static struct marks find(struct cluster *cluster, const struct query_message *ask,
@@ -142,7 +142,7 @@ static void read_marked(struct cluster *cluster, const struct query_message *ask
         const struct mark *mark = &marks->list[at];
         if (texts == NULL)
             texts = arena_alloc(arena, sizeof *texts);
-        engine_read_event(engine_of(cluster, mark->range), &mark->place, texts, &list[at]);
+        engine_read_event(engine_of(cluster, mark->range), &mark->position, texts, &list[at]);
         list[at].banned = list[at].banned && (ask->types & HUNT_EVENTS_MARK_BANNED) != 0;
         if (list[at].texts != NULL)
             texts = NULL;
@@ -268,7 +268,7 @@ static struct marks merge_reports(struct arena *arena, const struct events *even
         for (uint32_t i = 0; i < report->count; i++) {
             const struct hunt_event *event = &report->list[i];
             const struct mark mark = {
-                .range = event->range, .place.hlc = event->hlc, .event = event};
+                .range = event->range, .position.hlc = event->hlc, .event = event};
             selection_add(&selection, &mark, 1);
         }
     }

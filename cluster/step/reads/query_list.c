@@ -149,16 +149,16 @@ static uint32_t count_ranges(const struct cluster *cluster, const struct range_s
 
 /* A row, before its contents are read. */
 struct found_line {
-    struct list_position place;
+    struct list_position position;
     uint32_t at; /* in the range's engine */
 };
 
 static int compare_found(const void *first, const void *second)
 {
     const struct found_line *a = first, *b = second;
-    if (list_position_before(&a->place, &b->place))
+    if (list_position_before(&a->position, &b->position))
         return -1;
-    return list_position_before(&b->place, &a->place) ? 1 : (a->at > b->at) - (a->at < b->at);
+    return list_position_before(&b->position, &a->position) ? 1 : (a->at > b->at) - (a->at < b->at);
 }
 
 static const struct row_order found_order = {sizeof(struct found_line), compare_found};
@@ -192,7 +192,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
     const struct found_line *rows = found.rows;
     lines->count = found.count;
     for (uint32_t i = 0; i < found.count; i++)
-        lines->list[i] = (struct list_line){.position = rows[i].place, .seq = rows[i].at};
+        lines->list[i] = (struct list_line){.position = rows[i].position, .seq = rows[i].at};
 }
 
 static void read_players(struct cluster *cluster, const struct query_message *ask,

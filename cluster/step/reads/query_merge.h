@@ -34,9 +34,9 @@ void selection_add(struct selection *selection, const void *rows, uint32_t count
 /* Sorts `rows` and truncates it to the capacity. `count` and `cut` are valid from then on. */
 void selection_finish(struct selection *selection);
 
-/* Of struct award_winner, by (treasure, place). */
+/* Of struct award_winner, by (treasure, rank). */
 extern const struct row_order winners_order;
-/* Of struct neighbour, on either side of a place on the board: the nearest first. */
+/* Of struct neighbour, on either side of a board entry: the nearest first. */
 extern const struct row_order above_order, below_order;
 
 #endif

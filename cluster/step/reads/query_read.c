@@ -101,7 +101,7 @@ static const struct engine *find_level(const struct query_reading *reading)
 }
 
 /* The cluster-wide award count at the requested epoch. A range at exactly that epoch knows it.
- * Otherwise returns the highest local place, and the requester takes the maximum. */
+ * Otherwise returns the highest local rank, and the requester takes the maximum. */
 static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *level,
                                 uint16_t treasure)
 {
@@ -176,7 +176,8 @@ static void look_up_neighbour(const struct query_reading *reading, struct neighb
         (void)engine_name(engine, ask->hunt, player, &neighbour->name);
 }
 
-static void read_place(const struct query_reading *reading, struct query_reply_message *response)
+static void read_board_entry(const struct query_reading *reading,
+                             struct query_reply_message *response)
 {
     for (uint32_t range = 0; next_range(reading, &range) && !response->known; range++)
         response->known = engine_board_entry(engine_of(reading, range), reading->ask->hunt,
@@ -306,7 +307,7 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
         read_awards(&reading, ret_response);
         return;
     case ASK_BOARD_ENTRY:
-        read_place(&reading, ret_response);
+        read_board_entry(&reading, ret_response);
         return;
     case ASK_AROUND:
         read_around(&reading, ret_response);

@@ -62,8 +62,8 @@ static bool reads_all(const struct cluster *cluster)
 static bool is_placed_whole(const struct placement *placement, uint64_t node)
 {
     uint64_t number;
-    for (uint32_t place = 0; place + 1 < placement->group_count; place++) {
-        if (!placement_find(placement, place, node, &number))
+    for (uint32_t group_index = 0; group_index + 1 < placement->group_count; group_index++) {
+        if (!placement_find(placement, group_index, node, &number))
             return false;
     }
     return true;

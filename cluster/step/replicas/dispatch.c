@@ -79,8 +79,8 @@ static void tick_group(struct cluster *cluster, struct group *group)
 void dispatch_node_gone(struct cluster *cluster, uint64_t node)
 {
     quiesce_wake(cluster);
-    for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = replicas_at(cluster, place);
+    for (uint32_t position = 0; position <= cluster->range_end; position++) {
+        const struct local_replica *replica = replicas_at(cluster, position);
         if (replica == NULL)
             continue;
         group_node_gone(replica->group, cluster_raft_ms(cluster), node);

@@ -106,19 +106,21 @@ static void hand_to_with_backoff(struct cluster *cluster, struct group *group, u
 }
 
 static void look_at(const struct cluster *cluster, const struct group *group,
-                    const struct group_view *view, uint32_t place, struct reshape *ret_reshape)
+                    const struct group_view *view, uint32_t group_index,
+                    struct reshape *ret_reshape)
 {
     const struct placement *placement = system_state_placement(cluster->system);
     *ret_reshape = (struct reshape){
-        .voters = placement_voters(cluster_replicas(cluster), placement_staying(placement, place)),
+        .voters =
+            placement_voters(cluster_replicas(cluster), placement_staying(placement, group_index)),
         .count = view->replica_count,
         .last = view->last_replica,
-        .placed = &placement->groups[place],
+        .placed = &placement->groups[group_index],
     };
     for (uint32_t i = 0; i < view->replica_count; i++) {
         const struct replica *replica = &view->replicas[i];
         const uint64_t number = replica->number;
-        const struct placed_replica *placed = placement_replica(placement, place, number);
+        const struct placed_replica *placed = placement_replica(placement, group_index, number);
         const bool leads = number == group_replica(group);
         ret_reshape->list[i] = (struct reshape_replica){
             .number = number,
@@ -169,14 +171,15 @@ static uint32_t voters_of(const struct group_view *view)
 
 /* A fast path for the usual case, as a node may lead a thousand ranges. */
 static bool is_as_placed(const struct cluster *cluster, const struct group_view *view,
-                         uint32_t place)
+                         uint32_t group_index)
 {
     const struct placement *placement = system_state_placement(cluster->system);
-    const uint32_t staying = placement_staying(placement, place);
-    if (view->replica_count != placement->groups[place].count || view->replica_count != staying)
+    const uint32_t staying = placement_staying(placement, group_index);
+    if (view->replica_count != placement->groups[group_index].count ||
+        view->replica_count != staying)
         return false;
     for (uint32_t i = 0; i < view->replica_count; i++) {
-        if (placement_replica(placement, place, view->replicas[i].number) == NULL)
+        if (placement_replica(placement, group_index, view->replicas[i].number) == NULL)
             return false;
     }
     return voters_of(view) >= placement_voters(cluster_replicas(cluster), staying);
@@ -184,12 +187,12 @@ static bool is_as_placed(const struct cluster *cluster, const struct group_view 
 
 /* Returns true if the configuration already matches the placement and has enough voters. */
 static bool reconfigure(struct cluster *cluster, struct group *group, const struct group_view *view,
-                        uint32_t place)
+                        uint32_t group_index)
 {
     struct reshape reshape;
-    if (is_as_placed(cluster, view, place))
+    if (is_as_placed(cluster, view, group_index))
         return true;
-    look_at(cluster, group, view, place, &reshape);
+    look_at(cluster, group, view, group_index, &reshape);
     const struct reshape_step step = reshape_next(&reshape);
     switch (step.kind) {
     case RESHAPE_DONE:

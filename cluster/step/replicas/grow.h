@@ -3,7 +3,7 @@
  * node gets replicas:
  *
  *   JOIN    any node forwards the request; the system group's leader proposes it (join.h)
- *   PLACE, LEAVE, LEAD
+ *   ADD_REPLICA, LEAVE, LEAD
  *           that leader proposes the placement and the preferred leaders (planning.h), and each
  *           node creates empty replicas for its share
  *   CHANGE  each group's leader changes its configuration to match, one step at a time

@@ -47,7 +47,7 @@ void moves_begin(struct cluster *cluster);
 void moves_tick(struct cluster *cluster);
 void moves_received(struct cluster *cluster, const struct message *message);
 
-/* Proposes PLACE, LEAVE, LEAD, VOTER or GONE; `what` is the record's node or replica number
+/* Proposes ADD_REPLICA, LEAVE, LEAD, VOTER or GONE; `what` is the record's node or replica number
  * (values/record.h). Returns false if Raft does not accept it. */
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
                uint64_t *ret_index);

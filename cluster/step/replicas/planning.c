@@ -196,8 +196,8 @@ static uint32_t next_steps(struct cluster *cluster, const struct plan_nodes *nod
 
 static bool is_moving(const struct placement *placement)
 {
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (placement_staying(placement, place) < placement->groups[place].count)
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        if (placement_staying(placement, group_index) < placement->groups[group_index].count)
             return true;
     }
     return false;
@@ -245,8 +245,8 @@ static void describe_wait(struct cluster *cluster, const struct plan_wait *wait)
 static uint64_t count_changes(const struct placement *placement)
 {
     uint64_t changes = placement->next_number * 2;
-    for (uint32_t place = 0; place < placement->group_count; place++)
-        changes -= placement->groups[place].count;
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++)
+        changes -= placement->groups[group_index].count;
     return changes;
 }
 
@@ -269,10 +269,10 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
     struct plan_wait found;
     plan_waits(placement, nodes, replicas, &found);
     /* The last moves of a plan block no others, but can still stall. */
-    for (uint32_t place = 0; found.obstacle == PLAN_FREE && place < placement->group_count;
-         place++) {
-        if (placement_staying(placement, place) < placement->groups[place].count)
-            found = (struct plan_wait){.obstacle = PLAN_BUSY, .group_index = place};
+    for (uint32_t group_index = 0;
+         found.obstacle == PLAN_FREE && group_index < placement->group_count; group_index++) {
+        if (placement_staying(placement, group_index) < placement->groups[group_index].count)
+            found = (struct plan_wait){.obstacle = PLAN_BUSY, .group_index = group_index};
     }
     describe_wait(cluster, &found);
     planning->look_ms = now_ms + (found.obstacle == PLAN_FREE ? WAITS_MS : PLAN_MS);

@@ -1,9 +1,9 @@
 /* cluster/step/replicas/planning.h -- The rebalancer, run by the system group's leader. It proposes
  * the steps that system/plan.h picks until replicas and leaders are balanced over the live members:
  *
- *   PLACE  add a replica on a node
- *   LEAVE  remove a replica (from level 3)
- *   LEAD   choose the preferred leader (from level 3)
+ *   ADD_REPLICA  add a replica on a node
+ *   LEAVE        remove a replica (from level 3)
+ *   LEAD         choose the preferred leader (from level 3)
  *
  * Leaders gather in the preferred zone, if one is set. A node there that is down or has a skewed
  * clock leads again only after it has been healthy for a while, so that leaders do not flap.

@@ -26,11 +26,12 @@ struct range_replica *cluster_range_replica(const struct cluster *cluster, uint3
     return range < cluster->range_end ? cluster->range_replicas[range] : NULL;
 }
 
-struct local_replica *replicas_at(const struct cluster *cluster, uint32_t place)
+struct local_replica *replicas_at(const struct cluster *cluster, uint32_t position)
 {
-    if (place == cluster->range_end)
+    if (position == cluster->range_end)
         return cluster->system_replica;
-    return cluster->range_replicas[place] != NULL ? &cluster->range_replicas[place]->replica : NULL;
+    return cluster->range_replicas[position] != NULL ? &cluster->range_replicas[position]->replica
+                                                     : NULL;
 }
 
 struct local_replica *replicas_find(const struct cluster *cluster, uint32_t number)
@@ -103,7 +104,7 @@ void replicas_free(struct cluster *cluster)
 }
 
 /* Allocates and registers a replica. Returns NULL if out of memory. */
-static struct local_replica *make_place(struct cluster *cluster, uint32_t number)
+static struct local_replica *alloc_replica(struct cluster *cluster, uint32_t number)
 {
     if (number == GROUP_SYSTEM) {
         cluster->system_replica = calloc(1, sizeof *cluster->system_replica);
@@ -134,13 +135,13 @@ enum status replicas_add(struct cluster *cluster, uint32_t number, uint64_t repl
     struct group *group = group_new(&config);
     if (group == NULL)
         return STATUS_NO_MEMORY;
-    struct local_replica *place = make_place(cluster, number);
-    if (place == NULL) {
+    struct local_replica *local = alloc_replica(cluster, number);
+    if (local == NULL) {
         group_free(group);
         return STATUS_NO_MEMORY;
     }
-    place->number = number;
-    place->group = group;
+    local->number = number;
+    local->group = group;
     return STATUS_OK;
 }
 
@@ -187,13 +188,13 @@ static uint8_t *found_record(struct cluster *cluster, const struct cluster_event
 }
 
 /* Founding replicas are numbered from 1, consecutively within a group. */
-static uint32_t founding_replicas(const struct cluster_event *event, uint64_t place,
+static uint32_t founding_replicas(const struct cluster_event *event, uint64_t group_index,
                                   struct replica replicas[REPLICAS_MAX])
 {
     const uint32_t count = event->found.count;
     for (uint32_t i = 0; i < count; i++) {
         replicas[i] = (struct replica){
-            .number = place * count + i + 1,
+            .number = group_index * count + i + 1,
             .node = event->found.members[i].id,
             .role = REPLICA_VOTER,
         };
@@ -206,8 +207,8 @@ static enum status found_group(struct cluster *cluster, const struct cluster_eve
 {
     struct replica replicas[REPLICAS_MAX];
     const uint32_t ranges = event->found.settings->ranges;
-    const uint32_t place = number == GROUP_SYSTEM ? ranges : number;
-    const uint32_t count = founding_replicas(event, place, replicas);
+    const uint32_t group_index = number == GROUP_SYSTEM ? ranges : number;
+    const uint32_t count = founding_replicas(event, group_index, replicas);
     uint64_t ours = 0;
     for (uint32_t i = 0; i < count; i++) {
         if (replicas[i].node == cluster->config.node)

@@ -65,7 +65,7 @@ struct range_replica {
 
 /* Iterates over the local replicas: ranges from position 0, and the system group at range_end.
  * Returns NULL for an empty position. */
-struct local_replica *replicas_at(const struct cluster *cluster, uint32_t place);
+struct local_replica *replicas_at(const struct cluster *cluster, uint32_t position);
 
 /* Look up by group number. Return NULL if there is no local replica. */
 struct local_replica *replicas_find(const struct cluster *cluster, uint32_t number);
@@ -88,7 +88,7 @@ MUST_USE enum status replicas_bootstrap(struct cluster *cluster, const struct cl
 MUST_USE enum status replicas_start_one(struct cluster *cluster,
                                         const struct local_replica *replica);
 
-/* Proposes a record, defaulting its rules to the cluster level and its stamp to the current HLC. */
+/* Proposes a record, defaulting its level to the cluster's and its stamp to the current HLC. */
 MUST_USE enum status replicas_propose(struct cluster *cluster, struct group *group,
                                       const struct record *record, uint64_t *ret_index);
 

@@ -30,7 +30,7 @@ struct range_replica;
 /* The source of an action: a local request or a forwarding node. */
 struct origin {
     uint64_t node;       /* 0: this node */
-    uint64_t request_id; /* the request's token, or the forwarder's id for the action */
+    uint64_t request_id; /* the request's id, or the forwarder's id for the action */
     uint32_t index;      /* the index in the request */
     uint32_t work;       /* in a batch: its action_work() */
     uint16_t generation; /* in a batch: of the player's token, which the log does not hold */

@@ -19,8 +19,8 @@ struct waiting_correction {
     uint64_t since_ms;
     bool exempt; /* from its hunt's bound, and so not counted against other hunts either */
     /* An unban first tries the range's present quota, as most need no more. */
-    bool lacks_place; /* that attempt failed */
-    bool exhausted;   /* the hunt has no place either */
+    bool lacks_join_slot; /* that attempt failed */
+    bool exhausted;       /* the hunt has no join slot either */
 };
 
 static uint64_t waited_ms(const struct cluster *cluster, const struct waiting_correction *waiting)
@@ -28,10 +28,10 @@ static uint64_t waited_ms(const struct cluster *cluster, const struct waiting_co
     return cluster_now_ms(cluster) - waiting->since_ms;
 }
 
-static bool awaits_place(struct cluster *cluster, struct range_replica *local,
-                         struct waiting_correction *waiting)
+static bool awaits_join_slot(struct cluster *cluster, struct range_replica *local,
+                             struct waiting_correction *waiting)
 {
-    if (!waiting->lacks_place)
+    if (!waiting->lacks_join_slot)
         return false;
     const enum join_quota quota =
         join_quota_obtain(cluster, local, waiting->correction.hunt, waited_ms(cluster, waiting));
@@ -64,7 +64,7 @@ void corrections_tick_range(struct cluster *cluster, struct range_replica *local
         if (waiter->kind != WAITER_CORRECTION || waiter->proposal.index != 0)
             continue;
         struct waiting_correction *waiting = (struct waiting_correction *)waiter;
-        if (!awaits_place(cluster, local, waiting) && !propose(cluster, local, waiting))
+        if (!awaits_join_slot(cluster, local, waiting) && !propose(cluster, local, waiting))
             return;
     }
 }
@@ -175,7 +175,7 @@ bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
     if (applied->corrected == NULL)
         return false;
     if (applied->corrected->status == STATUS_TOO_LARGE && !waiting->exhausted) {
-        waiting->lacks_place = true;
+        waiting->lacks_join_slot = true;
         if (waited_ms(cluster, waiting) < cluster->timeouts.request_ms)
             return false;
         query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER); /* of the system group */

@@ -23,7 +23,7 @@ void corrections_handle(struct cluster *cluster, const struct cluster_event *eve
 void corrections_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Replies to the correction. Returns false instead if it must be proposed again: its epoch could
- * not be opened yet, or it is an unban for which the range may obtain a place. */
+ * not be opened yet, or it is an unban for which the range may obtain a join slot. */
 bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
                          const struct range_applied *applied);
 

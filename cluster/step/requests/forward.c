@@ -53,7 +53,7 @@ static void list_remove(struct forward_list *list, struct forward *forward)
         list->last = forward->previous;
 }
 
-static struct forward *position_advance(struct cluster *cluster)
+static struct forward *alloc_slot(struct cluster *cluster)
 {
     struct forwards *forwards = &cluster->forwards;
     struct forward *forward = forwards->unused;
@@ -71,7 +71,7 @@ static struct forward *position_advance(struct cluster *cluster)
 }
 
 /* Frees a slot, which must already be unlinked. */
-static void place_give(struct forwards *forwards, struct forward *forward)
+static void free_slot(struct forwards *forwards, struct forward *forward)
 {
     CHECK(forward->in_use);
     forward->in_use = false;
@@ -86,18 +86,18 @@ static void place_give(struct forwards *forwards, struct forward *forward)
  *   24 bits boot | 24 bits generation | 16 bits slot */
 static uint64_t number_of(const struct cluster *cluster, const struct forward *forward)
 {
-    const uint64_t place = (uint64_t)(forward - cluster->forwards.slots);
+    const uint64_t slot = (uint64_t)(forward - cluster->forwards.slots);
     const uint64_t boot = cluster->config.self.boot & 0xffffff;
-    return boot << 40 | (uint64_t)(forward->generation & 0xffffff) << 16 | place;
+    return boot << 40 | (uint64_t)(forward->generation & 0xffffff) << 16 | slot;
 }
 
 /* Returns NULL if no pending action has this id. */
 static struct forward *find_number(const struct cluster *cluster, uint64_t number)
 {
-    const uint32_t place = number & 0xffff;
-    if (place >= cluster->forwards.touched)
+    const uint32_t slot = number & 0xffff;
+    if (slot >= cluster->forwards.touched)
         return NULL;
-    struct forward *forward = &cluster->forwards.slots[place];
+    struct forward *forward = &cluster->forwards.slots[slot];
     return forward->in_use && number_of(cluster, forward) == number ? forward : NULL;
 }
 
@@ -107,7 +107,7 @@ bool forward_enqueue(struct cluster *cluster, uint32_t range, const struct actio
                      struct origin origin)
 {
     CHECK(origin.node == 0);
-    struct forward *forward = cluster_range_lost(cluster, range) ? NULL : position_advance(cluster);
+    struct forward *forward = cluster_range_lost(cluster, range) ? NULL : alloc_slot(cluster);
     if (forward == NULL)
         return false;
     forward->range = range;
@@ -127,7 +127,7 @@ bool forward_enqueue(struct cluster *cluster, uint32_t range, const struct actio
 static void give_up(struct cluster *cluster, struct forward *forward, const struct result *refusal)
 {
     actions_reply(cluster, forward->origin, refusal);
-    place_give(&cluster->forwards, forward);
+    free_slot(&cluster->forwards, forward);
 }
 
 /* The actions for one node in this flush. */
@@ -202,7 +202,7 @@ static void take_here(struct cluster *cluster, struct forward *forward)
     if (taken == BATCH_REJECTED)
         give_up(cluster, forward, &refusal);
     else
-        place_give(&cluster->forwards, forward);
+        free_slot(&cluster->forwards, forward);
 }
 
 static void summarise_sent(struct cluster *cluster, const struct forward *forward)
@@ -495,7 +495,7 @@ static void answered(struct cluster *cluster, struct forward *forward,
                                        has_first ? result.remark.first.treasure : result.treasure);
     list_remove(&cluster->forwards.sent, forward);
     actions_reply(cluster, forward->origin, &result);
-    place_give(&cluster->forwards, forward);
+    free_slot(&cluster->forwards, forward);
 }
 
 void forward_remarked(struct cluster *cluster, uint64_t node, const struct remarks_message *message)

@@ -14,8 +14,8 @@
 /* The retry interval of requests, returns and reports. */
 #define ROUND_MS 50
 
-/* A place that another range has just released is known here within this time, so a request to a
- * full hunt waits for as long, unless that many player commands are pending. */
+/* A join slot that another range has just released is known here within this time, so a request to
+ * a full hunt waits for as long, unless that many player commands are pending. */
 #define RELEASE_MS          250
 #define RELEASE_WAITING_MAX 32
 
@@ -58,12 +58,12 @@ static void send_to_system(struct cluster *cluster, const struct quota_request_m
 static uint32_t count_free(const struct cluster *cluster, const struct range_replica *local,
                            const struct hunt *hunt)
 {
-    const uint32_t places = hunt_quota(cluster->system, hunt, local->replica.number);
+    const uint32_t slots = hunt_quota(cluster->system, hunt, local->replica.number);
     const uint32_t used = counts_of(local, hunt).used;
-    return places > used ? places - used : 0;
+    return slots > used ? slots - used : 0;
 }
 
-/* Returns the limit for a record that lets the engine use `more` more places. */
+/* Returns the limit for a record that lets the engine use `more` more slots. */
 static uint32_t limit_for(const struct cluster *cluster, const struct range_replica *local,
                           uint16_t hunt, uint32_t more)
 {
@@ -73,18 +73,18 @@ static uint32_t limit_for(const struct cluster *cluster, const struct range_repl
     return more < UINT32_MAX - used ? used + more : UINT32_MAX;
 }
 
-/* Returns true if the pool may yet have a place, once every range that can has returned its own. */
+/* Returns true if the pool may yet have a slot, once every range that can has returned its own. */
 static bool awaits_returns(const struct cluster *cluster, const struct hunt *hunt)
 {
     if (cluster_level(cluster) < LEVEL_RETURNED_SLOTS)
         return false;
-    int64_t places = hunt_quota_pool(hunt);
+    int64_t slots = hunt_quota_pool(hunt);
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++) {
         const struct range_quota *quota = &hunt->quotas.ranges[range];
         if (quota->slots > quota->reported.used && !cluster_range_lost(cluster, range))
-            places += quota->slots - quota->reported.used;
+            slots += quota->slots - quota->reported.used;
     }
-    return places > 0;
+    return slots > 0;
 }
 
 static bool awaits_release(const struct cluster *cluster, const struct hunt *hunt,
@@ -95,11 +95,11 @@ static bool awaits_release(const struct cluster *cluster, const struct hunt *hun
            cluster->player_commands.count <= RELEASE_WAITING_MAX;
 }
 
-/* The last places are granted one at a time, which is too slow for a rush. So the request counts
- * the other waiting joins as used places, as far as the pool has them. That needs returns, since
- * those joins may time out. */
-static void request_places(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
-                           uint32_t used)
+/* The last slots are granted one at a time, which is too slow for a rush. So the request counts the
+ * other waiting joins as used slots, as far as the pool has them. That needs returns, since those
+ * joins may time out. */
+static void request_slots(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
+                          uint32_t used)
 {
     const uint32_t waiting = cluster_level(cluster) >= LEVEL_RETURNED_SLOTS
                                  ? player_commands_joining(cluster, hunt->number, range)
@@ -133,8 +133,8 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     if (!take_turn(cluster, &joins->requested, hunt))
         return JOIN_QUOTA_PENDING;
     if (due)
-        request_places(cluster, hunt, range, used);
-    /* A node without a replica would otherwise hear of the places only at its next poll. */
+        request_slots(cluster, hunt, range, used);
+    /* A node without a replica would otherwise hear of the slots only at its next poll. */
     if (cluster_system_current(cluster))
         join_ask_soon(cluster);
     return JOIN_QUOTA_PENDING;
@@ -175,7 +175,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
         entry.first_generation = 1; /* the engine rejects it */
     if (engine_key_revoked(engine, hunt->number, &command->player, entry.first_generation))
         return JOIN_QUOTA_REVOKED;
-    /* A retry needs no place; the engine answers it. */
+    /* A retry needs no slot; the engine answers it. */
     if (engine_generation(engine, hunt->number, &command->player) != 0) {
         /* Joining again would name a player who has no name. */
         if (join != NULL && join->fixed_names && !command->by_admin)
@@ -205,7 +205,7 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
 
 /* --- Returning and reporting ------------------------------------------------------------------ */
 
-/* The last places stay with a range whose players wait for them, and also while the system group
+/* The last slots stay with a range whose players wait for them, and also while the system group
  * could not pass them on. */
 static void return_unused(struct cluster *cluster, struct range_replica *local,
                           const struct hunt *hunt, uint32_t unused)
@@ -236,7 +236,7 @@ static void tick_hunt(struct cluster *cluster, struct range_replica *local, cons
     const bool scarce = returns && hunt_quota_pool(hunt) <= 0;
     if (scarce && counts.used < quota->slots)
         return_unused(cluster, local, hunt, quota->slots - counts.used);
-    /* Joins within the quota need no report until other ranges may wait for its last places. */
+    /* Joins within the quota need no report until other ranges may wait for its last slots. */
     const bool used_up = (scarce && counts.used == quota->slots) || counts.used > quota->slots;
     const bool due = counts.released > quota->reported.released ||
                      (returns && (counts.returned > quota->reported.returned ||
@@ -310,8 +310,8 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
         return;
     }
     const uint32_t used = message->counts.used;
-    const uint32_t places = used + hunt_quota_due(cluster->system, hunt, message->range, used);
+    const uint32_t slots = used + hunt_quota_due(cluster->system, hunt, message->range, used);
     /* Otherwise the pool is empty, or the range has yet to learn of its quota. */
-    if (places > used && used >= hunt->quotas.ranges[message->range].slots)
-        propose(cluster, message, RECORD_JOIN_QUOTA, &places, 1);
+    if (slots > used && used >= hunt->quotas.ranges[message->range].slots)
+        propose(cluster, message, RECORD_JOIN_QUOTA, &slots, 1);
 }

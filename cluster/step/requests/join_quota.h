@@ -16,7 +16,7 @@ struct range_replica;
 struct range_joins {
     uint64_t round_end_ms;
     uint64_t requested, returned, reported;
-    uint64_t wanted, wanted_before; /* a place was asked for in this round, or in the previous */
+    uint64_t wanted, wanted_before; /* a slot was needed in this round, or in the previous */
 };
 
 enum join_quota {
@@ -38,11 +38,11 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
 void join_quota_limit_unban(const struct cluster *cluster, const struct range_replica *local,
                             struct correction *unban);
 
-/* Returns GRANTED if the range has a free place in the hunt. Otherwise it requests one. */
+/* Returns GRANTED if the range has a free join slot in the hunt. Otherwise it requests one. */
 enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica *local,
                                   uint16_t hunt, uint64_t waited_ms);
 
-/* Returns unused places and reports the counts, on the range's leader. */
+/* Returns unused join slots and reports the counts, on the range's leader. */
 void join_quota_tick_range(struct cluster *cluster, struct range_replica *local);
 
 /* Handles a request or report on the system group's leader. */

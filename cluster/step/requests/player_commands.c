@@ -24,7 +24,7 @@ struct waiting_player_command {
     struct player_command command;
     uint32_t range;
     uint64_t requester; /* the forwarding node; 0: a local request */
-    uint64_t number;    /* the forwarder's request id, or the local token */
+    uint64_t number;    /* the forwarder's request id, or the local one */
     uint64_t since_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* the current attempt; node 0: none */
     struct proposal proposal;

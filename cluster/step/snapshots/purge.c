@@ -223,8 +223,8 @@ void purge_tick(struct cluster *cluster)
 {
     if (cluster_settings(cluster) == NULL)
         return;
-    for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        struct local_replica *replica = replicas_at(cluster, place);
+    for (uint32_t position = 0; position <= cluster->range_end; position++) {
+        struct local_replica *replica = replicas_at(cluster, position);
         if (replica != NULL && replica->purge.trim_index != 0 && cluster_has_capacity(cluster))
             trim(cluster, replica);
     }
@@ -233,8 +233,8 @@ void purge_tick(struct cluster *cluster)
 struct cluster_purge cluster_purge(const struct cluster *cluster)
 {
     struct cluster_purge progress = {.deletions = cluster->purges.deletions};
-    for (uint32_t place = 0; place <= cluster->range_end; place++) {
-        const struct local_replica *replica = replicas_at(cluster, place);
+    for (uint32_t position = 0; position <= cluster->range_end; position++) {
+        const struct local_replica *replica = replicas_at(cluster, position);
         progress.replicas +=
             replica != NULL && (replica->purge.oldest != 0 || replica->purge.trim_index != 0);
     }

@@ -96,8 +96,8 @@ void snapshots_tick(struct cluster *cluster)
         cluster->stopping || !effects_have_space(cluster->effects, 4))
         return;
     for (uint32_t i = 0; i <= cluster->range_end; i++) {
-        const uint32_t place = (snapshots->group_index + i) % (cluster->range_end + 1);
-        struct local_replica *replica = replicas_at(cluster, place);
+        const uint32_t position = (snapshots->group_index + i) % (cluster->range_end + 1);
+        struct local_replica *replica = replicas_at(cluster, position);
         if (replica == NULL || !state_writer_possible(cluster, replica) ||
             group_broken(replica->group))
             continue;
@@ -111,7 +111,7 @@ void snapshots_tick(struct cluster *cluster)
                                     ? "erased data must be purged first"
                                     : "the log has grown too much during the transfer");
         purge_snapshot_begins(replica, decision == SNAPSHOT_ABORT_AND_START);
-        snapshots->group_index = place + 1;
+        snapshots->group_index = position + 1;
         begin(cluster, replica);
         return;
     }
