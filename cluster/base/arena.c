@@ -66,10 +66,10 @@ void *arena_alloc(struct arena *arena, size_t size)
         block = block_with_capacity(arena, rounded);
         arena->current = block;
     }
-    void *place = block->data + block->used;
+    void *memory = block->data + block->used;
     block->used += rounded;
     arena->used += rounded;
-    return place;
+    return memory;
 }
 
 size_t arena_bytes(const struct arena *arena)

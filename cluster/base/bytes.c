@@ -24,37 +24,37 @@ static uint8_t *writer_reserve(struct writer *writer, size_t size)
         writer->overflowed = true;
         return NULL;
     }
-    uint8_t *place = writer->data + writer->used;
+    uint8_t *address = writer->data + writer->used;
     writer->used += size;
-    return place;
+    return address;
 }
 
 void put_u8(struct writer *writer, uint8_t value)
 {
-    uint8_t *place = writer_reserve(writer, sizeof value);
-    if (place != NULL)
-        *place = value;
+    uint8_t *address = writer_reserve(writer, sizeof value);
+    if (address != NULL)
+        *address = value;
 }
 
 void put_u16(struct writer *writer, uint16_t value)
 {
-    uint8_t *place = writer_reserve(writer, sizeof value);
-    if (place != NULL)
-        store_u16(place, value);
+    uint8_t *address = writer_reserve(writer, sizeof value);
+    if (address != NULL)
+        store_u16(address, value);
 }
 
 void put_u32(struct writer *writer, uint32_t value)
 {
-    uint8_t *place = writer_reserve(writer, sizeof value);
-    if (place != NULL)
-        store_u32(place, value);
+    uint8_t *address = writer_reserve(writer, sizeof value);
+    if (address != NULL)
+        store_u32(address, value);
 }
 
 void put_u64(struct writer *writer, uint64_t value)
 {
-    uint8_t *place = writer_reserve(writer, sizeof value);
-    if (place != NULL)
-        store_u64(place, value);
+    uint8_t *address = writer_reserve(writer, sizeof value);
+    if (address != NULL)
+        store_u64(address, value);
 }
 
 void put_i32(struct writer *writer, int32_t value)
@@ -69,9 +69,9 @@ void put_i64(struct writer *writer, int64_t value)
 
 void put_bytes(struct writer *writer, const void *data, size_t size)
 {
-    uint8_t *place = writer_reserve(writer, size);
-    if (place != NULL && size > 0)
-        memcpy(place, data, size);
+    uint8_t *address = writer_reserve(writer, size);
+    if (address != NULL && size > 0)
+        memcpy(address, data, size);
 }
 
 void put_counted(struct writer *writer, const void *data, size_t size)
@@ -90,17 +90,17 @@ void put_padding(struct writer *writer, size_t alignment)
 {
     CHECK(alignment > 0);
     const size_t size = (alignment - writer->used % alignment) % alignment;
-    uint8_t *place = writer_reserve(writer, size);
-    if (place != NULL && size > 0)
-        memset(place, 0, size);
+    uint8_t *address = writer_reserve(writer, size);
+    if (address != NULL && size > 0)
+        memset(address, 0, size);
 }
 
-static size_t encode_varint(uint8_t *place, uint64_t value)
+static size_t encode_varint(uint8_t *address, uint64_t value)
 {
     size_t count = 0;
     for (; value >= 0x80; value >>= 7)
-        place[count++] = (uint8_t)(value | 0x80);
-    place[count++] = (uint8_t)value;
+        address[count++] = (uint8_t)(value | 0x80);
+    address[count++] = (uint8_t)value;
     return count;
 }
 
@@ -144,33 +144,33 @@ const uint8_t *take_bytes(struct reader *reader, size_t size)
         reader->failed = true;
         return NULL;
     }
-    const uint8_t *place = reader->data + reader->at;
+    const uint8_t *address = reader->data + reader->at;
     reader->at += size;
-    return place;
+    return address;
 }
 
 uint8_t take_u8(struct reader *reader)
 {
-    const uint8_t *place = take_bytes(reader, sizeof(uint8_t));
-    return place != NULL ? *place : 0;
+    const uint8_t *address = take_bytes(reader, sizeof(uint8_t));
+    return address != NULL ? *address : 0;
 }
 
 uint16_t take_u16(struct reader *reader)
 {
-    const uint8_t *place = take_bytes(reader, sizeof(uint16_t));
-    return place != NULL ? load_u16(place) : 0;
+    const uint8_t *address = take_bytes(reader, sizeof(uint16_t));
+    return address != NULL ? load_u16(address) : 0;
 }
 
 uint32_t take_u32(struct reader *reader)
 {
-    const uint8_t *place = take_bytes(reader, sizeof(uint32_t));
-    return place != NULL ? load_u32(place) : 0;
+    const uint8_t *address = take_bytes(reader, sizeof(uint32_t));
+    return address != NULL ? load_u32(address) : 0;
 }
 
 uint64_t take_u64(struct reader *reader)
 {
-    const uint8_t *place = take_bytes(reader, sizeof(uint64_t));
-    return place != NULL ? load_u64(place) : 0;
+    const uint8_t *address = take_bytes(reader, sizeof(uint64_t));
+    return address != NULL ? load_u64(address) : 0;
 }
 
 int32_t take_i32(struct reader *reader)
@@ -200,9 +200,9 @@ void take_padding(struct reader *reader, size_t alignment)
 {
     CHECK(alignment > 0);
     const size_t size = (alignment - reader->at % alignment) % alignment;
-    const uint8_t *place = take_bytes(reader, size);
-    for (size_t i = 0; place != NULL && i < size; i++) {
-        if (place[i] != 0)
+    const uint8_t *address = take_bytes(reader, size);
+    for (size_t i = 0; address != NULL && i < size; i++) {
+        if (address[i] != 0)
             reader->failed = true;
     }
 }

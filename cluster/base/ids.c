@@ -14,7 +14,8 @@ static const uint8_t hex_values[256] = {
 };
 
 /* The position of each byte's two digits in the form 8-4-4-4-12. */
-static const uint8_t digit_places[16] = {0, 2, 4, 6, 9, 11, 14, 16, 19, 21, 24, 26, 28, 30, 32, 34};
+static const uint8_t digit_offsets[16] = {0,  2,  4,  6,  9,  11, 14, 16,
+                                          19, 21, 24, 26, 28, 30, 32, 34};
 
 enum status player_id_parse(struct player_id *player, const char *text, size_t length)
 {
@@ -25,8 +26,8 @@ enum status player_id_parse(struct player_id *player, const char *text, size_t l
     struct player_id parsed;
     unsigned valid = HEX_VALID;
     for (size_t byte = 0; byte < sizeof parsed.bytes; byte++) {
-        const unsigned high = hex_values[(uint8_t)text[digit_places[byte]]];
-        const unsigned low = hex_values[(uint8_t)text[digit_places[byte] + 1]];
+        const unsigned high = hex_values[(uint8_t)text[digit_offsets[byte]]];
+        const unsigned low = hex_values[(uint8_t)text[digit_offsets[byte] + 1]];
         valid &= high & low;
         parsed.bytes[byte] = (uint8_t)(high << 4 | (low & 15));
     }
@@ -40,8 +41,8 @@ void player_id_format(char text[PLAYER_TEXT_LENGTH + 1], const struct player_id 
 {
     static const char digits[] = "0123456789abcdef";
     for (size_t byte = 0; byte < sizeof player->bytes; byte++) {
-        text[digit_places[byte]] = digits[player->bytes[byte] >> 4];
-        text[digit_places[byte] + 1] = digits[player->bytes[byte] & 15];
+        text[digit_offsets[byte]] = digits[player->bytes[byte] >> 4];
+        text[digit_offsets[byte] + 1] = digits[player->bytes[byte] & 15];
     }
     text[8] = text[13] = text[18] = text[23] = '-';
     text[PLAYER_TEXT_LENGTH] = '\0';

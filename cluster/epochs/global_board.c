@@ -312,7 +312,7 @@ static enum status begin_frozen(struct global_build *build, size_t *work)
     return STATUS_OK;
 }
 
-/* Takes the lowest of the target's lacking hunts. Returns false if there is none. */
+/* Pops the lowest of the target's lacking hunts. Returns false if there is none. */
 static bool next_lacking(struct global_build *build, uint16_t *ret_hunt)
 {
     for (; build->word < HUNT_NUMBERS / 64; build->word++) {
@@ -387,8 +387,7 @@ static enum status continue_hunt(struct global_build *build, size_t *work)
     return status;
 }
 
-/* Takes the next hunt of the live board, or else of a frozen one. STATUS_NOT_FOUND: none is left.
- */
+/* Begins the next hunt: of the live board, else of a frozen one. STATUS_NOT_FOUND: none left. */
 static enum status begin_next(struct global_build *build, size_t *work)
 {
     uint16_t number;

@@ -172,12 +172,12 @@ static uint32_t open_lanes(const struct global_hunt_merge *merge, struct global_
     return count;
 }
 
-static void place_player(struct global_hunt *hunt, const struct player_id *player, uint32_t at)
+static void index_player(struct global_hunt *hunt, const struct player_id *player, uint32_t at)
 {
-    uint64_t place = hash_player(player) % GLOBAL_SLOTS;
-    while (hunt->slots[place] != 0)
-        place = (place + 1) % GLOBAL_SLOTS;
-    hunt->slots[place] = (uint16_t)(at + 1);
+    uint64_t slot = hash_player(player) % GLOBAL_SLOTS;
+    while (hunt->slots[slot] != 0)
+        slot = (slot + 1) % GLOBAL_SLOTS;
+    hunt->slots[slot] = (uint16_t)(at + 1);
 }
 
 /* Equal times are a true tie, whereas equal real stamps of two ranges are not. */
@@ -195,7 +195,7 @@ static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
     if (at > 0 && share_rank(hunt, &hunt->entries[at - 1].entry, entry))
         rank = hunt->entries[at - 1].rank;
     hunt->entries[at] = (struct global_entry){.rank = rank, .entry = *entry};
-    place_player(hunt, &entry->player, at);
+    index_player(hunt, &entry->player, at);
 }
 
 /* The state of listing a hunt's names and divisions. */
@@ -238,13 +238,13 @@ static struct global_hunt_division *find_division(const struct global_hunt *hunt
                                                   const struct summary_cursor *cursor)
 {
     const size_t bytes = cursor->division_bytes;
-    uint64_t place = hash_bytes(cursor->division, bytes) % GLOBAL_SLOTS;
-    for (; labels->divisions[place].entries != 0; place = (place + 1) % GLOBAL_SLOTS) {
-        const char *id = hunt->names + hunt->entries[labels->divisions[place].last].division;
+    uint64_t slot = hash_bytes(cursor->division, bytes) % GLOBAL_SLOTS;
+    for (; labels->divisions[slot].entries != 0; slot = (slot + 1) % GLOBAL_SLOTS) {
+        const char *id = hunt->names + hunt->entries[labels->divisions[slot].last].division;
         if (strncmp(id, cursor->division, bytes) == 0 && id[bytes] == '\0')
             break;
     }
-    return &labels->divisions[place];
+    return &labels->divisions[slot];
 }
 
 /* Gives the last entry the cursor's name and division. Returns false if out of memory. */
@@ -406,9 +406,9 @@ void global_hunt_release(struct global_hunt *hunt)
 const struct global_entry *global_hunt_entry(const struct global_hunt *hunt,
                                              const struct player_id *player)
 {
-    uint64_t place = hash_player(player) % GLOBAL_SLOTS;
-    for (; hunt->slots[place] != 0; place = (place + 1) % GLOBAL_SLOTS) {
-        const struct global_entry *entry = &hunt->entries[hunt->slots[place] - 1];
+    uint64_t slot = hash_player(player) % GLOBAL_SLOTS;
+    for (; hunt->slots[slot] != 0; slot = (slot + 1) % GLOBAL_SLOTS) {
+        const struct global_entry *entry = &hunt->entries[hunt->slots[slot] - 1];
         if (player_id_equal(&entry->entry.player, player))
             return entry;
     }

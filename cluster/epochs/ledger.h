@@ -6,13 +6,13 @@
  * - From LEVEL_SUPPLY_TABLES on, the ledger is *complete*. It lists every pending claim, because
  *   the range's own supply may be out of date. A claim is only its stamp, which is unique in the
  *   range and usually takes one to four bytes. The ledger can announce a hunt's supply table.
- * - Below, it lists a treasure's first claims in full, up to the range's supply (below rules 3,
- * what was left of it), and states that supply.
+ * - Below, it lists a treasure's first claims in full, up to the range's supply (below level
+ *   3, what was left of it), and states that supply.
  *
  * Canonical layout (little-endian; varints are shortest-form LEB128; lists are sorted ascending):
  *
  *    0  u8   version: LEDGER_COMPLETE if it is, and has hunts; else LEDGER_RETURNS if awards were
- *            voided (from rules 3 on); else LEDGER_VERSION
+ *            voided (from level 3 on); else LEDGER_VERSION
  *    1  u8   1 if an earlier epoch was settled, else 0
  *    2  u16  hunts
  *    4  u64  settled_through (0 if none was settled)

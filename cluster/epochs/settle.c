@@ -6,11 +6,11 @@
 #include "cluster/base/hash.h"
 #include "cluster/epochs/settle_supplies.h"
 
-/* A claim that may win. `place` is set once it has. */
+/* A claim that may win. `rank` is set once it has. */
 struct settle_candidate {
     uint64_t epoch, hlc;
     const struct ledger_claim *claim; /* NULL: from a complete ledger */
-    uint32_t range, supply, place;
+    uint32_t range, supply, rank;
     uint16_t hunt, treasure;
 };
 
@@ -79,7 +79,7 @@ static int compare_awards(const void *left, const void *right)
     int order = compare_u64(a->epoch, b->epoch);
     if (order == 0)
         order = compare_u64(treasure_key(a), treasure_key(b));
-    return order != 0 ? order : compare_u64(a->place, b->place);
+    return order != 0 ? order : compare_u64(a->rank, b->rank);
 }
 
 static int compare_tallies(const struct tally *a, const struct tally *b)
@@ -257,7 +257,7 @@ static uint32_t returned_before(const struct scratch *scratch, uint32_t key, uin
     return returned;
 }
 
-/* Reduces the candidates to the winners, sorted by (hunt, treasure, place). */
+/* Reduces the candidates to the winners, sorted by (hunt, treasure, rank). */
 static void pick_winners(struct scratch *scratch, const struct settle_input *input)
 {
     struct settle_candidate *list = scratch->candidates;
@@ -273,7 +273,7 @@ static void pick_winners(struct scratch *scratch, const struct settle_input *inp
         given.returned += returned_before(scratch, treasure_key(&next), next.epoch, &return_at);
         if (given.awarded < (uint64_t)next.supply + given.returned) {
             list[won] = next;
-            list[won++].place = ++given.awarded;
+            list[won++].rank = ++given.awarded;
         }
         last_key = treasure_key(&next);
     }
@@ -281,7 +281,7 @@ static void pick_winners(struct scratch *scratch, const struct settle_input *inp
 }
 
 /* Computes the new totals of each treasure with awards or returns. The winners must be sorted by
- * (hunt, treasure, place). */
+ * (hunt, treasure, rank). */
 static void list_totals(struct scratch *scratch, const struct settle_input *input)
 {
     const struct settle_candidate *won = scratch->candidates;
@@ -296,7 +296,7 @@ static void list_totals(struct scratch *scratch, const struct settle_input *inpu
                                  : settle_return->key;
         struct engine_awarded total = awarded_before(input, key, &before_at);
         for (; won < won_end && treasure_key(won) == key; won++)
-            total.awarded = won->place;
+            total.awarded = won->rank;
         for (; settle_return < returns_end && settle_return->key == key; settle_return++)
             total.returned += settle_return->count;
         /* Ignore returns of a treasure that was never awarded. */
@@ -354,7 +354,7 @@ static uint64_t chain_award(uint64_t digest, const struct settle_candidate *winn
     put_u64(&writer, winner->epoch);
     put_u16(&writer, winner->hunt);
     put_u16(&writer, winner->treasure);
-    put_u32(&writer, winner->place);
+    put_u32(&writer, winner->rank);
     put_u32(&writer, winner->range);
     put_bytes(&writer, claim.player.bytes, sizeof claim.player.bytes);
     put_u32(&writer, claim.seq);
@@ -388,14 +388,14 @@ static struct settlement *settlement_new(const struct scratch *scratch)
                scratch->tally_count * sizeof(uint32_t));
     if (settlement == NULL)
         return NULL;
-    unsigned char *place = (unsigned char *)(settlement + 1) + tables_bytes;
+    unsigned char *lists = (unsigned char *)(settlement + 1) + tables_bytes;
     *settlement = (struct settlement){
         .table_count = supplies->replaced_count,
         .tables = supply_tables_copy(supplies->replaced, supplies->replaced_count, settlement + 1),
-        .winners = (void *)place,
-        .awarded = (void *)(place + winners_bytes),
-        .reactions = (void *)(place + winners_bytes + awarded_bytes),
-        .reaction_ranges = (void *)(place + winners_bytes + awarded_bytes + reactions_bytes),
+        .winners = (void *)lists,
+        .awarded = (void *)(lists + winners_bytes),
+        .reactions = (void *)(lists + winners_bytes + awarded_bytes),
+        .reaction_ranges = (void *)(lists + winners_bytes + awarded_bytes + reactions_bytes),
     };
     return settlement;
 }
@@ -415,7 +415,7 @@ static void fill_winners(struct settlement *settlement, const struct scratch *sc
             .hunt = winner->hunt,
             .treasure = winner->treasure,
             .range = winner->range,
-            .rank = winner->place,
+            .rank = winner->rank,
             .epoch = winner->epoch,
             .claim = claim_of(winner),
         };

@@ -3,9 +3,9 @@
  *
  * Epochs are settled in order, and only when complete. For each limited treasure, an epoch's
  * candidates from all ranges are sorted in the published order (hlc, range, log index). The first
- * max(0, supply in that epoch - awarded + returned) win, taking the places from awarded + 1 on; the
+ * max(0, supply in that epoch - awarded + returned) win, and get the ranks from awarded + 1 on; the
  * others lose. `returned` counts the awards voided in earlier epochs. Both counts only grow, so no
- * place is assigned twice. The computation is pure and touches no range's state.
+ * rank is assigned twice. The computation is pure and touches no range's state.
  *
  * The supply comes from the hunt's table (supply_table.h), which settlement keeps beside the
  * counts. Before an epoch's claims, the highest version that any of its ledgers announces replaces
@@ -17,7 +17,7 @@
  * omitted one. The table's counts only if it lists the treasure, and is lower still.
  *
  * settled_digest is a hash chain over all the cluster's awards, ordered by (epoch, hunt, treasure,
- * place). It reveals ranges that settled differently, and does not depend on how the epochs were
+ * rank). It reveals ranges that settled differently, and does not depend on how the epochs were
  * split into runs. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SETTLE_H
 #define CAIRN_CLUSTER_EPOCHS_SETTLE_H
@@ -94,7 +94,7 @@ struct settlement {
     uint32_t table_count;
     struct supply_table *tables; /* those that the run has replaced, sorted by hunt */
     uint32_t winner_count;
-    struct settle_winner *winners; /* sorted by (hunt, treasure, place); places follow epochs */
+    struct settle_winner *winners; /* sorted by (hunt, treasure, rank); ranks follow epochs */
     uint32_t reaction_count;
     struct settle_reaction *reactions; /* sorted by (hunt, player, emoji); saturating sums */
     uint32_t *reaction_ranges;         /* each recipient's range */
@@ -119,7 +119,7 @@ struct settlement *settlement_split(const struct settlement *whole);
  * Concatenating the parts' lists gives the full lists, without duplicates:
  *
  *    0  u8   version: SETTLE_TABLES if the run replaces tables (LEVEL_SUPPLY_TABLES); else
- *            SETTLE_RETURNS if `returned` is needed (from rules 3 on); else SETTLE_VERSION; 7 zero
+ *            SETTLE_RETURNS if `returned` is needed (from level 3 on); else SETTLE_VERSION; 7 zero
  *            bytes
  *    8  u64  from
  *   16  u64  through
@@ -131,8 +131,8 @@ struct settlement *settlement_split(const struct settlement *whole);
  *   56  u32  awarded, u32 winners, u32 reactions (those for players of this range), u32 tables
  *   72       awarded, by rising (hunt, treasure): u16 hunt, u16 treasure, u32 awarded;
  *              unless SETTLE_VERSION u32 returned
- *            winners of this range, by rising (hunt, treasure, place): u16 hunt, u16 treasure, u32
- *              place, 16 bytes player, u32 seq, u32 uncertainty
+ *            winners of this range, by rising (hunt, treasure, rank): u16 hunt, u16 treasure, u32
+ *              rank, 16 bytes player, u32 seq, u32 uncertainty
  *            reactions, by rising (hunt, player, emoji): u16 hunt, 16 bytes player, u8 length,
  *              emoji, u32 count
  *            SETTLE_TABLES only: tables, by rising hunt: u16 hunt, the table (supply_table.h) */

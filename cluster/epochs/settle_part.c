@@ -246,12 +246,12 @@ static struct settle_part *part_new(const struct settle_part *header, size_t siz
         malloc(sizeof *part + tables_bytes + winners_bytes + awarded_bytes + reactions_bytes);
     if (part == NULL)
         return NULL;
-    unsigned char *place = (unsigned char *)(part + 1) + tables_bytes;
+    unsigned char *lists = (unsigned char *)(part + 1) + tables_bytes;
     *part = *header;
     part->tables = (void *)(part + 1);
-    part->winners = (void *)place;
-    part->awarded = (void *)(place + winners_bytes);
-    part->reactions = (void *)(place + winners_bytes + awarded_bytes);
+    part->winners = (void *)lists;
+    part->awarded = (void *)(lists + winners_bytes);
+    part->reactions = (void *)(lists + winners_bytes + awarded_bytes);
     return part;
 }
 
@@ -282,7 +282,7 @@ static bool read_awarded(struct reader *reader, struct settle_part *part)
 
 static bool read_winners(struct reader *reader, struct settle_part *part)
 {
-    uint64_t last = 0; /* places start at 1, so every key is above 0 */
+    uint64_t last = 0; /* ranks start at 1, so every key is above 0 */
     for (uint32_t i = 0; i < part->winner_count; i++) {
         struct engine_winner *winner = &part->winners[i];
         winner->hunt = take_u16(reader);

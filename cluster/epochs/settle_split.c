@@ -3,12 +3,12 @@
 
 #include "cluster/epochs/settle.h"
 
-/* Takes the next bytes of a block. The lists follow in the order of a settlement's own, so each is
- * aligned (settle.c). */
-static void *carve(unsigned char **place, size_t bytes)
+/* Allocates the next bytes of a block. The lists follow in the order of a settlement's own, so each
+ * is aligned (settle.c). */
+static void *carve(unsigned char **next, size_t bytes)
 {
-    void *start = *place;
-    *place += bytes;
+    void *start = *next;
+    *next += bytes;
     return start;
 }
 
@@ -29,19 +29,19 @@ static void count_items(const struct settlement *whole, struct settlement *share
 static void lay_out(const struct settlement *whole, struct settlement *shares)
 {
     struct settlement *const end = shares + whole->ranges;
-    unsigned char *place = (unsigned char *)end;
+    unsigned char *next = (unsigned char *)end;
     struct supply_table *tables =
         supply_tables_copy(whole->tables, whole->table_count,
-                           carve(&place, supply_tables_memory(whole->tables, whole->table_count)));
+                           carve(&next, supply_tables_memory(whole->tables, whole->table_count)));
     for (struct settlement *share = shares; share < end; share++)
-        share->winners = carve(&place, share->winner_count * sizeof *share->winners);
-    struct engine_awarded *awarded = carve(&place, whole->awarded_count * sizeof *awarded);
+        share->winners = carve(&next, share->winner_count * sizeof *share->winners);
+    struct engine_awarded *awarded = carve(&next, whole->awarded_count * sizeof *awarded);
     for (uint32_t i = 0; i < whole->awarded_count; i++)
         awarded[i] = whole->awarded[i];
     for (struct settlement *share = shares; share < end; share++)
-        share->reactions = carve(&place, share->reaction_count * sizeof *share->reactions);
+        share->reactions = carve(&next, share->reaction_count * sizeof *share->reactions);
     for (struct settlement *share = shares; share < end; share++) {
-        share->reaction_ranges = carve(&place, share->reaction_count * sizeof(uint32_t));
+        share->reaction_ranges = carve(&next, share->reaction_count * sizeof(uint32_t));
         share->tables = tables;
         share->awarded = awarded;
         share->winner_count = 0;

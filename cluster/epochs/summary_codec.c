@@ -110,10 +110,10 @@ void summary_encode(const struct summary *summary, const struct summary *base, s
             offset -= piece->size;
             continue;
         }
-        const size_t taken = piece->size - offset < size ? piece->size - offset : size;
-        memcpy(ret_bytes, piece->data + offset, taken);
-        ret_bytes += taken;
-        size -= taken;
+        const size_t copied = piece->size - offset < size ? piece->size - offset : size;
+        memcpy(ret_bytes, piece->data + offset, copied);
+        ret_bytes += copied;
+        size -= copied;
         offset = 0;
     }
 }

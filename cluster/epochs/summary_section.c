@@ -186,7 +186,7 @@ struct top {
     uint32_t count;
     int64_t scores[BOARD_TOP];
     const uint8_t *players[BOARD_TOP];
-    uint16_t places[4096]; /* hash table by player: index + 1; 0: free */
+    uint16_t slots[4096]; /* hash table by player: index + 1; 0: free */
 };
 
 _Static_assert(4096 >= 2 * BOARD_TOP, "the map of players must stay half empty");
@@ -194,14 +194,14 @@ _Static_assert(4096 >= 2 * BOARD_TOP, "the map of players must stay half empty")
 /* Returns false if the player is already listed. */
 static bool top_enter(struct top *top, const struct board_entry *entry, const uint8_t *player)
 {
-    uint64_t place = hash_player(&entry->player) % 4096;
-    for (; top->places[place] != 0; place = (place + 1) % 4096) {
-        if (memcmp(top->players[top->places[place] - 1], player, sizeof entry->player.bytes) == 0)
+    uint64_t slot = hash_player(&entry->player) % 4096;
+    for (; top->slots[slot] != 0; slot = (slot + 1) % 4096) {
+        if (memcmp(top->players[top->slots[slot] - 1], player, sizeof entry->player.bytes) == 0)
             return false;
     }
     top->scores[top->count] = entry->score;
     top->players[top->count] = player;
-    top->places[place] = (uint16_t)++top->count;
+    top->slots[slot] = (uint16_t)++top->count;
     return true;
 }
 
@@ -247,7 +247,7 @@ static bool read_entries(struct reader *reader, struct summary_section *section,
     section->entries = (uint32_t)count;
     section->entries_at = reader->at;
     top->count = 0;
-    memset(top->places, 0, sizeof top->places);
+    memset(top->slots, 0, sizeof top->slots);
     struct board_entry last = {.score = INT64_MAX};
     bool any_division = false;
     while (top->count < count) {
@@ -390,8 +390,8 @@ bool summary_next_bucket(struct summary_cursor *cursor, struct board_bucket *ret
         return false;
     cursor->left--;
     uint32_t players = 0;
-    const bool taken = take_bucket(&cursor->reader, &cursor->score, &players);
-    CHECK(taken); /* validated when the summary was created */
+    const bool valid = take_bucket(&cursor->reader, &cursor->score, &players);
+    CHECK(valid); /* validated when the summary was created */
     *ret_bucket = (struct board_bucket){.score = cursor->score, .players = players};
     return true;
 }
@@ -415,12 +415,12 @@ bool summary_next_entry(struct summary_cursor *cursor, struct board_entry *ret_e
     ret_entry->range = cursor->range;
     take_entry(&cursor->reader, ret_entry);
     if (cursor->named) {
-        const bool taken = take_name(&cursor->reader, &cursor->name, &cursor->name_bytes);
-        CHECK(taken);
+        const bool valid = take_name(&cursor->reader, &cursor->name, &cursor->name_bytes);
+        CHECK(valid);
     }
     if (cursor->divided) {
-        const bool taken = take_name(&cursor->reader, &cursor->division, &cursor->division_bytes);
-        CHECK(taken);
+        const bool valid = take_name(&cursor->reader, &cursor->division, &cursor->division_bytes);
+        CHECK(valid);
     }
     CHECK(reader_ok(&cursor->reader));
     return true;

@@ -23,7 +23,7 @@ struct normal_answer {
     char text[NORMAL_BYTES_MAX + 1];
 };
 
-/* Takes valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
+/* The text must be valid UTF-8 of at most ANSWER_BYTES_MAX bytes. */
 void answer_normalise(struct normal_answer *ret_normal, const char *text);
 
 /* Returns true if the text's normal form is `form`. The work is bounded by that of the form, and

@@ -27,13 +27,13 @@ static struct award *award_open(struct awards *awards, uint32_t reference)
 }
 
 /* Returns the link that must point to the new award. */
-static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uint32_t place)
+static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uint32_t rank)
 {
     const struct award *last = awards_at(awards, chain->last);
-    if (last != NULL && last->rank <= place)
+    if (last != NULL && last->rank <= rank)
         return &award_open(awards, chain->last)->next;
     uint32_t *link = &chain->first;
-    while (*link != 0 && awards_at(awards, *link)->rank <= place)
+    while (*link != 0 && awards_at(awards, *link)->rank <= rank)
         link = &award_open(awards, *link)->next;
     return link;
 }

@@ -97,15 +97,15 @@ void board_join(struct board *board)
 }
 
 /* Returns the index cell that holds the slot, or the free cell where it belongs. */
-static inline uint16_t *index_place(struct board *board, uint32_t slot)
+static inline uint16_t *index_cell(struct board *board, uint32_t slot)
 {
-    uint32_t place = (slot * UINT32_C(2654435769)) >> (32 - board->index_bits);
-    while (board->index[place] != 0) {
-        if (board->candidates[board->index[place] - 1].slot == slot)
+    uint32_t cell = (slot * UINT32_C(2654435769)) >> (32 - board->index_bits);
+    while (board->index[cell] != 0) {
+        if (board->candidates[board->index[cell] - 1].slot == slot)
             break;
-        place = (place + 1) & ((UINT32_C(1) << board->index_bits) - 1);
+        cell = (cell + 1) & ((UINT32_C(1) << board->index_bits) - 1);
     }
-    return &board->index[place];
+    return &board->index[cell];
 }
 
 /* Returns a negative value if `a` ranks before `b`. Both belong to this range. */
@@ -257,9 +257,9 @@ static void index_candidates(struct board *board)
 {
     memset(board->index, 0, sizeof *board->index << board->index_bits);
     for (uint32_t i = 0; i < board->candidate_count; i++) {
-        uint16_t *place = index_place(board, board->candidates[i].slot);
-        CHECK(*place == 0);
-        *place = (uint16_t)(i + 1);
+        uint16_t *cell = index_cell(board, board->candidates[i].slot);
+        CHECK(*cell == 0);
+        *cell = (uint16_t)(i + 1);
     }
 }
 
@@ -293,7 +293,7 @@ static inline void enter_candidate(struct board *board, const struct board_candi
 {
     if (!beats_threshold(board, candidate))
         return;
-    if (board->candidate_count == CANDIDATES_MAX && *index_place(board, candidate->slot) == 0) {
+    if (board->candidate_count == CANDIDATES_MAX && *index_cell(board, candidate->slot) == 0) {
         prune_candidates(board);
         if (!beats_threshold(board, candidate))
             return;
@@ -304,12 +304,12 @@ static inline void enter_candidate(struct board *board, const struct board_candi
         CHECK(!out_of_memory);
         index_candidates(board);
     }
-    uint16_t *place = index_place(board, candidate->slot);
-    if (*place == 0) {
+    uint16_t *cell = index_cell(board, candidate->slot);
+    if (*cell == 0) {
         CHECK(board->candidate_count < board->candidate_capacity);
-        *place = (uint16_t)++board->candidate_count;
+        *cell = (uint16_t)++board->candidate_count;
     }
-    board->candidates[*place - 1] = *candidate;
+    board->candidates[*cell - 1] = *candidate;
     board->sorted = false;
 }
 
@@ -340,7 +340,7 @@ void board_score(struct board *board, const struct board_change *change)
 /* Removes a candidate by moving the last one into its position. */
 static void drop_candidate(struct board *board, uint32_t slot)
 {
-    const uint16_t listed = *index_place(board, slot);
+    const uint16_t listed = *index_cell(board, slot);
     if (listed == 0)
         return;
     board->candidates[listed - 1] = board->candidates[--board->candidate_count];
@@ -398,7 +398,7 @@ void board_offer(struct board *board, const struct board_change *change)
 
 void board_change_id(struct board *board, uint32_t slot, const struct player_id *player)
 {
-    const uint16_t position = *index_place(board, slot);
+    const uint16_t position = *index_cell(board, slot);
     if (position != 0)
         board->candidates[position - 1].player = *player;
     board_renamed(board);
@@ -441,11 +441,11 @@ uint32_t board_top(struct board *board, struct board_entry entries[BOARD_TOP])
     return count;
 }
 
-uint32_t board_top_slot(const struct board *board, uint32_t place)
+uint32_t board_top_slot(const struct board *board, uint32_t position)
 {
     CHECK(board->sorted);
-    CHECK(place < board->candidate_count);
-    return board->candidates[board->order[place]].slot;
+    CHECK(position < board->candidate_count);
+    return board->candidates[board->order[position]].slot;
 }
 
 uint32_t board_buckets_after(const struct board *board, int64_t after, struct board_bucket *list,

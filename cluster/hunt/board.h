@@ -90,8 +90,8 @@ uint64_t board_buckets(const struct board *board);
 
 /* Lists the best players who have points, in order. Returns their number, at most BOARD_TOP. */
 uint32_t board_top(struct board *board, struct board_entry entries[BOARD_TOP]);
-/* Returns the slot of the player at index `place` of that list. Valid until the board changes. */
-uint32_t board_top_slot(const struct board *board, uint32_t place);
+/* Returns the slot of the player at `position` in that list. Valid until the board changes. */
+uint32_t board_top_slot(const struct board *board, uint32_t position);
 
 /* Lists the occupied scores above `after` (at least -1), in ascending order. Returns how many were
  * written; fewer than `capacity` means that there are no more. */

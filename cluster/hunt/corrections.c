@@ -304,8 +304,8 @@ static bool take_texts(const struct corrections *corrections, const struct corre
 void corrections_texts(const struct corrections *corrections, const struct corrected *corrected,
                        struct name *ret_key, struct reason *ret_reason)
 {
-    const bool taken = take_texts(corrections, corrected, ret_key, ret_reason);
-    CHECK(taken); /* they were written here, or validated on restore */
+    const bool valid = take_texts(corrections, corrected, ret_key, ret_reason);
+    CHECK(valid); /* they were written here, or validated on restore */
 }
 
 enum status corrections_restore(struct corrections *corrections, uint32_t reference, uint16_t hunt)

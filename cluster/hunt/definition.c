@@ -246,10 +246,10 @@ void definition_check_change(const struct definition *before, const struct defin
     uint32_t numbers = names->count;
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         const struct treasure *treasure = &after->treasures[i];
-        const uint16_t place = name_index_find(&old, &treasure->id);
+        const uint16_t old_index = name_index_find(&old, &treasure->id);
         const uint16_t number = name_index_find(&known, &treasure->id);
-        if (before != NULL && place != NAME_INDEX_NONE)
-            check_limit(before->treasures[place].supply > 0, treasure, i, faults);
+        if (before != NULL && old_index != NAME_INDEX_NONE)
+            check_limit(before->treasures[old_index].supply > 0, treasure, i, faults);
         if (number == NAME_INDEX_NONE)
             numbers++;
         else if (names->retired[number])

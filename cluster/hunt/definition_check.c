@@ -41,121 +41,121 @@ static void check_emoji(const struct definition *definition, struct definition_f
     }
 }
 
-static void check_retired(const struct definition_position *place,
+static void check_retired(const struct definition_position *where,
                           const struct definition *definition)
 {
-    if (!check_count(place, "retired", definition->retired_count, RETIRED_MAX))
+    if (!check_count(where, "retired", definition->retired_count, RETIRED_MAX))
         return;
     for (unsigned i = 0; i < definition->retired_count; i++) {
         const struct retired_treasure *retired = &definition->retired[i];
-        check_name(place, fault_field("retired[%u].id", i).text, &retired->id);
-        (void)check_required_text(place, fault_field("retired[%u].title", i).text, retired->title,
+        check_name(where, fault_field("retired[%u].id", i).text, &retired->id);
+        (void)check_required_text(where, fault_field("retired[%u].title", i).text, retired->title,
                                   TITLE_BYTES_MAX);
     }
 }
 
 void definition_check_head(const struct definition *definition, struct definition_faults *faults)
 {
-    const struct definition_position place = {.faults = faults, .prefix = ""};
-    check_name(&place, "hunt", &definition->hunt);
-    check_keys(&place, hunt_keys, definition);
-    check_text(&place, "look", definition->display, HUNT_DISPLAY_BYTES_MAX);
+    const struct definition_position where = {.faults = faults, .prefix = ""};
+    check_name(&where, "hunt", &definition->hunt);
+    check_keys(&where, hunt_keys, definition);
+    check_text(&where, "look", definition->display, HUNT_DISPLAY_BYTES_MAX);
     if (definition->paused_at_ms != 0 && definition->resumes == 0)
         definition_fault(faults, "paused_at", fault_inconsistent__pause());
     if (definition->keeps_times &&
         (definition->paused_at_ms == 0 || !definition_has_timer(definition)))
         definition_fault(faults, "timer", fault_inconsistent__pause());
-    check_moment(&place, "paused_at", definition->paused_at_ms);
+    check_moment(&where, "paused_at", definition->paused_at_ms);
     if (definition->has_opens_at && definition->has_closes_at &&
         definition->opens_at_ms >= definition->closes_at_ms)
         definition_fault(faults, "closes_at", fault_ends_too_early("opens_at"));
     if (definition->late_ms != 0 && !definition->has_closes_at)
-        fault_at(&place, "late_ms", fault_needs_key("closes_at"));
+        fault_at(&where, "late_ms", fault_needs_key("closes_at"));
     if (definition->player_timing && definition->claim_ttl_ms == 0)
         definition_fault(faults, "timing", fault_timing_needs_ttl());
     if (definition->max_speed_misses && definition->max_speed == 0)
-        fault_at(&place, "max_speed_misses", fault_needs_key("max_speed"));
+        fault_at(&where, "max_speed_misses", fault_needs_key("max_speed"));
     if (definition->lobby && definition->has_opens_at)
-        fault_at(&place, "lobby", fault_conflicting_key("opens_at"));
+        fault_at(&where, "lobby", fault_conflicting_key("opens_at"));
     if (definition->join.open && definition->join.max == 0)
-        fault_at(&place, "join.max", fault_open_needs_max());
+        fault_at(&where, "join.max", fault_open_needs_max());
     check_emoji(definition, faults);
-    check_retired(&place, definition);
+    check_retired(&where, definition);
 }
 
-static void check_place(const struct definition_position *place, const struct treasure *treasure,
+static void check_place(const struct definition_position *where, const struct treasure *treasure,
                         enum plane plane)
 {
     if (plane == PLANE_FLAT) {
-        check_range(place, "at.x", treasure->x, -COORDINATE_MAX, COORDINATE_MAX);
-        check_range(place, "at.y", treasure->y, -COORDINATE_MAX, COORDINATE_MAX);
+        check_range(where, "at.x", treasure->x, -COORDINATE_MAX, COORDINATE_MAX);
+        check_range(where, "at.y", treasure->y, -COORDINATE_MAX, COORDINATE_MAX);
         return;
     }
     if (treasure->y < -LATITUDE_MAX || treasure->y > LATITUDE_MAX)
-        fault_at(place, "at.lat", fault_invalid_degrees(-90, 90));
+        fault_at(where, "at.lat", fault_invalid_degrees(-90, 90));
     if (treasure->x < -LONGITUDE_MAX || treasure->x > LONGITUDE_MAX)
-        fault_at(place, "at.lon", fault_invalid_degrees(-180, 180));
+        fault_at(where, "at.lon", fault_invalid_degrees(-180, 180));
 }
 
 /* Checks the treasure's position and radius, or that its code alone suffices. */
-static void check_site(const struct definition_position *place, const struct treasure *treasure,
+static void check_site(const struct definition_position *where, const struct treasure *treasure,
                        enum plane plane)
 {
     if (treasure->placeless && treasure_found_by_place(treasure))
-        fault_at(place, "code", fault_inconsistent__code());
+        fault_at(where, "code", fault_inconsistent__code());
     if (!treasure->placeless) {
-        check_place(place, treasure, plane);
+        check_place(where, treasure, plane);
         if (treasure->radius == 0)
-            fault_at(place, "radius", fault_out_of_range(RADIUS_MIN, RADIUS_MAX));
+            fault_at(where, "radius", fault_out_of_range(RADIUS_MIN, RADIUS_MAX));
         return;
     }
     if (treasure->x != 0 || treasure->y != 0 || treasure->radius != 0)
-        fault_at(place, "radius", fault_needs_position__radius());
+        fault_at(where, "radius", fault_needs_position__radius());
     if (treasure->shown)
-        fault_at(place, "shown", fault_needs_position());
+        fault_at(where, "shown", fault_needs_position());
 }
 
-static void check_requires(const struct definition_position *place,
+static void check_requires(const struct definition_position *where,
                            const struct definition *definition, uint16_t at)
 {
     const struct treasure *treasure = &definition->treasures[at];
     uint16_t count = treasure->requires_count;
     if (count > REQUIRES_MAX) {
-        check_range(place, "requires", count, 0, REQUIRES_MAX);
+        check_range(where, "requires", count, 0, REQUIRES_MAX);
         count = REQUIRES_MAX;
     }
     for (uint16_t i = 0; i < count; i++) {
         char field[24];
         (void)snprintf(field, sizeof field, "requires[%u]", (unsigned)i);
         if (treasure->requires[i] >= definition->treasure_count)
-            fault_at(place, field, fault_unknown_treasure__index());
+            fault_at(where, field, fault_unknown_treasure__index());
         else if (treasure->requires[i] == at)
-            fault_at(place, field, fault_cycle__self());
+            fault_at(where, field, fault_cycle__self());
         for (uint16_t j = 0; j < i; j++) {
             if (treasure->requires[j] != treasure->requires[i])
                 continue;
-            fault_at(place, field, fault_listed_twice__required());
+            fault_at(where, field, fault_listed_twice__required());
             break;
         }
     }
     if (treasure->requires_any > count)
-        fault_at(place, "requires_any",
+        fault_at(where, "requires_any",
                  count > 0 ? fault_any_above_requires(count) : fault_needs_key("requires"));
 }
 
-static void check_voucher(const struct definition_position *place,
+static void check_voucher(const struct definition_position *where,
                           const struct definition *definition, const struct treasure *treasure)
 {
     if (treasure->supply == 0)
-        fault_at(place, "voucher", fault_voucher_needs_prize());
+        fault_at(where, "voucher", fault_voucher_needs_prize());
     else if (!code_given(&definition->join.code))
-        fault_at(place, "voucher", fault_voucher_needs_join());
+        fault_at(where, "voucher", fault_voucher_needs_join());
     else if (memchr(treasure->id.text, 0, VOUCHER_ID_LENGTH_MAX + 1) == NULL)
-        fault_at(place, "voucher", fault_voucher_id_too_long(VOUCHER_ID_LENGTH_MAX));
+        fault_at(where, "voucher", fault_voucher_id_too_long(VOUCHER_ID_LENGTH_MAX));
 }
 
 /* An upload needs a player's token. */
-static void check_photo(const struct definition_position *place,
+static void check_photo(const struct definition_position *where,
                         const struct definition *definition, const struct treasure *treasure)
 {
     const char *conflict = code_given(&treasure->code)  ? "code"
@@ -164,9 +164,9 @@ static void check_photo(const struct definition_position *place,
                            : treasure->taps_count > 0   ? "taps"
                                                         : NULL;
     if (conflict != NULL)
-        fault_at(place, "photo", fault_conflicting_key(conflict));
+        fault_at(where, "photo", fault_conflicting_key(conflict));
     if (!code_given(&definition->join.code))
-        fault_at(place, "photo", fault_needs_key("join"));
+        fault_at(where, "photo", fault_needs_key("join"));
 }
 
 static void check_treasure(const struct definition *definition, uint16_t at,
@@ -175,22 +175,22 @@ static void check_treasure(const struct definition *definition, uint16_t at,
     const struct treasure *treasure = &definition->treasures[at];
     char prefix[24];
     (void)snprintf(prefix, sizeof prefix, "treasures[%u].", (unsigned)at);
-    const struct definition_position place = {.faults = faults, .prefix = prefix};
+    const struct definition_position where = {.faults = faults, .prefix = prefix};
 
-    check_name(&place, "id", &treasure->id);
-    check_site(&place, treasure, definition->plane);
-    check_keys(&place, treasure_keys, treasure);
-    check_text(&place, "question", treasure->display, TREASURE_DISPLAY_BYTES_MAX);
-    check_question(&place, treasure);
+    check_name(&where, "id", &treasure->id);
+    check_site(&where, treasure, definition->plane);
+    check_keys(&where, treasure_keys, treasure);
+    check_text(&where, "question", treasure->display, TREASURE_DISPLAY_BYTES_MAX);
+    check_question(&where, treasure);
     if (treasure->voucher)
-        check_voucher(&place, definition, treasure);
+        check_voucher(&where, definition, treasure);
     if (treasure->photo)
-        check_photo(&place, definition, treasure);
-    check_requires(&place, definition, at);
+        check_photo(&where, definition, treasure);
+    check_requires(&where, definition, at);
     if (treasure->has_window && treasure->window_from_ms >= treasure_closes_ms(treasure))
-        fault_at(&place, "window.to", fault_ends_too_early("from"));
+        fault_at(&where, "window.to", fault_ends_too_early("from"));
     if (treasure->decay_floor > treasure->points)
-        fault_at(&place, "decay.floor", fault_floor_above_points());
+        fault_at(&where, "decay.floor", fault_floor_above_points());
 }
 
 /* Reports duplicate ids and, in a numbered definition, duplicate numbers (an unnumbered one has all
@@ -222,37 +222,37 @@ static void check_distinct(const struct definition *definition, struct definitio
     }
 }
 
-struct coded_place {
+struct coded_treasure {
     uint64_t hash;
-    uint16_t place;
+    uint16_t treasure_index;
 };
 
 static int compare_coded(const void *left, const void *right)
 {
-    const struct coded_place *a = left, *b = right;
+    const struct coded_treasure *a = left, *b = right;
     if (a->hash != b->hash)
         return a->hash < b->hash ? -1 : 1;
-    return (int)a->place - (int)b->place;
+    return (int)a->treasure_index - (int)b->treasure_index;
 }
 
 /* Sets twins[i] to an earlier treasure that has a code of treasure i, or else to i. */
 static void find_twins(const struct definition *definition, uint16_t twins[TREASURES_MAX])
 {
-    struct coded_place list[TREASURES_MAX * ANSWERS_MAX];
+    struct coded_treasure list[TREASURES_MAX * ANSWERS_MAX];
     uint32_t count = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         twins[i] = i;
         for (uint16_t k = 0; k < treasure_code_count(treasure) && k < ANSWERS_MAX; k++) {
             if (code_given(treasure_code(treasure, k)))
-                list[count++] = (struct coded_place){code_hash(treasure_code(treasure, k)), i};
+                list[count++] = (struct coded_treasure){code_hash(treasure_code(treasure, k)), i};
         }
     }
     qsort(list, count, sizeof list[0], compare_coded);
     for (uint32_t i = 0, first = 0; i < count; i++) {
         first = list[i].hash == list[first].hash ? first : i;
-        if (list[i].place != list[first].place)
-            twins[list[i].place] = list[first].place;
+        if (list[i].treasure_index != list[first].treasure_index)
+            twins[list[i].treasure_index] = list[first].treasure_index;
     }
 }
 

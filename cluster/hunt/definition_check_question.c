@@ -10,24 +10,24 @@
 #define ITEM(format, index) fault_field(format, (unsigned)(index)).text
 
 /* Returns true if the answers are valid, so that other keys can be compared with them. */
-static bool check_answers(const struct definition_position *place, const struct treasure *treasure)
+static bool check_answers(const struct definition_position *where, const struct treasure *treasure)
 {
-    const uint32_t before = place->faults->count;
+    const uint32_t before = where->faults->count;
     if (treasure->answer_count > 0 && code_given(&treasure->code))
-        fault_at(place, "answers", fault_answers_and_code());
-    if (!check_count(place, "answers", treasure->answer_count, ANSWERS_MAX))
+        fault_at(where, "answers", fault_answers_and_code());
+    if (!check_count(where, "answers", treasure->answer_count, ANSWERS_MAX))
         return false;
     for (uint16_t i = 0; i < treasure->answer_count; i++) {
         const struct treasure_answer *answer = &treasure->answers[i];
-        if (check_required_text(place, ITEM("answers[%u]", i), answer->text, ANSWER_BYTES_MAX) &&
+        if (check_required_text(where, ITEM("answers[%u]", i), answer->text, ANSWER_BYTES_MAX) &&
             !code_is_well_formed(&answer->code))
-            fault_at(place, ITEM("answers[%u]", i), fault_inconsistent__answer());
+            fault_at(where, ITEM("answers[%u]", i), fault_inconsistent__answer());
     }
-    return place->faults->count == before;
+    return where->faults->count == before;
 }
 
 /* A claim is judged by what the log holds of its choice, so the choices must differ there. */
-static void check_choices_distinct(const struct definition_position *place,
+static void check_choices_distinct(const struct definition_position *where,
                                    const struct treasure *treasure)
 {
     struct answer_text logged[CHOICES_MAX];
@@ -37,7 +37,7 @@ static void check_choices_distinct(const struct definition_position *place,
         while (first < i && strncmp(logged[first].text, logged[i].text, CHOICE_DISTINCT_BYTES) != 0)
             first++;
         if (first < i)
-            fault_at(place, ITEM("choices[%u]", i),
+            fault_at(where, ITEM("choices[%u]", i),
                      fault_duplicate_choice(first, CHOICE_DISTINCT_BYTES));
     }
 }
@@ -51,58 +51,58 @@ static bool is_choice(const struct treasure *treasure, const char *text)
     return false;
 }
 
-static void check_choices(const struct definition_position *place, const struct treasure *treasure,
+static void check_choices(const struct definition_position *where, const struct treasure *treasure,
                           bool answers_valid)
 {
     if (treasure->match != MATCH_TEXT)
-        fault_at(place, "match", fault_conflicting_key("choices"));
+        fault_at(where, "match", fault_conflicting_key("choices"));
     if (treasure->choice_count < CHOICES_MIN)
-        fault_at(place, "choices", fault_too_few_choices(CHOICES_MIN));
-    if (!check_count(place, "choices", treasure->choice_count, CHOICES_MAX))
+        fault_at(where, "choices", fault_too_few_choices(CHOICES_MIN));
+    if (!check_count(where, "choices", treasure->choice_count, CHOICES_MAX))
         return;
     bool valid = true;
     for (uint16_t i = 0; i < treasure->choice_count; i++)
-        valid &= check_required_text(place, ITEM("choices[%u]", i), treasure->choices[i],
+        valid &= check_required_text(where, ITEM("choices[%u]", i), treasure->choices[i],
                                      ANSWER_BYTES_MAX);
     if (!valid)
         return;
-    check_choices_distinct(place, treasure);
+    check_choices_distinct(where, treasure);
     for (uint16_t i = 0; answers_valid && i < treasure->answer_count; i++) {
         if (!is_choice(treasure, treasure->answers[i].text))
-            fault_at(place, ITEM("answers[%u]", i), fault_not_a_choice());
+            fault_at(where, ITEM("answers[%u]", i), fault_not_a_choice());
     }
 }
 
-static void check_tolerance(const struct definition_position *place,
+static void check_tolerance(const struct definition_position *where,
                             const struct treasure *treasure)
 {
-    bool has_number = !place->faults->reads_answers;
+    bool has_number = !where->faults->reads_answers;
     for (uint16_t i = 0; i < treasure->answer_count; i++)
         has_number = has_number || answer_read_key(treasure->answers[i].text).number;
     if (!has_number)
-        fault_at(place, "tolerance", fault_tolerance_needs_number());
+        fault_at(where, "tolerance", fault_tolerance_needs_number());
     else if (treasure->match != MATCH_AUTO && treasure->match != MATCH_TYPOS)
-        fault_at(place, "tolerance", fault_tolerance_needs_match());
+        fault_at(where, "tolerance", fault_tolerance_needs_match());
 }
 
-static void check_tips(const struct definition_position *place, const struct treasure *treasure)
+static void check_tips(const struct definition_position *where, const struct treasure *treasure)
 {
-    if (!check_count(place, "tips", treasure->tip_count, TIPS_MAX))
+    if (!check_count(where, "tips", treasure->tip_count, TIPS_MAX))
         return;
     for (uint16_t i = 0; i < treasure->tip_count; i++) {
-        (void)check_required_text(place, ITEM("tips[%u].text", i), treasure->tips[i].text,
+        (void)check_required_text(where, ITEM("tips[%u].text", i), treasure->tips[i].text,
                                   TIP_BYTES_MAX);
         if (treasure->tips[i].cost > treasure->points)
-            fault_at(place, ITEM("tips[%u].cost", i), fault_cost_above_points());
-        check_range(place, ITEM("tips[%u].delay_ms", i), treasure->tips[i].delay_ms, 0,
+            fault_at(where, ITEM("tips[%u].cost", i), fault_cost_above_points());
+        check_range(where, ITEM("tips[%u].delay_ms", i), treasure->tips[i].delay_ms, 0,
                     TIP_DELAY_MS_MAX);
         if (treasure->tips[i].delay_ms != 0 && !treasure->has_window)
-            fault_at(place, ITEM("tips[%u].delay_ms", i), fault_needs_key("window"));
+            fault_at(where, ITEM("tips[%u].delay_ms", i), fault_needs_key("window"));
     }
 }
 
 /* A treasure that is skipped or failed is held at once, which a prize never is. */
-static void check_combinations(const struct definition_position *place,
+static void check_combinations(const struct definition_position *where,
                                const struct treasure *treasure)
 {
     const struct {
@@ -117,19 +117,19 @@ static void check_combinations(const struct definition_position *place,
     };
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (keys[i].set && keys[i].needs_answers && treasure->answer_count == 0)
-            fault_at(place, keys[i].path, fault_needs_key("answers"));
+            fault_at(where, keys[i].path, fault_needs_key("answers"));
         else if (keys[i].set && !keys[i].allows_supply && treasure->supply > 0)
-            fault_at(place, keys[i].path, fault_not_for_prizes());
+            fault_at(where, keys[i].path, fault_not_for_prizes());
     }
 }
 
-void check_question(const struct definition_position *place, const struct treasure *treasure)
+void check_question(const struct definition_position *where, const struct treasure *treasure)
 {
-    const bool answers_valid = check_answers(place, treasure);
+    const bool answers_valid = check_answers(where, treasure);
     if (treasure->choice_count > 0)
-        check_choices(place, treasure, answers_valid);
+        check_choices(where, treasure, answers_valid);
     if (treasure->tolerance != 0 && answers_valid)
-        check_tolerance(place, treasure);
-    check_tips(place, treasure);
-    check_combinations(place, treasure);
+        check_tolerance(where, treasure);
+    check_tips(where, treasure);
+    check_combinations(where, treasure);
 }

@@ -30,10 +30,10 @@ static const char *forbidden_key(const struct treasure *treasure, bool starts)
 }
 
 /* Nothing counts after the finish, and a forgotten start must block nothing. */
-static void check_unlisted(const struct definition *definition, uint16_t place, bool starts,
+static void check_unlisted(const struct definition *definition, uint16_t index, bool starts,
                            struct definition_faults *faults)
 {
-    const struct name *id = &definition->treasures[place].id;
+    const struct name *id = &definition->treasures[index].id;
     const struct hunt_route *route = &definition->route;
     for (unsigned i = 0; i < route->station_count && i < STATIONS_MAX; i++) {
         if (name_equal(&route->stations[i], id))
@@ -45,7 +45,7 @@ static void check_unlisted(const struct definition *definition, uint16_t place, 
     for (unsigned i = 0; i < definition->treasure_count; i++) {
         const struct treasure *other = &definition->treasures[i];
         for (unsigned k = 0; k < other->requires_count && k < REQUIRES_MAX; k++) {
-            if (other->requires[k] == place)
+            if (other->requires[k] == index)
                 definition_fault(faults, fault_field("treasures[%u].requires[%u]", i, k).text,
                                  fault_timer_treasure__listed("requires"));
         }
@@ -62,14 +62,14 @@ static void check_role(const struct definition *definition, bool starts,
                          fault_unknown_treasure(id->text));
         return;
     }
-    const uint16_t place = (uint16_t)(treasure - definition->treasures);
+    const uint16_t index = (uint16_t)(treasure - definition->treasures);
     const char *key = forbidden_key(treasure, starts);
     if (key != NULL)
-        definition_fault(faults, TREASURE_FIELD(place, key), fault_timer_treasure(key));
+        definition_fault(faults, TREASURE_FIELD(index, key), fault_timer_treasure(key));
     if (starts && treasure->points > 0)
-        definition_fault(faults, TREASURE_FIELD(place, "points"),
+        definition_fault(faults, TREASURE_FIELD(index, "points"),
                          fault_timer_treasure__points("points"));
-    check_unlisted(definition, place, starts, faults);
+    check_unlisted(definition, index, starts, faults);
 }
 
 void check_timer(const struct definition *definition, struct definition_faults *faults)

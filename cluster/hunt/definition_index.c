@@ -11,16 +11,16 @@ void name_index_init(struct name_index *index)
     index->count = 0;
 }
 
-void name_index_add(struct name_index *index, const struct name *name, uint16_t place)
+void name_index_add(struct name_index *index, const struct name *name, uint16_t value)
 {
-    name_index_add_text(index, name->text, place);
+    name_index_add_text(index, name->text, value);
 }
 
-void name_index_add_text(struct name_index *index, const char *text, uint16_t place)
+void name_index_add_text(struct name_index *index, const char *text, uint16_t value)
 {
     CHECK(index->count < TREASURE_NUMBERS_MAX);
-    CHECK(place != NAME_INDEX_NONE);
-    index->entries[index->count++] = (struct name_index_entry){.text = text, .value = place};
+    CHECK(value != NAME_INDEX_NONE);
+    index->entries[index->count++] = (struct name_index_entry){.text = text, .value = value};
 }
 
 /* No two entries are equal, so the result does not depend on qsort's stability. */

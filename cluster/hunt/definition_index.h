@@ -20,8 +20,8 @@ struct name_index {
 void name_index_init(struct name_index *index);
 
 /* The index holds at most TREASURE_NUMBERS_MAX names. */
-void name_index_add(struct name_index *index, const struct name *name, uint16_t place);
-void name_index_add_text(struct name_index *index, const char *text, uint16_t place);
+void name_index_add(struct name_index *index, const struct name *name, uint16_t value);
+void name_index_add_text(struct name_index *index, const char *text, uint16_t value);
 
 /* Must be called after the last add and before the first find. */
 void name_index_sort(struct name_index *index);
@@ -30,7 +30,7 @@ void name_index_sort(struct name_index *index);
  * has none. */
 void name_index_treasures(struct name_index *index, const struct definition *definition);
 
-/* Returns the lowest `place` added with this name, or NAME_INDEX_NONE. */
+/* Returns the lowest `value` added with this name, or NAME_INDEX_NONE. */
 uint16_t name_index_find(const struct name_index *index, const struct name *name);
 
 #endif

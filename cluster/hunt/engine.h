@@ -54,7 +54,7 @@ MUST_USE enum status engine_learn(struct engine *engine, uint16_t hunt,
 MUST_USE enum status engine_activate(struct engine *engine, uint16_t hunt, uint32_t version,
                                      const struct definition *definition, uint64_t epoch);
 
-/* Takes the first epoch of each of a learned definition's treasures, in its order, unless an
+/* Records the first epoch of each of a learned definition's treasures, in its order, unless an
  * earlier one is known. They must be below UINT64_MAX. Can return STATUS_NO_MEMORY. */
 MUST_USE enum status engine_date_treasures(struct engine *engine, uint16_t hunt,
                                            const struct definition *definition,
@@ -70,7 +70,7 @@ void engine_end(struct engine *engine, uint16_t hunt);
 /* Frees everything except the names that the engine has returned. Only engine_free may follow. */
 void engine_strip(struct engine *engine);
 
-/* Raises the engine's rules (values/record.h). On reaching LEVEL_DECISIONS, earlier settlements are
+/* Raises the engine's level (values/record.h). On reaching LEVEL_DECISIONS, earlier settlements are
  * added as decisions, with stamps after `last_hlc`. Returns the last stamp used. */
 uint64_t engine_raise(struct engine *engine, uint32_t level, uint64_t last_hlc, uint64_t log_index);
 
@@ -158,8 +158,8 @@ struct engine_corrected {
      * unknown in the hunt, or never used the seq. TRUNCATED: the action was not accepted, and its
      * result has been evicted. CONFLICT: the key has different points, or the claim gained nothing
      * that could be voided, or a find is granted for a skipped or failed treasure. FULL: the range
-     * is full, or the player has ADJUSTMENTS_MAX. TOO_LARGE: an unban needs a place, and the quota
-     * is used up. Nothing changes on failure. */
+     * is full, or the player has ADJUSTMENTS_MAX. TOO_LARGE: an unban needs a join slot, and the
+     * quota is used up. Nothing changes on failure. */
     enum status status;
     bool known;            /* the player exists */
     bool range_full;       /* FULL: the range's limit, rather than the player's */
@@ -170,11 +170,11 @@ struct engine_corrected {
     enum grant_refusal refusal;
 };
 
-/* Applies a correction logged at `moment`, which takes correction_stamps() stamps of one epoch. */
+/* Applies a correction logged at `moment`, which uses correction_stamps() stamps of one epoch. */
 void engine_correct(struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
 
-/* Uses up the seq that a grant would take, without a find, so that an action with that seq is a
+/* Consumes the seq that a grant would use, without a find, so that an action with that seq is a
  * conflict. It is for the what-if analysis, and not part of any log. */
 void engine_reserve_seq(struct engine *engine, uint16_t hunt, const struct player_id *player,
                         const struct moment *moment);
@@ -288,7 +288,7 @@ struct engine_settlement {
     const struct engine_winner *winners;
     const struct engine_reaction *reactions; /* for players of this range */
     uint64_t settled_digest;
-    /* From LEVEL_DECISIONS, each decided claim takes one stamp, starting at `hlc`. */
+    /* From LEVEL_DECISIONS, each decided claim uses one stamp, starting at `hlc`. */
     uint64_t hlc, log_index;
 };
 
@@ -431,22 +431,22 @@ enum token_state engine_token_state(const struct engine *engine, uint16_t hunt,
 void engine_note_seen(struct engine *engine, uint16_t hunt, const struct player_id *player,
                       uint32_t now_s);
 
-/* This range's use of a hunt's `join.max`. The counts only grow, and `taken` - `released` is
+/* This range's use of a hunt's `join.max`. The counts only grow, and `acquired` - `released` is
  * the number of players who have a token and are neither banned nor erased. */
 struct engine_join_counts {
-    uint32_t entered; /* players who have, or had, a token */
-    uint32_t taken;   /* those, plus one for each unban */
+    uint32_t entered;  /* players who have, or had, a token */
+    uint32_t acquired; /* those, plus one for each unban */
     uint32_t released;
-    uint32_t returned; /* unused places that the range has given back */
+    uint32_t returned; /* unused join slots that the range has given back */
 };
 struct engine_join_counts engine_join_counts(const struct engine *engine, uint16_t hunt);
 struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse);
 
-/* Returns the count that the `places` of a join, an unban and a return are compared with. */
+/* Returns the count that the `slots` of a join, an unban and a return are compared with. */
 uint32_t engine_join_slots_used(const struct engine *engine, uint16_t hunt);
 
-/* Gives back places until `places` are used, so a repetition changes nothing. */
-void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t places);
+/* Gives back join slots until `slots` are used, so a repetition changes nothing. */
+void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t slots);
 
 /* Returns the seq that the player's next action must exceed. */
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt,
@@ -513,7 +513,7 @@ struct player_page {
     uint8_t how[TREASURE_NUMBERS_MAX]; /* by the number of a found treasure: enum how */
     struct page_treasure {
         uint8_t step; /* its position in the player's route, from 1; 0: not on the route */
-        uint8_t tips; /* taken, if the player holds it */
+        uint8_t tips; /* revealed, if the player holds it */
         bool other;   /* its `one_of` group gives the player another member */
     } treasures[TREASURES_MAX]; /* by index into the active definition */
 };
@@ -540,17 +540,17 @@ uint32_t engine_earned(const struct engine *engine, uint16_t hunt, const struct 
 /* What a treasure offers one player. */
 struct engine_offer {
     uint32_t points;      /* after decay and the costs of their attempts */
-    uint32_t tips;        /* taken; an edit may have removed some of them */
+    uint32_t tips;        /* revealed; an edit may have removed some of them */
     uint32_t tries_left;  /* 0: unlimited, or for a photo treasure none */
     bool rejected;        /* one of their photos was, so they may skip it */
     int64_t drop_ms;      /* when `points` next fall, within the window; 0: never */
     uint32_t drop_points; /* by how much */
 };
 
-/* Returns the offer, at the stamp `hlc`, of the treasure at index `place` in the active definition;
- * all zeros if there is none. */
+/* Returns the offer, at the stamp `hlc`, of the treasure at `index` in the active definition; all
+ * zeros if there is none. */
 struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
-                                 const struct player_id *player, uint16_t place, uint64_t hlc);
+                                 const struct player_id *player, uint16_t index, uint64_t hlc);
 
 /* engine_reactions lists how many of each emoji a player has received, sorted by emoji, and returns
  * the number of kinds. Two cases count only in the player's total: emoji beyond RECEIVED_KINDS_MAX
@@ -565,7 +565,7 @@ uint32_t engine_reactions(const struct engine *engine, uint16_t hunt,
                           const struct player_id *player,
                           struct engine_received list[RECEIVED_KINDS_MAX]);
 
-/* engine_awards lists this range's awards after a position, sorted by (treasure, place); {0, 0}
+/* engine_awards lists this range's awards after a position, sorted by (treasure, rank); {0, 0}
  * precedes all. It returns their number, at most `capacity`. Awards are kept permanently. */
 struct engine_award {
     uint16_t treasure;
@@ -589,25 +589,26 @@ uint32_t engine_awards(const struct engine *engine, uint16_t hunt,
                        struct engine_award_position after, struct engine_award *list,
                        uint32_t capacity);
 
-/* Returns the highest place of the treasure that this range won with a claim up to the end of
+/* Returns the highest rank of the treasure that this range won with a claim up to the end of
  * `epoch`, or 0. Linear in this range's awards of the treasure. */
 uint32_t engine_awarded_through(const struct engine *engine, uint16_t hunt, uint16_t treasure,
                                 uint64_t epoch);
 
 /* Returns the player's current board entry; false if they are unknown or banned. */
 bool engine_board_entry(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                        struct board_entry *ret_place);
+                        struct board_entry *ret_entry);
 
 /* engine_neighbours lists this range's players, with or without points, who rank closest to the
- * entry `place`, which may be another range's: at most `limit` on each side, in board order. The
- * caller provides both lists, with `limit` entries each. A player exactly at `place` is in neither.
- * For repeated queries the cost does not grow with the number of players (engine_rank.h). */
+ * entry `centre`, which may be another range's: at most `limit` on each side, in board order. The
+ * caller provides both lists, with `limit` entries each. A player exactly at `centre` is in
+ * neither. For repeated queries the cost does not grow with the number of players
+ * (engine_rank.h). */
 struct engine_neighbours {
     uint32_t limit;
     uint32_t above_count, below_count;
     struct board_entry *above, *below;
 };
-void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct board_entry *place,
+void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct board_entry *centre,
                        struct engine_neighbours *neighbours);
 
 /* Returns a player's score as the boards counted it before `before`, the first stamp of an epoch.

@@ -53,7 +53,7 @@ static bool is_notice(const struct engine *engine, uint32_t reference)
         return !is_part_of_grant(&engine->corrections, reference);
     if (corrected->kind != CORRECTION_GRANT)
         return corrected->kind == CORRECTION_TIME;
-    /* A grant of a prize is only a claim, so the player is not told before it has won. */
+    /* A grant of a prize is only a claim, so the player is not notified before it has won. */
     const uint8_t outcome = receipts_at(&engine->receipts, corrected->of)->outcome;
     return outcome == OUTCOME_FOUND || outcome == OUTCOME_WON;
 }

@@ -31,12 +31,12 @@ struct engine_audit {
 uint32_t engine_audit(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                       struct engine_audit list[ENGINE_AUDIT_MAX], uint32_t *ret_all);
 
-/* Lists the newest corrections that the player is told of, newest first, and returns their number:
- * voids, grants, repairs, and the adjustments in force that have points. A void within a replacing
- * grant or a repair is left out, and an erased player has none. They have no key or author, and a
- * reason only if it is shown. An adjustment with the key `photo-SEQ` has the `seq` and `treasure`
- * of that find. Takes time linear in the player's corrections, of which an organiser can make only
- * 1024. */
+/* Lists the newest corrections that the player is notified of, newest first, and returns their
+ * number: voids, grants, repairs, and the adjustments in force that have points. A void within a
+ * replacing grant or a repair is left out, and an erased player has none. They have no key or
+ * author, and a reason only if it is shown. An adjustment with the key `photo-SEQ` has the `seq`
+ * and `treasure` of that find. Takes time linear in the player's corrections, of which an organiser
+ * can make only 1024. */
 uint32_t engine_notices(const struct engine *engine, uint16_t hunt, const struct player_id *player,
                         struct engine_audit list[ENGINE_NOTICES_MAX]);
 

@@ -16,7 +16,7 @@ enum resource {
     RESOURCE_PLAYERS = 0,
     RESOURCE_FINDS = 1, /* receipts */
     RESOURCE_CORRECTIONS = 2,
-    RESOURCE_ATTEMPTS = 3, /* tips taken and wrong answers */
+    RESOURCE_ATTEMPTS = 3, /* tips revealed and wrong answers */
     RESOURCE_COUNT,
 };
 

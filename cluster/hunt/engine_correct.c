@@ -4,7 +4,7 @@
  * clamped to [0, BOARD_SCORE_MAX]; the unclamped sum is not stored but recomputed. Its tie-break
  * stamp is that of the latest valid claim that scored or, failing that, of the earliest positive
  * adjustment. A backdated grant has the stamp of its `as_of`. A corrected player therefore ranks as
- * if the correction had always been in effect. The time of a finish takes the stamp's place. */
+ * if the correction had always been in effect. The time of a finish replaces the stamp. */
 #include "cluster/base/check.h"
 #include "cluster/base/hlc.h"
 #include "cluster/hunt/engine_internal.h"

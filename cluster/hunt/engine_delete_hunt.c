@@ -228,8 +228,8 @@ static void move_hunts(struct engine_deletion *deletion)
     for (uint32_t i = 0; i < from->given.count; i++) {
         const struct given_reaction *reaction = &from->given.list[i];
         if (!is_gone(deletion, reaction->hunt)) {
-            const bool taken = given_restore(&to->given, reaction);
-            CHECK(taken);
+            const bool added = given_restore(&to->given, reaction);
+            CHECK(added);
         }
     }
 }

@@ -98,8 +98,8 @@ enum status engine_erase_player(struct engine *engine, uint16_t hunt,
 {
     struct players *players = &engine->players;
     struct player *known = players_find(players, hunt, player);
-    const bool taken = players_find(players, hunt, other) != NULL;
-    if (taken)
+    const bool exists = players_find(players, hunt, other) != NULL;
+    if (exists)
         return STATUS_OK; /* a retry; the old id may belong to a new player by now */
     if (known == NULL)
         return STATUS_NOT_FOUND;

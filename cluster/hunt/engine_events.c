@@ -80,13 +80,13 @@ static enum hunt_event_type decided_type(const struct engine *engine,
 }
 
 static void enter(struct engine_events_walk *walk, enum hunt_event_type type, uint32_t player,
-                  const struct engine_event_position *place)
+                  const struct engine_event_position *position)
 {
     struct engine_events *events = walk->events;
     const struct player *record = &walk->engine->players.records[player];
     if ((events->types >> type & 1) != 0 && record->hunt == events->hunt &&
         !(record->banned && (events->types & HUNT_EVENTS_SKIP_BANNED) != 0))
-        events->positions[events->count++] = *place;
+        events->positions[events->count++] = *position;
 }
 
 static void visit_receipt(struct engine_events_walk *walk, uint32_t at)
@@ -234,17 +234,17 @@ static void fill_corrected(const struct engine *engine, const struct corrected *
     fill_claim(receipt, event);
 }
 
-void engine_read_event(const struct engine *engine, const struct engine_event_position *place,
+void engine_read_event(const struct engine *engine, const struct engine_event_position *position,
                        struct hunt_event_texts *texts, struct hunt_event *ret_event)
 {
     struct hunt_event event = {
         .range = engine->config.range,
-        .hlc = place->hlc,
-        .epoch = epoch_of(place->hlc, engine->config.epoch_ms),
+        .hlc = position->hlc,
+        .epoch = epoch_of(position->hlc, engine->config.epoch_ms),
     };
     uint32_t player;
-    if (place->decided) {
-        const struct decision *decision = &engine->decisions.list[place->at];
+    if (position->decided) {
+        const struct decision *decision = &engine->decisions.list[position->at];
         event.type = decided_type(engine, decision, &player);
         event.log_index = decision->log_index;
         if (decision->kind == DECISION_WON)
@@ -255,9 +255,9 @@ void engine_read_event(const struct engine *engine, const struct engine_event_po
             fill_corrected(engine, corrections_at(&engine->corrections, decision->of), texts,
                            &event);
     } else {
-        player = engine->receipts.list[place->at].player;
-        fill_judged(&engine->receipts.list[place->at], &event);
-        event.elapsed_s = engine_finish_seconds(engine, &engine->receipts.list[place->at]);
+        player = engine->receipts.list[position->at].player;
+        fill_judged(&engine->receipts.list[position->at], &event);
+        event.elapsed_s = engine_finish_seconds(engine, &engine->receipts.list[position->at]);
     }
     event.player = engine->players.records[player].id;
     event.banned = engine->players.records[player].banned;

@@ -37,7 +37,7 @@ void engine_first_events(const struct engine *engine, struct engine_events *even
 void engine_last_events(const struct engine *engine, struct engine_events *events);
 
 /* Reads one event. Its texts, if any, are written to `texts`. */
-void engine_read_event(const struct engine *engine, const struct engine_event_position *place,
+void engine_read_event(const struct engine *engine, const struct engine_event_position *position,
                        struct hunt_event_texts *texts, struct hunt_event *ret_event);
 
 #endif

@@ -79,10 +79,10 @@ static void update_ids(struct board *board, const struct engine *engine)
 {
     struct board_entry entries[BOARD_TOP];
     const uint32_t count = board_top(board, entries);
-    for (uint32_t place = 0; place < count; place++) {
-        const uint32_t slot = board_top_slot(board, place);
+    for (uint32_t position = 0; position < count; position++) {
+        const uint32_t slot = board_top_slot(board, position);
         const struct player_id *id = &engine->players.records[slot].id;
-        if (!player_id_equal(id, &entries[place].player))
+        if (!player_id_equal(id, &entries[position].player))
             board_change_id(board, slot, id);
     }
 }

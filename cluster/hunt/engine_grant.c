@@ -135,7 +135,7 @@ static bool is_given_up(const struct receipt *receipt)
     return receipt_how(receipt) == HOW_SKIPPED || receipt_how(receipt) == HOW_FAILED;
 }
 
-/* Returns true if the grant takes the place of what the player holds. */
+/* Returns true if the grant replaces what the player holds. */
 static bool replaces(const struct grant_target *target, const struct receipt *held)
 {
     if (target->grant->as_of == 0 || held->outcome != OUTCOME_FOUND)
@@ -167,7 +167,7 @@ bool engine_grant_needs_settling(const struct engine *engine, const struct corre
 }
 
 /* A back end numbers its players' actions, so a seq is free only once the hunt has ended. */
-static bool may_take_seq(const struct grant_target *target, const struct moment *moment)
+static bool may_use_seq(const struct grant_target *target, const struct moment *moment)
 {
     const struct definition *definition = target->hunt->definition;
     return code_given(&definition->join.code) ||
@@ -194,7 +194,7 @@ static enum grant_refusal find_refusal(const struct grant_target *target,
                                        const struct receipt *held, const struct moment *moment)
 {
     const bool limited = target->treasure->supply > 0, backdated = target->grant->as_of != 0;
-    if (!may_take_seq(target, moment))
+    if (!may_use_seq(target, moment))
         return GRANT_NO_JOIN;
     if (timer_role(target->hunt->definition, target->treasure) != TIMER_NONE)
         return GRANT_TIMED;

@@ -75,7 +75,7 @@ struct gain {
 };
 void engine_gain(struct engine *engine, struct player *player, const struct gain *gain);
 
-/* Returns the seq that a grant can take, or 0 if there is none. */
+/* Returns the seq that a grant can use, or 0 if there is none. */
 uint32_t engine_unused_seq(const struct engine *engine, const struct player *player);
 
 /* Records a find that the organiser grants, or a pending claim if the treasure is limited, as the

@@ -141,14 +141,14 @@ uint32_t engine_rank_update(const struct engine *engine, uint32_t limit)
 
 /* --- Queries ---------------------------------------------------------------------------------- */
 
-/* Locates `place` among this range's players. Ties between ranges are broken by range number. */
-static struct rank_cursor find_place(const struct engine *engine, uint16_t hunt,
-                                     const struct board_entry *place)
+/* Locates `centre` among this range's players. Ties between ranges are broken by range number. */
+static struct rank_cursor find_centre(const struct engine *engine, uint16_t hunt,
+                                      const struct board_entry *centre)
 {
     struct rank_key key = {
-        .group = group_of(hunt, place->score), .stamp = place->hlc, .player = place->player};
-    if (engine->config.range != place->range)
-        memset(key.player.bytes, engine->config.range < place->range ? 0xff : 0,
+        .group = group_of(hunt, centre->score), .stamp = centre->hlc, .player = centre->player};
+    if (engine->config.range != centre->range)
+        memset(key.player.bytes, engine->config.range < centre->range ? 0xff : 0,
                sizeof key.player.bytes);
     return rank_index_find(&engine->ranks->ranks, &key);
 }
@@ -164,14 +164,14 @@ static struct board_entry entry_of(const struct engine *engine, const struct ran
     };
 }
 
-/* Offers the indexed players on one side of the place: one more than the limit, since a player
- * exactly at the place is excluded. Returns the number of keys examined. */
+/* Offers the indexed players on one side of the centre: one more than the limit, since a player
+ * exactly at the centre is excluded. Returns the number of keys examined. */
 static uint32_t offer_side(const struct engine *engine, uint16_t hunt, bool above,
                            struct nearest *nearest)
 {
     const struct engine_rank *ranks = engine->ranks;
     const uint32_t limit = above ? nearest->above.limit : nearest->below.limit;
-    struct rank_cursor at = find_place(engine, hunt, &nearest->centre);
+    struct rank_cursor at = find_centre(engine, hunt, &nearest->centre);
     uint32_t examined = 0, slot;
     for (uint32_t offered = 0; offered <= limit; examined++) {
         const struct rank_key *key = above ? rank_index_previous(&ranks->ranks, &at, &slot)

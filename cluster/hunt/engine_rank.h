@@ -29,7 +29,7 @@ uint32_t engine_rank_backlog(const struct engine *engine);
 /* Indexes at most `limit` of them, and returns how many. Drops the index if out of memory. */
 uint32_t engine_rank_update(const struct engine *engine, uint32_t limit);
 
-/* Passes nearest_offer() a superset of the hunt's players who rank closest to nearest->place.
+/* Passes nearest_offer() a superset of the hunt's players who rank closest to nearest->centre.
  * Returns the number of players that it indexed or examined. */
 uint32_t engine_rank_offer(const struct engine *engine, uint16_t hunt, struct nearest *nearest);
 

@@ -78,23 +78,23 @@ struct page_view {
 
 /* Lists a treasure that the player can still find: as upcoming or, if it is claimable now, as open,
  * or as locked if only reactions are missing. */
-static void list_one(const struct page_view *view, uint16_t place, struct player_page *page)
+static void list_one(const struct page_view *view, uint16_t index, struct player_page *page)
 {
     const struct definition *definition = view->hunt->definition;
-    const struct treasure *treasure = &definition->treasures[place];
+    const struct treasure *treasure = &definition->treasures[index];
     struct holdings *holdings = view->itinerary->holdings;
     const bool coming = !rules_in_window(treasure, view->t_us);
     if ((!view->playing && !coming) || !rules_requires_met(definition, treasure, holdings) ||
-        !itinerary_allows(view->itinerary, place))
+        !itinerary_allows(view->itinerary, index))
         return;
     if (coming) {
         if (!definition->has_closes_at || treasure->window_from_ms < definition->closes_at_ms)
             add_upcoming(page, treasure->window_from_ms);
     } else if (view->awaited == NULL || view->awaited == treasure) {
         if (rules_unlocked(treasure, holdings->player))
-            page->open[page->open_count++] = place;
+            page->open[page->open_count++] = index;
         else
-            page->locked[page->locked_count++] = place;
+            page->locked[page->locked_count++] = index;
     }
 }
 
@@ -104,13 +104,13 @@ static void list_remaining(const struct page_view *view, struct player_page *pag
     const struct definition *definition = view->hunt->definition;
     struct holdings *holdings = view->itinerary->holdings;
     const bool start_closed = view->awaited == NULL && definition->timer.start.text[0] != '\0';
-    for (uint16_t place = 0; place < definition->treasure_count; place++) {
-        const struct treasure *treasure = &definition->treasures[place];
+    for (uint16_t index = 0; index < definition->treasure_count; index++) {
+        const struct treasure *treasure = &definition->treasures[index];
         if (holdings_own(holdings, treasure->number) ||
             holdings_pending(holdings, treasure->number))
             continue;
-        page->treasures[place].other = !itinerary_assigns(view->itinerary, place);
-        if (page->treasures[place].other ||
+        page->treasures[index].other = !itinerary_assigns(view->itinerary, index);
+        if (page->treasures[index].other ||
             (start_closed && timer_role(definition, treasure) == TIMER_START))
             continue;
         const bool missed = rules_window_ended(treasure, view->t_us);
@@ -121,7 +121,7 @@ static void list_remaining(const struct page_view *view, struct player_page *pag
             page->sold_out++;
         else
             page->remaining++;
-        list_one(view, place, page);
+        list_one(view, index, page);
     }
 }
 
@@ -131,9 +131,9 @@ static void list_steps(const struct itinerary *itinerary, struct player_page *pa
     const struct stations *stations = itinerary->stations;
     uint8_t steps[STATIONS_MAX];
     itinerary_steps(itinerary, steps);
-    for (uint16_t place = 0; place < definition->treasure_count; place++) {
-        if (stations->treasures[place].station != STATIONS_NONE)
-            page->treasures[place].step = steps[stations->treasures[place].station];
+    for (uint16_t index = 0; index < definition->treasure_count; index++) {
+        if (stations->treasures[index].station != STATIONS_NONE)
+            page->treasures[index].step = steps[stations->treasures[index].station];
     }
     if (stations->last != STATIONS_NONE)
         page->treasures[stations->last].step = (uint8_t)(definition->route.station_count + 1);
@@ -143,10 +143,10 @@ static void list_held_tips(const struct engine *engine, const struct itinerary *
                            struct player_page *page)
 {
     struct holdings *holdings = itinerary->holdings;
-    for (uint16_t place = 0; place < itinerary->definition->treasure_count; place++) {
-        const struct treasure *treasure = &itinerary->definition->treasures[place];
+    for (uint16_t index = 0; index < itinerary->definition->treasure_count; index++) {
+        const struct treasure *treasure = &itinerary->definition->treasures[index];
         if (treasure->tip_count > 0 && holdings_own(holdings, treasure->number))
-            page->treasures[place].tips =
+            page->treasures[index].tips =
                 (uint8_t)engine_attempts_made(engine, holdings->player, treasure->number).tips;
     }
 }
@@ -228,12 +228,12 @@ struct attempts_made engine_attempts_made(const struct engine *engine, const str
 }
 
 struct engine_offer engine_offer(const struct engine *engine, uint16_t hunt,
-                                 const struct player_id *player, uint16_t place, uint64_t hlc)
+                                 const struct player_id *player, uint16_t index, uint64_t hlc)
 {
     const struct hunt_state *played = engine_hunt(engine, hunt);
-    if (played == NULL || played->definition == NULL || place >= played->definition->treasure_count)
+    if (played == NULL || played->definition == NULL || index >= played->definition->treasure_count)
         return (struct engine_offer){0};
-    const struct treasure *treasure = &played->definition->treasures[place];
+    const struct treasure *treasure = &played->definition->treasures[index];
     const struct attempts_made made = engine_attempts_made(
         engine, players_find(&engine->players, hunt, player), treasure->number);
     const uint32_t epoch_ms = engine->config.epoch_ms, costs = made.tip_costs + made.wrong_costs;
@@ -335,12 +335,12 @@ uint32_t engine_awarded_through(const struct engine *engine, uint16_t hunt, uint
         return 0;
     const uint64_t before = epoch_start(epoch + 1, engine->config.epoch_ms);
     const struct award *award = awards_at(&engine->awards, found->awards[treasure].chain.first);
-    uint32_t place = 0;
+    uint32_t rank = 0;
     while (award != NULL && receipts_at(&engine->receipts, award->receipt)->hlc < before) {
-        place = award->rank;
+        rank = award->rank;
         award = awards_at(&engine->awards, award->next);
     }
-    return place;
+    return rank;
 }
 
 struct board_entry engine_board_entry_of(const struct engine *engine, const struct player *player)
@@ -354,20 +354,20 @@ struct board_entry engine_board_entry_of(const struct engine *engine, const stru
 }
 
 bool engine_board_entry(const struct engine *engine, uint16_t hunt, const struct player_id *player,
-                        struct board_entry *ret_place)
+                        struct board_entry *ret_entry)
 {
     const struct player *known = players_find(&engine->players, hunt, player);
     if (known == NULL || known->banned)
         return false;
-    *ret_place = engine_board_entry_of(engine, known);
+    *ret_entry = engine_board_entry_of(engine, known);
     return true;
 }
 
-void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct board_entry *place,
+void engine_neighbours(const struct engine *engine, uint16_t hunt, const struct board_entry *centre,
                        struct engine_neighbours *neighbours)
 {
     struct nearest nearest = {
-        .centre = *place,
+        .centre = *centre,
         .above = {.entries = neighbours->above, .limit = neighbours->limit},
         .below = {.entries = neighbours->below, .limit = neighbours->limit},
     };

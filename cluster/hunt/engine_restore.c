@@ -400,14 +400,14 @@ static bool may_attempt(const struct engine *engine, const struct player *player
                                         : attempt->kind == ATTEMPT_WRONG && made.wrong < TRIES_MAX;
 }
 
-static bool take_photo(struct photo_row *taken, struct reader *reader)
+static bool take_photo(struct photo_row *row, struct reader *reader)
 {
-    *taken = (struct photo_row){.seq = take_u32(reader)};
-    taken->days = take_u16(reader);
+    *row = (struct photo_row){.seq = take_u32(reader)};
+    row->days = take_u16(reader);
     const uint8_t state = take_u8(reader);
-    taken->rejected = state == PHOTO_ROW_REJECTED;
-    return reader_ok(reader) && taken->days >= 1 && taken->days <= PHOTO_DAYS_MAX &&
-           (state == PHOTO_ROW_KEPT ? photo_decode(&taken->photo, reader)
+    row->rejected = state == PHOTO_ROW_REJECTED;
+    return reader_ok(reader) && row->days >= 1 && row->days <= PHOTO_DAYS_MAX &&
+           (state == PHOTO_ROW_KEPT ? photo_decode(&row->photo, reader)
                                     : state <= PHOTO_ROW_REJECTED);
 }
 
@@ -523,7 +523,7 @@ enum status engine_restore_block(struct engine_restore *restore, enum engine_lis
 {
     do {
         /* The expected lengths are within the capacities. */
-        if (restore->taken[list]++ >= restore->expected[list] ||
+        if (restore->restored[list]++ >= restore->expected[list] ||
             !take_element(restore, list, reader))
             return STATUS_CORRUPT;
     } while (reader_left(reader) > 0);

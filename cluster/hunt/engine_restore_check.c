@@ -22,8 +22,8 @@ static bool marks_grant(struct engine *engine, const struct corrected *grant)
 
 /* Checks that the correction is valid after the earlier ones, and sets the flags and counts that
  * the snapshot does not store separately. */
-static bool takes_effect(struct engine *engine, const struct corrected *corrected,
-                         uint32_t reference)
+static bool replay_correction(struct engine *engine, const struct corrected *corrected,
+                              uint32_t reference)
 {
     struct corrections *corrections = &engine->corrections;
     struct player *player = &engine->players.records[corrected->player];
@@ -78,7 +78,7 @@ static bool restore_corrections(const struct engine_restore *restore)
             corrected->hlc > restore->last_hlc ||
             (corrected->kind != CORRECTION_ADJUST &&
              (corrected->points != 0 || corrected->undone != 0)) ||
-            !takes_effect(engine, corrected, reference) ||
+            !replay_correction(engine, corrected, reference) ||
             corrections_restore(&engine->corrections, reference,
                                 engine->players.records[corrected->player].hunt) != STATUS_OK)
             return false;
@@ -115,7 +115,7 @@ static uint32_t count_lost(const struct engine *engine)
     return lost;
 }
 
-/* Requires the receipts' owners to be set. Surplus decisions would take future ones' capacity. */
+/* Requires the receipts' owners to be set. Surplus decisions would use future ones' capacity. */
 static bool check_decisions(const struct engine *engine)
 {
     if (engine->decisions.count >
@@ -337,17 +337,17 @@ static bool check_chain(struct audit *audit, uint16_t hunt, uint16_t treasure, u
 {
     const struct awards *awards = &audit->engine->awards;
     const struct award_chain *chain = &audit->engine->hunts[hunt]->awards[treasure].chain;
-    uint32_t last = 0, place = 0;
+    uint32_t last = 0, rank = 0;
     for (uint32_t at = chain->first; at != 0; at = awards->list[at - 1].next) {
         if (at > awards->count || audit->chained[at - 1])
             return false;
         const struct award *award = &awards->list[at - 1];
-        if (!award_fits(audit, award, hunt, treasure) || award->rank < place)
+        if (!award_fits(audit, award, hunt, treasure) || award->rank < rank)
             return false;
         audit->chained[at - 1] = true;
         audit->awarded[award->receipt - 1] = true;
         (*seen)++;
-        place = award->rank;
+        rank = award->rank;
         last = at;
     }
     return chain->last == last;

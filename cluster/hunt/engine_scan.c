@@ -70,12 +70,13 @@ void engine_scan_players(const struct engine *engine, uint16_t hunt, struct engi
 static void insert(struct engine_scan *scan, uint64_t key, uint32_t at)
 {
     struct engine_scan_entry *entries = scan->entries;
-    const uint32_t place = engine_seek(&entries->hlc, sizeof entries[0], scan->count, key);
-    if (place == scan->capacity)
+    const uint32_t position = engine_seek(&entries->hlc, sizeof entries[0], scan->count, key);
+    if (position == scan->capacity)
         return;
     scan->count += scan->count < scan->capacity;
-    memmove(entries + place + 1, entries + place, (scan->count - 1 - place) * sizeof entries[0]);
-    entries[place] = (struct engine_scan_entry){.hlc = key, .at = at};
+    memmove(entries + position + 1, entries + position,
+            (scan->count - 1 - position) * sizeof entries[0]);
+    entries[position] = (struct engine_scan_entry){.hlc = key, .at = at};
 }
 
 void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_code,

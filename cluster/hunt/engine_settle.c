@@ -59,10 +59,10 @@ static inline struct pending_view view_pending(const struct engine *engine, uint
     return view;
 }
 
-/* Takes the next candidate position of the claim's treasure, if one is left. *ret_at is its index
- * in the list of candidates. */
-static bool take_place(const struct engine *engine, const struct pending_view *view,
-                       uint32_t *ret_at)
+/* Allocates the next candidate position of the claim's treasure, if one is left. *ret_at is its
+ * index in the list of candidates. */
+static bool alloc_candidate(const struct engine *engine, const struct pending_view *view,
+                            uint32_t *ret_at)
 {
     const uint16_t treasure = view->receipt->treasure;
     const uint32_t left = engine->level >= LEVEL_CORRECTIONS
@@ -87,7 +87,7 @@ static uint32_t count_candidates(const struct engine *engine, struct engine_sett
     for (uint32_t n = stretch.first; n < stretch.end; n++) {
         const struct pending_view view = view_pending(engine, n);
         uint32_t at;
-        if (take_place(engine, &view, &at))
+        if (alloc_candidate(engine, &view, &at))
             count++;
     }
     return count;
@@ -132,7 +132,7 @@ uint32_t engine_candidates(const struct engine *engine, uint64_t epoch, struct e
     for (uint32_t n = stretch.first; n < stretch.end; n++) {
         const struct pending_view view = view_pending(engine, n);
         uint32_t at;
-        if (!take_place(engine, &view, &at))
+        if (!alloc_candidate(engine, &view, &at))
             continue;
         CHECK(at < count);
         claims[at] = describe_claim(&view);
@@ -178,7 +178,7 @@ void engine_close_epoch(struct engine *engine)
 
 /* Returns the hunt in which to store a treasure's totals, or NULL to ignore them. From
  * LEVEL_VERSIONS on, a range may settle awards of a version that it has not logged. It must count
- * them, or it would later assign other places than the other ranges do. */
+ * them, or it would later assign other ranks than the other ranges do. */
 static struct hunt_state *hunt_of_totals(struct engine *engine,
                                          const struct engine_awarded *awarded)
 {
@@ -196,7 +196,7 @@ static struct hunt_state *hunt_of_totals(struct engine *engine,
     return hunt;
 }
 
-static void take_awarded(struct engine *engine, const struct engine_awarded *awarded)
+static void apply_awarded(struct engine *engine, const struct engine_awarded *awarded)
 {
     struct hunt_state *hunt = hunt_of_totals(engine, awarded);
     if (hunt == NULL || awarded->awarded < hunt_state_awards(hunt, awarded->treasure)->awarded) {
@@ -214,13 +214,13 @@ struct settle_position {
     uint64_t hlc, log_index;
 };
 
-static void enter_decision(struct engine *engine, struct settle_position *place,
+static void enter_decision(struct engine *engine, struct settle_position *position,
                            enum decision_kind kind, uint32_t of)
 {
     if (engine->level < LEVEL_DECISIONS)
         return;
     const struct decision decision = {
-        .hlc = place->hlc++, .log_index = place->log_index, .of = of, .kind = (uint8_t)kind};
+        .hlc = position->hlc++, .log_index = position->log_index, .of = of, .kind = (uint8_t)kind};
     decisions_add(&engine->decisions, &decision);
 }
 
@@ -253,7 +253,7 @@ static uint32_t find_winning_claim(const struct engine *engine, const struct eng
 }
 
 static void apply_winner(struct engine *engine, const struct engine_settlement *settlement,
-                         const struct engine_winner *winner, struct settle_position *place)
+                         const struct engine_winner *winner, struct settle_position *position)
 {
     const uint32_t reference = find_winning_claim(engine, winner, settlement->through);
     if (reference == 0) {
@@ -281,13 +281,13 @@ static void apply_winner(struct engine *engine, const struct engine_settlement *
     };
     struct hunt_state *hunt = engine_hunt(engine, winner->hunt);
     awards_add(&engine->awards, &hunt_state_modify_awards(hunt, winner->treasure)->chain, &award);
-    enter_decision(engine, place, DECISION_WON, engine->awards.count);
+    enter_decision(engine, position, DECISION_WON, engine->awards.count);
     engine->tally.won++;
 }
 
 /* Every claim that is still pending after the winners have been applied has lost. */
 static void drop_losers(struct engine *engine, const struct engine_settlement *settlement,
-                        struct settle_position *place)
+                        struct settle_position *position)
 {
     const uint32_t count = pending_through(engine, settlement->through);
     for (uint32_t n = 0; n < count; n++) {
@@ -298,7 +298,7 @@ static void drop_losers(struct engine *engine, const struct engine_settlement *s
         receipt->outcome = OUTCOME_LOST;
         receipt->points = 0;
         decide(engine, &engine->players.records[claim->player], receipt, settlement->final_epoch);
-        enter_decision(engine, place, DECISION_LOST, claim->receipt);
+        enter_decision(engine, position, DECISION_LOST, claim->receipt);
         engine->tally.lost++;
     }
     claims_drop(&engine->claims, count);
@@ -341,15 +341,15 @@ enum status engine_settle(struct engine *engine, const struct engine_settlement 
         settlement->final_epoch <= settlement->through)
         return STATUS_INVALID;
     for (uint32_t i = 0; i < settlement->awarded_count; i++)
-        take_awarded(engine, &settlement->awarded[i]);
-    struct settle_position place = {settlement->hlc, settlement->log_index};
+        apply_awarded(engine, &settlement->awarded[i]);
+    struct settle_position position = {settlement->hlc, settlement->log_index};
     for (uint32_t i = 0; i < settlement->winner_count; i++)
-        apply_winner(engine, settlement, &settlement->winners[i], &place);
-    drop_losers(engine, settlement, &place);
+        apply_winner(engine, settlement, &settlement->winners[i], &position);
+    drop_losers(engine, settlement, &position);
     for (uint32_t i = 0; i < settlement->reaction_count; i++)
         deliver(engine, &settlement->reactions[i]);
     engine->work +=
-        (uint64_t)WORK_ACTION * (place.hlc - settlement->hlc + settlement->reaction_count);
+        (uint64_t)WORK_ACTION * (position.hlc - settlement->hlc + settlement->reaction_count);
     engine->settled_next = settlement->through + 1;
     engine->settled_digest = settlement->settled_digest;
     return STATUS_OK;
@@ -363,12 +363,12 @@ uint32_t engine_undecided(const struct engine *engine, uint64_t through)
 /* Adds decisions for earlier settlements: winners in award order, then losers in claim order. */
 static void enter_settled(struct engine *engine, uint64_t last_hlc, uint64_t log_index)
 {
-    struct settle_position place = {hlc_add(last_hlc, 1), log_index};
+    struct settle_position position = {hlc_add(last_hlc, 1), log_index};
     for (uint32_t award = 1; award <= engine->awards.count; award++)
-        enter_decision(engine, &place, DECISION_WON, award);
+        enter_decision(engine, &position, DECISION_WON, award);
     for (uint32_t receipt = 1; receipt <= engine->receipts.count; receipt++) {
         if (receipts_at(&engine->receipts, receipt)->outcome == OUTCOME_LOST)
-            enter_decision(engine, &place, DECISION_LOST, receipt);
+            enter_decision(engine, &position, DECISION_LOST, receipt);
     }
 }
 

@@ -7,7 +7,7 @@
  * Layouts (little-endian; references and slots are those of the lists, which the log determines):
  *
  *   head      u64 first unsettled epoch, u64 settled_digest, then the u32 length of each list
- *   hunt      u16 number, u32 active version (0: none), from level 12 u32 returned places,
+ *   hunt      u16 number, u32 active version (0: none), from level 12 u32 returned join slots,
  *             u16 emoji, each: u8 length, text;
  *             u16 treasures, each: u8 length (0: no name), name, u32 awarded, from level 3 u32
  *             returned, u32 first and last of its awards, u64 first active epoch plus 1 (0: never)
@@ -29,7 +29,7 @@
  *   receipt   u64 hlc, u64 log index, u32 seq, u32 content, u32 points, u32 version, u32
  *             final_after, u32 next, u16 treasure, u8 outcome
  *   claim     u32 receipt, u32 player, u32 uncertainty
- *   award     u32 receipt, u32 player, u32 place, u32 uncertainty, u32 next
+ *   award     u32 receipt, u32 player, u32 rank, u32 uncertainty, u32 next
  *   received  u32 count, u32 next, u16 emoji
  *   given     16 bytes player, u16 hunt, u8 length, emoji, u32 count
  *
@@ -115,7 +115,7 @@ struct engine_restore {
     uint32_t ranges;               /* of the cluster */
     uint64_t settle_next;          /* the first epoch that the range has not settled */
     uint64_t last_hlc, last_index; /* the range's; nothing may be later */
-    uint32_t expected[ENGINE_LISTS], taken[ENGINE_LISTS];
+    uint32_t expected[ENGINE_LISTS], restored[ENGINE_LISTS];
     uint32_t judging[HUNTS_MAX]; /* the active version; 0: none */
     uint64_t known_hunts;        /* bit mask of restored hunts */
 };

@@ -116,17 +116,18 @@ struct engine_join_counts engine_join_counts(const struct engine *engine, uint16
     const struct hunt_state *known = engine_hunt(engine, hunt);
     if (known == NULL)
         return (struct engine_join_counts){0};
-    const uint32_t taken = known->entered + known->unbans;
+    const uint32_t acquired = known->entered + known->unbans;
     return (struct engine_join_counts){.entered = known->entered,
-                                       .taken = taken,
-                                       .released = taken - known->holders,
+                                       .acquired = acquired,
+                                       .released = acquired - known->holders,
                                        .returned = known->returned_slots};
 }
 
 struct join_report engine_join_report(const struct engine *engine, uint16_t hunt, bool reuse)
 {
     const struct engine_join_counts counts = engine_join_counts(engine, hunt);
-    return (struct join_report){.used = (reuse ? counts.taken : counts.entered) + counts.returned,
+    return (struct join_report){.used =
+                                    (reuse ? counts.acquired : counts.entered) + counts.returned,
                                 .released = reuse ? counts.released : 0,
                                 .returned = counts.returned};
 }
@@ -136,11 +137,11 @@ uint32_t engine_join_slots_used(const struct engine *engine, uint16_t hunt)
     return engine_join_report(engine, hunt, engine->level >= LEVEL_JOIN_CONTROL).used;
 }
 
-void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t places)
+void engine_return_join_slots(struct engine *engine, uint16_t hunt, uint32_t slots)
 {
     const uint32_t used = engine_join_slots_used(engine, hunt);
-    if (engine_hunt(engine, hunt) != NULL && places > used)
-        engine_hunt(engine, hunt)->returned_slots += places - used;
+    if (engine_hunt(engine, hunt) != NULL && slots > used)
+        engine_hunt(engine, hunt)->returned_slots += slots - used;
 }
 
 uint32_t engine_last_seq(const struct engine *engine, uint16_t hunt, const struct player_id *id)

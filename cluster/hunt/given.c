@@ -74,9 +74,9 @@ void given_add(struct given *given, const struct action *reaction)
         given->cells[cell] = given->count;
         share_add(&given->by_hunt, reaction->hunt, 1);
     }
-    const uint32_t place = given->cells[cell] - 1;
-    cut_touch(&given->cut, place);
-    struct given_reaction *kept = &given->list[place];
+    const uint32_t index = given->cells[cell] - 1;
+    cut_touch(&given->cut, index);
+    struct given_reaction *kept = &given->list[index];
     if (kept->count < UINT32_MAX)
         kept->count++;
 }

@@ -37,7 +37,7 @@ struct given {
 MUST_USE enum status given_init(struct given *given);
 void given_fini(struct given *given);
 
-/* Returns true if given_add can take this reaction. */
+/* Returns true if given_add has space for this reaction. */
 bool given_fits(const struct given *given, const struct action *reaction);
 
 /* The reaction must fit. */

@@ -10,7 +10,7 @@
 _Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
 /* The row with MARKER(display) stands for its owner's display keys of that level in level errors.
- * The core cannot see later ones, so the node that takes an upload checks their level. */
+ * The core cannot see later ones, so the node that receives an upload checks their level. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
     {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},

@@ -113,12 +113,12 @@ static const struct emoji *share_emoji(const struct hunt_state *hunt, const stru
 /* The numbers come from another group's log, so they are validated rather than trusted. */
 static enum status check_numbers(const struct hunt_state *hunt, const struct definition *definition)
 {
-    bool taken[TREASURE_NUMBERS_MAX] = {false};
+    bool used[TREASURE_NUMBERS_MAX] = {false};
     for (uint32_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
-        if (treasure->number >= TREASURE_NUMBERS_MAX || taken[treasure->number])
+        if (treasure->number >= TREASURE_NUMBERS_MAX || used[treasure->number])
             return STATUS_INVALID;
-        taken[treasure->number] = true;
+        used[treasure->number] = true;
         const char *known = hunt_state_treasure_id(hunt, treasure->number);
         if (known != NULL && !name_equal(hunt->facts[treasure->number].name, &treasure->id))
             return STATUS_CONFLICT;

@@ -85,7 +85,7 @@ MUST_USE enum status hunt_state_learn(struct hunt_state *hunt, const struct defi
 MUST_USE enum status hunt_state_activate(struct hunt_state *hunt, uint32_t version,
                                          const struct definition *definition, uint64_t epoch);
 
-/* Takes the first epoch of each of a learned definition's treasures, in its order, unless an
+/* Records the first epoch of each of a learned definition's treasures, in its order, unless an
  * earlier one is known. Returns STATUS_NO_MEMORY, changing nothing. */
 MUST_USE enum status hunt_state_date(struct hunt_state *hunt, const struct definition *definition,
                                      const uint64_t *first_epochs);

@@ -41,14 +41,14 @@ static uint64_t station_bit(uint16_t station)
 }
 
 /* Returns true if the player holds the treasure, or any other of its group. */
-static bool holds_any(const struct itinerary *itinerary, uint16_t place)
+static bool holds_any(const struct itinerary *itinerary, uint16_t index)
 {
-    uint16_t at = place;
+    uint16_t at = index;
     do {
         if (holdings_own(itinerary->holdings, itinerary->definition->treasures[at].number))
             return true;
         at = itinerary->stations->treasures[at].next;
-    } while (at != place);
+    } while (at != index);
     return false;
 }
 
@@ -150,34 +150,34 @@ void itinerary_steps(const struct itinerary *itinerary, uint8_t ret_steps[STATIO
     }
 }
 
-bool itinerary_assigns(const struct itinerary *itinerary, uint16_t place)
+bool itinerary_assigns(const struct itinerary *itinerary, uint16_t index)
 {
     const struct treasure *treasures = itinerary->definition->treasures;
     const struct stations *stations = itinerary->stations;
-    if (stations == NULL || stations->treasures[place].next == place)
+    if (stations == NULL || stations->treasures[index].next == index)
         return true;
-    if (holds_any(itinerary, place))
+    if (holds_any(itinerary, index))
         return false;
     const uint64_t seed = player_seed(itinerary->player);
-    const uint64_t own = key_of(seed, treasures[place].id.text);
-    for (uint16_t at = stations->treasures[place].next; at != place;
+    const uint64_t own = key_of(seed, treasures[index].id.text);
+    for (uint16_t at = stations->treasures[index].next; at != index;
          at = stations->treasures[at].next) {
         const uint64_t other = key_of(seed, treasures[at].id.text);
-        if (other < own || (other == own && at < place))
+        if (other < own || (other == own && at < index))
             return false;
     }
     return true;
 }
 
-bool itinerary_allows(struct itinerary *itinerary, uint16_t place)
+bool itinerary_allows(struct itinerary *itinerary, uint16_t index)
 {
     const struct stations *stations = itinerary->stations;
     if (stations == NULL)
         return true;
-    if (place == stations->last)
+    if (index == stations->last)
         return unheld_stations(itinerary) == 0;
-    const uint16_t station = stations->treasures[place].station;
+    const uint16_t station = stations->treasures[index].station;
     if (station != STATIONS_NONE && (open_stations(itinerary) & station_bit(station)) == 0)
         return false;
-    return itinerary_assigns(itinerary, place);
+    return itinerary_assigns(itinerary, index);
 }

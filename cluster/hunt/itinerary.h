@@ -38,11 +38,11 @@ void itinerary_steps(const struct itinerary *itinerary, uint8_t ret_steps[STATIO
 
 /* Returns false if the treasure is in a group that assigns the player another member, or of which
  * they hold one already. */
-bool itinerary_assigns(const struct itinerary *itinerary, uint16_t place);
+bool itinerary_assigns(const struct itinerary *itinerary, uint16_t index);
 
 /* Returns true if the route and the groups let the player claim a treasure that they do not hold:
  * it is assigned to them, a station is among their next `ahead`, and `last` follows all stations.
  */
-bool itinerary_allows(struct itinerary *itinerary, uint16_t place);
+bool itinerary_allows(struct itinerary *itinerary, uint16_t index);
 
 #endif

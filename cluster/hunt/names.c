@@ -36,7 +36,7 @@ static void release_cells(struct names *names, uint32_t reference)
     }
 }
 
-static uint32_t take_cell(struct names *names)
+static uint32_t alloc_cell(struct names *names)
 {
     const uint32_t reference = names->free_list;
     if (reference == 0) {
@@ -55,7 +55,7 @@ static uint32_t write_cells(struct names *names, const char *text, size_t bytes)
     for (size_t at = (bytes + NAME_CELL_BYTES - 1) / NAME_CELL_BYTES; at > 0; at--) {
         const size_t from = (at - 1) * NAME_CELL_BYTES;
         const size_t part = bytes - from < NAME_CELL_BYTES ? bytes - from : NAME_CELL_BYTES;
-        const uint32_t reference = take_cell(names);
+        const uint32_t reference = alloc_cell(names);
         struct name_cell *cell = open_cell(names, reference);
         *cell = (struct name_cell){.next = next};
         memcpy(cell->text, text + from, part);

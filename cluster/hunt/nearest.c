@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* Above the place the nearer of two entries is the later one, below it the earlier one. */
+/* Above the centre the nearer of two entries is the later one, below it the earlier one. */
 static bool is_nearer(const struct board_entry *a, const struct board_entry *b, bool above)
 {
     const int order = board_entry_compare(a, b);

@@ -9,7 +9,7 @@
 struct places_site {
     struct spot spot;
     uint32_t reach;
-    uint16_t place;
+    uint16_t index;
 };
 
 #define BUCKETS 512
@@ -34,7 +34,7 @@ static int compare_sites(const void *a, const void *b)
     const struct places_site *one = a, *other = b;
     if (one->spot.first != other->spot.first)
         return one->spot.first < other->spot.first ? -1 : 1;
-    return (int)one->place - (int)other->place;
+    return (int)one->index - (int)other->index;
 }
 
 /* Uses the narrowest buckets that still span all sites. */
@@ -99,7 +99,7 @@ static void fill_sites(struct places *places, const struct definition *definitio
         const struct places_site site = {
             .spot = geo_spot(definition->plane, treasure->x, treasure->y),
             .reach = geo_reach(definition->plane, treasure->radius),
-            .place = (uint16_t)i,
+            .index = (uint16_t)i,
         };
         for (uint16_t k = 0; k < indexed_codes(treasure); k++) {
             places->sites[places->count + coded] = site;
@@ -162,7 +162,7 @@ struct places_key {
     uint16_t code_number; /* among the treasure's codes, from 1; 0: it has none */
 };
 
-/* A name's `code_number` is this plus its treasure's place. */
+/* A name's `code_number` is this plus its treasure's index. */
 #define KEY_NAMED 0x8000
 
 static void free_shared(void *places)
@@ -263,7 +263,7 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
     while (scan->at < places->count && places->firsts[scan->at] <= scan->last) {
         const struct places_site *site = &places->sites[scan->at++];
         if (geo_within(&scan->spot, &site->spot, site->reach, &ret_hit->square)) {
-            ret_hit->index = site->place;
+            ret_hit->index = site->index;
             return true;
         }
     }
@@ -284,7 +284,7 @@ static const struct places_site *find_site(const struct places *places, uint32_t
 static bool hits(const struct places_site *site, const struct spot *spot,
                  struct places_hit *ret_hit)
 {
-    *ret_hit = (struct places_hit){.index = site->place};
+    *ret_hit = (struct places_hit){.index = site->index};
     return site->reach == 0 ||
            (spot != NULL && geo_within(spot, &site->spot, site->reach, &ret_hit->square));
 }

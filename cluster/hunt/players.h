@@ -21,7 +21,7 @@
 #include "cluster/hunt/tap_pool.h"
 #include "cluster/hunt/window.h"
 
-/* A player's rate-limit token bucket, as of the last token taken. rules.c defines the units. */
+/* A player's rate-limit bucket, as of the last action charged to it. rules.c defines the units. */
 struct bucket {
     uint64_t units;
     uint64_t at_us;

@@ -41,7 +41,7 @@ static bool matches_by_code(const struct treasure *treasure, const struct answer
 }
 
 /* All of question_asks_number() but reading the keys. */
-static bool may_ask_number(enum matcher_edition edition, const struct treasure *treasure)
+static bool may_be_numeric(enum matcher_edition edition, const struct treasure *treasure)
 {
     bool may = edition >= MATCHER_SECOND &&
                (treasure->match == MATCH_AUTO || treasure->match == MATCH_TYPOS);
@@ -52,10 +52,10 @@ static bool may_ask_number(enum matcher_edition edition, const struct treasure *
 
 bool question_asks_number(enum matcher_edition edition, const struct treasure *treasure)
 {
-    bool asks = may_ask_number(edition, treasure);
-    for (uint16_t i = 0; asks && i < treasure->answer_count; i++)
-        asks = answer_read_key_in(edition, treasure->answers[i].text).number;
-    return asks;
+    bool numeric = may_be_numeric(edition, treasure);
+    for (uint16_t i = 0; numeric && i < treasure->answer_count; i++)
+        numeric = answer_read_key_in(edition, treasure->answers[i].text).number;
+    return numeric;
 }
 
 enum question_verdict question_judge(enum matcher_edition edition, const struct treasure *treasure,
@@ -78,5 +78,5 @@ enum question_verdict question_judge(enum matcher_edition edition, const struct 
             return ANSWER_RIGHT;
         no_number = no_number && compared == COMPARED_NO_NUMBER;
     }
-    return no_number && may_ask_number(edition, treasure) ? ANSWER_NO_NUMBER : ANSWER_WRONG;
+    return no_number && may_be_numeric(edition, treasure) ? ANSWER_NO_NUMBER : ANSWER_WRONG;
 }

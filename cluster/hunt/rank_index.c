@@ -142,7 +142,7 @@ static bool join(struct rank_index *ranks, uint32_t at)
 
 /* --- Players ---------------------------------------------------------------------------------- */
 
-static void take_out(struct rank_index *ranks, uint32_t slot)
+static void remove_player(struct rank_index *ranks, uint32_t slot)
 {
     struct rank_block *block = ranks->where[slot];
     uint32_t at = 0;
@@ -157,23 +157,23 @@ static void take_out(struct rank_index *ranks, uint32_t slot)
     ranks->where[slot] = NULL;
     if (block->count >= FEW)
         return;
-    const uint32_t place = find_block(ranks, &key);
-    CHECK(ranks->blocks[place] == block);
-    if (!join(ranks, place) && place > 0)
-        (void)join(ranks, place - 1);
+    const uint32_t block_index = find_block(ranks, &key);
+    CHECK(ranks->blocks[block_index] == block);
+    if (!join(ranks, block_index) && block_index > 0)
+        (void)join(ranks, block_index - 1);
 }
 
 static bool put_in(struct rank_index *ranks, uint32_t slot, const struct rank_key *key)
 {
     if (ranks->count == 0 && !open_block(ranks, 0))
         return false;
-    uint32_t place = find_block(ranks, key);
-    if (ranks->blocks[place]->count == BLOCK) {
-        if (!split(ranks, place))
+    uint32_t block_index = find_block(ranks, key);
+    if (ranks->blocks[block_index]->count == BLOCK) {
+        if (!split(ranks, block_index))
             return false;
-        place = find_block(ranks, key);
+        block_index = find_block(ranks, key);
     }
-    struct rank_block *block = ranks->blocks[place];
+    struct rank_block *block = ranks->blocks[block_index];
     const uint32_t at = find_in(block, key), after = block->count - at;
     memmove(&block->slots[at + 1], &block->slots[at], after * sizeof block->slots[0]);
     memmove(&block->keys[at + 1], &block->keys[at], after * sizeof block->keys[0]);
@@ -204,7 +204,7 @@ enum status rank_index_put(struct rank_index *ranks, uint32_t slot, const struct
     if (!ensure_slot(ranks, slot))
         return STATUS_NO_MEMORY;
     if (ranks->where[slot] != NULL)
-        take_out(ranks, slot);
+        remove_player(ranks, slot);
     return put_in(ranks, slot, key) ? STATUS_OK : STATUS_NO_MEMORY;
 }
 
@@ -218,26 +218,26 @@ struct rank_cursor rank_index_find(const struct rank_index *ranks, const struct 
     return (struct rank_cursor){.block = block, .at = find_in(ranks->blocks[block], key)};
 }
 
-const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place,
+const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *cursor,
                                        uint32_t *ret_slot)
 {
-    while (place->block < ranks->count && place->at == ranks->blocks[place->block]->count)
-        *place = (struct rank_cursor){.block = place->block + 1};
-    if (place->block >= ranks->count)
+    while (cursor->block < ranks->count && cursor->at == ranks->blocks[cursor->block]->count)
+        *cursor = (struct rank_cursor){.block = cursor->block + 1};
+    if (cursor->block >= ranks->count)
         return NULL;
-    *ret_slot = ranks->blocks[place->block]->slots[place->at];
-    return &ranks->blocks[place->block]->keys[place->at++];
+    *ret_slot = ranks->blocks[cursor->block]->slots[cursor->at];
+    return &ranks->blocks[cursor->block]->keys[cursor->at++];
 }
 
 const struct rank_key *rank_index_previous(const struct rank_index *ranks,
-                                           struct rank_cursor *place, uint32_t *ret_slot)
+                                           struct rank_cursor *cursor, uint32_t *ret_slot)
 {
-    while (place->at == 0 && place->block > 0) {
-        place->block--;
-        place->at = ranks->blocks[place->block]->count;
+    while (cursor->at == 0 && cursor->block > 0) {
+        cursor->block--;
+        cursor->at = ranks->blocks[cursor->block]->count;
     }
-    if (place->at == 0)
+    if (cursor->at == 0)
         return NULL;
-    *ret_slot = ranks->blocks[place->block]->slots[--place->at];
-    return &ranks->blocks[place->block]->keys[place->at];
+    *ret_slot = ranks->blocks[cursor->block]->slots[--cursor->at];
+    return &ranks->blocks[cursor->block]->keys[cursor->at];
 }

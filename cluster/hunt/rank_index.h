@@ -44,9 +44,9 @@ struct rank_cursor {
 /* Returns the position before the first key that is not less than `key`. */
 struct rank_cursor rank_index_find(const struct rank_index *ranks, const struct rank_key *key);
 /* These step over one player and return their key and slot, or NULL at the end. */
-const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *place,
+const struct rank_key *rank_index_next(const struct rank_index *ranks, struct rank_cursor *cursor,
                                        uint32_t *ret_slot);
 const struct rank_key *rank_index_previous(const struct rank_index *ranks,
-                                           struct rank_cursor *place, uint32_t *ret_slot);
+                                           struct rank_cursor *cursor, uint32_t *ret_slot);
 
 #endif

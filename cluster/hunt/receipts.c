@@ -113,12 +113,12 @@ void receipts_mark(struct receipts_marks *marks, uint16_t hunt, uint16_t treasur
     marks->words[mark / 64] |= UINT64_C(1) << mark % 64;
 }
 
-bool receipts_may_share(const struct receipts *receipts, uint32_t place,
+bool receipts_may_share(const struct receipts *receipts, uint32_t index,
                         const struct receipts_marks *marks)
 {
-    const struct receipts_marks *own = &receipts->marks[place / RECEIPTS_BLOCK];
+    const struct receipts_marks *own = &receipts->marks[index / RECEIPTS_BLOCK];
     uint64_t both = 0;
-    CHECK(place < receipts->count);
+    CHECK(index < receipts->count);
     for (uint32_t i = 0; i < RECEIPTS_MARKS / 64; i++)
         both |= own->words[i] & marks->words[i];
     return both != 0;
@@ -135,10 +135,10 @@ void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t 
     share_add(&receipts->by_hunt, hunt, 1);
 }
 
-bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t hunt,
+bool receipts_may_have(const struct receipts *receipts, uint32_t index, uint16_t hunt,
                        uint16_t treasure)
 {
     const uint32_t mark = mark_of(hunt, treasure);
-    CHECK(place < receipts->count);
-    return (receipts->marks[place / RECEIPTS_BLOCK].words[mark / 64] >> mark % 64 & 1) != 0;
+    CHECK(index < receipts->count);
+    return (receipts->marks[index / RECEIPTS_BLOCK].words[mark / 64] >> mark % 64 & 1) != 0;
 }

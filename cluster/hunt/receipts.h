@@ -104,13 +104,13 @@ void receipts_insert(struct receipts *receipts, uint32_t *head, const struct rec
 /* Sets the receipt's owner, once, and adds its treasure in `hunt` to the block's filter. */
 void receipts_set_owner(struct receipts *receipts, uint32_t reference, uint32_t player,
                         uint16_t hunt);
-/* Returns false if the block that contains index `place` has no receipt for the treasure. */
-bool receipts_may_have(const struct receipts *receipts, uint32_t place, uint16_t hunt,
+/* Returns false if the block that contains `index` has no receipt for the treasure. */
+bool receipts_may_have(const struct receipts *receipts, uint32_t index, uint16_t hunt,
                        uint16_t treasure);
 
 /* The same test for many treasures at once, each added to `marks` by receipts_mark. */
 void receipts_mark(struct receipts_marks *marks, uint16_t hunt, uint16_t treasure);
-bool receipts_may_share(const struct receipts *receipts, uint32_t place,
+bool receipts_may_share(const struct receipts *receipts, uint32_t index,
                         const struct receipts_marks *marks);
 
 #endif

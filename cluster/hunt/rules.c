@@ -70,31 +70,31 @@ static uint64_t pace_us(const struct trial *trial)
     return made_us < trial->t_us ? made_us : trial->t_us;
 }
 
-/* Rule 3: a token bucket. A token is per_ms x 1000 units, each microsecond adds `claims` units, and
- * a full bucket holds `claims` tokens. When a version changes the rate, the units are kept, up to
- * the new maximum. */
+/* Rule 3: a token bucket. An action costs per_ms x 1000 units, each microsecond adds `claims`
+ * units, and a full bucket pays for `claims` actions. When a version changes the rate, the units
+ * are kept, up to the new maximum. */
 _Static_assert(UINT64_C(1000) * RATE_CLAIMS_MAX * RATE_PER_MS_MAX < UINT64_MAX / 2,
                "a full bucket and as much again fit in 64 bits");
 
-static bool take_token(const struct trial *trial, uint64_t now_us, struct bucket *ret_bucket)
+static bool spend_allowance(const struct trial *trial, uint64_t now_us, struct bucket *ret_bucket)
 {
     const struct definition *definition = trial->hunt->definition;
     const struct player *player = trial->player;
-    const uint64_t request_id = UINT64_C(1000) * definition->rate_per_ms;
-    const uint64_t full = request_id * definition->rate_claims;
+    const uint64_t action_cost = UINT64_C(1000) * definition->rate_per_ms;
+    const uint64_t full = action_cost * definition->rate_claims;
     uint64_t units = full;
     if (player->has_bucket) {
         /* Any bucket is full after per_ms; before that, the product cannot overflow. */
         const uint64_t passed = passed_us(now_us, player->bucket.at_us);
-        const uint64_t brought = passed < request_id ? passed * definition->rate_claims : full;
+        const uint64_t brought = passed < action_cost ? passed * definition->rate_claims : full;
         units = player->bucket.units < full ? player->bucket.units + brought : full;
         units = units < full ? units : full;
     }
-    if (units < request_id)
+    if (units < action_cost)
         return false;
     const bool later = !player->has_bucket || now_us > player->bucket.at_us;
     *ret_bucket = (struct bucket){
-        .units = units - request_id,
+        .units = units - action_cost,
         .at_us = later ? now_us : player->bucket.at_us,
     };
     return true;
@@ -210,8 +210,8 @@ static enum hunt_phase closing_of(const struct trial *trial)
     return rate_closing(trial, closing_version(trial));
 }
 
-/* Rule 2; pauses are judged before it. Leaves OUTCOME_NONE if the hunt takes the action. One that
- * only a waiting version would take must wait for it, so that every accepted claim is valid under
+/* Rule 2; pauses are judged before it. Leaves OUTCOME_NONE if the hunt accepts the action. One that
+ * only a waiting version would accept must wait for it, so that every accepted claim is valid under
  * the version in its receipt. */
 static void judge_phase(const struct trial *trial, struct verdict *verdict)
 {
@@ -256,7 +256,7 @@ static enum candidate_class classify(const struct trial *trial, const struct tre
 struct rules_candidate {
     enum candidate_class class;
     uint64_t square;
-    uint16_t place;
+    uint16_t index;
 };
 
 static bool is_better(const struct rules_candidate *a, const struct rules_candidate *b)
@@ -265,7 +265,7 @@ static bool is_better(const struct rules_candidate *a, const struct rules_candid
         return a->class < b->class;
     if (a->square != b->square)
         return a->square < b->square;
-    return a->place < b->place;
+    return a->index < b->index;
 }
 
 static bool holds_more_than_start(const struct trial *trial)
@@ -295,7 +295,7 @@ __attribute__((noinline)) static void judge_timed(const struct trial *trial,
                                                   struct rules_candidate *candidate)
 {
     const struct definition *definition = trial->hunt->definition;
-    const enum timer_role role = timer_role(definition, &definition->treasures[candidate->place]);
+    const enum timer_role role = timer_role(definition, &definition->treasures[candidate->index]);
     const int64_t at_ms = (int64_t)(pace_us(trial) / US_PER_MS);
     if (role == TIMER_NONE)
         candidate->square++;
@@ -321,7 +321,7 @@ static struct rules_candidate candidate_of(const struct trial *trial, const stru
     struct rules_candidate candidate = {
         .class = classify(trial, treasure, holdings),
         .square = hit->square,
-        .place = hit->index,
+        .index = hit->index,
     };
     if (trial->timer != NULL && candidate.class == CLASS_FREE)
         judge_timed(trial, &candidate);
@@ -496,7 +496,7 @@ judge_candidate(const struct trial *trial, const struct rules_candidate *best,
         verdict->outcome = OUTCOME_NOTHING;
         return;
     }
-    const struct treasure *treasure = &trial->hunt->definition->treasures[best->place];
+    const struct treasure *treasure = &trial->hunt->definition->treasures[best->index];
     verdict->treasure = treasure;
     if (best->class == CLASS_ALREADY)
         verdict->outcome = OUTCOME_ALREADY;
@@ -528,26 +528,26 @@ static bool is_tip_open(const struct trial *trial, const struct treasure *treasu
 static void judge_tip(const struct trial *trial, const struct treasure *treasure,
                       struct verdict *verdict)
 {
-    const uint32_t tip = trial->action->tip, taken = attempts_of(trial, treasure, NULL).tips;
-    if (tip > taken + 1 || tip > treasure->tip_count)
+    const uint32_t tip = trial->action->tip, revealed = attempts_of(trial, treasure, NULL).tips;
+    if (tip > revealed + 1 || tip > treasure->tip_count)
         return;
     verdict->treasure = treasure;
-    if (tip <= taken || !is_tip_open(trial, treasure, taken)) {
-        verdict->outcome = tip <= taken ? OUTCOME_ALREADY : OUTCOME_CLOSED;
+    if (tip <= revealed || !is_tip_open(trial, treasure, revealed)) {
+        verdict->outcome = tip <= revealed ? OUTCOME_ALREADY : OUTCOME_CLOSED;
         return;
     }
     verdict->outcome = OUTCOME_REVEALED;
     verdict->needs_row = true;
     verdict->attempt = ATTEMPT_TIP;
     verdict->tried = treasure->number;
-    verdict->cost = treasure->tips[taken].cost;
+    verdict->cost = treasure->tips[revealed].cost;
 }
 
 /* Rule 7 for a tip or a skip. */
 static void judge_help(const struct trial *trial, const struct rules_candidate *named,
                        struct verdict *verdict)
 {
-    const struct treasure *treasure = &trial->hunt->definition->treasures[named->place];
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named->index];
     const bool skips = trial->action->request == REQUEST_SKIP;
     /* A rejected photo must not block a route. */
     const bool may_skip =
@@ -586,7 +586,7 @@ static void judge_answer(const struct trial *trial, const struct rules_candidate
                          struct verdict *verdict)
 {
     const struct definition *definition = trial->hunt->definition;
-    const struct treasure *treasure = &definition->treasures[named->place];
+    const struct treasure *treasure = &definition->treasures[named->index];
     const struct answer_text *answer = &trial->action->answer;
     const struct attempts_made made = attempts_of(trial, treasure, answer);
     const uint32_t tries = question_tries(treasure);
@@ -622,12 +622,12 @@ __attribute__((noinline)) static bool judge_named(const struct trial *trial,
                                                   const struct spot *spot, struct verdict *verdict)
 {
     const struct rules_candidate named = named_candidate(trial, spot);
-    const bool asks = action_asks_for_help(trial->action);
+    const bool wants_help = action_asks_for_help(trial->action);
     verdict->outcome = OUTCOME_NOTHING;
     if (named.class == CLASS_NONE)
-        return asks;
-    const struct treasure *treasure = &trial->hunt->definition->treasures[named.place];
-    if (asks)
+        return wants_help;
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named.index];
+    if (wants_help)
         judge_help(trial, &named, verdict);
     else if (treasure->photo)
         return true;
@@ -646,7 +646,7 @@ __attribute__((noinline)) static void judge_photo(const struct trial *trial,
                                                   const struct spot *spot, struct verdict *verdict)
 {
     struct rules_candidate named = named_candidate(trial, spot);
-    const struct treasure *treasure = &trial->hunt->definition->treasures[named.place];
+    const struct treasure *treasure = &trial->hunt->definition->treasures[named.index];
     if (!treasure->photo)
         named.class = CLASS_NONE;
     else if (named.class == CLASS_FREE &&
@@ -698,7 +698,7 @@ __attribute__((noinline)) static void keep_late_answer(const struct trial *trial
     const struct rules_candidate named = named_candidate(trial, claim->placeless ? NULL : &spot);
     if (named.class == CLASS_NONE || named.class == CLASS_ALREADY)
         return;
-    const struct treasure *treasure = &definition->treasures[named.place];
+    const struct treasure *treasure = &definition->treasures[named.index];
     if (treasure->answer_count == 0 || treasure->supply > 0 ||
         attempts_of(trial, treasure, NULL).late)
         return;
@@ -728,7 +728,7 @@ void rules_judge(const struct trial *trial, struct verdict *ret_verdict)
         return;
     if (definition->rate_claims > 0) {
         ret_verdict->spent_allowance =
-            take_token(trial, ret_verdict->pace_us, &ret_verdict->bucket);
+            spend_allowance(trial, ret_verdict->pace_us, &ret_verdict->bucket);
         if (!ret_verdict->spent_allowance) {
             ret_verdict->outcome = OUTCOME_RATE_LIMITED;
             return;

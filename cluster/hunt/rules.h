@@ -1,6 +1,6 @@
 /* cluster/hunt/rules.h -- The rules for judging a new action: rules 2 to 9 of
- * docs/hunts.md#how-an-action-is-judged. These functions are pure; the verdict tells the engine
- * what to record. */
+ * docs/hunts.md#how-an-action-is-judged. These functions are pure; the engine records what the
+ * verdict says. */
 #ifndef CAIRN_CLUSTER_HUNT_RULES_H
 #define CAIRN_CLUSTER_HUNT_RULES_H
 
@@ -35,11 +35,11 @@ struct verdict {
     enum outcome outcome;
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
-    bool too_early; /* not_open: only the waiting version takes it. Nothing is recorded */
+    bool too_early; /* not_open: only the waiting version accepts it. Nothing is recorded */
     bool over;      /* ended: so it is for every action, under the waiting version too */
     uint8_t ended;  /* ended: enum why, if the player's timer is the cause. Nothing is recorded */
     bool moves;     /* the next speed check starts from this claim */
-    bool spent_allowance; /* a rate-limit token was taken */
+    bool spent_allowance; /* the action was charged to the rate limit */
     struct bucket bucket; /* if `spent_allowance`: the updated bucket */
     uint64_t pace_us;     /* the time used for the timer, and the speed and rate checks */
     uint8_t how;          /* found: enum how */

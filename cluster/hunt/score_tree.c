@@ -52,7 +52,7 @@ static bool pool_grow(struct score_pool *pool)
 }
 
 /* Allocates a zeroed node. */
-static uint32_t node_take(struct score_pool *pool)
+static uint32_t node_alloc(struct score_pool *pool)
 {
     const uint32_t number = pool->free;
     if (number != 0) {
@@ -88,7 +88,7 @@ static uint32_t slot_at(uint64_t score, unsigned level)
 
 static void grow_root(struct score_tree *tree)
 {
-    const uint32_t number = node_take(&tree->pool);
+    const uint32_t number = node_alloc(&tree->pool);
     struct inner *root = &node_at(&tree->pool, number)->inner;
     CHECK(tree->players > 0);
     root->players[0] = tree->players;
@@ -116,7 +116,7 @@ static inline void count_add(struct score_tree *tree, struct subtree from, uint6
         struct inner *inner = &node_at(&tree->pool, number)->inner;
         const uint32_t slot = slot_at(score, level);
         if (inner->players[slot]++ == 0)
-            inner->child[slot] = node_take(&tree->pool);
+            inner->child[slot] = node_alloc(&tree->pool);
         number = inner->child[slot];
     }
     uint32_t *players = &node_at(&tree->pool, number)->leaf.players[score & (LEAF_SCORES - 1)];
@@ -175,7 +175,7 @@ void score_tree_add(struct score_tree *tree)
 {
     CHECK(tree->players < UINT32_MAX);
     if (tree->root == 0)
-        tree->root = node_take(&tree->pool);
+        tree->root = node_alloc(&tree->pool);
     count_add(tree, (struct subtree){.number = tree->root, .level = tree->levels}, 0);
     tree->players++;
 }

@@ -28,7 +28,7 @@ static void index_stations(struct name_index *index, const struct definition *de
     name_index_sort(index);
 }
 
-/* The index is sorted by name and then by place, so each group is a run in ascending order. */
+/* The index is sorted by name and then by treasure, so each group is a run in ascending order. */
 static void link_groups(struct stations *stations, const struct name_index *index)
 {
     uint16_t start = 0;
@@ -46,10 +46,11 @@ static void link_groups(struct stations *stations, const struct name_index *inde
 
 static void mark_station(struct stations *stations, uint16_t station)
 {
-    uint16_t place = stations->first[station];
-    while (place != STATIONS_NONE && stations->treasures[place].station == STATIONS_NONE) {
-        stations->treasures[place].station = station;
-        place = stations->treasures[place].next;
+    uint16_t treasure_index = stations->first[station];
+    while (treasure_index != STATIONS_NONE &&
+           stations->treasures[treasure_index].station == STATIONS_NONE) {
+        stations->treasures[treasure_index].station = station;
+        treasure_index = stations->treasures[treasure_index].next;
     }
 }
 

@@ -1,6 +1,6 @@
 /* cluster/hunt/stations.h -- An index of a hunt version's route and `one_of` groups, with their
- * names resolved. It is the same for all players; itinerary.h applies it to one. A place is an
- * index into the definition's treasures. */
+ * names resolved. It is the same for all players; itinerary.h applies it to one. Treasures are
+ * given by their index in the definition. */
 #ifndef CAIRN_CLUSTER_HUNT_STATIONS_H
 #define CAIRN_CLUSTER_HUNT_STATIONS_H
 
@@ -15,12 +15,12 @@
 
 /* It has no padding and no pointers, because it is interned. */
 struct stations {
-    uint16_t last;                /* the place of `route.last`, or STATIONS_NONE */
-    uint16_t first[STATIONS_MAX]; /* by station: its first treasure's place, or STATIONS_NONE */
+    uint16_t last;                /* the index of `route.last`, or STATIONS_NONE */
+    uint16_t first[STATIONS_MAX]; /* by station: its first treasure's index, or STATIONS_NONE */
     struct stations_treasure {
-        uint16_t next;    /* the group's next place, cyclically; its own outside a group */
+        uint16_t next;    /* the group's next treasure, cyclically; itself outside a group */
         uint16_t station; /* index into `route.stations`, or STATIONS_NONE */
-    } treasures[];        /* by place */
+    } treasures[];        /* by treasure index */
 };
 
 /* Storage for an index of any valid size. */

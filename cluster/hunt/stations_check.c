@@ -12,21 +12,21 @@ struct stations_checker {
     struct definition_faults *faults;
 };
 
-/* Returns the size of the group if `place` is its first member, and otherwise 0. */
-static uint32_t group_size(const struct stations *stations, uint16_t place)
+/* Returns the size of the group if `index` is its first member, and otherwise 0. */
+static uint32_t group_size(const struct stations *stations, uint16_t index)
 {
     uint32_t members = 1;
-    uint16_t at = stations->treasures[place].next;
-    for (; at > place; at = stations->treasures[at].next)
+    uint16_t at = stations->treasures[index].next;
+    for (; at > index; at = stations->treasures[at].next)
         members++;
-    return at == place ? members : 0;
+    return at == index ? members : 0;
 }
 
-static void check_group(const struct stations_checker *checker, uint16_t place)
+static void check_group(const struct stations_checker *checker, uint16_t index)
 {
-    const char *group = checker->definition->treasures[place].one_of;
-    const uint32_t members = group_size(checker->stations, place);
-    const struct fault_field field = fault_field("treasures[%u].one_of", place);
+    const char *group = checker->definition->treasures[index].one_of;
+    const uint32_t members = group_size(checker->stations, index);
+    const struct fault_field field = fault_field("treasures[%u].one_of", index);
     struct name name;
     if (name_set(&name, group, strlen(group)) != STATUS_OK)
         definition_fault(checker->faults, field.text, fault_invalid_id(NAME_LENGTH_MAX));
@@ -49,22 +49,22 @@ static const char *blocking_key(const struct treasure *treasure)
     return treasure->supply > 0 ? "supply" : NULL;
 }
 
-static void check_treasure(const struct stations_checker *checker, uint16_t place)
+static void check_treasure(const struct stations_checker *checker, uint16_t index)
 {
     const struct definition *definition = checker->definition;
-    const struct treasure *treasure = &definition->treasures[place];
+    const struct treasure *treasure = &definition->treasures[index];
     const char *key = blocking_key(treasure);
-    if (checker->stations->treasures[place].station != STATIONS_NONE && key != NULL)
-        definition_fault(checker->faults, TREASURE_FIELD(place, key), fault_station_blocks_route());
+    if (checker->stations->treasures[index].station != STATIONS_NONE && key != NULL)
+        definition_fault(checker->faults, TREASURE_FIELD(index, key), fault_station_blocks_route());
     else if (treasure->one_of != NULL && treasure->supply > 0)
-        definition_fault(checker->faults, TREASURE_FIELD(place, "supply"), fault_group_member());
+        definition_fault(checker->faults, TREASURE_FIELD(index, "supply"), fault_group_member());
     if (treasure->one_of != NULL)
-        check_group(checker, place);
+        check_group(checker, index);
     for (uint16_t i = 0; i < treasure->requires_count && i < REQUIRES_MAX; i++) {
         const uint16_t required = treasure->requires[i];
         if (required < definition->treasure_count && definition->treasures[required].one_of != NULL)
             definition_fault(checker->faults,
-                             fault_field("treasures[%u].requires[%u]", place, i).text,
+                             fault_field("treasures[%u].requires[%u]", index, i).text,
                              fault_group_member());
     }
 }

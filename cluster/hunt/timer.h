@@ -40,7 +40,7 @@ struct TIMER_PACKED timer_result {
     int64_t start_ms, finish_ms;
     int64_t paused_ms;  /* between the two */
     uint32_t elapsed_s; /* 0 unless there are both */
-    uint32_t penalty;   /* the points that it took */
+    uint32_t penalty;   /* the points deducted */
 };
 
 enum timer_role timer_role(const struct definition *definition, const struct treasure *treasure);

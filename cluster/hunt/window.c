@@ -18,7 +18,7 @@ uint64_t window_hlc(const struct window_entry *entry)
     return (uint64_t)entry->hlc_high << 32 | entry->hlc_low;
 }
 
-static uint32_t ring_place(const struct window *window, uint32_t n)
+static uint32_t ring_index(const struct window *window, uint32_t n)
 {
     return (window->newest - n) & (WINDOW_SEQS - 1);
 }
@@ -26,7 +26,7 @@ static uint32_t ring_place(const struct window *window, uint32_t n)
 const struct window_entry *window_at(const struct window *window, uint32_t n)
 {
     CHECK(n < window->count);
-    return &window->entries[ring_place(window, n)];
+    return &window->entries[ring_index(window, n)];
 }
 
 const struct window_entry *window_coming(const struct window *window)
@@ -38,7 +38,7 @@ const struct window_entry *window_coming(const struct window *window)
 static uint32_t count_above(const struct window *window, uint32_t seq)
 {
     uint32_t n = 0;
-    while (n < window->count && window->entries[ring_place(window, n)].seq > seq)
+    while (n < window->count && window->entries[ring_index(window, n)].seq > seq)
         n++;
     return n;
 }
@@ -99,11 +99,11 @@ void window_enter(struct window *window, const struct window_judged *judged)
         CHECK(n < WINDOW_SEQS);
         /* Shift the lower entries by one; a full window evicts the lowest. */
         for (uint32_t m = full ? WINDOW_SEQS - 1 : window->count; m > n; m--)
-            window->entries[ring_place(window, m)] = window->entries[ring_place(window, m - 1)];
+            window->entries[ring_index(window, m)] = window->entries[ring_index(window, m - 1)];
     }
     if (!full)
         window->count++;
-    window->entries[ring_place(window, n)] = (struct window_entry){
+    window->entries[ring_index(window, n)] = (struct window_entry){
         .seq = judged->seq,
         .content = judged->content,
         .hlc_high = (uint32_t)(judged->hlc >> 32),

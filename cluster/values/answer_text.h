@@ -19,7 +19,7 @@ struct answer_text {
     char text[ANSWER_TEXT_BYTES_MAX + 1]; /* zero-padded */
 };
 
-/* Takes valid UTF-8. Control characters become spaces. */
+/* The text must be valid UTF-8. Control characters become spaces. */
 void answer_text_set(struct answer_text *ret_answer, const char *text, size_t bytes);
 
 bool answer_text_equal(const struct answer_text *a, const struct answer_text *b);

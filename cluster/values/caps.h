@@ -23,7 +23,7 @@ struct caps {
     uint32_t backlog_bytes;   /* of one range's unsettled ledgers */
     uint32_t epoch_reactions; /* distinct ones in one range's open epoch */
     uint32_t summary_pulls;   /* requested in one round */
-    uint32_t ledger_fills;    /* taken from a local replica in one round */
+    uint32_t ledger_fills;    /* copied from a local replica in one round */
     uint32_t epoch_work;      /* of closing epochs and merging boards, between two ticks */
     uint32_t apply_work;      /* in an entry, and applied or served between two ticks */
     uint32_t system_copy_chunks;   /* in one response of a system state transfer */

@@ -12,7 +12,7 @@
  *   GRANT: u8 length, the treasure's id
  *   TIME: i64 start_ms, i64 finish_ms, not both 0
  *   u8 length, reason, u8 length, by
- *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 places
+ *   UNBAN, from LEVEL_JOIN_CONTROL and only in a hunt with `join.reuse`: u32 slots
  *   GRANT, from LEVEL_AS_OF, optional and not with skip: u64 as_of, which is not 0 */
 #ifndef CAIRN_CLUSTER_VALUES_CORRECTION_H
 #define CAIRN_CLUSTER_VALUES_CORRECTION_H
@@ -82,7 +82,7 @@ struct correction {
     uint64_t as_of;  /* GRANT: the stamp of the player's lost or sold-out claim or stored answer */
     int64_t start_ms, finish_ms; /* TIME; 0: it stays */
     struct reason reason;
-    bool limited;   /* UNBAN: the player needs a place; set by the range's leader */
+    bool limited;   /* UNBAN: the player needs a join slot; set by the range's leader */
     uint32_t slots; /* with `limited`: the range's join quota */
 };
 
@@ -92,7 +92,7 @@ static inline bool correction_may_add_find(unsigned kind)
     return kind == CORRECTION_GRANT || kind == CORRECTION_TIME;
 }
 
-/* Returns true if players are told of corrections of this kind, so their reasons can be shown. */
+/* Returns true if players are notified of this kind of correction, so its reason can be shown. */
 static inline bool correction_reaches_player(unsigned kind)
 {
     return kind == CORRECTION_ADJUST || kind == CORRECTION_VOID || correction_may_add_find(kind);
@@ -101,7 +101,7 @@ static inline bool correction_reaches_player(unsigned kind)
 /* Returns the level that the correction requires. */
 uint32_t correction_level(const struct correction *correction);
 
-/* Returns the number of stamps that it takes. A grant with `as_of` takes two: the first is for the
+/* Returns the number of stamps that it uses. A grant with `as_of` uses two: the first is for the
  * void of a find that it replaces, and the second is its own. A repair may replace two finds. */
 #define REPAIR_STAMPS 3
 uint32_t correction_stamps(const struct correction *correction);
@@ -114,7 +114,7 @@ struct ban_joined {
     struct reason reason;
 };
 
-/* The most bans of one batch. Each takes a stamp. */
+/* The most bans of one batch. Each uses a stamp. */
 #define BAN_JOINED_BATCH 256
 
 /* Little-endian: u64 from, u64 before, u8 dry run (0 or 1) plus twice the author's role, u8 length,

@@ -53,8 +53,7 @@ enum remembered {
                         * read from an older state */
 };
 
-/* The result of the action at index `place` of a request; `request_id` is the caller's id for that.
- */
+/* The result of the action at `index` in the request that the caller numbered `request_id`. */
 struct reply {
     uint64_t request_id;
     uint32_t index;

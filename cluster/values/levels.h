@@ -80,7 +80,7 @@
 #define LEVEL_EXTEND_PHASE   12 /* `resume --extend` goes by the phase in which the pause began */
 #define LEVEL_TOKEN_INSTANCE 12 /* a player token is valid for one creation of a hunt */
 #define LEVEL_HASHED_STARTS  12 /* `route.starts` holds no erased player's id */
-#define LEVEL_RETURNED_SLOTS 12 /* ranges return unused places of `join.max` */
+#define LEVEL_RETURNED_SLOTS 12 /* ranges return unused slots of `join.max` */
 #define LEVEL_HUNT_SHARES    12 /* a hunt gets a bounded share of a range's tables */
 #define LEVEL_RERUN          12 /* a hunt can be run again */
 #define LEVEL_ROLES          12 /* corrections record their author's role */
@@ -99,7 +99,7 @@
 #define LEVEL_CLOSED_ROSTER  13 /* players cannot join or rename themselves after the end */
 #define LEVEL_RERUN_DELAYS   13 /* a new run drops the decay delays that resumes added */
 #define LEVEL_DETOURS        13 /* of peers only: REACH, and relayed frames */
-#define LEVEL_UNLISTED_COPY  13 /* of a peer only: it takes a system state that lacks its boot */
+#define LEVEL_UNLISTED_COPY  13 /* of a peer only: it accepts a system state that lacks its boot */
 #define LEVEL_ATTEMPT_LIMITS 13 /* a hunt's attempts are bounded by its players, and reported */
 #define LEVEL_SECOND_MATCHER 13 /* new hunts and runs get the matcher's second edition */
 #define LEVEL_LATE_ANSWERS   13 /* answers that arrive too late are kept for the organiser */

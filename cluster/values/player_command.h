@@ -14,7 +14,7 @@
  *                from LEVEL_OWN_NAMES
  *    DIVISION    sets the division, whose id is the body (engine_set_division)
  *    RENEW       replaces the player's token (engine_renew_token): u16 generation, which is only
- *                raised. The node that took the request sends 0 to read it, then sends that plus
+ *                raised. The node that got the request sends 0 to read it, then sends that plus
  *                1. Each step carries an absolute value, so a duplicate changes nothing.
  *                Generation 1 reads the current token, and issues one only if there is none
  *    BAN_JOINED  bans one batch of a range's players (engine_ban_joined): a struct ban_joined
@@ -48,7 +48,7 @@ bool is_player_command(unsigned kind);
 uint32_t player_command_level(enum record_kind kind);
 uint32_t player_command_body_level(const struct player_command *command);
 
-/* The most stamps that a kind takes. */
+/* The most stamps that a kind uses. */
 uint32_t player_command_stamps(enum record_kind kind);
 
 #define ENTER_NAME_AT 4 /* offset in the body */

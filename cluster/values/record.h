@@ -14,10 +14,10 @@
  * A record that does not decode is a no-op on every replica.
  *
  * The log, not the program, determines how a record is applied. A state machine keeps the highest
- * version seen in its log as its `level`, and applies that record and all later ones by those
- * rules, even records of a lower version. The same log therefore gives the same state on every
- * program that supports it. A version above LEVEL_FIRST is written only once no older program can
- * run (cluster/step/nodes/level.h), because such a program would silently skip the record. levels.h
+ * version seen in its log as its `level`, and applies that record and all later ones at that level,
+ * even records of a lower version. The same log therefore gives the same state on every program
+ * that supports it. A version above LEVEL_FIRST is written only once no older program can run
+ * (cluster/step/nodes/level.h), because such a program would silently skip the record. levels.h
  * lists what each level enables. */
 #ifndef CAIRN_CLUSTER_VALUES_RECORD_H
 #define CAIRN_CLUSTER_VALUES_RECORD_H

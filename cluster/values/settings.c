@@ -1,4 +1,4 @@
-/* The bodies of FOUND, MEMBER, JOIN and PLACE records: fixed, versioned little-endian layouts. */
+/* The bodies of FOUND, MEMBER, JOIN and ADD_REPLICA records, in fixed little-endian layouts. */
 #include "cluster/values/settings.h"
 
 #include <string.h>

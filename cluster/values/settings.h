@@ -27,7 +27,7 @@ struct settings {
 enum member_state {
     MEMBER_STATE_FULL = 0,
     MEMBER_STATE_PASSIVE = 1,  /* keeps its replicas, but should lead none */
-    MEMBER_STATE_DRAINING = 2, /* should hold no replicas, as far as other nodes can take them */
+    MEMBER_STATE_DRAINING = 2, /* should hold no replicas, as far as other nodes can hold them */
     MEMBER_STATE_REMOVED = 3,  /* permanently removed */
 };
 
