@@ -78,8 +78,8 @@ static int write_all(uint64_t *ret_bytes)
     return fd;
 }
 
-static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
-                              uint32_t bytes)
+static enum status on_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
+                            uint32_t bytes)
 {
     uint32_t *seen = context;
     assert_int_equal(0, chunk);
@@ -90,7 +90,7 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
     return STATUS_OK;
 }
 
-static enum status take_entry(void *context, const struct log_entry *entry)
+static enum status on_entry(void *context, const struct log_entry *entry)
 {
     uint32_t *seen = context;
     const struct store_entry *written = &entries[*seen - 1];
@@ -114,8 +114,8 @@ static enum status read_all(int fd, struct backup_reader *reader, uint32_t *seen
         if (status != STATUS_OK || part.kind == BACKUP_END)
             break;
         status = part.kind == BACKUP_SNAPSHOT
-                     ? backup_reader_snapshot(reader, &part, take_chunk, seen)
-                     : backup_reader_log(reader, &part, take_entry, seen);
+                     ? backup_reader_snapshot(reader, &part, on_chunk, seen)
+                     : backup_reader_log(reader, &part, on_entry, seen);
     }
     return status;
 }

@@ -104,7 +104,7 @@ TEST_IF(more_than_there_is_is_refused, with_libc)
     assert_int_equal(errno, 0);
 }
 
-static void *ask_often(void *context)
+static void *allocate_often(void *context)
 {
     (void)context;
     for (int i = 0; i < OF_A_THREAD; i++)
@@ -116,7 +116,7 @@ TEST_IF(other_threads_are_counted_nearly_to_the_last, with_libc)
 {
     pthread_t thread;
     const uint64_t before = allocations_count();
-    assert_int_equal(pthread_create(&thread, NULL, ask_often, NULL), 0);
+    assert_int_equal(pthread_create(&thread, NULL, allocate_often, NULL), 0);
     assert_int_equal(pthread_join(thread, NULL), 0);
     const uint64_t counted = allocations_count() - before;
     assert_true(counted >= OF_A_THREAD - ALLOCATIONS_UNFLUSHED);

@@ -487,7 +487,7 @@ TEST(peers_beyond_loopback_need_keys)
     struct config_faults faults;
     assert_int_equal(parse(&config, MINIMAL, settings, 3, &faults), STATUS_OK);
     config_fini(&config);
-    /* Peers would be told to connect to 0.0.0.0, which is themselves. */
+    /* Peers would connect to the advertised 0.0.0.0, which is themselves. */
     assert_int_equal(parse(&config, MINIMAL, settings, 2, &faults), STATUS_INVALID);
     assert_int_equal(faults.count, 1);
     assert_non_null(strstr(faults.list[0].text, "set peer.advertise"));

@@ -69,7 +69,7 @@ struct scene {
     bool answers_held;
     uint64_t before;
     unsigned version;
-    unsigned asked, pages; /* all queries; those for catch-up pages */
+    unsigned queries, pages; /* all queries; those for catch-up pages */
 
     struct answer *answers[QUERIES_MAX];
     uint32_t answer_count;
@@ -148,7 +148,8 @@ static void read_events(const struct scene *scene, const struct query *query, st
 }
 
 /* Reads the events now, and delivers the reply later. */
-static void ask(void *context, const struct query *query, node_answer_fn *fn, void *fn_context)
+static void send_query(void *context, const struct query *query, node_answer_fn *fn,
+                       void *fn_context)
 {
     struct scene *scene = context;
     struct answer *answer = calloc(1, sizeof *answer);
@@ -166,7 +167,7 @@ static void ask(void *context, const struct query *query, node_answer_fn *fn, vo
     answer->reply.events.cursor = &answer->positions;
     read_events(scene, query, answer);
     scene->answers[scene->answer_count++] = answer;
-    scene->asked++;
+    scene->queries++;
     scene->pages += query->limit == 250;
 }
 
@@ -265,7 +266,7 @@ static int set_up_with(void **state, unsigned threads, http_handler *handler)
                                               .ask_ms = 1,
                                               .look = look,
                                               .write_state = write_state,
-                                              .ask = ask,
+                                              .ask = send_query,
                                               .context = scene};
     *state = scene;
     return 0;
@@ -339,7 +340,7 @@ struct listener {
     uint64_t id;          /* of the last message that had one */
     uint64_t old[RANGES]; /* the last event received from each range */
     uint32_t at[RANGES];  /* where to search for the next one */
-    uint32_t taken, repeated, states, silences;
+    uint32_t received, repeated, states, silences;
     char state[256];
 };
 
@@ -412,7 +413,7 @@ static void listen_on(struct listener *listener, struct scene *scene, const stru
 }
 
 /* Checks that the event skips none of its range's events. */
-static void take_event(struct listener *listener, uint32_t range, uint64_t hlc)
+static void check_event(struct listener *listener, uint32_t range, uint64_t hlc)
 {
     const struct scene *scene = listener->scene;
     assert_true(range < RANGES);
@@ -431,7 +432,7 @@ static void take_event(struct listener *listener, uint32_t range, uint64_t hlc)
         }
     }
     listener->old[range] = hlc;
-    listener->taken++;
+    listener->received++;
 }
 
 static void take_data(struct listener *listener, const char *line)
@@ -446,8 +447,8 @@ static void take_data(struct listener *listener, const char *line)
     } else {
         const char *hlc = json_string_value(json_object_get(message, "hlc"));
         assert_non_null(hlc);
-        take_event(listener, (uint32_t)json_integer_value(json_object_get(message, "range")),
-                   strtoull(hlc, NULL, 10));
+        check_event(listener, (uint32_t)json_integer_value(json_object_get(message, "range")),
+                    strtoull(hlc, NULL, 10));
     }
     json_decref(message);
 }
@@ -473,7 +474,7 @@ static void take_block(struct listener *listener, char *block)
     listener->id = id != 0 ? id : listener->id;
 }
 
-static void take_body(struct listener *listener, const struct http_span *body)
+static void append_body(struct listener *listener, const struct http_span *body)
 {
     while (listener->capacity < listener->used + body->bytes + 1) {
         listener->capacity = listener->capacity > 0 ? 2 * listener->capacity : 65536;
@@ -508,7 +509,7 @@ static void take_input(struct listener *listener, struct http_span input)
         struct http_span body;
         const enum status status = http_chunks_take(&listener->chunks, &input, &body);
         assert_true(status == STATUS_OK || status == STATUS_TRUNCATED);
-        take_body(listener, &body);
+        append_body(listener, &body);
         listener->whole = status == STATUS_OK;
         if (listener->whole)
             return;
@@ -532,7 +533,7 @@ static void hear(struct listener *listener)
 static bool hear_all(struct listener *listener)
 {
     hear(listener);
-    return listener->taken == listener->scene->event_count;
+    return listener->received == listener->scene->event_count;
 }
 
 /* --- Tests ------------------------------------------------------------------------------------ */
@@ -671,7 +672,7 @@ TEST(readers_wait_while_all_cached_pages_are_unanswered)
     assert_int_equal(scene->pages, PAGES_MAX);
     scene->answers_held = false;
     for (uint32_t i = 0; i < COUNT; i++) {
-        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].taken == COUNT - i));
+        WAIT_UNTIL(scene, (hear(&listeners[i]), listeners[i].received == COUNT - i));
         assert_int_equal(listeners[i].repeated, 0);
         listener_free(&listeners[i]);
     }
@@ -706,7 +707,7 @@ TEST(a_slow_consumer_is_disconnected_and_resumes_from_its_id)
     }
     WAIT_UNTIL(scene, (hear(&listener), listener.ended));
     assert_false(listener.whole);
-    assert_true(listener.taken < scene->event_count);
+    assert_true(listener.received < scene->event_count);
     listener_close(&listener);
     listen_on(&listener, scene, &everything);
     WAIT_UNTIL(scene, hear_all(&listener));
@@ -721,9 +722,9 @@ TEST(a_screen_begins_with_the_newest)
         happen(scene, 2, HUNT_EVENT_FOUND);
     listener.old[2] = scene->events[89].hlc;
     listen_on(&listener, scene, &(struct wanted){.types = HUNT_EVENTS_ALL, .newest = 10});
-    WAIT_UNTIL(scene, (hear(&listener), listener.taken == 10));
+    WAIT_UNTIL(scene, (hear(&listener), listener.received == 10));
     happen(scene, 1, HUNT_EVENT_FOUND);
-    WAIT_UNTIL(scene, (hear(&listener), listener.taken == 11));
+    WAIT_UNTIL(scene, (hear(&listener), listener.received == 11));
     assert_int_equal(listener.repeated, 0);
     listener_free(&listener);
 }
@@ -739,12 +740,12 @@ TEST(the_public_view_withholds_frozen_events)
     listen_on(&listener, scene, &finds);
     WAIT_UNTIL(scene, hear_all(&listener));
     scene->before = scene->clock + 1;
-    WAIT_UNTIL(scene, scene->asked > 20);
+    WAIT_UNTIL(scene, scene->queries > 20);
     happen(scene, 0, HUNT_EVENT_FOUND);
     scene->closed = scene->clock;
     scene->version++;
     WAIT_UNTIL(scene, (hear(&listener), listener.states == 2));
-    assert_int_equal(listener.taken, 1);
+    assert_int_equal(listener.received, 1);
     assert_true(listener.id < scene->before);
     WAIT_UNTIL(scene, scene->answer_count > 0);
     scene->before = 0;
@@ -778,7 +779,7 @@ TEST(only_the_public_view_omits_banned_players)
     happen(scene, 0, HUNT_EVENT_FOUND);
     WAIT_UNTIL(scene, hear_all(&backend));
     WAIT_UNTIL(scene, (hear(&screen), screen.old[0] == scene->clock));
-    assert_int_equal(screen.taken, 2);
+    assert_int_equal(screen.received, 2);
     assert_int_equal(scene->pages, pages);
     listener_free(&screen);
     listener_free(&backend);
@@ -796,7 +797,7 @@ TEST(events_are_filtered_by_type)
         happen(scene, 0, HUNT_EVENT_FOUND);
     WAIT_UNTIL(scene, hear_all(&found));
     hear(&lost);
-    assert_int_equal(lost.taken, 0);
+    assert_int_equal(lost.received, 0);
     listener_free(&found);
     listener_free(&lost);
 }
@@ -852,7 +853,7 @@ TEST(events_follow_once_the_node_is_ready)
     happen(scene, 0, HUNT_EVENT_FOUND);
     scene->not_ready = true;
     listen_on(&listener, scene, &everything);
-    WAIT_UNTIL(scene, scene->asked > 3);
+    WAIT_UNTIL(scene, scene->queries > 3);
     scene->not_ready = false;
     WAIT_UNTIL(scene, hear_all(&listener));
     listener_free(&listener);
@@ -888,7 +889,7 @@ TEST(a_waiter_wakes_on_events_or_timeout)
 {
     struct scene *scene = begin(state);
     assert_non_null(await(scene, 0, PATIENCE_MS));
-    WAIT_UNTIL(scene, scene->asked > 5);
+    WAIT_UNTIL(scene, scene->queries > 5);
     assert_int_equal(scene->woken, 0);
     happen(scene, 1, HUNT_EVENT_FOUND);
     WAIT_UNTIL(scene, scene->woken == 1);
@@ -919,13 +920,13 @@ TEST(a_feed_without_readers_asks_nothing)
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
     listen_on(&listener, scene, &everything);
-    WAIT_UNTIL(scene, scene->asked > 3);
+    WAIT_UNTIL(scene, scene->queries > 3);
     listener_free(&listener);
     WAIT_UNTIL(scene, feeds_measure(scene->feeds).streams == 0 && scene->answer_count == 0);
-    const unsigned asked = scene->asked;
+    const unsigned queries = scene->queries;
     for (uint32_t i = 0; i < 200; i++)
         turn(scene);
-    assert_true(scene->asked <= asked + 1);
+    assert_true(scene->queries <= queries + 1);
 }
 
 TEST(one_reader_too_many_is_not_admitted)

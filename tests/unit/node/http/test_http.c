@@ -247,7 +247,7 @@ TEST(a_long_run_of_pipelined_requests_is_answered)
     }
 }
 
-/* Admission control takes the time since the arrival for the queueing delay. */
+/* Admission control treats the time since the arrival as the queueing delay. */
 TEST(a_request_on_a_busy_connection_has_its_own_arrival_time)
 {
     static const char slow[] = "GET /slow HTTP/1.1\r\nHost: x\r\n\r\n";
@@ -739,7 +739,7 @@ TEST(connect_is_400)
     expect_refused(world, "CONNECT x:80 HTTP/1.1\r\nHost: x:80\r\n\r\n", 400);
 }
 
-/* As java.net.http and curl --http2 ask, with each request. */
+/* java.net.http and curl --http2 send this offer with each request. */
 TEST(an_offer_of_another_protocol_is_passed_over)
 {
     static const char offer[] = "Host: x\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
@@ -804,7 +804,7 @@ static void expect_chunk_noise(struct world *world, const char *format, size_t n
     (void)snprintf(request, bytes,
                    "POST /echo HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n");
     const size_t head = strlen(request);
-    /* The two places for noise; the other stays empty. */
+    /* The noise goes in a chunk extension or in a trailer; the other stays empty. */
     const bool extension = strcmp(format, "extension") == 0;
     (void)snprintf(request + head, bytes - head, "2;%s\r\nhi\r\n0\r\n%s%s\r\n",
                    extension ? text : "", extension ? "" : text, extension ? "" : "\r\n");

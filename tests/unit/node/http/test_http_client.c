@@ -25,7 +25,7 @@ struct script {
     bool byte_by_byte; /* a turn of the loop for each */
     uint32_t pause_us; /* between those bytes */
     bool closes;       /* after the reply */
-    bool takes_any;    /* any bytes count as a request */
+    bool accepts_any;  /* any bytes count as a request */
     size_t slow_bytes; /* the request has at least so many, and is read at 20 MiB a second */
 };
 
@@ -122,7 +122,7 @@ static void on_request(struct bufferevent *stream, void *context)
     assert_true(bytes < sizeof world->received);
     (void)evbuffer_copyout(input, world->received, bytes);
     world->received[bytes] = '\0';
-    if (!world->script.takes_any && strstr(world->received, "\r\n\r\n") == NULL)
+    if (!world->script.accepts_any && strstr(world->received, "\r\n\r\n") == NULL)
         return;
     (void)evbuffer_drain(input, bytes);
     if (world->script.reply != NULL)
@@ -389,7 +389,7 @@ TEST(a_close_during_the_tls_handshake_fails_the_call)
     assert_int_equal(http_trust_new(&trust, NULL, &fault), STATUS_OK);
     world->url.secure = true;
     world->url.trust = trust;
-    world->script = (struct script){.takes_any = true, .closes = true};
+    world->script = (struct script){.accepts_any = true, .closes = true};
     const struct http_response response = get(world);
     assert_int_equal(response.failure, HTTP_FAILURE_SECURE);
     assert_string_equal(response.problem, "TLS handshake failed: connection lost");

@@ -35,7 +35,7 @@ TEST(only_the_digits_of_the_length_may_differ)
     assert_false(matches(&last, ""));
 }
 
-/* A client would take such an answer for an empty one. */
+/* A client would mistake such an answer for an empty one. */
 TEST(none_is_known_whose_length_is_no_plain_number)
 {
     static const char *const heads[] = {

@@ -23,7 +23,7 @@ static size_t clients_count;
 static char order[32]; /* the first letter of the query of each request for /turn */
 static struct ip_block proxies[2];
 static struct rng rng;
-static struct client *rival; /* asks for /rival when `slow_count` reaches `rival_from` */
+static struct client *rival; /* requests /rival when `slow_count` reaches `rival_from` */
 static unsigned slow_count, rival_from, slow_count_at_rival;
 
 /* --- The server's callbacks ------------------------------------------------------------------- */
@@ -68,7 +68,7 @@ static void reply_caller(struct http_request *request)
     reply_text(request, text);
 }
 
-static struct http_request *take_held(struct world *world)
+static struct http_request *pop_held(struct world *world)
 {
     assert_true(world->held_count > 0);
     return world->held[--world->held_count];
@@ -76,7 +76,7 @@ static struct http_request *take_held(struct world *world)
 
 static void reply_big_to_held(void *state)
 {
-    reply_big(take_held(state), state);
+    reply_big(pop_held(state), state);
 }
 
 static void reply_randomly(struct http_request *request, const struct world *world)
@@ -90,7 +90,7 @@ static void maybe_reply_to_held(void *state)
 {
     struct world *world = state;
     if (world->held_count > 0 && rng_chance(&rng, 1, 2))
-        reply_randomly(take_held(world), world);
+        reply_randomly(pop_held(world), world);
 }
 
 /* Replies to other requests before, inside and after its own reply. */
@@ -226,14 +226,14 @@ static struct client *arrive(struct world *world, uint8_t host)
 }
 
 /* Also proves that the connection is open and not in the reserve. */
-static struct client *ask(struct client *client)
+static struct client *get_ok(struct client *client)
 {
     client_send(client, "GET /" HOST "\r\n");
     expect_body(client, "ok");
     return client;
 }
 
-static struct client *ask_with_token(struct client *client)
+static struct client *get_ok_with_token(struct client *client)
 {
     client_send(client, "GET /" HOST TOKEN "\r\n");
     expect_body(client, "ok");
@@ -248,7 +248,7 @@ static struct client *send_and_hold(struct client *client, const char *request)
     return client;
 }
 
-static struct client *ask_later(struct client *client)
+static struct client *get_later(struct client *client)
 {
     return send_and_hold(client, "GET /later" HOST "\r\n");
 }
@@ -322,12 +322,12 @@ static uint16_t slot_of(const char *text, uint8_t key)
 
 TEST_WITH(a_client_is_an_ipv4_address_or_an_ipv6_network, NULL, NULL)
 {
-    bool taken[HTTP_SLOTS] = {false};
+    bool used[HTTP_SLOTS] = {false};
     for (unsigned host = 0; host < 256; host++) {
         char text[IP_TEXT_BYTES];
         (void)snprintf(text, sizeof text, "192.0.2.%u", host);
-        assert_false(taken[slot_of(text, 1)]);
-        taken[slot_of(text, 1)] = true;
+        assert_false(used[slot_of(text, 1)]);
+        used[slot_of(text, 1)] = true;
     }
     assert_int_equal(slot_of("192.0.2.1", 1), slot_of("::ffff:192.0.2.1", 1));
     assert_int_not_equal(slot_of("192.0.2.1", 1), slot_of("192.0.3.1", 1));
@@ -420,17 +420,17 @@ TEST(the_largest_client_loses_its_least_recently_used_connection)
 {
     struct world *world = *state;
     serve(world, 4);
-    struct client *y = ask(arrive(world, Y));
-    struct client *x[] = {ask(arrive(world, X)), NULL, NULL};
-    x[1] = ask(arrive(world, X));
-    x[2] = ask(arrive(world, X));
-    ask(x[0]);
+    struct client *y = get_ok(arrive(world, Y));
+    struct client *x[] = {get_ok(arrive(world, X)), NULL, NULL};
+    x[1] = get_ok(arrive(world, X));
+    x[2] = get_ok(arrive(world, X));
+    get_ok(x[0]);
 
-    ask(arrive(world, Z));
+    get_ok(arrive(world, Z));
     expect_end(x[1]);
-    ask(x[0]);
-    ask(x[2]);
-    ask(y);
+    get_ok(x[0]);
+    get_ok(x[2]);
+    get_ok(y);
     assert_int_equal(counters(world)->evicted_connections, 1);
     assert_int_equal(counters(world)->connections_open, 4);
     assert_int_equal(counters(world)->connections_limit, 4);
@@ -444,11 +444,11 @@ TEST(of_equal_clients_the_one_that_is_idle_longest_gives_way)
     struct client *x = arrive(world, X);
     struct client *y = arrive(world, Y);
     struct client *z = arrive(world, Z);
-    ask(x);
-    ask(arrive(world, Z + 1));
+    get_ok(x);
+    get_ok(arrive(world, Z + 1));
     expect_end(y);
-    ask(x);
-    ask(z);
+    get_ok(x);
+    get_ok(z);
 }
 
 static void end_grace(struct http_server *server, void *context)
@@ -461,16 +461,16 @@ TEST(a_client_replaces_its_own_connection_only_after_the_grace_period)
 {
     struct world *world = *state;
     serve(world, 2);
-    struct client *x[] = {ask(arrive(world, X)), NULL};
-    x[1] = ask(arrive(world, X));
+    struct client *x[] = {get_ok(arrive(world, X)), NULL};
+    x[1] = get_ok(arrive(world, X));
     expect_turned_away(arrive(world, X));
     assert_int_equal(counters(world)->connections_refused, 1);
 
     on_each_loop(world, end_grace, NULL);
-    ask(arrive(world, X));
+    get_ok(arrive(world, X));
     sort_evicted(x, 2, 1);
     expect_end(x[0]);
-    ask(x[1]);
+    get_ok(x[1]);
 }
 
 TEST(sending_slowly_does_not_keep_a_connection_young)
@@ -480,13 +480,13 @@ TEST(sending_slowly_does_not_keep_a_connection_young)
     struct client *slow = arrive(world, X);
     client_send(slow, "POST /" HOST "Content-Length: 9\r\n\r\n");
     WAIT_UNTIL(world, counters(world)->bytes_in > 0);
-    struct client *idle = ask(arrive(world, X));
+    struct client *idle = get_ok(arrive(world, X));
     const uint64_t bytes = counters(world)->bytes_in;
     client_send(slow, "a");
     WAIT_UNTIL(world, counters(world)->bytes_in > bytes);
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     expect_end(slow);
-    ask(idle);
+    get_ok(idle);
 }
 
 struct admission {
@@ -523,8 +523,8 @@ TEST(a_connection_whose_request_has_just_arrived_is_passed_over)
 {
     struct world *world = with_one_loop(*state);
     serve(world, 2);
-    struct client *oldest = ask(arrive(world, X));
-    struct client *idle = ask(arrive(world, X));
+    struct client *oldest = get_ok(arrive(world, X));
+    struct client *idle = get_ok(arrive(world, X));
     const int newcomer = admit_behind(world, 1, "GET /" HOST "\r\n");
     expect_body(oldest, "ok");
     expect_end(idle);
@@ -536,10 +536,10 @@ TEST(a_queued_connection_without_a_request_is_not_passed_over)
 {
     struct world *world = with_one_loop(*state);
     serve(world, 2);
-    struct client *oldest = ask(arrive(world, X));
+    struct client *oldest = get_ok(arrive(world, X));
     struct client *newest = arrive(world, X);
     const int newcomer = admit_behind(world, 1, NULL);
-    ask(newest);
+    get_ok(newest);
     expect_end(oldest);
     assert_int_equal(close(newcomer), 0);
 }
@@ -550,9 +550,9 @@ TEST(at_most_16_connections_are_passed_over)
     struct world *world = with_one_loop(*state);
     serve(world, BUSY + 1);
     for (size_t i = 0; i <= BUSY; i++)
-        ask(arrive(world, X));
+        get_ok(arrive(world, X));
     const int newcomer = admit_behind(world, BUSY, "GET /" HOST "\r\n");
-    ask(&clients[BUSY]); /* though it was the only idle one */
+    get_ok(&clients[BUSY]); /* though it was the only idle one */
     for (size_t i = 0; i < BUSY; i++) {
         if (i == PASSED)
             expect_end(&clients[i]);
@@ -567,14 +567,14 @@ TEST(a_request_being_handled_goes_last_and_outlives_its_connection)
     struct world *world = *state;
     world->settings.grace_ms = 0;
     serve(world, 3);
-    struct client *first = ask_later(arrive(world, X));
-    struct client *second = ask_later(arrive(world, X));
+    struct client *first = get_later(arrive(world, X));
+    struct client *second = get_later(arrive(world, X));
     struct client *idle = arrive(world, X);
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     expect_end(idle);
     expect_turned_away(arrive(world, X));
 
-    ask(arrive(world, Z));
+    get_ok(arrive(world, Z));
     /* The oldest is chosen per thread. */
     const size_t gone = threads > 0 && http_request_is_half_closed(world->held[1]);
     expect_end(gone == 0 ? first : second);
@@ -591,22 +591,22 @@ TEST(privileged_connections_are_evicted_last)
     struct world *world = *state;
     world->settings.grace_ms = 0;
     serve(world, 3);
-    struct client *back_end = ask_with_token(arrive(world, X));
+    struct client *back_end = get_ok_with_token(arrive(world, X));
     struct client *proxy = arrive(world, PROXY);
     struct client *player = arrive(world, Y);
-    struct client *x = ask_later(arrive(world, X));
+    struct client *x = get_later(arrive(world, X));
     expect_end(player);
     expect_turned_away(arrive(world, X));
-    reply_text(take_held(world), "ok");
+    reply_text(pop_held(world), "ok");
     expect_body(x, "ok");
 
-    struct client *privileged[] = {back_end, proxy, ask(arrive(world, PROXY))};
+    struct client *privileged[] = {back_end, proxy, get_ok(arrive(world, PROXY))};
     expect_end(x);
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     sort_evicted(privileged, 3, 1);
     expect_end(privileged[0]);
-    ask(privileged[1]);
-    ask(privileged[2]);
+    get_ok(privileged[1]);
+    get_ok(privileged[2]);
 }
 
 /* With workers, the newcomers start at each of them in turn. */
@@ -625,7 +625,7 @@ TEST(a_privileged_newcomer_evicts_another_client_before_its_own_kind)
     while (clients_count < PLAYERS + PROXIES)
         (void)arrive(world, PROXY);
     for (size_t i = 0; i < PLAYERS; i++) {
-        ask(arrive(world, PROXY));
+        get_ok(arrive(world, PROXY));
         expect_end(players[i]);
     }
     assert_int_equal(counters(world)->evicted_connections, PLAYERS);
@@ -639,8 +639,8 @@ TEST(a_busy_proxy_does_not_push_out_a_new_health_check)
     (void)arrive(world, PROXY);
     struct client *check = arrive(world, Y);
     expect_turned_away(arrive(world, PROXY));
-    ask(check);
-    ask(proxy);
+    get_ok(check);
+    get_ok(proxy);
 }
 
 TEST(the_reserve_serves_one_essential_request)
@@ -657,10 +657,10 @@ TEST(the_reserve_serves_one_essential_request)
     expect_turned_away(arrive(world, X));
     assert_int_equal(world->handled, 2);
 
-    ask(first);
+    get_ok(first);
     close_clients();
     WAIT_UNTIL(world, counters(world)->connections_open == 0);
-    ask(arrive(world, X));
+    get_ok(arrive(world, X));
 }
 
 TEST(a_full_reserve_drops_its_oldest_but_not_an_administrator)
@@ -676,7 +676,7 @@ TEST(a_full_reserve_drops_its_oldest_but_not_an_administrator)
     expect_end(oldest);
     assert_int_equal(counters(world)->connections_open, 4);
     expect_turned_away(second);
-    reply_text(take_held(world), "paused");
+    reply_text(pop_held(world), "paused");
     expect_last(admin, 200, "paused");
 }
 
@@ -736,7 +736,7 @@ TEST(silent_connections_are_evicted_and_their_descriptors_freed)
     for (size_t i = 0; i < LIMIT - 1 && threads == 0; i++)
         expect_end(&clients[i]);
     WAIT_UNTIL(world, descriptors() == before + clients_count + LIMIT);
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     assert_int_equal(counters(world)->evicted_connections, LIMIT);
 }
 
@@ -812,7 +812,7 @@ TEST(a_reply_to_the_head_comes_instead_of_100_continue)
     serve(world, 8);
     expect_refused(world, "PUT /closed" HOST "Content-Length: 101\r\nExpect: 100-continue\r\n\r\n",
                    403);
-    /* The unread body is not taken for a request. */
+    /* The unread body is not mistaken for a request. */
     expect_refused(world, "PUT /closed" HOST "Transfer-Encoding: chunked\r\n\r\nGET /" HOST "\r\n",
                    403);
     expect_body(post(arrive(world, X), "/closed", SMALL_BYTES, SMALL_BYTES), "ok");
@@ -820,7 +820,7 @@ TEST(a_reply_to_the_head_comes_instead_of_100_continue)
 
 /* --- Buffers ---------------------------------------------------------------------------------- */
 
-/* Returns once the server has taken all but the last byte of a body of the largest size. */
+/* Returns once the server has read all but the last byte of a body of the largest size. */
 static struct client *post_unfinished(struct client *client, const char *path)
 {
     const uint64_t before = counters(client->world)->bytes_in;
@@ -851,7 +851,7 @@ TEST(unfinished_bodies_of_the_largest_client_give_way_oldest_first)
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, 3 * BODY_BYTES + READ_BYTES);
     struct client *y = post_unfinished(arrive(world, Y), "/");
-    struct client *idle = ask(arrive(world, X));
+    struct client *idle = get_ok(arrive(world, X));
     struct client *x[BODIES];
     for (size_t i = 0; i < BODIES; i++) {
         x[i] = post_unfinished(arrive(world, X), "/");
@@ -862,7 +862,7 @@ TEST(unfinished_bodies_of_the_largest_client_give_way_oldest_first)
     for (size_t i = 0; i < BODIES - FITTING; i++)
         expect_last(x[i], 503, "overloaded");
     finish_post(y);
-    ask(idle);
+    get_ok(idle);
     for (size_t i = BODIES - FITTING; i < BODIES; i++)
         finish_post(x[i]);
     expect_buffers(world, 0, 0);
@@ -875,10 +875,10 @@ TEST(a_privileged_body_gives_way_last)
     struct client *back_ends[4];
     struct client *y = post_unfinished(arrive(world, Y), "/");
     for (size_t i = 0; i < 3; i++)
-        back_ends[i] = post_unfinished(ask_with_token(arrive(world, Z)), "/");
+        back_ends[i] = post_unfinished(get_ok_with_token(arrive(world, Z)), "/");
     expect_last(y, 503, "overloaded");
     assert_int_equal(counters(world)->evicted_buffers, 1);
-    back_ends[3] = post_unfinished(ask_with_token(arrive(world, Z)), "/");
+    back_ends[3] = post_unfinished(get_ok_with_token(arrive(world, Z)), "/");
     sort_evicted(back_ends, 4, 1);
     expect_last(back_ends[0], 503, "overloaded");
     for (size_t i = 1; i < 4; i++)
@@ -892,7 +892,7 @@ TEST(bodies_being_handled_count_but_are_not_evicted)
     struct client *first = send_and_hold(post_unfinished(arrive(world, X), "/later"), "a");
     struct client *second = send_and_hold(post_unfinished(arrive(world, Z), "/later"), "a");
     expect_last(post(arrive(world, Y), "/", BODY_BYTES, BODY_BYTES), 503, "overloaded");
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     reply_text(world->held[0], "one");
     reply_text(world->held[1], "two");
     expect_body(first, "one");
@@ -908,7 +908,7 @@ TEST(one_client_cannot_fill_the_budget_with_bodies_being_handled)
         send_and_hold(post_unfinished(arrive(world, X), "/later"), "a");
     expect_last(post(arrive(world, X), "/later", BODY_BYTES, BODY_BYTES), 503, "overloaded");
     assert_int_equal(counters(world)->evicted_buffers, 1);
-    ask(arrive(world, X));
+    get_ok(arrive(world, X));
     expect_body(post(arrive(world, Y), "/", BODY_BYTES, BODY_BYTES), "ok");
 }
 
@@ -922,7 +922,7 @@ TEST(input_behind_a_request_being_handled_gives_way)
                              HELD_MAX * (sizeof ahead - HTTP_BUFFER_BYTES_FREE) - 4 * sizeof ahead);
     struct client *x[HELD_MAX];
     for (size_t i = 0; i < HELD_MAX; i++) {
-        x[i] = ask_later(arrive(world, X));
+        x[i] = get_later(arrive(world, X));
         client_send_bytes(x[i], ahead, sizeof ahead);
         WAIT_UNTIL(world, counters(world)->buffer_bytes ==
                               (i + 1) * (sizeof ahead - HTTP_BUFFER_BYTES_FREE));
@@ -931,7 +931,7 @@ TEST(input_behind_a_request_being_handled_gives_way)
     sort_evicted(x, HELD_MAX, 1);
     expect_end(x[0]);
     while (world->held_count > 0)
-        reply_text(take_held(world), "late");
+        reply_text(pop_held(world), "late");
 }
 
 static struct client *get_unread(struct client *client, const char *path)
@@ -1052,11 +1052,11 @@ TEST(a_burst_of_replies_stays_within_the_budget_before_the_loop_runs)
     struct world *world = *state;
     const size_t budget = serve_with_buffers(world, BIG_BYTES);
     for (int i = 0; i < 8; i++)
-        ask_later(arrive(world, X));
+        get_later(arrive(world, X));
     const uint64_t before = heap_bytes();
     const struct http_workers *workers = world->server->workers;
     while (world->held_count > 0) {
-        reply_big(take_held(world), world);
+        reply_big(pop_held(world), world);
         assert_true(workers == NULL ||
                     workers->copied_bytes < HTTP_COPIED_BYTES_LIMIT + 2 * BIG_BYTES);
     }
@@ -1071,13 +1071,13 @@ TEST(a_connection_may_be_evicted_inside_its_own_handler)
 {
     struct world *world = with_one_loop(*state);
     (void)serve_with_buffers(world, 0);
-    struct client *other = ask_later(arrive(world, X));
+    struct client *other = get_later(arrive(world, X));
     struct client *x = arrive(world, X);
     client_send(x, "GET /later" HOST "\r\nGET /nested" HOST "\r\n");
     static const char ahead[16384];
     client_send_bytes(x, ahead, sizeof ahead);
     WAIT_UNTIL(world, world->held_count == 2 && counters(world)->buffer_bytes > 0);
-    reply_text(take_held(world), "first");
+    reply_text(pop_held(world), "first");
     WAIT_UNTIL(world, world->handled == 3);
     expect_buffers(world, 0, 0);
     assert_int_equal(counters(world)->evicted_buffers, 2);
@@ -1097,17 +1097,17 @@ TEST(a_connection_may_be_evicted_inside_its_own_reply)
     struct world *world = with_one_loop(*state);
     bool empty = false;
     (void)serve_with_buffers(world, 0);
-    ask_later(arrive(world, X));
-    client_send_bytes(ask_later(arrive(world, X)), ahead, sizeof ahead);
+    get_later(arrive(world, X));
+    client_send_bytes(get_later(arrive(world, X)), ahead, sizeof ahead);
     WAIT_UNTIL(world, counters(world)->buffer_bytes > 0);
-    struct http_request *request = take_held(world);
+    struct http_request *request = pop_held(world);
     http_request_watch(request, world, reply_big_to_held);
     reply_text(request, "ok");
     on_each_loop(world, note_emptiness, &empty);
     assert_true(empty);
     assert_int_equal(counters(world)->evicted_buffers, 2);
     assert_int_equal(counters(world)->connections_open, 0);
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
 }
 
 /* Sends one or two requests at once, of which the last may be unfinished. */
@@ -1316,29 +1316,29 @@ TEST_IF(a_client_gets_16_tls_records_without_data, with_tls)
     serve(world, 2);
     struct client *client = arrive(world, X);
     update_keys(client, 16);
-    ask(client);
+    get_ok(client);
     update_keys(client, 1);
     client_send(client, "GET /" HOST "\r\n");
     expect_end(client);
-    ask(arrive(world, X));
+    get_ok(arrive(world, X));
 }
 
-static atomic_uint handshakes_begun, place_of_y;
+static atomic_uint handshakes_begun, position_of_y;
 static atomic_bool handshakes_may_run;
 
 /* On a handshake thread, of which each worker has one. */
 static void note_handshake(const SSL *session, int where, int value)
 {
-    static _Thread_local unsigned place;
+    static _Thread_local unsigned position;
     struct sockaddr_in peer = {0};
     socklen_t bytes = sizeof peer;
     (void)value;
     if ((where & SSL_CB_HANDSHAKE_START) == 0)
         return;
-    place++;
+    position++;
     if (getpeername(SSL_get_fd(session), (struct sockaddr *)&peer, &bytes) == 0 &&
         (ntohl(peer.sin_addr.s_addr) & 0xff) == Y)
-        atomic_store(&place_of_y, place);
+        atomic_store(&position_of_y, position);
     handshakes_begun++;
     const uint64_t until_ms = now_ms() + PATIENCE_MS;
     while (!atomic_load(&handshakes_may_run) && now_ms() < until_ms)
@@ -1366,7 +1366,7 @@ TEST_IF(clients_take_turns_at_handshakes, with_tls)
     atomic_store(&handshakes_may_run, true);
     WAIT_UNTIL(world, atomic_load(&handshakes_begun) == clients_count);
     SSL_CTX_set_info_callback(certificate.context, NULL);
-    assert_in_range(atomic_load(&place_of_y), 2, 4);
+    assert_in_range(atomic_load(&position_of_y), 2, 4);
 }
 
 /* --- Ends ------------------------------------------------------------------------------------- */
@@ -1376,18 +1376,18 @@ TEST(a_watcher_is_told_once_whatever_the_handler_holds)
     struct world *world = *state;
     struct world watcher = {0};
     serve(world, 1);
-    struct client *client = ask_later(arrive(world, X));
-    struct http_request *request = take_held(world);
+    struct client *client = get_later(arrive(world, X));
+    struct http_request *request = pop_held(world);
     http_request_watch(request, &watcher, count_release);
     http_request_detach(request);
     http_request_handle_again(request);
     assert_ptr_equal(http_request_watcher(request), &watcher);
     assert_int_equal(watcher.released, 0);
-    reply_text(take_held(world), "ok");
+    reply_text(pop_held(world), "ok");
     expect_body(client, "ok");
     assert_int_equal(watcher.released, 1);
 
-    ask_later(client);
+    get_later(client);
     assert_null(http_request_watcher(world->held[0]));
     http_request_watch(world->held[0], &watcher, count_release);
     http_server_close(world->server);
@@ -1399,7 +1399,7 @@ TEST(a_draining_server_serves_but_keeps_no_connection)
 {
     struct world *world = *state;
     serve(world, 8);
-    struct client *old = ask(arrive(world, X));
+    struct client *old = get_ok(arrive(world, X));
     assert_false(http_server_is_draining(world->server));
     http_server_drain(world->server);
     assert_true(http_server_is_draining(world->server));

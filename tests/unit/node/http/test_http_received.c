@@ -34,10 +34,10 @@ TEST(nothing_is_lost_on_the_way)
         for (size_t i = 0; i < bytes; i++)
             chunk[i] = in++;
         assert_true(http_received_add(&received, chunk, bytes));
-        size_t taken = (received.to - received.from) * (round % 3) / 2;
-        for (size_t i = 0; i < taken; i++)
+        size_t consumed = (received.to - received.from) * (round % 3) / 2;
+        for (size_t i = 0; i < consumed; i++)
             assert_int_equal((uint8_t)received.data[received.from + i], out++);
-        http_received_drop(&received, taken);
+        http_received_drop(&received, consumed);
     }
     http_received_fini(&received);
 }

@@ -154,7 +154,7 @@ static struct client *get(struct client *client, const char *target)
     return client;
 }
 
-static struct client *ask(struct client *client)
+static struct client *get_ok(struct client *client)
 {
     expect_body(get(client, "/"), "ok");
     return client;
@@ -228,7 +228,7 @@ TEST(the_most_threads_serve_and_one_more_is_invalid)
     world->settings.threads = HTTP_THREADS_MAX;
     serve(world);
     for (unsigned i = 0; i < HTTP_THREADS_MAX; i++)
-        ask(arrive(world, X));
+        get_ok(arrive(world, X));
     for (unsigned i = 0; i < HTTP_THREADS_MAX; i++)
         assert_int_equal(connections_of(world, i), 1);
     assert_int_equal(counters(world)->replies[2], HTTP_THREADS_MAX);
@@ -263,7 +263,7 @@ TEST(accepting_waits_for_a_worker_that_is_behind)
     assert_int_equal(counters(world)->connections_total, 1 + HTTP_ARRIVING_MAX);
     stalling = false;
     expect_body(staller, "ok");
-    ask(&clients[clients_count - 1]);
+    get_ok(&clients[clients_count - 1]);
 }
 
 /* --- Limits ----------------------------------------------------------------------------------- */
@@ -275,17 +275,18 @@ TEST(the_connection_limit_is_the_whole_servers)
     world->settings.threads = 8;
     world->settings.connections_max = 3;
     serve(world);
-    struct client *x[] = {ask(arrive(world, X)), ask(arrive(world, X)), ask(arrive(world, X))};
+    struct client *x[] = {get_ok(arrive(world, X)), get_ok(arrive(world, X)),
+                          get_ok(arrive(world, X))};
     for (int i = 0; i < 8; i++) {
         read_reply(get(arrive(world, X), "/"), &reply);
         assert_int_equal(reply.status, 503);
     }
     assert_int_equal(counters(world)->evicted_connections, 0);
-    struct client *y = ask(arrive(world, Y));
+    struct client *y = get_ok(arrive(world, Y));
     WAIT_UNTIL(world, count_ended(x, 3) == 1);
-    ask(arrive(world, Z));
+    get_ok(arrive(world, Z));
     WAIT_UNTIL(world, count_ended(x, 3) == 2);
-    ask(y);
+    get_ok(y);
 }
 
 /* Y is the only client of the first worker, which the newcomers visit too. */
@@ -302,10 +303,10 @@ TEST(the_largest_client_of_all_workers_gives_way)
         x[i] = arrive(world, X);
     for (int i = 0; i < MANY - 1; i++) {
         world->server->workers->next_at_limit = MANY;
-        ask(arrive(world, (uint8_t)(PROXY + 1 + i)));
+        get_ok(arrive(world, (uint8_t)(PROXY + 1 + i)));
     }
     WAIT_UNTIL(world, count_ended(x, MANY) == MANY - 1);
-    ask(y);
+    get_ok(y);
 }
 
 TEST(an_idle_connection_of_any_worker_goes_before_one_being_handled)
@@ -316,10 +317,10 @@ TEST(an_idle_connection_of_any_worker_goes_before_one_being_handled)
     struct client *idle = arrive(world, X);
     struct client *handled[] = {get_held(arrive(world, X), "/later"),
                                 get_held(arrive(world, X), "/later")};
-    ask(arrive(world, Y));
+    get_ok(arrive(world, Y));
     expect_end(idle);
     assert_int_equal(count_ended(handled, 2), 0);
-    ask(arrive(world, Z));
+    get_ok(arrive(world, Z));
     WAIT_UNTIL(world, count_ended(handled, 2) == 1);
 }
 
@@ -329,12 +330,12 @@ TEST(a_new_connection_outlasts_an_older_one_of_any_worker)
     struct world *world = *state;
     world->settings.connections_max = 3;
     serve(world);
-    struct client *oldest = ask(arrive(world, X));
+    struct client *oldest = get_ok(arrive(world, X));
     struct client *newer = arrive(world, X);
     struct client *newest = arrive(world, X);
-    ask(arrive(world, Y));
-    ask(newer);
-    ask(newest);
+    get_ok(arrive(world, Y));
+    get_ok(newer);
+    get_ok(newest);
     expect_end(oldest);
 }
 
@@ -347,7 +348,7 @@ TEST(a_client_replaces_its_own_idle_connection_on_any_worker)
     struct client *idle = arrive(world, X);
     get_held(arrive(world, X), "/later");
     get_held(arrive(world, X), "/later");
-    ask(arrive(world, X));
+    get_ok(arrive(world, X));
     expect_end(idle);
     assert_int_equal(counters(world)->connections_refused, 0);
 }
@@ -360,10 +361,10 @@ TEST(privileged_connections_of_all_workers_are_evicted_last)
     serve(world);
     struct client *player = arrive(world, Y);
     struct client *proxies[] = {arrive(world, PROXY), arrive(world, PROXY)};
-    ask(arrive(world, Z));
+    get_ok(arrive(world, Z));
     expect_end(player);
-    ask(proxies[0]);
-    ask(proxies[1]);
+    get_ok(proxies[0]);
+    get_ok(proxies[1]);
 }
 
 /* Returns once the server has all but the last byte of a body of the largest size. */
@@ -446,7 +447,7 @@ TEST(queued_requests_of_closed_connections_are_bounded_and_dropped)
     turn_often(world);
     assert_int_equal(counters(world)->connections_total, 4);
     world->server->workers->copied_bytes -= HTTP_COPIED_BYTES_MAX;
-    ask(next);
+    get_ok(next);
     assert_int_equal(world->handled, 1);
 }
 
@@ -492,7 +493,7 @@ TEST(a_prepared_request_is_answered_by_its_worker)
     serve(world);
     struct client *client = arrive(world, X);
     expect_body(get(client, "/?100"), "worker");
-    ask(client);
+    get_ok(client);
     assert_int_equal(prepared_count, 1);
     assert_int_equal(freed_count, 1);
 }

@@ -84,7 +84,7 @@ static void assert_one_form(uint32_t ranges)
     for (uint32_t i = 0; i < ranges; i++)
         cursor.beyond.through[i] = STAMP + 1 + 50001 * i;
     struct rng rng;
-    uint32_t taken = 0;
+    uint32_t accepted = 0;
     rng_init(&rng, 1);
     for (uint32_t i = 0; i < 4000; i++) {
         char text[EVENT_CURSOR_BYTES], again[EVENT_CURSOR_BYTES];
@@ -97,9 +97,9 @@ static void assert_one_form(uint32_t ranges)
             continue;
         event_cursor_format(again, &read);
         assert_string_equal(text, again);
-        taken++;
+        accepted++;
     }
-    assert_in_range(taken, 50, 3800);
+    assert_in_range(accepted, 50, 3800);
 }
 
 TEST(a_cursor_has_one_form_only)

@@ -31,10 +31,10 @@ static void assert_faults(const struct hunt_faults *faults, const char *const *e
     bool right = faults->count == count && faults->listed == count;
     for (uint32_t i = 0; right && i < count; i++) {
         const struct hunt_fault *fault = &faults->list[i];
-        char place[128];
+        char where[128];
         const int length =
-            snprintf(place, sizeof place, "%u %s: ", (unsigned)fault->line, fault->field);
-        right = strncmp(expected[i], place, (size_t)length) == 0 &&
+            snprintf(where, sizeof where, "%u %s: ", (unsigned)fault->line, fault->field);
+        right = strncmp(expected[i], where, (size_t)length) == 0 &&
                 strstr(fault->detail, expected[i] + length) != NULL;
         if (!right)
             print_message("expected %s\n", expected[i]);

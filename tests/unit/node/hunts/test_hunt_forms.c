@@ -86,13 +86,13 @@ static void assert_line_accepted(unsigned number, const char *line)
 static void assert_rejected(const char *text, size_t size, enum hunt_file_format format,
                             const char *expected)
 {
-    char told[300] = "taken";
+    char reported[300] = "taken";
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     if (read_bytes(text, size, format, &definition, &faults) == STATUS_INVALID)
-        (void)snprintf(told, sizeof told, "%u %s: %s", (unsigned)faults.list[0].line,
+        (void)snprintf(reported, sizeof reported, "%u %s: %s", (unsigned)faults.list[0].line,
                        faults.list[0].field, faults.list[0].detail);
-    assert_string_equal(told, expected);
+    assert_string_equal(reported, expected);
     assert_int_equal(faults.count, 1);
     hunt_faults_fini(&faults);
 }
@@ -144,7 +144,7 @@ TEST(a_decimal_comma_is_named)
 /* Returns all errors of a hunt whose first treasure, on line 4, has these keys inside { }. */
 static const char *flow_errors(const char *keys)
 {
-    static char told[1024];
+    static char reported[1024];
     char text[512];
     const int size = snprintf(text, sizeof text,
                               "hunt: h\nplane: geo\ntreasures:\n  - { %s }\n"
@@ -153,16 +153,16 @@ static const char *flow_errors(const char *keys)
     struct hunt_faults faults = {0};
     struct definition *definition = NULL;
     (void)read_bytes(text, (size_t)size, HUNT_FILE_YAML, &definition, &faults);
-    told[0] = '\0';
+    reported[0] = '\0';
     for (size_t i = 0, used = 0; i < faults.listed; i++) {
         const struct hunt_fault *fault = &faults.list[i];
         assert_true(strlen(fault->detail) < sizeof fault->detail - 1); /* not truncated */
-        used += (size_t)snprintf(told + used, sizeof told - used, "%u %s: %s\n",
+        used += (size_t)snprintf(reported + used, sizeof reported - used, "%u %s: %s\n",
                                  (unsigned)fault->line, fault->field, fault->detail);
     }
     hunt_faults_fini(&faults);
     definition_free(definition);
-    return told;
+    return reported;
 }
 
 #define CARD "id: a, code: AA, points: 1, "
@@ -221,10 +221,10 @@ TEST(any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes)
         char keys[128];
         (void)snprintf(keys, sizeof keys, i % 2 == 0 ? CARD "hint: %s" : "hint: %s, " CARD,
                        hints[i / 2]);
-        const char *told = flow_errors(keys);
-        if (told[0] != '4' ||
-            (strstr(told, "in quotes") == NULL && strstr(told, "needs quotes") == NULL))
-            fail_msg("%s\n%s", keys, told);
+        const char *reported = flow_errors(keys);
+        if (reported[0] != '4' ||
+            (strstr(reported, "in quotes") == NULL && strstr(reported, "needs quotes") == NULL))
+            fail_msg("%s\n%s", keys, reported);
     }
     assert_non_null(strstr(flow_errors("id: a, points: 1, code: AB,CD"), "in quotes"));
 }
@@ -409,7 +409,7 @@ TEST(what_was_copied_from_a_page_is_named)
 /* Compares all warnings of a valid file, each as "LINE FIELD: detail\n". */
 static void assert_notes(const char *text, const char *expected)
 {
-    char told[1024] = "";
+    char reported[1024] = "";
     const struct hunt_file file = {.text = text, .size = strlen(text)};
     struct hunt_faults faults = {0}, notes = {0};
     struct definition *definition = NULL;
@@ -417,10 +417,10 @@ static void assert_notes(const char *text, const char *expected)
     hunt_file_note(&file, definition, &notes);
     size_t used = 0;
     for (uint32_t i = 0; i < notes.listed; i++)
-        used += (size_t)snprintf(told + used, sizeof told - used, "%u %s: %s\n",
+        used += (size_t)snprintf(reported + used, sizeof reported - used, "%u %s: %s\n",
                                  (unsigned)notes.list[i].line, notes.list[i].field,
                                  notes.list[i].detail);
-    assert_string_equal(told, expected);
+    assert_string_equal(reported, expected);
     hunt_faults_fini(&notes);
     definition_free(definition);
 }

@@ -235,17 +235,18 @@ TEST(the_longest_note_on_unplayable_treasures_is_whole)
     assert_detail("(nor can 1022 more)");
 }
 
-#define ASK(answers, more) "- {id: a, answers: " answers ", points: 1" more "}\n"
-#define ANSWERS(text)      HEAD RATE_ALONE LIST "- id: a\n  points: 1\n  answers: " text "\n"
+#define QUESTION(answers, more) "- {id: a, answers: " answers ", points: 1" more "}\n"
+#define ANSWERS(text)           HEAD RATE_ALONE LIST "- id: a\n  points: 1\n  answers: " text "\n"
 
 TEST(answers_that_can_be_guessed_are_noted)
 {
-    assert_notes(HEAD JOIN("") RATE_ALONE LIST ASK("cat", "") AT("b", ""), "");
-    assert_notes(HEAD LIST ASK("cat", "") CARD("b", "K7QXM2PLRA"), "1 rate;");
-    assert_notes(HEAD RATE LIST ASK("cat", ""), "4 timing;");
-    assert_notes(HEAD RATE_ALONE LIST ASK("cat", ", supply: 1"), "5 treasures[0].supply;");
-    assert_notes(HEAD RATE_ALONE LIST ASK("[b, Cat]", ", title: cat!"), "5 treasures[0].title;");
-    assert_notes(HEAD RATE_ALONE LIST ASK("A", ""), "5 treasures[0].id;");
+    assert_notes(HEAD JOIN("") RATE_ALONE LIST QUESTION("cat", "") AT("b", ""), "");
+    assert_notes(HEAD LIST QUESTION("cat", "") CARD("b", "K7QXM2PLRA"), "1 rate;");
+    assert_notes(HEAD RATE LIST QUESTION("cat", ""), "4 timing;");
+    assert_notes(HEAD RATE_ALONE LIST QUESTION("cat", ", supply: 1"), "5 treasures[0].supply;");
+    assert_notes(HEAD RATE_ALONE LIST QUESTION("[b, Cat]", ", title: cat!"),
+                 "5 treasures[0].title;");
+    assert_notes(HEAD RATE_ALONE LIST QUESTION("A", ""), "5 treasures[0].id;");
 }
 
 TEST(answers_that_are_not_read_as_they_seem_are_noted)
@@ -400,10 +401,10 @@ TEST(a_question_without_answers_or_a_code_is_noted)
 
 TEST(limited_tries_need_no_rate)
 {
-    assert_notes(HEAD TIMING LIST ASK("x", ", tries: 3"), "");
-    assert_notes(HEAD LIST ASK("x", ", choices: [x, y]"), "");
-    assert_notes(HEAD LIST ASK("x", ", choices: [x, y], wrong_cost: 1"), "1 rate;");
-    assert_notes(HEAD LIST ASK("x", ", tries: 3") CARD("b", "K7QXM2PLRA"), "1 rate;");
+    assert_notes(HEAD TIMING LIST QUESTION("x", ", tries: 3"), "");
+    assert_notes(HEAD LIST QUESTION("x", ", choices: [x, y]"), "");
+    assert_notes(HEAD LIST QUESTION("x", ", choices: [x, y], wrong_cost: 1"), "1 rate;");
+    assert_notes(HEAD LIST QUESTION("x", ", tries: 3") CARD("b", "K7QXM2PLRA"), "1 rate;");
 }
 
 TEST(tips_and_texts_after_a_find_are_public_without_join)
@@ -425,7 +426,7 @@ TEST(a_prize_behind_a_station_that_can_be_given_up_is_noted)
 {
     assert_notes(HEAD LIST PRIZE(", requires: [a]") AT("a", ", skip: true"),
                  "4 treasures[0].supply;");
-    assert_notes(HEAD LIST PRIZE(", requires: [a]") ASK("x", ", choices: [x, y]"),
+    assert_notes(HEAD LIST PRIZE(", requires: [a]") QUESTION("x", ", choices: [x, y]"),
                  "4 treasures[0].supply;");
     assert_notes(HEAD LIST PRIZE("") AT("a", "") GROUP(", skip: true") FINISH,
                  "4 treasures[0].supply;");
@@ -501,7 +502,7 @@ TEST(an_area_that_is_centred_on_a_hidden_place_is_noted)
 
 #define BOUNDS(west, east, more)                                                                   \
     "map: {bounds: [{lat: -1, lon: " west "}, {lat: 1, lon: " east "}]" more "}\n"
-#define FAR_AREA ASK("x", ", area: {at: {lat: 0, lon: 180}, radius: 9}")
+#define FAR_AREA QUESTION("x", ", area: {at: {lat: 0, lon: 180}, radius: 9}")
 
 TEST(places_outside_the_map_are_noted)
 {

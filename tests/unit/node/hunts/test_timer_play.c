@@ -252,12 +252,12 @@ TEST(a_repair_voids_the_finish_and_grants_it_anew_only_once)
     assert_int_equal(engine_digest(game_engine('A')), digest);
     assert_string_equal(game_board(), "1 A 110 9:00");
 
-    struct engine_event_position places[8];
+    struct engine_event_position positions[8];
     struct engine_events events = {.types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = 100,
                                    .capacity = 8,
-                                   .positions = places};
+                                   .positions = positions};
     static const struct {
         int32_t points;
         uint32_t seconds;
@@ -267,7 +267,7 @@ TEST(a_repair_voids_the_finish_and_grants_it_anew_only_once)
     for (uint32_t i = 0; i < events.count; i++) {
         struct hunt_event_texts texts;
         struct hunt_event event;
-        engine_read_event(game_engine('A'), &places[i], &texts, &event);
+        engine_read_event(game_engine('A'), &positions[i], &texts, &event);
         assert_int_equal(event.points, expected[i].points);
         assert_int_equal(event.elapsed_s, expected[i].seconds);
     }

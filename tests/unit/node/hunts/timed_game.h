@@ -103,7 +103,7 @@ static inline void game_join(unsigned player, const char *division)
     struct player_entry entry = {0};
     memcpy(entry.division.text, division, strlen(division) + 1);
     player_command_set_entry(&command, &entry);
-    memset(command.body, 0x7f, ENTER_NAME_AT); /* any number of places */
+    memset(command.body, 0x7f, ENTER_NAME_AT); /* any number of join slots */
     const struct record record = {.kind = RECORD_OWN_ENTER,
                                   .player = game_player(player),
                                   .body = command.body,

@@ -12,12 +12,12 @@
 #define TWO          UINT64_C(202)
 #define FRAME        RPC_FRAME_BYTES
 #define RECORD_BYTES 1024 /* upper bound for a call without its payload */
-#define LETTERS      2048
+#define PACKETS      2048
 #define ENDED_MAX    (RPC_WAITING_MAX + 3)
 #define ANSWER_MAX   (3 * FRAME + 1000)
 
 /* A frame in flight. */
-struct letter {
+struct packet {
     uint64_t to;
     struct rpc_peer from;
     uint8_t kind;
@@ -39,70 +39,70 @@ struct side {
     struct world *world;
     uint64_t node, boot;
     struct rpc *rpc;
-    uint32_t asked; /* notifications of requests */
-    bool full;      /* its link takes nothing */
+    uint32_t notified; /* notifications of requests */
+    bool full;         /* its link accepts nothing */
 };
 
 struct world {
     uint64_t now_ms;
     struct side one, two;
-    struct letter letters[LETTERS];
+    struct packet packets[PACKETS];
     uint32_t count;
     struct ending endings[ENDED_MAX];
 };
 
 /* --- The link --------------------------------------------------------------------------------- */
 
-static bool send_letter(void *context, uint64_t node, const struct peer_frame *frame)
+static bool send_packet(void *context, uint64_t node, const struct peer_frame *frame)
 {
     const struct side *side = context;
     struct world *world = side->world;
     if (side->full)
         return false;
-    assert_true(world->count < LETTERS);
-    struct letter *letter = &world->letters[world->count++];
-    *letter = (struct letter){
+    assert_true(world->count < PACKETS);
+    struct packet *packet = &world->packets[world->count++];
+    *packet = (struct packet){
         .to = node, .from = {side->node, side->boot}, .kind = frame->kind, .bytes = frame->bytes};
-    letter->data = malloc(frame->bytes);
-    assert_non_null(letter->data);
-    memcpy(letter->data, frame->data, frame->bytes);
+    packet->data = malloc(frame->bytes);
+    assert_non_null(packet->data);
+    memcpy(packet->data, frame->data, frame->bytes);
     return true;
 }
 
-static void count_asked(void *context)
+static void count_notification(void *context)
 {
-    ((struct side *)context)->asked++;
+    ((struct side *)context)->notified++;
 }
 
-static void read_letter(struct world *world, const struct letter *letter)
+static void receive_packet(struct world *world, const struct packet *packet)
 {
-    struct side *to = letter->to == ONE ? &world->one : &world->two;
+    struct side *to = packet->to == ONE ? &world->one : &world->two;
     const struct peer_frame frame = {
-        .kind = letter->kind, .data = letter->data, .bytes = letter->bytes};
-    rpc_received(to->rpc, letter->from, &frame, world->now_ms);
+        .kind = packet->kind, .data = packet->data, .bytes = packet->bytes};
+    rpc_received(to->rpc, packet->from, &frame, world->now_ms);
 }
 
-static struct letter take_letter(struct world *world, uint32_t at)
+static struct packet remove_packet(struct world *world, uint32_t at)
 {
     assert_true(at < world->count);
-    const struct letter letter = world->letters[at];
+    const struct packet packet = world->packets[at];
     world->count--;
-    memmove(&world->letters[at], &world->letters[at + 1],
-            (world->count - at) * sizeof world->letters[0]);
-    return letter;
+    memmove(&world->packets[at], &world->packets[at + 1],
+            (world->count - at) * sizeof world->packets[0]);
+    return packet;
 }
 
 static void deliver(struct world *world, uint32_t at)
 {
-    const struct letter letter = take_letter(world, at);
-    read_letter(world, &letter);
-    free(letter.data);
+    const struct packet packet = remove_packet(world, at);
+    receive_packet(world, &packet);
+    free(packet.data);
 }
 
 static void lose(struct world *world, uint32_t at)
 {
-    const struct letter letter = take_letter(world, at);
-    free(letter.data);
+    const struct packet packet = remove_packet(world, at);
+    free(packet.data);
 }
 
 static void deliver_all(struct world *world)
@@ -124,7 +124,7 @@ static void open_side(struct world *world, struct side *side, uint64_t node, uin
 {
     *side = (struct side){.world = world, .node = node, .boot = boot};
     const struct rpc_settings settings = {
-        .send = send_letter, .asked = count_asked, .context = side};
+        .send = send_packet, .asked = count_notification, .context = side};
     side->rpc = rpc_new(&settings);
     assert_non_null(side->rpc);
 }
@@ -192,7 +192,7 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
 static char rpc_payload[RPC_BYTES_MAX];
 
 /* Starts a call with a two-part payload of that size. */
-static uint64_t ask(struct side *side, size_t bytes, struct ending *ending)
+static uint64_t start_call(struct side *side, size_t bytes, struct ending *ending)
 {
     const size_t head_bytes = bytes < 100 ? bytes : 100;
     const struct rpc_call call = {
@@ -214,16 +214,16 @@ static void answer(struct side *side, size_t rpc_bytes, size_t answer_bytes)
     static char text[RPC_BYTES_MAX];
     const char *call;
     size_t bytes;
-    struct rpc_request *asked = rpc_next_request(side->rpc, &call, &bytes);
-    assert_non_null(asked);
+    struct rpc_request *request = rpc_next_request(side->rpc, &call, &bytes);
+    assert_non_null(request);
     assert_int_equal(bytes, rpc_bytes);
     assert_memory_equal(call, rpc_payload, bytes);
     assert_int_equal(call[bytes], '\0');
     fill(text, answer_bytes, 5);
-    rpc_respond(asked, &(struct rpc_payload){.head = text,
-                                             .head_bytes = 1,
-                                             .body = text + 1,
-                                             .body_bytes = answer_bytes - 1});
+    rpc_respond(request, &(struct rpc_payload){.head = text,
+                                               .head_bytes = 1,
+                                               .body = text + 1,
+                                               .body_bytes = answer_bytes - 1});
 }
 
 static void assert_answered(const struct ending *ending, size_t bytes)
@@ -293,9 +293,9 @@ TEST(a_restarted_node_must_repeat_its_hello)
 TEST(a_rpc_is_answered)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 20, &world->endings[0]) != 0);
     deliver_all(world);
-    assert_int_equal(world->two.asked, 1);
+    assert_int_equal(world->two.notified, 1);
     answer(&world->two, 20, 30);
     deliver_all(world);
     assert_answered(&world->endings[0], 30);
@@ -310,7 +310,7 @@ TEST(texts_of_all_lengths_arrive)
     struct world *world = *state;
     const size_t count = sizeof lengths / sizeof lengths[0];
     for (size_t i = 0; i < count; i++) {
-        assert_true(ask(&world->one, lengths[i], &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, lengths[i], &world->endings[i]) != 0);
         deliver_all(world);
         answer(&world->two, lengths[i], lengths[count - 1 - i]);
         deliver_all(world);
@@ -324,7 +324,7 @@ TEST(the_largest_request_arrives_at_the_longest_round_trip)
     struct world *world = *state;
     const struct timeouts timeouts = timeouts_for(ROUND_TRIP_MS_MAX);
     rpc_set_timeouts(world->two.rpc, &timeouts);
-    assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, RPC_BYTES_MAX, &world->endings[0]) != 0);
     /* Only the receiver is ticked: the deadline of the call is the caller's choice. */
     for (uint64_t now_ms = world->now_ms; world->count > 0; now_ms += ROUND_TRIP_MS_MAX / 2) {
         rpc_tick(world->two.rpc, now_ms);
@@ -339,7 +339,7 @@ TEST(the_largest_request_arrives_at_the_longest_round_trip)
 TEST(only_four_frames_are_in_flight)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 9 * FRAME, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 9 * FRAME, &world->endings[0]) != 0);
     assert_int_equal(world->count, 4);
     pass(world, 10);
     assert_int_equal(world->count, 4);
@@ -359,8 +359,8 @@ TEST(both_ask_at_once)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 10; i++) {
-        assert_true(ask(&world->one, (i + 1) * FRAME / 2, &world->endings[i]) != 0);
-        assert_true(ask(&world->two, (i + 1) * FRAME / 3, &world->endings[10 + i]) != 0);
+        assert_true(start_call(&world->one, (i + 1) * FRAME / 2, &world->endings[i]) != 0);
+        assert_true(start_call(&world->two, (i + 1) * FRAME / 3, &world->endings[10 + i]) != 0);
     }
     deliver_all(world);
     /* They complete out of order, so all get the same response. */
@@ -369,9 +369,9 @@ TEST(both_ask_at_once)
         size_t bytes;
         static char same[ANSWER_MAX];
         fill(same, 2 * FRAME, 5);
-        const struct rpc_payload told = {.head = same, .head_bytes = 2 * FRAME};
-        rpc_respond(rpc_next_request(world->one.rpc, &text, &bytes), &told);
-        rpc_respond(rpc_next_request(world->two.rpc, &text, &bytes), &told);
+        const struct rpc_payload response = {.head = same, .head_bytes = 2 * FRAME};
+        rpc_respond(rpc_next_request(world->one.rpc, &text, &bytes), &response);
+        rpc_respond(rpc_next_request(world->two.rpc, &text, &bytes), &response);
     }
     deliver_all(world);
     for (uint32_t i = 0; i < 20; i++)
@@ -382,7 +382,7 @@ TEST(both_ask_at_once)
 TEST(a_rejected_call_ends_at_once)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 20, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 20, &world->endings[0]) != 0);
     deliver_all(world);
     const char *text;
     size_t bytes;
@@ -413,13 +413,13 @@ TEST(a_lost_frame_loses_the_call_without_a_leak)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 3; i++) {
-        assert_true(ask(&world->one, 3 * FRAME, &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, 3 * FRAME, &world->endings[i]) != 0);
         lose(world, i);
         assert_lost_in_time(world, &world->endings[i]);
     }
-    assert_int_equal(world->two.asked, 0);
+    assert_int_equal(world->two.notified, 0);
     for (uint32_t i = 3; i < 6; i++) {
-        assert_true(ask(&world->one, 10, &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, 10, &world->endings[i]) != 0);
         deliver_all(world);
         answer(&world->two, 10, 3 * FRAME);
         lose(world, i - 3);
@@ -432,7 +432,7 @@ TEST(a_lost_frame_loses_the_call_without_a_leak)
 TEST(pieces_may_come_in_any_order)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 9 * FRAME + 5, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 9 * FRAME + 5, &world->endings[0]) != 0);
     while (world->count > 0)
         deliver(world, world->count - 1);
     answer(&world->two, 9 * FRAME + 5, 7 * FRAME + 9);
@@ -446,10 +446,10 @@ TEST(pieces_may_come_in_any_order)
 static void deliver_twice(struct world *world)
 {
     while (world->count > 0) {
-        const struct letter letter = take_letter(world, 0);
-        read_letter(world, &letter);
-        read_letter(world, &letter);
-        free(letter.data);
+        const struct packet packet = remove_packet(world, 0);
+        receive_packet(world, &packet);
+        receive_packet(world, &packet);
+        free(packet.data);
     }
 }
 
@@ -458,9 +458,9 @@ TEST(what_comes_twice_is_done_once)
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++) {
         const size_t bytes = i == 0 ? 10 : 6 * FRAME;
-        assert_true(ask(&world->one, bytes, &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, bytes, &world->endings[i]) != 0);
         deliver_twice(world);
-        assert_int_equal(world->two.asked, i + 1);
+        assert_int_equal(world->two.notified, i + 1);
         answer(&world->two, bytes, bytes);
         deliver_twice(world);
         assert_answered(&world->endings[i], bytes);
@@ -473,32 +473,32 @@ TEST(what_comes_twice_is_done_once)
 TEST(a_late_duplicate_is_not_executed_again)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    const struct letter late = take_letter(world, 0);
-    read_letter(world, &late);
+    assert_true(start_call(&world->one, 10, &world->endings[0]) != 0);
+    const struct packet late = remove_packet(world, 0);
+    receive_packet(world, &late);
     answer(&world->two, 10, 10);
     deliver_all(world);
     for (uint32_t i = 0; i < 5000; i++) {
         struct ending ending = {0};
-        assert_true(ask(&world->one, 10, &ending) != 0);
+        assert_true(start_call(&world->one, 10, &ending) != 0);
         deliver_all(world);
         answer(&world->two, 10, 10);
         deliver_all(world);
         assert_true(ending.over);
         if (i % 997 == 0)
-            read_letter(world, &late);
+            receive_packet(world, &late);
     }
-    read_letter(world, &late);
+    receive_packet(world, &late);
     free(late.data);
-    assert_int_equal(world->two.asked, 5001);
+    assert_int_equal(world->two.notified, 5001);
 }
 
 TEST(frames_blocked_by_a_full_link_are_sent_later)
 {
     struct world *world = *state;
     world->one.full = true;
-    assert_true(ask(&world->one, 2 * FRAME, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 2 * FRAME, &world->endings[1]) != 0);
+    assert_true(start_call(&world->one, 2 * FRAME, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 2 * FRAME, &world->endings[1]) != 0);
     assert_int_equal(world->count, 0);
     world->one.full = false;
     pass(world, RPC_TICK_MS);
@@ -520,8 +520,8 @@ TEST(frames_blocked_by_a_full_link_are_sent_later)
 TEST(questions_to_a_start_that_is_over_are_lost_at_once)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 6 * FRAME, &world->endings[1]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 6 * FRAME, &world->endings[1]) != 0);
     deliver_all(world);
     rpc_free(world->two.rpc);
     open_side(world, &world->two, TWO, 9);
@@ -532,7 +532,7 @@ TEST(questions_to_a_start_that_is_over_are_lost_at_once)
         assert_int_equal(world->endings[i].end, RPC_LOST);
     }
     /* Calls work again. */
-    assert_true(ask(&world->one, 10, &world->endings[2]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[2]) != 0);
     deliver_all(world);
     answer(&world->two, 10, 10);
     deliver_all(world);
@@ -546,19 +546,19 @@ TEST(a_restarted_client_may_reuse_call_numbers)
     struct world *world = *state;
     const char *text;
     size_t bytes;
-    assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
-    assert_true(ask(&world->one, 5 * FRAME, &world->endings[1]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 5 * FRAME, &world->endings[1]) != 0);
     deliver(world, 0);
-    struct rpc_request *asked = rpc_next_request(world->two.rpc, &text, &bytes);
+    struct rpc_request *request = rpc_next_request(world->two.rpc, &text, &bytes);
     while (world->count > 0)
         lose(world, 0);
     rpc_free(world->one.rpc);
     open_side(world, &world->one, ONE, 8);
     rpc_greet(world->one.rpc, TWO);
     deliver_all(world);
-    assert_true(ask(&world->one, 40, &world->endings[2]) != 0);
+    assert_true(start_call(&world->one, 40, &world->endings[2]) != 0);
     deliver_all(world);
-    rpc_respond(asked, &(struct rpc_payload){.head = "old", .head_bytes = 3});
+    rpc_respond(request, &(struct rpc_payload){.head = "old", .head_bytes = 3});
     deliver_all(world);
     assert_false(world->endings[2].over);
     answer(&world->two, 40, 50);
@@ -570,7 +570,7 @@ TEST(a_restarted_client_may_reuse_call_numbers)
 TEST(calls_to_a_removed_node_are_lost_at_once)
 {
     struct world *world = *state;
-    assert_true(ask(&world->one, 10, &world->endings[0]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[0]) != 0);
     rpc_peer_gone(world->one.rpc, TWO);
     assert_true(world->endings[0].over);
     assert_int_equal(world->endings[0].end, RPC_LOST);
@@ -581,7 +581,7 @@ TEST(incomplete_requests_are_bounded)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
-        assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
         deliver(world, 0);
         while (world->count > 0)
             lose(world, 0);
@@ -590,15 +590,15 @@ TEST(incomplete_requests_are_bounded)
     assert_int_equal(held.answering, RPC_WAITING_MAX);
     assert_true(held.held_bytes <= RPC_WAITING_MAX * ((size_t)FRAME + RECORD_BYTES));
     /* One more is refused on either side. */
-    assert_int_equal(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX]), 0);
+    assert_int_equal(start_call(&world->one, 10, &world->endings[RPC_WAITING_MAX]), 0);
     assert_false(world->endings[RPC_WAITING_MAX].over);
     rpc_peer_gone(world->one.rpc, TWO);
-    assert_true(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX + 1]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[RPC_WAITING_MAX + 1]) != 0);
     deliver_all(world);
     assert_int_equal(world->endings[RPC_WAITING_MAX + 1].end, RPC_REJECTED);
     pass(world, RPC_TRANSFER_MS);
     assert_nothing_is_held(world);
-    assert_true(ask(&world->one, 10, &world->endings[RPC_WAITING_MAX + 2]) != 0);
+    assert_true(start_call(&world->one, 10, &world->endings[RPC_WAITING_MAX + 2]) != 0);
     deliver_all(world);
     answer(&world->two, 10, 10);
     deliver_all(world);
@@ -611,7 +611,7 @@ TEST(memory_for_texts_is_bounded)
     struct world *world = *state;
     uint32_t refused = 0;
     for (uint32_t i = 0; i < 20; i++) {
-        assert_true(ask(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
+        assert_true(start_call(&world->one, RPC_BYTES_MAX, &world->endings[i]) != 0);
         deliver_all(world);
         refused += world->endings[i].over;
         assert_true(rpc_get_stats(world->two.rpc).held_bytes <= RPC_HELD_BYTES_MAX);
@@ -623,7 +623,7 @@ TEST(memory_for_texts_is_bounded)
 TEST(a_cancelled_call_has_no_callback)
 {
     struct world *world = *state;
-    const uint64_t number = ask(&world->one, 10, &world->endings[0]);
+    const uint64_t number = start_call(&world->one, 10, &world->endings[0]);
     rpc_cancel(world->one.rpc, number);
     rpc_cancel(world->one.rpc, number);
     deliver_all(world);
@@ -676,7 +676,7 @@ TEST(lengths_are_checked_before_memory_is_taken)
         assert_true(rpc_get_stats(world->two.rpc).held_bytes < RECORD_BYTES);
     }
     assert_int_equal(rpc_get_stats(world->two.rpc).passed_by, before + count);
-    assert_int_equal(world->two.asked, 0);
+    assert_int_equal(world->two.notified, 0);
 }
 
 /* No client counts this far, but a peer may send it. A duplicate is still executed once. */
@@ -685,14 +685,14 @@ TEST(the_highest_number_is_one_as_others)
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++)
         receive_text(world, RPC_FRAME_REQUEST, &(struct written){UINT64_MAX, 10, 0, 10});
-    assert_int_equal(world->two.asked, 1);
+    assert_int_equal(world->two.notified, 1);
 }
 
 TEST(unexpected_responses_are_ignored)
 {
     struct world *world = *state;
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
-    assert_true(ask(&world->two, 6 * FRAME, &world->endings[0]) != 0);
+    assert_true(start_call(&world->two, 6 * FRAME, &world->endings[0]) != 0);
     /* Before the request was fully sent. */
     receive_text(world, RPC_FRAME_RESPONSE, &(struct written){1, 10, 0, 10});
     assert_false(world->endings[0].over);

@@ -22,7 +22,7 @@ static uint32_t answer_count, lookups;
 typedef int getaddrinfo_fn(const char *host, const char *service, const struct addrinfo *hints,
                            struct addrinfo **ret_list);
 
-/* Takes the place of the C library's in this program. */
+/* Replaces the C library's in this program. */
 int getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
                 struct addrinfo **ret_list)
 {
@@ -63,7 +63,7 @@ static char by_name[] = "tcp://" NAME ":1", numeric[] = "tcp://127.0.0.2:1";
 static char *const entries[] = {by_name, numeric};
 static uint64_t now_ms;
 
-/* Polls until an answer that was given after publish() has been taken. True: the list changed. */
+/* Polls until an answer that was given after publish() has been applied. True: the list changed. */
 static bool resolve(struct seeds *seeds)
 {
     const uint64_t begin_us = clock_monotonic_us();

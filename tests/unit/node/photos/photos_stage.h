@@ -103,7 +103,7 @@ static void finish_upload(int fd)
 }
 
 /* Returns a claim with the last response's ticket, in a static buffer. */
-static const char *take_photo_claim(const struct caller *team)
+static const char *photo_claim(const struct caller *team)
 {
     static char text[512];
     json_t *root = parsed();

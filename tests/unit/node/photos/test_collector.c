@@ -175,13 +175,13 @@ TEST(nothing_is_deleted_until_a_minute_after_a_store_has_stopped_hanging)
     assert_deletion_resumes_after_a_minute();
 }
 
-/* Returns once the first pass has asked for its rows, which the core does not get yet. */
+/* Returns once the first pass has queried its rows, which the core does not get yet. */
 static void begin_slow_pass(void)
 {
     start(stage_no_text);
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     run_s(MINUTE_S + 2 * LISTING_S);
-    stage.node.deaf = false;
+    stage.node.withholds = false;
     assert_int_equal(stage.node.kept.kind, QUERY_PHOTOS);
 }
 
@@ -245,11 +245,12 @@ TEST(a_periodic_pass_that_fails_is_repeated_after_a_minute)
 {
     start(stage_no_text);
     run_s(6 * MINUTE_S);
-    const uint64_t passes = stage.node.metrics.photo_passes, asked = stage.node.last_request_id;
-    stage.node.deaf = true;
-    for (unsigned i = 0; i < 16 * MINUTE_S && stage.node.last_request_id == asked; i++)
+    const uint64_t passes = stage.node.metrics.photo_passes,
+                   last_request_id = stage.node.last_request_id;
+    stage.node.withholds = true;
+    for (unsigned i = 0; i < 16 * MINUTE_S && stage.node.last_request_id == last_request_id; i++)
         run_s(1);
-    stage.node.deaf = false;
+    stage.node.withholds = false;
     stage_fail_query(&stage.node);
     run_s(MINUTE_S + 2);
     assert_int_equal(stage.node.metrics.photo_passes, passes + 1);
@@ -266,11 +267,11 @@ TEST(passes_are_frequent_for_a_while_after_a_node_resumes_collecting)
     assert_in_range(stage.node.metrics.photo_passes, 3, 4);
 }
 
-static struct caller take_photo(unsigned number)
+static struct caller claim_with_photo(unsigned number)
 {
     const struct caller team = add_team(number);
     finish_upload(begin_upload(&team));
-    ask("POST", PATH "/claims", team.headers, take_photo_claim(&team));
+    call_api("POST", PATH "/claims", team.headers, photo_claim(&team));
     assert_true(body_has("found"));
     return team;
 }
@@ -287,12 +288,12 @@ static void begin_quiet_hunt(void)
 TEST(a_rejected_photo_goes_within_minutes_although_another_has_taken_its_place)
 {
     begin_quiet_hunt();
-    const struct caller team = take_photo(1);
+    const struct caller team = claim_with_photo(1);
     const uint64_t deleted = stage.node.metrics.photos_deleted;
     run_s(LISTING_S); /* the collector sees the hunt's usage */
-    ask("PUT", TEXT(PATH "/players/%s/actions/1/void", team.player), NULL, "");
+    call_api("PUT", TEXT(PATH "/players/%s/actions/1/void", team.player), NULL, "");
     assert_status(200);
-    (void)take_photo(2);
+    (void)claim_with_photo(2);
     run_s(5 * MINUTE_S);
     assert_int_equal(stage.node.metrics.photos_deleted, deleted + 1);
 }
@@ -313,14 +314,14 @@ TEST(the_unclaimed_upload_of_a_deleted_hunt_goes_within_five_minutes)
 static void answer_usage(const struct query_reply *answer)
 {
     const uint64_t last = stage.node.last_request_id;
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     for (unsigned i = 0; i < LISTING_S && stage.node.last_request_id == last; i++)
         run_s(1);
-    stage.node.deaf = false;
+    stage.node.withholds = false;
     assert_int_equal(stage.node.kept.kind, QUERY_USAGE);
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
-    asked->request_id = 0;
-    asked->on_answer(asked->context, answer);
+    struct pending *pending = stage_find(&stage.node, stage.node.kept.request_id);
+    pending->request_id = 0;
+    pending->on_answer(pending->context, answer);
 }
 
 TEST(usage_that_is_unknown_or_partial_is_no_sign_of_a_removed_photo)
@@ -329,7 +330,7 @@ TEST(usage_that_is_unknown_or_partial_is_no_sign_of_a_removed_photo)
     struct query_reply partial = {.status = STATUS_OK, .usage.hunts = none};
     range_set_add(&partial.usage.missing, 0);
     begin_quiet_hunt();
-    (void)take_photo(1);
+    (void)claim_with_photo(1);
     run_s(LISTING_S);
     const uint64_t passes = stage.node.metrics.photo_passes;
     answer_usage(&(struct query_reply){.status = STATUS_NOT_LEADER});
@@ -593,7 +594,7 @@ TEST(a_restarted_node_leaves_the_markers_alone_until_it_may_use_its_id)
     assert_false(exists(OTHER_BOOT));
 }
 
-/* The members would take its marker for a sign of a copied cluster, and stop deleting photos. */
+/* The members would read its marker as a sign of a copied cluster, and stop deleting photos. */
 TEST(a_joining_node_writes_no_marker_until_it_is_a_member)
 {
     static struct system_image without, with;

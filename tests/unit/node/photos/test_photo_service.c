@@ -190,7 +190,7 @@ TEST(a_full_queue_rejects_at_once_but_leaves_room_for_other_hunts)
     put(third);
     assert_int_equal(results.failed, 2);
     static struct reply_text reply;
-    stage_call(&stage, &(struct asking){.method = "GET", .path = "/healthz"}, &reply);
+    stage_call(&stage, &(struct client_request){.method = "GET", .path = "/healthz"}, &reply);
     assert_int_equal(reply.status, 200);
     release(fd);
     AWAIT(results.count == PHOTOS_REQUESTS_MAX + 2);
@@ -205,13 +205,13 @@ TEST(running_and_waiting_requests_time_out_and_the_store_recovers)
     start(300);
     AWAIT(status.state == PHOTOS_READY);
     const int fd = make_stuck();
-    const uint64_t asked_ms = clock_monotonic_ms();
+    const uint64_t sent_ms = clock_monotonic_ms();
     capture_begin(&capture);
     get(first, &stuck, JOB_POOL_THREADS);
     put(second);
     AWAIT(results.count == JOB_POOL_THREADS + 1);
     capture_end(&capture, log, sizeof log);
-    assert_true(clock_monotonic_ms() - asked_ms >= 300);
+    assert_true(clock_monotonic_ms() - sent_ms >= 300);
     assert_int_equal(results.failed, results.count);
     assert_string_equal(results.why, "the photo store did not respond in time");
     assert_string_equal(status.put_error.text, results.why);

@@ -19,7 +19,7 @@ static struct {
     const char *silent;  /* fail at once, with no response */
     const char *hung;    /* stay in flight */
     bool broken;         /* rejects every event */
-    char sent[64], taken[64], aside[64];
+    char sent[64], accepted[64], aside[64];
     uint32_t failures; /* of the first event */
 } play;
 
@@ -64,7 +64,7 @@ static void answer(struct delivery *delivery)
     const bool refused = play.broken || strchr(play.refused, letter) != NULL;
     play.failures += refused && delivery->hlc == 1;
     if (!refused && strchr(play.silent, letter) == NULL) {
-        note(play.taken, letter);
+        note(play.accepted, letter);
         delivery_mark_accepted(&play.deliveries, delivery);
     } else if (delivery_failed(&play.deliveries, delivery, play.now_ms, refused)) {
         note(play.aside, letter);
@@ -140,7 +140,7 @@ TEST(later_events_overtake_a_rejected_event)
     assert_string_equal(go(1), "ac");
     assert_string_equal(go(3), "aaab");
     assert_string_equal(go(1), "ad"); /* b showed that the receiver is healthy */
-    assert_string_equal(play.taken, "cbd");
+    assert_string_equal(play.accepted, "cbd");
     assert_true(wants_more());
     happen("12");
     assert_string_equal(go(1), "aef");
@@ -254,7 +254,7 @@ TEST(a_uniformly_slow_receiver_gets_events_in_order)
     assert_string_equal(go(1), "");
     play.hung = "ef";
     assert_string_equal(go(1), "ef");
-    assert_string_equal(play.taken, "abcd");
+    assert_string_equal(play.accepted, "abcd");
 }
 
 /* Every request times out during the outage. */
@@ -269,11 +269,11 @@ TEST(a_receiver_gets_every_event_after_an_outage)
         (void)go(1);
         time_out();
     }
-    assert_string_equal(play.taken, "");
+    assert_string_equal(play.accepted, "");
     play.hung = "";
     play.now_ms += 20000;
     (void)go(1);
-    assert_string_equal(play.taken, "abcdef");
+    assert_string_equal(play.accepted, "abcdef");
 }
 
 TEST(a_recovered_receiver_gets_every_event_in_order)
@@ -282,34 +282,34 @@ TEST(a_recovered_receiver_gets_every_event_in_order)
     play.broken = true;
     happen("111111");
     (void)go(1000);
-    assert_string_equal(play.taken, "");
+    assert_string_equal(play.accepted, "");
     assert_string_equal(play.aside, "");
     play.broken = false;
     (void)go(1);
-    assert_string_equal(play.taken, "abcdef");
+    assert_string_equal(play.accepted, "abcdef");
 }
 
 TEST(the_saved_position_stays_before_undelivered_events)
 {
-    static struct relay_position place;
+    static struct relay_position position;
     begin("b", "");
     happen("12121");
     (void)go(9);
-    deliveries_update_position(&play.deliveries, &play.batch, &place);
-    assert_string_equal(play.taken, "aced");
-    assert_string_equal(place.cursor, "c.1");
-    assert_int_equal(place.last[1], 5);
-    assert_int_equal(place.last[2], 1);
+    deliveries_update_position(&play.deliveries, &play.batch, &position);
+    assert_string_equal(play.accepted, "aced");
+    assert_string_equal(position.cursor, "c.1");
+    assert_int_equal(position.last[1], 5);
+    assert_int_equal(position.last[2], 1);
     play.refused = "";
     (void)go(1);
-    deliveries_update_position(&play.deliveries, &play.batch, &place);
-    assert_string_equal(place.cursor, "c.5.more");
-    assert_int_equal(place.last[2], 4);
+    deliveries_update_position(&play.deliveries, &play.batch, &position);
+    assert_string_equal(position.cursor, "c.5.more");
+    assert_int_equal(position.last[2], 4);
 }
 
 TEST(no_event_overtakes_a_restore_event)
 {
-    struct relay_position place = {.cursor = "b.7"};
+    struct relay_position position = {.cursor = "b.7"};
     begin("a", "");
     happen("");
     batch_add(&play.batch,
@@ -317,10 +317,10 @@ TEST(no_event_overtakes_a_restore_event)
     (void)go(ATTEMPTS);
     assert_string_equal(play.aside, "");
     assert_false(wants_more());
-    deliveries_update_position(&play.deliveries, &play.batch, &place);
-    assert_string_equal(place.cursor, "b.7");
+    deliveries_update_position(&play.deliveries, &play.batch, &position);
+    assert_string_equal(position.cursor, "b.7");
     (void)go(1000);
     assert_string_equal(play.aside, "a");
-    deliveries_update_position(&play.deliveries, &play.batch, &place);
-    assert_string_equal(place.cursor, "c.0.more");
+    deliveries_update_position(&play.deliveries, &play.batch, &position);
+    assert_string_equal(position.cursor, "c.0.more");
 }

@@ -215,12 +215,12 @@ TEST(cursor_before_repeats_a_batch)
 
 TEST(an_event_is_new_above_the_last_of_its_range)
 {
-    static struct relay_position place;
-    assert_true(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 7}));
-    assert_false(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 7}));
-    assert_true(position_advance(&place, &(struct relay_event){.range = 4, .hlc = 5}));
-    assert_false(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 6}));
-    assert_true(position_advance(&place, &(struct relay_event){.range = 3, .hlc = 8}));
+    static struct relay_position position;
+    assert_true(position_advance(&position, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_false(position_advance(&position, &(struct relay_event){.range = 3, .hlc = 7}));
+    assert_true(position_advance(&position, &(struct relay_event){.range = 4, .hlc = 5}));
+    assert_false(position_advance(&position, &(struct relay_event){.range = 3, .hlc = 6}));
+    assert_true(position_advance(&position, &(struct relay_event){.range = 3, .hlc = 8}));
 }
 
 TEST(a_cursor_has_a_stamp)
@@ -320,7 +320,7 @@ TEST(times_are_in_utc)
 
 TEST(the_position_survives_a_restart)
 {
-    static struct relay_position place, read;
+    static struct relay_position position, read;
     struct position_file file, second;
     char folder[FOLDER_BYTES], path[FOLDER_BYTES + 16];
     folder_make(folder, "relay");
@@ -328,18 +328,18 @@ TEST(the_position_survives_a_restart)
     assert_int_equal(position_file_open(&file, path, "park"), STATUS_OK);
     assert_int_equal(position_file_open(&second, path, "park"), STATUS_CONFLICT);
     assert_int_equal(position_file_read(&file, &read), STATUS_NOT_FOUND);
-    position_set_cursor(&place, "c.7");
-    place.last[3] = UINT64_MAX;
-    assert_int_equal(position_file_write(&file, &place), STATUS_OK);
+    position_set_cursor(&position, "c.7");
+    position.last[3] = UINT64_MAX;
+    assert_int_equal(position_file_write(&file, &position), STATUS_OK);
     assert_int_equal(position_file_read(&file, &read), STATUS_OK);
-    assert_memory_equal(&read, &place, sizeof place);
+    assert_memory_equal(&read, &position, sizeof position);
     file.hunt = "other";
     assert_int_equal(position_file_read(&file, &read), STATUS_INVALID);
     assert_int_equal(folder_remove(folder), 0);
 }
 
 /* Accepts all but the first event of range 3, and hangs at the first one of range 4. */
-static enum position_file_delivery take(void *context, const char *id, char *body)
+static enum position_file_delivery deliver(void *context, const char *id, char *body)
 {
     char *seen = context;
     (void)snprintf(seen + strlen(seen), 256 - strlen(seen), "%s%s;", id, body);
@@ -363,14 +363,14 @@ TEST(dead_letters_can_be_redelivered_until_a_restore)
         position_file_add_dead_letter(&file, "3-1", "said \",\"body\":\"", "{\"b\":{}}"),
         STATUS_OK);
     assert_int_equal(position_file_add_dead_letter(&file, "3-2", "HTTP 502", "{}"), STATUS_OK);
-    assert_int_equal(position_file_redeliver(&file, take, seen), STATUS_OK);
+    assert_int_equal(position_file_redeliver(&file, deliver, seen), STATUS_OK);
     assert_string_equal(seen, "3-1{\"b\":{}};3-2{};");
     assert_int_equal(position_file_open(&second, path, "park"), STATUS_CONFLICT);
     assert_int_equal(position_file_add_dead_letter(&file, "4-1", "HTTP 400", "{}"), STATUS_OK);
     assert_int_equal(position_file_add_dead_letter(&file, "5-1", "HTTP 400", "{}"), STATUS_OK);
     for (int i = 0; i < 2; i++) {
         seen[0] = '\0';
-        assert_int_equal(position_file_redeliver(&file, take, seen), STATUS_OK);
+        assert_int_equal(position_file_redeliver(&file, deliver, seen), STATUS_OK);
         assert_string_equal(seen, "3-1{\"b\":{}};4-1{};");
     }
     assert_int_equal(folder_remove(folder), 0);
@@ -380,14 +380,14 @@ TEST(dead_letters_can_be_redelivered_until_a_restore)
 
 static struct relay_batch announcements;
 
-static bool announces(struct relay_position *place, const char *first_hlc, const char *instance)
+static bool announces(struct relay_position *position, const char *first_hlc, const char *instance)
 {
     char state[128];
     (void)snprintf(state, sizeof state,
                    "{\"type\":\"state\",\"first_hlc\":\"%s\",\"instance\":\"%s\"}", first_hlc,
                    instance);
     batch_clear(&announcements);
-    const bool announced = new_run_announce(&announcements, place, state, strlen(state));
+    const bool announced = new_run_announce(&announcements, position, state, strlen(state));
     assert_int_equal(announcements.count, announced);
     return announced;
 }
@@ -396,13 +396,13 @@ static bool announces(struct relay_position *place, const char *first_hlc, const
 
 TEST(a_new_run_is_announced_once_to_a_consumer_of_an_earlier_one)
 {
-    static struct relay_position place = {.last = {0, 500}};
-    assert_false(announces(&place, "100", INSTANCE));
-    assert_true(announces(&place, "1000", INSTANCE));
+    static struct relay_position position = {.last = {0, 500}};
+    assert_false(announces(&position, "100", INSTANCE));
+    assert_true(announces(&position, "1000", INSTANCE));
     assert_string_equal(announcements.events[0].id, "0-999");
     assert_string_equal(announcements.events[0].type, "new_run");
-    assert_false(announces(&place, "1000", INSTANCE));
-    assert_true(announces(&place, "2000", INSTANCE));
+    assert_false(announces(&position, "1000", INSTANCE));
+    assert_true(announces(&position, "2000", INSTANCE));
 }
 
 TEST(a_new_consumer_and_one_well_into_the_run_get_no_announcement)
@@ -414,8 +414,8 @@ TEST(a_new_consumer_and_one_well_into_the_run_get_no_announcement)
 
 TEST(an_invalid_state_announces_nothing)
 {
-    static struct relay_position place = {.last = {0, 500}};
-    assert_false(announces(&place, "", INSTANCE));
-    assert_false(announces(&place, "1000", "ab"));
-    assert_false(announces(&place, "1000", "000000000000000\\\""));
+    static struct relay_position position = {.last = {0, 500}};
+    assert_false(announces(&position, "", INSTANCE));
+    assert_false(announces(&position, "1000", "ab"));
+    assert_false(announces(&position, "1000", "000000000000000\\\""));
 }

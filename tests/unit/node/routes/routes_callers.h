@@ -31,13 +31,14 @@ __attribute__((format(printf, 2, 3))) static inline const char *format_into(char
     return text;
 }
 
-static inline void ask(const char *method, const char *path, const char *headers, const char *body)
+static inline void call_api(const char *method, const char *path, const char *headers,
+                            const char *body)
 {
     call_with(&stage, method, path, headers, body);
 }
 
 /* Returns the caller whose token the last response has issued. */
-static inline struct caller take_caller(void)
+static inline struct caller issued_caller(void)
 {
     struct caller caller;
     const char *token, *player = "", *code = "";
@@ -55,10 +56,10 @@ static inline struct caller take_caller(void)
 
 static inline struct caller add_team(unsigned number)
 {
-    ask("POST", PATH "/join", NULL, TEXT("{\"key\":\"%022u\"}", number));
-    const struct caller joined = take_caller();
-    ask("PUT", TEXT(PATH "/players/%s/token?keep=true", joined.player), NULL, "");
-    return take_caller();
+    call_api("POST", PATH "/join", NULL, TEXT("{\"key\":\"%022u\"}", number));
+    const struct caller joined = issued_caller();
+    call_api("PUT", TEXT(PATH "/players/%s/token?keep=true", joined.player), NULL, "");
+    return issued_caller();
 }
 
 /* Returns the connection for finish_request(), once the server holds the request or has replied. */
@@ -67,11 +68,11 @@ static inline int begin_request(const char *method, const char *path, const char
 {
     const size_t busy = http_server_busy(stage.server);
     const int fd = stage_connect(&stage);
-    stage_send(fd, &(struct asking){.method = method,
-                                    .path = path,
-                                    .headers = headers,
-                                    .type = body != NULL ? "application/json" : NULL,
-                                    .body = body});
+    stage_send(fd, &(struct client_request){.method = method,
+                                            .path = path,
+                                            .headers = headers,
+                                            .type = body != NULL ? "application/json" : NULL,
+                                            .body = body});
     for (unsigned i = 0; http_server_busy(stage.server) <= busy &&
                          poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 1) == 0;
          i++) {

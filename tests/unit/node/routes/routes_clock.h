@@ -56,9 +56,9 @@ static inline void stage_release_query(struct node *node)
 
 static inline void stage_fail_query(struct node *node)
 {
-    struct asked *asked = stage_find(node, node->kept.request_id);
-    asked->request_id = 0;
-    asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
+    struct pending *pending = stage_find(node, node->kept.request_id);
+    pending->request_id = 0;
+    pending->on_answer(pending->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 
 static inline void receive_message(uint64_t from, const struct message *message)

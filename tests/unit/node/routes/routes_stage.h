@@ -37,11 +37,11 @@
 #define STAGE_RANGES   3
 #define STEP_US        10000
 #define PATIENCE       2000 /* clock steps to wait for a response */
-#define ASKED_MAX      256
+#define PENDING_MAX    256
 #define REPLY_BYTES    (1 << 19)
 
 /* A pending call into the core. */
-struct asked {
+struct pending {
     uint64_t request_id; /* 0: free */
     struct result *results;
     uint32_t count, left;
@@ -64,15 +64,15 @@ struct node {
     struct history history;
     struct admission admission;
     bool disk_full;               /* returned by node_disk_full() */
-    bool deaf;                    /* withhold queries and commands from the core */
+    bool withholds;               /* withhold queries and commands from the core */
     struct query kept;            /* the last query withheld */
     bool frozen;                  /* the clock advances, but the core gets no ticks */
     const struct effect *defined; /* overrides the core's result for a definition */
     uint64_t pulled_from;         /* by the last node_pull_system() */
     struct metrics metrics;
-    struct asked asked[ASKED_MAX];
-    node_frame_fn *takes; /* the routes' handler for incoming frames */
-    void *takes_context;
+    struct pending pending[PENDING_MAX];
+    node_frame_fn *on_frame; /* the routes' handler for incoming frames */
+    void *on_frame_context;
     /* Receives outgoing frames. NULL means no peer connection. */
     bool (*sends)(uint64_t to, const struct peer_frame *frame);
     /* Receives the core's outgoing messages, and must not step it. NULL drops them. */
@@ -91,24 +91,24 @@ struct stage {
 
 /* --- The node --------------------------------------------------------------------------------- */
 
-static struct asked *stage_ask(struct node *node, void *context)
+static struct pending *stage_add_pending(struct node *node, void *context)
 {
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (node->asked[i].request_id == 0) {
-            node->asked[i] =
-                (struct asked){.request_id = ++node->last_request_id, .context = context};
-            return &node->asked[i];
+    for (size_t i = 0; i < PENDING_MAX; i++) {
+        if (node->pending[i].request_id == 0) {
+            node->pending[i] =
+                (struct pending){.request_id = ++node->last_request_id, .context = context};
+            return &node->pending[i];
         }
     }
     fail_msg("too many pending requests");
     return NULL;
 }
 
-static struct asked *stage_find(struct node *node, uint64_t request_id)
+static struct pending *stage_find(struct node *node, uint64_t request_id)
 {
-    for (size_t i = 0; i < ASKED_MAX; i++) {
-        if (node->asked[i].request_id == request_id)
-            return &node->asked[i];
+    for (size_t i = 0; i < PENDING_MAX; i++) {
+        if (node->pending[i].request_id == request_id)
+            return &node->pending[i];
     }
     fail_msg("a reply matches no request");
     return NULL;
@@ -116,23 +116,23 @@ static struct asked *stage_find(struct node *node, uint64_t request_id)
 
 static void stage_result(struct node *node, const struct reply *reply)
 {
-    struct asked *asked = stage_find(node, reply->request_id);
-    if (asked->results == NULL) {
+    struct pending *pending = stage_find(node, reply->request_id);
+    if (pending->results == NULL) {
         fail_msg("a reply matches no request");
         return;
     }
-    asked->results[reply->index] = reply->result;
-    if (--asked->left > 0)
+    pending->results[reply->index] = reply->result;
+    if (--pending->left > 0)
         return;
-    const struct asked whole = *asked;
-    *asked = (struct asked){0};
+    const struct pending whole = *pending;
+    *pending = (struct pending){0};
     whole.on_results(whole.context, whole.results, whole.count);
     free(whole.results);
 }
 
 static void stage_carry_out(struct node *node, const struct effect *effect)
 {
-    struct asked asked;
+    struct pending pending;
     switch (effect->kind) {
     case EFFECT_HARD_STATE:
     case EFFECT_APPEND:
@@ -145,16 +145,16 @@ static void stage_carry_out(struct node *node, const struct effect *effect)
             stage_result(node, &effect->reply.replies[i]);
         return;
     case EFFECT_QUERIED:
-        asked = *stage_find(node, effect->queried.request_id);
+        pending = *stage_find(node, effect->queried.request_id);
         stage_find(node, effect->queried.request_id)->request_id = 0;
-        CHECK(asked.on_answer != NULL);
-        asked.on_answer(asked.context, effect->queried.reply);
+        CHECK(pending.on_answer != NULL);
+        pending.on_answer(pending.context, effect->queried.reply);
         return;
     case EFFECT_DEFINED:
-        asked = *stage_find(node, effect->defined.request_id);
+        pending = *stage_find(node, effect->defined.request_id);
         stage_find(node, effect->defined.request_id)->request_id = 0;
-        CHECK(asked.on_defined != NULL);
-        asked.on_defined(asked.context, effect);
+        CHECK(pending.on_defined != NULL);
+        pending.on_defined(pending.context, effect);
         return;
     case EFFECT_SEND:
         if (node->on_message != NULL)
@@ -209,47 +209,47 @@ static void stage_pass(struct node *node, uint64_t us)
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_results = fn;
-    asked->count = asked->left = count;
-    asked->results = calloc(count, sizeof *asked->results);
-    assert_non_null(asked->results);
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_results = fn;
+    pending->count = pending->left = count;
+    pending->results = calloc(count, sizeof *pending->results);
+    assert_non_null(pending->results);
     const struct cluster_event event = {
         .kind = EVENT_ACTIONS,
-        .actions = {.request_id = asked->request_id, .list = actions, .count = count}};
+        .actions = {.request_id = pending->request_id, .list = actions, .count = count}};
     stage_step(node, &event);
 }
 
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_answer = fn;
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_answer = fn;
     node->kept = *query;
-    node->kept.request_id = asked->request_id;
-    if (!node->deaf)
+    node->kept.request_id = pending->request_id;
+    if (!node->withholds)
         stage_step(node, &(struct cluster_event){.kind = EVENT_QUERY, .query = node->kept});
 }
 
 void node_player_command(struct node *node, const struct player_command *command,
                          node_answer_fn *fn, void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_answer = fn;
-    if (node->deaf)
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_answer = fn;
+    if (node->withholds)
         return;
     stage_step(node, &(struct cluster_event){
                          .kind = EVENT_PLAYER_COMMAND,
-                         .command = {.request_id = asked->request_id, .what = command}});
+                         .command = {.request_id = pending->request_id, .what = command}});
 }
 
 void node_correct(struct node *node, const struct correction *correction, node_answer_fn *fn,
                   void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_answer = fn;
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_answer = fn;
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
-        .correct = {.request_id = asked->request_id, .correction = correction}};
+        .correct = {.request_id = pending->request_id, .correction = correction}};
     stage_step(node, &event);
 }
 
@@ -260,10 +260,10 @@ void node_define(struct node *node, const struct define_command *command, node_d
         fn(context, node->defined);
         return;
     }
-    struct asked *asked = stage_ask(node, context);
-    asked->on_defined = fn;
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_defined = fn;
     struct cluster_event event = {.kind = EVENT_DEFINE, .define = *command};
-    event.define.request_id = asked->request_id;
+    event.define.request_id = pending->request_id;
     stage_step(node, &event);
 }
 
@@ -271,22 +271,22 @@ void node_member_command(struct node *node, const struct member_command *command
                          node_defined_fn *fn, void *context)
 {
     struct cluster_event event = {.kind = EVENT_MEMBER_STATE, .member_state = *command};
-    struct asked *asked = stage_ask(node, context);
-    asked->on_defined = fn;
-    event.member_state.request_id = asked->request_id;
-    if (!node->deaf)
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_defined = fn;
+    event.member_state.request_id = pending->request_id;
+    if (!node->withholds)
         stage_step(node, &event);
 }
 
 void node_change_settings(struct node *node, const struct settings_change *change,
                           node_defined_fn *fn, void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_defined = fn;
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_defined = fn;
     const struct cluster_event event = {
         .kind = EVENT_SETTINGS,
-        .settings_command = {.request_id = asked->request_id, .change = *change}};
-    if (!node->deaf)
+        .settings_command = {.request_id = pending->request_id, .change = *change}};
+    if (!node->withholds)
         stage_step(node, &event);
 }
 
@@ -294,10 +294,10 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
                        void *context)
 {
     struct cluster_event event = {.kind = EVENT_HUNT, .hunt_command = *command};
-    struct asked *asked = stage_ask(node, context);
-    asked->on_defined = fn;
-    event.hunt_command.request_id = asked->request_id;
-    if (!node->deaf)
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_defined = fn;
+    event.hunt_command.request_id = pending->request_id;
+    if (!node->withholds)
         stage_step(node, &event);
 }
 
@@ -327,12 +327,12 @@ bool node_read_index(struct node *node, uint64_t round)
 
 void node_note_backup(struct node *node, uint64_t epoch, node_defined_fn *fn, void *context)
 {
-    struct asked *asked = stage_ask(node, context);
-    asked->on_defined = fn;
-    if (!node->deaf)
+    struct pending *pending = stage_add_pending(node, context);
+    pending->on_defined = fn;
+    if (!node->withholds)
         stage_step(node, &(struct cluster_event){
                              .kind = EVENT_BACKED_UP,
-                             .backed_up = {.request_id = asked->request_id, .epoch = epoch}});
+                             .backed_up = {.request_id = pending->request_id, .epoch = epoch}});
 }
 
 /* There is no disk to back up. */
@@ -449,8 +449,8 @@ bool node_admits(struct node *node, uint64_t received_us)
 void node_set_frame_handler(struct node *node, uint8_t kind, node_frame_fn *fn, void *context)
 {
     (void)kind;
-    node->takes = fn;
-    node->takes_context = context;
+    node->on_frame = fn;
+    node->on_frame_context = context;
 }
 
 bool node_send_frame(struct node *node, uint64_t to, const struct peer_frame *frame)
@@ -672,7 +672,7 @@ static void stage_turn(struct stage *stage)
 }
 
 /* A request. NULL members are omitted. */
-struct asking {
+struct client_request {
     const char *method, *path;
     const char *host;    /* NULL: localhost */
     const char *headers; /* each line ends with CR LF */
@@ -681,26 +681,26 @@ struct asking {
     size_t body_bytes; /* 0: use strlen(body) */
 };
 
-static void stage_send(int fd, const struct asking *asking)
+static void stage_send(int fd, const struct client_request *request)
 {
     char head[4096];
-    size_t body_bytes = asking->body_bytes;
-    if (asking->body != NULL && body_bytes == 0)
-        body_bytes = strlen(asking->body);
-    int used =
-        snprintf(head, sizeof head, "%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n%s",
-                 asking->method, asking->path, asking->host != NULL ? asking->host : "localhost",
-                 asking->headers != NULL ? asking->headers : "");
-    if (asking->type != NULL)
-        used +=
-            snprintf(head + used, sizeof head - (size_t)used, "Content-Type: %s\r\n", asking->type);
-    if (asking->body != NULL)
+    size_t body_bytes = request->body_bytes;
+    if (request->body != NULL && body_bytes == 0)
+        body_bytes = strlen(request->body);
+    int used = snprintf(head, sizeof head, "%s %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n%s",
+                        request->method, request->path,
+                        request->host != NULL ? request->host : "localhost",
+                        request->headers != NULL ? request->headers : "");
+    if (request->type != NULL)
+        used += snprintf(head + used, sizeof head - (size_t)used, "Content-Type: %s\r\n",
+                         request->type);
+    if (request->body != NULL)
         used += snprintf(head + used, sizeof head - (size_t)used, "Content-Length: %zu\r\n",
                          body_bytes);
     used += snprintf(head + used, sizeof head - (size_t)used, "\r\n");
     assert_int_equal(send(fd, head, (size_t)used, MSG_NOSIGNAL), used);
     if (body_bytes > 0)
-        assert_int_equal(send(fd, asking->body, body_bytes, MSG_NOSIGNAL), body_bytes);
+        assert_int_equal(send(fd, request->body, body_bytes, MSG_NOSIGNAL), body_bytes);
 }
 
 static void stage_receive(struct stage *stage, int fd, struct reply_text *reply)
@@ -729,10 +729,11 @@ static void stage_receive(struct stage *stage, int fd, struct reply_text *reply)
 }
 
 /* Sends the request, and runs the node and the server until the response arrives. */
-static void stage_call(struct stage *stage, const struct asking *asking, struct reply_text *reply)
+static void stage_call(struct stage *stage, const struct client_request *request,
+                       struct reply_text *reply)
 {
     const int fd = stage_connect(stage);
-    stage_send(fd, asking);
+    stage_send(fd, request);
     stage_receive(stage, fd, reply);
     (void)close(fd);
 }

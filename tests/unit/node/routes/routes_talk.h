@@ -17,19 +17,19 @@ static struct reply_text reply; /* the last response */
 
 static inline void call(struct stage *stage, const char *method, const char *path)
 {
-    stage_call(stage, &(struct asking){.method = method, .path = path}, &reply);
+    stage_call(stage, &(struct client_request){.method = method, .path = path}, &reply);
 }
 
 /* `headers` and `body`, which is JSON, may be NULL. */
 static inline void call_with(struct stage *stage, const char *method, const char *path,
                              const char *headers, const char *body)
 {
-    const struct asking asking = {.method = method,
-                                  .path = path,
-                                  .headers = headers,
-                                  .type = body != NULL ? "application/json" : NULL,
-                                  .body = body};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = method,
+                                           .path = path,
+                                           .headers = headers,
+                                           .type = body != NULL ? "application/json" : NULL,
+                                           .body = body};
+    stage_call(stage, &request, &reply);
 }
 
 static inline json_t *parsed(void)
@@ -83,16 +83,16 @@ static inline json_t *get_json(struct stage *stage, const char *path)
 
 static inline void put_hunt(struct stage *stage, const char *path, const char *text)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = path, .type = "application/yaml", .body = text};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
 }
 
 static inline void post(struct stage *stage, const char *path, const char *text)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "POST", .path = path, .type = "application/json", .body = text};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
 }
 
 static inline void pass_epochs(struct stage *stage, unsigned epochs)
@@ -153,10 +153,10 @@ static inline const char *invite_organiser(struct stage *stage)
     play_harbour(stage, "hunt: harbour\nplane: flat\njoin: { code: HAFEN, max: 5 }\n"
                         "treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 1, points: 1 }]\n");
     stage_call(stage,
-               &(struct asking){.method = "PUT",
-                                .path = "/v1/hunts/harbour/organiser",
-                                .type = "application/json",
-                                .body = "{\"players_max\":5}"},
+               &(struct client_request){.method = "PUT",
+                                        .path = "/v1/hunts/harbour/organiser",
+                                        .type = "application/json",
+                                        .body = "{\"players_max\":5}"},
                &reply);
     assert_status(200);
     json_t *root = parsed();
@@ -185,7 +185,7 @@ static inline bool body_has(const char *text)
 }
 
 /* Copies the last response's ETag, with its quotes. */
-static inline void take_tag(char tag[64])
+static inline void copy_etag(char tag[64])
 {
     const char *from = strstr(reply.head, "ETag: ");
     assert_non_null(from);
@@ -196,8 +196,8 @@ static inline void get_unless(struct stage *stage, const char *path, const char 
 {
     char headers[256];
     (void)snprintf(headers, sizeof headers, "If-None-Match: %s\r\n", tags);
-    const struct asking asking = {.method = "GET", .path = path, .headers = headers};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "GET", .path = path, .headers = headers};
+    stage_call(stage, &request, &reply);
 }
 
 static inline const char *text_of(const json_t *object, const char *key)

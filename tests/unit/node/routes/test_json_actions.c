@@ -132,7 +132,7 @@ static struct reading read_changed(const struct member *members, const char *nam
     return read_bytes(text, strlen(text), true, plane_of(members));
 }
 
-static void assert_taken(const struct member *members, const char *name, const char *value)
+static void assert_accepted(const struct member *members, const char *name, const char *value)
 {
     struct reading reading = read_changed(members, name, value);
     if (reading.status != STATUS_OK)
@@ -285,7 +285,7 @@ TEST(limits_are_taken_at_their_ends)
         {reaction_members, "emoji", "\"12345678901234567890123456789012\""},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
-        assert_taken(cases[i].members, cases[i].name, cases[i].value);
+        assert_accepted(cases[i].members, cases[i].name, cases[i].value);
 }
 
 TEST(whole_numbers_may_be_written_in_any_way)
@@ -682,13 +682,14 @@ TEST(each_outcome_tells_what_belongs_to_it)
 {
     for (enum outcome outcome = OUTCOME_TAP; outcome <= OUTCOME_CONFLICT; outcome++) {
         char expected[512];
-        const bool tells = outcome == OUTCOME_TAP || outcome == OUTCOME_NOTHING ||
-                           outcome == OUTCOME_ALREADY || outcome == OUTCOME_SOLD_OUT ||
-                           outcome == OUTCOME_CLOSED;
+        const bool names_treasure = outcome == OUTCOME_TAP || outcome == OUTCOME_NOTHING ||
+                                    outcome == OUTCOME_ALREADY || outcome == OUTCOME_SOLD_OUT ||
+                                    outcome == OUTCOME_CLOSED;
         const struct result result = result_of(outcome);
         (void)snprintf(expected, sizeof expected,
                        "\"outcome\":\"%s\",%s\"points\":0,\"score\":\"300\",\"state\":\"final\",%s",
-                       outcome_name(outcome), tells ? "\"treasure\":\"anchor\"," : "", REST);
+                       outcome_name(outcome), names_treasure ? "\"treasure\":\"anchor\"," : "",
+                       REST);
         assert_writes(&result, expected);
     }
 }

@@ -303,13 +303,13 @@ TEST(a_hunt_must_be_the_one_of_its_path)
 
 TEST(other_types_of_a_hunt_are_refused)
 {
-    struct asking asking = {
+    struct client_request request = {
         .method = "PUT", .path = "/v1/hunts/harbour", .type = "text/plain", .body = HARBOUR};
-    stage_call(*state, &asking, &reply);
+    stage_call(*state, &request, &reply);
     assert_problem(415, "unsupported_type", "");
-    asking.type = "application/yaml";
-    asking.headers = "Content-Encoding: gzip\r\n";
-    stage_call(*state, &asking, &reply);
+    request.type = "application/yaml";
+    request.headers = "Content-Encoding: gzip\r\n";
+    stage_call(*state, &request, &reply);
     assert_problem(415, "unsupported_coding", "");
     assert_non_null(strstr(reply.head, "Accept-Encoding: identity"));
 }
@@ -329,20 +329,20 @@ TEST_WITH(a_token_guards_what_shows_or_changes_hunts, NULL, NULL)
     assert_non_null(strstr(reply.head, "WWW-Authenticate: Bearer"));
     put_hunt(&stage, "/v1/hunts/harbour", HARBOUR);
     assert_problem(401, "unauthorized", "");
-    struct asking asking = {.method = "GET", .path = "/v1/hunts/harbour"};
+    struct client_request request = {.method = "GET", .path = "/v1/hunts/harbour"};
     static const char *const wrong[] = {"sesamo", "sesam", "sesame2", "sesame sesame", ""};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         char headers[64];
         (void)snprintf(headers, sizeof headers, "Authorization: Bearer %s\r\n", wrong[i]);
-        asking.headers = headers;
-        stage_call(&stage, &asking, &reply);
+        request.headers = headers;
+        stage_call(&stage, &request, &reply);
         assert_problem(401, "unauthorized", "");
     }
-    asking.headers = "Authorization: Basic sesame\r\n";
-    stage_call(&stage, &asking, &reply);
+    request.headers = "Authorization: Basic sesame\r\n";
+    stage_call(&stage, &request, &reply);
     assert_problem(401, "unauthorized", "");
-    asking.headers = "Authorization: bearer sesame\r\n";
-    stage_call(&stage, &asking, &reply);
+    request.headers = "Authorization: bearer sesame\r\n";
+    stage_call(&stage, &request, &reply);
     assert_problem(404, "unknown_hunt", "hunt");
     get(&stage, "/v1/hunts");
     /* Without the token, node names cannot be probed either. */
@@ -350,14 +350,14 @@ TEST_WITH(a_token_guards_what_shows_or_changes_hunts, NULL, NULL)
     assert_problem(401, "unauthorized", "");
     call(&stage, "DELETE", "/v1/cluster/nodes/n2");
     assert_problem(401, "unauthorized", "");
-    asking.method = "DELETE";
-    asking.path = "/v1/cluster/nodes/n2";
-    stage_call(&stage, &asking, &reply);
+    request.method = "DELETE";
+    request.path = "/v1/cluster/nodes/n2";
+    stage_call(&stage, &request, &reply);
     assert_problem(404, "unknown_node", "name");
-    asking.headers = "Authorization: Bearer sesame\r\nContent-Length: 0\r\n";
-    asking.method = "POST";
-    asking.path = "/v1/cluster/nodes/n2/drain";
-    stage_call(&stage, &asking, &reply);
+    request.headers = "Authorization: Bearer sesame\r\nContent-Length: 0\r\n";
+    request.method = "POST";
+    request.path = "/v1/cluster/nodes/n2/drain";
+    stage_call(&stage, &request, &reply);
     assert_problem(404, "unknown_node", "name");
 
     stage_close(&stage);
@@ -510,18 +510,19 @@ TEST(a_bad_claim_is_refused_and_named)
 
 TEST(other_types_of_actions_are_refused)
 {
-    struct asking asking = {.method = "POST", .path = "/hunt", .type = "text/plain", .body = "{}"};
-    stage_call(*state, &asking, &reply);
+    struct client_request request = {
+        .method = "POST", .path = "/hunt", .type = "text/plain", .body = "{}"};
+    stage_call(*state, &request, &reply);
     assert_problem(415, "unsupported_type", "");
-    asking.type = NULL;
-    stage_call(*state, &asking, &reply);
+    request.type = NULL;
+    stage_call(*state, &request, &reply);
     assert_problem(415, "unsupported_type", "");
-    asking.type = "application/json; charset=utf-8";
-    asking.headers = "Content-Encoding: gzip\r\n";
-    stage_call(*state, &asking, &reply);
+    request.type = "application/json; charset=utf-8";
+    request.headers = "Content-Encoding: gzip\r\n";
+    stage_call(*state, &request, &reply);
     assert_problem(415, "unsupported_coding", "");
-    asking.headers = "Content-Encoding: identity\r\n";
-    stage_call(*state, &asking, &reply);
+    request.headers = "Content-Encoding: identity\r\n";
+    stage_call(*state, &request, &reply);
     assert_problem(400, "missing_field", "hunt");
 }
 
@@ -647,7 +648,7 @@ TEST(a_page_is_sent_again_only_when_it_has_changed)
     char tags[128];
     play_harbour(stage, HARBOUR);
     get(stage, path);
-    take_tag(tag);
+    copy_etag(tag);
     (void)snprintf(tags, sizeof tags, "\"other\", W/%s", tag);
     get_unless(stage, path, tags);
     assert_status(304);
@@ -733,7 +734,7 @@ TEST(a_complete_board_may_be_kept_for_ever)
     json_decref(root);
     get(stage, path);
     assert_non_null(strstr(reply.head, "Cache-Control: no-cache"));
-    take_tag(tag);
+    copy_etag(tag);
     pass_epochs(stage, 3);
     get_unless(stage, path, tag);
     assert_status(304);
@@ -887,10 +888,11 @@ TEST(an_answer_after_the_server_has_closed_goes_nowhere)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     const int fd = stage_connect(stage);
-    stage_send(fd, &(struct asking){.method = "GET", .path = "/v1/hunts/harbour/players/" PLAYER});
-    for (unsigned i = 0; i < PATIENCE && stage->node.asked[0].request_id == 0; i++)
+    stage_send(
+        fd, &(struct client_request){.method = "GET", .path = "/v1/hunts/harbour/players/" PLAYER});
+    for (unsigned i = 0; i < PATIENCE && stage->node.pending[0].request_id == 0; i++)
         stage_turn(stage);
     assert_int_equal(stage->node.kept.kind, QUERY_PLAYER);
     http_server_close(stage->server);
@@ -899,7 +901,7 @@ TEST(an_answer_after_the_server_has_closed_goes_nowhere)
     stage->routes = NULL;
     stage_step(&stage->node,
                &(struct cluster_event){.kind = EVENT_QUERY, .query = stage->node.kept});
-    assert_int_equal(stage->node.asked[0].request_id, 0);
+    assert_int_equal(stage->node.pending[0].request_id, 0);
     (void)close(fd);
 }
 
@@ -907,14 +909,14 @@ TEST(closing_the_server_between_two_commands_drops_the_second)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     const int fd = stage_connect(stage);
-    stage_send(fd, &(struct asking){.method = "PUT",
-                                    .path = "/v1/hunts/harbour/players/" PLAYER "/name",
-                                    .headers = organiser,
-                                    .type = "application/json",
-                                    .body = "{\"name\":\"Anna\"}"});
-    const struct asked *look_up = &stage->node.asked[0];
+    stage_send(fd, &(struct client_request){.method = "PUT",
+                                            .path = "/v1/hunts/harbour/players/" PLAYER "/name",
+                                            .headers = organiser,
+                                            .type = "application/json",
+                                            .body = "{\"name\":\"Anna\"}"});
+    const struct pending *look_up = &stage->node.pending[0];
     for (unsigned i = 0; i < PATIENCE && look_up->request_id == 0; i++)
         stage_turn(stage);
     const uint64_t last = stage->node.last_request_id;

@@ -1,4 +1,4 @@
-/* Access rules in their rarer states: a node that may be behind, a forwarded request, and a token
+/* Access control in its rarer states: a node that may be behind, a forwarded request, and a token
  * or a hunt that is replaced while a request waits. integration_access has the common ones. */
 #include "cluster/base/hash.h"
 #include "node/routes/request/caller.h"
@@ -52,14 +52,14 @@ TEST_FIXTURE(setup, teardown);
 
 static struct caller issue_organiser_token(void)
 {
-    ask("PUT", PATH "/organiser", NULL, "{\"players_max\":9}");
-    return take_caller();
+    call_api("PUT", PATH "/organiser", NULL, "{\"players_max\":9}");
+    return issued_caller();
 }
 
 static struct caller issue_desk_token(void)
 {
-    ask("POST", PATH "/desk", NULL, "{\"hours\":1}");
-    return take_caller();
+    call_api("POST", PATH "/desk", NULL, "{\"hours\":1}");
+    return issued_caller();
 }
 
 static const char *claim_of(const char *code)
@@ -72,7 +72,7 @@ static const char *claim_of(const char *code)
 
 static void win(const char *code)
 {
-    ask("POST", PATH "/claims", NULL, claim_of(code));
+    call_api("POST", PATH "/claims", NULL, claim_of(code));
     assert_true(body_has("pending"));
     pass_epochs(&stage, 4);
 }
@@ -80,9 +80,9 @@ static void win(const char *code)
 /* The core gets the request's query only in finish_slow_read(). */
 static int begin_slow_read(const char *path, const char *headers)
 {
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     const int fd = begin_request("GET", path, headers, NULL);
-    stage.node.deaf = false;
+    stage.node.withholds = false;
     return fd;
 }
 
@@ -100,9 +100,9 @@ TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
                                  TEXT(PATH "/leaderboard/around/%s", team.player)};
     const char *page = TEXT(PATH "/players/%s?neighbours=1", team.player);
     play_harbour(&stage, "public: [finds]\n" HARBOUR);
-    ask("GET", page, PUBLICLY, NULL);
+    call_api("GET", page, PUBLICLY, NULL);
     assert_true(body_has("neighbours"));
-    ask("GET", "/metrics", PUBLICLY, NULL);
+    call_api("GET", "/metrics", PUBLICLY, NULL);
     assert_true(body_has("harbour"));
     wake_after_s(4);
     /* The ranges have leaders again, but the disk has yet to store the end of an epoch. */
@@ -111,13 +111,13 @@ TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
     stage.node.wrote = false;
     assert_false(cluster_freezes_known(stage.node.cluster));
     for (size_t i = 0; i < sizeof reads / sizeof reads[0]; i++) {
-        ask("GET", reads[i], PUBLICLY, NULL);
+        call_api("GET", reads[i], PUBLICLY, NULL);
         assert_problem(503, "not_ready", "");
     }
-    ask("GET", page, PUBLICLY, NULL);
+    call_api("GET", page, PUBLICLY, NULL);
     assert_status(200);
     assert_false(body_has("neighbours"));
-    ask("GET", "/metrics", PUBLICLY, NULL);
+    call_api("GET", "/metrics", PUBLICLY, NULL);
     assert_false(body_has("harbour"));
     get(&stage, page);
     assert_true(body_has("neighbours"));
@@ -127,10 +127,10 @@ TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
 TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_takes_no_players)
 {
     play_harbour(&stage, WITHOUT_JOIN);
-    ask("POST", PATH "/join", NULL, NEW_KEY);
+    call_api("POST", PATH "/join", NULL, NEW_KEY);
     assert_problem(403, "no_join", "hunt");
     wake_after_s(4);
-    ask("POST", PATH "/join", NULL, NEW_KEY);
+    call_api("POST", PATH "/join", NULL, NEW_KEY);
     assert_problem(503, "unavailable", "");
 }
 
@@ -138,7 +138,7 @@ TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_takes_no_players)
 TEST(a_change_that_its_client_gave_up_on_is_not_executed)
 {
     const int fd = stage_connect(&stage);
-    stage_send(fd, &(struct asking){.method = "DELETE", .path = PATH});
+    stage_send(fd, &(struct client_request){.method = "DELETE", .path = PATH});
     assert_int_equal(shutdown(fd, SHUT_WR), 0);
     (void)poll(NULL, 0, HTTP_OVERDUE_MS + 50); /* the kernel measures the request's age */
     finish_request(fd);
@@ -149,7 +149,7 @@ TEST(a_change_that_its_client_gave_up_on_is_not_executed)
 TEST(a_node_that_may_have_missed_a_new_run_serves_no_hunt)
 {
     wake_after_s(BOARDS_KEPT);
-    ask("GET", TEXT(PATH "/players/%s", team.player), team.headers, NULL);
+    call_api("GET", TEXT(PATH "/players/%s", team.player), team.headers, NULL);
     assert_problem(503, "no_leader", "");
 }
 
@@ -212,9 +212,9 @@ TEST(large_claims_for_an_unknown_hunt_need_the_leader_unless_their_token_is_forg
     call(&stage, "DELETE", PATH);
     stage.routes->backend = stage_token("poppy");
     lose_system_leader();
-    ask("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), body);
+    call_api("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), body);
     assert_problem(404, "unknown_hunt", "hunt");
-    ask("POST", PATH "/claims", team.headers, body);
+    call_api("POST", PATH "/claims", team.headers, body);
     assert_problem(503, "no_leader", "");
 }
 
@@ -224,10 +224,10 @@ TEST(a_node_that_is_catching_up_does_not_reject_a_stream_for_good)
     static const char headers[] = PUBLICLY "Accept: text/event-stream\r\n";
     stage.routes->admin = stage_token("sesame");
     add_silent_member(PEER);
-    ask("GET", PATH "/events", headers, NULL);
+    call_api("GET", PATH "/events", headers, NULL);
     assert_problem(401, "unauthorized", "");
     lag_behind_system_leader();
-    ask("GET", PATH "/events", headers, NULL);
+    call_api("GET", PATH "/events", headers, NULL);
     assert_status(200);
     assert_true(body_has(": not_ready: ") && body_has("retry: "));
 }
@@ -251,10 +251,10 @@ TEST(without_a_lease_a_claim_does_not_wait_for_a_range_that_is_cut_off)
         fall_behind(range_of(&team));
         stage_pass(&stage.node, STEP_US);
     }
-    ask("POST", PATH "/claims", NULL, claim_of("CUP"));
+    call_api("POST", PATH "/claims", NULL, claim_of("CUP"));
     assert_problem(503, "unavailable", "");
     team = other;
-    ask("POST", PATH "/claims", NULL, claim_of("CUP"));
+    call_api("POST", PATH "/claims", NULL, claim_of("CUP"));
     assert_true(body_has("pending"));
 }
 
@@ -268,27 +268,27 @@ static void release_solutions(const char *keys)
     pass_epochs(&stage, 4);
 }
 
-static void ask_solutions(void)
+static void get_solutions(void)
 {
-    ask("GET", TEXT(PATH "/players/%s/solutions", team.player), NULL, NULL);
+    call_api("GET", TEXT(PATH "/players/%s/solutions", team.player), NULL, NULL);
 }
 
 TEST(released_solutions_wait_for_a_final_and_revealed_result_on_a_current_node)
 {
     release_solutions("closes_at: 2027-01-01T00:00:00Z\n");
-    ask_solutions();
+    get_solutions();
     assert_problem(403, "not_released", "");
     release_solutions(CLOSED FROZEN);
-    ask_solutions();
+    get_solutions();
     assert_problem(403, "not_released", "");
     play_harbour(&stage, CLOSED HARBOUR);
-    ask_solutions();
+    get_solutions();
     assert_problem(403, "not_released", "");
     release_solutions(CLOSED);
-    ask_solutions();
+    get_solutions();
     assert_status(200);
     wake_after_s(4);
-    ask_solutions();
+    get_solutions();
     assert_problem(403, "not_released", "");
 }
 
@@ -380,7 +380,7 @@ TEST(a_forwarded_list_needs_no_token)
 TEST(forwarded_requests_of_the_public_take_no_share)
 {
     struct query queries[SHARE_RECENT_QUERIES_MAX + 1];
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     for (size_t i = 0; i <= SHARE_RECENT_QUERIES_MAX; i++) {
         const uint64_t last = stage.node.last_request_id;
         begin_forwarded("GET", PATH "/awards", "", "");
@@ -401,19 +401,19 @@ TEST(forwarded_requests_of_the_public_take_no_share)
 TEST(a_back_end_on_loopback_is_not_the_administrator)
 {
     stage.routes->backend = stage_token("poppy");
-    ask("POST", PATH "/join", BEARER("poppy"), NEW_KEY);
+    call_api("POST", PATH "/join", BEARER("poppy"), NEW_KEY);
     assert_problem(400, "missing_field", "code");
-    ask("POST", PATH "/join", team.headers, NEW_KEY);
+    call_api("POST", PATH "/join", team.headers, NEW_KEY);
     assert_problem(400, "missing_field", "code");
-    ask("POST", PATH "/join", BEARER("poppy"), TEXT("{\"token\":\"%s\"}", team.token));
+    call_api("POST", PATH "/join", BEARER("poppy"), TEXT("{\"token\":\"%s\"}", team.token));
     assert_problem(403, "admin_only", "");
 }
 
 TEST(a_kept_team_has_neither_a_key_nor_a_code)
 {
-    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"key\":\"\"}", team.token));
+    call_api("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"key\":\"\"}", team.token));
     assert_problem(400, "malformed", "token");
-    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"code\":\"\"}", team.token));
+    call_api("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\",\"code\":\"\"}", team.token));
     assert_problem(400, "malformed", "token");
 }
 
@@ -423,11 +423,11 @@ TEST(only_the_admin_or_organiser_token_takes_a_code_past_a_closed_entrance)
     play_harbour(&stage, HUNT(", closed: true"));
     const struct caller organiser = issue_organiser_token();
     stage.routes->backend = stage_token("poppy");
-    ask("POST", PATH "/join", NULL, body); /* any local browser */
+    call_api("POST", PATH "/join", NULL, body); /* any local browser */
     assert_problem(403, "join_closed", "hunt");
-    ask("POST", PATH "/join", BEARER("poppy"), body);
+    call_api("POST", PATH "/join", BEARER("poppy"), body);
     assert_problem(403, "join_closed", "hunt");
-    ask("POST", PATH "/join", organiser.headers, body);
+    call_api("POST", PATH "/join", organiser.headers, body);
     assert_status(200);
     (void)add_team(3); /* without a code, loopback is the administrator */
 }
@@ -438,7 +438,7 @@ TEST(an_admin_token_may_begin_like_an_organisers_or_a_desks)
     for (size_t i = 0; i < 2; i++) {
         token_set_free(stage.routes->admin);
         stage.routes->admin = stage_token(tokens[i]);
-        ask("GET", "/v1/usage", TEXT(BEARER("%s"), tokens[i]), NULL);
+        call_api("GET", "/v1/usage", TEXT(BEARER("%s"), tokens[i]), NULL);
         assert_status(200);
     }
 }
@@ -447,9 +447,9 @@ TEST(a_hunt_without_join_takes_a_back_ends_claims_and_no_made_up_player_token)
 {
     play_harbour(&stage, WITHOUT_JOIN);
     stage.routes->backend = stage_token("poppy");
-    ask("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), claim_of("CUP"));
+    call_api("POST", PATH "/claims", BEARER(PLAYER_TOKEN_PREFIX "x"), claim_of("CUP"));
     assert_problem(401, "unauthorized", "");
-    ask("POST", PATH "/claims", BEARER("poppy"), claim_of("CUP"));
+    call_api("POST", PATH "/claims", BEARER("poppy"), claim_of("CUP"));
     assert_status(200);
     /* The forwarding node may have no back-end token. */
     begin_forwarded("POST", PATH "/claims", "", claim_of("CUP"));
@@ -460,16 +460,16 @@ TEST(a_hunt_without_join_takes_a_back_ends_claims_and_no_made_up_player_token)
 static void use_up_wrong_tokens(const char *path)
 {
     for (unsigned i = 0; i < 2 * TOKEN_WRONG_SLOT_BURST && reply.status != 429; i++)
-        ask("POST", path, BEARER("a-wrong-token-that-is-long"), "{}");
+        call_api("POST", path, BEARER("a-wrong-token-that-is-long"), "{}");
     assert_problem(429, "too_many_wrong_tokens", "");
 }
 
-/* The budget refills by one token in about fifty requests. */
+/* The budget refills by one guess in about fifty requests. */
 static bool is_throttled(const char *path, const char *headers)
 {
     bool throttled = false;
     for (unsigned i = 0; i < 3; i++) {
-        ask("GET", path, headers, NULL);
+        call_api("GET", path, headers, NULL);
         throttled |= reply.status == 429;
     }
     return throttled;
@@ -505,11 +505,11 @@ TEST(a_back_ends_wrong_codes_are_not_charged_to_its_address)
     static const char guess[] = "{\"key\":\"0000000000000000000002\",\"code\":\"X\"}";
     stage.routes->backend = stage_token("poppy");
     for (unsigned i = 0; i < 2 * JOIN_WRONG_SLOT_BURST; i++) {
-        ask("POST", PATH "/join", BEARER("poppy"), guess);
+        call_api("POST", PATH "/join", BEARER("poppy"), guess);
         assert_problem(403, "wrong_code", "code");
     }
     for (unsigned i = 0; i < 10; i++) {
-        ask("POST", PATH "/join", PUBLICLY, guess);
+        call_api("POST", PATH "/join", PUBLICLY, guess);
         assert_problem(403, "wrong_code", "code");
     }
 }
@@ -520,9 +520,9 @@ TEST(a_public_route_ignores_a_wrong_organiser_token_also_on_a_large_body)
 {
     const char *headers = TEXT(BEARER(ORGANISER_TOKEN_PREFIX "x") "Content-Length: %u\r\n",
                                (unsigned)ROUTE_BODY_BYTES + 1);
-    ask("POST", "/v1/enter", headers, NULL);
+    call_api("POST", "/v1/enter", headers, NULL);
     assert_problem(413, "body_too_large", "");
-    ask("PUT", PATH, headers, NULL);
+    call_api("PUT", PATH, headers, NULL);
     assert_problem(401, "unauthorized", "");
 }
 
@@ -556,20 +556,20 @@ static void assert_share_is_full(void)
 TEST(an_organisers_file_needs_room_in_their_share_of_the_system_group)
 {
     const struct caller organiser = fill_organisers_share();
-    ask("PUT", PICTURE_PATH, organiser.headers, PICTURE);
+    call_api("PUT", PICTURE_PATH, organiser.headers, PICTURE);
     assert_share_is_full();
-    ask("PUT", PICTURE_PATH, organiser.headers, PICTURE);
+    call_api("PUT", PICTURE_PATH, organiser.headers, PICTURE);
     assert_status(200);
 }
 
 static void put_hunt_as(const struct caller *caller, const char *path, const char *text)
 {
     stage_call(&stage,
-               &(struct asking){.method = "PUT",
-                                .path = path,
-                                .headers = caller->headers,
-                                .type = "application/yaml",
-                                .body = text},
+               &(struct client_request){.method = "PUT",
+                                        .path = path,
+                                        .headers = caller->headers,
+                                        .type = "application/yaml",
+                                        .body = text},
                &reply);
 }
 
@@ -591,11 +591,12 @@ TEST(an_organiser_cannot_list_a_hunt_that_an_undecided_version_unlists)
     assert_false(body_has("stays_unlisted"));
     stage.node.frozen = true;
     const int unlisting = stage_connect(&stage);
-    stage_send(unlisting, &(struct asking){.method = "PUT",
-                                           .path = PATH,
-                                           .type = "application/yaml",
-                                           .body = "listed: false\n" HUNT(
-                                               "") "  - { id: gate, code: GATE, points: 1 }\n"});
+    stage_send(unlisting,
+               &(struct client_request){
+                   .method = "PUT",
+                   .path = PATH,
+                   .type = "application/yaml",
+                   .body = "listed: false\n" HUNT("") "  - { id: gate, code: GATE, points: 1 }\n"});
     run_ms(100);
     assert_non_null(
         hunt_undecided(system_state_find_hunt(cluster_system(stage.node.cluster), "harbour")));
@@ -642,9 +643,9 @@ TEST(an_unknown_organiser_token_is_not_taken_for_a_missing_one)
 {
     const struct caller revoked = issue_organiser_token();
     (void)issue_organiser_token();
-    ask("GET", PATH "/awards?voucher=00000000", revoked.headers, NULL);
+    call_api("GET", PATH "/awards?voucher=00000000", revoked.headers, NULL);
     assert_true(body_has("the organiser token is not valid here"));
-    ask("GET", TEXT(PATH "/players/%s/actions/1", team.player), revoked.headers, NULL);
+    call_api("GET", TEXT(PATH "/players/%s/actions/1", team.player), revoked.headers, NULL);
     assert_true(body_has("the organiser token is not valid here"));
 }
 
@@ -656,17 +657,17 @@ TEST(an_organisers_allowance_of_writes_outlasts_a_new_run)
     static char padded[8000];
     (void)snprintf(padded, sizeof padded, "%7000s", "{}");
     for (unsigned i = 0; i < 200 && reply.status != 429; i++)
-        ask("DELETE", erase, organiser.headers, padded);
+        call_api("DELETE", erase, organiser.headers, padded);
     assert_status(429);
     get(&stage, PATH);
-    take_tag(tag);
-    ask("POST", PATH "/runs", TEXT("If-Match: %s\r\n", tag), "");
+    copy_etag(tag);
+    call_api("POST", PATH "/runs", TEXT("If-Match: %s\r\n", tag), "");
     assert_status(200);
     for (unsigned i = 0; i < 3 && reply.status != 429; i++)
-        ask("DELETE", erase, organiser.headers, padded);
+        call_api("DELETE", erase, organiser.headers, padded);
     assert_status(429);
     pass_epochs(&stage, 2);
-    ask("DELETE", erase, NULL, padded); /* the administrator has no allowance */
+    call_api("DELETE", erase, NULL, padded); /* the administrator has no allowance */
     assert_status(200);
 }
 
@@ -675,7 +676,7 @@ TEST(an_organiser_token_ends_as_soon_as_the_deletion_of_its_hunt_is_logged)
     const struct caller organiser = issue_organiser_token();
     stage.node.frozen = true;
     const int deletion = begin_request("DELETE", PATH, NULL, NULL);
-    ask("GET", PATH, organiser.headers, NULL);
+    call_api("GET", PATH, organiser.headers, NULL);
     assert_problem(401, "unauthorized", "");
     stage.node.frozen = false;
     finish_request(deletion);
@@ -687,9 +688,9 @@ TEST(a_hunt_that_is_named_like_an_epoch_does_not_open_that_epoch_to_its_organise
     play_harbour(&stage, FROZEN HARBOUR);
     put_hunt(&stage, "/v1/hunts/latest", TEXT("hunt: latest%s", strchr(HARBOUR, '\n')));
     pass_epochs(&stage, 3);
-    ask("PUT", "/v1/hunts/latest/organiser", NULL, "{\"players_max\":9}");
-    const struct caller organiser = take_caller();
-    ask("GET", "/v1/epochs/latest", organiser.headers, NULL);
+    call_api("PUT", "/v1/hunts/latest/organiser", NULL, "{\"players_max\":9}");
+    const struct caller organiser = issued_caller();
+    call_api("GET", "/v1/epochs/latest", organiser.headers, NULL);
     assert_status(200);
     assert_false(body_has("harbour"));
     get(&stage, "/v1/epochs/latest");
@@ -701,7 +702,7 @@ TEST(a_hunt_that_is_named_like_an_epoch_does_not_open_that_epoch_to_its_organise
 TEST(the_public_metrics_omit_a_frozen_hunt)
 {
     play_harbour(&stage, FROZEN HARBOUR);
-    ask("GET", "/metrics", PUBLICLY, NULL);
+    call_api("GET", "/metrics", PUBLICLY, NULL);
     assert_false(body_has("harbour"));
     get(&stage, "/metrics");
     assert_true(body_has("harbour"));
@@ -713,7 +714,7 @@ TEST(the_public_page_of_a_winner_has_no_voucher)
     win("CUP");
     get(&stage, page);
     assert_true(body_has("\"vouchers\""));
-    ask("GET", page, PUBLICLY, NULL);
+    call_api("GET", page, PUBLICLY, NULL);
     assert_status(200);
     assert_false(body_has("\"vouchers\""));
 }
@@ -723,10 +724,10 @@ TEST(the_awards_of_a_hunt_that_is_to_open_again_have_no_cursor)
     win("CUP");
     team = add_team(2);
     win("CUP");
-    ask("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
+    call_api("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
     assert_true(body_has("next_cursor"));
     play_harbour(&stage, "opens_at: 2027-01-01T00:00:00Z\n" HARBOUR);
-    ask("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
+    call_api("GET", PATH "/awards?limit=1", PUBLICLY, NULL);
     assert_true(body_has("\"awards\":[]") && !body_has("next_cursor"));
 }
 
@@ -749,10 +750,10 @@ TEST(a_desk_token_expires)
     const struct caller desk = issue_desk_token();
     const char *page = TEXT(PATH "/players/%s", team.player);
     stage_pass(&stage.node, UINT64_C(3590) * 1000000);
-    ask("GET", page, desk.headers, NULL);
+    call_api("GET", page, desk.headers, NULL);
     assert_status(200);
     pass_epochs(&stage, 10);
-    ask("GET", page, desk.headers, NULL);
+    call_api("GET", page, desk.headers, NULL);
     assert_status(401);
     assert_true(body_has("\"why\":\"expired\""));
 }
@@ -763,9 +764,9 @@ TEST(a_desk_token_of_a_deleted_hunt_does_not_open_its_unpublished_successor)
     call(&stage, "DELETE", PATH);
     stage.node.frozen = true;
     const int upload = begin_request("PUT", PATH, NULL, HARBOUR_JSON);
-    ask("GET", TEXT(PATH "/players/%s", team.player), desk.headers, NULL);
+    call_api("GET", TEXT(PATH "/players/%s", team.player), desk.headers, NULL);
     assert_problem(401, "unauthorized", "");
-    ask("POST", PATH "/desk", NULL, "");
+    call_api("POST", PATH "/desk", NULL, "");
     assert_problem(503, "not_ready", "");
     stage.node.frozen = false;
     finish_request(upload);
@@ -775,8 +776,8 @@ TEST(a_desk_token_of_a_deleted_hunt_does_not_open_its_unpublished_successor)
 TEST(only_a_handovers_key_is_open_to_a_desk)
 {
     const struct caller desk = issue_desk_token();
-    ask("PUT", TEXT(PATH "/players/%s/adjustments/second-cup", team.player), desk.headers,
-        "{\"points\":0}");
+    call_api("PUT", TEXT(PATH "/players/%s/adjustments/second-cup", team.player), desk.headers,
+             "{\"points\":0}");
     assert_problem(403, "admin_only", "key");
 }
 
@@ -785,19 +786,20 @@ TEST(only_a_handovers_key_is_open_to_a_desk)
 TEST(a_desk_withdraws_a_handover_whatever_other_keys_have)
 {
     const struct caller desk = issue_desk_token();
-    ask("PUT", TEXT(HANDOVER, team.player), desk.headers, "{\"points\":0}");
-    ask("PUT", TEXT(PATH "/players/%s/adjustments/bonus", team.player), NULL, "{\"points\":3}");
-    ask("DELETE", TEXT(HANDOVER, team.player), desk.headers, NULL);
+    call_api("PUT", TEXT(HANDOVER, team.player), desk.headers, "{\"points\":0}");
+    call_api("PUT", TEXT(PATH "/players/%s/adjustments/bonus", team.player), NULL,
+             "{\"points\":3}");
+    call_api("DELETE", TEXT(HANDOVER, team.player), desk.headers, NULL);
     assert_status(200);
 }
 
 TEST(a_desk_withdraws_nothing_unless_it_has_read_the_current_corrections)
 {
     const struct caller desk = issue_desk_token();
-    ask("PUT", TEXT(HANDOVER, team.player), NULL, "{\"points\":3}");
-    stage.node.deaf = true;
+    call_api("PUT", TEXT(HANDOVER, team.player), NULL, "{\"points\":3}");
+    stage.node.withholds = true;
     const int fd = begin_request("DELETE", TEXT(HANDOVER, team.player), desk.headers, NULL);
-    stage.node.deaf = false;
+    stage.node.withholds = false;
     assert_true(stage.node.kept.consistent);
     stage_fail_query(&stage.node);
     finish_request(fd);
@@ -814,7 +816,7 @@ static int setup_at_level_12(void **state)
     return failed;
 }
 
-/* A node of that release would take a forwarded desk's request as the organiser's. */
+/* A node of that release would treat a forwarded desk's request as the organiser's. */
 TEST_WITH(below_level_13_even_a_genuine_desk_token_opens_nothing, setup_at_level_12, teardown)
 {
     char token[DESK_TOKEN_BYTES];
@@ -823,19 +825,19 @@ TEST_WITH(below_level_13_even_a_genuine_desk_token_opens_nothing, setup_at_level
     desk_token_write(token, routes_player_keys(&(struct call){.routes = stage.routes}), &scope,
                      2 * STAGE_START_US / 1000);
     const char *page = TEXT(PATH "/players/%s", team.player);
-    ask("GET", page, TEXT(BEARER("%s"), token), NULL);
+    call_api("GET", page, TEXT(BEARER("%s"), token), NULL);
     assert_problem(401, "unauthorized", "");
     wake_after_s(4); /* the level may have risen */
-    ask("GET", page, TEXT(BEARER("%s"), token), NULL);
+    call_api("GET", page, TEXT(BEARER("%s"), token), NULL);
     assert_problem(503, "unavailable", "");
 }
 
 TEST_WITH(below_level_13_there_are_no_codes_searches_or_kept_teams, setup_at_level_12, teardown)
 {
     assert_string_equal(team.code, "");
-    ask("GET", PATH "/awards?voucher=00000000", NULL, NULL);
+    call_api("GET", PATH "/awards?voucher=00000000", NULL, NULL);
     assert_problem(501, "not_supported", "voucher");
-    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
+    call_api("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
     assert_problem(501, "not_supported", "token");
 }
 
@@ -900,14 +902,14 @@ TEST(an_upload_whose_task_or_hunt_goes_before_its_body_arrives_gets_no_ticket)
 TEST(a_ticket_does_not_outlive_its_hunt)
 {
     allow_photos();
-    const char *claim = take_photo_claim(&team);
-    ask("POST", PATH "/claims", team.headers, claim);
+    const char *claim = photo_claim(&team);
+    call_api("POST", PATH "/claims", team.headers, claim);
     assert_true(body_has("found"));
     call(&stage, "DELETE", PATH);
     play_harbour(&stage, WITH_PHOTO);
-    ask("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
-    team = take_caller();
-    ask("POST", PATH "/claims", team.headers, claim);
+    call_api("POST", PATH "/join", NULL, TEXT("{\"token\":\"%s\"}", team.token));
+    team = issued_caller();
+    call_api("POST", PATH "/claims", team.headers, claim);
     assert_problem(422, "invalid_ticket", "claims[0].photo");
 }
 

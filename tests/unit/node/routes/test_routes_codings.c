@@ -17,9 +17,10 @@
 
 #define BOARD "/v1/hunts/harbour/leaderboard"
 
-static void ask(struct stage *stage, const char *path, const char *headers)
+static void get_with(struct stage *stage, const char *path, const char *headers)
 {
-    stage_call(stage, &(struct asking){.method = "GET", .path = path, .headers = headers}, &reply);
+    stage_call(stage, &(struct client_request){.method = "GET", .path = path, .headers = headers},
+               &reply);
 }
 
 /* Returns the last response's body, decompressed. */
@@ -98,14 +99,14 @@ TEST(gzip_is_sent_to_those_who_take_it)
     char headers[128];
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         (void)snprintf(headers, sizeof headers, "Accept-Encoding: %s\r\n", cases[i].accept);
-        ask(stage, "/metrics", headers);
+        get_with(stage, "/metrics", headers);
         assert_status(200);
         if (has("\r\nContent-Encoding: gzip") != cases[i].gzip)
             print_error("Accept-Encoding: %s\n", cases[i].accept);
         assert_int_equal(has("\r\nContent-Encoding: gzip"), cases[i].gzip);
         assert_true(has("\r\nVary: Accept-Encoding"));
     }
-    ask(stage, "/metrics", NULL);
+    get_with(stage, "/metrics", NULL);
     assert_false(has("Content-Encoding"));
     assert_true(has("\r\nVary: Accept-Encoding"));
 }
@@ -117,13 +118,13 @@ TEST(what_was_gzipped_reads_as_it_was)
     get(stage, BOARD);
     char *plain = strdup(reply.body);
     const size_t plain_bytes = reply.body_bytes;
-    ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
+    get_with(stage, BOARD, "Accept-Encoding: gzip\r\n");
     assert_true(has("\r\nContent-Encoding: gzip"));
     assert_true(has("\r\nContent-Type: application/json"));
     assert_true(reply.body_bytes < plain_bytes);
     assert_string_equal(unzipped(), plain);
     /* The cached page is identical. */
-    ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
+    get_with(stage, BOARD, "Accept-Encoding: gzip\r\n");
     assert_string_equal(unzipped(), plain);
     free(plain);
 }
@@ -133,11 +134,11 @@ TEST(head_tells_of_the_gzipped_body)
     char length[64];
     struct stage *stage = *state;
     play(stage, 30);
-    ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
+    get_with(stage, BOARD, "Accept-Encoding: gzip\r\n");
     (void)snprintf(length, sizeof length, "\r\nContent-Length: %zu\r\n", reply.body_bytes);
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "HEAD", .path = BOARD, .headers = "Accept-Encoding: gzip\r\n"};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_true(has(length));
     assert_true(has("\r\nContent-Encoding: gzip"));
     assert_int_equal(reply.body_bytes, 0);
@@ -169,12 +170,12 @@ TEST(small_bodies_stay_as_they_are)
     static const char path[] = "/v1/hunts/wide/players/" PLAYER;
     struct stage *stage = *state;
     fill_page(stage, path, 1023);
-    ask(stage, path, gzip);
+    get_with(stage, path, gzip);
     assert_int_equal(reply.body_bytes, 1023);
     assert_false(has("Content-Encoding"));
     assert_true(has("\r\nVary: Accept-Encoding"));
     fill_page(stage, path, 1024);
-    ask(stage, path, gzip);
+    get_with(stage, path, gzip);
     assert_true(has("\r\nContent-Encoding: gzip"));
     assert_int_equal(strlen(unzipped()), 1024);
 }
@@ -183,15 +184,15 @@ TEST(answers_of_other_methods_and_problems_stay_as_they_are)
 {
     struct stage *stage = *state;
     play(stage, 1);
-    ask(stage, "/v1/hunts/nothing/leaderboard", "Accept-Encoding: gzip\r\n");
+    get_with(stage, "/v1/hunts/nothing/leaderboard", "Accept-Encoding: gzip\r\n");
     assert_problem(404, "unknown_hunt", "hunt");
     assert_false(has("Content-Encoding"));
-    const struct asking asking = {.method = "PUT",
-                                  .path = "/v1/hunts/harbour",
-                                  .type = "application/yaml",
-                                  .headers = "Accept-Encoding: gzip\r\n",
-                                  .body = HARBOUR};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "PUT",
+                                           .path = "/v1/hunts/harbour",
+                                           .type = "application/yaml",
+                                           .headers = "Accept-Encoding: gzip\r\n",
+                                           .body = HARBOUR};
+    stage_call(stage, &request, &reply);
     assert_status(200);
     assert_false(has("Content-Encoding"));
     assert_false(has("Vary"));
@@ -199,12 +200,12 @@ TEST(answers_of_other_methods_and_problems_stay_as_they_are)
 
 /* --- ETags */
 
-static void ask_unless(struct stage *stage, const char *accept, const char *tag)
+static void get_coded_unless(struct stage *stage, const char *accept, const char *tag)
 {
     char headers[256];
     (void)snprintf(headers, sizeof headers, "Accept-Encoding: %s\r\nIf-None-Match: %s\r\n", accept,
                    tag);
-    ask(stage, BOARD, headers);
+    get_with(stage, BOARD, headers);
 }
 
 TEST(each_coding_has_a_tag_of_its_own)
@@ -214,19 +215,19 @@ TEST(each_coding_has_a_tag_of_its_own)
     struct stage *stage = *state;
     play(stage, 30);
     get(stage, BOARD);
-    take_tag(plain);
-    ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
-    take_tag(gzip);
+    copy_etag(plain);
+    get_with(stage, BOARD, "Accept-Encoding: gzip\r\n");
+    copy_etag(gzip);
     assert_string_not_equal(plain, gzip);
     assert_int_equal(strncmp(plain, gzip, 17), 0);
 
-    ask_unless(stage, "gzip", gzip);
+    get_coded_unless(stage, "gzip", gzip);
     assert_status(304);
     assert_non_null(strstr(reply.head, gzip));
     assert_true(has("\r\nVary: Accept-Encoding"));
     assert_false(has("Content-Encoding"));
     assert_int_equal(reply.body_bytes, 0);
-    ask_unless(stage, "identity", plain);
+    get_coded_unless(stage, "identity", plain);
     assert_status(304);
     assert_non_null(strstr(reply.head, plain));
 }
@@ -239,24 +240,24 @@ TEST(a_cached_body_matches_only_if_its_coding_is_accepted)
     struct stage *stage = *state;
     play(stage, 30);
     get(stage, BOARD);
-    take_tag(plain);
-    ask(stage, BOARD, "Accept-Encoding: gzip\r\n");
-    take_tag(gzip);
+    copy_etag(plain);
+    get_with(stage, BOARD, "Accept-Encoding: gzip\r\n");
+    copy_etag(gzip);
     /* A client that accepts gzip can reuse a plain body. The 304 names the matching ETag. */
-    ask_unless(stage, "gzip", plain);
+    get_coded_unless(stage, "gzip", plain);
     assert_status(304);
     assert_non_null(strstr(reply.head, plain));
-    ask_unless(stage, "br", gzip);
+    get_coded_unless(stage, "br", gzip);
     assert_status(200);
     assert_false(has("Content-Encoding"));
     (void)snprintf(both, sizeof both, "%s, W/%s", plain, gzip);
-    ask_unless(stage, "gzip", both);
+    get_coded_unless(stage, "gzip", both);
     assert_status(304);
     assert_non_null(strstr(reply.head, gzip));
-    ask_unless(stage, "gzip", "*");
+    get_coded_unless(stage, "gzip", "*");
     assert_status(304);
     assert_non_null(strstr(reply.head, gzip));
-    ask_unless(stage, "gzip", "\"0123456789abcdef-gzip\"");
+    get_coded_unless(stage, "gzip", "\"0123456789abcdef-gzip\"");
     assert_status(200);
 }
 

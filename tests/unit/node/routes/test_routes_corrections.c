@@ -17,9 +17,9 @@
 
 static void change(struct stage *stage, const char *method, const char *path, const char *text)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = method, .path = path, .type = "application/json", .body = text};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
 }
 
 static void assert_says(const char *text)
@@ -124,7 +124,7 @@ TEST_WITH(a_rejected_adjustment_names_the_limit_that_was_reached, open_one_range
     assert_says("cairnctl settings set players_max");
 }
 
-/* The place is never given twice. */
+/* The rank is never given twice. */
 TEST(a_voided_award_lets_another_one_win)
 {
     struct stage *stage = *state;
@@ -174,7 +174,8 @@ TEST(correction_bodies_are_validated)
     (void)snprintf(text, sizeof text, "{\"by\":\"%041d\"}", 0);
     change(stage, "PUT", ban, text);
     assert_problem(422, "out_of_range", "by");
-    const struct asking plain = {.method = "PUT", .path = ban, .type = "text/plain", .body = "{}"};
+    const struct client_request plain = {
+        .method = "PUT", .path = ban, .type = "text/plain", .body = "{}"};
     stage_call(stage, &plain, &reply);
     assert_problem(415, "unsupported_type", "");
     change(stage, "PUT", PLAYERS PLAYER "/adjustments/Dog", "{\"points\":1}");

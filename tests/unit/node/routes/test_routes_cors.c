@@ -6,12 +6,14 @@
 #define PLAY  "https://play.example"
 #define LOCAL "http://localhost:3000"
 
-#define FROM(origin)         "Origin: " origin "\r\n"
-#define ASKS(origin, method) FROM(origin) "Access-Control-Request-Method: " method "\r\n"
+#define FROM(origin)              "Origin: " origin "\r\n"
+#define PREFLIGHT(origin, method) FROM(origin) "Access-Control-Request-Method: " method "\r\n"
 
-static void ask(struct stage *stage, const char *method, const char *path, const char *headers)
+static void call_bodiless(struct stage *stage, const char *method, const char *path,
+                          const char *headers)
 {
-    stage_call(stage, &(struct asking){.method = method, .path = path, .headers = headers}, &reply);
+    stage_call(stage, &(struct client_request){.method = method, .path = path, .headers = headers},
+               &reply);
 }
 
 static bool allows(const char *origin)
@@ -56,38 +58,38 @@ static int open_to_all(void **state)
 
 TEST(a_page_of_the_same_origin_gets_no_cors_headers)
 {
-    struct asking asking = {.method = "GET",
-                            .path = "/healthz",
-                            .host = "play.example",
-                            .headers = FROM(PLAY) "Sec-Fetch-Site: same-origin\r\n"};
-    stage_call(*state, &asking, &reply);
+    struct client_request request = {.method = "GET",
+                                     .path = "/healthz",
+                                     .host = "play.example",
+                                     .headers = FROM(PLAY) "Sec-Fetch-Site: same-origin\r\n"};
+    stage_call(*state, &request, &reply);
     assert_true(allows_no_origin() && has("\r\nVary: Origin"));
-    asking.host = "api.example";
-    stage_call(*state, &asking, &reply);
+    request.host = "api.example";
+    stage_call(*state, &request, &reply);
     assert_true(allows(PLAY));
-    asking.host = "play.example";
-    asking.headers = FROM(PLAY) "Sec-Fetch-Site: cross-site\r\n";
-    stage_call(*state, &asking, &reply);
+    request.host = "play.example";
+    request.headers = FROM(PLAY) "Sec-Fetch-Site: cross-site\r\n";
+    stage_call(*state, &request, &reply);
     assert_true(allows(PLAY));
 }
 
 TEST(a_script_is_the_same_for_every_origin)
 {
-    ask(*state, "GET", "/pages/base.js", FROM(PLAY));
+    call_bodiless(*state, "GET", "/pages/base.js", FROM(PLAY));
     assert_status(200);
     assert_true(allows_no_origin() && !has("\r\nVary: Origin"));
-    ask(*state, "GET", "/healthz", FROM(PLAY));
+    call_bodiless(*state, "GET", "/healthz", FROM(PLAY));
     assert_true(allows(PLAY) && has("\r\nVary: Origin"));
 }
 
 TEST(a_listed_origin_may_read)
 {
-    ask(*state, "GET", "/healthz", FROM(PLAY));
+    call_bodiless(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
     assert_true(allows(PLAY "\r\n"));
     assert_true(has("\r\nVary: Origin"));
     assert_false(has("Access-Control-Allow-Credentials"));
-    ask(*state, "GET", "/healthz", FROM(LOCAL));
+    call_bodiless(*state, "GET", "/healthz", FROM(LOCAL));
     assert_true(allows(LOCAL "\r\n"));
 }
 
@@ -105,7 +107,7 @@ TEST(other_origins_may_not)
     char headers[128];
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
         (void)snprintf(headers, sizeof headers, "Origin: %s\r\n", others[i]);
-        ask(*state, "GET", "/healthz", headers);
+        call_bodiless(*state, "GET", "/healthz", headers);
         assert_status(200);
         assert_true(allows_no_origin());
         /* The response depends on the origin. */
@@ -118,7 +120,7 @@ TEST(other_origins_may_not)
 
 TEST_WITH(nothing_is_said_where_nothing_is_configured, open_stage, close_stage)
 {
-    ask(*state, "GET", "/healthz", FROM(PLAY));
+    call_bodiless(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
     assert_true(allows_no_origin());
     assert_false(has("Origin"));
@@ -126,10 +128,10 @@ TEST_WITH(nothing_is_said_where_nothing_is_configured, open_stage, close_stage)
 
 TEST_WITH(a_star_lets_everybody_read, open_to_all, close_stage)
 {
-    ask(*state, "GET", "/healthz", FROM("https://any.example"));
+    call_bodiless(*state, "GET", "/healthz", FROM("https://any.example"));
     assert_true(allows("*\r\n"));
     assert_false(has("Vary: Origin"));
-    ask(*state, "GET", "/healthz", FROM(LOCAL));
+    call_bodiless(*state, "GET", "/healthz", FROM(LOCAL));
     assert_true(allows("*\r\n"));
     /* A cache may later serve this response to a page. */
     call(*state, "GET", "/healthz");
@@ -140,20 +142,20 @@ TEST_WITH(a_star_lets_everybody_read, open_to_all, close_stage)
 TEST(problems_may_be_read_too)
 {
     struct stage *stage = *state;
-    ask(stage, "GET", "/nothing", FROM(PLAY));
+    call_bodiless(stage, "GET", "/nothing", FROM(PLAY));
     assert_problem(404, "unknown_path", "");
     assert_true(allows(PLAY));
-    ask(stage, "DELETE", "/hunt", FROM(PLAY));
+    call_bodiless(stage, "DELETE", "/hunt", FROM(PLAY));
     assert_problem(405, "method_not_allowed", "");
     assert_true(allows(PLAY));
-    ask(stage, "POST", "/hunt", FROM(PLAY) "Content-Length: 2000000\r\n");
+    call_bodiless(stage, "POST", "/hunt", FROM(PLAY) "Content-Length: 2000000\r\n");
     assert_problem(413, "body_too_large", "");
     assert_true(allows(PLAY));
-    ask(stage, "GET", "/healthz", FROM(PLAY) "Host: twice\r\n");
+    call_bodiless(stage, "GET", "/healthz", FROM(PLAY) "Host: twice\r\n");
     assert_problem(400, "malformed_host", "");
     assert_true(allows(PLAY));
     stage->node.load = 50000;
-    ask(stage, "POST", "/hunt", FROM(PLAY) "Content-Length: 0\r\n");
+    call_bodiless(stage, "POST", "/hunt", FROM(PLAY) "Content-Length: 0\r\n");
     assert_problem(503, "overloaded", "");
     assert_true(allows(PLAY));
     assert_true(has("\r\nRetry-After: 1"));
@@ -162,7 +164,7 @@ TEST(problems_may_be_read_too)
 /* A malformed head has no trustworthy origin. */
 TEST(what_cannot_be_read_has_no_origin)
 {
-    ask(*state, "GET", "/healthz", FROM(PLAY) "Bad Header: x\r\n");
+    call_bodiless(*state, "GET", "/healthz", FROM(PLAY) "Bad Header: x\r\n");
     assert_problem(400, "malformed_request", "");
     assert_true(allows_no_origin());
     assert_true(has("\r\nVary: Origin"));
@@ -174,9 +176,9 @@ TEST(an_unchanged_answer_may_be_used)
     char tag[64];
     char headers[256];
     get(stage, "/v1/hunts");
-    take_tag(tag);
+    copy_etag(tag);
     (void)snprintf(headers, sizeof headers, FROM(PLAY) "If-None-Match: %s\r\n", tag);
-    ask(stage, "GET", "/v1/hunts", headers);
+    call_bodiless(stage, "GET", "/v1/hunts", headers);
     assert_status(304);
     assert_true(allows(PLAY));
     assert_true(has("\r\nVary: Origin"));
@@ -188,7 +190,7 @@ TEST(an_unchanged_answer_may_be_used)
 static void assert_preflight(struct stage *stage, const char *path, const char *methods)
 {
     char line[128];
-    ask(stage, "OPTIONS", path, ASKS(PLAY, "GET"));
+    call_bodiless(stage, "OPTIONS", path, PREFLIGHT(PLAY, "GET"));
     assert_status(204);
     assert_int_equal(reply.body_bytes, 0);
     assert_true(allows(PLAY));
@@ -230,7 +232,7 @@ TEST(each_path_tells_a_browser_what_it_allows)
 
 TEST(others_learn_the_methods_only)
 {
-    ask(*state, "OPTIONS", "/v1/hunts", ASKS("https://evil.example", "GET"));
+    call_bodiless(*state, "OPTIONS", "/v1/hunts", PREFLIGHT("https://evil.example", "GET"));
     assert_status(204);
     assert_true(allows_no_origin());
     assert_true(has("\r\nAllow: GET, HEAD, OPTIONS\r\n"));
@@ -246,7 +248,7 @@ TEST(others_learn_the_methods_only)
 
 TEST_WITH(a_preflight_of_anybody_is_allowed_by_a_star, open_to_all, close_stage)
 {
-    ask(*state, "OPTIONS", "/hunt", ASKS("https://any.example", "POST"));
+    call_bodiless(*state, "OPTIONS", "/hunt", PREFLIGHT("https://any.example", "POST"));
     assert_status(204);
     assert_true(allows("*\r\n"));
     assert_true(has("\r\nAccess-Control-Allow-Methods: POST, OPTIONS\r\n"));
@@ -258,11 +260,11 @@ TEST_WITH(without_a_token_only_listed_pages_may_do_what_an_administrator_may, op
           close_stage)
 {
     struct stage *stage = *state;
-    ask(stage, "GET", "/v1/hunts/harbour", FROM("https://any.example"));
+    call_bodiless(stage, "GET", "/v1/hunts/harbour", FROM("https://any.example"));
     assert_problem(403, "foreign_origin", "");
-    ask(stage, "PUT", "/v1/hunts/harbour", FROM("null") "Content-Length: 0\r\n");
+    call_bodiless(stage, "PUT", "/v1/hunts/harbour", FROM("null") "Content-Length: 0\r\n");
     assert_problem(403, "foreign_origin", "");
-    ask(stage, "GET", "/v1/hunts/harbour", FROM(LOCAL));
+    call_bodiless(stage, "GET", "/v1/hunts/harbour", FROM(LOCAL));
     assert_problem(404, "unknown_hunt", "hunt");
     call(stage, "GET", "/v1/hunts/harbour");
     assert_problem(404, "unknown_hunt", "hunt");
@@ -271,7 +273,7 @@ TEST_WITH(without_a_token_only_listed_pages_may_do_what_an_administrator_may, op
 static void expect_as_host(struct stage *stage, const char *host, const char *headers, bool trusted)
 {
     stage_call(stage,
-               &(struct asking){
+               &(struct client_request){
                    .method = "GET", .path = "/v1/hunts/harbour", .host = host, .headers = headers},
                &reply);
     if (trusted)
@@ -304,9 +306,9 @@ TEST_WITH(a_node_s_own_pages_are_trusted, open_to_all, close_stage)
 {
     struct stage *stage = *state;
     expect_as_host(stage, "localhost:7801", FROM("http://localhost:7801"), true);
-    ask(stage, "GET", "/v1/hunts/harbour", FROM("https://localhost"));
+    call_bodiless(stage, "GET", "/v1/hunts/harbour", FROM("https://localhost"));
     assert_problem(403, "foreign_origin", "");
-    ask(stage, "GET", "/v1/hunts/harbour", FROM("http://localhost:7801"));
+    call_bodiless(stage, "GET", "/v1/hunts/harbour", FROM("http://localhost:7801"));
     assert_problem(403, "foreign_origin", "");
 }
 
@@ -314,11 +316,11 @@ TEST_WITH(a_node_s_own_pages_are_trusted, open_to_all, close_stage)
 TEST_WITH(a_get_without_an_origin_is_foreign_if_another_page_caused_it, open_to_all, close_stage)
 {
     struct stage *stage = *state;
-    ask(stage, "GET", "/v1/backup", "Sec-Fetch-Site: cross-site\r\n");
+    call_bodiless(stage, "GET", "/v1/backup", "Sec-Fetch-Site: cross-site\r\n");
     assert_problem(403, "foreign_origin", "");
-    ask(stage, "GET", "/v1/hunts/harbour", "Sec-Fetch-Site: same-site\r\n");
+    call_bodiless(stage, "GET", "/v1/hunts/harbour", "Sec-Fetch-Site: same-site\r\n");
     assert_problem(403, "foreign_origin", "");
-    ask(stage, "GET", "/v1/hunts", "Sec-Fetch-Site: cross-site\r\n");
+    call_bodiless(stage, "GET", "/v1/hunts", "Sec-Fetch-Site: cross-site\r\n");
     assert_status(200);
     expect_as_host(stage, NULL, "Sec-Fetch-Site: same-origin\r\n", true);
     expect_as_host(stage, NULL, "Sec-Fetch-Site: none\r\n", true);

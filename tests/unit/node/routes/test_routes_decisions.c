@@ -32,15 +32,15 @@ TEST_FIXTURE(setup, teardown);
 
 static void claim(unsigned seq, const char *members)
 {
-    ask("POST", PATH "/claims", NULL,
-        TEXT("{\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"time_ms\":0,%s}]}", team.player, seq,
-             members));
+    call_api("POST", PATH "/claims", NULL,
+             TEXT("{\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"time_ms\":0,%s}]}", team.player,
+                  seq, members));
     assert_status(200);
 }
 
 static void send_correction(const char *method, const char *path, const char *members)
 {
-    ask(method, TEXT(PATH "/players/%s/%s", team.player, path), NULL, TEXT("{%s}", members));
+    call_api(method, TEXT(PATH "/players/%s/%s", team.player, path), NULL, TEXT("{%s}", members));
 }
 
 static void correct(const char *method, const char *path, const char *members)
@@ -52,7 +52,7 @@ static void correct(const char *method, const char *path, const char *members)
 /* The caller releases the result. */
 static json_t *read_page(const char *headers)
 {
-    ask("GET", TEXT(PATH "/players/%s", team.player), headers, NULL);
+    call_api("GET", TEXT(PATH "/players/%s", team.player), headers, NULL);
     assert_status(200);
     return parsed();
 }
@@ -218,13 +218,13 @@ TEST(decisions_reach_the_team_and_trusted_callers_but_no_desk_or_stranger)
 {
     const char *const bonus = "[{'points':5,'reason':'Nice','type':'adjusted'}]";
     correct("PUT", "adjustments/dog", "\"points\":5," SHOWN("Nice"));
-    ask("POST", PATH "/desk", NULL, "{}");
-    const struct caller desk = take_caller();
+    call_api("POST", PATH "/desk", NULL, "{}");
+    const struct caller desk = issued_caller();
     assert_member(TEXT(PUBLICLY "%s", team.headers), "decisions", bonus);
     assert_member(NULL, "decisions", bonus);
     assert_member(desk.headers, "decisions", "");
     assert_member(PUBLICLY, "decisions", "");
-    ask("GET", TEXT(PATH "/players/%s", team.player), add_team(2).headers, NULL);
+    call_api("GET", TEXT(PATH "/players/%s", team.player), add_team(2).headers, NULL);
     assert_false(body_has("Nice"));
 }
 
@@ -242,7 +242,7 @@ TEST(a_page_that_is_public_has_points_but_no_decisions)
 TEST(an_erased_player_has_no_decisions_under_either_id)
 {
     correct("PUT", "adjustments/dog", "\"points\":5," SHOWN("Well done, Anna"));
-    ask("DELETE", TEXT(PATH "/players/%s", team.player), NULL, NULL);
+    call_api("DELETE", TEXT(PATH "/players/%s", team.player), NULL, NULL);
     assert_status(200);
     assert_member(NULL, "decisions", "");
     json_t *root = get_json(&stage, PATH "/events?types=erased");

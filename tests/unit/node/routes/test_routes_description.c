@@ -1,5 +1,5 @@
 /* tests/unit/node/routes/test_routes_description.c -- Consistency of the route table with
- * openapi.yaml: paths, methods, parameters and access rules. tests/integration/test_contract.py
+ * openapi.yaml: paths, methods, parameters and access control. tests/integration/test_contract.py
  * checks the responses. */
 #include <yaml.h>
 
@@ -284,11 +284,11 @@ static void call_row(struct stage *stage, const struct table_row *row, const cha
                        (int)strcspn(text, "/"), text);
     }
     stage_call(stage,
-               &(struct asking){.method = row->verb,
-                                .path = path,
-                                .headers = headers,
-                                .type = "application/json",
-                                .body = ""},
+               &(struct client_request){.method = row->verb,
+                                        .path = path,
+                                        .headers = headers,
+                                        .type = "application/json",
+                                        .body = ""},
                &reply);
 }
 
@@ -391,20 +391,20 @@ TEST(it_holds_the_protobuf_schema)
 TEST_WITH(it_is_served_as_it_is_written, open_stage, close_stage)
 {
     char tag[64];
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "GET", .path = PATH, .headers = "Accept-Encoding: gzip\r\n"};
     static struct reply_text plain;
-    stage_call(*state, &(struct asking){.method = "GET", .path = PATH}, &plain);
+    stage_call(*state, &(struct client_request){.method = "GET", .path = PATH}, &plain);
     assert_int_equal(plain.status, 200);
     assert_non_null(strstr(plain.head, "\r\nContent-Type: application/yaml\r\n"));
     const char *file = read_source("node/routes/openapi.yaml");
     assert_int_equal(plain.body_bytes, strlen(file));
     assert_memory_equal(plain.body, file, plain.body_bytes);
     assert_int_equal(plain.body_bytes, description_bytes);
-    stage_call(*state, &asking, &reply);
+    stage_call(*state, &request, &reply);
     assert_non_null(strstr(reply.head, "\r\nContent-Encoding: gzip"));
     assert_true(reply.body_bytes * 3 < plain.body_bytes);
-    take_tag(tag);
+    copy_etag(tag);
     get_unless(*state, PATH, tag);
     assert_status(200); /* this client cannot use the gzipped form */
 }

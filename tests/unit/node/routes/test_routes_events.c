@@ -16,9 +16,9 @@
 
 static void put(struct stage *stage, const char *path, const char *text)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = path, .type = "application/json", .body = text};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_status(200);
 }
 
@@ -165,9 +165,9 @@ TEST(what_is_wrong_is_refused)
     assert_get_refused(stage, PATH "/events?limit=1001", 422, "out_of_range", "limit");
     assert_get_refused(stage, PATH "/events?cursor=x", 400, "malformed", "cursor");
     assert_get_refused(stage, "/v1/hunts/none/events", 404, "unknown_hunt", "hunt");
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "GET", .path = PATH "/events", .headers = "X-Forwarded-For: 192.0.2.7\r\n"};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_problem(403, "loopback_only", "");
 }
 
@@ -175,10 +175,10 @@ TEST(what_is_wrong_is_refused)
 TEST(everybody_may_see_finds_where_the_hunt_says_so)
 {
     struct stage *stage = *state;
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "GET", .path = PATH "/events", .headers = "X-Forwarded-For: 192.0.2.7\r\n"};
     play_harbour(stage, "public: [finds]\n" HARBOUR);
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_status(200);
     json_t *page = parsed();
     assert_int_equal(json_array_size(json_object_get(page, "events")), 2);

@@ -44,17 +44,17 @@ static int end(void **state)
 
 TEST_FIXTURE(NULL, end);
 
-static void ask(const char *method, const char *path, const char *headers, const char *body)
+static void call_api(const char *method, const char *path, const char *headers, const char *body)
 {
     call_with(stage, method, path, headers, body);
 }
 
-static void ask_about(const char *method, const char *player, const char *suffix,
-                      const char *headers, const char *body)
+static void call_player_api(const char *method, const char *player, const char *suffix,
+                            const char *headers, const char *body)
 {
     char path[200];
     (void)snprintf(path, sizeof path, PATH "/players/%s%s", player, suffix);
-    ask(method, path, headers, body);
+    call_api(method, path, headers, body);
 }
 
 static void try_join(unsigned number)
@@ -62,7 +62,7 @@ static void try_join(unsigned number)
     char body[200];
     (void)snprintf(body, sizeof body, "{\"key\":\"%022u\",\"name\":\"Anna\",\"code\":\"HAFEN\"}",
                    number);
-    ask("POST", PATH "/join", PUBLICLY, body);
+    call_api("POST", PATH "/join", PUBLICLY, body);
 }
 
 static struct phone join(unsigned number)
@@ -84,7 +84,7 @@ static void try_code(const char *player, unsigned seq, const char *code)
     (void)snprintf(body, sizeof body,
                    "{\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"code\":\"%s\",\"time_ms\":0}]}",
                    player, seq, code);
-    ask("POST", PATH "/claims", NULL, body);
+    call_api("POST", PATH "/claims", NULL, body);
     assert_status(200);
 }
 
@@ -100,9 +100,9 @@ TEST(a_closed_hunt_rejects_new_players_and_still_needs_tokens)
     assert_true(body_has("\"join_closed\":true"));
     get(stage, PATH);
     assert_true(body_has("\"closed\":true"));
-    ask_about("PUT", anna.player, "/name", PUBLICLY, "{\"name\":\"Bo\"}");
+    call_player_api("PUT", anna.player, "/name", PUBLICLY, "{\"name\":\"Bo\"}");
     assert_int_equal(reply.status, 403);
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Bo\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Bo\"}");
     assert_status(200);
 }
 
@@ -153,7 +153,7 @@ static json_int_t ban_joined(const char *query, json_int_t from_ms, json_int_t t
     (void)snprintf(body, sizeof body,
                    "{\"joined_from_ms\":%lld,\"joined_to_ms\":%lld,\"reason\":\"script\"}", from_ms,
                    to_ms);
-    ask("POST", path, NULL, body);
+    call_api("POST", path, NULL, body);
     assert_status(200);
     json_t *root = parsed();
     const json_int_t banned = json_integer_value(json_object_get(root, "banned"));
@@ -198,13 +198,13 @@ TEST(a_period_is_banned_whole_when_ranges_outnumber_the_lanes)
 TEST(a_period_needs_both_ends_in_order)
 {
     begin(HARBOUR(""));
-    ask("POST", PATH "/bans", NULL, "{\"joined_from_ms\":5}");
+    call_api("POST", PATH "/bans", NULL, "{\"joined_from_ms\":5}");
     assert_problem(400, "missing_field", "joined_to_ms");
-    ask("POST", PATH "/bans", NULL, "{\"joined_from_ms\":5,\"joined_to_ms\":5}");
+    call_api("POST", PATH "/bans", NULL, "{\"joined_from_ms\":5,\"joined_to_ms\":5}");
     assert_problem(422, "out_of_range", "joined_to_ms");
-    ask("POST", PATH "/bans", NULL, "{\"joined_from_ms\":\"now\",\"joined_to_ms\":5}");
+    call_api("POST", PATH "/bans", NULL, "{\"joined_from_ms\":\"now\",\"joined_to_ms\":5}");
     assert_problem(400, "wrong_type", "joined_from_ms");
-    ask("POST", PATH "/bans", NULL, "{\"from\":5}");
+    call_api("POST", PATH "/bans", NULL, "{\"from\":5}");
     assert_problem(400, "unknown_field", "from");
 }
 
@@ -234,19 +234,19 @@ TEST(a_banned_player_cannot_rename_and_leaves_the_public_events)
     begin(HARBOUR(""));
     const struct phone anna = join(1);
     try_code(anna.player, 1, "OPEN");
-    ask("GET", PATH "/events", PUBLICLY, NULL);
+    call_api("GET", PATH "/events", PUBLICLY, NULL);
     assert_true(body_has("\"name\":\"Anna\""));
-    ask_about("PUT", anna.player, "/ban", NULL, "{}");
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
+    call_player_api("PUT", anna.player, "/ban", NULL, "{}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
     assert_problem(403, "banned", "player");
-    ask("GET", PATH "/events", PUBLICLY, NULL);
+    call_api("GET", PATH "/events", PUBLICLY, NULL);
     assert_true(body_has("\"events\":[]"));
-    ask("GET", PATH "/events?cursor=latest&types=found", PUBLICLY, NULL);
+    call_api("GET", PATH "/events?cursor=latest&types=found", PUBLICLY, NULL);
     assert_true(body_has("\"events\":[]"));
     get(stage, PATH "/events");
     assert_true(body_has("\"type\":\"found\""));
-    ask_about("DELETE", anna.player, "/ban", NULL, NULL);
-    ask("GET", PATH "/events", PUBLICLY, NULL);
+    call_player_api("DELETE", anna.player, "/ban", NULL, NULL);
+    call_api("GET", PATH "/events", PUBLICLY, NULL);
     assert_true(body_has("\"name\":\"Anna\""));
 }
 
@@ -254,16 +254,16 @@ TEST(a_removed_name_stays_removed_until_the_organiser_sets_one)
 {
     begin(HARBOUR(""));
     const struct phone anna = join(1);
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"\"}");
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
     assert_status(200);
-    ask_about("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
+    call_player_api("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Rude\"}");
     assert_problem(403, "name_locked", "name");
     (void)join(1);
     assert_false(body_has("\"name\""));
-    ask_about("PUT", anna.player, "/name", NULL, "{\"name\":\"Polite\"}");
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
+    call_player_api("PUT", anna.player, "/name", NULL, "{\"name\":\"Polite\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
     assert_status(200);
 }
 
@@ -272,7 +272,7 @@ TEST(an_erasure_is_an_event_with_a_hash_of_the_old_id)
     begin(HARBOUR(""));
     const struct phone other = join(1);
     claim_at(stage, ANNA, 1, 0, 0);
-    ask_about("DELETE", ANNA, "", NULL, NULL);
+    call_player_api("DELETE", ANNA, "", NULL, NULL);
     json_t *root = get_json(stage, PATH "/events");
     const json_t *found = json_array_get(json_object_get(root, "events"), 0);
     const json_t *erased = json_array_get(json_object_get(root, "events"), 1);
@@ -281,13 +281,13 @@ TEST(an_erasure_is_an_event_with_a_hash_of_the_old_id)
                         "3edb9d74c74fccb0d79ae404e8ee17c5"); /* from sha256sum */
     assert_string_equal(text_of(erased, "player"), text_of(found, "player"));
     assert_false(body_has(ANNA));
-    ask_about("GET", text_of(erased, "player"), "/corrections", NULL, NULL);
+    call_player_api("GET", text_of(erased, "player"), "/corrections", NULL, NULL);
     assert_true(body_has("\"corrections\":[]"));
     json_decref(root);
-    ask("GET", PATH "/events?types=erased", PUBLICLY, NULL);
+    call_api("GET", PATH "/events?types=erased", PUBLICLY, NULL);
     assert_true(body_has("\"events\":[]"));
 
-    ask_about("DELETE", other.player, "", NULL, NULL);
+    call_player_api("DELETE", other.player, "", NULL, NULL);
     try_join(1);
     assert_problem(401, "unauthorized", "");
 }
@@ -296,12 +296,12 @@ TEST(an_erased_players_anonymous_id_gets_no_token)
 {
     begin(HARBOUR(""));
     const struct phone anna = join(1);
-    ask_about("DELETE", anna.player, "", NULL, NULL);
+    call_player_api("DELETE", anna.player, "", NULL, NULL);
     json_t *root = get_json(stage, PATH "/events?types=erased");
     const char *anonymous = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
-    ask_about("PUT", anonymous, "/token?keep=true", NULL, "");
+    call_player_api("PUT", anonymous, "/token?keep=true", NULL, "");
     assert_problem(404, "unknown_player", "player");
-    ask_about("PUT", anonymous, "/token", NULL, "");
+    call_player_api("PUT", anonymous, "/token", NULL, "");
     assert_problem(404, "unknown_player", "player");
     json_decref(root);
 }
@@ -312,10 +312,10 @@ TEST(below_level_12_an_erased_player_gets_a_token)
     stage_level = stage_level_known = LEVEL_GRANTS - 1;
     begin(HARBOUR(""));
     const struct phone anna = join(1);
-    ask_about("DELETE", anna.player, "", NULL, NULL);
+    call_player_api("DELETE", anna.player, "", NULL, NULL);
     json_t *root = get_json(stage, PATH "/events?types=erased");
     const char *anonymous = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
-    ask_about("PUT", anonymous, "/token?keep=true", NULL, "");
+    call_player_api("PUT", anonymous, "/token?keep=true", NULL, "");
     assert_status(200);
     json_decref(root);
 }
@@ -325,7 +325,7 @@ TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
 {
     begin("hunt: harbour\n" TREASURES);
     claim_at(stage, ANNA, 1, 0, 0);
-    ask_about("DELETE", ANNA, "", NULL, NULL);
+    call_player_api("DELETE", ANNA, "", NULL, NULL);
     claim_at(stage, ANNA, 1, 0, 0);
     assert_true(body_has("\"outcome\":\"found\"") && !body_has("\"replayed\":true"));
 }
@@ -340,16 +340,16 @@ TEST(level_6_rejects_what_is_new_and_keeps_its_own_rules)
     assert_status(501);
     put_hunt(stage, PATH, HARBOUR("") "max_speed: 3\nmax_speed_misses: true\n");
     assert_status(501);
-    ask("POST", PATH "/bans", NULL, "{\"joined_from_ms\":0,\"joined_to_ms\":5}");
+    call_api("POST", PATH "/bans", NULL, "{\"joined_from_ms\":0,\"joined_to_ms\":5}");
     assert_status(501);
     call(stage, "GET", PATH "/players?order=misses");
     assert_status(501);
     const struct phone anna = join(1);
-    ask_about("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
-    ask_about("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
+    call_player_api("PUT", anna.player, "/name", NULL, "{\"name\":\"\"}");
+    call_player_api("PUT", anna.player, "/name", anna.headers, "{\"name\":\"Anna\"}");
     assert_status(200);
     assert_true(last_joined_ms() > 0 && !body_has("misses"));
-    ask_about("DELETE", anna.player, "", NULL, NULL);
+    call_player_api("DELETE", anna.player, "", NULL, NULL);
     get(stage, PATH "/events");
     assert_true(body_has("\"events\":[]"));
 }

@@ -20,8 +20,8 @@ static int start_upload(struct stage *stage, unsigned number, const char *header
     (void)crypto_hash_sha256(hash.bytes, (const uint8_t *)body, strlen(body));
     (void)snprintf(path, sizeof path, "/v1/hunts/harbour/files/%s", file_hash_format(&hash, text));
     const int fd = stage_connect(stage);
-    stage_send(fd,
-               &(struct asking){.method = "PUT", .path = path, .headers = headers, .body = body});
+    stage_send(fd, &(struct client_request){
+                       .method = "PUT", .path = path, .headers = headers, .body = body});
     for (unsigned i = 0; i < 10; i++)
         stage_turn(stage);
     return fd;
@@ -39,10 +39,10 @@ static int open_with_full_queue(void **state)
                           "hunt: harbour\nplane: flat\n"
                           "treasures: [{ id: gate, at: { x: 0, y: 0 }, radius: 1, points: 1 }]\n");
     struct stage *stage = *state;
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     for (unsigned i = 0; i < UPLOADS; i++)
         fds[i] = start_upload(stage, i, NULL);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     return 0;
 }
 
@@ -103,11 +103,11 @@ TEST_WITH(uploads_that_wait_with_a_revoked_token_get_401, open_stage, close_stag
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     const int proposed = start_upload(stage, 0, NULL);
     const uint64_t request_id = stage->node.last_request_id;
     const int waiting = start_upload(stage, 1, organiser);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     call(stage, "DELETE", "/v1/hunts/harbour/organiser");
     assert_status(200);
     fail_proposal(stage, request_id);
@@ -120,7 +120,7 @@ TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
 {
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     fds[0] = start_upload(stage, 0, NULL);
     const uint64_t request_id = stage->node.last_request_id;
     for (unsigned i = 1; i <= ORGANISER_REQUESTS_MAX + 1; i++) {
@@ -128,7 +128,7 @@ TEST_WITH(an_organiser_has_a_share_of_the_queue, open_stage, close_stage)
         fds[i] = start_upload(stage, i, organiser);
     }
     stage_source = 0;
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     finish_upload(stage, fds[ORGANISER_REQUESTS_MAX + 1]);
     assert_problem(503, "overloaded", "");
     fds[ORGANISER_REQUESTS_MAX + 1] = start_upload(stage, UPLOADS, NULL);

@@ -45,13 +45,13 @@ static void send_body(struct stage *stage, const char *type, const char *headers
         body.bytes = frame_lz4_encode(frame, sizeof frame, body.data, body.bytes);
         body.data = frame;
     }
-    const struct asking asking = {.method = "POST",
-                                  .path = "/hunt",
-                                  .type = type,
-                                  .headers = headers,
-                                  .body = body.data,
-                                  .body_bytes = body.bytes};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "POST",
+                                           .path = "/hunt",
+                                           .type = type,
+                                           .headers = headers,
+                                           .body = body.data,
+                                           .body_bytes = body.bytes};
+    stage_call(stage, &request, &reply);
 }
 
 /* Returns the last response's body, decompressed. */
@@ -143,19 +143,19 @@ TEST(all_types_and_codings_say_the_same)
 TEST(the_path_may_name_the_hunt_of_a_protobuf_request)
 {
     const struct actions_bytes body = protobuf_request("");
-    struct asking asking = {.method = "POST",
-                            .path = "/v1/hunts/harbour/claims",
-                            .type = PROTOBUF,
-                            .body = body.data,
-                            .body_bytes = body.bytes};
-    stage_call(*state, &asking, &reply);
+    struct client_request request = {.method = "POST",
+                                     .path = "/v1/hunts/harbour/claims",
+                                     .type = PROTOBUF,
+                                     .body = body.data,
+                                     .body_bytes = body.bytes};
+    stage_call(*state, &request, &reply);
     json_t *root = answer_as_json(true, false);
     assert_int_equal(json_array_size(json_object_get(root, "results")), 4);
     json_decref(root);
     const struct actions_bytes named = protobuf_request("harbour");
-    asking.body = named.data;
-    asking.body_bytes = named.bytes;
-    stage_call(*state, &asking, &reply);
+    request.body = named.data;
+    request.body_bytes = named.bytes;
+    stage_call(*state, &request, &reply);
     assert_problem(400, "unknown_field", "hunt");
 }
 
@@ -174,16 +174,16 @@ TEST(errors_are_json_in_every_format)
 
 TEST(what_is_no_lz4_frame_is_malformed)
 {
-    struct asking asking = {.method = "POST",
-                            .path = "/hunt",
-                            .type = PROTOBUF,
-                            .headers = CODED,
-                            .body = json_request};
-    stage_call(*state, &asking, &reply);
+    struct client_request request = {.method = "POST",
+                                     .path = "/hunt",
+                                     .type = PROTOBUF,
+                                     .headers = CODED,
+                                     .body = json_request};
+    stage_call(*state, &request, &reply);
     assert_problem(400, "malformed", "");
-    asking.body = NULL;
-    asking.headers = CODED "Content-Length: 0\r\n";
-    stage_call(*state, &asking, &reply);
+    request.body = NULL;
+    request.headers = CODED "Content-Length: 0\r\n";
+    stage_call(*state, &request, &reply);
     assert_problem(400, "malformed", "");
 }
 
@@ -198,13 +198,13 @@ TEST(the_size_limit_applies_after_decompression)
     for (size_t over = 0; over < 2; over++) {
         const size_t bytes = frame_lz4_encode(coded, frame_lz4_bytes_max(sizeof spaces), spaces,
                                               sizeof spaces - 1 + over);
-        const struct asking asking = {.method = "POST",
-                                      .path = "/hunt",
-                                      .type = JSON,
-                                      .headers = CODED,
-                                      .body = coded,
-                                      .body_bytes = bytes};
-        stage_call(stage, &asking, &reply);
+        const struct client_request request = {.method = "POST",
+                                               .path = "/hunt",
+                                               .type = JSON,
+                                               .headers = CODED,
+                                               .body = coded,
+                                               .body_bytes = bytes};
+        stage_call(stage, &request, &reply);
         if (over == 0)
             assert_status(200);
         else

@@ -40,23 +40,23 @@ static uint64_t waits_since_us; /* of the last forwarded request */
 
 /* --- The other node --------------------------------------------------------------------------- */
 
-static bool take_frame(uint64_t to, const struct peer_frame *frame)
+static bool record_frame(uint64_t to, const struct peer_frame *frame)
 {
     struct reader reader;
     assert_int_equal(to, OTHER_NODE);
     if (frame->kind == RPC_FRAME_HELLO)
         return true;
     assert_true(frame_count < FRAMES_MAX);
-    struct frame *taken = &frames[frame_count++];
-    *taken = (struct frame){.kind = frame->kind};
+    struct frame *recorded = &frames[frame_count++];
+    *recorded = (struct frame){.kind = frame->kind};
     reader_init(&reader, frame->data, frame->bytes);
-    taken->number = take_u64(&reader);
+    recorded->number = take_u64(&reader);
     if (frame->kind != RPC_FRAME_REQUEST && frame->kind != RPC_FRAME_RESPONSE)
         return true;
     assert_int_equal(take_u32(&reader), frame->bytes - 16); /* the message fits in one frame */
     assert_int_equal(take_u32(&reader), 0);
     assert_true(frame->bytes - 16 < TEXT_BYTES);
-    memcpy(taken->text, take_bytes(&reader, frame->bytes - 16), frame->bytes - 16);
+    memcpy(recorded->text, take_bytes(&reader, frame->bytes - 16), frame->bytes - 16);
     return true;
 }
 
@@ -68,7 +68,7 @@ static void say(struct stage *stage, uint8_t kind, const void *data, size_t byte
                                      .kind = kind,
                                      .data = data,
                                      .bytes = bytes};
-    stage->node.takes(stage->node.takes_context, &frame);
+    stage->node.on_frame(stage->node.on_frame_context, &frame);
 }
 
 static void say_text(struct stage *stage, uint8_t kind, uint64_t number, const char *text)
@@ -135,7 +135,7 @@ static int open_strangers(void **state)
     (void)open_stage(state);
     struct stage *stage = *state;
     frame_count = 0;
-    stage->node.sends = take_frame;
+    stage->node.sends = record_frame;
     forwarder = serve(stage, forward_all, stage->routes);
     return 0;
 }
@@ -169,13 +169,13 @@ static int close_pair(void **state)
 TEST_FIXTURE(open_pair, close_pair);
 
 /* Sends a request that will be forwarded, without waiting for the response. */
-static int begin(struct stage *stage, const struct asking *asking)
+static int begin(struct stage *stage, const struct client_request *request)
 {
     const uint16_t port = stage->port;
     stage->port = port_of(forwarder);
     const int fd = stage_connect(stage);
     stage->port = port;
-    stage_send(fd, asking);
+    stage_send(fd, request);
     return fd;
 }
 
@@ -216,12 +216,13 @@ static bool says(const char *text, const char *line)
 TEST(a_request_and_its_answer_go_over_the_link_as_they_are)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET",
-                                                 .path = "/v1/hunts/a%2Db?limit=3&cursor=x",
-                                                 .headers = "If-None-Match: \"tag\"\r\n"
-                                                            "Accept-Encoding: gzip\r\n"
-                                                            "Authorization: Bearer sesame\r\n"
-                                                            "Origin: https://play.example\r\n"});
+    const int fd =
+        begin(stage, &(struct client_request){.method = "GET",
+                                              .path = "/v1/hunts/a%2Db?limit=3&cursor=x",
+                                              .headers = "If-None-Match: \"tag\"\r\n"
+                                                         "Accept-Encoding: gzip\r\n"
+                                                         "Authorization: Bearer sesame\r\n"
+                                                         "Origin: https://play.example\r\n"});
     wait_for_frames(stage, 1);
     assert_int_equal(frames[0].kind, RPC_FRAME_REQUEST);
     const char *text = frames[0].text;
@@ -247,9 +248,10 @@ TEST(a_request_and_its_answer_go_over_the_link_as_they_are)
 TEST(a_players_token_goes_along_however_it_is_written)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET",
-                                                 .path = "/v1/hunts/a",
-                                                 .headers = "Authorization: bearer   p1.x\r\n"});
+    const int fd =
+        begin(stage, &(struct client_request){.method = "GET",
+                                              .path = "/v1/hunts/a",
+                                              .headers = "Authorization: bearer   p1.x\r\n"});
     wait_for_frames(stage, 1);
     assert_true(says(frames[0].text, "\r\nAuthorization: bearer   p1.x\r\n"));
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
@@ -260,11 +262,11 @@ TEST(a_players_token_goes_along_however_it_is_written)
 TEST(a_body_goes_along)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "PUT",
-                                                 .path = "/v1/hunts/a",
-                                                 .headers = "If-Match: \"3\"\r\n",
-                                                 .type = "application/yaml",
-                                                 .body = "hunt: a\n"});
+    const int fd = begin(stage, &(struct client_request){.method = "PUT",
+                                                         .path = "/v1/hunts/a",
+                                                         .headers = "If-Match: \"3\"\r\n",
+                                                         .type = "application/yaml",
+                                                         .body = "hunt: a\n"});
     wait_for_frames(stage, 1);
     assert_true(says(frames[0].text, "PUT /v1/hunts/a HTTP/1.1\r\n"));
     assert_true(says(frames[0].text, "\r\nContent-Type: application/yaml\r\n"));
@@ -282,10 +284,10 @@ TEST(a_body_goes_along)
 /* Returns once the check of the token has been sent. */
 static int begin_with_unknown_token(struct stage *stage)
 {
-    const int fd = begin(stage, &(struct asking){.method = "PUT",
-                                                 .path = "/v1/hunts/a%2Db/pause?x=1",
-                                                 .headers = UNKNOWN_TOKEN,
-                                                 .body = "the body"});
+    const int fd = begin(stage, &(struct client_request){.method = "PUT",
+                                                         .path = "/v1/hunts/a%2Db/pause?x=1",
+                                                         .headers = UNKNOWN_TOKEN,
+                                                         .body = "the body"});
     wait_for_frames(stage, frame_count + 1);
     assert_string_equal(frames[frame_count - 1].text,
                         "GET /v1/hunts/a%2Db/organiser HTTP/1.1\r\nHost: cairn\r\n" UNKNOWN_TOKEN
@@ -346,7 +348,7 @@ TEST(a_body_beyond_the_limit_of_a_link_is_413)
 TEST(head_is_asked_as_get_and_has_no_body)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "HEAD", .path = "/v1/hunts/a"});
+    const int fd = begin(stage, &(struct client_request){.method = "HEAD", .path = "/v1/hunts/a"});
     wait_for_frames(stage, 1);
     assert_true(says(frames[0].text, "GET /v1/hunts/a HTTP/1.1\r\n"));
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, "HTTP/1.1 200 OK\r\n\r\n1234");
@@ -360,7 +362,7 @@ TEST(head_is_asked_as_get_and_has_no_body)
 TEST_WITH(a_peer_that_has_not_greeted_gets_no_request, open_strangers, close_pair)
 {
     struct stage *stage = *state;
-    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
+    end(stage, begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 0);
 }
@@ -375,7 +377,7 @@ TEST(an_outdated_peer_gets_no_request)
                                                    .known = LEVEL_PEERS_MIN - 1,
                                                    .marked = LEVEL_FIRST,
                                                    .command = &none}});
-    end(stage, begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts/a"}));
+    end(stage, begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts/a"}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 0);
 }
@@ -384,7 +386,7 @@ TEST(an_outdated_peer_gets_no_request)
 TEST(a_lost_read_is_retried_once)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+    const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
     wait_for_frames(stage, 1);
     const uint64_t first_us = waits_since_us;
     wait_for_frames(stage, 2);
@@ -403,7 +405,7 @@ TEST(a_lost_read_is_retried_once)
 TEST(a_read_lost_twice_fails)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+    const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
     end(stage, fd);
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 2);
@@ -413,7 +415,7 @@ TEST(a_read_lost_twice_fails)
     "HTTP/1.1 503 Service Unavailable\r\nContent-Type: application/problem+json\r\n\r\n"           \
     "{\"code\":\"" code "\"}"
 
-static const struct asking a_read = {.method = "GET", .path = "/v1/hunts"};
+static const struct client_request a_read = {.method = "GET", .path = "/v1/hunts"};
 
 /* Runs the event loop without advancing the node's clock. */
 static void spin(struct stage *stage, time_t since)
@@ -476,7 +478,7 @@ TEST(other_rejections_and_writes_are_not_retried)
     say_text(stage, RPC_FRAME_RESPONSE, frames[0].number, UNAVAILABLE("overloaded"));
     end(stage, fd);
     assert_problem(503, "overloaded", "");
-    fd = begin(stage, &(struct asking){.method = "DELETE", .path = BAN_PATH});
+    fd = begin(stage, &(struct client_request){.method = "DELETE", .path = BAN_PATH});
     wait_for_frames(stage, 2);
     say_text(stage, RPC_FRAME_RESPONSE, frames[1].number, UNAVAILABLE("no_leader"));
     end(stage, fd);
@@ -492,7 +494,7 @@ TEST(a_declined_correction_is_retried_for_a_second)
         "was changed; retry shortly\"}";
     struct stage *stage = *state;
     const time_t since = time(NULL);
-    const int fd = begin(stage, &(struct asking){.method = "PUT", .path = BAN_PATH});
+    const int fd = begin(stage, &(struct client_request){.method = "PUT", .path = BAN_PATH});
     for (uint32_t sent = 0; sent < 3; sent++) {
         while (frame_count == sent)
             spin(stage, since);
@@ -507,7 +509,7 @@ TEST(a_declined_correction_is_retried_for_a_second)
 TEST(a_rejected_rpc_is_not_retried)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+    const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
     wait_for_frames(stage, 1);
     say_refused(stage, frames[0].number);
     end(stage, fd);
@@ -517,9 +519,9 @@ TEST(a_rejected_rpc_is_not_retried)
 TEST(a_lost_write_has_an_unknown_outcome)
 {
     struct stage *stage = *state;
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = "/v1/hunts/a", .type = "application/yaml", .body = "hunt: a\n"};
-    const int fd = begin(stage, &asking);
+    const int fd = begin(stage, &request);
     wait_for_frames(stage, 1);
     end(stage, fd);
     assert_problem(504, "unknown", "");
@@ -531,7 +533,8 @@ TEST(a_lost_write_has_an_unknown_outcome)
 TEST(a_lost_write_to_the_system_group_has_an_unknown_outcome_even_if_idempotent)
 {
     struct stage *stage = *state;
-    end(stage, begin(stage, &(struct asking){.method = "POST", .path = SYSTEM_PATH, .body = ""}));
+    end(stage,
+        begin(stage, &(struct client_request){.method = "POST", .path = SYSTEM_PATH, .body = ""}));
     assert_problem(504, "unknown", "");
     assert_int_equal(frame_count, 1);
 }
@@ -540,7 +543,7 @@ TEST(a_lost_write_to_the_system_group_has_an_unknown_outcome_even_if_idempotent)
 TEST(a_lost_correction_is_not_resent)
 {
     struct stage *stage = *state;
-    end(stage, begin(stage, &(struct asking){.method = "PUT", .path = BAN_PATH}));
+    end(stage, begin(stage, &(struct client_request){.method = "PUT", .path = BAN_PATH}));
     assert_problem(503, "no_leader", "");
     assert_int_equal(frame_count, 1);
 }
@@ -556,7 +559,7 @@ TEST(an_answer_that_cannot_be_read_is_none)
                                       "\r\nHTTP/1.1 200 OK\r\n\r\n"};
     struct stage *stage = *state;
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+        const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
         wait_for_frames(stage, i + 1);
         say_text(stage, RPC_FRAME_RESPONSE, frames[i].number, bad[i]);
         end(stage, fd);
@@ -570,12 +573,12 @@ TEST(one_client_gets_half_of_the_rpcs)
     struct stage *stage = *state;
     const time_t since = time(NULL);
     /* The header keeps a local client from counting as the administrator. */
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "GET", .path = "/v1/hunts", .headers = "Via: 1.1 a\r\n"};
     for (size_t i = 0; i <= SHARE_FORWARDS_MAX; i++)
-        fds[i] = begin(stage, &asking);
+        fds[i] = begin(stage, &request);
     stage_source = INADDR_LOOPBACK + 1;
-    fds[SHARE_FORWARDS_MAX + 1] = begin(stage, &asking);
+    fds[SHARE_FORWARDS_MAX + 1] = begin(stage, &request);
     stage_source = 0;
     while (http_server_counters(forwarder)->requests < SHARE_FORWARDS_MAX + 2) {
         assert_true(time(NULL) - since < WAIT_S);
@@ -595,15 +598,15 @@ TEST(pending_rpcs_per_node_are_bounded)
 {
     static int fds[RPC_WAITING_MAX];
     struct stage *stage = *state;
-    const struct asking asking = {.method = "GET", .path = "/v1/hunts"};
+    const struct client_request request = {.method = "GET", .path = "/v1/hunts"};
     stage->node.frozen = true;
     for (uint32_t i = 0; i < RPC_WAITING_MAX; i++) {
-        fds[i] = begin(stage, &asking);
+        fds[i] = begin(stage, &request);
         /* The clock must not advance, or the first RPC would time out. */
         while (frame_count <= i)
             assert_true(event_base_loop(stage->base, EVLOOP_ONCE) >= 0);
     }
-    const int fd = begin(stage, &asking);
+    const int fd = begin(stage, &request);
     struct pollfd readable = {.fd = fd, .events = POLLIN};
     while (poll(&readable, 1, 0) == 0)
         assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
@@ -619,7 +622,7 @@ TEST(pending_rpcs_per_node_are_bounded)
 TEST(what_still_waits_at_the_end_is_forgotten)
 {
     struct stage *stage = *state;
-    const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+    const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
     wait_for_frames(stage, 1);
     http_server_close(forwarder);
     forwarder = NULL;
@@ -633,7 +636,7 @@ TEST(what_still_waits_at_the_end_is_forgotten)
     "hunt: harbour\nplane: flat\ntreasures: [{ id: a, at: { x: 0, y: 0 }, radius: 1, points: 1 "   \
     "}]\n"
 
-static void ask_here(struct stage *stage, uint64_t number, const char *text)
+static void forward_here(struct stage *stage, uint64_t number, const char *text)
 {
     const uint32_t count = frame_count;
     say_text(stage, RPC_FRAME_REQUEST, number, text);
@@ -646,7 +649,7 @@ static void ask_here(struct stage *stage, uint64_t number, const char *text)
 TEST(forwarded_requests_are_answered)
 {
     struct stage *stage = *state;
-    ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
+    forward_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nContent-Length: 0\r\n\r\n");
     assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);
     assert_true(says(frames[0].text, "HTTP/1.1 200 OK\r\n"));
     assert_true(says(frames[0].text, "\r\n\r\n{\"hunts\":[]}"));
@@ -666,7 +669,7 @@ TEST(forwarded_requests_are_already_authorised)
                    "PUT /v1/hunts/harbour HTTP/1.1\r\nHost: cairn\r\nContent-Type: "
                    "application/yaml\r\nContent-Length: %zu\r\n\r\n%s",
                    strlen(HARBOUR), HARBOUR);
-    ask_here(stage, 1, text);
+    forward_here(stage, 1, text);
     assert_true(says(frames[0].text, "HTTP/1.1 200 OK\r\n"));
     assert_true(says(frames[0].text, "\"version\":1"));
 }
@@ -676,10 +679,11 @@ TEST(forwarded_event_requests_are_authorised_here)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
-    ask_here(stage, 1, "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\n\r\n");
+    forward_here(stage, 1, "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_true(says(frames[0].text, "HTTP/1.1 401 "));
-    ask_here(stage, 2,
-             "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\nCairn-Sees-All: 1\r\n\r\n");
+    forward_here(
+        stage, 2,
+        "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: cairn\r\nCairn-Sees-All: 1\r\n\r\n");
     assert_true(says(frames[1].text, "HTTP/1.1 200 OK\r\n"));
 }
 
@@ -688,10 +692,11 @@ TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists)
 {
     struct stage *stage = *state;
     play_harbour(stage, "public: [finds]\n" HARBOUR);
-    ask_here(stage, 1,
-             "GET /v1/hunts/none/events HTTP/1.1\r\nHost: a\r\nAccept: text/event-stream\r\n\r\n");
+    forward_here(
+        stage, 1,
+        "GET /v1/hunts/none/events HTTP/1.1\r\nHost: a\r\nAccept: text/event-stream\r\n\r\n");
     assert_true(says(frames[0].text, "HTTP/1.1 404 "));
-    ask_here(
+    forward_here(
         stage, 2,
         "GET /v1/hunts/harbour/events HTTP/1.1\r\nHost: a\r\nAccept: text/event-stream\r\n\r\n");
     assert_true(says(frames[1].text, "\r\n\r\n: not_ready: "));
@@ -702,7 +707,7 @@ TEST(an_rpc_is_not_forwarded_again)
 {
     struct stage *stage = *state;
     routes_forwarder_serve(stage->routes->forwarder, forwarder);
-    ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
+    forward_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_int_equal(frame_count, 1);
     assert_int_equal(frames[0].kind, RPC_FRAME_RESPONSE);
     assert_true(says(frames[0].text, "HTTP/1.1 503 "));
@@ -720,7 +725,7 @@ static uint64_t system_index(const struct stage *stage)
 static int begin_system_write(struct stage *stage, uint64_t index)
 {
     char text[128];
-    const int fd = begin(stage, &(struct asking){.method = "DELETE", .path = SYSTEM_PATH});
+    const int fd = begin(stage, &(struct client_request){.method = "DELETE", .path = SYSTEM_PATH});
     wait_for_frames(stage, frame_count + 1);
     assert_true(says(frames[frame_count - 1].text, "\r\nCairn-System-Index: 1\r\n"));
     (void)snprintf(text, sizeof text, "HTTP/1.1 200 OK\r\nCairn-System-Index: %llu\r\n\r\ndone",
@@ -791,9 +796,10 @@ TEST(a_response_has_the_system_index_only_on_request)
 {
     struct stage *stage = *state;
     char line[64];
-    ask_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
+    forward_here(stage, 1, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\n\r\n");
     assert_false(says(frames[0].text, "Cairn-System-Index"));
-    ask_here(stage, 2, "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nCairn-System-Index: 1\r\n\r\n");
+    forward_here(stage, 2,
+                 "GET /v1/hunts HTTP/1.1\r\nHost: cairn\r\nCairn-System-Index: 1\r\n\r\n");
     (void)snprintf(line, sizeof line, "\r\nCairn-System-Index: %llu\r\n\r\n{",
                    (unsigned long long)system_index(stage));
     assert_true(says(frames[1].text, line));
@@ -807,18 +813,18 @@ TEST(a_response_has_the_system_index_only_on_request)
 static void reject_query(struct stage *stage)
 {
     const time_t since = time(NULL);
-    struct asked *asked = &stage->node.asked[0];
-    while (asked->request_id == 0)
+    struct pending *pending = &stage->node.pending[0];
+    while (pending->request_id == 0)
         spin(stage, since);
-    asked->request_id = 0;
-    asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
+    pending->request_id = 0;
+    pending->on_answer(pending->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 
 static int begin_rejected(struct stage *stage, const char *path, const char *headers)
 {
     const int fd = stage_connect(stage);
-    stage->node.deaf = true;
-    stage_send(fd, &(struct asking){.method = "GET", .path = path, .headers = headers});
+    stage->node.withholds = true;
+    stage_send(fd, &(struct client_request){.method = "GET", .path = path, .headers = headers});
     reject_query(stage);
     return fd;
 }
@@ -831,7 +837,7 @@ TEST(a_players_reads_are_retried_locally)
     claim_at(stage, PLAYER, 1, 0, 0);
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         const int fd = begin_rejected(stage, paths[i], NULL);
-        stage->node.deaf = false;
+        stage->node.withholds = false;
         end(stage, fd);
         assert_status(200);
     }
@@ -867,7 +873,7 @@ TEST(a_forwarded_read_is_rejected_at_once)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     say_text(stage, RPC_FRAME_REQUEST, 1, "GET " PAGE " HTTP/1.1\r\nHost: cairn\r\n\r\n");
     reject_query(stage);
     wait_for_frames(stage, 1);
@@ -895,7 +901,7 @@ TEST(what_is_no_request_is_refused)
     };
     struct stage *stage = *state;
     for (uint32_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
-        ask_here(stage, i + 1, bad[i]);
+        forward_here(stage, i + 1, bad[i]);
         assert_int_equal(frames[i].kind, RPC_FRAME_REJECTED);
     }
     assert_int_equal(http_server_busy(stage->server), 0);

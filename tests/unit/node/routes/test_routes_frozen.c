@@ -22,8 +22,8 @@
 /* Sends the request as a public client: through a proxy, without a token. */
 static void get_publicly(struct stage *stage, const char *path)
 {
-    const struct asking asking = {.method = "GET", .path = path, .headers = PROXIED};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "GET", .path = path, .headers = PROXIED};
+    stage_call(stage, &request, &reply);
 }
 
 static void get_epoch(struct stage *stage, const char *path, uint64_t epoch)
@@ -33,7 +33,7 @@ static void get_epoch(struct stage *stage, const char *path, uint64_t epoch)
     get_publicly(stage, text);
 }
 
-static void assert_tells(const char *text)
+static void assert_shows(const char *text)
 {
     assert_status(200);
     if (strstr(reply.body, text) == NULL)
@@ -80,17 +80,17 @@ TEST(the_board_stays_as_it_was)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"epoch\":\"1790000009\"");
-    assert_tells("\"players\":1");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"epoch\":\"1790000009\"");
+    assert_shows("\"players\":1");
+    assert_shows("\"score\":\"1\"");
     get(stage, PATH "/leaderboard");
-    assert_tells("\"players\":2");
-    assert_tells("\"score\":\"111\"");
+    assert_shows("\"players\":2");
+    assert_shows("\"score\":\"111\"");
     /* For longer than other boards are kept. */
     pass_epochs(stage, 40);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"epoch\":\"1790000009\"");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"epoch\":\"1790000009\"");
+    assert_shows("\"score\":\"1\"");
 }
 
 TEST_AGAIN(the_board_stays_as_it_was, open_frozen_at_level_6, close_stage);
@@ -99,7 +99,7 @@ TEST(later_epochs_are_forbidden_and_uncacheable)
 {
     struct stage *stage = *state;
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
     assert_true(has("no-cache"));
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH - 1);
     assert_true(has("no-cache"));
@@ -110,18 +110,18 @@ TEST(later_epochs_are_forbidden_and_uncacheable)
     get(stage, PATH "/leaderboard?epoch=1790000013");
     assert_true(has("Cache-Control: no-store"));
     get_epoch(stage, "/v1/epochs/", LAST_EPOCH + 4);
-    assert_tells("\"hunts\":[]");
+    assert_shows("\"hunts\":[]");
     get_epoch(stage, "/v1/epochs/", LAST_EPOCH);
-    assert_tells("\"hunt\":\"harbour\"");
+    assert_shows("\"hunt\":\"harbour\"");
 }
 
 static void put_name(struct stage *stage, const char *body)
 {
-    const struct asking asking = {.method = "PUT",
-                                  .path = PATH "/players/" PLAYER "/name",
-                                  .type = "application/json",
-                                  .body = body};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "PUT",
+                                           .path = PATH "/players/" PLAYER "/name",
+                                           .type = "application/json",
+                                           .body = body};
+    stage_call(stage, &request, &reply);
     assert_status(200);
     pass_epochs(stage, 3);
 }
@@ -131,7 +131,7 @@ TEST(names_around_a_player_follow_the_frozen_board)
     struct stage *stage = *state;
     put_name(stage, "{\"name\":\"Anna\"}");
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
-    assert_tells("\"name\":\"Anna\",\"score\":\"1\"");
+    assert_shows("\"name\":\"Anna\",\"score\":\"1\"");
     put_name(stage, "{\"name\":\"\"}");
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
     assert_hides("name");
@@ -145,40 +145,40 @@ TEST(the_part_around_a_player_is_final_when_the_board_is)
     play_harbour(stage, FROZEN "closes_at: 2026-09-21T14:13:40Z\n" HARBOUR);
     pass_epochs(stage, 4);
     get(stage, PATH "/leaderboard/around/" PLAYER);
-    assert_tells("\"final\":true");
+    assert_shows("\"final\":true");
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
     assert_hides("final");
     play_harbour(stage, "closes_at: 2026-09-21T14:13:40Z\n" HARBOUR);
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
-    assert_tells("\"final\":true");
+    assert_shows("\"final\":true");
 }
 
 TEST(players_are_as_they_were)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER);
-    assert_tells("\"score\":\"1\"");
-    assert_tells("\"found\":[\"gate\"]");
-    assert_tells("\"won\":[]");
-    assert_tells("\"open\":[]");
+    assert_shows("\"score\":\"1\"");
+    assert_shows("\"found\":[\"gate\"]");
+    assert_shows("\"won\":[]");
+    assert_shows("\"open\":[]");
     get_publicly(stage, PATH "/players/" OTHER);
-    assert_tells("\"score\":\"0\"");
-    assert_tells("\"found\":[]");
+    assert_shows("\"score\":\"0\"");
+    assert_shows("\"found\":[]");
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
-    assert_tells("\"players\":1");
-    assert_tells("\"rank\":1");
+    assert_shows("\"players\":1");
+    assert_shows("\"rank\":1");
     assert_hides("\"111\"");
     get_publicly(stage, PATH "/leaderboard/around/" OTHER);
-    assert_tells("\"entries\":[]");
+    assert_shows("\"entries\":[]");
     get(stage, PATH "/players/" PLAYER);
-    assert_tells("\"score\":\"111\"");
+    assert_shows("\"score\":\"111\"");
 }
 
 TEST(receipts_and_awards_are_those_of_then)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER "/actions/1");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
     get_publicly(stage, PATH "/players/" PLAYER "/actions/2");
     assert_problem(403, "frozen", "");
     get_publicly(stage, PATH "/awards");
@@ -186,7 +186,7 @@ TEST(receipts_and_awards_are_those_of_then)
     get_epoch(stage, PATH "/awards?epoch=", LAST_EPOCH + 2);
     assert_problem(403, "frozen", "");
     get(stage, PATH "/awards");
-    assert_tells(PLAYER);
+    assert_shows(PLAYER);
 }
 
 TEST(a_version_without_it_reveals_all)
@@ -195,12 +195,12 @@ TEST(a_version_without_it_reveals_all)
     put_hunt(stage, PATH, HARBOUR);
     assert_status(200);
     get_publicly(stage, PATH "/leaderboard"); /* it is not active yet */
-    assert_tells("\"players\":1");
+    assert_shows("\"players\":1");
     pass_epochs(stage, 3);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"players\":2");
+    assert_shows("\"players\":2");
     get_publicly(stage, PATH "/players/" PLAYER);
-    assert_tells("\"score\":\"111\"");
+    assert_shows("\"score\":\"111\"");
 }
 
 TEST_WITH(before_that_nothing_is_hidden, open_early, close_stage)
@@ -209,9 +209,9 @@ TEST_WITH(before_that_nothing_is_hidden, open_early, close_stage)
     claim_at(stage, PLAYER, 1, 0, 0);
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/players/" PLAYER);
-    assert_tells("\"mast\"");
+    assert_shows("\"mast\"");
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
 }
 
 static int open_plain(void **state)
@@ -221,17 +221,17 @@ static int open_plain(void **state)
 
 static void change(struct stage *stage, const char *method, const char *path)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = method, .path = path, .type = "application/json", .body = ""};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_status(200);
 }
 
 static void put_json(struct stage *stage, const char *path, const char *body)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = path, .type = "application/json", .body = body};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_status(200);
 }
 
@@ -239,12 +239,12 @@ static void put_json(struct stage *stage, const char *path, const char *body)
 static void assert_still_frozen(struct stage *stage)
 {
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"epoch\":\"1790000009\"");
-    assert_tells("\"players\":1");
+    assert_shows("\"epoch\":\"1790000009\"");
+    assert_shows("\"players\":1");
     get_publicly(stage, PATH "/leaderboard/around/" PLAYER);
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
     get_publicly(stage, PATH "/players/" PLAYER);
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
     get_publicly(stage, PATH "/players/" PLAYER "/actions/2");
     assert_problem(403, "frozen", "");
     get_publicly(stage, PATH "/awards");
@@ -252,7 +252,7 @@ static void assert_still_frozen(struct stage *stage)
     get_publicly(stage, PATH "/proof");
     assert_hides("rare");
     get_publicly(stage, "/v1/epochs/latest");
-    assert_tells("\"hunts\":[]");
+    assert_shows("\"hunts\":[]");
 }
 
 /* --- Pauses and versions ---------------------------------------------------------------------- */
@@ -273,7 +273,7 @@ TEST_WITH(extending_moves_a_freeze_that_begins_during_the_pause, open_early, clo
     change(stage, "PUT", PATH "/pause");
     pass_epochs(stage, 10);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"frozen_epoch\":\"1790000009\"");
+    assert_shows("\"frozen_epoch\":\"1790000009\"");
     change(stage, "DELETE", PATH "/pause?extend=true");
     pass_epochs(stage, 2);
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -281,8 +281,8 @@ TEST_WITH(extending_moves_a_freeze_that_begins_during_the_pause, open_early, clo
     claim_at(stage, PLAYER, 2, 100, 0);
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("frozen_epoch");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("frozen_epoch");
+    assert_shows("\"score\":\"1\"");
 }
 
 TEST_WITH(below_level_7_a_frozen_hunt_cannot_be_extended, open_frozen_at_level_6, close_stage)
@@ -329,7 +329,7 @@ TEST(a_burst_does_not_evict_the_version_in_effect)
     get(stage, PATH "?version=1");
     pass_epochs(stage, 3);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"players\":2");
+    assert_shows("\"players\":2");
 }
 
 TEST_WITH(a_freeze_holds_as_soon_as_it_is_published, open_plain, close_stage)
@@ -364,15 +364,15 @@ TEST(a_deleted_hunt_leaves_neither_its_freeze_nor_its_board)
     struct stage *stage = *state;
     change(stage, "DELETE", PATH);
     get_publicly(stage, "/v1/epochs/latest");
-    assert_tells("\"hunts\":[]");
+    assert_shows("\"hunts\":[]");
     play_harbour(stage, FROZEN HARBOUR);
     claim_at(stage, OTHER, 1, 100, 0);
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"players\":0");
+    assert_shows("\"players\":0");
     play_harbour(stage, HARBOUR);
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("\"players\":1");
+    assert_shows("\"players\":1");
     assert_hides(PLAYER);
 }
 
@@ -402,30 +402,30 @@ TEST_WITH(a_banned_player_leaves_the_board_until_unbanned, open_podium, close_st
     struct stage *stage = *state;
     char before[64], after[64];
     get_publicly(stage, PATH "/leaderboard");
-    take_tag(before);
+    copy_etag(before);
     change(stage, "PUT", PATH "/players/" PLAYER "/ban");
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/leaderboard");
     assert_hides(PLAYER);
-    assert_tells("\"players\":2");
-    assert_tells("\"rank\":1,\"player\":\"" OTHER "\",\"name\":\"Bo\",\"score\":\"10\"");
+    assert_shows("\"players\":2");
+    assert_shows("\"rank\":1,\"player\":\"" OTHER "\",\"name\":\"Bo\",\"score\":\"10\"");
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
     assert_hides(PLAYER);
     get_publicly(stage, PATH "/leaderboard/around/" THIRD);
     assert_hides(PLAYER);
-    assert_tells("\"rank\":2,\"players\":2");
+    assert_shows("\"rank\":2,\"players\":2");
     get_publicly(stage, PATH "/players/" THIRD);
-    assert_tells("\"score\":\"1\",\"rank\":2");
+    assert_shows("\"score\":\"1\",\"rank\":2");
     get_publicly(stage, PATH "/players/" PLAYER);
-    assert_tells("\"banned\":true");
+    assert_shows("\"banned\":true");
     assert_hides("\"rank\"");
     get_publicly(stage, PATH "/awards");
-    assert_tells("\"banned\":true");
+    assert_shows("\"banned\":true");
 
     change(stage, "DELETE", PATH "/players/" PLAYER "/ban");
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/leaderboard");
-    take_tag(after);
+    copy_etag(after);
     assert_string_equal(after, before);
 }
 
@@ -433,15 +433,15 @@ TEST_WITH(cleared_names_and_erased_ids_leave_the_board, open_podium, close_stage
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/leaderboard");
-    assert_tells("Anna");
+    assert_shows("Anna");
     put_json(stage, PATH "/players/" PLAYER "/name", "{\"name\":\"\"}");
     change(stage, "DELETE", PATH "/players/" OTHER);
     pass_epochs(stage, 2);
     get_publicly(stage, PATH "/leaderboard");
     assert_hides("\"name\"");
     assert_hides(OTHER);
-    assert_tells("\"players\":3");
-    assert_tells("\"score\":\"10\"");
+    assert_shows("\"players\":3");
+    assert_shows("\"score\":\"10\"");
 }
 
 TEST_WITH(later_corrections_of_scores_stay_hidden, open_podium, close_stage)
@@ -449,7 +449,7 @@ TEST_WITH(later_corrections_of_scores_stay_hidden, open_podium, close_stage)
     struct stage *stage = *state;
     char before[64], after[64];
     get_publicly(stage, PATH "/leaderboard");
-    take_tag(before);
+    copy_etag(before);
     change(stage, "PUT", PATH "/players/" PLAYER "/actions/1/void");
     put_json(stage, PATH "/players/" OTHER "/adjustments/k", "{\"points\":500}");
     /* These make the ranges rebuild the board. */
@@ -459,10 +459,10 @@ TEST_WITH(later_corrections_of_scores_stay_hidden, open_podium, close_stage)
     change(stage, "DELETE", PATH "/players/" OTHER "/ban");
     pass_epochs(stage, 3);
     get_publicly(stage, PATH "/leaderboard");
-    take_tag(after);
+    copy_etag(after);
     assert_string_equal(after, before);
     get_publicly(stage, PATH "/awards");
-    assert_tells(PLAYER);
+    assert_shows(PLAYER);
     assert_hides("voided");
 }
 
@@ -474,8 +474,8 @@ TEST_WITH(an_award_voided_before_the_freeze_stays_voided, open_early, close_stag
     change(stage, "PUT", PATH "/players/" PLAYER "/actions/1/void");
     pass_epochs(stage, 10);
     get_publicly(stage, PATH "/awards");
-    assert_tells("frozen_epoch");
-    assert_tells("\"voided\":true");
+    assert_shows("frozen_epoch");
+    assert_shows("\"voided\":true");
 }
 
 static int open_early_at_level_6(void **state)
@@ -494,7 +494,7 @@ TEST_WITH(below_level_7_a_void_after_the_freeze_is_hidden, open_early_at_level_6
     change(stage, "PUT", PATH "/players/" PLAYER "/actions/1/void");
     pass_epochs(stage, 3);
     get_publicly(stage, PATH "/awards");
-    assert_tells(PLAYER);
+    assert_shows(PLAYER);
     assert_hides("voided");
 }
 
@@ -507,7 +507,7 @@ TEST(a_ban_soon_after_the_freeze_also_leaves_the_pinned_board)
     get_epoch(stage, PATH "/leaderboard?epoch=", LAST_EPOCH);
     assert_hides(PLAYER);
     get(stage, PATH "/leaderboard?epoch=1790000009");
-    assert_tells(PLAYER);
+    assert_shows(PLAYER);
 }
 
 /* --- What responses say ----------------------------------------------------------------------- */
@@ -519,9 +519,9 @@ TEST(every_caller_is_told_of_the_freeze)
     struct stage *stage = *state;
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
         get(stage, paths[i]);
-        assert_tells("\"frozen_epoch\":\"1790000009\"");
+        assert_shows("\"frozen_epoch\":\"1790000009\"");
         get_publicly(stage, paths[i]);
-        assert_tells("\"frozen_epoch\":\"1790000009\"");
+        assert_shows("\"frozen_epoch\":\"1790000009\"");
     }
     play_harbour(stage, HARBOUR);
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++) {
@@ -535,11 +535,11 @@ static int start_read(struct stage *stage, const char *path)
 {
     const uint64_t request_id = stage->node.last_request_id;
     const int fd = stage_connect(stage);
-    stage->node.deaf = true;
-    stage_send(fd, &(struct asking){.method = "GET", .path = path, .headers = PROXIED});
+    stage->node.withholds = true;
+    stage_send(fd, &(struct client_request){.method = "GET", .path = path, .headers = PROXIED});
     for (unsigned i = 0; i < PATIENCE && stage->node.last_request_id == request_id; i++)
         stage_turn(stage);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     assert_int_equal(stage->node.kept.request_id, request_id + 1);
     return fd;
 }
@@ -559,9 +559,9 @@ TEST(awards_that_were_asked_for_before_the_reveal_are_marked_as_frozen)
     play_harbour(stage, HARBOUR);
     finish_read(stage, fd);
     assert_hides(PLAYER);
-    assert_tells("\"frozen_epoch\":\"1790000009\"");
+    assert_shows("\"frozen_epoch\":\"1790000009\"");
     get_publicly(stage, PATH "/awards");
-    assert_tells(PLAYER);
+    assert_shows(PLAYER);
     assert_hides("frozen_epoch");
 }
 
@@ -575,8 +575,8 @@ TEST_WITH(neighbours_that_arrive_after_the_freeze_began_are_frozen, open_early, 
     claim_at(stage, PLAYER, 2, 100, 0);
     pass_epochs(stage, 2);
     finish_read(stage, fd);
-    assert_tells("\"epoch\":\"1790000009\",\"frozen_epoch\":\"1790000009\"");
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"epoch\":\"1790000009\",\"frozen_epoch\":\"1790000009\"");
+    assert_shows("\"score\":\"1\"");
 }
 
 /* Reads the path from before the freeze until PLAYER has won the prize after it. */
@@ -595,13 +595,13 @@ TEST_WITH(awards_that_arrive_after_the_freeze_began_are_frozen, open_early, clos
 {
     read_across_freeze(*state, PATH "/awards");
     assert_hides(PLAYER);
-    assert_tells("\"frozen_epoch\":\"1790000009\"");
+    assert_shows("\"frozen_epoch\":\"1790000009\"");
 }
 
 TEST_WITH(a_page_that_arrives_after_the_freeze_began_is_frozen, open_early, close_stage)
 {
     read_across_freeze(*state, PATH "/players/" PLAYER);
-    assert_tells("\"score\":\"1\"");
+    assert_shows("\"score\":\"1\"");
     assert_hides("rare");
 }
 
@@ -623,7 +623,7 @@ static void await_final(struct stage *stage, const char *winner)
         get_publicly(stage, PATH "/leaderboard");
     }
     assert_hides("frozen_epoch");
-    assert_tells(winner);
+    assert_shows(winner);
 }
 
 TEST_WITH(a_board_is_final_only_with_the_last_award, open_plain, close_stage)
@@ -686,7 +686,7 @@ TEST_WITH(a_pause_after_the_end_leaves_the_board_final, open_plain, close_stage)
     change(stage, "PUT", PATH "/pause");
     pass_epochs(stage, 3);
     get(stage, PATH "/leaderboard");
-    assert_tells("\"final\":true");
+    assert_shows("\"final\":true");
 }
 
 TEST(the_frozen_board_is_never_final)
@@ -695,7 +695,7 @@ TEST(the_frozen_board_is_never_final)
     play_harbour(stage, FROZEN CLOSES HARBOUR);
     pass_epochs(stage, 3);
     get(stage, PATH "/leaderboard");
-    assert_tells("\"final\":true");
+    assert_shows("\"final\":true");
     put_hunt(stage, PATH, CLOSES HARBOUR);
     get_publicly(stage, PATH "/leaderboard");
     assert_hides("final");
@@ -712,7 +712,8 @@ static void get_own_page(struct stage *stage)
     (void)snprintf(path, sizeof path, PATH "/players/%s", text_of(root, "player"));
     (void)snprintf(headers, sizeof headers, "Authorization: Bearer %s\r\n", text_of(root, "token"));
     json_decref(root);
-    stage_call(stage, &(struct asking){.method = "GET", .path = path, .headers = headers}, &reply);
+    stage_call(stage, &(struct client_request){.method = "GET", .path = path, .headers = headers},
+               &reply);
 }
 
 #define JOIN "join: { code: HAFEN }\n"
@@ -722,16 +723,16 @@ TEST_WITH(a_rival_sees_the_supply_as_it_was, open_podium, close_stage)
     struct stage *stage = *state;
     play_harbour(stage, FROZEN JOIN HARBOUR);
     get(stage, PATH "/awards");
-    assert_tells("\"awarded\":2");
+    assert_shows("\"awarded\":2");
     get_own_page(stage);
     pass_epochs(stage, 2);
     get_own_page(stage);
-    assert_tells("\"supply_left\":1");
+    assert_shows("\"supply_left\":1");
     assert_hides("\"rank\"");
     play_harbour(stage, JOIN HARBOUR);
     get_own_page(stage);
-    assert_tells("\"supply_left\":0");
-    assert_tells("\"rank\"");
+    assert_shows("\"supply_left\":0");
+    assert_shows("\"rank\"");
 }
 
 TEST_WITH(below_level_7_a_rival_sees_no_supply, open_frozen_at_level_6, close_stage)
@@ -739,7 +740,7 @@ TEST_WITH(below_level_7_a_rival_sees_no_supply, open_frozen_at_level_6, close_st
     struct stage *stage = *state;
     play_harbour(stage, FROZEN JOIN HARBOUR);
     get_own_page(stage);
-    assert_tells("\"rare\"");
+    assert_shows("\"rare\"");
     assert_hides("supply_left");
 }
 
@@ -754,8 +755,8 @@ TEST_WITH(no_treasure_is_listed_before_the_hunt_opens, open_stage, close_stage)
         assert_hides("rare");
     }
     get(stage, PATH "/awards");
-    assert_tells("rare");
+    assert_shows("rare");
     pass_epochs(stage, 8);
     get_publicly(stage, PATH "/awards");
-    assert_tells("rare");
+    assert_shows("rare");
 }

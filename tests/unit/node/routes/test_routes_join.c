@@ -33,7 +33,7 @@ static void join(struct stage *stage, const char *key, const char *name, const c
     call_with(stage, "POST", PATH "/join", PUBLICLY, body);
 }
 
-static void take_token(struct phone *phone)
+static void copy_token(struct phone *phone)
 {
     assert_status(200);
     json_t *root = parsed();
@@ -52,7 +52,7 @@ static struct phone enter(struct stage *stage, const char *key)
 {
     struct phone phone;
     join(stage, key, "Anna", "hafen");
-    take_token(&phone);
+    copy_token(&phone);
     return phone;
 }
 
@@ -200,7 +200,7 @@ TEST(a_new_token_ends_the_old_one_and_its_key)
     call_with(stage, "PUT", PATH "/players/" PLAYER "/token", NULL, "");
     assert_problem(404, "unknown_player", "player");
     call_with(stage, "PUT", path, NULL, "");
-    take_token(&anna);
+    copy_token(&anna);
     assert_string_equal(anna.player, before.player);
     assert_string_not_equal(anna.token, before.token);
 
@@ -293,7 +293,7 @@ static int begin_upload(struct stage *stage, const char *text)
     const int fd = stage_connect(stage);
     const struct hunt *hunt = NULL;
     stage->node.frozen = true;
-    stage_send(fd, &(struct asking){
+    stage_send(fd, &(struct client_request){
                        .method = "PUT", .path = PATH, .type = "application/yaml", .body = text});
     for (unsigned i = 0; hunt == NULL || hunt_undecided(hunt) == NULL; i++) {
         assert_true(i < PATIENCE);
@@ -562,7 +562,7 @@ TEST_WITH(neighbours_have_the_names_that_the_board_may_show, open_unlimited, clo
         char key[] = KEY;
         key[0] = (char)('a' + i);
         join(stage, key, names[i], "HAFEN");
-        take_token(&phones[i]);
+        copy_token(&phones[i]);
         claim(stage, phones[i].headers, phones[i].player, 1, 0);
     }
     pass_epochs(stage, 3);

@@ -83,12 +83,12 @@ TEST(a_large_body_says_what_a_small_one_says)
 static void send_frame(struct stage *stage, size_t bytes)
 {
     stage_call(stage,
-               &(struct asking){.method = "POST",
-                                .path = "/hunt",
-                                .type = "application/json",
-                                .headers = "Content-Encoding: lz4\r\n",
-                                .body = coded,
-                                .body_bytes = bytes},
+               &(struct client_request){.method = "POST",
+                                        .path = "/hunt",
+                                        .type = "application/json",
+                                        .headers = "Content-Encoding: lz4\r\n",
+                                        .body = coded,
+                                        .body_bytes = bytes},
                &reply);
 }
 
@@ -237,7 +237,7 @@ static int send_large(struct stage *stage, const char *body, unsigned waiting)
 {
     const int fd = stage_connect(stage);
     stage_send(fd,
-               &(struct asking){
+               &(struct client_request){
                    .method = "POST", .path = "/hunt", .type = "application/json", .body = body});
     for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->body_reader) < waiting;
          i++)
@@ -246,10 +246,10 @@ static int send_large(struct stage *stage, const char *body, unsigned waiting)
     return fd;
 }
 
-static int begin(struct stage *stage, const struct asking *asking)
+static int begin(struct stage *stage, const struct client_request *request)
 {
     const int fd = stage_connect(stage);
-    stage_send(fd, asking);
+    stage_send(fd, request);
     return fd;
 }
 
@@ -273,7 +273,7 @@ static const char *receive_meanwhile(struct stage *stage, int fd)
 
 static const char *scrape_meanwhile(struct stage *stage)
 {
-    const int fd = begin(stage, &(struct asking){.method = "GET", .path = "/metrics"});
+    const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/metrics"});
     return receive_meanwhile(stage, fd);
 }
 
@@ -282,10 +282,10 @@ TEST(small_ones_do_not_wait_for_it)
     struct stage *stage = *state;
     busy(stage, 1);
     const int fd = send_large(stage, padded(claim(1, ""), LARGE_BYTES), 2);
-    const int small = begin(stage, &(struct asking){.method = "POST",
-                                                    .path = "/hunt",
-                                                    .type = "application/json",
-                                                    .body = claim(2, "")});
+    const int small = begin(stage, &(struct client_request){.method = "POST",
+                                                            .path = "/hunt",
+                                                            .type = "application/json",
+                                                            .body = claim(2, "")});
     assert_memory_equal(receive_meanwhile(stage, small), "HTTP/1.1 200", 12);
     assert_int_equal(body_reader_waiting(stage->routes->body_reader), 2);
     turn_until_done(stage);
@@ -299,10 +299,11 @@ TEST(the_queue_is_bounded)
     struct stage *stage = *state;
     busy(stage, WAITING_MAX - 1);
     const int last = send_large(stage, padded(claim(1, ""), LARGE_BYTES), WAITING_MAX);
-    const int more = begin(stage, &(struct asking){.method = "POST",
-                                                   .path = "/hunt",
-                                                   .type = "application/json",
-                                                   .body = padded(claim(2, ""), LARGE_BYTES)});
+    const int more =
+        begin(stage, &(struct client_request){.method = "POST",
+                                              .path = "/hunt",
+                                              .type = "application/json",
+                                              .body = padded(claim(2, ""), LARGE_BYTES)});
     assert_memory_equal(receive_meanwhile(stage, more), "HTTP/1.1 503", 12);
     const char *page = scrape_meanwhile(stage);
     page_assert(page, "cairn_large_bodies_waiting", WAITING_MAX);
@@ -374,9 +375,9 @@ static int begin_job(struct stage *stage, unsigned hunt, const char *route)
 {
     char path[64];
     (void)snprintf(path, sizeof path, "/v1/hunts/h%u/%s", hunt, route);
-    return begin(
-        stage,
-        &(struct asking){.method = "POST", .path = path, .type = "application/json", .body = "{}"});
+    return begin(stage,
+                 &(struct client_request){
+                     .method = "POST", .path = path, .type = "application/json", .body = "{}"});
 }
 
 static int queue_job(struct stage *stage, unsigned hunt, const char *route)
@@ -406,18 +407,20 @@ TEST(large_claims_do_not_wait_for_hunt_files_previews_or_pictures)
     struct stage *stage = *state;
     occupy(stage->routes->drafts->thread, 1);
     const int preview = queue_job(stage, 0, "preview");
-    const int file = begin(stage, &(struct asking){.method = "PUT",
-                                                   .path = "/v1/hunts/harbour?dry_run=true",
-                                                   .type = "application/yaml",
-                                                   .body = padded(HARBOUR "#", 4097)});
-    const int picture = begin(stage, &(struct asking){.method = "PUT",
-                                                      .path = "/v1/hunts/harbour/files/" NO_HASH,
-                                                      .body = "\x89PNG\r\n\x1a\n"});
+    const int file = begin(stage, &(struct client_request){.method = "PUT",
+                                                           .path = "/v1/hunts/harbour?dry_run=true",
+                                                           .type = "application/yaml",
+                                                           .body = padded(HARBOUR "#", 4097)});
+    const int picture =
+        begin(stage, &(struct client_request){.method = "PUT",
+                                              .path = "/v1/hunts/harbour/files/" NO_HASH,
+                                              .body = "\x89PNG\r\n\x1a\n"});
     await_queued(stage, stage->routes->drafts, 3);
-    const int claims = begin(stage, &(struct asking){.method = "POST",
-                                                     .path = "/hunt",
-                                                     .type = "application/json",
-                                                     .body = padded(claim(1, ""), LARGE_BYTES)});
+    const int claims =
+        begin(stage, &(struct client_request){.method = "POST",
+                                              .path = "/hunt",
+                                              .type = "application/json",
+                                              .body = padded(claim(1, ""), LARGE_BYTES)});
     const uint64_t until_us = clock_monotonic_us() + UINT64_C(20000000);
     while (stage->node.metrics.parse.count == 0 && clock_monotonic_us() < until_us)
         assert_true(event_base_loop(stage->base, EVLOOP_NONBLOCK) >= 0);
@@ -515,14 +518,14 @@ TEST(an_organisers_upload_does_not_recreate_a_hunt_deleted_meanwhile)
     struct stage *stage = *state;
     const char *organiser = invite_organiser(stage);
     occupy(stage->routes->drafts->thread, 1);
-    const int fd = begin(stage, &(struct asking){.method = "PUT",
-                                                 .path = "/v1/hunts/harbour",
-                                                 .headers = organiser,
-                                                 .type = "application/yaml",
-                                                 .body = padded(HARBOUR "#", LARGE_BYTES)});
+    const int fd = begin(stage, &(struct client_request){.method = "PUT",
+                                                         .path = "/v1/hunts/harbour",
+                                                         .headers = organiser,
+                                                         .type = "application/yaml",
+                                                         .body = padded(HARBOUR "#", LARGE_BYTES)});
     await_queued(stage, stage->routes->drafts, 1);
     const int deletion =
-        begin(stage, &(struct asking){.method = "DELETE", .path = "/v1/hunts/harbour"});
+        begin(stage, &(struct client_request){.method = "DELETE", .path = "/v1/hunts/harbour"});
     assert_non_null(strstr(receive_meanwhile(stage, deletion), "\"deleted\":true"));
     turn_until_done(stage);
     stage_receive(stage, fd, &reply);

@@ -61,12 +61,14 @@ static int close_hunts(void **state)
     struct stage *stage = *state;
     http_server_close(stage->server);
     stage->server = NULL;
-    for (struct asked *asked = stage->node.asked; asked < stage->node.asked + ASKED_MAX; asked++) {
-        if (asked->request_id != 0 && asked->on_answer != NULL)
-            asked->on_answer(asked->context, &(struct query_reply){.status = STATUS_NOT_LEADER});
-        else if (asked->request_id != 0)
-            asked->on_results(asked->context, asked->results, asked->count);
-        free(asked->results);
+    for (struct pending *pending = stage->node.pending; pending < stage->node.pending + PENDING_MAX;
+         pending++) {
+        if (pending->request_id != 0 && pending->on_answer != NULL)
+            pending->on_answer(pending->context,
+                               &(struct query_reply){.status = STATUS_NOT_LEADER});
+        else if (pending->request_id != 0)
+            pending->on_results(pending->context, pending->results, pending->count);
+        free(pending->results);
     }
     while (socket_count > 0)
         (void)close(sockets[--socket_count]);
@@ -103,22 +105,22 @@ static int connect_from(struct stage *stage, in_addr_t source)
 }
 
 /* Sends a request, and returns once it has been dispatched. */
-static int begin(struct stage *stage, in_addr_t source, const struct asking *asking)
+static int begin(struct stage *stage, in_addr_t source, const struct client_request *request)
 {
     const uint64_t before = http_server_counters(stage->server)->requests;
     const int fd = connect_from(stage, source);
-    stage_send(fd, asking);
+    stage_send(fd, request);
     WAIT_UNTIL(stage, http_server_counters(stage->server)->requests > before);
     return fd;
 }
 
 /* Returns the last connection. */
-static int begin_many(struct stage *stage, in_addr_t source, const struct asking *asking,
+static int begin_many(struct stage *stage, in_addr_t source, const struct client_request *request,
                       unsigned count)
 {
     int fd = -1;
     for (unsigned i = 0; i < count; i++)
-        fd = begin(stage, source, asking);
+        fd = begin(stage, source, request);
     return fd;
 }
 
@@ -144,10 +146,10 @@ static void finish_and_close(struct stage *stage, int fd)
     (void)close(sockets[--socket_count]);
 }
 
-static void exchange(struct stage *stage, in_addr_t source, const struct asking *asking)
+static void exchange(struct stage *stage, in_addr_t source, const struct client_request *request)
 {
     const int fd = connect_from(stage, source);
-    stage_send(fd, asking);
+    stage_send(fd, request);
     finish_and_close(stage, fd);
 }
 
@@ -159,20 +161,20 @@ static void assert_metric(struct stage *stage, const char *series, double value)
 }
 
 /* Returns the number of calls that the core has not answered. */
-static unsigned pending(const struct stage *stage)
+static unsigned count_pending(const struct stage *stage)
 {
     unsigned count = 0;
-    for (size_t i = 0; i < ASKED_MAX; i++)
-        count += stage->node.asked[i].request_id != 0;
+    for (size_t i = 0; i < PENDING_MAX; i++)
+        count += stage->node.pending[i].request_id != 0;
     return count;
 }
 
 /* Fails the oldest of the withheld calls. */
 static void fail_one(struct stage *stage)
 {
-    const struct asked asked = stage->node.asked[0];
-    stage->node.asked[0].request_id = 0;
-    asked.on_answer(asked.context, &(struct query_reply){.status = STATUS_NOT_LEADER});
+    const struct pending pending = stage->node.pending[0];
+    stage->node.pending[0].request_id = 0;
+    pending.on_answer(pending.context, &(struct query_reply){.status = STATUS_NOT_LEADER});
 }
 
 static void join(struct stage *stage, in_addr_t source, const char *path, const char *code)
@@ -180,7 +182,7 @@ static void join(struct stage *stage, in_addr_t source, const char *path, const 
     char body[128];
     (void)snprintf(body, sizeof body, "{\"key\":\"" KEY "\",\"code\":\"%s\"}", code);
     exchange(stage, source,
-             &(struct asking){.method = "POST", .path = path, .type = JSON, .body = body});
+             &(struct client_request){.method = "POST", .path = path, .type = JSON, .body = body});
 }
 
 #define JOIN_RIGHT(stage, source) join(stage, source, PATH "/join", "ABCDEFGHJKL")
@@ -212,7 +214,8 @@ static void announce(struct stage *stage, const char *method, const char *path, 
     char headers[256];
     (void)snprintf(headers, sizeof headers, "%sExpect: 100-continue\r\nContent-Length: %zu\r\n",
                    token, bytes);
-    exchange(stage, X, &(struct asking){.method = method, .path = path, .headers = headers});
+    exchange(stage, X,
+             &(struct client_request){.method = method, .path = path, .headers = headers});
 }
 
 TEST(only_claims_hunts_files_and_photos_take_large_bodies)
@@ -291,9 +294,9 @@ static const char *repeated(const char *piece, size_t count)
 
 static void put_as_admin(struct stage *stage, const char *path, const char *body)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = path, .headers = ADMIN, .type = JSON, .body = body};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
 }
 
 TEST(the_longest_valid_bodies_fit_with_every_character_escaped)
@@ -324,17 +327,17 @@ TEST(the_longest_valid_bodies_fit_with_every_character_escaped)
 TEST(the_hunt_and_the_token_are_checked_before_the_body)
 {
     const struct phone phone = enter(*state);
-    struct asking asking = {
+    struct client_request request = {
         .method = "POST", .path = "/v1/hunts/none/join", .type = JSON, .body = "{"};
-    exchange(*state, X, &asking);
+    exchange(*state, X, &request);
     assert_problem(404, "unknown_hunt", "hunt");
-    asking.method = "PUT";
-    asking.path = PATH "/players/" PLAYER "/name";
-    asking.headers = "Authorization: Bearer p1.made-up\r\n";
-    exchange(*state, X, &asking);
+    request.method = "PUT";
+    request.path = PATH "/players/" PLAYER "/name";
+    request.headers = "Authorization: Bearer p1.made-up\r\n";
+    exchange(*state, X, &request);
     assert_problem(401, "unauthorized", "");
-    asking.headers = phone.headers;
-    exchange(*state, X, &asking);
+    request.headers = phone.headers;
+    exchange(*state, X, &request);
     assert_problem(403, "other_player", "player");
 }
 
@@ -365,12 +368,12 @@ TEST_WITH(the_reserve_serves_health_checks_and_the_administrator, open_one_conne
     (void)connect_from(stage, X);
     WAIT_UNTIL(stage, http_server_counters(stage->server)->connections_open == 1);
     for (size_t i = 0; i < sizeof checks / sizeof checks[0]; i++) {
-        exchange(stage, X, &(struct asking){.method = "GET", .path = checks[i]});
+        exchange(stage, X, &(struct client_request){.method = "GET", .path = checks[i]});
         assert_status(200);
     }
-    exchange(stage, X, &(struct asking){.method = "GET", .path = PATH, .headers = ADMIN});
+    exchange(stage, X, &(struct client_request){.method = "GET", .path = PATH, .headers = ADMIN});
     assert_status(200);
-    exchange(stage, X, &(struct asking){.method = "GET", .path = "/v1/hunts"});
+    exchange(stage, X, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
     assert_problem(503, "too_many_connections", "");
 }
 
@@ -386,7 +389,7 @@ TEST(a_draining_node_is_alive_but_not_ready)
 
 /* --- Shares */
 
-static const struct asking awards = {.method = "GET", .path = PATH "/awards"};
+static const struct client_request awards = {.method = "GET", .path = PATH "/awards"};
 
 TEST(a_client_runs_sixteen_queries_and_others_are_not_delayed)
 {
@@ -395,16 +398,17 @@ TEST(a_client_runs_sixteen_queries_and_others_are_not_delayed)
     struct stage *stage = *state;
     struct capture capture;
     char log[1024];
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     (void)begin_many(stage, X, &awards, SHARE_RECENT_QUERIES_MAX);
     capture_begin(&capture);
     for (size_t i = 0; i < 3; i++)
-        (void)begin(stage, X, &(struct asking){.method = "GET", .path = paths[i]});
+        (void)begin(stage, X, &(struct client_request){.method = "GET", .path = paths[i]});
     capture_end(&capture, log, sizeof log);
-    assert_int_equal(pending(stage), SHARE_RECENT_QUERIES_MAX);
+    assert_int_equal(count_pending(stage), SHARE_RECENT_QUERIES_MAX);
     (void)begin(stage, Y, &awards);
-    (void)begin(stage, X, &(struct asking){.method = "GET", .path = paths[0], .headers = BACKEND});
-    assert_int_equal(pending(stage), SHARE_RECENT_QUERIES_MAX + 2);
+    (void)begin(stage, X,
+                &(struct client_request){.method = "GET", .path = paths[0], .headers = BACKEND});
+    assert_int_equal(count_pending(stage), SHARE_RECENT_QUERIES_MAX + 2);
     assert_non_null(strstr(log, "throttling a client reason=query client=127.0.0.2"));
     assert_string_equal(strchr(log, '\n'), "\n");
     assert_metric(stage, "cairn_http_throttled_total{reason=\"query\"}", 3);
@@ -415,31 +419,33 @@ TEST(a_local_caller_is_not_throttled_without_an_admin_token)
     struct stage *stage = *state;
     token_set_free(stage->routes->admin);
     stage->routes->admin = NULL;
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     (void)begin_many(stage, X, &awards, SHARE_RECENT_QUERIES_MAX + 1);
-    assert_int_equal(pending(stage), SHARE_RECENT_QUERIES_MAX + 1);
+    assert_int_equal(count_pending(stage), SHARE_RECENT_QUERIES_MAX + 1);
 }
 
 TEST(a_query_that_ends_starts_the_oldest_waiting_one)
 {
     struct stage *stage = *state;
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     (void)begin_many(stage, X, &awards, SHARE_RECENT_QUERIES_MAX);
-    (void)begin(stage, X, &(struct asking){.method = "GET", .path = PATH "/awards?limit=7"});
-    (void)begin(stage, X, &(struct asking){.method = "GET", .path = PATH "/awards?limit=8"});
+    (void)begin(stage, X,
+                &(struct client_request){.method = "GET", .path = PATH "/awards?limit=7"});
+    (void)begin(stage, X,
+                &(struct client_request){.method = "GET", .path = PATH "/awards?limit=8"});
     fail_one(stage);
-    WAIT_UNTIL(stage, pending(stage) == SHARE_RECENT_QUERIES_MAX);
+    WAIT_UNTIL(stage, count_pending(stage) == SHARE_RECENT_QUERIES_MAX);
     assert_int_equal(stage->node.kept.limit, 7);
 }
 
 TEST(slow_queries_make_way_up_to_half_the_table)
 {
     struct stage *stage = *state;
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     const int last = begin_many(stage, X, &awards, SHARE_QUERIES_MAX + 1);
     for (unsigned due = SHARE_RECENT_QUERIES_MAX; due <= SHARE_QUERIES_MAX;
          due += SHARE_RECENT_QUERIES_MAX) {
-        WAIT_UNTIL(stage, pending(stage) == due);
+        WAIT_UNTIL(stage, count_pending(stage) == due);
         stage_pass(&stage->node, SHARE_RECENT_MS * MS);
     }
     /* It comes after the timer that would start the last one. */
@@ -450,22 +456,23 @@ TEST(slow_queries_make_way_up_to_half_the_table)
     stage_pass(&stage->node, SHARES_WAIT_MS * MS);
     finish(stage, last);
     assert_problem(503, "overloaded", "");
-    assert_int_equal(pending(stage), SHARE_QUERIES_MAX);
+    assert_int_equal(count_pending(stage), SHARE_QUERIES_MAX);
 }
 
 /* In a flood, rejections can take so long that the first waiting request is always overdue. */
 TEST(overdue_requests_fill_a_free_share_and_only_the_rest_are_rejected)
 {
     struct stage *stage = *state;
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     const int last = begin_many(stage, X, &awards, 3 * SHARE_RECENT_QUERIES_MAX);
     stage_pass(&stage->node, SHARES_WAIT_MS * MS);
     finish(stage, last);
     assert_problem(503, "overloaded", "");
-    assert_int_equal(pending(stage), 2 * SHARE_RECENT_QUERIES_MAX);
+    assert_int_equal(count_pending(stage), 2 * SHARE_RECENT_QUERIES_MAX);
 }
 
-static const struct asking long_poll = {.method = "GET", .path = PATH "/events?wait_ms=60000"};
+static const struct client_request long_poll = {.method = "GET",
+                                                .path = PATH "/events?wait_ms=60000"};
 
 static int open_many_readers(void **state)
 {
@@ -482,7 +489,7 @@ TEST_WITH(a_long_poll_uses_the_share_only_while_it_queries, open_many_readers, c
     struct stage *stage = *state;
     const int last = begin_many(stage, X, &long_poll, 3 * SHARE_RECENT_QUERIES_MAX);
     assert_int_equal(feeds_measure(stage->routes->feeds).waiters, 3 * SHARE_RECENT_QUERIES_MAX);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     routes_stop(stage->routes);
     WAIT_UNTIL(stage, feeds_measure(stage->routes->feeds).waiters == 0);
     assert_int_equal(shares_throttled(stage->routes->shares, SHARE_QUERIES),
@@ -493,22 +500,23 @@ TEST_WITH(a_long_poll_uses_the_share_only_while_it_queries, open_many_readers, c
 }
 
 /* Asserts that `count` of X's requests reach the core, and Y's too. */
-static void assert_share(struct stage *stage, const struct asking *asking, unsigned count)
+static void assert_share(struct stage *stage, const struct client_request *request, unsigned count)
 {
-    stage->node.deaf = true;
-    (void)begin_many(stage, X, asking, count + 1);
-    assert_int_equal(pending(stage), count);
-    (void)begin(stage, Y, asking);
-    assert_int_equal(pending(stage), count + 1);
+    stage->node.withholds = true;
+    (void)begin_many(stage, X, request, count + 1);
+    assert_int_equal(count_pending(stage), count);
+    (void)begin(stage, Y, request);
+    assert_int_equal(count_pending(stage), count + 1);
 }
 
 TEST(joins_share_the_player_commands)
 {
-    const struct asking asking = {.method = "POST",
-                                  .path = PATH "/join",
-                                  .type = JSON,
-                                  .body = "{\"key\":\"" KEY "\",\"code\":\"ABCDEFGHJKL\"}"};
-    assert_share(*state, &asking, SHARE_COMMANDS_MAX);
+    const struct client_request request = {.method = "POST",
+                                           .path = PATH "/join",
+                                           .type = JSON,
+                                           .body =
+                                               "{\"key\":\"" KEY "\",\"code\":\"ABCDEFGHJKL\"}"};
+    assert_share(*state, &request, SHARE_COMMANDS_MAX);
 }
 
 TEST(renames_share_the_player_commands)
@@ -516,12 +524,12 @@ TEST(renames_share_the_player_commands)
     char path[128];
     const struct phone phone = enter(*state);
     (void)snprintf(path, sizeof path, PATH "/players/%s/name", phone.player);
-    const struct asking asking = {.method = "PUT",
-                                  .path = path,
-                                  .headers = phone.headers,
-                                  .type = JSON,
-                                  .body = "{\"name\":\"Anna\"}"};
-    assert_share(*state, &asking, SHARE_COMMANDS_MAX);
+    const struct client_request request = {.method = "PUT",
+                                           .path = path,
+                                           .headers = phone.headers,
+                                           .type = JSON,
+                                           .body = "{\"name\":\"Anna\"}"};
+    assert_share(*state, &request, SHARE_COMMANDS_MAX);
 }
 
 TEST(receipts_share_the_signer)
@@ -529,18 +537,20 @@ TEST(receipts_share_the_signer)
     char path[128];
     const struct phone phone = enter(*state);
     (void)snprintf(path, sizeof path, PATH "/players/%s/actions/1/proof", phone.player);
-    assert_share(*state, &(struct asking){.method = "GET", .path = path, .headers = phone.headers},
+    assert_share(*state,
+                 &(struct client_request){.method = "GET", .path = path, .headers = phone.headers},
                  SHARE_SIGNATURES_MAX);
 }
 
 TEST(consistent_reads_share_the_log_and_delay_no_other_read)
 {
     struct stage *stage = *state;
-    const struct asking consistent = {.method = "GET",
-                                      .path = PATH "/players/" PLAYER "?consistent=true"};
+    const struct client_request consistent = {.method = "GET",
+                                              .path = PATH "/players/" PLAYER "?consistent=true"};
     assert_share(stage, &consistent, SHARE_BARRIERS_MAX);
-    (void)begin(stage, X, &(struct asking){.method = "GET", .path = PATH "/players/" PLAYER});
-    assert_int_equal(pending(stage), SHARE_BARRIERS_MAX + 2);
+    (void)begin(stage, X,
+                &(struct client_request){.method = "GET", .path = PATH "/players/" PLAYER});
+    assert_int_equal(count_pending(stage), SHARE_BARRIERS_MAX + 2);
     assert_metric(stage, "cairn_http_throttled_total{reason=\"consistent\"}", 1);
 }
 
@@ -552,17 +562,17 @@ TEST(a_player_gets_a_quarter_of_the_waiting_actions)
     (void)snprintf(claim, sizeof claim, "\"player\":\"%s\",\"x\":0,\"y\":0,\"time_ms\":0}",
                    phone.player);
     (void)snprintf(body, sizeof body, "{\"claims\":[{\"seq\":1,%s,{\"seq\":2,%s]}", claim, claim);
-    const struct asking asking = {.method = "POST",
-                                  .path = PATH "/claims",
-                                  .headers = phone.headers,
-                                  .type = JSON,
-                                  .body = body};
+    const struct client_request request = {.method = "POST",
+                                           .path = PATH "/claims",
+                                           .headers = phone.headers,
+                                           .type = JSON,
+                                           .body = body};
     stage->node.config.limits.waiting_actions = 20;
     stage->node.frozen = true;
-    const int waiting = begin_many(stage, X, &asking, 4);
-    assert_int_equal(pending(stage), 3);
-    (void)begin(stage, Y, &asking);
-    assert_int_equal(pending(stage), 4);
+    const int waiting = begin_many(stage, X, &request, 4);
+    assert_int_equal(count_pending(stage), 3);
+    (void)begin(stage, Y, &request);
+    assert_int_equal(count_pending(stage), 4);
     stage->node.frozen = false;
     finish(stage, waiting);
     assert_status(200);
@@ -586,18 +596,18 @@ TEST(large_bodies_share_the_parser_and_wait_within_a_limit)
     static char body[2 * ROUTES_LARGE_BYTES];
     static struct body_job job = {.work = occupy_parser, .done = do_nothing, .drop = do_nothing};
     struct stage *stage = *state;
-    const struct asking asking = {.method = "POST",
-                                  .path = PATH "/claims",
-                                  .headers = "Authorization: Bearer p1.made-up\r\n",
-                                  .type = JSON,
-                                  .body = memset(body, ' ', sizeof body),
-                                  .body_bytes = sizeof body};
+    const struct client_request request = {.method = "POST",
+                                           .path = PATH "/claims",
+                                           .headers = "Authorization: Bearer p1.made-up\r\n",
+                                           .type = JSON,
+                                           .body = memset(body, ' ', sizeof body),
+                                           .body_bytes = sizeof body};
     assert_int_equal(sem_init(&parser_free, 0, 0), 0);
     body_reader_run(stage->routes->body_reader, &job);
-    const int waiting = begin_many(stage, X, &asking, SHARE_BODIES_MAX + 1);
-    (void)begin_many(stage, X, &asking, SHARES_WAITING_BYTES_MAX / sizeof body - 1);
-    const int rejected = begin(stage, X, &asking);
-    (void)begin(stage, Y, &asking);
+    const int waiting = begin_many(stage, X, &request, SHARE_BODIES_MAX + 1);
+    (void)begin_many(stage, X, &request, SHARES_WAITING_BYTES_MAX / sizeof body - 1);
+    const int rejected = begin(stage, X, &request);
+    (void)begin(stage, Y, &request);
     const unsigned queued = routes_bodies_waiting(stage->routes);
     assert_int_equal(sem_post(&parser_free), 0);
     assert_int_equal(queued, 1 + SHARE_BODIES_MAX + 1);
@@ -611,9 +621,9 @@ TEST(large_bodies_share_the_parser_and_wait_within_a_limit)
 
 static int open_stream(struct stage *stage, in_addr_t source, const char *headers)
 {
-    const int fd =
-        begin(stage, source,
-              &(struct asking){.method = "GET", .path = PATH "/events", .headers = headers});
+    const int fd = begin(
+        stage, source,
+        &(struct client_request){.method = "GET", .path = PATH "/events", .headers = headers});
     finish(stage, fd);
     return fd;
 }
@@ -797,11 +807,12 @@ TEST(a_busy_second_is_kept_for_clients_with_few_joins)
     assert_problem(429, "too_many_joins", "");
     JOIN_RIGHT(stage, Y);
     assert_problem(429, "too_many_joins", "");
-    const struct asking backend = {.method = "POST",
-                                   .path = PATH "/join",
-                                   .headers = BACKEND,
-                                   .type = JSON,
-                                   .body = "{\"key\":\"" KEY "\",\"code\":\"ABCDEFGHJKL\"}"};
+    const struct client_request backend = {.method = "POST",
+                                           .path = PATH "/join",
+                                           .headers = BACKEND,
+                                           .type = JSON,
+                                           .body =
+                                               "{\"key\":\"" KEY "\",\"code\":\"ABCDEFGHJKL\"}"};
     exchange(stage, X, &backend);
     assert_status(200);
     pass_epochs(stage, 1);

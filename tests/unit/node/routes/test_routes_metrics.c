@@ -84,11 +84,11 @@ TEST(bodies_are_timed_whether_good_or_bad_and_shed_requests_are_counted)
     claim_at(stage, PLAYER, 1, 0, 0);
     post(stage, "/hunt", "{");
     assert_status(400);
-    const struct asking unread = {.method = "POST",
-                                  .path = "/hunt",
-                                  .headers = "Content-Encoding: br\r\n",
-                                  .type = "application/json",
-                                  .body = "{}"};
+    const struct client_request unread = {.method = "POST",
+                                          .path = "/hunt",
+                                          .headers = "Content-Encoding: br\r\n",
+                                          .type = "application/json",
+                                          .body = "{}"};
     stage_call(stage, &unread, &reply);
     assert_problem(415, "unsupported_coding", "");
     stage->node.load = 50000;

@@ -366,7 +366,7 @@ static struct seen look(struct stage *stage, unsigned player)
 {
     struct seen seen;
     json_t *root = page(stage, player);
-    take_tag(seen.tag);
+    copy_etag(seen.tag);
     (void)json_object_del(root, "epoch");
     (void)json_object_del(root, "rank_epoch");
     (void)json_object_del(root, "settled_through_epoch");
@@ -490,7 +490,7 @@ TEST(a_removed_treasure_keeps_its_awards)
     json_decref(root);
 }
 
-/* Appends "treasure/place/player " of each winner on a page. */
+/* Appends "treasure/rank/player " of each winner on a page. */
 static void append_winners(char *text, size_t bytes, const json_t *root)
 {
     const json_t *list = json_object_get(root, "awards");

@@ -22,9 +22,9 @@ TEST_FIXTURE(open_harbour, close_stage);
 
 static void put_json(struct stage *stage, const char *path, const char *text)
 {
-    const struct asking asking = {
+    const struct client_request request = {
         .method = "PUT", .path = path, .type = "application/json", .body = text};
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
 }
 
 /* Asserts a member of the last response, as JSON text. */
@@ -157,7 +157,7 @@ TEST(a_deleted_hunt_is_unknown_and_may_come_again)
 TEST(a_command_that_a_deletion_overtakes_gets_404)
 {
     struct stage *stage = *state;
-    const struct asking askings[] = {
+    const struct client_request askings[] = {
         {.method = "DELETE", .path = PATH},
         {.method = "DELETE", .path = PAUSE},
         {.method = "DELETE", .path = PATH "/message"},
@@ -168,11 +168,11 @@ TEST(a_command_that_a_deletion_overtakes_gets_404)
         assert_status(200);
         const uint64_t request_id = stage->node.last_request_id + 1;
         const int fd = stage_connect(stage);
-        stage->node.deaf = true;
+        stage->node.withholds = true;
         stage_send(fd, &askings[i]);
         for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
             stage_turn(stage);
-        stage->node.deaf = false;
+        stage->node.withholds = false;
         call(stage, "DELETE", PATH);
         assert_status(200);
         const struct effect overtaken = {
@@ -187,17 +187,18 @@ TEST(a_command_that_a_deletion_overtakes_gets_404)
 }
 
 /* The core does not get the request, whose proposal fails with this status instead. */
-static void fail_proposal(struct stage *stage, const struct asking *asking, enum status status)
+static void fail_proposal(struct stage *stage, const struct client_request *request,
+                          enum status status)
 {
     const uint64_t request_id = stage->node.last_request_id + 1;
     const int fd = stage_connect(stage);
-    stage->node.deaf = true;
-    stage_send(fd, asking);
+    stage->node.withholds = true;
+    stage_send(fd, request);
     for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
         stage_turn(stage);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     if (stage->node.last_request_id != request_id)
-        fail_msg("%s %s proposed nothing", asking->method, asking->path);
+        fail_msg("%s %s proposed nothing", request->method, request->path);
     stage_carry_out(&stage->node,
                     &(struct effect){.kind = EFFECT_DEFINED,
                                      .defined = {.request_id = request_id, .status = status}});
@@ -209,7 +210,7 @@ TEST(a_change_that_may_still_commit_gets_504_and_one_that_was_not_proposed_503)
 {
     struct stage *stage = *state;
     static const char json[] = "application/json";
-    static const struct asking askings[] = {
+    static const struct client_request askings[] = {
         {.method = "PUT", .path = PAUSE, .type = json, .body = "{}"},
         {.method = "DELETE", .path = PAUSE},
         {.method = "PUT", .path = PATH "/message", .type = json, .body = "{\"text\":\"Rain\"}"},
@@ -233,21 +234,21 @@ TEST(a_change_that_may_still_commit_gets_504_and_one_that_was_not_proposed_503)
     }
 }
 
-/* A 404 would tell an administrator who revokes a link that the hunt is gone with it. */
+/* A 404 would suggest to an administrator who revokes a link that the hunt is gone with it. */
 TEST(a_command_that_a_new_run_overtakes_can_be_retried)
 {
     struct stage *stage = *state;
-    const struct asking revocation = {.method = "DELETE", .path = PATH "/organiser"};
+    const struct client_request revocation = {.method = "DELETE", .path = PATH "/organiser"};
     const uint64_t request_id = stage->node.last_request_id + 1;
     const int fd = stage_connect(stage);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     stage_send(fd, &revocation);
     for (unsigned turn = 0; turn < PATIENCE && stage->node.last_request_id < request_id; turn++)
         stage_turn(stage);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     stage_call(
         stage,
-        &(struct asking){
+        &(struct client_request){
             .method = "POST", .path = PATH "/runs", .headers = "If-Match: *\r\n", .body = ""},
         &reply);
     assert_status(200);

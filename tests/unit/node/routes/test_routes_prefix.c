@@ -40,7 +40,7 @@ TEST(the_prefix_does_not_count_against_the_limit_of_segments)
 
 TEST(a_claim_takes_the_same_path_through_the_threads)
 {
-    const struct asking claim = {
+    const struct client_request claim = {
         .method = "POST", .path = PREFIX "/hunt", .type = "application/json", .body = CLAIM};
     play_harbour(*state, HUNT);
     stage_call(*state, &claim, &reply);

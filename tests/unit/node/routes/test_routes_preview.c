@@ -86,7 +86,7 @@ static void assert_plays(struct stage *stage, const char *words)
     assert_says(words);
 }
 
-/* Compares all members but those that tell the position in a log, or the rank. */
+/* Compares all members but those that give the position in a log, or the rank. */
 static void assert_alike(json_t *real, json_t *previewed)
 {
     static const char *const ignored[] = {
@@ -416,7 +416,7 @@ TEST(even_a_small_preview_waits_for_the_worker_thread)
     begin(HEAD CARD);
     char *text = json_dumps(game, 0);
     const int fd = stage_connect(stage);
-    stage_send(fd, &(struct asking){
+    stage_send(fd, &(struct client_request){
                        .method = "POST", .path = PATH, .type = "application/json", .body = text});
     for (unsigned i = 0; i < PATIENCE && body_reader_waiting(stage->routes->drafts->thread) < 2;
          i++)

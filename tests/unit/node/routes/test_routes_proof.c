@@ -23,15 +23,15 @@
 /* PLAYER wins the rare treasure, and the award is voided. */
 static int play(void **state)
 {
-    const struct asking asking = {.method = "PUT",
-                                  .path = PATH "/players/" PLAYER "/actions/1/void",
-                                  .type = "application/json",
-                                  .body = "{}"};
+    const struct client_request request = {.method = "PUT",
+                                           .path = PATH "/players/" PLAYER "/actions/1/void",
+                                           .type = "application/json",
+                                           .body = "{}"};
     (void)open_harbour_as(state, HARBOUR);
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
     pass_epochs(stage, 4);
-    stage_call(stage, &asking, &reply);
+    stage_call(stage, &request, &reply);
     assert_status(200);
     pass_epochs(stage, 4);
     return 0;
@@ -44,9 +44,9 @@ TEST_FIXTURE(play, close_stage);
 static int begin(struct stage *stage)
 {
     const int fd = stage_connect(stage);
-    stage->node.deaf = true;
+    stage->node.withholds = true;
     stage->node.kept = (struct query){0};
-    stage_send(fd, &(struct asking){.method = "GET", .path = PATH "/proof"});
+    stage_send(fd, &(struct client_request){.method = "GET", .path = PATH "/proof"});
     return fd;
 }
 
@@ -75,11 +75,11 @@ static void let_core_answer(struct stage *stage)
 
 static void answer(struct stage *stage, const struct query_reply *result)
 {
-    struct asked *place = stage_find(&stage->node, stage->node.kept.request_id);
-    const struct asked asked = *place;
-    place->request_id = 0;
+    struct pending *slot = stage_find(&stage->node, stage->node.kept.request_id);
+    const struct pending pending = *slot;
+    slot->request_id = 0;
     stage->node.kept = (struct query){0};
-    asked.on_answer(asked.context, result);
+    pending.on_answer(pending.context, result);
 }
 
 /* --- The list --------------------------------------------------------------------------------- */
@@ -96,7 +96,7 @@ TEST(a_lagging_replica_is_awaited)
     answer(stage, &(struct query_reply){.status = STATUS_OK,
                                         .events = {.cursor = &nothing, .complete = before - 2}});
     wait_for_query(stage, QUERY_EVENTS);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     let_core_answer(stage);
     end(stage, fd);
     assert_status(200);
@@ -117,7 +117,7 @@ TEST(voids_are_queried_before_any_epoch_is_settled)
                       .awards = {.settled_through = last, .winners = &winner, .winner_count = 1}});
     wait_for_query(stage, QUERY_EVENTS);
     assert_true(stage->node.kept.before == epoch_start(last + 1, STAGE_EPOCH_MS));
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     let_core_answer(stage);
     end(stage, fd);
     assert_status(200);
@@ -129,7 +129,7 @@ TEST(a_treasure_may_be_new_to_this_node)
     struct stage *stage = *state;
     const int fd = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     answer(stage, &(struct query_reply){.status = STATUS_OK,
                                         .awards = {.settled = true,
                                                    .settled_through = STAGE_START_US / 1000000,
@@ -144,11 +144,11 @@ TEST(a_treasure_may_be_new_to_this_node)
 /* Repeats the request until the list is served from the cache, without a query. */
 static void get_kept(struct stage *stage)
 {
-    uint64_t asked;
+    uint64_t last_request_id;
     do {
-        asked = stage->node.last_request_id;
+        last_request_id = stage->node.last_request_id;
         get(stage, PATH "/proof");
-    } while (stage->node.last_request_id != asked);
+    } while (stage->node.last_request_id != last_request_id);
 }
 
 TEST(concurrent_requests_share_one_update)
@@ -160,22 +160,22 @@ TEST(concurrent_requests_share_one_update)
     assert_non_null(text);
     proofs_free(stage->routes->proofs);
     stage->routes->proofs = proofs_new(&stage->node);
-    const uint64_t asked = stage->node.last_request_id;
+    const uint64_t last_request_id = stage->node.last_request_id;
     clients[0] = begin(stage);
     wait_for_query(stage, QUERY_AWARDS);
     for (size_t i = 1; i < 50; i++) {
         clients[i] = stage_connect(stage);
-        stage_send(clients[i], &(struct asking){.method = "GET", .path = PATH "/proof"});
+        stage_send(clients[i], &(struct client_request){.method = "GET", .path = PATH "/proof"});
         stage_turn(stage);
     }
-    stage->node.deaf = false;
+    stage->node.withholds = false;
     let_core_answer(stage);
     for (size_t i = 0; i < 50; i++) {
         end(stage, clients[i]);
         assert_status(200);
         assert_string_equal(reply.body, text);
     }
-    assert_true(stage->node.last_request_id - asked < 10);
+    assert_true(stage->node.last_request_id - last_request_id < 10);
     free(text);
 }
 
@@ -243,10 +243,10 @@ TEST(a_list_beyond_the_line_limit_is_rejected_for_good)
     assert_problem(422, "list_too_long", "");
     assert_non_null(strstr(reply.body, "1048576 lines"));
     assert_null(strstr(reply.body, "retryable"));
-    const uint64_t asked = stage->node.last_request_id;
+    const uint64_t last_request_id = stage->node.last_request_id;
     call(stage, "GET", PATH "/proof");
     assert_problem(422, "list_too_long", "");
-    assert_int_equal(stage->node.last_request_id, asked);
+    assert_int_equal(stage->node.last_request_id, last_request_id);
 }
 
 TEST(an_unread_list_counts_as_a_buffer_once_the_cache_drops_it)
@@ -328,12 +328,12 @@ static void serve_frozen(struct http_request *request, void *context)
     proofs_answer(stage->routes->proofs, &key, request);
 }
 
-static int ask_for_frozen(struct stage *stage, unsigned epoch)
+static int request_frozen(struct stage *stage, unsigned epoch)
 {
     char path[16];
     const int fd = stage_connect(stage);
     (void)snprintf(path, sizeof path, "/%u", epoch);
-    stage_send(fd, &(struct asking){.method = "GET", .path = path});
+    stage_send(fd, &(struct client_request){.method = "GET", .path = path});
     return fd;
 }
 
@@ -351,25 +351,25 @@ TEST(more_lists_are_served_than_are_updated_or_kept_at_once)
     stage->port = (uint16_t)atoi(strrchr(http_server_address(server), ':') + 1);
     for (unsigned first = 0; first < 140; first += 10) {
         for (unsigned i = 0; i < 10; i++)
-            fds[i] = ask_for_frozen(stage, first + i);
+            fds[i] = request_frozen(stage, first + i);
         for (unsigned i = 0; i < 10; i++) {
             end(stage, fds[i]);
             assert_status(200);
         }
     }
-    const uint64_t asked = stage->node.last_request_id;
-    end(stage, ask_for_frozen(stage, 139));
-    assert_int_equal(stage->node.last_request_id, asked);
-    end(stage, ask_for_frozen(stage, 0));
+    const uint64_t last_request_id = stage->node.last_request_id;
+    end(stage, request_frozen(stage, 139));
+    assert_int_equal(stage->node.last_request_id, last_request_id);
+    end(stage, request_frozen(stage, 0));
     assert_status(200);
-    assert_true(stage->node.last_request_id > asked);
+    assert_true(stage->node.last_request_id > last_request_id);
     http_server_close(server);
 }
 
 /* --- Receipts --------------------------------------------------------------------------------- */
 
 /* Copies the winner's tag from the line that begins with "won rare". */
-static void take_mark(char mark[64])
+static void copy_winner_tag(char mark[64])
 {
     const char *line = strstr(reply.body, "won rare ");
     assert_non_null(line);
@@ -381,7 +381,7 @@ TEST(an_erased_winners_receipt_is_that_of_the_list)
     struct stage *stage = *state;
     char path[200], listed[64], certified[64];
     get(stage, PATH "/proof");
-    take_mark(listed);
+    copy_winner_tag(listed);
     call(stage, "DELETE", PATH "/players/" PLAYER);
     assert_status(200);
     json_t *root = get_json(stage, PATH "/awards");
@@ -392,7 +392,7 @@ TEST(an_erased_winners_receipt_is_that_of_the_list)
                    text_of(winner, "player"));
     json_decref(root);
     get(stage, path);
-    take_mark(certified);
+    copy_winner_tag(certified);
     assert_string_equal(certified, listed);
 }
 
@@ -407,7 +407,7 @@ TEST(many_concurrent_receipts_are_signed)
     assert_non_null(text);
     for (size_t i = 0; i < 100; i++) {
         clients[i] = stage_connect(stage);
-        stage_send(clients[i], &(struct asking){.method = "GET", .path = OWN});
+        stage_send(clients[i], &(struct client_request){.method = "GET", .path = OWN});
     }
     for (size_t i = 0; i < 100; i++) {
         end(stage, clients[i]);
@@ -423,7 +423,7 @@ TEST(a_node_may_stop_while_receipts_are_signed)
     int phones[3];
     for (size_t i = 0; i < 3; i++) {
         phones[i] = stage_connect(stage);
-        stage_send(phones[i], &(struct asking){.method = "GET", .path = OWN});
+        stage_send(phones[i], &(struct client_request){.method = "GET", .path = OWN});
     }
     for (size_t i = 0; i < 10 && !proofs_writing(stage->routes->proofs); i++)
         stage_turn(stage);

@@ -58,11 +58,11 @@ TEST(without_a_token_only_loopback_is_trusted)
 {
     assert_loopback_only(*state);
     /* The headers that the client sends make no difference. */
-    const struct asking asking = {.method = "GET",
-                                  .path = "/v1/hunts/harbour",
-                                  .headers = "Authorization: Bearer sesame\r\n"
-                                             "X-Forwarded-For: 127.0.0.1\r\n"};
-    stage_call(*state, &asking, &reply);
+    const struct client_request request = {.method = "GET",
+                                           .path = "/v1/hunts/harbour",
+                                           .headers = "Authorization: Bearer sesame\r\n"
+                                                      "X-Forwarded-For: 127.0.0.1\r\n"};
+    stage_call(*state, &request, &reply);
     assert_problem(403, "loopback_only", "");
 }
 
@@ -88,10 +88,10 @@ TEST(with_a_token_it_does_not_matter_from_where)
     stage_open(stage, path);
     call(stage, "GET", "/v1/hunts/harbour");
     assert_problem(401, "unauthorized", "");
-    const struct asking asking = {.method = "GET",
-                                  .path = "/v1/hunts/harbour",
-                                  .headers = "Authorization: Bearer sesame\r\n"};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "GET",
+                                           .path = "/v1/hunts/harbour",
+                                           .headers = "Authorization: Bearer sesame\r\n"};
+    stage_call(stage, &request, &reply);
     assert_problem(404, "unknown_hunt", "hunt");
     assert_int_equal(unlink(path), 0);
 }

@@ -10,9 +10,10 @@
 #define HOME   "https://n1.example.org"
 #define ABROAD "Origin: https://n2.example.org\r\n"
 
-static void ask(struct stage *stage, const char *path, const char *headers)
+static void get_with(struct stage *stage, const char *path, const char *headers)
 {
-    stage_call(stage, &(struct asking){.method = "GET", .path = path, .headers = headers}, &reply);
+    stage_call(stage, &(struct client_request){.method = "GET", .path = path, .headers = headers},
+               &reply);
 }
 
 static int open_public(void **state)
@@ -77,7 +78,7 @@ TEST(every_text_file_is_compressed_in_advance)
             continue;
         char path[128];
         (void)snprintf(path, sizeof path, "/pages/%s", file->path);
-        ask(*state, path, "Accept-Encoding: gzip\r\n");
+        get_with(*state, path, "Accept-Encoding: gzip\r\n");
         assert_int_equal(reply.body_bytes, file->gzip_bytes);
         assert_memory_equal(reply.body, file->gzip, reply.body_bytes);
     }
@@ -91,7 +92,7 @@ TEST(types_are_those_that_browsers_insist_on)
     assert_true(has("\r\nContent-Type: text/css; charset=utf-8\r\n"));
     get(*state, "/pages/icon.svg");
     assert_true(has("\r\nContent-Type: image/svg+xml\r\n"));
-    ask(*state, "/pages/help/editor.png", "Accept-Encoding: gzip\r\n");
+    get_with(*state, "/pages/help/editor.png", "Accept-Encoding: gzip\r\n");
     assert_true(has("\r\nContent-Type: image/png\r\n"));
     assert_false(has("Content-Encoding"));
 }
@@ -140,9 +141,9 @@ TEST(all_files_of_a_release_have_one_tag)
     char page[64];
     char file[64];
     get(*state, "/play/harbour");
-    take_tag(page);
+    copy_etag(page);
     get(*state, "/pages/cluster.js");
-    take_tag(file);
+    copy_etag(file);
     assert_string_equal(page, file);
     get_unless(*state, "/play/harbour", file);
     assert_status(304);
@@ -154,9 +155,9 @@ TEST(the_icon_has_a_tag_of_its_own)
     char page[64];
     char icon[64];
     get(*state, "/play/harbour");
-    take_tag(page);
+    copy_etag(page);
     get(*state, "/pages/icon.svg");
-    take_tag(icon);
+    copy_etag(icon);
     assert_string_not_equal(page, icon);
 }
 
@@ -178,13 +179,13 @@ TEST(only_documents_and_the_worker_carry_the_policy)
 
 TEST(a_page_is_gzipped_once_and_small)
 {
-    ask(*state, "/pages/play.css", "Accept-Encoding: gzip\r\n");
+    get_with(*state, "/pages/play.css", "Accept-Encoding: gzip\r\n");
     assert_status(200);
     assert_true(has("\r\nContent-Encoding: gzip"));
     const size_t bytes = reply.body_bytes;
     get(*state, "/pages/play.css");
     assert_true(bytes * 2 < reply.body_bytes);
-    ask(*state, "/pages/base.js", "Accept-Encoding: gzip\r\n");
+    get_with(*state, "/pages/base.js", "Accept-Encoding: gzip\r\n");
     assert_true(has("\r\nContent-Encoding: gzip"));
 }
 
@@ -208,9 +209,9 @@ TEST_WITH(pages_may_ask_the_nodes_that_say_where_they_are, open_public, close_st
 
 TEST_WITH(pages_of_members_may_read_answers_and_others_not, open_public, close_stage)
 {
-    ask(*state, "/healthz", "Origin: " HOME "\r\n");
+    get_with(*state, "/healthz", "Origin: " HOME "\r\n");
     assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
-    ask(*state, "/healthz", ABROAD);
+    get_with(*state, "/healthz", ABROAD);
     assert_false(has("Access-Control-"));
     assert_true(has("\r\nVary: Origin"));
     call(*state, "GET", "/healthz"); /* a cache must not serve this to another node's page */
@@ -220,7 +221,7 @@ TEST_WITH(pages_of_members_may_read_answers_and_others_not, open_public, close_s
 /* Permission to read responses does not imply admin access, even where loopback is trusted. */
 TEST_WITH(pages_of_members_are_trusted_no_more, open_public, close_stage)
 {
-    ask(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");
+    get_with(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");
     assert_problem(403, "foreign_origin", "");
 }
 
@@ -229,11 +230,11 @@ TEST_WITH(a_public_url_with_a_path_allows_exactly_its_origin, open_public_with_p
     static const char *const others[] = {"Origin: " HOME "/Games/cairn\r\n",
                                          "Origin: " HOME ".example\r\n",
                                          "Origin: https://n1.example\r\n"};
-    ask(*state, "/play/harbour", "Origin: " HOME "\r\n");
+    get_with(*state, "/play/harbour", "Origin: " HOME "\r\n");
     assert_true(has("; connect-src 'self' " HOME "\r\n"));
     assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
-        ask(*state, "/healthz", others[i]);
+        get_with(*state, "/healthz", others[i]);
         assert_false(has("Access-Control-"));
     }
 }

@@ -20,7 +20,8 @@
 
 static void upload(struct stage *stage, const char *type, const char *text)
 {
-    stage_call(stage, &(struct asking){.method = "PUT", .path = PATH, .type = type, .body = text},
+    stage_call(stage,
+               &(struct client_request){.method = "PUT", .path = PATH, .type = type, .body = text},
                &reply);
 }
 

@@ -33,7 +33,8 @@ static void listen_to(struct listener *listener, struct stage *stage, const char
                       const char *headers)
 {
     *listener = (struct listener){.stage = stage, .fd = stage_connect(stage)};
-    stage_send(listener->fd, &(struct asking){.method = "GET", .path = path, .headers = headers});
+    stage_send(listener->fd,
+               &(struct client_request){.method = "GET", .path = path, .headers = headers});
 }
 
 static void hear(struct listener *listener)
@@ -357,7 +358,7 @@ TEST_WITH(a_long_poll_awaits_held_back_events, open_wide_harbour_unpacked, close
     hear_end(&listener);
 }
 
-/* A client that disconnects frees its place well before its timeout. */
+/* A client that disconnects frees its slot well before its timeout. */
 TEST(a_disconnect_ends_the_long_poll)
 {
     struct stage *stage = *state;
@@ -381,8 +382,8 @@ TEST(readers_are_limited)
         listen_to(&listeners[i], stage, EVENTS, STREAM);
         hear_until(&listeners[i], "\"state\"");
     }
-    const struct asking asking = {.method = "GET", .path = EVENTS, .headers = STREAM};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "GET", .path = EVENTS, .headers = STREAM};
+    stage_call(stage, &request, &reply);
     assert_problem(503, "too_many_readers", "");
     assert_true(has("\r\nRetry-After: 5"));
     assert_get_refused(stage, EVENTS "?wait_ms=10000", 503, "too_many_readers", "");
@@ -396,23 +397,24 @@ TEST(what_is_wrong_is_refused)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, EVENTS "?wait_ms=60001", 422, "out_of_range", "wait_ms");
-    struct asking asking = {.method = "GET", .path = "/v1/hunts/none/events", .headers = STREAM};
-    stage_call(stage, &asking, &reply);
+    struct client_request request = {
+        .method = "GET", .path = "/v1/hunts/none/events", .headers = STREAM};
+    stage_call(stage, &request, &reply);
     assert_problem(404, "unknown_hunt", "hunt");
-    asking.path = EVENTS;
-    asking.headers = STREAM "Last-Event-ID: x\r\n";
-    stage_call(stage, &asking, &reply);
+    request.path = EVENTS;
+    request.headers = STREAM "Last-Event-ID: x\r\n";
+    stage_call(stage, &request, &reply);
     assert_problem(400, "malformed", "cursor");
-    asking.headers = STREAM "X-Forwarded-For: 192.0.2.7\r\n";
-    stage_call(stage, &asking, &reply);
+    request.headers = STREAM "X-Forwarded-For: 192.0.2.7\r\n";
+    stage_call(stage, &request, &reply);
     assert_problem(403, "loopback_only", "");
 }
 
 TEST(a_stream_has_a_head)
 {
     struct stage *stage = *state;
-    const struct asking asking = {.method = "HEAD", .path = EVENTS, .headers = STREAM};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "HEAD", .path = EVENTS, .headers = STREAM};
+    stage_call(stage, &request, &reply);
     assert_status(200);
     assert_true(has("\r\nContent-Type: text/event-stream"));
 }
@@ -425,8 +427,9 @@ TEST(json_is_preferred_on_a_tie)
         "Accept: text/event-stream;q=0\r\n",
         "Accept: text/event-stream;q=0.5, application/json;q=0.6\r\n"};
     for (size_t i = 0; i < sizeof accepts / sizeof accepts[0]; i++) {
-        const struct asking asking = {.method = "GET", .path = EVENTS, .headers = accepts[i]};
-        stage_call(stage, &asking, &reply);
+        const struct client_request request = {
+            .method = "GET", .path = EVENTS, .headers = accepts[i]};
+        stage_call(stage, &request, &reply);
         assert_status(200);
         assert_true(has("\r\nContent-Type: application/json"));
     }

@@ -12,7 +12,7 @@ static struct caller team;
 
 /* A page of the list that the core has read, and that has not reached the route yet. */
 static struct {
-    struct asked asked;
+    struct pending pending;
     struct query_reply reply;
     struct list_line lines[4];
 } page;
@@ -42,13 +42,13 @@ static int begin_entering(const char *code)
 
 static void enter(const char *code)
 {
-    ask("POST", "/v1/enter", PUBLICLY, TEXT("{\"code\":\"%s\"}", code));
+    call_api("POST", "/v1/enter", PUBLICLY, TEXT("{\"code\":\"%s\"}", code));
 }
 
 static struct caller replace_card(void)
 {
-    ask("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
-    return take_caller();
+    call_api("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
+    return issued_caller();
 }
 
 static void keep_page(void *context, const struct query_reply *answer)
@@ -65,37 +65,38 @@ static void keep_page(void *context, const struct query_reply *answer)
 static int begin_slow_list(const char *code)
 {
     run_ms(TEAM_CODES_PAUSE_MS);
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     const int fd = begin_entering(code);
-    stage.node.deaf = false;
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
-    page.asked = *asked;
-    asked->on_answer = keep_page;
+    stage.node.withholds = false;
+    struct pending *pending = stage_find(&stage.node, stage.node.kept.request_id);
+    page.pending = *pending;
+    pending->on_answer = keep_page;
     stage_release_query(&stage.node);
     run_ms(50);
-    assert_int_equal(asked->request_id, 0);
+    assert_int_equal(pending->request_id, 0);
     return fd;
 }
 
 static void deliver_page(void)
 {
-    page.asked.on_answer(page.asked.context, &page.reply);
+    page.pending.on_answer(page.pending.context, &page.reply);
 }
 
 TEST(a_list_that_began_before_a_card_was_replaced_judges_no_later_request)
 {
     const int earlier = begin_slow_list(team.code);
     const struct caller next = replace_card();
-    const uint64_t asked = stage.node.last_request_id;
+    const uint64_t last_request_id = stage.node.last_request_id;
     const int replaced = begin_entering(team.code), current = begin_entering(next.code);
-    assert_int_equal(stage.node.last_request_id, asked); /* they wait, and ask nothing */
+    assert_int_equal(stage.node.last_request_id,
+                     last_request_id); /* they wait, and send no query */
     deliver_page();
     finish_request(earlier);
     assert_status(200);
     finish_request(replaced);
     assert_problem(403, "wrong_code", "code");
     finish_request(current);
-    assert_string_equal(take_caller().token, next.token);
+    assert_string_equal(issued_caller().token, next.token);
 }
 
 TEST(a_failed_or_stale_list_calls_no_code_wrong)
@@ -111,7 +112,7 @@ TEST(a_failed_or_stale_list_calls_no_code_wrong)
     deliver_page();
     finish_request(fd);
     assert_problem(503, "unavailable", "");
-    /* A 503 tells a wrong code from a right one, so both were charged. */
+    /* A 503 distinguishes a wrong code from a right one, so both were charged. */
     assert_int_equal(join_budget_measure(stage.routes->join_budget).wrong_codes, 2);
     enter(team.code);
     assert_problem(403, "wrong_code", "code");
@@ -119,17 +120,17 @@ TEST(a_failed_or_stale_list_calls_no_code_wrong)
 
 TEST(a_card_is_not_replaced_if_the_players_cannot_be_counted)
 {
-    stage.node.deaf = true;
+    stage.node.withholds = true;
     const int fd = begin_request("PUT", TEXT(PATH "/players/%s/token", team.player), NULL, "");
-    stage.node.deaf = false;
-    struct asked *asked = stage_find(&stage.node, stage.node.kept.request_id);
-    const struct asked count = *asked;
-    *asked = (struct asked){0};
+    stage.node.withholds = false;
+    struct pending *pending = stage_find(&stage.node, stage.node.kept.request_id);
+    const struct pending count = *pending;
+    *pending = (struct pending){0};
     count.on_answer(count.context, &(struct query_reply){.status = STATUS_FULL});
     finish_request(fd);
     assert_problem(503, "unavailable", "");
     enter(team.code);
-    assert_string_equal(take_caller().token, team.token);
+    assert_string_equal(issued_caller().token, team.token);
 }
 
 TEST(a_page_after_the_deadline_is_the_requests_last)
@@ -144,10 +145,10 @@ TEST(a_page_after_the_deadline_is_the_requests_last)
 
 TEST(a_code_that_fits_no_hunt_costs_no_list)
 {
-    const uint64_t asked = stage.node.last_request_id;
+    const uint64_t last_request_id = stage.node.last_request_id;
     enter("0000-0000-0000");
     assert_problem(403, "wrong_code", "code");
-    assert_int_equal(stage.node.last_request_id, asked);
+    assert_int_equal(stage.node.last_request_id, last_request_id);
 }
 
 TEST(a_made_up_join_code_that_begins_like_a_generated_one_names_no_hunt)
@@ -162,7 +163,7 @@ TEST(the_code_of_an_erased_players_anonymous_id_is_wrong)
 {
     struct player_id anonymous;
     char code[TEAM_CODE_BYTES];
-    ask("DELETE", TEXT(PATH "/players/%s", team.player), NULL, NULL);
+    call_api("DELETE", TEXT(PATH "/players/%s", team.player), NULL, NULL);
     json_t *root = get_json(&stage, PATH "/events?types=erased");
     const char *id = text_of(json_array_get(json_object_get(root, "events"), 0), "player");
     assert_int_equal(player_id_parse(&anonymous, id, strlen(id)), STATUS_OK);
@@ -173,14 +174,14 @@ TEST(the_code_of_an_erased_players_anonymous_id_is_wrong)
     assert_problem(403, "wrong_code", "code");
 }
 
-/* Its 503 tells a wrong code from a right one as well as a 403 would. */
+/* Its 503 distinguishes a wrong code from a right one as well as a 403 would. */
 static void assert_guesses_are_limited(const char *path, const char *body)
 {
     unsigned guesses = 0;
     wake_after_s(4);
     const uint64_t began_ms = clock_monotonic_ms();
-    for (ask("POST", path, PUBLICLY, body); reply.status == 503 && guesses < 1000; guesses++)
-        ask("POST", path, PUBLICLY, body);
+    for (call_api("POST", path, PUBLICLY, body); reply.status == 503 && guesses < 1000; guesses++)
+        call_api("POST", path, PUBLICLY, body);
     assert_problem(429, "too_many_joins", "");
     const uint64_t refills = (clock_monotonic_ms() - began_ms) / 1000 * JOIN_WRONG_SLOT_PER_S;
     assert_in_range(guesses, JOIN_WRONG_SLOT_BURST, JOIN_WRONG_SLOT_BURST + refills + 1);

@@ -14,12 +14,12 @@ static void put_if(struct stage *stage, const char *header, const char *tags, co
 {
     char headers[256];
     (void)snprintf(headers, sizeof headers, "%s: %s\r\n", header, tags);
-    const struct asking asking = {.method = "PUT",
-                                  .path = PATH,
-                                  .type = "application/yaml",
-                                  .headers = headers,
-                                  .body = text};
-    stage_call(stage, &asking, &reply);
+    const struct client_request request = {.method = "PUT",
+                                           .path = PATH,
+                                           .type = "application/yaml",
+                                           .headers = headers,
+                                           .body = text};
+    stage_call(stage, &request, &reply);
 }
 
 static json_int_t number_of(const char *key)
@@ -41,7 +41,7 @@ TEST(the_other_editors_version_is_not_lost)
     char weak[80];
     put_hunt(stage, PATH, HUNT(1));
     get(stage, PATH);
-    take_tag(tag);
+    copy_etag(tag);
     (void)snprintf(weak, sizeof weak, "W/%s", tag);
     put_if(stage, "If-Match", weak, HUNT(2)); /* If-Match needs a strong ETag */
     assert_problem(412, "version_changed", "");
@@ -61,10 +61,10 @@ static void put_treasures(struct stage *stage, unsigned count, const char *more)
     char *end = stpcpy(text, "hunt: quay\nplane: flat\ntreasures:\n");
     for (unsigned i = 0; i < count; i++)
         end += sprintf(end, "- { id: t%u, at: { x: 0, y: 0 }, radius: 5, points: 1%s }\n", i, more);
-    stage_call(
-        stage,
-        &(struct asking){.method = "PUT", .path = PATH, .type = "application/yaml", .body = text},
-        &reply);
+    stage_call(stage,
+               &(struct client_request){
+                   .method = "PUT", .path = PATH, .type = "application/yaml", .body = text},
+               &reply);
 }
 
 TEST(two_hundred_forbidden_changes_are_listed_and_all_are_counted)
@@ -87,7 +87,7 @@ TEST(the_tag_of_a_gzipped_answer_is_as_good)
     char gzipped[80];
     put_hunt(stage, PATH, HUNT(1));
     get(stage, PATH);
-    take_tag(tag);
+    copy_etag(tag);
     (void)snprintf(gzipped, sizeof gzipped, "\"other\", \"%.16s-gzip\"", tag + 1);
     put_if(stage, "If-Match", gzipped, HUNT(2));
     assert_status(200);
@@ -155,9 +155,9 @@ TEST(yaml_has_many_names)
     static const char *const types[] = {"application/yaml", "application/x-yaml",
                                         "text/yaml; charset=utf-8", "text/x-yaml", "text/vnd.yaml"};
     for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
-        const struct asking asking = {
+        const struct client_request request = {
             .method = "PUT", .path = PATH, .type = types[i], .body = HUNT(1)};
-        stage_call(*state, &asking, &reply);
+        stage_call(*state, &request, &reply);
         assert_status(200);
     }
 }
@@ -211,7 +211,8 @@ TEST(the_instance_outlasts_versions_and_pauses)
         put_hunt(stage, PATH, i % 2 == 0 ? HUNT(2) : HUNT(3));
         assert_int_equal(instance_now(stage), instance);
     }
-    stage_call(stage, &(struct asking){.method = "PUT", .path = PATH "/pause", .body = ""}, &reply);
+    stage_call(stage, &(struct client_request){.method = "PUT", .path = PATH "/pause", .body = ""},
+               &reply);
     assert_int_equal(instance_now(stage), instance);
     call(stage, "DELETE", PATH "/pause?extend=true");
     assert_int_equal(instance_now(stage), instance);

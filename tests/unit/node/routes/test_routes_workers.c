@@ -60,10 +60,11 @@ static json_t *protobuf_results(void)
     return list;
 }
 
-static void expect(struct stage *stage, struct asking asking, int status, enum preparation by)
+static void expect(struct stage *stage, struct client_request request, int status,
+                   enum preparation by)
 {
-    asking.method = "POST";
-    stage_call(stage, &asking, &reply);
+    request.method = "POST";
+    stage_call(stage, &request, &reply);
     assert_status(status);
     assert_int_equal(stage_was_prepared, stage_threads > 0 && by == BY_WORKER);
     json_t *response = has(PROTOBUF) ? protobuf_results() : parsed();
@@ -84,9 +85,10 @@ static const char *claim_of(const char *hunt, const char *player, const char *me
     return text;
 }
 
-static struct asking claim(const char *hunt, const char *members)
+static struct client_request claim(const char *hunt, const char *members)
 {
-    return (struct asking){.path = "/hunt", .type = JSON, .body = claim_of(hunt, PLAYER, members)};
+    return (struct client_request){
+        .path = "/hunt", .type = JSON, .body = claim_of(hunt, PLAYER, members)};
 }
 
 static json_t *run(void (*test)(struct stage *stage), unsigned threads)
@@ -151,7 +153,7 @@ static void expect_protobuf(struct stage *stage, const char *hunt, int32_t x, in
     const struct actions_bytes body =
         actions_request_write(&arena, hunt, &(struct request_actions){.list = list, .count = 2});
     expect(stage,
-           (struct asking){
+           (struct client_request){
                .path = "/hunt", .type = PROTOBUF, .body = body.data, .body_bytes = body.bytes},
            status, BY_WORKER);
     arena_fini(&arena);
@@ -165,11 +167,11 @@ COMPARED(protobuf_claims_fit_their_hunts_plane)
     expect_protobuf(stage, "park", 2000000000, 422);
 }
 
-static struct asking claim_to(const char *path, const char *hunt)
+static struct client_request claim_to(const char *path, const char *hunt)
 {
-    struct asking asking = claim(hunt, FLAT);
-    asking.path = path;
-    return asking;
+    struct client_request request = claim(hunt, FLAT);
+    request.path = path;
+    return request;
 }
 
 COMPARED(the_handler_still_makes_every_check)
@@ -182,7 +184,7 @@ COMPARED(the_handler_still_makes_every_check)
     expect(stage, claim_to("/hunt?a=1", "harbour"), 400, BY_HANDLER);
     expect(stage, claim_to("/v1/hunts/park/claims", NULL), 422, BY_WORKER);
     expect(stage, claim("harbour", FLAT ",\"z\":0"), 400, BY_HANDLER);
-    struct asking other = claim("harbour", FLAT);
+    struct client_request other = claim("harbour", FLAT);
     other.headers = "Content-Encoding: gzip\r\n";
     expect(stage, other, 415, BY_HANDLER);
     other.headers = NULL;
@@ -192,22 +194,22 @@ COMPARED(the_handler_still_makes_every_check)
     expect(stage, claim("harbour", FLAT), 503, BY_WORKER);
 }
 
-static struct asking padded(size_t bytes)
+static struct client_request padded(size_t bytes)
 {
-    struct asking asking = claim("harbour", FLAT);
+    struct client_request request = claim("harbour", FLAT);
     memset(large, ' ', bytes);
-    memcpy(large, asking.body, strlen(asking.body));
+    memcpy(large, request.body, strlen(request.body));
     large[bytes] = '\0';
-    asking.body = large;
-    return asking;
+    request.body = large;
+    return request;
 }
 
-static struct asking compressed(struct asking asking)
+static struct client_request compressed(struct client_request request)
 {
-    asking.body_bytes = frame_lz4_encode(coded, sizeof coded, asking.body, strlen(asking.body));
-    asking.body = coded;
-    asking.headers = "Content-Encoding: lz4\r\n";
-    return asking;
+    request.body_bytes = frame_lz4_encode(coded, sizeof coded, request.body, strlen(request.body));
+    request.body = coded;
+    request.headers = "Content-Encoding: lz4\r\n";
+    return request;
 }
 
 COMPARED(a_body_above_the_workers_limit_is_left_to_the_handler)
@@ -223,7 +225,7 @@ struct phone {
     char headers[160];
 };
 
-static struct phone take_phone(void)
+static struct phone joined_phone(void)
 {
     struct phone phone;
     assert_status(200);
@@ -239,10 +241,10 @@ static void expect_from(struct stage *stage, const struct phone *phone, const ch
                         int status)
 {
     expect(stage,
-           (struct asking){.path = "/hunt",
-                           .type = JSON,
-                           .headers = phone->headers,
-                           .body = claim_of(hunt, phone->player, FLAT)},
+           (struct client_request){.path = "/hunt",
+                                   .type = JSON,
+                                   .headers = phone->headers,
+                                   .body = claim_of(hunt, phone->player, FLAT)},
            status, BY_WORKER);
 }
 
@@ -251,7 +253,7 @@ COMPARED(a_player_token_is_valid_only_for_its_player_hunt_and_generation)
     char path[128];
     post(stage, "/v1/hunts/club/join",
          "{\"key\":\"abcdefghijklmnopqrstuvwxyz\",\"name\":\"Anna\",\"code\":\"HAFEN\"}");
-    const struct phone phone = take_phone();
+    const struct phone phone = joined_phone();
     expect_from(stage, &phone, "club", 200);
     expect_from(stage, &phone, "guild", 401);
 
@@ -267,7 +269,7 @@ COMPARED(a_player_token_is_valid_only_for_its_player_hunt_and_generation)
 
     (void)snprintf(path, sizeof path, "/v1/hunts/club/players/%s/token", phone.player);
     call(stage, "PUT", path);
-    const struct phone renewed = take_phone();
+    const struct phone renewed = joined_phone();
     expect_from(stage, &phone, "club", 401);
     expect_from(stage, &renewed, "club", 200);
 }

@@ -357,10 +357,10 @@ TEST(a_compaction_may_lie_behind_the_last_entry)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 50: 51:9=z\n");
 }
 
-static enum status take_group(void *context, const struct store_group *group)
+static enum status copy_group(void *context, const struct store_group *group)
 {
-    struct store_group *taken = context;
-    *taken = *group;
+    struct store_group *copy = context;
+    *copy = *group;
     return STATUS_OK;
 }
 
@@ -376,7 +376,7 @@ TEST(a_reference_to_a_snapshot_comes_back)
     for (uint64_t index = 1; index <= 3; index++)
         append_text(fixture->store, 1, index, 1, "a");
     submit_and_wait(fixture, 1);
-    assert_int_equal(store_each_group(fixture->store, &fixture->error, take_group, &group),
+    assert_int_equal(store_each_group(fixture->store, &fixture->error, copy_group, &group),
                      STATUS_OK);
     assert_int_equal(group.snapshot.index, 0);
     assert_int_equal(group.compacted_through, 0);
@@ -385,14 +385,14 @@ TEST(a_reference_to_a_snapshot_comes_back)
     store_compact(fixture->store, 1, &first);
     submit_and_wait(fixture, 2);
     fixture_reopen(fixture);
-    assert_int_equal(store_each_group(fixture->store, &fixture->error, take_group, &group),
+    assert_int_equal(store_each_group(fixture->store, &fixture->error, copy_group, &group),
                      STATUS_OK);
     assert_memory_equal(&group.snapshot, &first.snapshot, sizeof first.snapshot);
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=a 2:1=a 3:1=a\n");
 
     store_compact(fixture->store, 1, &second);
     submit_and_wait(fixture, 3);
-    assert_int_equal(store_each_group(fixture->store, &fixture->error, take_group, &group),
+    assert_int_equal(store_each_group(fixture->store, &fixture->error, copy_group, &group),
                      STATUS_OK);
     assert_memory_equal(&group.snapshot, &second.snapshot, sizeof second.snapshot);
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 1: 2:1=a 3:1=a\n");

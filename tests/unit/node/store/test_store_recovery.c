@@ -28,8 +28,8 @@ static void log_path(char path[128], const struct fixture *fixture, unsigned num
     (void)snprintf(path, 128, "%s/%06u.log", fixture->scratch.path, number);
 }
 
-/* Takes the store's log out of its folder. */
-static void take_log(struct fixture *fixture)
+/* Moves the store's log out of its folder. */
+static void extract_log(struct fixture *fixture)
 {
     static struct framing_crc crc;
     struct framing framing;
@@ -69,7 +69,7 @@ static void fixture_init(struct fixture *fixture, size_t shorter)
         scratch_submit(scratch);
     }
     scratch_close(scratch);
-    take_log(fixture);
+    extract_log(fixture);
 }
 
 static int setup(void **state)

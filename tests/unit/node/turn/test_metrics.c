@@ -1,4 +1,4 @@
-/* tests/unit/node/turn/test_metrics.c -- The page of metrics to the letter, as scrapers take it. */
+/* tests/unit/node/turn/test_metrics.c -- The exact text of the metrics page that scrapers read. */
 #include <fcntl.h>
 #include <unistd.h>
 

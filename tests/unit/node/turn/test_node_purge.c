@@ -22,7 +22,7 @@ static struct {
     _Atomic uint64_t table_bytes, free_bytes;
 } stage;
 
-/* These two take the place of the libraries' in this program. */
+/* These two replace the libraries' in this program. */
 int statvfs(const char *restrict path, struct statvfs *restrict ret_space)
 {
     (void)path;

@@ -57,7 +57,7 @@ static void on_defined(void *context, const struct effect *defined)
     trace(context, status_name(defined->defined.status));
 }
 
-static uint64_t ask(struct fixture *fixture, uint64_t now_us, uint32_t count)
+static uint64_t add_request(struct fixture *fixture, uint64_t now_us, uint32_t count)
 {
     static const struct action actions[3] = {
         {.kind = ACTION_CLAIM, .seq = 1},
@@ -70,11 +70,11 @@ static uint64_t ask(struct fixture *fixture, uint64_t now_us, uint32_t count)
     return request_id;
 }
 
-static void reply(struct fixture *fixture, uint64_t request_id, uint32_t place,
+static void reply(struct fixture *fixture, uint64_t request_id, uint32_t index,
                   enum outcome outcome)
 {
     const struct reply chunk = {
-        .request_id = request_id, .index = place, .result = {.outcome = outcome}};
+        .request_id = request_id, .index = index, .result = {.outcome = outcome}};
     requests_result(fixture->requests, &chunk);
 }
 
@@ -86,7 +86,7 @@ static uint32_t give_up_all(struct fixture *fixture)
 TEST(results_are_given_in_their_places_when_all_are_in)
 {
     struct fixture *fixture = *state;
-    const uint64_t request_id = ask(fixture, 0, 3);
+    const uint64_t request_id = add_request(fixture, 0, 3);
     reply(fixture, request_id, 2, OUTCOME_TAP);
     reply(fixture, request_id, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
@@ -107,7 +107,7 @@ static void on_named(void *context, const struct result *results, uint32_t count
 TEST(a_treasures_name_outlives_the_definition_it_came_from)
 {
     struct fixture *fixture = *state;
-    const uint64_t request_id = ask(fixture, 0, 2);
+    const uint64_t request_id = add_request(fixture, 0, 2);
     requests_call_results(fixture->requests, request_id, on_named, fixture);
     char *name = strdup("anchor");
     assert_non_null(name);
@@ -133,7 +133,7 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
 TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
 {
     struct fixture *fixture = *state;
-    const uint64_t request_id = ask(fixture, 100, 2);
+    const uint64_t request_id = add_request(fixture, 100, 2);
     reply(fixture, request_id, 1, OUTCOME_FOUND);
     assert_int_equal(requests_expire(fixture->requests, 100), 0);
     assert_int_equal(requests_expire(fixture->requests, 101), 1);
@@ -146,10 +146,10 @@ TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
 TEST(a_token_is_not_used_again)
 {
     struct fixture *fixture = *state;
-    const uint64_t first = ask(fixture, 0, 1);
+    const uint64_t first = add_request(fixture, 0, 1);
     assert_int_equal(give_up_all(fixture), 1);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
-    const uint64_t second = ask(fixture, 0, 1);
+    const uint64_t second = add_request(fixture, 0, 1);
     assert_int_not_equal(first, second);
     reply(fixture, first, 0, OUTCOME_FOUND);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
@@ -165,10 +165,10 @@ TEST(a_full_table_rejects_requests)
     for (int round = 0; round < 3; round++) {
         uint64_t request_ids[CAPACITY];
         for (int i = 0; i < CAPACITY; i++) {
-            request_ids[i] = ask(fixture, 0, 2);
+            request_ids[i] = add_request(fixture, 0, 2);
             assert_int_not_equal(request_ids[i], 0);
         }
-        assert_int_equal(ask(fixture, 0, 1), 0);
+        assert_int_equal(add_request(fixture, 0, 1), 0);
         assert_int_equal(requests_add(fixture->requests, 0), 0);
         assert_int_equal(requests_actions(fixture->requests), 2 * CAPACITY);
         for (int i = 0; i < CAPACITY; i++) {
@@ -183,9 +183,9 @@ TEST(a_full_table_rejects_requests)
 TEST(only_the_old_ones_expire)
 {
     struct fixture *fixture = *state;
-    (void)ask(fixture, 10, 1);
-    const uint64_t middle = ask(fixture, 20, 1);
-    (void)ask(fixture, 30, 1);
+    (void)add_request(fixture, 10, 1);
+    const uint64_t middle = add_request(fixture, 20, 1);
+    (void)add_request(fixture, 30, 1);
     reply(fixture, middle, 0, OUTCOME_FOUND);
     assert_int_equal(requests_expire(fixture->requests, 25), 1);
     requests_deliver(fixture->requests, NOW_US, &fixture->metrics);
@@ -227,7 +227,7 @@ TEST(a_proposal_that_expires_has_an_unknown_outcome)
 TEST(strange_tokens_are_ignored)
 {
     struct fixture *fixture = *state;
-    const uint64_t request_id = ask(fixture, 0, 1);
+    const uint64_t request_id = add_request(fixture, 0, 1);
     reply(fixture, 0, 0, OUTCOME_FOUND);
     reply(fixture, UINT64_MAX, 0, OUTCOME_FOUND);
     reply(fixture, request_id + 1, 0, OUTCOME_FOUND);
@@ -239,7 +239,7 @@ TEST(what_is_answered_is_counted_with_the_time_it_took)
 {
     struct fixture *fixture = *state;
     const struct metrics *metrics = &fixture->metrics;
-    const uint64_t request_id = ask(fixture, 1000, 2);
+    const uint64_t request_id = add_request(fixture, 1000, 2);
     requests_call_answer(fixture->requests, requests_add(fixture->requests, 1000), on_answer,
                          fixture);
     reply(fixture, request_id, 0, OUTCOME_FOUND);
