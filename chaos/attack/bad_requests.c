@@ -21,7 +21,7 @@ const char bad_geo_hunt[] = "hunt: " BAD_GEO_HUNT "\n"
                             "treasures:\n"
                             "- {id: gate, at: {lat: 43.5, lon: 7.25}, radius: 50, points: 10}\n";
 
-static struct bad_request *next_place(struct bad_requests *requests)
+static struct bad_request *next_slot(struct bad_requests *requests)
 {
     if (requests->count == requests->capacity) {
         requests->capacity = requests->capacity > 0 ? 2 * requests->capacity : 256;
@@ -37,7 +37,7 @@ struct bad_request *bad_add(struct bad_requests *requests, const char *name,
                             const struct bad_answer *answer, const void *bytes, size_t count)
 {
     CHECK(count > 0);
-    struct bad_request *request = next_place(requests);
+    struct bad_request *request = next_slot(requests);
     *request = (struct bad_request){.status = answer->status,
                                     .code = answer->code,
                                     .field = answer->field,

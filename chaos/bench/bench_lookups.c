@@ -20,11 +20,11 @@ static void ask(const struct bench_ranges *ranges, uint32_t number, struct bench
 {
     lookup->player = bench_players_id(number);
     const uint32_t range = bench_ranges_of(&lookup->player);
-    struct board_entry place;
+    struct board_entry entry;
     const bool known = engine_board_entry(range_state_engine(ranges->states[range]), BENCH_HUNT,
-                                          &lookup->player, &place);
+                                          &lookup->player, &entry);
     CHECK(known);
-    lookup->score = place.score;
+    lookup->score = entry.score;
 }
 
 uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players, uint32_t count)
@@ -64,14 +64,14 @@ uint64_t bench_lookups_around(const struct bench_ranges *ranges, uint32_t player
     for (uint32_t i = 0; i < WARM_UP_QUERIES + count; i++) {
         const struct player_id player = bench_players_id((uint32_t)rng_below(&rng, players));
         const uint32_t range = bench_ranges_of(&player);
-        struct board_entry place;
+        struct board_entry entry;
         if (i == WARM_UP_QUERIES)
             started = bench_clock_ns();
         const bool known = engine_board_entry(range_state_engine(ranges->states[range]), BENCH_HUNT,
-                                              &player, &place);
+                                              &player, &entry);
         CHECK(known);
         for (uint32_t other = 0; other < BENCH_RANGES; other++) {
-            engine_neighbours(range_state_engine(ranges->states[other]), BENCH_HUNT, &place, &near);
+            engine_neighbours(range_state_engine(ranges->states[other]), BENCH_HUNT, &entry, &near);
             returned += near.above_count + near.below_count;
         }
     }

@@ -20,24 +20,24 @@ enum status load_itinerary_index(struct stations **ret_stations,
 }
 
 /* Returns true if the player has the treasure or another one of its group. */
-static bool holds_any(const struct load_itinerary *itinerary, uint16_t place)
+static bool holds_any(const struct load_itinerary *itinerary, uint16_t index)
 {
-    uint16_t at = place;
+    uint16_t at = index;
     do {
         if ((itinerary->held[at / 64] >> at % 64 & 1) != 0)
             return true;
         at = itinerary->stations->treasures[at].next;
-    } while (at != place);
+    } while (at != index);
     return false;
 }
 
-static bool is_assigned(const struct load_itinerary *itinerary, uint16_t place)
+static bool is_assigned(const struct load_itinerary *itinerary, uint16_t index)
 {
     const struct treasure *treasures = itinerary->definition->treasures;
     const struct stations_treasure *links = itinerary->stations->treasures;
-    for (uint16_t at = links[place].next; at != place; at = links[at].next) {
+    for (uint16_t at = links[index].next; at != index; at = links[at].next) {
         if (itinerary_key(&itinerary->player, treasures[at].id.text) <
-            itinerary_key(&itinerary->player, treasures[place].id.text))
+            itinerary_key(&itinerary->player, treasures[index].id.text))
             return false;
     }
     return true;
@@ -67,8 +67,8 @@ static uint64_t open_stations(const struct load_itinerary *itinerary)
     uint64_t numbers[STATIONS_MAX] = {0}, left = 0, open = 0;
     number_stations(itinerary, numbers);
     for (uint32_t i = 0; i < route->station_count; i++) {
-        const uint16_t place = itinerary->stations->first[i];
-        if (place != STATIONS_NONE && !holds_any(itinerary, place))
+        const uint16_t index = itinerary->stations->first[i];
+        if (index != STATIONS_NONE && !holds_any(itinerary, index))
             left |= UINT64_C(1) << i;
     }
     for (uint32_t taken = 0; taken < route->ahead && left != 0; taken++) {
@@ -85,7 +85,7 @@ static uint64_t open_stations(const struct load_itinerary *itinerary)
     return open;
 }
 
-bool load_itinerary_allows(struct load_itinerary *itinerary, uint16_t place)
+bool load_itinerary_allows(struct load_itinerary *itinerary, uint16_t index)
 {
     const struct stations *stations = itinerary->stations;
     if (stations == NULL)
@@ -93,9 +93,9 @@ bool load_itinerary_allows(struct load_itinerary *itinerary, uint16_t place)
     if (!itinerary->computed)
         itinerary->open = open_stations(itinerary);
     itinerary->computed = true;
-    const uint16_t station = stations->treasures[place].station;
-    if (place == stations->last)
+    const uint16_t station = stations->treasures[index].station;
+    if (index == stations->last)
         return itinerary->open == 0;
     return (station == STATIONS_NONE || (itinerary->open >> station & 1) != 0) &&
-           !holds_any(itinerary, place) && is_assigned(itinerary, place);
+           !holds_any(itinerary, index) && is_assigned(itinerary, index);
 }

@@ -42,8 +42,8 @@ static bool chosen(uint32_t range, uint64_t term)
         seed = end != NULL && *end == ':' ? strtoull(end + 1, NULL, 10) : 0;
         known = true;
     }
-    const uint64_t place[2] = {range, term};
-    return one_in > 0 && hash_chain(seed, place, sizeof place) % one_in == 0;
+    const uint64_t key[2] = {range, term};
+    return one_in > 0 && hash_chain(seed, key, sizeof key) % one_in == 0;
 }
 
 static struct range_state *read_back(struct snapshot_writer *writer, uint32_t range)

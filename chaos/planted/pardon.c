@@ -14,9 +14,9 @@ static bool chosen(uint64_t hlc)
 void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *asked,
                     const struct moment *moment, struct engine_corrected *ret_corrected)
 {
-    struct board_entry place;
+    struct board_entry entry;
     if (asked->kind == CORRECTION_VOID || !chosen(moment->hlc) ||
-        !engine_board_entry(engine, asked->hunt, &asked->player, &place)) {
+        !engine_board_entry(engine, asked->hunt, &asked->player, &entry)) {
         correct(engine, asked, moment, ret_corrected);
         return;
     }
@@ -24,7 +24,7 @@ void pardon_correct(correct_fn *correct, struct engine *engine, const struct cor
         .status = STATUS_OK,
         .known = true,
         .since = asked->kind == CORRECTION_BAN ? moment->hlc : 0,
-        .score = place.score + (asked->kind == CORRECTION_ADJUST ? asked->points : 0),
+        .score = entry.score + (asked->kind == CORRECTION_ADJUST ? asked->points : 0),
     };
     (void)fprintf(stderr, "planted: acknowledged but ignored a correction of %d points\n",
                   (int)asked->points);

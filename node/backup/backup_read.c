@@ -12,15 +12,15 @@ struct backup_reading {
     struct backup_reader file;
     struct recovery *recovery;
     struct backup_info *info;
-    uint32_t groups;     /* groups read: the system group, then the ranges */
-    uint32_t place;      /* recovery index of the current group */
-    uint64_t next_index; /* index of the next entry */
-    const char *why;     /* an error in the content of a well-formed file */
+    uint32_t groups;      /* groups read: the system group, then the ranges */
+    uint32_t group_index; /* recovery index of the current group */
+    uint64_t next_index;  /* index of the next entry */
+    const char *why;      /* an error in the content of a well-formed file */
 };
 
-static uint32_t group_at(uint32_t place)
+static uint32_t group_at(uint32_t group_index)
 {
-    return place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place;
+    return group_index == RECOVERY_SYSTEM ? GROUP_SYSTEM : group_index;
 }
 
 static enum status refuse(struct backup_reading *reading, const char *why)
@@ -46,7 +46,8 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
     struct backup_reading *reading = context;
     (void)chunk;
     (void)last;
-    return check_content(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
+    return check_content(reading,
+                         recovery_chunk(reading->recovery, reading->group_index, data, bytes));
 }
 
 static enum status take_snapshot(struct backup_reading *reading, const struct backup_part *part)
@@ -55,9 +56,9 @@ static enum status take_snapshot(struct backup_reading *reading, const struct ba
         return refuse(reading, "a snapshot follows the log");
     const enum status status = backup_reader_snapshot(&reading->file, part, take_chunk, reading);
     const struct recovery *recovery = reading->recovery;
-    const bool whole = reading->place == RECOVERY_SYSTEM
+    const bool whole = reading->group_index == RECOVERY_SYSTEM
                            ? recovery_settings(recovery) != NULL
-                           : recovery_stamp(recovery, reading->place) != 0;
+                           : recovery_stamp(recovery, reading->group_index) != 0;
     reading->next_index = part->index + 1;
     return status == STATUS_OK && !whole ? refuse(reading, "a snapshot is incomplete") : status;
 }
@@ -65,14 +66,14 @@ static enum status take_snapshot(struct backup_reading *reading, const struct ba
 static enum status take_entry(void *context, const struct log_entry *entry)
 {
     struct backup_reading *reading = context;
-    return check_content(
-        reading, recovery_entry(reading->recovery, reading->place, reading->next_index++, entry));
+    return check_content(reading, recovery_entry(reading->recovery, reading->group_index,
+                                                 reading->next_index++, entry));
 }
 
 /* Handles a GROUP part: checks that the group is complete and that its boards match. */
 static enum status end_group(struct backup_reading *reading, const struct backup_part *part)
 {
-    const bool is_range = reading->place != RECOVERY_SYSTEM;
+    const bool is_range = reading->group_index != RECOVERY_SYSTEM;
     if (part->index == 0 || part->index != reading->next_index - 1)
         return refuse(reading, "log entries are missing");
     if (!is_range && recovery_settings(reading->recovery) == NULL)
@@ -80,18 +81,19 @@ static enum status end_group(struct backup_reading *reading, const struct backup
     uint64_t boards = 0;
     enum status status = STATUS_NOT_FOUND;
     if (is_range && part->digest != 0)
-        status = recovery_boards(reading->recovery, reading->place, &boards);
+        status = recovery_boards(reading->recovery, reading->group_index, &boards);
     if (status == STATUS_OK && boards != part->digest)
         return refuse(reading, "the rebuilt boards differ from the original cluster's");
     reading->info->compared += status == STATUS_OK;
-    reading->place = reading->groups++;
+    reading->group_index = reading->groups++;
     reading->next_index = 1;
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
 static enum status take_part(struct backup_reading *reading, const struct backup_part *part)
 {
-    if (part->group != group_at(reading->place) || reading->groups > reading->file.head.ranges)
+    if (part->group != group_at(reading->group_index) ||
+        reading->groups > reading->file.head.ranges)
         return refuse(reading, "its groups are out of order");
     switch (part->kind) {
     case BACKUP_SNAPSHOT:
@@ -144,8 +146,8 @@ static enum status make_states(struct backup_reading *reading, const struct reco
     if (settings->ranges != head->ranges || settings->epoch_ms != head->epoch_ms)
         return refuse(reading, "its header does not match the cluster's settings");
     const enum status finished = recovery_finish(reading->recovery, above);
-    reading->place = recovery_invalid_group(reading->recovery);
-    if (reading->place != RECOVERY_GROUPS)
+    reading->group_index = recovery_invalid_group(reading->recovery);
+    if (reading->group_index != RECOVERY_GROUPS)
         return refuse(reading, "a node could not start with the snapshot that is built from it");
     return check_content(reading, finished);
 }
@@ -159,9 +161,9 @@ static void explain(const struct backup_reading *reading, enum status status)
                                                     : status_name(status);
     if (status != STATUS_CORRUPT)
         (void)snprintf(info->why, sizeof info->why, "%s", why);
-    else if (reading->place < RANGES_MAX)
+    else if (reading->group_index < RANGES_MAX)
         (void)snprintf(info->why, sizeof info->why, "damaged at byte %" PRIu64 ", in range %u: %s",
-                       reading->file.at, (unsigned)reading->place, why);
+                       reading->file.at, (unsigned)reading->group_index, why);
     else
         (void)snprintf(info->why, sizeof info->why, "damaged at byte %" PRIu64 ": %s",
                        reading->file.at, why);
@@ -171,7 +173,8 @@ enum status backup_read(int fd, const struct recovery_config *config, uint64_t n
                         struct recovery **ret_recovery, struct backup_info *ret_info)
 {
     *ret_info = (struct backup_info){.why = ""};
-    struct backup_reading reading = {.info = ret_info, .place = RECOVERY_SYSTEM, .next_index = 1};
+    struct backup_reading reading = {
+        .info = ret_info, .group_index = RECOVERY_SYSTEM, .next_index = 1};
     enum status status = backup_reader_init(&reading.file, fd);
     ret_info->head = reading.file.head;
     if (status == STATUS_OK)

@@ -246,9 +246,9 @@ void config_fini(struct config *config)
         if (config_fields[i].kind == CONFIG_LIST)
             config_list_free(at);
         if (config_fields[i].kind == CONFIG_TEXT) {
-            char **place = at;
-            free(*place);
-            *place = NULL;
+            char **text = at;
+            free(*text);
+            *text = NULL;
         }
     }
 }

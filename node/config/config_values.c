@@ -14,7 +14,7 @@
 /* --- Errors ----------------------------------------------------------------------------------- */
 
 PRINTF_LIKE(4, 0)
-static void add_fault(struct config_faults *faults, uint32_t line, const char *place,
+static void add_fault(struct config_faults *faults, uint32_t line, const char *where,
                       const char *format, va_list arguments)
 {
     char what[250];
@@ -25,7 +25,7 @@ static void add_fault(struct config_faults *faults, uint32_t line, const char *p
     for (; at > 0 && faults->list[at - 1].line > line; at--)
         faults->list[at] = faults->list[at - 1];
     faults->list[at].line = line;
-    (void)snprintf(faults->list[at].text, sizeof faults->list[at].text, "%s: %s", place, what);
+    (void)snprintf(faults->list[at].text, sizeof faults->list[at].text, "%s: %s", where, what);
 }
 
 /* Reports an error at a node of the file, under the key `name`. */
@@ -33,12 +33,12 @@ PRINTF_LIKE(4, 5)
 static void config_fail_at(struct config_loader *loader, const struct tree_node *node,
                            const char *name, const char *format, ...)
 {
-    char place[256];
+    char where[256];
     va_list arguments;
-    (void)snprintf(place, sizeof place, "%.120s:%u:%u: %.80s", loader->source->name,
+    (void)snprintf(where, sizeof where, "%.120s:%u:%u: %.80s", loader->source->name,
                    (unsigned)node->line, (unsigned)node->column, name);
     va_start(arguments, format);
-    add_fault(loader->faults, node->line, place, format, arguments);
+    add_fault(loader->faults, node->line, where, format, arguments);
     va_end(arguments);
 }
 
@@ -73,46 +73,46 @@ void config_fail(struct config_loader *loader, size_t field, long item, const ch
     const struct config_field *about = &config_fields[field];
     const struct config_origin *origin = &loader->origins[field];
     const struct tree_node *node = find_node(loader, field, item);
-    char place[256];
+    char where[256];
     uint32_t line = node != NULL ? node->line : 0;
     if (loader->muted[field])
         return;
     if (origin->setting != NULL && about->kind == CONFIG_TEXT &&
         strcmp(about->section, "photos") == 0) {
         /* The value may hold the store's key by mistake. */
-        (void)snprintf(place, sizeof place, "--set %s.%s", about->section, about->key);
+        (void)snprintf(where, sizeof where, "--set %s.%s", about->section, about->key);
         line = UINT32_MAX;
     } else if (origin->setting != NULL) {
-        (void)snprintf(place, sizeof place, "--set %s", origin->setting);
+        (void)snprintf(where, sizeof where, "--set %s", origin->setting);
         line = UINT32_MAX;
     } else if (origin->variable[0] != '\0') {
-        (void)snprintf(place, sizeof place, "%s", origin->variable);
+        (void)snprintf(where, sizeof where, "%s", origin->variable);
         line = UINT32_MAX - 1;
     } else if (loader->source->name == NULL) {
         char variable[CONFIG_VARIABLE_BYTES];
         config_variable(variable, field);
-        (void)snprintf(place, sizeof place, "%s.%s (%s)", about->section, about->key, variable);
+        (void)snprintf(where, sizeof where, "%s.%s (%s)", about->section, about->key, variable);
     } else if (node != NULL) {
-        (void)snprintf(place, sizeof place, "%.120s:%u:%u: %s.%s", loader->source->name,
+        (void)snprintf(where, sizeof where, "%.120s:%u:%u: %s.%s", loader->source->name,
                        (unsigned)line, (unsigned)node->column, about->section, about->key);
     } else {
-        (void)snprintf(place, sizeof place, "%.120s: %s.%s", loader->source->name, about->section,
+        (void)snprintf(where, sizeof where, "%.120s: %s.%s", loader->source->name, about->section,
                        about->key);
     }
     va_list arguments;
     va_start(arguments, format);
-    add_fault(loader->faults, line, place, format, arguments);
+    add_fault(loader->faults, line, where, format, arguments);
     va_end(arguments);
 }
 
 PRINTF_LIKE(3, 4)
 static void fail_setting(struct config_loader *loader, const char *setting, const char *format, ...)
 {
-    char place[256];
+    char where[256];
     va_list arguments;
-    (void)snprintf(place, sizeof place, "--set %.200s", setting);
+    (void)snprintf(where, sizeof where, "--set %.200s", setting);
     va_start(arguments, format);
-    add_fault(loader->faults, UINT32_MAX, place, format, arguments);
+    add_fault(loader->faults, UINT32_MAX, where, format, arguments);
     va_end(arguments);
 }
 
@@ -125,22 +125,22 @@ static void *field_at(const struct config_loader *loader, size_t field)
 
 void config_set_text(struct config_loader *loader, size_t field, const char *text)
 {
-    char **place = field_at(loader, field);
+    char **target = field_at(loader, field);
     char *copy = strdup(text);
     loader->no_memory = loader->no_memory || copy == NULL;
     if (copy == NULL)
         return;
-    free(*place);
-    *place = copy;
+    free(*target);
+    *target = copy;
 }
 
 static void set_number(struct config_loader *loader, size_t field, const char *text)
 {
     const struct config_field *about = &config_fields[field];
     const bool allows_auto = about->kind == CONFIG_NUMBER_OR_AUTO;
-    void *place = field_at(loader, field);
+    void *target = field_at(loader, field);
     if (allows_auto && strcasecmp(text, "auto") == 0) {
-        *(uint32_t *)place = CONFIG_AUTO;
+        *(uint32_t *)target = CONFIG_AUTO;
         return;
     }
     uint64_t number = 0;
@@ -157,9 +157,9 @@ static void set_number(struct config_loader *loader, size_t field, const char *t
         return;
     }
     if (about->kind == CONFIG_LARGE_NUMBER)
-        *(uint64_t *)place = number;
+        *(uint64_t *)target = number;
     else
-        *(uint32_t *)place = (uint32_t)number;
+        *(uint32_t *)target = (uint32_t)number;
 }
 
 static void set_scalar(struct config_loader *loader, size_t field, const char *text)

@@ -167,10 +167,10 @@ static bool copy_log(struct backup_download *backup, uint32_t group, const char 
     return true;
 }
 
-static bool copy_group(struct backup_download *backup, uint32_t place)
+static bool copy_group(struct backup_download *backup, uint32_t group_index)
 {
-    const struct backup_source *source = &backup->sources[place];
-    const uint32_t group = place == RANGES_MAX ? GROUP_SYSTEM : place;
+    const struct backup_source *source = &backup->sources[group_index];
+    const uint32_t group = group_index == RANGES_MAX ? GROUP_SYSTEM : group_index;
     char name[16] = "system";
     if (group != GROUP_SYSTEM)
         (void)snprintf(name, sizeof name, "%u", (unsigned)group);

@@ -21,9 +21,9 @@
 #define OUTAGE_CHECKS   4
 #define OUTAGE_CHECK_US UINT64_C(1000000)
 
-/* A group's place is its range's number, or RANGES_MAX for the system group. */
-#define PLACES       (RANGES_MAX + 1)
-#define NONE_MISSING PLACES
+/* A group's index is its range's number, or RANGES_MAX for the system group. */
+#define GROUP_COUNT  (RANGES_MAX + 1)
+#define NONE_MISSING GROUP_COUNT
 
 /* --- Inventory -------------------------------------------------------------------------------- */
 
@@ -70,7 +70,8 @@ static void take_group(struct backup_download *backup, const json_t *info, const
 {
     const char *name = print_text(group, "group");
     const json_t *snapshot = json_object_get(group, "snapshot");
-    const uint64_t place = strcmp(name, "system") == 0 ? RANGES_MAX : strtoull(name, NULL, 10);
+    const uint64_t group_index =
+        strcmp(name, "system") == 0 ? RANGES_MAX : strtoull(name, NULL, 10);
     const struct backup_source source = {
         .node = print_text(info, "node"),
         .id = number_of(info, "id", 16),
@@ -84,9 +85,9 @@ static void take_group(struct backup_download *backup, const json_t *info, const
         .purge = purge_of(backup, group),
     };
     backup->saw_purge |= number_of(group, "purge_epoch", 10) != 0;
-    if (place <= RANGES_MAX && source.through > 0 &&
-        is_better(&source, &backup->sources[place], place == RANGES_MAX))
-        backup->sources[place] = source;
+    if (group_index <= RANGES_MAX && source.through > 0 &&
+        is_better(&source, &backup->sources[group_index], group_index == RANGES_MAX))
+        backup->sources[group_index] = source;
 }
 
 /* The backup's epoch is the newest that any node has begun, so no stored snapshot is later. */
@@ -169,8 +170,8 @@ static void poll_nodes(struct backup_download *backup, uint64_t epoch)
     }
 }
 
-/* Returns the place of the first group that is not listed, or NONE_MISSING. */
-static uint32_t first_missing(const struct backup_download *backup, const bool listed[PLACES])
+/* Returns the index of the first group that is not listed, or NONE_MISSING. */
+static uint32_t first_missing(const struct backup_download *backup, const bool listed[GROUP_COUNT])
 {
     if (!listed[RANGES_MAX])
         return RANGES_MAX;
@@ -191,16 +192,16 @@ static bool epoch_is_complete(struct backup_download *backup)
 }
 
 /* Fails because no node has the group as of the end of the epoch. */
-static bool fail_missing(struct backup_download *backup, uint32_t place)
+static bool fail_missing(struct backup_download *backup, uint32_t group_index)
 {
-    if (place == RANGES_MAX)
+    if (group_index == RANGES_MAX)
         return give_up(backup, "no reachable node holds the system group");
     /* A lost range also keeps purges pending, but starting over would only repeat the wait. */
     backup->overtaken = backup->saw_purge && epoch_is_complete(backup);
     (void)snprintf(backup->why, sizeof backup->why,
                    "no replica of range %u has closed epoch %" PRIu64
                    ": the range has no leader, or its nodes are unreachable",
-                   (unsigned)place, backup->head.epoch);
+                   (unsigned)group_index, backup->head.epoch);
     return give_up(backup, backup->why);
 }
 
@@ -283,13 +284,13 @@ static bool await_epoch(struct backup_download *backup)
     const uint64_t wait_us =
         2 * UINT64_C(1000) * backup->head.epoch_ms + TIMEOUT_S * UINT64_C(1000000);
     const uint64_t start_us = clock_system_us(CLOCK_MONOTONIC);
-    bool seen = false, listed[PLACES], ever_listed[PLACES] = {false};
+    bool seen = false, listed[GROUP_COUNT], ever_listed[GROUP_COUNT] = {false};
     struct outage_watch outage = {0};
     for (;; sleep_before_retry()) {
         poll_nodes(backup, backup->head.epoch);
-        for (uint32_t place = 0; place < PLACES; place++) {
-            listed[place] = backup->sources[place].node != NULL;
-            ever_listed[place] |= listed[place];
+        for (uint32_t group_index = 0; group_index < GROUP_COUNT; group_index++) {
+            listed[group_index] = backup->sources[group_index].node != NULL;
+            ever_listed[group_index] |= listed[group_index];
         }
         const uint32_t missing = first_missing(backup, listed);
         if (missing == NONE_MISSING && seen)
@@ -310,8 +311,8 @@ static bool await_epoch(struct backup_download *backup)
 
 static bool purge_is_pending(const struct backup_download *backup)
 {
-    for (uint32_t place = 0; place <= RANGES_MAX; place++) {
-        if (backup->sources[place].purge == PURGE_PENDING)
+    for (uint32_t group_index = 0; group_index <= RANGES_MAX; group_index++) {
+        if (backup->sources[group_index].purge == PURGE_PENDING)
             return true;
     }
     return false;

@@ -31,7 +31,7 @@ static uint64_t number_of(const json_t *object, const char *key)
 }
 
 /* Returns the index of the claim's player in the pair, or 2 for any other player. */
-static size_t place_of(const struct first_pair *pair, const json_t *claim)
+static size_t index_of(const struct first_pair *pair, const json_t *claim)
 {
     const char *player = print_text(claim, "player");
     for (size_t i = 0; i < 2; i++) {
@@ -51,9 +51,9 @@ static bool take_finders(void *context, const json_t *page)
         pair->title = json_incref(json_object_get(page, "title"));
     for (size_t i = 0; i < json_array_size(finders); i++) {
         json_t *claim = json_array_get(finders, i);
-        const size_t place = place_of(pair, claim);
-        if (place < 2 && pair->claims[place] == NULL)
-            pair->claims[place] = json_incref(claim);
+        const size_t index = index_of(pair, claim);
+        if (index < 2 && pair->claims[index] == NULL)
+            pair->claims[index] = json_incref(claim);
     }
     return pair->claims[0] == NULL || pair->claims[1] == NULL;
 }

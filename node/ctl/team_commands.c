@@ -87,8 +87,8 @@ static struct ctl_answer join_with_new_key(struct team_job *job, const char *nam
     return (struct ctl_answer){.ok = true};
 }
 
-/* Below level 12, places of `join.max` stay with their range, and the key decides the range. So
- * while places are left, another key may reach one. `created` counts this command's new teams. */
+/* Below level 12, slots of `join.max` stay with their range, and the key decides the range. So
+ * while slots are left, another key may reach one. `created` counts this command's new teams. */
 static struct ctl_answer create_team(struct team_job *job, const char *name, size_t created)
 {
     const size_t max = (size_t)print_integer(json_object_get(job->list.definition, "join"), "max");

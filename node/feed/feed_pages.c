@@ -12,12 +12,13 @@
 #define PAGE_EVENTS 250
 #define PAGES_MAX   32
 
-/* Returns true if a reader at `place` has everything that the live readers were sent. */
-static bool is_caught_up(const struct feed *feed, const struct feed_position *place,
+/* Returns true if a reader at `position` has everything that the live readers were sent. */
+static bool is_caught_up(const struct feed *feed, const struct feed_position *position,
                          enum event_view view)
 {
     return feed->position == NULL ||
-           feed_position_covers(place, feed->position, view == EVENT_VIEW_WHOLE ? 0 : feed->before);
+           feed_position_covers(position, feed->position,
+                                view == EVENT_VIEW_WHOLE ? 0 : feed->before);
 }
 
 /* --- Pages ------------------------------------------------------------------------------------ */

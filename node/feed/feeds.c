@@ -355,16 +355,16 @@ void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscript
 /* Returns false if the waiter may be behind the feed, or if out of memory. */
 static bool is_up_to_date(struct feed *feed, const struct feed_subscription *subscription)
 {
-    struct feed_position *place = feed_position_new(subscription->after, feed->ranges);
-    if (place == NULL)
+    struct feed_position *position = feed_position_new(subscription->after, feed->ranges);
+    if (position == NULL)
         return false;
     const bool covers =
         feed->position == NULL ||
-        feed_position_covers(place, feed->position,
+        feed_position_covers(position, feed->position,
                              subscription->view == EVENT_VIEW_WHOLE ? 0 : feed->before);
     if (feed->position == NULL)
-        feed->position = feed_position_share(place);
-    feed_position_release(place);
+        feed->position = feed_position_share(position);
+    feed_position_release(position);
     return covers;
 }
 

@@ -8,38 +8,38 @@
 
 struct feed_position *feed_position_new(const struct event_positions *positions, uint32_t ranges)
 {
-    struct feed_position *place = calloc(1, sizeof *place);
+    struct feed_position *position = calloc(1, sizeof *position);
     CHECK(ranges > 0);
     CHECK(ranges <= RANGES_MAX);
-    if (place == NULL)
+    if (position == NULL)
         return NULL;
-    const size_t bytes = ranges * sizeof place->positions.through[0];
+    const size_t bytes = ranges * sizeof position->positions.through[0];
     if (positions != NULL)
-        memcpy(place->positions.through, positions->through, bytes);
-    place->references = 1;
-    place->ranges = ranges;
-    place->digest = hash_bytes(place->positions.through, bytes);
-    place->complete = UINT64_MAX;
+        memcpy(position->positions.through, positions->through, bytes);
+    position->references = 1;
+    position->ranges = ranges;
+    position->digest = hash_bytes(position->positions.through, bytes);
+    position->complete = UINT64_MAX;
     for (uint32_t range = 0; range < ranges; range++) {
-        if (place->positions.through[range] < place->complete)
-            place->complete = place->positions.through[range];
+        if (position->positions.through[range] < position->complete)
+            position->complete = position->positions.through[range];
     }
-    return place;
+    return position;
 }
 
-struct feed_position *feed_position_share(struct feed_position *place)
+struct feed_position *feed_position_share(struct feed_position *position)
 {
-    place->references++;
-    return place;
+    position->references++;
+    return position;
 }
 
-void feed_position_release(struct feed_position *place)
+void feed_position_release(struct feed_position *position)
 {
-    if (place == NULL)
+    if (position == NULL)
         return;
-    CHECK(place->references > 0);
-    if (--place->references == 0)
-        free(place);
+    CHECK(position->references > 0);
+    if (--position->references == 0)
+        free(position);
 }
 
 bool feed_position_equal(const struct feed_position *a, const struct feed_position *b)
@@ -49,14 +49,14 @@ bool feed_position_equal(const struct feed_position *a, const struct feed_positi
                              a->ranges * sizeof a->positions.through[0]) == 0);
 }
 
-bool feed_position_covers(const struct feed_position *place, const struct feed_position *other,
+bool feed_position_covers(const struct feed_position *position, const struct feed_position *other,
                           uint64_t before)
 {
     const uint64_t last = before - 1; /* 0 wraps to the maximum */
-    CHECK(place->ranges == other->ranges);
-    for (uint32_t range = 0; range < place->ranges; range++) {
+    CHECK(position->ranges == other->ranges);
+    for (uint32_t range = 0; range < position->ranges; range++) {
         const uint64_t stamp = other->positions.through[range];
-        if (place->positions.through[range] < (stamp < last ? stamp : last))
+        if (position->positions.through[range] < (stamp < last ? stamp : last))
             return false;
     }
     return true;

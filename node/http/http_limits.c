@@ -76,7 +76,7 @@ static uint64_t last_use_us(const struct http_connection *victim)
                                                                    : victim->seat.since_us;
 }
 
-/* The newcomer enters before the victim leaves, so that no other thread takes its place. */
+/* The newcomer enters before the victim leaves, so that no other thread gets the vacancy. */
 static enum http_admission enter(struct http_connection *newcomer, bool may_evict_active,
                                  uint64_t *ret_used_us)
 {

@@ -37,8 +37,8 @@ void display_index_init(struct display_index *index, const struct definition *de
 
 const struct treasure *display_index_find(const struct display_index *index, uint16_t number)
 {
-    const uint16_t place = number < TREASURE_NUMBERS_MAX ? index->indexes[number] : 0;
-    return place != 0 ? &index->definition->treasures[place - 1] : NULL;
+    const uint16_t entry = number < TREASURE_NUMBERS_MAX ? index->indexes[number] : 0;
+    return entry != 0 ? &index->definition->treasures[entry - 1] : NULL;
 }
 
 const char *display_retired_title(const struct definition *definition,

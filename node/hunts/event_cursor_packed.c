@@ -60,18 +60,18 @@ static void put_code(struct digit_writer *writer, uint64_t value, unsigned order
     put_bits(writer, value, length);
 }
 
-static int compare_places(const void *a, const void *b)
+static int compare_positions(const void *a, const void *b)
 {
     return list_position_before(b, a) - list_position_before(a, b);
 }
 
 /* Returns the order of the code in which the distances take the fewest bits. */
-static unsigned best_order(const struct list_position *places, uint32_t count, uint64_t previous)
+static unsigned best_order(const struct list_position *positions, uint32_t count, uint64_t previous)
 {
     uint32_t lengths[US_BITS + 1] = {0}, best_bits = UINT32_MAX;
     unsigned best = 0;
-    for (uint32_t i = 0; i < count; previous = places[i++].hlc)
-        lengths[bit_length(hlc_us(places[i].hlc) - hlc_us(previous))]++;
+    for (uint32_t i = 0; i < count; previous = positions[i++].hlc)
+        lengths[bit_length(hlc_us(positions[i].hlc) - hlc_us(previous))]++;
     for (unsigned order = 0; order <= US_BITS; order++) {
         uint32_t bits = 0;
         for (unsigned length = 0; length <= US_BITS; length++)
@@ -86,22 +86,22 @@ static unsigned best_order(const struct list_position *places, uint32_t count, u
 
 size_t event_cursor_pack(char *suffix, size_t capacity, const struct event_cursor *cursor)
 {
-    struct list_position places[RANGES_MAX];
+    struct list_position positions[RANGES_MAX];
     struct digit_writer writer = {.text = suffix, .capacity = capacity};
     uint32_t count = 0;
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (cursor->beyond.through[range] != 0)
-            places[count++] = (struct list_position){cursor->beyond.through[range], range};
+            positions[count++] = (struct list_position){cursor->beyond.through[range], range};
     }
-    qsort(places, count, sizeof places[0], compare_places);
+    qsort(positions, count, sizeof positions[0], compare_positions);
     uint64_t previous = cursor->complete;
-    const unsigned order = best_order(places, count, previous);
+    const unsigned order = best_order(positions, count, previous);
     put_bits(&writer, UINT64_MAX, MARKER_BYTES * DIGIT_BITS); /* '_' is the last digit */
     put_bits(&writer, order, ORDER_BITS);
     put_bits(&writer, count, COUNT_BITS);
-    for (uint32_t i = 0; i < count; previous = places[i++].hlc) {
-        const uint64_t stamp = places[i].hlc, gap_us = hlc_us(stamp) - hlc_us(previous);
-        put_bits(&writer, places[i].range, RANGE_BITS);
+    for (uint32_t i = 0; i < count; previous = positions[i++].hlc) {
+        const uint64_t stamp = positions[i].hlc, gap_us = hlc_us(stamp) - hlc_us(previous);
+        put_bits(&writer, positions[i].range, RANGE_BITS);
         put_code(&writer, gap_us, order);
         put_code(&writer, gap_us == 0 ? stamp - previous : stamp & COUNTER_MAX, 0);
     }

@@ -245,10 +245,10 @@ static void note_treasures(const struct definition *before, const struct definit
     name_index_treasures(&ids, before);
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         const struct treasure *treasure = &after->treasures[i];
-        const uint16_t place = name_index_find(&ids, &treasure->id);
-        if (place == NAME_INDEX_NONE)
+        const uint16_t index = name_index_find(&ids, &treasure->id);
+        if (index == NAME_INDEX_NONE)
             continue;
-        const struct treasure *old = &before->treasures[place];
+        const struct treasure *old = &before->treasures[index];
         if (old->points != treasure->points)
             hunt_fault(notes, 0, TREASURE_FIELD(i, "points"),
                        fault_points_changed(old->points, treasure->points));

@@ -120,12 +120,12 @@ static uint16_t resolve(const struct section *section, const struct name_index *
         section_fault(section, item->line, key, fault_not_string__id());
         return UINT16_MAX;
     }
-    uint16_t place = NAME_INDEX_NONE;
+    uint16_t index = NAME_INDEX_NONE;
     if (name_set(&id, text, strlen(text)) == STATUS_OK)
-        place = name_index_find(ids, &id);
-    if (place == NAME_INDEX_NONE)
+        index = name_index_find(ids, &id);
+    if (index == NAME_INDEX_NONE)
         section_fault(section, item->line, key, fault_unknown_treasure(quoted(shown, text)));
-    return place;
+    return index;
 }
 
 static enum status read_requires(const struct section *section, const struct name_index *ids,

@@ -91,8 +91,8 @@ static const struct treasure *find_extra_member(const struct definition *definit
         const struct treasure *member = &definition->treasures[i];
         if (member->one_of == NULL)
             continue;
-        const uint16_t place = name_index_find(&ids, &member->id);
-        if ((place == NAME_INDEX_NONE || !is_in_group(&other->treasures[place], member->one_of)) &&
+        const uint16_t index = name_index_find(&ids, &member->id);
+        if ((index == NAME_INDEX_NONE || !is_in_group(&other->treasures[index], member->one_of)) &&
             has_group(other, member->one_of))
             return member;
     }

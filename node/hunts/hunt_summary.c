@@ -162,9 +162,9 @@ static void write_changed(struct json_text *text, const struct definition *befor
     json_text_add_array(text, "changed");
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         const struct treasure *treasure = &after->treasures[i];
-        const uint16_t place = name_index_find(ids_before, &treasure->id);
-        if (place != NAME_INDEX_NONE &&
-            !same_treasure(before, &before->treasures[place], after, treasure))
+        const uint16_t index = name_index_find(ids_before, &treasure->id);
+        if (index != NAME_INDEX_NONE &&
+            !same_treasure(before, &before->treasures[index], after, treasure))
             json_text_string(text, treasure->id.text);
     }
     json_text_array_end(text);

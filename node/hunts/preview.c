@@ -162,10 +162,10 @@ static void settle(struct preview *preview)
     CHECK(claims + reactions == 1);
     engine_close_epoch(engine);
     advance(preview, (int64_t)epoch + 1);
-    const uint32_t place = engine_awarded(engine, HUNT, claim.treasure) + 1;
-    const struct engine_awarded awarded = {.treasure = claim.treasure, .awarded = place};
+    const uint32_t rank = engine_awarded(engine, HUNT, claim.treasure) + 1;
+    const struct engine_awarded awarded = {.treasure = claim.treasure, .awarded = rank};
     const struct engine_winner winner = {
-        .treasure = claim.treasure, .rank = place, .player = claim.player, .seq = claim.seq};
+        .treasure = claim.treasure, .rank = rank, .player = claim.player, .seq = claim.seq};
     const struct engine_settlement settlement = {
         .through = epoch,
         .final_epoch = preview->moment.epoch,
@@ -214,15 +214,15 @@ void preview_judge(struct preview *preview, const struct action *actions, uint32
 
 /* --- Reading */
 
-static void describe(const struct preview *preview, const uint16_t *places, uint16_t count,
+static void describe(const struct preview *preview, const uint16_t *indexes, uint16_t count,
                      struct open_treasure *list)
 {
     const uint32_t received = preview->reply.player.page.reactions;
     for (uint16_t i = 0; i < count; i++) {
-        const struct treasure *treasure = &preview->unlimited.treasures[places[i]];
+        const struct treasure *treasure = &preview->unlimited.treasures[indexes[i]];
         const uint32_t needed = treasure->unlock_reactions;
         const struct engine_offer offer =
-            engine_offer(preview->engine, HUNT, &preview->player, places[i], preview->moment.hlc);
+            engine_offer(preview->engine, HUNT, &preview->player, indexes[i], preview->moment.hlc);
         list[i] = (struct open_treasure){
             .points = offer.points,
             .tips = offer.tips,

@@ -162,11 +162,11 @@ static bool write_digits(char ret_digits[DIGITS_BYTES], double magnitude)
     return true;
 }
 
-/* Returns the digit that has `place` others to its right. */
-static char digit_at(const char *digits, size_t place)
+/* Returns the digit that has `offset` others to its right. */
+static char digit_at(const char *digits, size_t offset)
 {
     const size_t length = strlen(digits);
-    return (char)(place < length ? digits[length - 1 - place] : '0');
+    return (char)(offset < length ? digits[length - 1 - offset] : '0');
 }
 
 /* --- Output ----------------------------------------------------------------------------------- */
@@ -222,7 +222,8 @@ static void put_integer(struct format_output *output, size_t from, size_t to, co
 {
     const struct format_section *section = output->section;
     const size_t length = strlen(digits);
-    size_t places = count_kind(section, '0', from, to), next = places > length ? places : length;
+    size_t placeholders = count_kind(section, '0', from, to),
+           next = placeholders > length ? placeholders : length;
     bool grouped = false;
     for (size_t at = from; at < to; at++)
         grouped |= is_group_comma(section, at);
@@ -231,7 +232,7 @@ static void put_integer(struct format_output *output, size_t from, size_t to, co
             put_literal(output, at);
             continue;
         }
-        for (places--; next > places; next--) {
+        for (placeholders--; next > placeholders; next--) {
             if (next > length && section->bytes[at] != '0')
                 continue;
             put(output, digit_at(digits, next - 1));
@@ -245,18 +246,18 @@ static void put_integer(struct format_output *output, size_t from, size_t to, co
 static void put_decimals(struct format_output *output, size_t point, const char *digits)
 {
     const struct format_section *section = output->section;
-    size_t last = point, place = 0;
+    size_t last = point, offset = 0;
     for (size_t at = section->length; at > point && last == point; at--) {
         if (section->kinds[at] == '0' &&
-            (digit_at(digits, place++) != '0' || section->bytes[at] == '0'))
+            (digit_at(digits, offset++) != '0' || section->bytes[at] == '0'))
             last = at;
     }
-    place = count_kind(section, '0', point, section->length);
+    offset = count_kind(section, '0', point, section->length);
     for (size_t at = last > point ? point : point + 1; at < section->length; at++) {
         if (section->kinds[at] != '0')
             put_literal(output, at);
         else if (at <= last)
-            put(output, digit_at(digits, --place));
+            put(output, digit_at(digits, --offset));
     }
 }
 

@@ -15,7 +15,7 @@ struct quiz_scan {
     bool lettered;
 };
 
-/* Returns false if the word has no place in such a heading. */
+/* Returns false if the word does not belong in such a heading. */
 static bool scan_word(struct quiz_scan *scan, const char *word, bool last)
 {
     const bool letter = last && word[0] >= 'a' && word[0] <= 'h' && word[1] == '\0';

@@ -34,7 +34,7 @@ static bool ensure_capacity(struct frame_queue *queue, size_t bytes)
     return true;
 }
 
-static bool make_place(struct frame_queue *queue)
+static bool ensure_slot(struct frame_queue *queue)
 {
     if (queue->count < queue->count_max)
         return true;
@@ -53,7 +53,7 @@ bool peers_queue_add(struct frame_queue *queue, const void *frame, size_t bytes,
 {
     CHECK(bytes > 0);
     CHECK(bytes <= ENVELOPE_BODY_MAX);
-    if (!ensure_capacity(queue, bytes) || !make_place(queue))
+    if (!ensure_capacity(queue, bytes) || !ensure_slot(queue))
         return false;
     memcpy(queue->data + queue->used, frame, bytes);
     queue->used += bytes;

@@ -77,17 +77,17 @@ struct rpc_node *rpc_find(const struct rpc *rpc, uint64_t node)
 /* Uses a free slot, or that of a node with no calls. An evicted node sends HELLO again. */
 static struct rpc_node *add_node(struct rpc *rpc, uint64_t node)
 {
-    struct rpc_node *place = rpc_find(rpc, 0);
-    for (uint32_t i = 0; i < NODES_MAX && place == NULL; i++) {
+    struct rpc_node *slot = rpc_find(rpc, 0);
+    for (uint32_t i = 0; i < NODES_MAX && slot == NULL; i++) {
         if (rpc->nodes[i].call_count + rpc->nodes[i].request_count == 0)
-            place = &rpc->nodes[i];
+            slot = &rpc->nodes[i];
     }
-    if (place == NULL)
+    if (slot == NULL)
         return NULL;
-    *place = (struct rpc_node){.node = node};
-    TAILQ_INIT(&place->calls);
-    TAILQ_INIT(&place->requests);
-    return place;
+    *slot = (struct rpc_node){.node = node};
+    TAILQ_INIT(&slot->calls);
+    TAILQ_INIT(&slot->requests);
+    return slot;
 }
 
 /* The node has restarted, losing its state and its callers. */

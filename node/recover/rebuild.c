@@ -78,12 +78,12 @@ struct rebuilt {
 };
 
 static enum status write_snapshot(struct survivor *survivor, struct rebuild_progress *news,
-                                  struct recovery *recovery, uint32_t place, uint64_t cluster,
+                                  struct recovery *recovery, uint32_t group_index, uint64_t cluster,
                                   struct rebuilt *ret_rebuilt)
 {
-    struct rebuilt rebuilt = {.group = place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place};
+    struct rebuilt rebuilt = {.group = group_index == RECOVERY_SYSTEM ? GROUP_SYSTEM : group_index};
     struct snapshot_writer *writer;
-    enum status status = recovery_snapshot(recovery, place, &rebuilt.base, &writer);
+    enum status status = recovery_snapshot(recovery, group_index, &rebuilt.base, &writer);
     if (status != STATUS_OK)
         return status;
     const struct snapshot_id id = {
@@ -97,7 +97,7 @@ static enum status write_snapshot(struct survivor *survivor, struct rebuild_prog
     news->stored = false;
     snapshots_begin(survivor->snapshots, &id);
     status = write_all(survivor, news, writer, &rebuilt.sum);
-    recovery_snapshot_end(recovery, place, writer);
+    recovery_snapshot_end(recovery, group_index, writer);
     *ret_rebuilt = rebuilt;
     return status;
 }

@@ -37,10 +37,10 @@ static enum status scan_entry(void *context, uint64_t index, const struct store_
 static enum status scan_group(void *context, const struct store_group *group)
 {
     struct survivor_scan *scan = context;
-    const uint32_t place = survivor_group_index(group->group);
-    if (place == RECOVERY_GROUPS)
+    const uint32_t group_index = survivor_group_index(group->group);
+    if (group_index == RECOVERY_GROUPS)
         return STATUS_CORRUPT;
-    scan->log = &scan->survivor->summary.logs[place];
+    scan->log = &scan->survivor->summary.logs[group_index];
     *scan->log = (struct recovery_log){
         .term = group->term,
         .index = group->snapshot.index,
@@ -148,7 +148,7 @@ struct survivor_reading {
     const struct recovery_choice *choice;
     uint32_t directory;
     struct recovery *recovery;
-    uint32_t place; /* recovery index of the current group */
+    uint32_t group_index; /* recovery index of the current group */
     const char *why;
     struct store_error error;
     struct snapshots_error snapshot_error;
@@ -169,7 +169,7 @@ static enum status read_chunk(void *context, uint32_t chunk, bool last, const ui
     struct survivor_reading *reading = context;
     (void)chunk;
     (void)last;
-    return note(reading, recovery_chunk(reading->recovery, reading->place, data, bytes));
+    return note(reading, recovery_chunk(reading->recovery, reading->group_index, data, bytes));
 }
 
 static enum status read_entry(void *context, uint64_t index, const struct store_entry *stored)
@@ -183,7 +183,7 @@ static enum status read_entry(void *context, uint64_t index, const struct store_
         .data = stored->data,
         .bytes = (uint32_t)stored->bytes,
     };
-    return note(reading, recovery_entry(reading->recovery, reading->place, index, &entry));
+    return note(reading, recovery_entry(reading->recovery, reading->group_index, index, &entry));
 }
 
 static enum status read_group(void *context, const struct store_group *group)
@@ -193,8 +193,9 @@ static enum status read_group(void *context, const struct store_group *group)
     const enum survivor_part part = group->group == GROUP_SYSTEM ? SURVIVOR_SYSTEM
                                     : snapshot                   ? SURVIVOR_SNAPSHOT
                                                                  : SURVIVOR_LOG;
-    reading->place = survivor_group_index(group->group);
-    if (part != reading->part || reading->choice->newest[reading->place] != reading->directory)
+    reading->group_index = survivor_group_index(group->group);
+    if (part != reading->part ||
+        reading->choice->newest[reading->group_index] != reading->directory)
         return STATUS_OK;
     const enum status status =
         identity_read_snapshot(&reading->survivor->identity, reading->survivor->snapshots, group,
@@ -205,14 +206,14 @@ static enum status read_group(void *context, const struct store_group *group)
 }
 
 enum status survivor_read(struct survivor *survivor, enum survivor_part part,
-                          const struct recovery_choice *choice, uint32_t place,
+                          const struct recovery_choice *choice, uint32_t directory,
                           struct recovery *recovery)
 {
     struct survivor_reading reading = {
         .survivor = survivor,
         .part = part,
         .choice = choice,
-        .directory = place,
+        .directory = directory,
         .recovery = recovery,
     };
     const enum status status =

@@ -40,10 +40,10 @@ enum survivor_part {
     SURVIVOR_PARTS,
 };
 
-/* Feeds `recovery` the groups of `part` whose newest log is in this directory. `place` is the
+/* Feeds `recovery` the groups of `part` whose newest log is in this directory. `directory` is the
  * directory's index in `choice`. Logs failures. */
 MUST_USE enum status survivor_read(struct survivor *survivor, enum survivor_part part,
-                                   const struct recovery_choice *choice, uint32_t place,
+                                   const struct recovery_choice *choice, uint32_t directory,
                                    struct recovery *recovery);
 
 #endif

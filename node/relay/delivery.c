@@ -9,10 +9,10 @@
 #define ALONE        120  /* extra attempts (two hours) for an event that must go alone */
 #define LATE_MS      1000 /* a slower response does not hold up other events */
 
-void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place)
+void deliveries_begin(struct deliveries *deliveries, const struct relay_position *position)
 {
     *deliveries = (struct deliveries){.attempts = deliveries->attempts};
-    memcpy(deliveries->over, place->last, sizeof deliveries->over);
+    memcpy(deliveries->over, position->last, sizeof deliveries->over);
 }
 
 void deliveries_next_batch(struct deliveries *deliveries)
@@ -219,25 +219,25 @@ bool deliveries_all_closed(const struct deliveries *deliveries)
 }
 
 void deliveries_update_position(const struct deliveries *deliveries,
-                                const struct relay_batch *batch, struct relay_position *place)
+                                const struct relay_batch *batch, struct relay_position *position)
 {
     uint64_t before = UINT64_MAX; /* just below the earliest open stamp */
     if (find_before(deliveries, EVENT_RANGE_NONE, UINT64_MAX) != NULL)
         return;
-    memcpy(place->last, deliveries->over, sizeof place->last);
+    memcpy(position->last, deliveries->over, sizeof position->last);
     for (uint32_t i = 0; i < DELIVERIES_MAX; i++) {
         const struct delivery *delivery = &deliveries->list[i];
         if (!delivery->open)
             continue;
-        if (place->last[delivery->range] >= delivery->hlc)
-            place->last[delivery->range] = delivery->hlc - 1;
+        if (position->last[delivery->range] >= delivery->hlc)
+            position->last[delivery->range] = delivery->hlc - 1;
         if (before >= delivery->hlc)
             before = delivery->hlc - 1;
     }
     if (!has_begun_all(deliveries, batch))
         return;
     if (before == UINT64_MAX)
-        position_set_cursor(place, batch->cursor);
+        position_set_cursor(position, batch->cursor);
     else
-        cursor_cut(place->cursor, batch->cursor, before);
+        cursor_cut(position->cursor, batch->cursor, before);
 }

@@ -64,7 +64,7 @@ struct deliveries {
 };
 
 /* Resets to a position in the event feed, with no open deliveries. */
-void deliveries_begin(struct deliveries *deliveries, const struct relay_position *place);
+void deliveries_begin(struct deliveries *deliveries, const struct relay_position *position);
 
 /* Starts the next batch; unrelated to the event loop's turn. Open deliveries stay open. */
 void deliveries_next_batch(struct deliveries *deliveries);
@@ -96,6 +96,6 @@ bool deliveries_all_closed(const struct deliveries *deliveries); /* true if none
 /* Updates the feed position to resume from after a crash, which redelivers the open events. Leaves
  * it unchanged while a `restored` event (sink.h) is undelivered. */
 void deliveries_update_position(const struct deliveries *deliveries,
-                                const struct relay_batch *batch, struct relay_position *place);
+                                const struct relay_batch *batch, struct relay_position *position);
 
 #endif

@@ -112,9 +112,9 @@ void batch_add(struct relay_batch *batch, const struct relay_event *event)
     CHECK(event->bytes <= SSE_BYTES_MAX);
     if (batch->count > 0)
         batch->text[batch->used++] = ',';
-    struct relay_event *place = &batch->events[batch->count++];
-    *place = *event;
-    place->text = memcpy(batch->text + batch->used, event->text, event->bytes);
+    struct relay_event *slot = &batch->events[batch->count++];
+    *slot = *event;
+    slot->text = memcpy(batch->text + batch->used, event->text, event->bytes);
     batch->used += event->bytes;
 }
 

@@ -198,8 +198,8 @@ static bool is_stream(const struct relay_feed *feed)
 }
 
 /* Returns false if the message is not valid in a feed. */
-static bool take_event(struct relay_feed *feed, struct sse_bytes data, struct relay_position *place,
-                       struct relay_batch *batch)
+static bool take_event(struct relay_feed *feed, struct sse_bytes data,
+                       struct relay_position *position, struct relay_batch *batch)
 {
     struct relay_event event;
     const enum status status =
@@ -207,25 +207,25 @@ static bool take_event(struct relay_feed *feed, struct sse_bytes data, struct re
     /* Fail before the cursor advances, so that the event is fetched again from another node. */
     if (status != STATUS_OK && status != STATUS_NOT_FOUND)
         return false;
-    if (status == STATUS_OK && position_advance(place, &event))
+    if (status == STATUS_OK && position_advance(position, &event))
         batch_add(batch, &event);
     feed->announced = status == STATUS_NOT_FOUND && data.bytes > 0 &&
                       feed->settings->announces_runs &&
-                      new_run_announce(batch, place, data.data, data.bytes);
+                      new_run_announce(batch, position, data.data, data.bytes);
     if (feed->sse.id[0] != '\0' && !cursor_is_valid(feed->sse.id))
         return false;
     if (feed->sse.id[0] != '\0')
-        position_set_cursor(place, feed->sse.id);
+        position_set_cursor(position, feed->sse.id);
     return true;
 }
 
-static bool has_begun(const struct relay_position *place)
+static bool has_begun(const struct relay_position *position)
 {
-    return strcmp(place->cursor, CURSOR_LATEST) != 0;
+    return strcmp(position->cursor, CURSOR_LATEST) != 0;
 }
 
 /* Parses the received bytes until the batch is full. */
-static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
+static bool read_inflow(struct relay_feed *feed, struct relay_position *position,
                         struct relay_batch *batch)
 {
     enum sse_news news = SSE_EVENT;
@@ -236,11 +236,11 @@ static bool read_inflow(struct relay_feed *feed, struct relay_position *place,
         news = sse_next(&feed->sse, &read, &data);
         feed->read = feed->used - read.bytes;
         if (news == SSE_EVENT)
-            taken = take_event(feed, data, place, batch);
+            taken = take_event(feed, data, position, batch);
     }
     if (feed->read == feed->used)
         feed->read = feed->used = 0;
-    return taken && news != SSE_BROKEN && (has_begun(place) || batch_has_capacity(batch));
+    return taken && news != SSE_BROKEN && (has_begun(position) || batch_has_capacity(batch));
 }
 
 /* Parses an error response (RFC 9457). Returns true if it says that the cluster was restored. */
@@ -309,27 +309,27 @@ static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t u
 }
 
 /* Discards a partial read from `latest`, which will mean something else on the next stream. */
-static void start_over(struct relay_position *place, const struct relay_position *before,
+static void start_over(struct relay_position *position, const struct relay_position *before,
                        struct relay_batch *batch)
 {
-    *place = *before;
+    *position = *before;
     batch_clear(batch);
 }
 
-enum status feed_read(struct relay_feed *feed, struct relay_position *place,
+enum status feed_read(struct relay_feed *feed, struct relay_position *position,
                       struct relay_batch *batch, char ret_restart[CURSOR_BYTES])
 {
-    const struct relay_position before = *place;
+    const struct relay_position before = *position;
     uint64_t until_ms = clock_monotonic_ms() + QUIET_MS;
     const uint32_t count = batch->count;
     enum status status = STATUS_OK;
     while (status == STATUS_OK && !stop_asked()) {
-        if (is_stream(feed) && feed->used > 0 && !read_inflow(feed, place, batch))
+        if (is_stream(feed) && feed->used > 0 && !read_inflow(feed, position, batch))
             fail_over(feed, "received an invalid or anonymised event; is --token-file missing?");
-        if (!has_begun(place) && feed->call == NULL)
-            start_over(place, &before, batch);
-        if (has_begun(place) &&
-            (batch->count > count || strcmp(before.cursor, place->cursor) != 0)) {
+        if (!has_begun(position) && feed->call == NULL)
+            start_over(position, &before, batch);
+        if (has_begun(position) &&
+            (batch->count > count || strcmp(before.cursor, position->cursor) != 0)) {
             stall_log_recovered(&feed->stall_log, "event feed resumed");
             break;
         }
@@ -337,10 +337,10 @@ enum status feed_read(struct relay_feed *feed, struct relay_position *place,
             break;
         if (clock_monotonic_ms() >= until_ms)
             until_ms += QUIET_MS;
-        status = go_on(feed, place->cursor, until_ms, ret_restart);
+        status = go_on(feed, position->cursor, until_ms, ret_restart);
     }
-    if (!has_begun(place))
-        start_over(place, &before, batch);
-    memcpy(batch->cursor, place->cursor, sizeof batch->cursor);
+    if (!has_begun(position))
+        start_over(position, &before, batch);
+    memcpy(batch->cursor, position->cursor, sizeof batch->cursor);
     return status;
 }

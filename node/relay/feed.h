@@ -30,13 +30,13 @@ void feed_free(struct relay_feed *feed);
 /* Closes the connection. The next feed_read reconnects at its position. */
 void feed_reset(struct relay_feed *feed);
 
-/* Waits up to a second for events past the feed position `place`, and appends them and their cursor
+/* Waits up to a second for events past `position`, and appends them and their cursor
  * to `batch`, which must not be full. The batch is unchanged if there are none. When starting from
  * CURSOR_LATEST, nothing is returned until the first real cursor has arrived.
  *
  * Returns STATUS_NOT_FOUND if the cluster was restored or recovered. The caller must then discard
  * everything after the cursor in `ret_restart`, and read again from there. */
-MUST_USE enum status feed_read(struct relay_feed *feed, struct relay_position *place,
+MUST_USE enum status feed_read(struct relay_feed *feed, struct relay_position *position,
                                struct relay_batch *batch, char ret_restart[CURSOR_BYTES]);
 
 #endif

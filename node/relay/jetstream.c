@@ -204,9 +204,9 @@ static uint32_t range_of(const char *subject)
                                                                                : (uint32_t)range;
 }
 
-/* Reads a subject's last message into `place`. *newest is the sequence the cursor came from. */
+/* Reads a subject's last message into `position`. *newest is the sequence the cursor came from. */
 static enum status read_last(struct jetstream *jetstream, const char *subject,
-                             struct relay_position *place, uint64_t *newest,
+                             struct relay_position *position, uint64_t *newest,
                              struct sink_fault *fault)
 {
     natsMsg *message = NULL;
@@ -220,17 +220,17 @@ static enum status read_last(struct jetstream *jetstream, const char *subject,
     jetstream->sequences[range] = sequence;
     if (range < RANGES_MAX && natsMsgHeader_Get(message, "Nats-Msg-Id", &id) == NATS_OK &&
         strchr(id, '-') != NULL)
-        place->last[range] = strtoull(strchr(id, '-') + 1, NULL, 10);
+        position->last[range] = strtoull(strchr(id, '-') + 1, NULL, 10);
     if (sequence > *newest && natsMsgHeader_Get(message, CURSOR_FIELD, &cursor) == NATS_OK &&
         cursor_is_valid(cursor)) {
-        position_set_cursor(place, cursor);
+        position_set_cursor(position, cursor);
         *newest = sequence;
     }
     natsMsg_Destroy(message);
     return STATUS_OK;
 }
 
-static enum status read_stream(struct jetstream *jetstream, struct relay_position *place,
+static enum status read_stream(struct jetstream *jetstream, struct relay_position *position,
                                struct sink_fault *fault)
 {
     jsStreamInfo *info = NULL;
@@ -250,25 +250,25 @@ static enum status read_stream(struct jetstream *jetstream, struct relay_positio
         status = check_stream(jetstream, info, fault);
     const jsStreamStateSubjects *subjects = status == STATUS_OK ? info->State.Subjects : NULL;
     for (int i = 0; subjects != NULL && i < subjects->Count && status == STATUS_OK; i++)
-        status = read_last(jetstream, subjects->List[i].Subject, place, &newest, fault);
+        status = read_last(jetstream, subjects->List[i].Subject, position, &newest, fault);
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         if (jetstream->sequences[range] < jetstream->sequences[EVENT_RANGE_NONE])
-            place->last[range] = 0; /* superseded by the `restored` event */
+            position->last[range] = 0; /* superseded by the `restored` event */
     }
     jsStreamInfo_Destroy(info);
     return status;
 }
 
-static enum status open_jetstream(struct sink *sink, struct relay_position *ret_place,
+static enum status open_jetstream(struct sink *sink, struct relay_position *ret_position,
                                   struct sink_fault *fault)
 {
     struct jetstream *jetstream = (struct jetstream *)sink;
     memset(jetstream->sequences, 0, sizeof jetstream->sequences);
     enum status status = connect_jetstream(jetstream, fault);
     if (status == STATUS_OK)
-        status = read_stream(jetstream, ret_place, fault);
+        status = read_stream(jetstream, ret_position, fault);
     if (status == STATUS_OK)
-        memcpy(jetstream->cursor, ret_place->cursor, sizeof jetstream->cursor);
+        memcpy(jetstream->cursor, ret_position->cursor, sizeof jetstream->cursor);
     return status;
 }
 

@@ -13,23 +13,23 @@
 
 /* A consumer that has nothing of an earlier run needs no notice. Nor does one that is well into
  * this run, as after an upgrade of the relay: it might discard what it has. */
-static bool is_due(const struct relay_position *place, uint64_t hlc)
+static bool is_due(const struct relay_position *position, uint64_t hlc)
 {
     bool has_earlier = false, has_later = false;
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
-        has_earlier |= place->last[range] > 0 && place->last[range] < hlc;
-        has_later |= place->last[range] > hlc;
+        has_earlier |= position->last[range] > 0 && position->last[range] < hlc;
+        has_later |= position->last[range] > hlc;
     }
-    return has_earlier && (!has_later || cursor_stamp(place->cursor) <= hlc);
+    return has_earlier && (!has_later || cursor_stamp(position->cursor) <= hlc);
 }
 
-static bool announce(struct relay_batch *batch, struct relay_position *place, uint64_t first_hlc,
+static bool announce(struct relay_batch *batch, struct relay_position *position, uint64_t first_hlc,
                      const char *instance)
 {
     char text[256];
     struct relay_event event = {
         .type = "new_run", .hlc = first_hlc - 1, .time_ms = hlc_us(first_hlc) / 1000, .text = text};
-    if (!is_due(place, event.hlc) || !position_advance(place, &event))
+    if (!is_due(position, event.hlc) || !position_advance(position, &event))
         return false;
     (void)snprintf(event.id, sizeof event.id, "0-%" PRIu64, event.hlc);
     event.bytes =
@@ -41,8 +41,8 @@ static bool announce(struct relay_batch *batch, struct relay_position *place, ui
     return true;
 }
 
-bool new_run_announce(struct relay_batch *batch, struct relay_position *place, const char *message,
-                      size_t bytes)
+bool new_run_announce(struct relay_batch *batch, struct relay_position *position,
+                      const char *message, size_t bytes)
 {
     json_t *state = json_loadb(message, bytes, 0, NULL);
     const char *first = json_string_value(json_object_get(state, "first_hlc"));
@@ -51,7 +51,7 @@ bool new_run_announce(struct relay_batch *batch, struct relay_position *place, c
     const bool announced = first_hlc > 0 && instance != NULL &&
                            strlen(instance) == INSTANCE_DIGITS &&
                            strspn(instance, "0123456789abcdef") == INSTANCE_DIGITS &&
-                           announce(batch, place, first_hlc, instance);
+                           announce(batch, position, first_hlc, instance);
     json_decref(state);
     return announced;
 }

@@ -12,7 +12,7 @@
 
 /* Adds the event to the batch, which must have capacity, if `message` is the state of a later run
  * than the one whose events were taken. Returns true if it did. */
-bool new_run_announce(struct relay_batch *batch, struct relay_position *place, const char *message,
-                      size_t bytes);
+bool new_run_announce(struct relay_batch *batch, struct relay_position *position,
+                      const char *message, size_t bytes);
 
 #endif

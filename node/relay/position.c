@@ -41,16 +41,16 @@ void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batc
     cursor_cut(ret_cursor, batch->cursor, stamp);
 }
 
-void position_set_cursor(struct relay_position *place, const char *cursor)
+void position_set_cursor(struct relay_position *position, const char *cursor)
 {
     CHECK(cursor[0] == '\0' || cursor_is_valid(cursor));
-    (void)snprintf(place->cursor, sizeof place->cursor, "%s", cursor);
+    (void)snprintf(position->cursor, sizeof position->cursor, "%s", cursor);
 }
 
-bool position_advance(struct relay_position *place, const struct relay_event *event)
+bool position_advance(struct relay_position *position, const struct relay_event *event)
 {
-    if (event->hlc <= place->last[event->range])
+    if (event->hlc <= position->last[event->range])
         return false;
-    place->last[event->range] = event->hlc;
+    position->last[event->range] = event->hlc;
     return true;
 }

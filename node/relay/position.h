@@ -1,4 +1,4 @@
-/* node/relay/position.h -- The relay's position (its "place") in a hunt's event feed. It
+/* node/relay/position.h -- The relay's position in a hunt's event feed. It
  * deduplicates the feed, which is at-least-once and unordered across ranges.
  *
  * A cursor holds a stamp up to which no event is missing. Each range's events arrive in order, so
@@ -29,9 +29,9 @@ void cursor_cut(char ret_cursor[CURSOR_BYTES], const char *cursor, uint64_t stam
 void cursor_before(char ret_cursor[CURSOR_BYTES], const struct relay_batch *batch);
 
 /* Sets the cursor, which must be valid or "". */
-void position_set_cursor(struct relay_position *place, const char *cursor);
+void position_set_cursor(struct relay_position *position, const char *cursor);
 
 /* Records an event. Returns false if it is a duplicate. */
-bool position_advance(struct relay_position *place, const struct relay_event *event);
+bool position_advance(struct relay_position *position, const struct relay_event *event);
 
 #endif

@@ -42,7 +42,7 @@ enum status position_file_open(struct position_file *ret_file, const char *path,
     return STATUS_OK;
 }
 
-static bool read_place(const json_t *value, const char *hunt, struct relay_position *place)
+static bool read_position(const json_t *value, const char *hunt, struct relay_position *position)
 {
     const char *whose = json_string_value(json_object_get(value, "hunt"));
     const char *cursor = json_string_value(json_object_get(value, "cursor"));
@@ -52,44 +52,45 @@ static bool read_place(const json_t *value, const char *hunt, struct relay_posit
     if (whose == NULL || strcmp(whose, hunt) != 0 || cursor == NULL ||
         (cursor[0] != '\0' && !cursor_is_valid(cursor)))
         return false;
-    position_set_cursor(place, cursor);
+    position_set_cursor(position, cursor);
     json_object_foreach(last, range, stamp)
     {
         const unsigned long number = strtoul(range, NULL, 10);
         const char *digits = json_string_value(stamp);
         if (number >= RANGES_MAX || digits == NULL)
             return false;
-        place->last[number] = strtoull(digits, NULL, 10);
+        position->last[number] = strtoull(digits, NULL, 10);
     }
     return true;
 }
 
-enum status position_file_read(const struct position_file *file, struct relay_position *ret_place)
+enum status position_file_read(const struct position_file *file,
+                               struct relay_position *ret_position)
 {
     FILE *stream = fopen(file->path, "re");
     if (stream == NULL)
         return errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO;
     json_t *value = json_loadf(stream, 0, NULL);
     (void)fclose(stream);
-    const bool taken = read_place(value, file->hunt, ret_place);
+    const bool taken = read_position(value, file->hunt, ret_position);
     json_decref(value);
     return taken ? STATUS_OK : STATUS_INVALID;
 }
 
 /* Returns NULL if out of memory. */
-static char *place_text(const struct position_file *file, const struct relay_position *place)
+static char *position_text(const struct position_file *file, const struct relay_position *position)
 {
     json_t *last = json_object();
     for (uint32_t range = 0; range < RANGES_MAX; range++) {
         char key[16], digits[24];
-        if (place->last[range] == 0)
+        if (position->last[range] == 0)
             continue;
         (void)snprintf(key, sizeof key, "%" PRIu32, range);
-        (void)snprintf(digits, sizeof digits, "%" PRIu64, place->last[range]);
+        (void)snprintf(digits, sizeof digits, "%" PRIu64, position->last[range]);
         (void)json_object_set_new(last, key, json_string(digits));
     }
     json_t *value =
-        json_pack("{s:s, s:s, s:o}", "hunt", file->hunt, "cursor", place->cursor, "last", last);
+        json_pack("{s:s, s:s, s:o}", "hunt", file->hunt, "cursor", position->cursor, "last", last);
     char *text = json_dumps(value, JSON_COMPACT);
     json_decref(value);
     return text;
@@ -114,11 +115,11 @@ static bool sync_folder(const char *path)
 }
 
 enum status position_file_write(const struct position_file *file,
-                                const struct relay_position *place)
+                                const struct relay_position *position)
 {
     char next[PATH_MAX];
     (void)snprintf(next, sizeof next, "%s.new", file->path);
-    char *text = place_text(file, place);
+    char *text = position_text(file, position);
     if (text == NULL)
         return STATUS_NO_MEMORY;
     const int fd = open(next, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, MODE);

@@ -1,4 +1,4 @@
-/* node/relay/position_file.h -- State file: the relay's position ("place") in the event feed, for
+/* node/relay/position_file.h -- State file: the relay's position in the event feed, for
  * sinks that cannot store it. Writes are durable. One process at a time may use it.
  *
  *   {"hunt":"park","cursor":"6f3c0a1e9d2b7710.7362692357835874303","last":{"3":"7362692357835874304"}}
@@ -26,11 +26,11 @@ MUST_USE enum status position_file_open(struct position_file *ret_file, const ch
 /* Returns STATUS_NOT_FOUND if the file does not exist yet, STATUS_INVALID if it is malformed or
  * belongs to another hunt, or STATUS_IO with errno set. */
 MUST_USE enum status position_file_read(const struct position_file *file,
-                                        struct relay_position *ret_place);
+                                        struct relay_position *ret_position);
 
 /* Replaces the file atomically. Returns STATUS_IO with errno set; the old content then remains. */
 MUST_USE enum status position_file_write(const struct position_file *file,
-                                         const struct relay_position *place);
+                                         const struct relay_position *position);
 
 /* Appends an event's id, the reason and the sent body to the dead-letter file. STATUS_IO: errno. */
 MUST_USE enum status position_file_add_dead_letter(const struct position_file *file, const char *id,

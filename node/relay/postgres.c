@@ -80,7 +80,7 @@ static enum status make_tables(struct postgres *postgres, struct sink_fault *fau
     return status;
 }
 
-static enum status open_postgres(struct sink *sink, struct relay_position *ret_place,
+static enum status open_postgres(struct sink *sink, struct relay_position *ret_position,
                                  struct sink_fault *fault)
 {
     struct postgres *postgres = (struct postgres *)sink;
@@ -104,7 +104,7 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     if (status != STATUS_OK)
         return status;
     memcpy(postgres->cursor, cursor, sizeof cursor);
-    position_set_cursor(ret_place, cursor);
+    position_set_cursor(ret_position, cursor);
     return STATUS_OK;
 }
 

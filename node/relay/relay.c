@@ -24,7 +24,7 @@ struct relay {
     struct stall_log stall_log;
     uint64_t events;    /* relayed since the start */
     uint64_t status_ms; /* when the next status line is due */
-    struct relay_position place;
+    struct relay_position position;
     char begin[CURSOR_BYTES];       /* initial cursor if the sink has none */
     struct relay_batch batch, none; /* none: an empty batch, to store only a cursor */
     char restart[CURSOR_BYTES];     /* where to resume after a restore */
@@ -42,7 +42,7 @@ static void log_status(struct relay *relay, const char *what)
     char until[TIME_TEXT_BYTES];
     const char *waits = find_waiting(relay);
     const uint64_t stamp_ms =
-        hlc_us(cursor_stamp(waits != NULL ? waits : relay->place.cursor)) / 1000;
+        hlc_us(cursor_stamp(waits != NULL ? waits : relay->position.cursor)) / 1000;
     const uint64_t put_aside = relay->sink->put_aside;
     const uint64_t now_ms = (uint64_t)time(NULL) * 1000;
     time_text(until, stamp_ms);
@@ -139,9 +139,9 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
     const uint64_t opened_ms = clock_monotonic_ms();
     feed_reset(relay->feed);
     while (!stop_asked()) {
-        memcpy(cursor, relay->place.cursor, sizeof cursor);
+        memcpy(cursor, relay->position.cursor, sizeof cursor);
         batch_clear(&relay->batch);
-        if (feed_read(relay->feed, &relay->place, &relay->batch, relay->restart) != STATUS_OK)
+        if (feed_read(relay->feed, &relay->position, &relay->batch, relay->restart) != STATUS_OK)
             return rewind_after_restore(relay, fault);
         const bool moved = strcmp(cursor, relay->batch.cursor) != 0;
         if (moved && strcmp(cursor, CURSOR_LATEST) == 0)
@@ -173,11 +173,11 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
         return EXIT_FAILURE;
     while (goes_on && !stop_asked()) {
         struct sink_fault fault = {.text = ""};
-        relay.place = (struct relay_position){.cursor = ""};
-        enum status status = sink->open(sink, &relay.place, &fault);
+        relay.position = (struct relay_position){.cursor = ""};
+        enum status status = sink->open(sink, &relay.position, &fault);
         if (status == STATUS_OK) {
-            if (relay.place.cursor[0] == '\0')
-                position_set_cursor(&relay.place, relay.begin);
+            if (relay.position.cursor[0] == '\0')
+                position_set_cursor(&relay.position, relay.begin);
             if (relay.stall_log.times == 0 || clock_monotonic_ms() >= relay.status_ms)
                 log_status(&relay, "relaying");
             status = pass_on(&relay, &fault);

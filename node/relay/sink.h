@@ -34,8 +34,8 @@ struct sink_settings {
 struct sink {
     const char *name; /* for logs: "the database" */
 
-    /* Connects, creates missing tables or streams, and fills in the zeroed *ret_place. */
-    enum status (*open)(struct sink *sink, struct relay_position *ret_place,
+    /* Connects, creates missing tables or streams, and fills in the zeroed *ret_position. */
+    enum status (*open)(struct sink *sink, struct relay_position *ret_position,
                         struct sink_fault *fault);
 
     /* Writes the batch and its cursor. After a failure, what was written is unknown until the sink

@@ -29,7 +29,7 @@ struct webhook {
     const struct sink_settings *settings;
     struct caller caller;
     struct position_file file;
-    struct relay_position place; /* as stored in the state file */
+    struct relay_position position; /* as stored in the state file */
     CURLM *multi;
     struct deliveries deliveries;
     struct webhook_call calls[DELIVERIES_MAX]; /* one per delivery */
@@ -206,18 +206,18 @@ static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
 }
 
 /* Saves the position if it has changed. */
-static enum status keep_place(struct webhook *webhook, const struct relay_batch *batch,
-                              struct sink_fault *fault)
+static enum status save_position(struct webhook *webhook, const struct relay_batch *batch,
+                                 struct sink_fault *fault)
 {
-    struct relay_position place = webhook->place;
-    deliveries_update_position(&webhook->deliveries, batch, &place);
-    if (memcmp(&place, &webhook->place, sizeof place) == 0)
+    struct relay_position position = webhook->position;
+    deliveries_update_position(&webhook->deliveries, batch, &position);
+    if (memcmp(&position, &webhook->position, sizeof position) == 0)
         return STATUS_OK;
-    const enum status status = position_file_write(&webhook->file, &place);
+    const enum status status = position_file_write(&webhook->file, &position);
     if (status != STATUS_OK)
         sink_fault_set(fault, "state file: ", strerror(errno));
     else
-        webhook->place = place;
+        webhook->position = position;
     webhook->unnoted = 0;
     return status;
 }
@@ -237,7 +237,7 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
         status = take_answers(webhook, &answers, fault);
         webhook->unnoted += answers;
         if (status == STATUS_OK && webhook->unnoted >= DELIVERIES_MAX)
-            status = keep_place(webhook, batch, fault);
+            status = save_position(webhook, batch, fault);
         if (status != STATUS_OK || answers > 0)
             continue;
         if (deliveries_want_more(&webhook->deliveries, batch, clock_monotonic_ms()))
@@ -273,7 +273,7 @@ static enum status put_webhook(struct sink *sink, struct relay_batch *batch,
         status = seal(webhook, batch->events[0].id, fault);
     /* Save the position even after a failure, to avoid duplicates. */
     struct sink_fault other;
-    const enum status kept = keep_place(webhook, batch, status == STATUS_OK ? fault : &other);
+    const enum status kept = save_position(webhook, batch, status == STATUS_OK ? fault : &other);
     return status == STATUS_OK ? kept : status;
 }
 
@@ -308,15 +308,15 @@ static enum position_file_delivery send_again(void *context, const char *id, cha
 static const char *waits_webhook(const struct sink *sink)
 {
     const struct webhook *webhook = (const struct webhook *)sink;
-    return deliveries_all_closed(&webhook->deliveries) ? NULL : webhook->place.cursor;
+    return deliveries_all_closed(&webhook->deliveries) ? NULL : webhook->position.cursor;
 }
 
-static enum status open_webhook(struct sink *sink, struct relay_position *ret_place,
+static enum status open_webhook(struct sink *sink, struct relay_position *ret_position,
                                 struct sink_fault *fault)
 {
     struct webhook *webhook = (struct webhook *)sink;
-    webhook->place = (struct relay_position){.cursor = ""};
-    const enum status status = position_file_read(&webhook->file, &webhook->place);
+    webhook->position = (struct relay_position){.cursor = ""};
+    const enum status status = position_file_read(&webhook->file, &webhook->position);
     if (status != STATUS_OK && status != STATUS_NOT_FOUND) {
         sink_fault_set(fault, "state file: ",
                        status == STATUS_IO ? strerror(errno)
@@ -329,9 +329,9 @@ static enum status open_webhook(struct sink *sink, struct relay_position *ret_pl
         return STATUS_IO;
     }
     webhook->again = false;
-    *ret_place = webhook->place;
+    *ret_position = webhook->position;
     webhook->deliveries.attempts = webhook->settings->attempts;
-    deliveries_begin(&webhook->deliveries, &webhook->place);
+    deliveries_begin(&webhook->deliveries, &webhook->position);
     if (webhook->multi == NULL)
         webhook->multi = curl_multi_init();
     return webhook->multi != NULL ? STATUS_OK : STATUS_NO_MEMORY;
@@ -341,7 +341,7 @@ static void close_webhook(struct sink *sink)
 {
     struct webhook *webhook = (struct webhook *)sink;
     end_calls(webhook);
-    deliveries_begin(&webhook->deliveries, &webhook->place);
+    deliveries_begin(&webhook->deliveries, &webhook->position);
     (void)curl_multi_cleanup(webhook->multi);
     webhook->multi = NULL;
 }

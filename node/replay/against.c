@@ -47,14 +47,14 @@ static enum status fail(struct against *against, enum status status, const char 
 /* --- Sending claims --------------------------------------------------------------------------- */
 
 /* Formats a coordinate, in units or in exact degrees. */
-static void write_place(char *text, size_t capacity, enum plane plane, int32_t place)
+static void write_coordinate(char *text, size_t capacity, enum plane plane, int32_t coordinate)
 {
-    const int64_t distance = place < 0 ? -(int64_t)place : place;
+    const int64_t distance = coordinate < 0 ? -(int64_t)coordinate : coordinate;
     if (plane == PLANE_GEO)
-        (void)snprintf(text, capacity, "%s%" PRId64 ".%07" PRId64, place < 0 ? "-" : "",
+        (void)snprintf(text, capacity, "%s%" PRId64 ".%07" PRId64, coordinate < 0 ? "-" : "",
                        distance / 10000000, distance % 10000000);
     else
-        (void)snprintf(text, capacity, "%" PRId32, place);
+        (void)snprintf(text, capacity, "%" PRId32, coordinate);
 }
 
 /* Formats the two fields that only a tip, a skip or a photo has. */
@@ -84,8 +84,8 @@ static size_t write_claim(char line[LINE_BYTES], const struct against_claim *cla
     if (action->request > REQUEST_ANSWER)
         write_request(request, sizeof request, claim);
     if (!action->placeless) {
-        write_place(x, sizeof x, claim->hunt->plane, action->x);
-        write_place(y, sizeof y, claim->hunt->plane, action->y);
+        write_coordinate(x, sizeof x, claim->hunt->plane, action->x);
+        write_coordinate(y, sizeof y, claim->hunt->plane, action->y);
     }
     return (size_t)snprintf(
         line, LINE_BYTES, "claim\t%" PRIu64 "\t%s\t%" PRIu32 "\t%s\t%s\t%" PRId64 "\t%s\t%s%s\n",

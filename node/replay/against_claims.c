@@ -56,14 +56,14 @@ struct against_claims {
 
 static bool was_played(struct range_state *state, uint16_t hunt)
 {
-    struct engine_event_position place;
+    struct engine_event_position position;
     struct engine_events events = {
         .hunt = hunt,
         .types = UINT32_C(1) << HUNT_EVENT_FOUND | UINT32_C(1) << HUNT_EVENT_PENDING,
         .before = UINT64_MAX,
         .looks = UINT32_MAX,
         .capacity = 1,
-        .positions = &place,
+        .positions = &position,
     };
     engine_first_events(range_state_engine(state), &events);
     return events.count > 0;

@@ -32,7 +32,7 @@ const struct settings *joined_settings(const struct joined *joined)
     return &joined->settings;
 }
 
-static uint32_t place_of(const struct joined *joined, uint32_t group)
+static uint32_t group_index_of(const struct joined *joined, uint32_t group)
 {
     return group == GROUP_SYSTEM ? joined->file.head.ranges : group;
 }
@@ -40,7 +40,7 @@ static uint32_t place_of(const struct joined *joined, uint32_t group)
 const struct joined_group *joined_group(const struct joined *joined, uint32_t group)
 {
     CHECK(group < joined->file.head.ranges || group == GROUP_SYSTEM);
-    return &joined->groups[place_of(joined, group)];
+    return &joined->groups[group_index_of(joined, group)];
 }
 
 /* --- The backup ------------------------------------------------------------------------------- */
@@ -83,7 +83,7 @@ static enum status list_parts(struct joined *joined, struct joined_error *error)
 /* Takes a group's optional snapshot, log and end marker. Returns false if they are malformed. */
 static bool take_group(struct joined *joined, uint32_t group, size_t *at)
 {
-    struct joined_group *taken = &joined->groups[place_of(joined, group)];
+    struct joined_group *taken = &joined->groups[group_index_of(joined, group)];
     const struct joined_part *parts = joined->parts;
     const size_t count = joined->parts_count;
     const struct backup_part *first = &parts[*at].part;
@@ -303,12 +303,14 @@ static void hand_out(struct joined *joined)
     qsort(joined->bases, joined->bases_count, sizeof *joined->bases, compare_bases);
     qsort(joined->runs, joined->runs_count, sizeof *joined->runs, compare_runs);
     for (size_t i = joined->bases_count; i-- > 0;) {
-        struct joined_group *group = &joined->groups[place_of(joined, joined->bases[i].id.group)];
+        struct joined_group *group =
+            &joined->groups[group_index_of(joined, joined->bases[i].id.group)];
         group->bases = &joined->bases[i];
         group->bases_count++;
     }
     for (size_t i = joined->runs_count; i-- > 0;) {
-        struct joined_group *group = &joined->groups[place_of(joined, joined->runs[i].head.group)];
+        struct joined_group *group =
+            &joined->groups[group_index_of(joined, joined->runs[i].head.group)];
         group->runs = &joined->runs[i];
         group->runs_count++;
     }

@@ -375,8 +375,8 @@ static enum status begin(struct joined_log_parts *log, uint64_t reach, uint64_t 
     const size_t count = log->group->bases_count;
     const bool oldest = epoch == 0 || log->number == GROUP_SYSTEM;
     for (size_t i = 0; i <= count; i++) {
-        const size_t place = oldest ? i : count - i; /* 0: the empty state */
-        log->base = place > 0 ? &log->group->bases[place - 1] : NULL;
+        const size_t position = oldest ? i : count - i; /* 0: the empty state */
+        log->base = position > 0 ? &log->group->bases[position - 1] : NULL;
         if (!may_begin(log, log->base, reach, epoch))
             continue;
         const enum status status = restore(log, ret_state);

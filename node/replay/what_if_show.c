@@ -115,7 +115,7 @@ static void add_player(struct sheet *sheet, const struct what_if *what_if,
 /* A player who wins a treasure under only one of the two sets of rules. */
 struct mover {
     struct player_id player;
-    uint32_t places[2]; /* 0: did not win */
+    uint32_t ranks[2]; /* 0: did not win */
 };
 
 static int order_of_ids(const void *left, const void *right)
@@ -124,19 +124,19 @@ static int order_of_ids(const void *left, const void *right)
     return player_id_compare(&a->player, &b->player);
 }
 
-static uint32_t place_of(const struct mover *mover)
+static uint32_t rank_of(const struct mover *mover)
 {
-    return mover->places[mover->places[0] == 0];
+    return mover->ranks[mover->ranks[0] == 0];
 }
 
-/* Sorts each displaced winner before the player who takes their place. */
-static int order_of_places(const void *left, const void *right)
+/* Sorts each displaced winner before the player who gets their rank. */
+static int order_of_ranks(const void *left, const void *right)
 {
     const struct mover *a = left, *b = right;
-    const uint32_t places[2] = {place_of(a), place_of(b)};
-    if (places[0] != places[1])
-        return places[0] < places[1] ? -1 : 1;
-    return (a->places[0] == 0) - (b->places[0] == 0);
+    const uint32_t ranks[2] = {rank_of(a), rank_of(b)};
+    if (ranks[0] != ranks[1])
+        return ranks[0] < ranks[1] ? -1 : 1;
+    return (a->ranks[0] == 0) - (b->ranks[0] == 0);
 }
 
 /* Lists the players in only one winner list. The caller frees *ret_list. False if out of memory. */
@@ -150,7 +150,7 @@ static bool find_movers(const struct prize *prize, struct mover **ret_list, uint
     for (int i = 0; i < 2; i++) {
         for (uint32_t j = 0; j < prize->count[i]; j++, at++) {
             list[at].player = prize->winners[i][j].player;
-            list[at].places[i] = prize->winners[i][j].rank;
+            list[at].ranks[i] = prize->winners[i][j].rank;
         }
     }
     qsort(list, all, sizeof *list, order_of_ids);
@@ -160,7 +160,7 @@ static bool find_movers(const struct prize *prize, struct mover **ret_list, uint
         else
             list[count++] = list[at];
     }
-    qsort(list, count, sizeof *list, order_of_places);
+    qsort(list, count, sizeof *list, order_of_ranks);
     *ret_list = list;
     *ret_count = count;
     return true;
@@ -178,8 +178,8 @@ static uint32_t add_movers(struct sheet *sheet, const struct what_if *what_if,
     }
     for (uint32_t i = 0; i < count && (all || i < ROWS_SHOWN); i++) {
         sheet_text(sheet, prize->treasure);
-        add_number(sheet, list[i].places[0], list[i].places[0] > 0);
-        add_number(sheet, list[i].places[1], list[i].places[1] > 0);
+        add_number(sheet, list[i].ranks[0], list[i].ranks[0] > 0);
+        add_number(sheet, list[i].ranks[1], list[i].ranks[1] > 0);
         add_player(sheet, what_if, &list[i].player);
     }
     free(list);
@@ -297,13 +297,14 @@ static json_t *player_json(const struct what_if *what_if, const struct player_id
     return object;
 }
 
-static json_t *place_json(const struct what_if_standing *place)
+static json_t *standing_json(const struct what_if_standing *standing)
 {
-    if (place->rank == 0)
+    if (standing->rank == 0)
         return json_null();
-    return json_pack("{s:I, s:I, s:o*}", "rank", (json_int_t)place->rank, "score",
-                     (json_int_t)place->score, "elapsed_ms",
-                     place->elapsed_s > 0 ? json_integer(place->elapsed_s * INT64_C(1000)) : NULL);
+    return json_pack("{s:I, s:I, s:o*}", "rank", (json_int_t)standing->rank, "score",
+                     (json_int_t)standing->score, "elapsed_ms",
+                     standing->elapsed_s > 0 ? json_integer(standing->elapsed_s * INT64_C(1000))
+                                             : NULL);
 }
 
 static json_t *winners_json(const struct what_if *what_if, const struct prize *prize, int which)
@@ -340,8 +341,8 @@ static json_t *players_json(const struct what_if *what_if, const struct what_if_
     for (uint32_t i = 0; i < lists->player_count; i++) {
         const struct what_if_player *player = &lists->players[i];
         json_t *object = player_json(what_if, &player->player);
-        (void)json_object_set_new(object, "was", place_json(&player->played));
-        (void)json_object_set_new(object, "would_be", place_json(&player->changed));
+        (void)json_object_set_new(object, "was", standing_json(&player->played));
+        (void)json_object_set_new(object, "would_be", standing_json(&player->changed));
         (void)json_array_append_new(list, object);
     }
     return list;

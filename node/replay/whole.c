@@ -137,13 +137,13 @@ static void replay_log(struct comparing *comparing, uint64_t epoch)
     (void)snprintf(replayed->fault, sizeof replayed->fault, "%s", joined_log_fault(comparing->log));
 }
 
-static void replay_group(const struct whole *whole, uint32_t place)
+static void replay_group(const struct whole *whole, uint32_t group_index)
 {
     struct joined_log log;
     struct joined_error error;
-    struct replayed *replayed = &whole->groups[place];
+    struct replayed *replayed = &whole->groups[group_index];
     const uint64_t began_us = clock_system_us(CLOCK_THREAD_CPUTIME_ID);
-    const uint32_t group = place == whole->ranges ? GROUP_SYSTEM : place;
+    const uint32_t group = group_index == whole->ranges ? GROUP_SYSTEM : group_index;
     if (joined_log_open(&log, whole->joined, group, 0, &error) != STATUS_OK) {
         (void)snprintf(replayed->fault, sizeof replayed->fault, "%s", error.text);
         replayed->unread = true;
@@ -168,10 +168,10 @@ static void replay_groups(void *context)
 {
     struct whole *whole = context;
     for (;;) {
-        const uint32_t place = atomic_fetch_add(&whole->next, 1);
-        if (place > whole->ranges)
+        const uint32_t group_index = atomic_fetch_add(&whole->next, 1);
+        if (group_index > whole->ranges)
             return;
-        replay_group(whole, place);
+        replay_group(whole, group_index);
         const uint32_t done = atomic_fetch_add(&whole->done, 1) + 1;
         if (whole->shows)
             (void)fprintf(stderr, "\r%u of %u groups ", (unsigned)done,
@@ -190,8 +190,8 @@ struct whole_total {
 static struct whole_total add_up(const struct whole *whole)
 {
     struct whole_total total = {0};
-    for (uint32_t place = 0; place <= whole->ranges; place++) {
-        const struct replayed *replayed = &whole->groups[place];
+    for (uint32_t group_index = 0; group_index <= whole->ranges; group_index++) {
+        const struct replayed *replayed = &whole->groups[group_index];
         total.actions += replayed->actions;
         total.marks += replayed->marks;
         total.bytes += replayed->bytes;
@@ -222,12 +222,12 @@ static uint64_t rate(const struct whole_total *total)
     return total->cpu_us > 0 ? total->actions * 1000000 / total->cpu_us : 0;
 }
 
-static void name_place(char text[24], const struct whole *whole, uint32_t place)
+static void name_group(char text[24], const struct whole *whole, uint32_t group_index)
 {
-    if (place == whole->ranges)
+    if (group_index == whole->ranges)
         (void)snprintf(text, 24, "system");
     else
-        (void)snprintf(text, 24, "%u", (unsigned)place);
+        (void)snprintf(text, 24, "%u", (unsigned)group_index);
 }
 
 /* These return a group's message of each kind, or "". */
@@ -251,11 +251,11 @@ static void list_json(struct json_text *text, const struct whole *whole, const c
 {
     char group[24];
     json_text_add_array(text, key);
-    for (uint32_t place = 0; place <= whole->ranges; place++) {
-        const char *why = say(&whole->groups[place]);
+    for (uint32_t group_index = 0; group_index <= whole->ranges; group_index++) {
+        const char *why = say(&whole->groups[group_index]);
         if (why[0] == '\0')
             continue;
-        name_place(group, whole, place);
+        name_group(group, whole, group_index);
         json_text_object(text);
         json_text_add_string(text, "group", group);
         json_text_add_string(text, "why", why);
@@ -290,9 +290,9 @@ static bool print_as_json(const struct whole *whole, const struct whole_total *t
 static void print_faults(const struct whole *whole)
 {
     char group[24];
-    for (uint32_t place = 0; place <= whole->ranges; place++) {
-        const struct replayed *replayed = &whole->groups[place];
-        name_place(group, whole, place);
+    for (uint32_t group_index = 0; group_index <= whole->ranges; group_index++) {
+        const struct replayed *replayed = &whole->groups[group_index];
+        name_group(group, whole, group_index);
         if (replayed->fault[0] != '\0')
             (void)fprintf(stderr, "group %s%s: %s\n", group,
                           replayed->unread ? " cannot be read" : "", replayed->fault);

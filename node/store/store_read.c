@@ -321,9 +321,9 @@ static bool gathering_add(struct gathering *gathering, const struct store_entry 
     if (!gathering_grow(gathering, padded))
         return false;
     if (padded > 0) {
-        uint8_t *place = gathering->data + gathering->used;
-        memset(place + entry->bytes, 0, padded - entry->bytes);
-        memcpy(place, entry->data, entry->bytes);
+        uint8_t *target = gathering->data + gathering->used;
+        memset(target + entry->bytes, 0, padded - entry->bytes);
+        memcpy(target, entry->data, entry->bytes);
     }
     gathering->used += padded;
     gathering->entries[gathering->count++] = *entry;

@@ -54,9 +54,9 @@ static void put_small(struct store *store, const struct store_key *key, const vo
         .bytes = bytes,
     };
     const size_t value_bytes = store_small_write(value, key, &small);
-    uint8_t *place = operation_add(store, OPERATION_PUT, key, value_bytes);
-    if (place != NULL)
-        memcpy(place, value, value_bytes);
+    uint8_t *target = operation_add(store, OPERATION_PUT, key, value_bytes);
+    if (target != NULL)
+        memcpy(target, value, value_bytes);
 }
 
 void store_hard_state(struct store *store, uint32_t group, uint64_t term, uint64_t vote,
@@ -80,12 +80,12 @@ void store_append(struct store *store, uint32_t group, uint64_t first_index,
         const struct store_key key = store_key_entry(group, first_index + i);
         uint8_t head[STORE_ENTRY_HEAD_BYTES];
         store_entry_head(head, &key, entry);
-        uint8_t *place = operation_add(store, OPERATION_PUT, &key, sizeof head + entry->bytes);
-        if (place == NULL)
+        uint8_t *target = operation_add(store, OPERATION_PUT, &key, sizeof head + entry->bytes);
+        if (target == NULL)
             return;
-        memcpy(place, head, sizeof head);
+        memcpy(target, head, sizeof head);
         if (entry->bytes > 0)
-            memcpy(place + sizeof head, entry->data, entry->bytes);
+            memcpy(target + sizeof head, entry->data, entry->bytes);
     }
 }
 
@@ -94,9 +94,9 @@ static void drop_entries(struct store *store, uint32_t group, uint64_t from, uin
 {
     const struct store_key first = store_key_entry(group, from);
     const struct store_key end = store_key_entry(group, to);
-    uint8_t *place = operation_add(store, OPERATION_DROP, &first, end.size);
-    if (place != NULL)
-        memcpy(place, end.bytes, end.size);
+    uint8_t *target = operation_add(store, OPERATION_DROP, &first, end.size);
+    if (target != NULL)
+        memcpy(target, end.bytes, end.size);
 }
 
 void store_truncate(struct store *store, uint32_t group, uint64_t from_index)
@@ -127,11 +127,11 @@ void store_compact(struct store *store, uint32_t group, const struct store_compa
 /* Deletes one key, as the range from it to the key plus a zero byte. */
 static void drop_key(struct store *store, const struct store_key *key)
 {
-    uint8_t *place = operation_add(store, OPERATION_DROP, key, key->size + 1);
-    if (place == NULL)
+    uint8_t *target = operation_add(store, OPERATION_DROP, key, key->size + 1);
+    if (target == NULL)
         return;
-    memcpy(place, key->bytes, key->size);
-    place[key->size] = 0;
+    memcpy(target, key->bytes, key->size);
+    target[key->size] = 0;
 }
 
 void store_drop(struct store *store, uint32_t group)

@@ -125,10 +125,10 @@ uint64_t requests_add(struct requests *requests, uint64_t now_us)
 /* Returns NULL if the request was freed or is already answered. */
 static struct request *find(struct requests *requests, uint64_t request_id)
 {
-    const uint64_t place = request_id & INDEX_MASK;
-    if (place >= requests->used)
+    const uint64_t index = request_id & INDEX_MASK;
+    if (index >= requests->used)
         return NULL;
-    struct request *request = &requests->slots[place];
+    struct request *request = &requests->slots[index];
     if (request->request_id != request_id || request->kind == REQUEST_FREE || request->answered)
         return NULL;
     return request;

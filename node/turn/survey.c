@@ -6,11 +6,11 @@
 
 static bool has_voter(const struct placement *placement, uint32_t copies, uint64_t node)
 {
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        const struct placed *placed = &placement->groups[place];
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        const struct placed *placed = &placement->groups[group_index];
         for (uint32_t i = 0; i < placed->count; i++) {
             if (placed->list[i].node == node &&
-                (placement_voter_bits(placement, place, copies) >> i & 1) != 0)
+                (placement_voter_bits(placement, group_index, copies) >> i & 1) != 0)
                 return true;
         }
     }
@@ -42,12 +42,12 @@ static void survey_members(struct survey *survey, const struct cluster *cluster)
 }
 
 static bool has_replica_down(const struct survey *survey, const struct placement *placement,
-                             uint32_t place)
+                             uint32_t group_index)
 {
     uint64_t number;
     for (uint32_t i = 0; i < survey->member_count; i++) {
         if (liveness_is_down(survey->members[i].liveness) &&
-            placement_find(placement, place, survey->members[i].id, &number))
+            placement_find(placement, group_index, survey->members[i].id, &number))
             return true;
     }
     return false;
@@ -57,13 +57,13 @@ static bool has_replica_down(const struct survey *survey, const struct placement
 static void find_replacements(struct survey *survey, const struct placement *placement)
 {
     uint64_t number;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (!has_replica_down(survey, placement, place))
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        if (!has_replica_down(survey, placement, group_index))
             continue;
         for (uint32_t i = 0; i < survey->member_count; i++) {
             struct survey_member *member = &survey->members[i];
             member->replacement |= !liveness_is_down(member->liveness) && !member->drains &&
-                                   !placement_find(placement, place, member->id, &number);
+                                   !placement_find(placement, group_index, member->id, &number);
         }
     }
 }

@@ -18,11 +18,11 @@ static bool has_several_zones(const struct system_state *system)
 }
 
 /* A group at rest has an odd number of replicas, up to the replication factor, and all vote. */
-static bool is_moving(const struct system_state *system, uint32_t place)
+static bool is_moving(const struct system_state *system, uint32_t group_index)
 {
     const struct placement *placement = system_state_placement(system);
-    const uint32_t count = placement->groups[place].count;
-    return placement_staying(placement, place) < count ||
+    const uint32_t count = placement->groups[group_index].count;
+    return placement_staying(placement, group_index) < count ||
            placement_voters(system_state_live_settings(system)->replicas, count) < count;
 }
 
@@ -52,14 +52,14 @@ static bool update_holders(struct zone_watch *watch, const struct system_state *
     const struct placement *placement = system_state_placement(system);
     const bool zoned = has_several_zones(system);
     bool moving = false;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        const struct placed *placed = &placement->groups[place];
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        const struct placed *placed = &placement->groups[group_index];
         if (!zoned || placed->count < MOVED_REPLICAS_MIN)
-            watch->holders[place].text[0] = '\0';
-        else if (is_moving(system, place))
+            watch->holders[group_index].text[0] = '\0';
+        else if (is_moving(system, group_index))
             moving = true;
         else
-            watch->holders[place] = find_holder(system, placed);
+            watch->holders[group_index] = find_holder(system, placed);
     }
     return moving;
 }
@@ -76,14 +76,14 @@ static void add_zone(struct zone_quorums *quorums, const struct name *zone)
 
 static void collect(const struct zone_watch *watch, uint32_t ranges, struct zone_quorums *quorums)
 {
-    for (uint32_t place = 0; place <= ranges; place++) {
-        if (watch->holders[place].text[0] == '\0')
+    for (uint32_t group_index = 0; group_index <= ranges; group_index++) {
+        if (watch->holders[group_index].text[0] == '\0')
             continue;
-        add_zone(quorums, &watch->holders[place]);
-        if (place == ranges) {
+        add_zone(quorums, &watch->holders[group_index]);
+        if (group_index == ranges) {
             quorums->groups.system = true;
         } else {
-            quorums->groups.ranges[place] = true;
+            quorums->groups.ranges[group_index] = true;
             quorums->groups.range_count++;
         }
     }

@@ -18,8 +18,9 @@
 
 /* Starts as all zeros. */
 struct zone_watch {
-    struct name holders[PLACEMENT_GROUPS_MAX]; /* by place: the zone with its quorum; "": none */
-    uint64_t due_ms;                           /* when the report begins; 0: not scheduled */
+    struct name
+        holders[PLACEMENT_GROUPS_MAX]; /* by group index: the zone with its quorum; "": none */
+    uint64_t due_ms;                   /* when the report begins; 0: not scheduled */
     bool reporting;
 };
 

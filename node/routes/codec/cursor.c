@@ -13,7 +13,7 @@
 /* A cursor is a version byte and little-endian fields, in base64url:
  *
  *   board   u8 version | u16 hunt | u64 epoch | u32 offset
- *   awards  u8 version | u16 hunt | u64 epoch | u16 treasure | u32 place | u8 zero
+ *   awards  u8 version | u16 hunt | u64 epoch | u16 treasure | u32 rank | u8 zero
  *   list    u8 version | u16 hunt | u16 treasure | u64 epoch | u64 stamp | u16 range | u8 zero
  *
  * Each length is a multiple of 3 bytes, so no bits are left over and a cursor has one encoding. */

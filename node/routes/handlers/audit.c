@@ -13,8 +13,8 @@ struct audit_read {
 };
 
 /* Writes the correction's position in the log, and the time from which it applies. */
-static void write_place(struct json_text *text, const struct engine_audit *done, uint32_t range,
-                        uint32_t epoch_ms)
+static void write_source(struct json_text *text, const struct engine_audit *done, uint32_t range,
+                         uint32_t epoch_ms)
 {
     json_text_add_number(text, "range", range);
     json_text_add_quoted(text, "hlc", done->hlc);
@@ -73,8 +73,8 @@ static void reply_done(const struct call *call, const struct audit_read *read,
             continue;
         json_text_object(&text);
         write_one(&text, &answer->list[i], hunt);
-        write_place(&text, &answer->list[i], answer->range,
-                    system_state_settings(system)->epoch_ms);
+        write_source(&text, &answer->list[i], answer->range,
+                     system_state_settings(system)->epoch_ms);
         json_text_object_end(&text);
     }
     json_text_array_end(&text);

@@ -36,12 +36,12 @@ struct cluster_report {
 
 /* Reports the configuration of a group that has no replica here, as the placement has it. */
 static void report_planned(struct range_report *report, const struct system_state *system,
-                           uint32_t place)
+                           uint32_t group_index)
 {
     const struct placement *placement = system_state_placement(system);
-    const struct placed *placed = &placement->groups[place];
+    const struct placed *placed = &placement->groups[group_index];
     const uint32_t voters =
-        placement_voter_bits(placement, place, system_state_live_settings(system)->replicas);
+        placement_voter_bits(placement, group_index, system_state_live_settings(system)->replicas);
     for (uint32_t i = 0; i < placed->count; i++) {
         report->replicas[report->replica_count++] = (struct replica){
             .number = placed->list[i].number,

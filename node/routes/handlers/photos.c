@@ -26,7 +26,7 @@ static void refuse_store(struct http_request *request, enum status status, const
         routes_refuse(request, 503, "photos_unavailable", NULL, why);
 }
 
-static struct photos_hunt place_of(const struct call *call, const struct hunt *hunt)
+static struct photos_hunt photos_hunt_of(const struct call *call, const struct hunt *hunt)
 {
     return (struct photos_hunt){hunt->number, routes_ticket_scope(call, hunt).instance};
 }
@@ -237,8 +237,9 @@ static void store_body(const struct call *call, const struct name *treasure)
         {.hunt = hunt->number, .player = token.player, .treasure = action_name_hash(treasure)}};
     struct waiting *waiting = routes_await_photo(call, on_stored, &upload, sizeof upload);
     if (waiting != NULL)
-        photos_put(call->routes->photos, place_of(call, hunt), http_request_body(call->request),
-                   http_request_body_bytes(call->request), routes_on_photo, waiting);
+        photos_put(call->routes->photos, photos_hunt_of(call, hunt),
+                   http_request_body(call->request), http_request_body_bytes(call->request),
+                   routes_on_photo, waiting);
 }
 
 void routes_post_photo(const struct call *call)
@@ -299,5 +300,5 @@ void routes_get_photo(const struct call *call)
     struct waiting *waiting =
         hunt != NULL ? routes_await_photo(call, on_fetched, &thumbnail, sizeof thumbnail) : NULL;
     if (waiting != NULL)
-        photos_get(call->routes->photos, place_of(call, hunt), &id, routes_on_photo, waiting);
+        photos_get(call->routes->photos, photos_hunt_of(call, hunt), &id, routes_on_photo, waiting);
 }

@@ -168,7 +168,7 @@ static bool add_winners(struct proof_gather *gather, const struct hunt *hunt,
     return true;
 }
 
-/* Requests the next page for the same epoch, skipping the known places of the last treasure. */
+/* Requests the next page for the same epoch, skipping the known ranks of the last treasure. */
 static void ask_for_more(struct proof_gather *gather, const struct awards_answer *awards)
 {
     const struct engine_award *last = &awards->winners[awards->winner_count - 1].award;
@@ -186,8 +186,8 @@ static void know_all_winners(struct proof_gather *gather, uint64_t through)
     gather->reach.next_epoch = through + 1;
     for (uint32_t i = 0; i < gather->won; i++) {
         const struct proof_entry *entry = &gather->entries[i];
-        uint32_t *place = &gather->reach.last_ranks[entry->treasure];
-        *place = entry->line.rank > *place ? entry->line.rank : *place;
+        uint32_t *last_rank = &gather->reach.last_ranks[entry->treasure];
+        *last_rank = entry->line.rank > *last_rank ? entry->line.rank : *last_rank;
     }
     /* Without awards there are no voids. A recovered cluster can have awards before it has settled
      * an epoch of its own. */

@@ -2,7 +2,7 @@
  * its signed list of winners (proofs.h).
  *
  * It queries all ranges page by page, so it never blocks other requests. The cost depends only on
- * what is new, because the list records each treasure's last awarded place (1st, 2nd, ...) and each
+ * what is new, because the list records each treasure's last awarded rank (1st, 2nd, ...) and each
  * range's event feed position. Updating a recent list takes one page. Not thread-safe. */
 #ifndef CAIRN_NODE_ROUTES_PROOF_GATHER_H
 #define CAIRN_NODE_ROUTES_PROOF_GATHER_H
@@ -25,7 +25,7 @@ struct proof_reach {
     uint64_t next_epoch; /* the first epoch not included; all ranges have settled earlier ones */
     uint32_t lines;
     struct event_positions events;             /* how far voids have been read */
-    uint32_t last_ranks[TREASURE_NUMBERS_MAX]; /* the last place awarded, by treasure */
+    uint32_t last_ranks[TREASURE_NUMBERS_MAX]; /* the last rank awarded, by treasure */
 };
 
 enum gather_fault {

@@ -100,13 +100,13 @@ bool routes_verify_player_token(const struct call *call, const struct hunt *hunt
 static void refuse_other(const struct call *call, const struct request_actions *actions,
                          uint32_t at)
 {
-    uint32_t place = 0;
+    uint32_t index = 0;
     for (uint32_t i = 0; i < at; i++)
-        place += actions->list[i].kind == actions->list[at].kind;
+        index += actions->list[i].kind == actions->list[at].kind;
     char field[40];
     (void)snprintf(field, sizeof field, "%s[%u].player",
                    actions->list[at].kind == ACTION_CLAIM ? "claims" : "reactions",
-                   (unsigned)place);
+                   (unsigned)index);
     routes_refuse(call->request, 403, "other_player", field, "the token belongs to another player");
 }
 

@@ -91,8 +91,8 @@ static void write_listed(struct json_text *text, const struct routes *routes,
         played != NULL ? global_hunt_entry(played, standing.player) : NULL;
     uint32_t from = 0, to = 0;
     if (own != NULL) {
-        const uint32_t place = (uint32_t)(own - played->entries);
-        const uint32_t end = (place > limit / 2 ? place - limit / 2 : 0) + limit;
+        const uint32_t position = (uint32_t)(own - played->entries);
+        const uint32_t end = (position > limit / 2 ? position - limit / 2 : 0) + limit;
         to = end < played->entry_count ? end : played->entry_count;
         from = to > limit ? to - limit : 0;
         standing.rank = board->complete ? own->rank : 0;

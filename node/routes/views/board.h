@@ -16,7 +16,7 @@ struct entry_labels routes_entry_labels(const struct global_hunt *hunt,
 void routes_write_entry(struct json_text *text, uint64_t rank, const struct board_entry *entry,
                         const struct entry_labels *labels);
 
-/* A player's place on a board: the members of a response other than its entries. */
+/* A player's standing on a board: the members of a response other than its entries. */
 struct standing {
     const struct hunt *hunt;
     const struct player_id *player;

@@ -14,7 +14,7 @@ struct cluster_limits {
     } list[CLUSTER_LIMITS];
 };
 
-/* A deleted hunt does not count, although its place is free only some epochs later. */
+/* A deleted hunt does not count, although its slot is free only some epochs later. */
 struct cluster_limits cluster_limits(const struct system_state *system);
 
 #endif

@@ -105,17 +105,17 @@ static void write_entry(struct json_text *text, const struct hunt *hunt, struct 
         json_text_add_bool(text, "listed", false);
 }
 
-/* Returns true once the ranges have reported all places of `join.max` as used, which they do from
+/* Returns true once the ranges have reported all slots of `join.max` as used, which they do from
  * LEVEL_RETURNED_SLOTS on. It loops over the ranges, so a player's poll must not come here. */
 static bool is_full(const struct routes *routes, const struct hunt *hunt)
 {
-    int64_t places = hunt_quota_pool(hunt);
-    if (!hunt_quota_limited(hunt) || places > 0)
+    int64_t slots = hunt_quota_pool(hunt);
+    if (!hunt_quota_limited(hunt) || slots > 0)
         return false;
     const uint32_t ranges = cluster_settings(node_cluster(routes->node))->ranges;
     for (uint32_t i = 0; i < ranges; i++)
-        places += hunt->quotas.ranges[i].slots - hunt->quotas.ranges[i].reported.used;
-    return places <= 0;
+        slots += hunt->quotas.ranges[i].slots - hunt->quotas.ranges[i].reported.used;
+    return slots <= 0;
 }
 
 void routes_write_listed_hunt(struct json_text *text, const struct call *call,
@@ -218,12 +218,12 @@ void routes_write_draft_info(struct json_text *text, const struct config *config
 }
 
 void routes_write_info(struct json_text *text, const struct call *call, const struct hunt *hunt,
-                       bool counts_places)
+                       bool counts_slots)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     json_text_object(text);
     write_description(text, node_config(call->routes->node), hunt, status_of(call, hunt));
-    routes_write_flag(text, "join_full", counts_places && is_full(call->routes, hunt));
+    routes_write_flag(text, "join_full", counts_slots && is_full(call->routes, hunt));
     if (hunt->began_plus_1 != 0)
         json_text_add_quoted(text, "first_epoch", hunt->began_plus_1 - 1);
     /* A node that is behind may describe an earlier hunt with this id. A client that already knows

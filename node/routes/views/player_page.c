@@ -62,17 +62,17 @@ static void write_tips(struct json_text *text, const struct treasure *treasure, 
 }
 
 /* Writes what the player reads about the treasure at this index of the definition. */
-static void write_card(struct json_text *text, const struct player_answer *answer, uint16_t place)
+static void write_card(struct json_text *text, const struct player_answer *answer, uint16_t index)
 {
-    const struct treasure *treasure = &answer->definition->treasures[place];
+    const struct treasure *treasure = &answer->definition->treasures[index];
     json_text_add_string(text, "id", treasure->id.text);
     if (treasure->title != NULL)
         json_text_add_string(text, "title", treasure->title);
     if (treasure->hint != NULL)
         json_text_add_string(text, "hint", treasure->hint);
     display_write(text, treasure->display);
-    if (answer->page.treasures[place].step != 0)
-        json_text_add_number(text, "step", answer->page.treasures[place].step);
+    if (answer->page.treasures[index].step != 0)
+        json_text_add_number(text, "step", answer->page.treasures[index].step);
 }
 
 static const char *role_name(const struct definition *definition, const struct treasure *treasure)
@@ -85,13 +85,13 @@ static const char *role_name(const struct definition *definition, const struct t
 
 /* The position of a locked treasure is withheld, even if it is `shown` once unlocked. */
 static void write_open_one(struct json_text *text, const struct player_answer *answer,
-                           uint16_t place, const struct open_treasure *open)
+                           uint16_t index, const struct open_treasure *open)
 {
     const struct definition *definition = answer->definition;
-    CHECK(place < definition->treasure_count);
-    const struct treasure *treasure = &definition->treasures[place];
+    CHECK(index < definition->treasure_count);
+    const struct treasure *treasure = &definition->treasures[index];
     json_text_object(text);
-    write_card(text, answer, place);
+    write_card(text, answer, index);
     json_text_add_number(text, "points", open->points);
     routes_write_text(text, "timer", role_name(definition, treasure));
     if (treasure_closes_ms(treasure) != INT64_MAX)
@@ -204,12 +204,12 @@ static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_
 /* A treasure can close between a tip and the next poll, and the tip has been paid for. */
 static void add_tips(struct claimed_map *map, const struct player_answer *answer)
 {
-    for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
-        const uint32_t taken = answer->page.treasures[place].tips;
+    for (uint16_t index = 0; index < answer->definition->treasure_count; index++) {
+        const uint32_t taken = answer->page.treasures[index].tips;
         if (taken == 0)
             continue;
-        map_key(map, &answer->definition->treasures[place].id);
-        write_tips(map->text, &answer->definition->treasures[place], taken, taken);
+        map_key(map, &answer->definition->treasures[index].id);
+        write_tips(map->text, &answer->definition->treasures[index], taken, taken);
     }
 }
 
@@ -342,12 +342,12 @@ void player_page_write(struct json_text *text, const struct hunt *hunt,
 void player_page_write_solutions(struct json_text *text, const struct player_answer *answer)
 {
     json_text_add_array(text, "solutions");
-    for (uint16_t place = 0; place < answer->definition->treasure_count; place++) {
-        const struct treasure *treasure = &answer->definition->treasures[place];
-        if (treasure->answer_count == 0 || answer->page.treasures[place].other)
+    for (uint16_t index = 0; index < answer->definition->treasure_count; index++) {
+        const struct treasure *treasure = &answer->definition->treasures[index];
+        if (treasure->answer_count == 0 || answer->page.treasures[index].other)
             continue;
         json_text_object(text);
-        write_card(text, answer, place);
+        write_card(text, answer, index);
         json_text_add_string(text, "answer", treasure->answers[0].text);
         json_text_object_end(text);
     }
