@@ -313,9 +313,9 @@ static uint32_t worker_count(const struct options *options)
 
 static void *shared_memory(size_t size)
 {
-    void *place = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-    CHECK(place != MAP_FAILED);
-    return place;
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    CHECK(memory != MAP_FAILED);
+    return memory;
 }
 
 static void start_worker(const struct options *options, struct worker *worker, uint64_t seed)

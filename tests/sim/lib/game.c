@@ -189,10 +189,10 @@ void game_fini(struct game *game)
 }
 
 static void compare_one(struct game *game, const struct action *action,
-                        const struct model_place *place, const struct result *actual)
+                        const struct model_place *position, const struct result *actual)
 {
     struct result expected;
-    (void)model_judge(game->model, place, action, actual, &expected);
+    (void)model_judge(game->model, position, action, actual, &expected);
     char why[200];
     if (!model_compare_result(&expected, actual, why, sizeof why))
         game_fail(game, "%s", why);
@@ -246,9 +246,9 @@ void game_play_entry(struct game *game, uint64_t gap_us)
     game->log_index++;
     judge(game, actions, count, base, results);
     for (uint32_t i = 0; i < count; i++) {
-        const struct model_place place = {
+        const struct model_place position = {
             .log_index = game->log_index, .at = i, .hlc = base + i, .uncertainty_us = 7};
-        compare_one(game, &actions[i], &place, &results[i]);
+        compare_one(game, &actions[i], &position, &results[i]);
     }
 }
 
@@ -360,8 +360,8 @@ void game_correct(struct game *game, struct correction correction)
     const struct moment moment = game_next_moments(game, correction_stamps(&correction));
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);
-    const struct model_place place = {.log_index = moment.log_index, .hlc = moment.hlc};
-    const struct model_corrected expected = model_correct(game->model, &correction, &place);
+    const struct model_place position = {.log_index = moment.log_index, .hlc = moment.hlc};
+    const struct model_corrected expected = model_correct(game->model, &correction, &position);
     const enum status status = expected.status;
     struct model_page page = {0};
     const bool known = model_player(game->model, GAME_HUNT, &correction.player, &page);
@@ -497,8 +497,8 @@ static struct global_board *board_of(const struct game *game, struct board *loca
     return board;
 }
 
-static void compare_places(struct game *game, const struct global_hunt *shown,
-                           const struct model_board *expected)
+static void compare_entries(struct game *game, const struct global_hunt *shown,
+                            const struct model_board *expected)
 {
     if (shown == NULL || shown->players != expected->players ||
         shown->entry_count != expected->count) {
@@ -506,14 +506,14 @@ static void compare_places(struct game *game, const struct global_hunt *shown,
         return;
     }
     for (uint32_t i = 0; i < expected->count; i++) {
-        const struct global_entry *place = &shown->entries[i];
-        if (!model_same_entry(&expected->entries[i], shown, place))
+        const struct global_entry *entry = &shown->entries[i];
+        if (!model_same_entry(&expected->entries[i], shown, entry))
             game_fail(game,
                       "the board of epoch %" PRIu64 " is wrong at entry %u: rank %" PRIu64
                       ", %u in its division, score %" PRId64 ", stamp %" PRIu64,
-                      expected->epoch, i, place->rank, place->division_rank, place->entry.score,
-                      place->entry.hlc);
-        game->shared_times += shown->ties == TIES_FIRST && place->rank <= i;
+                      expected->epoch, i, entry->rank, entry->division_rank, entry->entry.score,
+                      entry->entry.hlc);
+        game->shared_times += shown->ties == TIES_FIRST && entry->rank <= i;
     }
 }
 
@@ -521,7 +521,7 @@ void game_compare_entries(struct game *game, struct board *board,
                           const struct model_board *expected)
 {
     struct global_board *merged = board_of(game, board);
-    compare_places(game, global_board_hunt(merged, GAME_HUNT), expected);
+    compare_entries(game, global_board_hunt(merged, GAME_HUNT), expected);
     global_board_release(merged);
 }
 
@@ -530,7 +530,7 @@ void game_compare_board(struct game *game)
     static struct model_board expected;
     struct global_board *board = board_of(game, engine_board(game->engine, GAME_HUNT));
     model_board(game->model, GAME_HUNT, game->epoch, &expected);
-    compare_places(game, global_board_hunt(board, GAME_HUNT), &expected);
+    compare_entries(game, global_board_hunt(board, GAME_HUNT), &expected);
     for (uint32_t i = 0; i < generate_players_count(game->players); i++) {
         const struct player_id *player = generate_player(game->players, i);
         struct model_page page;

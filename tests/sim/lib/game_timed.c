@@ -144,19 +144,19 @@ static void compare_frozen(struct timed_game *timed)
 /* Each finish's event has its time, and a player's events add up to their score. */
 static void compare_events(struct game *game)
 {
-    static struct engine_event_position places[1 << 13];
-    static struct hunt_event list[sizeof places / sizeof places[0]];
+    static struct engine_event_position positions[1 << 13];
+    static struct hunt_event list[sizeof positions / sizeof positions[0]];
     struct engine_events events = {.hunt = GAME_HUNT,
                                    .types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = UINT32_MAX,
-                                   .capacity = sizeof places / sizeof places[0],
-                                   .positions = places};
+                                   .capacity = sizeof positions / sizeof positions[0],
+                                   .positions = positions};
     engine_first_events(game->engine, &events);
     CHECK(events.through == UINT64_MAX);
     for (uint32_t i = 0; i < events.count; i++) {
         struct hunt_event_texts texts;
-        engine_read_event(game->engine, &places[i], &texts, &list[i]);
+        engine_read_event(game->engine, &positions[i], &texts, &list[i]);
         if ((i > 0 && list[i].hlc <= list[i - 1].hlc) ||
             !model_agrees_on_seconds(game->model, GAME_HUNT, &list[i].player, list[i].hlc,
                                      list[i].elapsed_s))

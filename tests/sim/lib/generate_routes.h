@@ -17,7 +17,7 @@ void generate_routes(struct rng *rng, const struct generate_hunt *hunt,
 /* Returns true if the route lists the treasure or its group. */
 bool generate_is_station(const struct hunt_route *route, const struct treasure *treasure);
 
-/* Removes the treasure at this place from the `requires` of all others. */
+/* Removes the treasure at this index from the `requires` of all others. */
 void generate_forget_requirement(struct definition *definition, uint16_t required);
 
 /* Aborts if the hunt is invalid. A cluster would reject it, and the test would go on without it. */

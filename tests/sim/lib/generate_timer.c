@@ -29,34 +29,34 @@ static void set_points(struct treasure *treasure, uint32_t points)
 
 /* --- The start and the finish ----------------------------------------------------------------- */
 
-static bool may_have_role(const struct definition *definition, uint16_t place)
+static bool may_have_role(const struct definition *definition, uint16_t index)
 {
-    const struct treasure *treasure = &definition->treasures[place];
-    return place > 0 && treasure->supply == 0 && treasure->one_of == NULL &&
+    const struct treasure *treasure = &definition->treasures[index];
+    return index > 0 && treasure->supply == 0 && treasure->one_of == NULL &&
            !generate_is_station(&definition->route, treasure) &&
            !name_equal(&treasure->id, &definition->timer.finish);
 }
 
-/* Returns the place of the treasure with this id if it may have a role, or else that of any other
+/* Returns the index of the treasure with this id if it may have a role, or else that of any other
  * that may. Returns 0 if there is none. */
-static uint16_t draw_place(struct rng *rng, const struct definition *definition,
-                           const struct name *wanted)
+static uint16_t draw_treasure_index(struct rng *rng, const struct definition *definition,
+                                    const struct name *wanted)
 {
     const uint64_t first = rng_below(rng, definition->treasure_count);
     uint16_t found = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
-        const uint16_t place = (uint16_t)((first + i) % definition->treasure_count);
-        if (may_have_role(definition, place) &&
-            (found == 0 || name_equal(&definition->treasures[place].id, wanted)))
-            found = place;
+        const uint16_t index = (uint16_t)((first + i) % definition->treasure_count);
+        if (may_have_role(definition, index) &&
+            (found == 0 || name_equal(&definition->treasures[index].id, wanted)))
+            found = index;
     }
     return found;
 }
 
-static void give_role(struct rng *rng, struct definition *definition, uint16_t place, bool starts)
+static void give_role(struct rng *rng, struct definition *definition, uint16_t index, bool starts)
 {
-    struct treasure *treasure = &definition->treasures[place];
-    generate_forget_requirement(definition, place);
+    struct treasure *treasure = &definition->treasures[index];
+    generate_forget_requirement(definition, index);
     treasure->photo = treasure->skip = false;
     treasure->tries = treasure->choice_count = 0;
     treasure->decay_per_ms = treasure->decay_points = 0;
@@ -74,7 +74,7 @@ static void give_role(struct rng *rng, struct definition *definition, uint16_t p
         treasure->tolerance = 0;
     }
     char code[16];
-    const int length = snprintf(code, sizeof code, "CODE%u", (unsigned)place);
+    const int length = snprintf(code, sizeof code, "CODE%u", (unsigned)index);
     if (treasure->placeless && treasure->answer_count == 0)
         CHECK(code_set(&treasure->code, code, (size_t)length) == STATUS_OK);
     set_points(treasure, starts || rng_chance(rng, 1, 4) ? 0 : 100);
@@ -114,7 +114,7 @@ static void draw_timer(struct rng *rng, const struct generate_hunt *hunt,
 {
     if (rng_chance(rng, 3, 4))
         remove_route(definition);
-    const uint16_t finish = draw_place(rng, definition, &before->finish);
+    const uint16_t finish = draw_treasure_index(rng, definition, &before->finish);
     if (finish == 0)
         return;
     /* Times decide only between equal scores. */
@@ -126,7 +126,7 @@ static void draw_timer(struct rng *rng, const struct generate_hunt *hunt,
     give_role(rng, definition, finish, false);
     const bool has_start =
         before->finish.text[0] != '\0' ? before->start.text[0] != '\0' : rng_chance(rng, 2, 3);
-    const uint16_t start = has_start ? draw_place(rng, definition, &before->start) : 0;
+    const uint16_t start = has_start ? draw_treasure_index(rng, definition, &before->start) : 0;
     if (start != 0)
         give_role(rng, definition, start, true);
     draw_limits(rng, hunt, definition);
@@ -142,13 +142,13 @@ static bool has_role(const struct definition *definition, const struct treasure 
 }
 
 /* Only earlier treasures are required, so there is no cycle. */
-static void draw_requires_any(struct rng *rng, struct definition *definition, uint16_t place)
+static void draw_requires_any(struct rng *rng, struct definition *definition, uint16_t index)
 {
-    struct treasure *treasure = &definition->treasures[place];
+    struct treasure *treasure = &definition->treasures[index];
     const uint32_t percent = rng_chance(rng, 1, 2) ? 100 : 40;
     treasure->requires = generate_array(definition, REQUIRES_MAX, sizeof *treasure->requires);
     treasure->requires_count = 0;
-    for (uint16_t i = 0; i < place && treasure->requires_count < REQUIRES_MAX; i++) {
+    for (uint16_t i = 0; i < index && treasure->requires_count < REQUIRES_MAX; i++) {
         const struct treasure *other = &definition->treasures[i];
         if (other->one_of == NULL && !has_role(definition, other) && rng_chance(rng, percent, 100))
             treasure->requires[treasure->requires_count++] = i;

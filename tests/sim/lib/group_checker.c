@@ -46,7 +46,7 @@ static uint64_t hash_of(const struct log_entry *entry)
     return hash | 1;
 }
 
-static struct seen_entry *place_of(struct group_checker *checker, uint64_t index, uint64_t term)
+static struct seen_entry *slot_of(struct group_checker *checker, uint64_t index, uint64_t term)
 {
     size_t at = (size_t)mix(mix(0, index), term) & (checker->seen_capacity - 1);
     while (checker->seen[at].index != 0 &&
@@ -64,7 +64,7 @@ static void grow_seen(struct group_checker *checker)
     CHECK(checker->seen != NULL);
     for (size_t i = 0; i < capacity; i++) {
         if (old[i].index != 0)
-            *place_of(checker, old[i].index, old[i].term) = old[i];
+            *slot_of(checker, old[i].index, old[i].term) = old[i];
     }
     free(old);
 }
@@ -73,7 +73,7 @@ void group_checker_entry(struct group_checker *checker, uint64_t index,
                          const struct log_entry *entry)
 {
     const uint64_t hash = hash_of(entry);
-    struct seen_entry *seen = place_of(checker, index, entry->term);
+    struct seen_entry *seen = slot_of(checker, index, entry->term);
     if (seen->index != 0) {
         group_checker_check(checker, seen->hash == hash, "an index and a term identify one entry");
         return;

@@ -19,9 +19,9 @@
 #define PURGE_MS    ((BOARDS_KEPT + 3 * PURGE_PERIOD_EPOCHS) * EPOCH_MS)
 #define SPREAD_MS   20 /* time for an applied entry to reach all running replicas' disks */
 
-/* The place of a treasure that lasts for a few versions, and loses a point per millisecond. */
+/* The index of a treasure that lasts for a few versions, and loses a point per millisecond. */
 #define ICE 3
-/* The place of a timed hunt's finish. */
+/* The index of a timed hunt's finish. */
 #define HOME 4
 
 #define AWAIT(history, condition)                                                                  \
@@ -455,7 +455,7 @@ void history_void(struct history *history, struct history_hunt *hunt,
         .kind = EVENT_CORRECT,
         .correct = {.request_id = ++history->request_id, .correction = &correction}};
     claim->voided = true;
-    history->voided_places[hunt->serial][award->rank] = true;
+    history->voided_ranks[hunt->serial][award->rank] = true;
     sim_event(&history->sim, leader_of(history, claim->range), &event);
     AWAIT(history, history->sim.answer_request_id == history->request_id);
     HISTORY_EXPECT(history, history->sim.answer.status == STATUS_OK);

@@ -70,8 +70,8 @@ struct history {
     void (*each_ms)(void *context);               /* may be NULL */
     void *context;
     /* Of the prize, by serial, since the last recovery. */
-    bool voided_places[HISTORY_STEPS_MAX + 1][HISTORY_AWARDS_MAX];
-    uint32_t taken_places; /* voided places that another claim held after a recovery */
+    bool voided_ranks[HISTORY_STEPS_MAX + 1][HISTORY_AWARDS_MAX];
+    uint32_t reassigned_ranks; /* voided ranks that another claim held after a recovery */
 };
 
 #define HISTORY_EXPECT(history, condition)                                                         \
@@ -111,7 +111,7 @@ struct engine *history_engine(const struct history *history, uint32_t range);
 /* Returns NULL if the player has no accepted claim. */
 struct history_claim *history_claim_of(struct history *history, const struct player_id *player);
 
-/* Lists the prize's awards that are not voided. Checks that no place was awarded twice. */
+/* Lists the prize's awards that are not voided. Checks that no rank was awarded twice. */
 uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
                          struct engine_award ret_list[HISTORY_AWARDS_MAX]);
 void history_void(struct history *history, struct history_hunt *hunt,

@@ -16,7 +16,7 @@
 #define TORN_US UINT64_C(3000000)
 
 /* An id is random except for its low part, which is the node's index. */
-#define PLACES 4096
+#define ID_MODULUS 4096
 
 enum link_state {
     LINK_NONE = 0,
@@ -132,7 +132,8 @@ struct members_world *members_world_new(const struct members_world_options *opti
     rng_init(&world->rng, options->seed);
     arena_init(&world->arena);
     for (uint32_t i = 0; i < world->count; i++)
-        world->nodes[i].id = rng_below(&world->rng, UINT64_MAX / PLACES - 1) * PLACES + PLACES + i;
+        world->nodes[i].id =
+            rng_below(&world->rng, UINT64_MAX / ID_MODULUS - 1) * ID_MODULUS + ID_MODULUS + i;
     return world;
 }
 
@@ -170,8 +171,8 @@ static struct member_details details_of(uint32_t node)
 
 static uint32_t find_node(const struct members_world *world, uint64_t id)
 {
-    const uint64_t place = id % PLACES;
-    return place < world->count && world->nodes[place].id == id ? (uint32_t)place : UINT32_MAX;
+    const uint64_t index = id % ID_MODULUS;
+    return index < world->count && world->nodes[index].id == id ? (uint32_t)index : UINT32_MAX;
 }
 
 struct now members_world_now(const struct members_world *world, uint32_t node)

@@ -42,7 +42,7 @@ static const struct emoji PLAY_CLAP = {.length = 4, .text = "\xf0\x9f\x91\x8f"};
 /* A sent action, and where to find its result. */
 struct play_sent {
     uint64_t request_id;
-    uint32_t place;
+    uint32_t index;
     uint32_t range, number; /* of the player */
     uint16_t treasure;
     struct action action;
@@ -287,7 +287,7 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
         const uint64_t request_id = ++play->request_id;
         struct action *actions = calloc(PLAY_RANGES_MAX * PLAY_EACH, sizeof *actions);
         assert_non_null(actions);
-        uint32_t places = 0;
+        uint32_t action_count = 0;
         for (uint32_t i = 0; i < count * play->sim.settings.ranges; i++) {
             const uint32_t range = i % play->sim.settings.ranges;
             if (sim_leader(&play->sim, range) != node)
@@ -295,11 +295,11 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
             const uint32_t number = first + i / play->sim.settings.ranges;
             struct play_sent *sent = play_next_claim(play, range, number, treasure);
             sent->request_id = request_id;
-            sent->place = places;
-            actions[places++] = sent->action;
+            sent->index = action_count;
+            actions[action_count++] = sent->action;
         }
-        if (places > 0)
-            sim_send(&play->sim, node, request_id, actions, places);
+        if (action_count > 0)
+            sim_send(&play->sim, node, request_id, actions, action_count);
         free(actions);
     }
 }
@@ -310,7 +310,7 @@ static inline void play_claim_everywhere(struct play *play, uint32_t first, uint
 static inline const struct result *play_answer(const struct play *play,
                                                const struct play_sent *sent)
 {
-    const struct result *result = sim_result(&play->sim, sent->request_id, sent->place);
+    const struct result *result = sim_result(&play->sim, sent->request_id, sent->index);
     assert_non_null(result);
     return result;
 }
@@ -423,7 +423,7 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
     uint32_t count = 0;
     for (uint32_t i = 0; i < play->sent_count; i++) {
         const struct play_sent *sent = &play->sent[i];
-        const struct result *result = sim_result(&play->sim, sent->request_id, sent->place);
+        const struct result *result = sim_result(&play->sim, sent->request_id, sent->index);
         if (sent->treasure == treasure && result != NULL && result->outcome == OUTCOME_PENDING)
             list[count++] = (struct play_pending){sent, result};
     }
@@ -433,16 +433,16 @@ static inline uint32_t play_list_pending(const struct play *play, uint16_t treas
     return count;
 }
 
-/* Finds the award of a place in any range on one node. Returns false if it was not awarded. */
+/* Finds the award of a rank in any range on one node. Returns false if it was not awarded. */
 static inline bool play_award(const struct play *play, uint32_t node, uint16_t treasure,
-                              uint32_t place, struct engine_award *ret_award)
+                              uint32_t rank, struct engine_award *ret_award)
 {
     for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
-        const struct engine_award_position before = {treasure, place - 1};
+        const struct engine_award_position before = {treasure, rank - 1};
         struct engine_award award;
         const uint32_t count =
             engine_awards(play_engine(play, node, range), PLAY_HUNT, before, &award, 1);
-        if (count == 1 && award.treasure == treasure && award.rank == place) {
+        if (count == 1 && award.treasure == treasure && award.rank == rank) {
             *ret_award = award;
             return true;
         }
@@ -465,13 +465,13 @@ static inline uint32_t play_awards(const struct play *play, uint32_t node, uint1
     return count;
 }
 
-static inline void play_assert_award(const struct play *play, uint32_t place,
+static inline void play_assert_award(const struct play *play, uint32_t rank,
                                      const struct play_pending *winner)
 {
     const struct result *result = winner->result;
     for (uint32_t node = 0; node < play->sim.count; node++) {
         struct engine_award award = {0};
-        assert_true(play_award(play, node, winner->sent->treasure, place, &award));
+        assert_true(play_award(play, node, winner->sent->treasure, rank, &award));
         assert_true(player_id_equal(&award.player, &winner->sent->action.player));
         assert_int_equal(award.seq, winner->sent->action.seq);
         assert_true(award.hlc == result->hlc);
@@ -481,7 +481,7 @@ static inline void play_assert_award(const struct play *play, uint32_t place,
     }
 }
 
-/* Asserts on every node that exactly the earliest pending claims on a treasure won, with places
+/* Asserts on every node that exactly the earliest pending claims on a treasure won, with ranks
  * from 1 up, and that all others lost. Returns the number of winners. The supply must never have
  * changed, and everything must be settled. */
 static inline uint32_t play_assert_earliest_won(const struct play *play, uint16_t treasure,
@@ -515,10 +515,10 @@ static inline int64_t play_points(const struct play *play, uint32_t node)
     int64_t sum = 0;
     for (uint32_t range = 0; range < play->sim.settings.ranges; range++) {
         for (uint32_t i = 0; i < PLAY_EACH; i++) {
-            struct board_entry place;
+            struct board_entry entry;
             if (engine_board_entry(play_engine(play, node, range), PLAY_HUNT,
-                                   &play->players[range][i], &place))
-                sum += place.score;
+                                   &play->players[range][i], &entry))
+                sum += entry.score;
         }
     }
     return sum;

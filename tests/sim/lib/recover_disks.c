@@ -6,7 +6,7 @@
 #include "cluster/raft/group.h"
 #include "tests/sim/lib/disk_snapshot.h"
 
-static uint32_t place_of(uint32_t group)
+static uint32_t group_index_of(uint32_t group)
 {
     return group == GROUP_SYSTEM ? RECOVERY_SYSTEM : group;
 }
@@ -22,7 +22,7 @@ struct recovery_directory *recover_look(const struct recover_disk *left)
         const struct disk_group *group = &left->disk->groups[i];
         const struct disk_snapshot *snapshot =
             disk_snapshot_find(left->disk, group->group, group->snapshot_index);
-        struct recovery_log *log = &directory->logs[place_of(group->group)];
+        struct recovery_log *log = &directory->logs[group_index_of(group->group)];
         log->term = group->hard_state.term;
         log->index = group->count;
         if (group->count > group->compacted)
@@ -36,15 +36,16 @@ struct recovery_directory *recover_look(const struct recover_disk *left)
 static void read_group(struct recovery *recovery, const struct disk *disk,
                        const struct disk_group *group)
 {
-    const uint32_t place = place_of(group->group);
+    const uint32_t group_index = group_index_of(group->group);
     const struct disk_snapshot *snapshot =
         group->snapshot_index > 0 ? disk_snapshot_find(disk, group->group, group->snapshot_index)
                                   : NULL;
     for (uint32_t i = 0; snapshot != NULL && i < snapshot->count; i++)
-        CHECK(recovery_chunk(recovery, place, snapshot->chunks[i].data,
+        CHECK(recovery_chunk(recovery, group_index, snapshot->chunks[i].data,
                              snapshot->chunks[i].bytes) == STATUS_OK);
     for (uint64_t index = group->compacted + 1; index <= group->count; index++)
-        CHECK(recovery_entry(recovery, place, index, &group->entries[index - 1]) == STATUS_OK);
+        CHECK(recovery_entry(recovery, group_index, index, &group->entries[index - 1]) ==
+              STATUS_OK);
 }
 
 /* Reads the system group first, because it has the settings. */
@@ -58,7 +59,7 @@ static void read_all(struct recovery *recovery, const struct recover_disk *left,
         for (uint32_t i = 0; i < count; i++) {
             for (uint32_t j = 0; j < left[i].disk->group_count; j++) {
                 const struct disk_group *group = &left[i].disk->groups[j];
-                if (choice->newest[place_of(group->group)] == i &&
+                if (choice->newest[group_index_of(group->group)] == i &&
                     (group->group == GROUP_SYSTEM) == (pass == 0))
                     read_group(recovery, left[i].disk, group);
             }
@@ -74,15 +75,15 @@ static void store(struct disk *disk, const struct effect *effect)
         CHECK(report.kind == EVENT_SNAPSHOT_WRITTEN || report.snapshot.status == STATUS_OK);
 }
 
-static void write_group(struct recovery *recovery, uint32_t place, struct disk *disk)
+static void write_group(struct recovery *recovery, uint32_t group_index, struct disk *disk)
 {
     uint8_t *chunk = malloc(SNAPSHOT_CHUNK_BYTES_MAX);
     CHECK(chunk != NULL);
     struct group_base base;
     struct snapshot_writer *writer;
-    CHECK(recovery_snapshot(recovery, place, &base, &writer) == STATUS_OK);
+    CHECK(recovery_snapshot(recovery, group_index, &base, &writer) == STATUS_OK);
     struct effect effect = {.kind = EFFECT_SNAPSHOT_BEGIN,
-                            .group = place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place,
+                            .group = group_index == RECOVERY_SYSTEM ? GROUP_SYSTEM : group_index,
                             .snapshot = {.index = base.index, .term = base.term, .data = chunk}};
     store(disk, &effect);
     effect.kind = EFFECT_SNAPSHOT_CHUNK;
@@ -92,7 +93,7 @@ static void write_group(struct recovery *recovery, uint32_t place, struct disk *
     }
     effect.kind = EFFECT_SNAPSHOT_COMMIT;
     store(disk, &effect);
-    recovery_snapshot_end(recovery, place, writer);
+    recovery_snapshot_end(recovery, group_index, writer);
     free(chunk);
 
     effect.kind = EFFECT_HARD_STATE;

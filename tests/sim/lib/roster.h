@@ -62,14 +62,15 @@ static inline bool roster_is_stable(const struct play *play)
         return false;
     const struct placement *placement =
         system_state_placement(cluster_system(sim->nodes[leader].core));
-    for (uint32_t place = 0; place <= sim->settings.ranges; place++) {
-        const uint32_t group = place == sim->settings.ranges ? GROUP_SYSTEM : place;
-        if (placement->groups[place].count != 3 || placement_staying(placement, place) != 3)
+    for (uint32_t group_index = 0; group_index <= sim->settings.ranges; group_index++) {
+        const uint32_t group = group_index == sim->settings.ranges ? GROUP_SYSTEM : group_index;
+        if (placement->groups[group_index].count != 3 ||
+            placement_staying(placement, group_index) != 3)
             return false;
         for (uint32_t i = 0; i < 3; i++) {
             uint32_t node = 0;
             while (node < sim->count &&
-                   sim->members[node].id != placement->groups[place].list[i].node)
+                   sim->members[node].id != placement->groups[group_index].list[i].node)
                 node++;
             if (node == sim->count ||
                 (!sim->nodes[node].off && cluster_voters(sim->nodes[node].core, group) != 3))

@@ -1012,10 +1012,10 @@ void sim_ask(struct sim *sim, uint32_t node, const struct query *query)
     sim_event(sim, node, &event);
 }
 
-const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t place)
+const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t index)
 {
     for (uint32_t i = sim->reply_count; i-- > 0;) {
-        if (sim->replies[i].request_id == request_id && sim->replies[i].index == place)
+        if (sim->replies[i].request_id == request_id && sim->replies[i].index == index)
             return &sim->replies[i].result;
     }
     return NULL;

@@ -220,6 +220,6 @@ void sim_define(struct sim *sim, uint32_t node, uint64_t request_id,
 void sim_ask(struct sim *sim, uint32_t node, const struct query *query);
 
 /* Returns the latest result for this action of this request, or NULL. */
-const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t place);
+const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t index);
 
 #endif

@@ -332,7 +332,7 @@ void model_score_append(struct record *record, uint64_t epoch, bool banned)
         const struct judged *judged = &record->judged[i];
         if (brings_points(judged))
             state.score_hlc =
-                larger(state.score_hlc, judged->as_of != 0 ? judged->as_of : judged->place.hlc);
+                larger(state.score_hlc, judged->as_of != 0 ? judged->as_of : judged->position.hlc);
     }
     uint64_t first_gift = UINT64_MAX;
     for (uint32_t i = 0; i < record->adjustment_count; i++) {

@@ -109,8 +109,9 @@ struct model_place {
  * several valid results (geo). Returns true if there were several, in which case the state may
  * diverge from the engine's unless `actual` was given. The model owns ret_expected's
  * treasure_id. */
-bool model_judge(struct model *model, const struct model_place *place, const struct action *action,
-                 const struct result *actual, struct result *ret_expected);
+bool model_judge(struct model *model, const struct model_place *position,
+                 const struct action *action, const struct result *actual,
+                 struct result *ret_expected);
 
 /* Returns true if the results are equal; otherwise `why` names the first field that differs. A NULL
  * treasure_id in `actual` is not compared, since it is valid for only one turn. */
@@ -192,12 +193,12 @@ uint32_t model_ban_joined(struct model *model, const struct model_player_command
 uint32_t model_misses(const struct model *model, uint16_t hunt, const struct player_id *player,
                       bool with_code);
 
-/* Gives back the range's unused places, up to a quota of `places`. */
-void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places);
-/* Joins the player, unless the range's quota (`places`) is used up or their key is revoked. A zero
+/* Gives back the range's unused join slots, up to a quota of `slots`. */
+void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t slots);
+/* Joins the player, unless the range's quota (`slots`) is used up or their key is revoked. A zero
  * byte and a division may follow the name, and then a zero byte and the token's first generation.
  */
-void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
+void model_enter(struct model *model, const struct model_player_command *command, uint32_t slots,
                  const char *name, size_t bytes);
 
 /* Raises the player's token to this generation, unless it is already later. */
@@ -232,14 +233,14 @@ struct model_corrected {
     bool repaired;      /* a repair has changed something */
 };
 
-/* `place` has the first of the correction's stamps. A grant with `as_of` takes two, and a repair
+/* `position` has the first of the correction's stamps. A grant with `as_of` takes two, and a repair
  * three. */
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
-                                     const struct model_place *place);
+                                     const struct model_place *position);
 
 /* Uses up the seq that a grant or a repair would take, without a find. For what-if replay. */
 void model_reserve_seq(struct model *model, const struct correction *grant,
-                       const struct model_place *place);
+                       const struct model_place *position);
 
 /* ---- Players. */
 

@@ -274,14 +274,14 @@ uint64_t model_rank(const struct model *model, uint16_t hunt, uint64_t epoch,
 
     uint64_t rank = 0;
     if (own != NULL) {
-        uint64_t place = 1, ahead = 0;
+        uint64_t position = 1, ahead = 0;
         for (uint32_t i = 0; i < count; i++) {
-            place += board_order(&all[i], own) < 0;
+            position += board_order(&all[i], own) < 0;
             ahead += is_ahead(&all[i], own, false);
         }
-        const bool by_place =
-            first_is_ahead(model, hunt, epoch) && own->score > 0 && place <= BOARD_TOP;
-        rank = by_place ? ahead + 1 : model_rank_of_score(model, hunt, epoch, own->score);
+        const bool by_position =
+            first_is_ahead(model, hunt, epoch) && own->score > 0 && position <= BOARD_TOP;
+        rank = by_position ? ahead + 1 : model_rank_of_score(model, hunt, epoch, own->score);
     }
     free(all);
     return rank;

@@ -72,13 +72,13 @@ static enum status void_claim(struct model *model, struct record *record,
 
 /* Returns the judged entry that takes the player's next unused seq. */
 static struct judged take_seq(const struct model *model, const struct record *record,
-                              const struct model_place *place)
+                              const struct model_place *position)
 {
     uint32_t seq = model_last_seq(model, record) + 1;
     while (model_kept(record, seq) != NULL)
         seq++;
     return (struct judged){.action = {.seq = seq},
-                           .place = *place,
+                           .position = *position,
                            .outcome = OUTCOME_INVALID,
                            .treasure = TREASURE_NONE,
                            .wraps = model_seq_wraps(model, record, seq),
@@ -86,13 +86,13 @@ static struct judged take_seq(const struct model *model, const struct record *re
 }
 
 void model_reserve_seq(struct model *model, const struct correction *grant,
-                       const struct model_place *place)
+                       const struct model_place *position)
 {
     struct record *record = model_record_find(model, grant->hunt, &grant->player);
     if (record == NULL)
         return;
-    struct judged judged = take_seq(model, record, place);
-    judged.place.hlc = model_last_hlc(model, record->range);
+    struct judged judged = take_seq(model, record, position);
+    judged.position.hlc = model_last_hlc(model, record->range);
     model_record_add(record, &judged);
 }
 
@@ -133,7 +133,7 @@ static bool names_attempt(const struct record *record, const struct treasure *tr
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *claim = &record->judged[i];
         named |= claim->outcome == OUTCOME_LOST && claim->treasure == treasure->number &&
-                 claim->place.hlc == hlc;
+                 claim->position.hlc == hlc;
     }
     for (uint32_t i = 0; i < record->tried_count && treasure->supply == 0; i++) {
         const struct tried *row = &record->tried[i];
@@ -220,7 +220,7 @@ static bool is_better(const struct judged *find, const struct judged *held)
         return false;
     if (is_given_up(held))
         return true;
-    const uint64_t held_hlc = held->as_of != 0 ? held->as_of : held->place.hlc;
+    const uint64_t held_hlc = held->as_of != 0 ? held->as_of : held->position.hlc;
     return find->outcome == OUTCOME_FOUND &&
            (find->points > held->points ||
             (find->points == held->points && find->as_of < held_hlc));
@@ -228,11 +228,12 @@ static bool is_better(const struct judged *find, const struct judged *held)
 
 static struct judged make_find(const struct model *model, const struct record *record,
                                const struct version *version, const struct treasure *treasure,
-                               const struct correction *correction, const struct model_place *place)
+                               const struct correction *correction,
+                               const struct model_place *position)
 {
     const uint64_t as_of = correction->as_of;
-    struct judged find = take_seq(model, record, place);
-    find.place.hlc += as_of != 0;
+    struct judged find = take_seq(model, record, position);
+    find.position.hlc += as_of != 0;
     find.as_of = as_of;
     find.treasure = treasure->number;
     find.version = version->what.version;
@@ -243,17 +244,17 @@ static struct judged make_find(const struct model *model, const struct record *r
         find.points = model_value(model, version, treasure, as_of >> 12,
                                   costs_before(record, treasure->number, as_of));
     else if (!correction->skip)
-        find.points = model_value(model, version, treasure, place->hlc >> 12,
+        find.points = model_value(model, version, treasure, position->hlc >> 12,
                                   model_spent(record, treasure->number).on_tips);
     return find;
 }
 
 static enum status grant(struct model *model, struct record *record,
-                         const struct correction *correction, const struct model_place *place,
+                         const struct correction *correction, const struct model_place *position,
                          struct model_corrected *corrected)
 {
     const struct version *version = model_version_active(
-        model, record->range, record->hunt, model_epoch_of(place->hlc, model->epoch_ms));
+        model, record->range, record->hunt, model_epoch_of(position->hlc, model->epoch_ms));
     if (version == NULL)
         return STATUS_INVALID;
     const struct definition *hunt = &version->definition;
@@ -262,10 +263,10 @@ static enum status grant(struct model *model, struct record *record,
     if (treasure == NULL || model_is_start(hunt, treasure) || model_is_finish(hunt, treasure))
         return STATUS_INVALID;
     if (correction->award)
-        model->paths.counts[gift_path(model, &viewer, treasure, place->hlc)]++;
-    if (!is_allowed(model, &viewer, treasure, correction, place->hlc))
+        model->paths.counts[gift_path(model, &viewer, treasure, position->hlc)]++;
+    if (!is_allowed(model, &viewer, treasure, correction, position->hlc))
         return STATUS_INVALID;
-    const struct judged find = make_find(model, record, version, treasure, correction, place);
+    const struct judged find = make_find(model, record, version, treasure, correction, position);
     struct judged *held = find_held(record, treasure->number);
     if (held != NULL && !is_better(&find, held)) {
         corrected->seq = held->action.seq;
@@ -276,12 +277,12 @@ static enum status grant(struct model *model, struct record *record,
         return STATUS_INVALID;
     if (held != NULL) {
         held->voided = true;
-        model_reject_photo(model, record, held, place->hlc);
+        model_reject_photo(model, record, held, position->hlc);
     }
     model->paths.counts[MODEL_PATH_SOLD_OUT_GRANTED] +=
         find.as_of != 0 && find.as_of == model_sold_out_at(record, treasure->number);
     model_record_add(record, &find);
-    model_notify(record, correction, &record->judged[record->judged_count - 1], find.place.hlc);
+    model_notify(record, correction, &record->judged[record->judged_count - 1], find.position.hlc);
     corrected->seq = find.action.seq;
     corrected->granted = true;
     corrected->passed_on = find.as_of != 0 && treasure->supply > 0;
@@ -320,22 +321,22 @@ static const struct judged *replace_finish(struct model *model, struct record *r
 }
 
 static enum status repair(struct model *model, struct record *record,
-                          const struct correction *correction, const struct model_place *place,
+                          const struct correction *correction, const struct model_place *position,
                           struct model_corrected *corrected)
 {
     const struct version *version = model_version_active(
-        model, record->range, record->hunt, model_epoch_of(place->hlc, model->epoch_ms));
+        model, record->range, record->hunt, model_epoch_of(position->hlc, model->epoch_ms));
     if (version == NULL || !model_has_timer(&version->definition))
         return STATUS_INVALID;
     const struct model_repair plan =
-        model_plan_repair(model, record, version, correction, place->hlc);
+        model_plan_repair(model, record, version, correction, position->hlc);
     if (!plan.valid)
         return STATUS_INVALID;
     const uint32_t rows = model_timer_rows(record, true);
     if (plan.changes && !model_rows_fit(model, record->range, record->hunt, rows))
         return STATUS_FULL;
     if (plan.changes) {
-        struct model_place last = *place;
+        struct model_place last = *position;
         last.hlc += 2; /* the first two stamps are for the voids */
         corrected->repaired = true;
         corrected->granted = plan.times.finish_ms != 0;
@@ -386,11 +387,11 @@ bool model_ignores(const struct model *model, const struct correction *correctio
 }
 
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
-                                     const struct model_place *place)
+                                     const struct model_place *position)
 {
     struct record *record = model_record_find(model, correction->hunt, &correction->player);
     struct model_corrected corrected = {.status = STATUS_OK, .returned = TREASURE_NONE};
-    if (model_ignores(model, correction, place->hlc)) {
+    if (model_ignores(model, correction, position->hlc)) {
         corrected.status = STATUS_NOT_FOUND;
         return corrected;
     }
@@ -399,17 +400,18 @@ struct model_corrected model_correct(struct model *model, const struct correctio
     if (correction->kind == CORRECTION_BAN || correction->kind == CORRECTION_UNBAN)
         banned = correction->kind == CORRECTION_BAN;
     else if (correction->kind == CORRECTION_ADJUST)
-        corrected.status = adjust(record, correction, place->hlc);
+        corrected.status = adjust(record, correction, position->hlc);
     else if (correction->kind == CORRECTION_WITHDRAW)
-        withdraw(record, correction, place->hlc);
+        withdraw(record, correction, position->hlc);
     else if (correction->kind == CORRECTION_GRANT)
-        corrected.status = grant(model, record, correction, place, &corrected);
+        corrected.status = grant(model, record, correction, position, &corrected);
     else if (correction->kind == CORRECTION_TIME)
-        corrected.status = repair(model, record, correction, place, &corrected);
+        corrected.status = repair(model, record, correction, position, &corrected);
     else
-        corrected.status = void_claim(model, record, correction, place->hlc, &corrected.returned);
+        corrected.status =
+            void_claim(model, record, correction, position->hlc, &corrected.returned);
     if (corrected.status == STATUS_OK)
-        model_score_append(record, model_epoch_of(place->hlc, model->epoch_ms), banned);
+        model_score_append(record, model_epoch_of(position->hlc, model->epoch_ms), banned);
     count_paths(&model->paths, record, correction, &corrected);
     return corrected;
 }

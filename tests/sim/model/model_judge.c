@@ -9,7 +9,7 @@ void model_receipt_fill(const struct model *model, const struct record *record,
                         const struct judged *judged, struct result *ret_receipt)
 {
     const struct range_log *log = &model->logs[record->range];
-    const uint64_t epoch = model_epoch_of(judged->place.hlc, model->epoch_ms);
+    const uint64_t epoch = model_epoch_of(judged->position.hlc, model->epoch_ms);
     const bool delivered = log->settled_any && epoch <= log->settled_through;
     const bool accepted = outcome_accepted(judged->outcome);
     *ret_receipt = (struct result){
@@ -25,9 +25,9 @@ void model_receipt_fill(const struct model *model, const struct record *record,
         .points = judged->voided ? 0 : judged->points,
         .score = model_score_current(record)->score,
         .epoch = epoch,
-        .hlc = judged->place.hlc,
+        .hlc = judged->position.hlc,
         .range = record->range,
-        .log_index = accepted ? judged->place.log_index : 0,
+        .log_index = accepted ? judged->position.log_index : 0,
         .definition_version = accepted ? judged->version : 0,
         .final_epoch = judged->final_epoch,
     };
@@ -62,9 +62,9 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
     ret_result->score =
         model_score_with(trial->record, trial->outcome == OUTCOME_FOUND ? trial->points : 0);
     ret_result->epoch = trial->epoch;
-    ret_result->hlc = trial->place->hlc;
-    ret_result->range = trial->place->range;
-    ret_result->log_index = trial->place->log_index;
+    ret_result->hlc = trial->position->hlc;
+    ret_result->range = trial->position->range;
+    ret_result->log_index = trial->position->log_index;
     ret_result->definition_version = trial->version == NULL ? 0 : trial->version->what.version;
     ret_result->stranger = trial->stranger;
     model_remark_fill(trial, ret_result);
@@ -130,8 +130,8 @@ static struct record *record_make(struct model *model, const struct trial *trial
     *record = (struct record){
         .player = trial->action->player,
         .hunt = trial->action->hunt,
-        .range = trial->place->range,
-        .joined = trial->place->hlc,
+        .range = trial->position->range,
+        .joined = trial->position->hlc,
     };
     model_score_append(record, trial->epoch, false);
     return record;
@@ -146,7 +146,7 @@ static bool is_new(const struct trial *trial)
 static void write_down(struct model *model, const struct trial *trial)
 {
     struct record *record = record_make(model, trial);
-    CHECK(record->range == trial->place->range);
+    CHECK(record->range == trial->position->range);
     CHECK(model_kept(record, trial->action->seq) == NULL);
 
     if (trial->line > 4 && trial->version->definition.rate_claims != 0) {
@@ -156,7 +156,7 @@ static void write_down(struct model *model, const struct trial *trial)
         record->bucket_used = true;
     }
     if (trial->outcome == OUTCOME_TAP)
-        note_click(record, trial->treasure->number, trial->place->hlc);
+        note_click(record, trial->treasure->number, trial->position->hlc);
     if (trial->adds_row) {
         record->tried = model_list_grow(record->tried, record->tried_count, sizeof *record->tried);
         record->tried[record->tried_count++] = trial->row;
@@ -177,7 +177,7 @@ static void write_down(struct model *model, const struct trial *trial)
         record->place_us = model_made_us(trial, record->place_us);
     const struct judged judged = {
         .action = *trial->action,
-        .place = *trial->place,
+        .position = *trial->position,
         .outcome = trial->outcome,
         .treasure = trial->treasure == NULL ? TREASURE_NONE : trial->treasure->number,
         .points = trial->points,
@@ -197,29 +197,30 @@ static void write_down(struct model *model, const struct trial *trial)
         model_score_append(record, trial->epoch, false);
 }
 
-static struct trial trial_of(const struct model *model, const struct model_place *place,
+static struct trial trial_of(const struct model *model, const struct model_place *position,
                              const struct action *action)
 {
     static const struct record no_record;
     const struct record *record = model_record_find(model, action->hunt, &action->player);
-    const uint64_t epoch = model_epoch_of(place->hlc, model->epoch_ms);
+    const uint64_t epoch = model_epoch_of(position->hlc, model->epoch_ms);
     return (struct trial){
         .model = model,
-        .place = place,
+        .position = position,
         .action = action,
         .record = record == NULL ? &no_record : record,
         .known = record != NULL,
-        .version = model_version_active(model, place->range, action->hunt, epoch),
+        .version = model_version_active(model, position->range, action->hunt, epoch),
         .epoch = epoch,
-        .t_us = place->hlc >> 12,
+        .t_us = position->hlc >> 12,
     };
 }
 
-bool model_judge(struct model *model, const struct model_place *place, const struct action *action,
-                 const struct result *actual, struct result *ret_expected)
+bool model_judge(struct model *model, const struct model_place *position,
+                 const struct action *action, const struct result *actual,
+                 struct result *ret_expected)
 {
-    CHECK(place->range < model->ranges);
-    struct trial computed = trial_of(model, place, action);
+    CHECK(position->range < model->ranges);
+    struct trial computed = trial_of(model, position, action);
     model_try_action(&computed);
     result_fill(&computed, ret_expected);
     const bool either = computed.chooser.used > 0;
@@ -229,7 +230,7 @@ bool model_judge(struct model *model, const struct model_place *place, const str
     for (uint32_t bits = 1; actual != NULL && bits < UINT32_C(1) << computed.chooser.used; bits++) {
         if (model_compare_result(ret_expected, actual, why, sizeof why))
             break;
-        struct trial other = trial_of(model, place, action);
+        struct trial other = trial_of(model, position, action);
         other.chooser.bits = bits;
         model_try_action(&other);
         struct result result;

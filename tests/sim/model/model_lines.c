@@ -45,8 +45,8 @@ static bool no_capacity(const struct trial *trial)
         return false;
     uint64_t held = 0;
     for (uint32_t i = 0; i < model->record_count; i++)
-        held += model->records[i].range == trial->place->range;
-    return held >= model_range_capacity(model, trial->place->range);
+        held += model->records[i].range == trial->position->range;
+    return held >= model_range_capacity(model, trial->position->range);
 }
 
 static enum outcome line_window(struct trial *trial)
@@ -75,9 +75,9 @@ static enum outcome line_window(struct trial *trial)
 
 static enum outcome line_pause(struct trial *trial)
 {
-    const struct model_place *place = trial->place;
-    trial->paused = model_paused(trial->model, place->range, trial->action->hunt, trial->epoch,
-                                 hlc_us(place->hlc));
+    const struct model_place *position = trial->position;
+    trial->paused = model_paused(trial->model, position->range, trial->action->hunt, trial->epoch,
+                                 hlc_us(position->hlc));
     if (trial->paused)
         return OUTCOME_NOT_OPEN;
     const enum outcome upload =
@@ -95,7 +95,7 @@ static bool before(uint64_t t_us, int64_t time_ms)
 /* Returns true if the player joined for a token, and can have made no claim before that. */
 static bool bound_to_join(const struct trial *trial)
 {
-    return trial->model->logs[trial->place->range].level >= 12 && trial->record->generation > 0;
+    return trial->model->logs[trial->position->range].level >= 12 && trial->record->generation > 0;
 }
 
 enum timeliness { IN_TIME, LATE, TOO_LATE };
@@ -118,8 +118,8 @@ static enum timeliness timeliness(const struct trial *trial, const struct defini
 static enum outcome line_opening(struct trial *trial)
 {
     const struct definition *hunt = &trial->version->definition;
-    const struct version *waiting =
-        model_version_waiting(trial->model, trial->place->range, trial->action->hunt, trial->epoch);
+    const struct version *waiting = model_version_waiting(trial->model, trial->position->range,
+                                                          trial->action->hunt, trial->epoch);
     const struct definition *newest = waiting != NULL ? &waiting->definition : hunt;
     const enum timeliness now = timeliness(trial, hunt), next = timeliness(trial, newest);
     trial->paused = next < now;
@@ -133,7 +133,7 @@ static enum outcome line_opening(struct trial *trial)
     if ((hunt->has_opens_at && before(trial->t_us, hunt->opens_at_ms)) || (hunt->lobby && running))
         return OUTCOME_NOT_OPEN;
     trial->late = next != IN_TIME && running;
-    trial->stranger = !trial->known && trial->model->logs[trial->place->range].level >= 13 &&
+    trial->stranger = !trial->known && trial->model->logs[trial->position->range].level >= 13 &&
                       !running && !before(trial->t_us, newest->closes_at_ms + newest->late_ms);
     return next == TOO_LATE ? OUTCOME_ENDED : OUTCOME_NONE;
 }
@@ -346,7 +346,7 @@ static enum outcome class_of(const struct trial *trial, const struct treasure *t
         return OUTCOME_CLOSED;
     if (trial->late && treasure->supply != 0)
         return OUTCOME_CLOSED;
-    if (model_sold_out(trial->model, trial->place->range, trial->action->hunt, treasure))
+    if (model_sold_out(trial->model, trial->position->range, trial->action->hunt, treasure))
         return OUTCOME_SOLD_OUT;
     return OUTCOME_NONE; /* continues with rule 8 */
 }
@@ -358,7 +358,7 @@ struct candidate {
 };
 
 /* Class (a) ranks highest. Within it, the start comes first and the finish last. */
-static unsigned class_place(const struct definition *hunt, const struct candidate *candidate)
+static unsigned class_rank(const struct definition *hunt, const struct candidate *candidate)
 {
     if (candidate->class == OUTCOME_NONE)
         return model_is_start(hunt, candidate->treasure)    ? 0
@@ -432,7 +432,7 @@ static const struct treasure *find_named(struct trial *trial)
 
 static void keep_if_late(struct trial *trial)
 {
-    if (trial->model->logs[trial->place->range].level < 13 || !trial->known ||
+    if (trial->model->logs[trial->position->range].level < 13 || !trial->known ||
         !trial->made_in_time || !trial->version->definition.keep_answers ||
         trial->action->request != REQUEST_ANSWER)
         return;
@@ -484,9 +484,9 @@ static enum outcome line_candidates(struct trial *trial)
         if (!comes_to(trial, treasure, &next.distance) || !is_open(trial, treasure))
             continue;
         next.class = class_of(trial, treasure);
-        const unsigned place = class_place(hunt, &next);
-        if (best.treasure == NULL || place < class_place(hunt, &best) ||
-            (place == class_place(hunt, &best) && nearer(trial, &next, &best)))
+        const unsigned rank = class_rank(hunt, &next);
+        if (best.treasure == NULL || rank < class_rank(hunt, &best) ||
+            (rank == class_rank(hunt, &best) && nearer(trial, &next, &best)))
             best = next;
     }
     trial->treasure = best.treasure;
@@ -592,7 +592,7 @@ static enum outcome line_points(struct trial *trial)
 static void refuse_as_full(struct trial *trial, enum model_path path)
 {
     *trial = (struct trial){.model = trial->model,
-                            .place = trial->place,
+                            .position = trial->position,
                             .action = trial->action,
                             .record = trial->record,
                             .version = trial->version,

@@ -46,8 +46,8 @@ void model_add_photo(struct model *model, const struct trial *trial)
     model->photos = model_list_grow(model->photos, model->photo_count, sizeof *model->photos);
     model->photos[model->photo_count++] = (struct model_photo){
         .photo = trial->action->photo,
-        .hlc = trial->place->hlc,
-        .range = trial->place->range,
+        .hlc = trial->position->hlc,
+        .range = trial->position->range,
         .seq = trial->action->seq,
         .days = days != 0 ? days : 30,
         .hunt = trial->action->hunt,
@@ -71,7 +71,7 @@ void model_reject_photo(struct model *model, const struct record *record, const 
 {
     for (uint32_t i = 0; i < record->tried_count; i++) {
         const struct tried *row = &record->tried[i];
-        if (!row->is_photo || row->hlc != find->place.hlc)
+        if (!row->is_photo || row->hlc != find->position.hlc)
             continue;
         model->photos[row->photo].rejected = true;
         remove_photo(model, &model->photos[row->photo], hlc, MODEL_PATH_PHOTO_REJECTED);

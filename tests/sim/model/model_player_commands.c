@@ -100,7 +100,8 @@ uint32_t model_misses(const struct model *model, uint16_t hunt, const struct pla
     return with_code ? record->wrong_codes : record->misses;
 }
 
-static uint32_t count_places(const struct model *model, uint32_t range, uint16_t hunt, bool unbans)
+static uint32_t count_used_slots(const struct model *model, uint32_t range, uint16_t hunt,
+                                 bool unbans)
 {
     uint32_t used = model->logs[range].returned_slots[hunt];
     for (uint32_t i = 0; i < model->record_count; i++) {
@@ -111,18 +112,18 @@ static uint32_t count_places(const struct model *model, uint32_t range, uint16_t
     return used;
 }
 
-void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t places)
+void model_return(struct model *model, uint32_t range, uint16_t hunt, uint32_t slots)
 {
-    const uint32_t used = count_places(model, range, hunt, true);
-    model->logs[range].returned_slots[hunt] += places > used ? places - used : 0;
+    const uint32_t used = count_used_slots(model, range, hunt, true);
+    model->logs[range].returned_slots[hunt] += slots > used ? slots - used : 0;
 }
 
-void model_enter(struct model *model, const struct model_player_command *command, uint32_t places,
+void model_enter(struct model *model, const struct model_player_command *command, uint32_t slots,
                  const char *name, size_t bytes)
 {
     struct record *record = model_record_find(model, command->hunt, &command->player);
     const uint32_t entered =
-        count_places(model, command->range, command->hunt, has_level_7(model, command));
+        count_used_slots(model, command->range, command->hunt, has_level_7(model, command));
     bool revoked = false;
     for (uint32_t i = 0; i < model->record_count; i++) {
         const struct record *other = &model->records[i];
@@ -138,7 +139,7 @@ void model_enter(struct model *model, const struct model_player_command *command
     const uint8_t *last = (const uint8_t *)division + left;
     const uint16_t first = division_bytes < left ? (uint16_t)(last[-2] | last[-1] << 8) : 1;
     if ((generation > 1 && generation != first) ||
-        (generation == 0 && (revoked || entered >= places)))
+        (generation == 0 && (revoked || entered >= slots)))
         return;
     if (record == NULL)
         record = join(model, command);

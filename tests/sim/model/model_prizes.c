@@ -12,7 +12,7 @@ uint64_t model_sold_out_at(const struct record *record, uint16_t treasure)
 {
     for (uint32_t i = 0; i < record->judged_count; i++) {
         if (record->judged[i].kept_sold_out && record->judged[i].treasure == treasure)
-            return record->judged[i].place.hlc;
+            return record->judged[i].position.hlc;
     }
     return 0;
 }
@@ -22,7 +22,7 @@ static uint32_t count_kept(const struct trial *trial)
     uint32_t count = 0;
     for (uint32_t i = 0; i < trial->model->record_count; i++) {
         const struct record *record = &trial->model->records[i];
-        count += record->range == trial->place->range && record->hunt == trial->action->hunt &&
+        count += record->range == trial->position->range && record->hunt == trial->action->hunt &&
                  model_sold_out_at(record, trial->treasure->number) != 0;
     }
     return count;
@@ -32,7 +32,7 @@ enum model_path model_sold_out_path(const struct trial *trial)
 {
     const struct action *action = trial->action;
     const bool compared = action->request == REQUEST_ANSWER && model_needs_name(trial->treasure);
-    if (trial->model->logs[trial->place->range].level < 14)
+    if (trial->model->logs[trial->position->range].level < 14)
         return MODEL_PATH_SOLD_OUT_OLD_LEVEL;
     if (action->request == REQUEST_TIP || action->request == REQUEST_SKIP)
         return MODEL_PATH_SOLD_OUT_HELP;
@@ -56,13 +56,13 @@ uint64_t model_runner_up_stamp(const struct model *model, const struct correctio
     for (uint32_t i = 0; record != NULL && i < record->judged_count; i++) {
         const struct judged *claim = &record->judged[i];
         const bool lost = claim->outcome == OUTCOME_LOST &&
-                          model_epoch_of(claim->place.hlc, model->epoch_ms) == epoch;
+                          model_epoch_of(claim->position.hlc, model->epoch_ms) == epoch;
         if ((!lost && !claim->kept_sold_out) ||
             strcmp(model_treasure_name(model, grant->hunt, claim->treasure), grant->key.text) != 0)
             continue;
         if (lost)
-            return claim->place.hlc;
-        stamp = claim->place.hlc;
+            return claim->position.hlc;
+        stamp = claim->position.hlc;
     }
     return stamp;
 }
@@ -98,7 +98,7 @@ struct model_finder *model_finders(const struct model *model, struct model_prize
                 continue;
             list = model_list_grow(list, count, sizeof *list);
             list[count++] = (struct model_finder){.player = record->player,
-                                                  .hlc = claim->place.hlc,
+                                                  .hlc = claim->position.hlc,
                                                   .as_of = claim->as_of,
                                                   .range = record->range,
                                                   .seq = prize.sold_out ? 0 : claim->action.seq,

@@ -76,10 +76,10 @@ static bool admits_row(const struct model *model, uint32_t range, struct occupan
 
 static bool has_space(const struct trial *trial, uint64_t part)
 {
-    struct occupancy now = occupancy_of(trial->model, trial->place->range, trial->action->hunt);
+    struct occupancy now = occupancy_of(trial->model, trial->position->range, trial->action->hunt);
     /* An optional row is stored after its player, and the others are reserved before. */
     now.players += part == 2 && !trial->known;
-    return admits_row(trial->model, trial->place->range, now, part);
+    return admits_row(trial->model, trial->position->range, now, part);
 }
 
 bool model_optional_row_fits(const struct trial *trial)
@@ -105,7 +105,7 @@ static void add_row(struct trial *trial, const struct treasure *treasure, uint32
                                 .is_photo = trial->action->request == REQUEST_PHOTO,
                                 .photo = trial->model->photo_count,
                                 .cost = cost,
-                                .hlc = trial->place->hlc};
+                                .hlc = trial->position->hlc};
     if (trial->action->request == REQUEST_ANSWER)
         trial->row.answer = trial->action->answer;
 }
@@ -291,8 +291,8 @@ static bool same_hows(const struct record *record, const struct player_page *pag
     return true;
 }
 
-static bool same_places(const struct model *model, const struct model_reading *reading,
-                        const struct record *record, const struct player_page *page)
+static bool same_steps_and_tips(const struct model *model, const struct model_reading *reading,
+                                const struct record *record, const struct player_page *page)
 {
     const struct version *version =
         model_version_active(model, reading->range, reading->hunt, reading->epoch);
@@ -315,11 +315,11 @@ static bool same_places(const struct model *model, const struct model_reading *r
 
 static struct engine_offer expected_offer(const struct model *model,
                                           const struct model_reading *reading,
-                                          const struct record *record, uint16_t place)
+                                          const struct record *record, uint16_t index)
 {
     const struct version *version =
         model_version_active(model, reading->range, reading->hunt, reading->epoch);
-    const struct treasure *treasure = &version->definition.treasures[place];
+    const struct treasure *treasure = &version->definition.treasures[index];
     const struct spent spent = model_spent(record, treasure->number);
     const uint32_t tries = tries_of(treasure);
     const struct photo_tries photos = model_photo_tries(model, record, treasure);
@@ -391,13 +391,13 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
         return false;
     }
     const char *fault =
-        !same_hows(record, page)                     ? "a find has another `how`"
-        : !same_places(model, reading, record, page) ? "a step or the tips of a find differ"
-        : !model_same_earned(record, engine)         ? "the points of the finds differ"
-        : !model_same_notices(record, engine)        ? "the decisions differ"
-        : !model_same_audit(record, engine)          ? "the audit trail differs"
-        : !same_answers(record, engine, false)       ? "the wrong answers differ"
-        : !same_answers(record, engine, true)        ? "the late answers differ"
+        !same_hows(record, page)                             ? "a find has another `how`"
+        : !same_steps_and_tips(model, reading, record, page) ? "a step or the tips of a find differ"
+        : !model_same_earned(record, engine)                 ? "the points of the finds differ"
+        : !model_same_notices(record, engine)                ? "the decisions differ"
+        : !model_same_audit(record, engine)                  ? "the audit trail differs"
+        : !same_answers(record, engine, false)               ? "the wrong answers differ"
+        : !same_answers(record, engine, true)                ? "the late answers differ"
         : !model_same_photos(model, reading->hunt, &reading->player, engine) ? "the photos differ"
         : !model_same_photo_usage(model, reading->range, reading->hunt, engine)
             ? "the usage of photos differs"

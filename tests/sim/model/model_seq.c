@@ -16,7 +16,7 @@ static uint32_t highest_seq(const struct record *record, uint64_t until_hlc)
     uint32_t highest = 0;
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *judged = &record->judged[i];
-        if (judged->place.hlc <= until_hlc && (judged->wraps || judged->action.seq > highest))
+        if (judged->position.hlc <= until_hlc && (judged->wraps || judged->action.seq > highest))
             highest = judged->action.seq;
     }
     return highest;
@@ -120,7 +120,7 @@ bool model_refuses_seq(const struct model *model, const struct action *action,
     const struct record *record = model_record_find(model, action->hunt, &action->player);
     const uint64_t highest = record != NULL ? highest_seq(record, given->hlc) : 0;
     const struct judged *judged = record != NULL ? model_judged_find(record, action->seq) : NULL;
-    if (judged != NULL && judged->place.hlc <= given->hlc && outcome_accepted(judged->outcome))
+    if (judged != NULL && judged->position.hlc <= given->hlc && outcome_accepted(judged->outcome))
         return false;
     const bool open = was_open(model, action->hunt, given);
     return given->outcome == (open ? OUTCOME_STALE : OUTCOME_NOT_OPEN) &&

@@ -103,7 +103,7 @@ static struct extremes extremes_of(const struct record *record, uint32_t count)
         if (claim->made_us == 0)
             continue;
         const int64_t made_ms = (int64_t)(claim->made_us / 1000);
-        const uint32_t lag_ms = (uint32_t)(((claim->place.hlc >> 12) - claim->made_us) / 1000);
+        const uint32_t lag_ms = (uint32_t)(((claim->position.hlc >> 12) - claim->made_us) / 1000);
         if (all.earliest_ms == 0 || made_ms < all.earliest_ms)
             all.earliest_ms = made_ms;
         all.latest_ms = made_ms > all.latest_ms ? made_ms : all.latest_ms;
@@ -126,8 +126,8 @@ static uint64_t timed_from(const struct record *record)
             hlc = record->notices[i].hlc;
     }
     for (uint32_t i = 0; i < record->judged_count; i++) {
-        if (record->judged[i].made_us != 0 && record->judged[i].place.hlc < hlc)
-            hlc = record->judged[i].place.hlc;
+        if (record->judged[i].made_us != 0 && record->judged[i].position.hlc < hlc)
+            hlc = record->judged[i].position.hlc;
     }
     return hlc;
 }
@@ -137,7 +137,7 @@ static bool played_before_timer(const struct record *record)
     const uint64_t from = timed_from(record);
     for (uint32_t i = 0; i < record->judged_count; i++) {
         const struct judged *claim = &record->judged[i];
-        if (outcome_accepted(claim->outcome) && !claim->grant && claim->place.hlc < from)
+        if (outcome_accepted(claim->outcome) && !claim->grant && claim->position.hlc < from)
             return true;
     }
     return false;
@@ -287,7 +287,7 @@ bool model_time_claim(struct trial *trial)
         return true;
     const enum model_role role = role_of(trial);
     const uint32_t rows = model_timer_rows(record, role == ROLE_FINISH);
-    if (rows > 0 && !model_rows_fit(trial->model, trial->place->range, trial->action->hunt,
+    if (rows > 0 && !model_rows_fit(trial->model, trial->position->range, trial->action->hunt,
                                     rows + trial->reserves_row))
         return false;
     trial->role = role;
@@ -455,7 +455,7 @@ bool model_agrees_on_seconds(const struct model *model, uint16_t hunt,
 {
     const struct record *record = model_record_find(model, hunt, player);
     for (uint32_t i = 0; record != NULL && i < record->judged_count; i++) {
-        if (record->judged[i].place.hlc == hlc)
+        if (record->judged[i].position.hlc == hlc)
             return record->judged[i].times.seconds == seconds;
     }
     return true;

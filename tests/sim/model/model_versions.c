@@ -96,7 +96,7 @@ static bool has_pending(const struct model *model, uint32_t range, uint16_t hunt
         for (uint32_t n = 0;
              record->range == range && record->hunt == hunt && n < record->judged_count; n++) {
             if (record->judged[n].outcome == OUTCOME_PENDING &&
-                model_epoch_of(record->judged[n].place.hlc, model->epoch_ms) == epoch)
+                model_epoch_of(record->judged[n].position.hlc, model->epoch_ms) == epoch)
                 return true;
         }
     }

@@ -46,10 +46,10 @@ struct outlook {
 };
 
 static void add_treasure(const struct model *model, const struct model_reading *reading,
-                         const struct viewer *viewer, uint16_t place, struct outlook *outlook)
+                         const struct viewer *viewer, uint16_t index, struct outlook *outlook)
 {
     const struct definition *hunt = viewer->hunt;
-    const struct treasure *treasure = &hunt->treasures[place];
+    const struct treasure *treasure = &hunt->treasures[index];
     struct player_page *page = &outlook->page;
     const bool is_start = model_is_start(hunt, treasure);
     if (model_holds_or_awaits(viewer->record, treasure->number) ||
@@ -73,9 +73,9 @@ static void add_treasure(const struct model *model, const struct model_reading *
             outlook->openings_ms[outlook->opening_count++] = treasure->window_from_ms;
     } else if (outlook->running && is_start == outlook->awaits_start) {
         if (model_unlocked(viewer->record, treasure))
-            page->open[page->open_count++] = place;
+            page->open[page->open_count++] = index;
         else
-            page->locked[page->locked_count++] = place;
+            page->locked[page->locked_count++] = index;
     }
 }
 
@@ -98,7 +98,7 @@ static void look_ahead(const struct model *model, const struct model_reading *re
         (uint16_t)(outlook->opening_count < 32 ? outlook->opening_count : 32);
 }
 
-static bool same_places(const uint16_t *a, uint16_t a_count, const uint16_t *b, uint16_t b_count)
+static bool same_indexes(const uint16_t *a, uint16_t a_count, const uint16_t *b, uint16_t b_count)
 {
     return a_count == b_count && memcmp(a, b, a_count * sizeof *a) == 0;
 }
@@ -126,8 +126,8 @@ bool model_compare_view(const struct model *model, const struct model_reading *r
                    actual->sold_out, actual->missed, actual->upcoming_count, page->open_count,
                    page->open[0], page->locked_count, page->remaining, page->sold_out, page->missed,
                    page->upcoming_count);
-    return same_places(page->open, page->open_count, actual->open, actual->open_count) &&
-           same_places(page->locked, page->locked_count, actual->locked, actual->locked_count) &&
+    return same_indexes(page->open, page->open_count, actual->open, actual->open_count) &&
+           same_indexes(page->locked, page->locked_count, actual->locked, actual->locked_count) &&
            page->remaining == actual->remaining && page->sold_out == actual->sold_out &&
            page->missed == actual->missed && page->upcoming_count == actual->upcoming_count &&
            memcmp(outlook.openings_ms, actual->upcoming_ms,

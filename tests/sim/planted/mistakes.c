@@ -329,21 +329,23 @@ WRAP(bool, attempts_lack_sold_out, struct attempts_walk walk, uint32_t player)
 
 /* --- A rise of `replicas` --------------------------------------------------------------------- */
 
-WRAP(uint32_t, placement_voter_bits, const struct placement *placement, uint32_t place,
+WRAP(uint32_t, placement_voter_bits, const struct placement *placement, uint32_t group_index,
      uint32_t replicas)
 {
     if (makes(MISTAKE_LEARNERS_SURVIVE))
-        return (UINT32_C(1) << placement_voters(replicas, placement_staying(placement, place))) - 1;
-    return __real_placement_voter_bits(placement, place, replicas);
+        return (UINT32_C(1) << placement_voters(replicas,
+                                                placement_staying(placement, group_index))) -
+               1;
+    return __real_placement_voter_bits(placement, group_index, replicas);
 }
 
 WRAP(uint32_t, plan_round, struct placement *placement, const struct plan_nodes *nodes,
      uint32_t replicas, struct plan_step *ret_steps, uint32_t steps_max)
 {
-    for (uint32_t place = 0; makes(MISTAKE_DEAD_VOTER_STAYS) && place < placement->group_count;
-         place++) {
-        for (uint32_t i = 0; i < placement->groups[place].count; i++)
-            placement->groups[place].list[i].votes = false;
+    for (uint32_t group_index = 0;
+         makes(MISTAKE_DEAD_VOTER_STAYS) && group_index < placement->group_count; group_index++) {
+        for (uint32_t i = 0; i < placement->groups[group_index].count; i++)
+            placement->groups[group_index].list[i].votes = false;
     }
     return __real_plan_round(placement, nodes, replicas, ret_steps, steps_max);
 }

@@ -126,7 +126,7 @@ TEST(a_diverged_replica_is_noticed)
 TEST(a_board_that_differs_is_noticed)
 {
     assert_noticed(3, WORLD_ALTER_BOARD);
-    assert_noticed(1, WORLD_ALTER_PLACE);
+    assert_noticed(1, WORLD_ALTER_BOARD_RANK);
     assert_noticed(1, WORLD_ALTER_RANK);
 }
 

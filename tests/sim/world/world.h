@@ -32,7 +32,7 @@ enum world_mutation {
     WORLD_ALTER_SCORE,       /* a result has the wrong score */
     WORLD_ALTER_STATE,       /* one replica's state differs */
     WORLD_ALTER_BOARD,       /* one node's board digest differs */
-    WORLD_ALTER_PLACE,       /* one node's board has a wrong rank */
+    WORLD_ALTER_BOARD_RANK,  /* one node's board has a wrong rank */
     WORLD_ALTER_RANK,        /* a player's page has a wrong rank */
     WORLD_FORGET_SYNC,       /* crashes lose synced writes */
     WORLD_DROP_CHUNK,        /* a stored snapshot lacks a chunk */

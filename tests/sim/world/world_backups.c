@@ -97,9 +97,9 @@ static bool is_readable(struct world *world, uint32_t nodes, uint32_t group, uin
 bool backups_read(struct world *world, uint32_t nodes, uint64_t epoch, uint64_t *read)
 {
     const uint32_t ranges = world->settings.ranges;
-    for (uint32_t place = 0; place <= ranges; place++) {
-        if (is_readable(world, nodes, place == ranges ? GROUP_SYSTEM : place, epoch))
-            *read |= UINT64_C(1) << place;
+    for (uint32_t group_index = 0; group_index <= ranges; group_index++) {
+        if (is_readable(world, nodes, group_index == ranges ? GROUP_SYSTEM : group_index, epoch))
+            *read |= UINT64_C(1) << group_index;
     }
     return *read == (UINT64_C(2) << ranges) - 1;
 }

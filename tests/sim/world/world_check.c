@@ -52,21 +52,22 @@ static void check_digest(struct world *world, const struct node *node, uint32_t 
                    range, index, node->number);
 }
 
-static void check_leader(struct world *world, const struct node *node, uint32_t place,
+static void check_leader(struct world *world, const struct node *node, uint32_t group_index,
                          uint32_t group)
 {
     uint64_t term;
     if (!cluster_leads(node->core, group, &term))
         return;
-    if (term > world->leader_term[place]) {
-        world->leader_term[place] = term;
-        world->leader_node[place] = node->id;
+    if (term > world->leader_term[group_index]) {
+        world->leader_term[group_index] = term;
+        world->leader_node[group_index] = node->id;
         world->report->elections++;
-    } else if (term == world->leader_term[place] && world->leader_node[place] != node->id) {
+    } else if (term == world->leader_term[group_index] &&
+               world->leader_node[group_index] != node->id) {
         world_fail(world,
                    "election safety: nodes %" PRIu64 " and %" PRIu64
                    " both lead group %u in term %" PRIu64,
-                   world->leader_node[place], node->id, group, term);
+                   world->leader_node[group_index], node->id, group, term);
     }
 }
 
@@ -379,11 +380,11 @@ static void check_board(struct verdict *verdict, struct node *node, uint16_t hun
                    expected->count);
     } else {
         for (uint32_t i = 0; i < expected->count; i++) {
-            struct global_entry place = shown->entries[i];
-            world->report->shared_times += shown->ties == TIES_FIRST && place.rank <= i;
-            world->report->division_ranks += place.division_rank > 0;
-            place.rank += node->number == 0 && world_mutate(world, WORLD_ALTER_PLACE);
-            if (!model_same_entry(&expected->entries[i], shown, &place))
+            struct global_entry entry = shown->entries[i];
+            world->report->shared_times += shown->ties == TIES_FIRST && entry.rank <= i;
+            world->report->division_ranks += entry.division_rank > 0;
+            entry.rank += node->number == 0 && world_mutate(world, WORLD_ALTER_BOARD_RANK);
+            if (!model_same_entry(&expected->entries[i], shown, &entry))
                 world_fail(world, "G6: place %u of hunt %u in epoch %" PRIu64 " is wrong", i, hunt,
                            epoch);
         }

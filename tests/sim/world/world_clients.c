@@ -220,7 +220,7 @@ static void send_request(struct world *world, struct request *request)
     request->node = node->number;
     for (uint32_t i = 0; i < request->count; i++) {
         if (!request->done[i]) {
-            request->places[count] = i;
+            request->indexes[count] = i;
             actions[count++] = request->actions[i];
         }
     }
@@ -388,7 +388,7 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
     struct request *request = find_request(world, node, reply->request_id);
     if (request == NULL)
         return;
-    const uint32_t at = request->places[reply->index];
+    const uint32_t at = request->indexes[reply->index];
     if (!request->done[at])
         take_result(world, request, at, &reply->result);
     /* A client gets the results of a request together. */

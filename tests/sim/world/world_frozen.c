@@ -135,16 +135,16 @@ static uint64_t digest_shown(const struct global_hunt *shown)
 {
     uint64_t digest = shown != NULL ? shown->players : 0;
     for (uint32_t i = 0; shown != NULL && i < shown->entry_count; i++) {
-        const struct global_entry *place = &shown->entries[i];
-        const char *name = global_entry_name(shown, place);
-        const char *division = global_entry_division(shown, place);
-        const struct model_board_entry entry = {.rank = place->rank,
-                                                .player = place->entry.player,
-                                                .score = place->entry.score,
-                                                .hlc = place->entry.hlc,
+        const struct global_entry *shown_entry = &shown->entries[i];
+        const char *name = global_entry_name(shown, shown_entry);
+        const char *division = global_entry_division(shown, shown_entry);
+        const struct model_board_entry entry = {.rank = shown_entry->rank,
+                                                .player = shown_entry->entry.player,
+                                                .score = shown_entry->entry.score,
+                                                .hlc = shown_entry->entry.hlc,
                                                 .name = name != NULL ? name : "",
                                                 .division = division != NULL ? division : "",
-                                                .division_rank = place->division_rank};
+                                                .division_rank = shown_entry->division_rank};
         digest = digest_entry(digest, &entry);
     }
     return digest;

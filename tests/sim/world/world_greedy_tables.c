@@ -75,7 +75,7 @@ static void exhaust_corrections(struct noisy *noisy, const struct played_hunt *h
 
 /* --- A small hunt, which is bounded by its players -------------------------------------------- */
 
-/* The last places of a hunt are granted one at a time, so a rush for them could time out. */
+/* The last join slots of a hunt are granted one at a time, so a rush for them could time out. */
 static struct player_id join_greedy(struct noisy *noisy, uint32_t range)
 {
     const struct player_id player = join(noisy, noisy->greedy, range);
@@ -83,7 +83,7 @@ static struct player_id join_greedy(struct noisy *noisy, uint32_t range)
     return player;
 }
 
-/* Below LEVEL_RETURNED_SLOTS, some places stay with other ranges, so the quota has spare ones. */
+/* Below LEVEL_RETURNED_SLOTS, some slots stay with other ranges, so the quota has spare ones. */
 void take_players(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;

@@ -192,7 +192,7 @@ struct request {
     uint32_t node;     /* last sent to */
     uint64_t retry_us; /* when to retry if unanswered */
     uint32_t count;
-    uint32_t places[REQUEST_ACTIONS_MAX]; /* the order of the actions in the last attempt */
+    uint32_t indexes[REQUEST_ACTIONS_MAX]; /* the order of the actions in the last attempt */
     struct action actions[REQUEST_ACTIONS_MAX];
     bool done[REQUEST_ACTIONS_MAX];
     uint32_t waiting;

@@ -142,8 +142,8 @@ static bool delays_snapshot(struct world *world, uint64_t to)
 static bool delays_election(struct world *world, const struct node *from,
                             const struct group_message *vote)
 {
-    const uint32_t place = vote->group == GROUP_SYSTEM ? WORLD_RANGES_MAX : vote->group;
-    struct late_election *late = &world->lies.elections[from->number][place];
+    const uint32_t group_index = vote->group == GROUP_SYSTEM ? WORLD_RANGES_MAX : vote->group;
+    struct late_election *late = &world->lies.elections[from->number][group_index];
     if (late->term != vote->term)
         *late = (struct late_election){.term = vote->term};
     late->rounds += late->round_us != world->now_us;

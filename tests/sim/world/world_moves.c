@@ -120,23 +120,23 @@ static bool holds(const struct node *node, uint32_t group)
 }
 
 /* Returns true if the group has all its voters, on the planned nodes, and no other replica. */
-static bool is_whole(const struct world *world, const struct system_state *system, uint32_t place,
-                     uint32_t copies)
+static bool is_whole(const struct world *world, const struct system_state *system,
+                     uint32_t group_index, uint32_t copies)
 {
     const struct placement *placement = system_state_placement(system);
-    const uint32_t group = place == world->settings.ranges ? GROUP_SYSTEM : place;
+    const uint32_t group = group_index == world->settings.ranges ? GROUP_SYSTEM : group_index;
     const uint32_t voters = placement_voters(copies, copies);
     uint32_t placed = 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         const struct node *node = &world->nodes[i];
         uint64_t number;
-        const bool here = placement_find(placement, place, node->id, &number);
+        const bool here = placement_find(placement, group_index, node->id, &number);
         if (holds(node, group) != here || (here && cluster_voters(node->core, group) != voters))
             return false;
         placed += here;
     }
-    return placed == copies && placement->groups[place].count == copies &&
-           placement_staying(placement, place) == copies;
+    return placed == copies && placement->groups[group_index].count == copies &&
+           placement_staying(placement, group_index) == copies;
 }
 
 static bool all_whole(struct world *world)
@@ -149,8 +149,8 @@ static bool all_whole(struct world *world)
         return false;
     const uint32_t full = count_full(world, system);
     const uint32_t copies = full > 0 ? placement_copies(cluster_replicas(leader->core), full) : 0;
-    for (uint32_t place = 0; place <= world->settings.ranges; place++) {
-        if (copies == 0 || !is_whole(world, system, place, copies))
+    for (uint32_t group_index = 0; group_index <= world->settings.ranges; group_index++) {
+        if (copies == 0 || !is_whole(world, system, group_index, copies))
             return false;
     }
     return true;

@@ -27,7 +27,7 @@
 #define PATIENCE_US UINT64_C(4000000)
 
 struct listed_photo {
-    struct list_position place;
+    struct list_position position;
     struct photo photo;
     uint64_t instance;
     uint32_t seq;
@@ -135,14 +135,14 @@ static void add_row(struct world *world, struct photo_listing *listing,
                     const struct list_line *line)
 {
     if (listing->count > 0 &&
-        !list_position_before(&listing->rows[listing->count - 1].place, &line->position))
+        !list_position_before(&listing->rows[listing->count - 1].position, &line->position))
         world_fail(world, "a listing of photos is out of order, or repeats a row");
     if (listing->pages > 0 && world_mutate(world, WORLD_OMIT_PHOTO))
         return;
     listing->rows =
         array_reserve(listing->rows, sizeof *listing->rows, listing->count, &listing->capacity, 64);
     CHECK(listing->rows != NULL);
-    listing->rows[listing->count++] = (struct listed_photo){.place = line->position,
+    listing->rows[listing->count++] = (struct listed_photo){.position = line->position,
                                                             .photo = line->photo,
                                                             .instance = line->instance,
                                                             .seq = line->seq,
@@ -189,9 +189,9 @@ bool photos_listed(struct world *world, uint64_t epoch)
 
 /* --- Checks ----------------------------------------------------------------------------------- */
 
-static int compare_places(const void *key, const void *element)
+static int compare_positions(const void *key, const void *element)
 {
-    const struct list_position *row = &((const struct listed_photo *)element)->place;
+    const struct list_position *row = &((const struct listed_photo *)element)->position;
     return list_position_before(key, row) ? -1 : list_position_before(row, key);
 }
 
@@ -234,11 +234,11 @@ static void check_listing(struct world *world, const struct photo_listing *listi
     const struct model_photo *photos = model_photos(model, &count);
     for (const struct model_photo *photo = photos; photo != NULL && photo < photos + count;
          photo++) {
-        const struct list_position place = {photo->hlc, photo->range};
+        const struct list_position position = {photo->hlc, photo->range};
         const struct listed_photo *row = listing->count == 0
                                              ? NULL
-                                             : bsearch(&place, listing->rows, listing->count,
-                                                       sizeof *listing->rows, compare_places);
+                                             : bsearch(&position, listing->rows, listing->count,
+                                                       sizeof *listing->rows, compare_positions);
         const char *fault = fault_of(world, listing, row, photo);
         matched += row != NULL;
         if (fault != NULL)

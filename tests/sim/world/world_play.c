@@ -33,7 +33,7 @@ struct travelling {
 };
 
 /* A voided award, which can be won again from the next epoch on. */
-struct returned_place {
+struct returned_unit {
     uint16_t hunt, treasure;
     uint64_t epoch;
 };
@@ -94,7 +94,7 @@ struct play {
     size_t travelling_count, travelling_capacity;
     struct ordered_correction *corrections;
     size_t correction_count, correction_capacity;
-    struct returned_place *returned;
+    struct returned_unit *returned;
     size_t returned_count, returned_capacity;
     struct erasure *erasures;
     size_t erasure_count, erasure_capacity;
@@ -450,12 +450,12 @@ static void play_actions(struct play *play, struct reading *reading, uint64_t te
         CHECK(action_decode(&action, &reader));
         struct result expected;
         if (!voided) {
-            const struct model_place place = {.range = reading->range,
-                                              .log_index = reading->index,
-                                              .at = i,
-                                              .hlc = base + i,
-                                              .uncertainty_us = record->uncertainty_us};
-            (void)model_judge(play->model, &place, &action, NULL, &expected);
+            const struct model_place position = {.range = reading->range,
+                                                 .log_index = reading->index,
+                                                 .at = i,
+                                                 .hlc = base + i,
+                                                 .uncertainty_us = record->uncertainty_us};
+            (void)model_judge(play->model, &position, &action, NULL, &expected);
             check_version(play, reading, term, &action, &expected);
             add_unsettled(play, &action, &expected);
         }
@@ -502,7 +502,7 @@ static struct correction adapt(const struct play *play, const struct effective *
 static struct model_corrected correct(struct play *play, const struct reading *reading,
                                       const struct correction *correction, uint64_t hlc)
 {
-    const struct model_place place = {
+    const struct model_place position = {
         .range = reading->range, .log_index = reading->index, .hlc = hlc};
     const bool repairs = correction->kind == CORRECTION_TIME;
     const bool follows = play->change != NULL && play->change->hunt == correction->hunt &&
@@ -511,9 +511,9 @@ static struct model_corrected correct(struct play *play, const struct reading *r
     if (follows && original == NULL)
         return (struct model_corrected){.returned = TREASURE_NONE};
     const struct correction made = follows ? adapt(play, original, *correction) : *correction;
-    const struct model_corrected corrected = model_correct(play->model, &made, &place);
+    const struct model_corrected corrected = model_correct(play->model, &made, &position);
     if (follows && original->granted && !corrected.granted)
-        model_reserve_seq(play->model, correction, &place);
+        model_reserve_seq(play->model, correction, &position);
     const bool done =
         (repairs || correction->kind == CORRECTION_VOID) && corrected.status == STATUS_OK;
     if (play->change == NULL && (done || corrected.granted)) {
@@ -564,7 +564,7 @@ static void play_correction(struct play *play, struct reading *reading, const st
     play->returned = grow(play->returned, play->returned_count, &play->returned_capacity,
                           sizeof *play->returned);
     play->returned[play->returned_count++] =
-        (struct returned_place){played.correction.hunt, returned, model_epoch_of(hlc, epoch_ms)};
+        (struct returned_unit){played.correction.hunt, returned, model_epoch_of(hlc, epoch_ms)};
     play->world->report->returned++;
 }
 
@@ -574,7 +574,7 @@ static uint32_t count_returned(const struct play *play, uint16_t hunt, uint16_t 
 {
     uint32_t count = 0;
     for (size_t i = 0; i < play->returned_count; i++) {
-        const struct returned_place *returned = &play->returned[i];
+        const struct returned_unit *returned = &play->returned[i];
         count += returned->hunt == hunt && returned->treasure == treasure && returned->epoch < end;
     }
     return count;
@@ -751,7 +751,7 @@ static void settle_awarded(struct play *play, struct reading *reading, uint64_t 
 static void settle_returned(struct play *play, const struct reading *reading, uint64_t through)
 {
     for (size_t i = 0; i < play->returned_count; i++) {
-        const struct returned_place *returned = &play->returned[i];
+        const struct returned_unit *returned = &play->returned[i];
         if (returned->epoch >= reading->settle_next && returned->epoch <= through)
             model_settle_returned(
                 play->model, reading->range, returned->hunt, returned->treasure,

@@ -198,7 +198,7 @@ enum service probe_join(struct outage *outage, struct node *node)
     return join(outage, node, outage->steady, &player);
 }
 
-/* Counts the players of the ranges that a node reaches, and the places that the others hold. */
+/* Counts the players of the ranges that a node reaches, and the join slots that the others hold. */
 static uint32_t count_occupied(struct outage *outage, const struct node *node, uint16_t number)
 {
     struct world *world = outage->world;
@@ -217,7 +217,7 @@ static uint32_t count_occupied(struct outage *outage, const struct node *node, u
     return occupied;
 }
 
-/* A join may fail only if its range has no place, and is `full` only if no range can give one. */
+/* A join may fail only if its range has no slot, and is `full` only if no range can give one. */
 enum service probe_join_limited(struct outage *outage, struct node *node)
 {
     struct world *world = outage->world;
@@ -232,10 +232,10 @@ enum service probe_join_limited(struct outage *outage, struct node *node)
     const struct system_state *system = cluster_system(leader->core);
     const struct hunt *hunt = system_state_hunt(system, limited->number);
     const struct engine *engine = range_state_engine(cluster_range_state(leader->core, range));
-    const bool has_place =
+    const bool has_slot =
         engine_join_report(engine, hunt->number, false).used < hunt_quota(system, hunt, range);
-    return has_place || (service == SERVICE_FULL && count_occupied(outage, leader, hunt->number) <
-                                                        hunt_join_settings(hunt)->max)
+    return has_slot || (service == SERVICE_FULL && count_occupied(outage, leader, hunt->number) <
+                                                       hunt_join_settings(hunt)->max)
                ? SERVICE_WRONG
                : service;
 }

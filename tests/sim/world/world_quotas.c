@@ -2,7 +2,7 @@
  * revokes its organiser, and `max` is lowered and raised, also beyond the organiser's quota, which
  * must fail.
  *
- * No more than `max` players may join, from when the ranges hold no more places than that. When the
+ * No more than `max` players may join, from when the ranges hold no more slots than that. When the
  * faults are over, players join until one is turned away, and then there must be exactly `max`.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
@@ -118,7 +118,7 @@ static void check_organiser_quota(struct world *world, const struct node *node)
                    node->number + 1, hunt_join_settings(hunt)->max, hunt->organiser.players_max);
 }
 
-/* The new limit is near the number of players, or far above it, which hands out many places. */
+/* The new limit is near the number of players, or far above it, which hands out many slots. */
 static void change_max(struct world *world)
 {
     struct world_quotas *quotas = &world->quotas;
@@ -238,7 +238,7 @@ void quotas_fill(struct world *world)
     const uint32_t before = count_entered(world);
     if (max > before + FILL_PLAYERS_MAX)
         return;
-    /* Any one range must get all places. Without returns, they stay spread over the ranges. */
+    /* Any one range must get all slots. Without returns, they stay spread over the ranges. */
     if (returns)
         fill_range(world, (uint32_t)rng_below(&quotas->rng, world->settings.ranges));
     const uint32_t least = returns ? count_entered(world) : UINT32_MAX;

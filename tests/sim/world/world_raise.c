@@ -80,9 +80,9 @@ static struct node *find_node(struct world *world, uint64_t id)
 static bool counts_on_lost_disk(struct world *world, const struct cluster *core)
 {
     const struct placement *placement = system_state_placement(cluster_system(core));
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        for (uint32_t i = 0; i < placement->groups[place].count; i++) {
-            const struct node *node = find_node(world, placement->groups[place].list[i].node);
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        for (uint32_t i = 0; i < placement->groups[group_index].count; i++) {
+            const struct node *node = find_node(world, placement->groups[group_index].list[i].node);
             if (node == NULL || moves_left_out(world, node))
                 return true;
         }
@@ -109,9 +109,9 @@ bool raise_is_announced(struct world *world)
     return world->raise.happens && find_announcer(world) != NULL;
 }
 
-static uint32_t group_at(const struct world *world, uint32_t place)
+static uint32_t group_at(const struct world *world, uint32_t group_index)
 {
-    return place == world->settings.ranges ? GROUP_SYSTEM : place;
+    return group_index == world->settings.ranges ? GROUP_SYSTEM : group_index;
 }
 
 static void take_down(struct world *world, struct node *node)
@@ -165,8 +165,8 @@ static void check_promotions(struct world *world, uint32_t place, const struct c
 
 static const char *why_unrepaired(struct world *world)
 {
-    for (uint32_t place = 0; place <= world->settings.ranges; place++) {
-        const uint32_t group = group_at(world, place);
+    for (uint32_t group_index = 0; group_index <= world->settings.ranges; group_index++) {
+        const uint32_t group = group_at(world, group_index);
         uint32_t voters = 0, running = 0;
         for (uint32_t i = 0; i < world->options.nodes; i++) {
             const struct cluster *core = world->nodes[i].core;
@@ -183,7 +183,7 @@ static const char *why_unrepaired(struct world *world)
         if (leader == NULL || !is_raised(world))
             return "replicas has not risen";
         const struct placed *placed =
-            &system_state_placement(cluster_system(leader->core))->groups[place];
+            &system_state_placement(cluster_system(leader->core))->groups[group_index];
         if (placed->count != voters)
             return "a group has learners that are not promoted";
     }

@@ -17,9 +17,9 @@
 
 #define EVERY_US UINT64_C(50000)
 
-/* There are places for all players of a random hunt. */
-#define PLACES_LEAST 30
-#define PLACES_MOST  60
+/* There are join slots for all players of a random hunt. */
+#define SLOTS_LEAST 30
+#define SLOTS_MOST  60
 
 /* Every upload has these values, so anything more comes from a pause. */
 #define DELAY_MS 500
@@ -66,7 +66,7 @@ void runs_choose(struct world *world, struct played_hunt *hunt)
         return;
     struct join_settings *join = &hunt->wanted->join;
     CHECK(code_set(&join->code, "WELCOME", strlen("WELCOME")) == STATUS_OK);
-    join->max = (uint32_t)rng_between(&world->runs.rng, PLACES_LEAST, PLACES_MOST);
+    join->max = (uint32_t)rng_between(&world->runs.rng, SLOTS_LEAST, SLOTS_MOST);
     struct treasure *first = &hunt->wanted->treasures[0];
     if (first->decay_per_ms == 0) {
         first->decay_per_ms = 1000;
@@ -105,7 +105,7 @@ static void change_organiser(struct world *world, struct node *leader)
     const bool revokes = rng_chance(&runs->rng, 1, 5);
     runs->organiser = (struct organiser){0};
     if (!revokes) {
-        runs->organiser.players_max = PLACES_MOST + 20 - (uint32_t)rng_below(&runs->rng, 30);
+        runs->organiser.players_max = SLOTS_MOST + 20 - (uint32_t)rng_below(&runs->rng, 30);
         memcpy(runs->organiser.token_hash, &world->next_request_id, sizeof world->next_request_id);
         if (world->photos.happen && cluster_level(leader->core) >= LEVEL_PHOTOS)
             runs->organiser.photos_mib = (uint32_t)rng_below(&world->photos.rng, 8);

@@ -364,13 +364,13 @@ static void check_receipts(struct replay *replay, const struct what_if *what_if,
     const uint32_t range = hash_range(hash_player(player), replay->world->settings.ranges);
     const struct engine *engine = range_state_engine(what_if_state(what_if, range, true));
     struct model_page page;
-    struct board_entry place = {0};
+    struct board_entry entry = {0};
     CHECK(model_player(model, replay->hunt, player, &page));
-    if (engine_board_entry(engine, replay->hunt, player, &place) == page.banned ||
-        (!page.banned && (place.score != page.score ||
-                          board_stamp_seconds(place.hlc) != board_stamp_seconds(page.score_hlc))))
+    if (engine_board_entry(engine, replay->hunt, player, &entry) == page.banned ||
+        (!page.banned && (entry.score != page.score ||
+                          board_stamp_seconds(entry.hlc) != board_stamp_seconds(page.score_hlc))))
         world_fail(replay->world, "what if: score %" PRId64 " is reported as %" PRId64, page.score,
-                   place.score);
+                   entry.score);
     for (uint32_t seq = 1; seq <= RECEIPTS_CHECKED; seq++) {
         struct result expected, actual;
         char why[200];

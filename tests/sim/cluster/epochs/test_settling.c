@@ -32,7 +32,7 @@ struct claim {
     uint64_t epoch;
     uint32_t supply;
     struct engine_claim what;
-    uint32_t place; /* from 1; 0: lost */
+    uint32_t rank; /* from 1; 0: lost */
 };
 
 /* An accepted reaction. */
@@ -209,9 +209,9 @@ static void play_one(struct world *world, struct seen *seen)
     struct result result, other, expected;
     engine_judge(world->engines[0][range], &action, &moment, &result);
     engine_judge(world->engines[1][range], &action, &moment, &other);
-    const struct model_place place = {
+    const struct model_place position = {
         .range = range, .log_index = moment.log_index, .hlc = moment.hlc};
-    (void)model_judge(world->model, &place, &action, &result, &expected);
+    (void)model_judge(world->model, &position, &action, &result, &expected);
     compare(&expected, &result);
     compare(&expected, &other);
     generate_learn(world->players, &result);
@@ -312,7 +312,7 @@ static bool is_earlier(const struct claim *a, const struct claim *b)
     return a->range < b->range;
 }
 
-/* Decides the open epoch for the whole cluster. A claim's place is 1 + the number of earlier claims
+/* Decides the open epoch for the whole cluster. A claim's rank is 1 + the number of earlier claims
  * + the awards of earlier epochs. */
 static void decide(struct world *world)
 {
@@ -326,15 +326,15 @@ static void decide(struct world *world)
         if (claim->epoch != world->epoch)
             continue;
         const uint16_t treasure = claim->what.treasure;
-        uint32_t place = before[treasure] + 1;
+        uint32_t rank = before[treasure] + 1;
         for (uint32_t j = 0; j < world->claim_count; j++) {
             const struct claim *other = &world->claims[j];
-            place += other->epoch == world->epoch && other->what.treasure == treasure &&
-                     is_earlier(other, claim);
+            rank += other->epoch == world->epoch && other->what.treasure == treasure &&
+                    is_earlier(other, claim);
         }
-        claim->place = place <= claim->supply ? place : 0;
-        world->awarded[at][treasure] += claim->place > 0;
-        if (claim->place > 0) /* its range named it as a candidate */
+        claim->rank = rank <= claim->supply ? rank : 0;
+        world->awarded[at][treasure] += claim->rank > 0;
+        if (claim->rank > 0) /* its range named it as a candidate */
             assert_true(may_win(world, claim));
     }
 }
@@ -385,13 +385,13 @@ static void add_winners(const struct world *world, uint32_t range,
 {
     for (uint32_t i = 0; i < world->claim_count; i++) {
         const struct claim *claim = &world->claims[i];
-        if (claim->place == 0 || !is_due(world, claim, range, settle_input->what.through))
+        if (claim->rank == 0 || !is_due(world, claim, range, settle_input->what.through))
             continue;
         assert_true(settle_input->what.winner_count < 500);
         settle_input->winners[settle_input->what.winner_count++] = (struct engine_winner){
             .hunt = HUNT,
             .treasure = claim->what.treasure,
-            .rank = claim->place,
+            .rank = claim->rank,
             .player = claim->what.player,
             .seq = claim->what.seq,
             .uncertainty_us = claim->what.uncertainty_us,
@@ -435,7 +435,7 @@ static void model_take(struct world *world, uint32_t range, const struct settle_
             .hunt = HUNT,
             .player = claim->what.player,
             .seq = claim->what.seq,
-            .won = claim->place > 0,
+            .won = claim->rank > 0,
             .final_epoch = settle_input->what.final_epoch,
             .applied_epoch = settle_input->what.final_epoch,
         };
@@ -461,7 +461,7 @@ static void spread(struct world *world, uint32_t range, uint64_t through)
         const struct result result = {
             .player = claim->what.player,
             .treasure = claim->what.treasure,
-            .outcome = claim->place > 0 ? OUTCOME_WON : OUTCOME_LOST,
+            .outcome = claim->rank > 0 ? OUTCOME_WON : OUTCOME_LOST,
         };
         if (is_due(world, claim, range, through))
             generate_learn(world->players, &result);
@@ -642,12 +642,11 @@ static void check_awards(const struct world *world, uint32_t range)
     uint32_t winners = 0;
     for (uint32_t i = 0; i < world->claim_count; i++) {
         const struct claim *claim = &world->claims[i];
-        if (claim->range != range || claim->place == 0 ||
-            claim->epoch >= world->settled_next[range])
+        if (claim->range != range || claim->rank == 0 || claim->epoch >= world->settled_next[range])
             continue;
         uint32_t at = 0;
         while (at < count &&
-               (list[at].treasure != claim->what.treasure || list[at].rank != claim->place))
+               (list[at].treasure != claim->what.treasure || list[at].rank != claim->rank))
             at++;
         assert_true(at < count);
         assert_true(player_id_equal(&list[at].player, &claim->what.player));

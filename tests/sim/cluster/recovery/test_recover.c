@@ -138,7 +138,7 @@ TEST(recovery_keeps_everything_that_the_survivors_had)
     uint32_t acknowledged = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->request_id, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->index);
         if (result == NULL || !outcome_accepted(result->outcome) ||
             result->log_index > ends[sent->range])
             continue;
@@ -160,15 +160,15 @@ static void settle_here(void)
     SIM_AWAIT(sim, play_settles(&play, epoch), 20000);
 }
 
-/* Asserts that no place is awarded twice and that the supply is not exceeded. */
+/* Asserts that no rank is awarded twice and that the supply is not exceeded. */
 static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
 {
     const uint32_t awards = play_awards(&play, FIRST, treasure);
     struct engine_award award;
-    uint32_t places = 0;
-    for (uint32_t place = 1; place <= supply; place++)
-        places += play_award(&play, FIRST, treasure, place, &award);
-    assert_int_equal(places, awards);
+    uint32_t awarded_ranks = 0;
+    for (uint32_t rank = 1; rank <= supply; rank++)
+        awarded_ranks += play_award(&play, FIRST, treasure, rank, &award);
+    assert_int_equal(awarded_ranks, awards);
     return awards;
 }
 
@@ -229,7 +229,7 @@ TEST(what_a_lost_claim_has_won_is_not_given_away_again)
     play_fini(&play);
 }
 
-/* Awards that were published are unchanged afterwards, in place, player and claim. */
+/* Awards that were published are unchanged afterwards, in rank, player and claim. */
 TEST(final_awards_survive_recovery)
 {
     struct engine_award before[SUPPLY], after;

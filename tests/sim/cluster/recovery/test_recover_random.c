@@ -288,12 +288,12 @@ static const struct recovery_conflict *conflict_of(const struct recovery *recove
     return NULL;
 }
 
-/* The claim itself, or a lost one whose place it has taken. */
+/* The claim itself, or a lost one whose rank it now holds. */
 static bool was_voided(struct history *history, const struct history_hunt *hunt,
                        const struct engine_award *award)
 {
     return history_claim_of(history, &award->player)->voided ||
-           history->voided_places[hunt->serial][award->rank];
+           history->voided_ranks[hunt->serial][award->rank];
 }
 
 /* There are no more winners than before unless that was reported, and a report is about voids that
@@ -317,10 +317,10 @@ static void check_winners(struct history *history, const struct recovery *recove
     for (uint32_t i = 0; i < count; i++) {
         if (!was_voided(history, hunt, &winners[i]))
             continue;
-        history->taken_places += !history_claim_of(history, &winners[i].player)->voided;
+        history->reassigned_ranks += !history_claim_of(history, &winners[i].player)->voided;
         history_void(history, hunt, &winners[i]);
     }
-    memset(history->voided_places[hunt->serial], 0, sizeof history->voided_places[0]);
+    memset(history->voided_ranks[hunt->serial], 0, sizeof history->voided_ranks[0]);
     HISTORY_EXPECT(history, hunt->excess == 0);
     history_settle(history);
     history_exercise(history, hunt);
@@ -394,12 +394,12 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
     assert_true((gifts > 0 && sold_out > 0) || count < SEEDS);
 }
 
-/* In the second disaster, a claim that had lost takes the place of a voided one that is gone. */
+/* In the second disaster, a claim that had lost gets the rank of a voided one that is gone. */
 TEST(a_winner_in_a_voided_place_is_reported)
 {
     struct history *history = history_new(UINT64_C(17985508000213));
     for (uint32_t i = 0; i < DISASTERS; i++)
         survive_disaster(history);
-    assert_true(history->taken_places > 0);
+    assert_true(history->reassigned_ranks > 0);
     history_free(history);
 }

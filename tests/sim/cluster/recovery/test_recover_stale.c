@@ -198,7 +198,7 @@ static void win(uint32_t range)
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_WON);
 }
 
-/* The freed place has not been won yet, and cannot be until the void is repeated. */
+/* The freed unit has not been won yet, and cannot be until the void is repeated. */
 TEST(a_lost_void_does_not_free_a_place)
 {
     uint32_t count;
@@ -326,7 +326,7 @@ TEST(players_who_joined_still_count)
     assert_int_equal(enter_some(1, 5), 2);
 }
 
-/* The range forgets that it returned its places, or the system group does. */
+/* The range forgets that it returned its join slots, or the system group does. */
 TEST(places_that_were_returned_count_once)
 {
     const uint32_t stale[] = {2, GROUP_SYSTEM};

@@ -135,9 +135,9 @@ TEST(actions_beyond_the_waiting_cap_are_rejected_and_can_be_retried)
     assert_int_equal(reply_count, count - WAITING_MAX);
     await_outcome(WAITING_MAX, count, OUTCOME_UNAVAILABLE);
     await_outcome(0, WAITING_MAX, OUTCOME_FOUND);
-    struct board_entry place;
+    struct board_entry entry;
     assert_false(
-        engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[WAITING_MAX].player, &place));
+        engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[WAITING_MAX].player, &entry));
 
     send_claims(leader, WAITING_MAX, count);
     await_outcome(WAITING_MAX, count, OUTCOME_FOUND);
@@ -428,9 +428,9 @@ TEST(a_busy_turn_writes_only_its_share_of_a_snapshot)
     assert_true(disk_find(&sim->nodes[0].disk, 0)->snapshot_index > 0);
     sim_restart(sim, 0);
     sim_settle(sim);
-    struct board_entry place;
+    struct board_entry entry;
     for (uint32_t i = 0; i < count; i++)
         assert_true(
-            engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &place));
+            engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &claims[i].player, &entry));
     play_fini(&play);
 }

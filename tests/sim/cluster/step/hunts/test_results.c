@@ -628,7 +628,7 @@ TEST(a_pause_after_the_end_does_not_keep_a_prize_from_being_passed_on)
         .as_of = as_of};
     assert_int_equal(STATUS_OK, correct(grant).status);
     sim_run(sim, 3 * EPOCH_MS);
-    struct board_entry place;
-    assert_true(engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &grant.player, &place));
-    assert_int_equal(PLAY_RARE_POINTS, place.score);
+    struct board_entry entry;
+    assert_true(engine_board_entry(play_leading(&play, 0), PLAY_HUNT, &grant.player, &entry));
+    assert_int_equal(PLAY_RARE_POINTS, entry.score);
 }

@@ -129,7 +129,7 @@ TEST(an_exhausted_treasure_is_sold_out_for_all_but_its_winners)
 TEST(a_loser_may_win_remaining_supply_in_a_later_epoch)
 {
     play_init(&play, 1, 4, EPOCH_MS, 4);
-    /* Three places are awarded, so a later claim gets the fourth. */
+    /* Three ranks are awarded, so a later claim gets the fourth. */
     for (uint32_t i = 0; i < 3; i++)
         play_claim(&play, i, 0, PLAY_RARE);
     play_settle(&play, sim_epoch(sim));
@@ -203,7 +203,7 @@ TEST(the_last_and_the_first_microsecond_are_settled_apart)
 
 /* ---- Another version of the hunt. */
 
-/* Of the claims pending in one epoch the first `won` have won, with the places after `before`. */
+/* Of the claims pending in one epoch the first `won` have won, with the ranks after `before`. */
 static void assert_won_in(uint64_t epoch, uint32_t before, uint32_t won)
 {
     struct play_pending *list;

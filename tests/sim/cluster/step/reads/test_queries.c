@@ -72,7 +72,7 @@ static struct query around_query(uint32_t range, uint32_t number, uint32_t limit
 
 /* ---- The leaders' state. */
 
-static int by_place(const void *left, const void *right)
+static int by_treasure_and_rank(const void *left, const void *right)
 {
     const struct engine_award *a = &((const struct award_winner *)left)->award;
     const struct engine_award *b = &((const struct award_winner *)right)->award;
@@ -95,7 +95,7 @@ static uint32_t list_winners(uint64_t through, struct award_winner list[ASKING_W
         }
     }
     if (count > 0)
-        qsort(list, count, sizeof *list, by_place);
+        qsort(list, count, sizeof *list, by_treasure_and_rank);
     return count;
 }
 

@@ -32,7 +32,7 @@ TEST_GROUP_FIXTURE(begin, scenario_end);
 
 /* ---- Expected values, from the results. */
 
-static int by_place(const void *left, const void *right)
+static int by_position(const void *left, const void *right)
 {
     const struct list_position *a = &((const struct list_line *)left)->position;
     const struct list_position *b = &((const struct list_line *)right)->position;
@@ -45,7 +45,7 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->request_id, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->index);
         if (sent->treasure != treasure || result == NULL || !outcome_accepted(result->outcome))
             continue;
         const struct result receipt = play_receipt(&play, sent);
@@ -60,13 +60,13 @@ static uint32_t expect_finders(uint16_t treasure, struct list_line list[LISTS_MA
         };
     }
     if (count > 0)
-        qsort(list, count, sizeof *list, by_place);
+        qsort(list, count, sizeof *list, by_position);
     return count;
 }
 
 static void assert_same_finder(const struct list_line *actual, const struct list_line *expected)
 {
-    assert_int_equal(by_place(actual, expected), 0);
+    assert_int_equal(by_position(actual, expected), 0);
     assert_true(player_id_equal(&actual->player, &expected->player));
     assert_int_equal(actual->seq, expected->seq);
     assert_int_equal(actual->points, expected->points);
@@ -146,7 +146,7 @@ TEST(every_node_lists_what_was_answered)
         assert_true(heard.reply.list.epoch == board->through);
         for (uint32_t i = 0; i < heard.reply.list.count; i++) {
             const struct list_line *line = &heard.lines[i];
-            assert_true(i == 0 || by_place(line - 1, line) < 0);
+            assert_true(i == 0 || by_position(line - 1, line) < 0);
             assert_player_is_right(i, board->through);
             assert_int_equal(line->rank,
                              global_board_rank(board, PLAY_HUNT, line->score, &line->player));
@@ -195,7 +195,7 @@ TEST(pages_put_together_are_the_whole_list)
         const uint32_t count = read_pages(players, NULL, list);
         assert_int_equal(count, 7 * RANGES);
         for (uint32_t i = 1; i < count; i++)
-            assert_true(by_place(&list[i - 1], &list[i]) < 0);
+            assert_true(by_position(&list[i - 1], &list[i]) < 0);
     }
 }
 
@@ -284,7 +284,7 @@ TEST(paging_skips_and_repeats_no_player_while_others_join)
         for (uint32_t i = 0; i < there; i++)
             assert_true(is_listed(list, count, &before[i]));
         for (uint32_t i = 1; i < count; i++)
-            assert_true(by_place(&list[i - 1], &list[i]) < 0);
+            assert_true(by_position(&list[i - 1], &list[i]) < 0);
     }
 }
 

@@ -20,19 +20,19 @@ static bool all_say(uint32_t spare_voters)
     return true;
 }
 
-static uint32_t group_at(uint32_t place)
+static uint32_t group_at(uint32_t group_index)
 {
-    return place == RANGES ? GROUP_SYSTEM : place;
+    return group_index == RANGES ? GROUP_SYSTEM : group_index;
 }
 
 /* Returns true if every group has this many voters, which all run, and no other running replica. */
 static bool have_voters(uint32_t voters)
 {
-    for (uint32_t place = 0; place <= RANGES; place++) {
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
         uint32_t running = 0;
         for (uint32_t node = 0; node < sim->count; node++) {
             const uint32_t own =
-                sim->nodes[node].off ? 0 : cluster_voters(core(node), group_at(place));
+                sim->nodes[node].off ? 0 : cluster_voters(core(node), group_at(group_index));
             if (own != 0 && own != voters)
                 return false;
             running += own != 0;

@@ -13,9 +13,9 @@
 
 #define REPLACED_MS 20000
 
-static uint32_t group_at(uint32_t place)
+static uint32_t group_at(uint32_t group_index)
 {
-    return place == RANGES ? GROUP_SYSTEM : place;
+    return group_index == RANGES ? GROUP_SYSTEM : group_index;
 }
 
 static bool holds(uint32_t node, uint32_t group)
@@ -24,34 +24,35 @@ static bool holds(uint32_t node, uint32_t group)
 }
 
 /* Checks that the group has three voters, all on running nodes that agree on them. */
-static bool is_whole(uint32_t place)
+static bool is_whole(uint32_t group_index)
 {
     uint32_t holders = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         if (sim->nodes[node].off)
             continue;
-        const uint32_t voters = cluster_voters(core(node), group_at(place));
+        const uint32_t voters = cluster_voters(core(node), group_at(group_index));
         if (voters != 0 && voters != 3)
             return false;
         holders += voters == 3;
     }
-    return holders == 3 && sim_leader(sim, group_at(place)) != SIM_NO_NODE;
+    return holders == 3 && sim_leader(sim, group_at(group_index)) != SIM_NO_NODE;
 }
 
 /* Checks that placement matches the plan, with no move in progress. */
-static bool is_planned(uint32_t place)
+static bool is_planned(uint32_t group_index)
 {
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     if (leader == SIM_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
-    return placement->groups[place].count == 3 && placement_staying(placement, place) == 3;
+    return placement->groups[group_index].count == 3 &&
+           placement_staying(placement, group_index) == 3;
 }
 
 static bool all_whole(void)
 {
-    for (uint32_t place = 0; place <= RANGES; place++) {
-        if (!is_whole(place) || !is_planned(place))
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        if (!is_whole(group_index) || !is_planned(group_index))
             return false;
     }
     return true;
@@ -190,8 +191,8 @@ TEST(a_node_that_comes_back_late_deletes_what_it_held)
     /* It can replace another node. */
     sim_off(sim, (away + 1) % 3);
     run_until_whole();
-    for (uint32_t place = 0; place <= RANGES; place++)
-        assert_true(holds(away, group_at(place)));
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        assert_true(holds(away, group_at(group_index)));
     claim_all(3);
     nothing_is_lost();
     play_fini(&play);
@@ -329,8 +330,8 @@ static uint32_t count_held(uint32_t node)
 static uint32_t count_led(uint32_t node)
 {
     uint32_t led = 0;
-    for (uint32_t place = 0; place <= RANGES; place++)
-        led += sim_leader(sim, group_at(place)) == node;
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        led += sim_leader(sim, group_at(group_index)) == node;
     return led;
 }
 
@@ -376,9 +377,9 @@ static bool is_listed(uint32_t node)
     if (leader == SIM_NO_NODE)
         return true;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
-    for (uint32_t place = 0; place <= RANGES; place++) {
-        for (uint32_t i = 0; i < placement->groups[place].count; i++) {
-            if (placement->groups[place].list[i].node == sim->members[node].id)
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        for (uint32_t i = 0; i < placement->groups[group_index].count; i++) {
+            if (placement->groups[group_index].list[i].node == sim->members[node].id)
                 return true;
         }
     }
@@ -442,18 +443,19 @@ static bool many_whole(void)
     if (leader == SIM_NO_NODE)
         return false;
     const struct placement *placement = system_state_placement(cluster_system(core(leader)));
-    for (uint32_t place = 0; place <= RANGES; place++) {
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
         uint32_t voters = 0;
         for (uint32_t node = 0; node < MANY; node++) {
             uint64_t number;
-            const uint32_t known = cluster_voters(core(node), group_at(place));
-            const bool placed = placement_find(placement, place, sim->members[node].id, &number);
-            if (known != (placed ? 3 : 0) || holds(node, group_at(place)) != placed)
+            const uint32_t known = cluster_voters(core(node), group_at(group_index));
+            const bool placed =
+                placement_find(placement, group_index, sim->members[node].id, &number);
+            if (known != (placed ? 3 : 0) || holds(node, group_at(group_index)) != placed)
                 return false;
             voters += placed;
         }
-        if (voters != 3 || placement->groups[place].count != 3 ||
-            sim_leader(sim, group_at(place)) == SIM_NO_NODE)
+        if (voters != 3 || placement->groups[group_index].count != 3 ||
+            sim_leader(sim, group_at(group_index)) == SIM_NO_NODE)
             return false;
     }
     return true;
@@ -504,11 +506,11 @@ TEST(placement_converges_after_random_failures)
 
 /* --- Nodes that ranges depend on -------------------------------------------------------------- */
 
-static bool is_placed(uint32_t place, uint32_t node)
+static bool is_placed(uint32_t group_index, uint32_t node)
 {
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     uint64_t number;
-    return placement_find(system_state_placement(cluster_system(core(leader))), place,
+    return placement_find(system_state_placement(cluster_system(core(leader))), group_index,
                           sim->members[node].id, &number);
 }
 

@@ -42,7 +42,7 @@ static uint32_t count_results(void)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < play.sent_count; i++)
-        count += sim_result(sim, play.sent[i].request_id, play.sent[i].place) != NULL;
+        count += sim_result(sim, play.sent[i].request_id, play.sent[i].index) != NULL;
     return count;
 }
 

@@ -38,8 +38,9 @@ static const struct placement *placed(void)
 static bool is_settled(void)
 {
     const struct placement *placement = placed();
-    for (uint32_t place = 0; place <= RANGES; place++) {
-        if (placement->groups[place].count != 3 || placement_staying(placement, place) != 3)
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        if (placement->groups[group_index].count != 3 ||
+            placement_staying(placement, group_index) != 3)
             return false;
     }
     return true;

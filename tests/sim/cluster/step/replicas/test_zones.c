@@ -261,10 +261,10 @@ static void assert_warning(const char *part, uint32_t changes)
 static bool is_moving_or_lacks(uint32_t node)
 {
     const struct placement *placement = system_state_placement(cluster_system(sim.nodes[0].core));
-    for (uint32_t place = 0; place < placement->group_count; place++) {
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
         uint64_t number;
-        if (placement->groups[place].count != 3 ||
-            !placement_find(placement, place, sim.members[node].id, &number))
+        if (placement->groups[group_index].count != 3 ||
+            !placement_find(placement, group_index, sim.members[node].id, &number))
             return true;
     }
     return false;

@@ -89,11 +89,11 @@ TEST(a_request_over_all_ranges_is_answered_whole_and_once)
     sim_send(sim, 1, request_id, actions, count);
     sim_run(sim, SOON_MS);
     assert_int_equal(count, sim->reply_count - before);
-    for (uint32_t place = 0; place < count; place++) {
-        const struct result *result = sim_result(sim, request_id, place);
+    for (uint32_t index = 0; index < count; index++) {
+        const struct result *result = sim_result(sim, request_id, index);
         assert_non_null(result);
         assert_int_equal(OUTCOME_FOUND, result->outcome);
-        assert_true(player_id_equal(&actions[place].player, &result->player));
+        assert_true(player_id_equal(&actions[index].player, &result->player));
     }
     play_fini(&play);
 }

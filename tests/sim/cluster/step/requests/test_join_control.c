@@ -1,4 +1,4 @@
-/* tests/sim/cluster/step/requests/test_join_control.c -- Released places of `join.max`, closed
+/* tests/sim/cluster/step/requests/test_join_control.c -- Released slots of `join.max`, closed
  * hunts and locked names, with several ranges and under failures. */
 #include "cluster/base/rng.h"
 #include "tests/lib/test.h"
@@ -73,7 +73,7 @@ static enum status correct(enum correction_kind kind, uint32_t range, uint32_t n
     return sim->answer.corrected.status;
 }
 
-/* Takes all of a hunt's three places in range 0. */
+/* Fills all of a hunt's three join slots in range 0. */
 static void fill_three(void)
 {
     for (uint32_t number = 0; number < 3; number++)
@@ -90,7 +90,7 @@ TEST(a_ban_or_an_erasure_frees_one_place_for_any_range)
     assert_int_equal(join(2, 0), STATUS_TOO_LARGE);
     assert_int_equal(command(0, play_erasure(&play.players[0][1], &play.players[0][50])),
                      STATUS_OK);
-    assert_int_equal(join(0, 1), STATUS_CONFLICT); /* and it leaves the place to others */
+    assert_int_equal(join(0, 1), STATUS_CONFLICT); /* and it leaves the slot to others */
     assert_int_equal(join(2, 0), STATUS_OK);
     assert_int_equal(join(0, 1), STATUS_CONFLICT);
     /* A player who is both banned and erased has freed only one. */
@@ -182,10 +182,10 @@ TEST(without_reuse_an_unban_takes_no_place)
 static uint32_t count_on_boards(void)
 {
     uint32_t count = 0;
-    struct board_entry place;
+    struct board_entry entry;
     for (uint32_t i = 0; i < RANGES * PLAY_EACH; i++)
         count += engine_board_entry(play_leading(&play, i % RANGES), PLAY_HUNT,
-                                    &play.players[i % RANGES][i / RANGES], &place);
+                                    &play.players[i % RANGES][i / RANGES], &entry);
     return count;
 }
 
@@ -227,7 +227,7 @@ TEST(joins_bans_and_restarts_in_any_order_keep_the_limit)
             }
             assert_true(count_on_boards() <= MAX);
         }
-        /* No place was lost either. */
+        /* No slot was lost either. */
         sim_run(sim, HELD_MS);
         for (uint32_t i = 0; i < RANGES * MAX; i++)
             (void)join(i % RANGES, 10 + i / RANGES);

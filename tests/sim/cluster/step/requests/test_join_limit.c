@@ -208,7 +208,7 @@ TEST(returned_places_survive_snapshots_and_a_restart)
 TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage)
 {
     begin_at(0, 4, 16);
-    sim->silent_group = 3; /* it keeps its two places */
+    sim->silent_group = 3; /* it keeps its two slots */
     for (uint32_t i = 0; i < 14; i++)
         assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_OK);
     assert_int_equal(join_hunt(PLAY_HUNT, 0), STATUS_NOT_LEADER);

@@ -236,11 +236,11 @@ static enum status erase(const struct player_id *player, const struct player_id 
     return sim->answer.done.status;
 }
 
-/* Returns the award of a place of PLAY_RARE. */
-static struct engine_award award_of(uint32_t place)
+/* Returns the award of PLAY_RARE with this rank. */
+static struct engine_award award_of(uint32_t rank)
 {
     struct engine_award award = {0};
-    assert_true(play_award(&play, 0, PLAY_RARE, place, &award));
+    assert_true(play_award(&play, 0, PLAY_RARE, rank, &award));
     return award;
 }
 

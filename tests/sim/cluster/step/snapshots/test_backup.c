@@ -79,7 +79,7 @@ TEST(a_restore_has_all_of_the_epoch_and_nothing_later)
     restore(epoch, boards);
     for (uint32_t i = 0; i < early; i++) {
         const struct play_sent *sent = &play.sent[i];
-        const struct result *result = sim_result(sim, sent->request_id, sent->place);
+        const struct result *result = sim_result(sim, sent->request_id, sent->index);
         assert_non_null(result);
         assert_true(play_receipt(&play, sent).hlc == result->hlc);
     }
