@@ -8,7 +8,7 @@
 
 /* Lifecycle. */
 
-static bool take_memory(struct members *members)
+static bool alloc_arrays(struct members *members)
 {
     const uint32_t max = members->members_max;
     members->entries = calloc(max, sizeof *members->entries);
@@ -38,7 +38,7 @@ struct members *members_new(const struct members_config *config)
     if (members == NULL)
         return NULL;
     members->members_max = config->members_max;
-    if (!take_memory(members)) {
+    if (!alloc_arrays(members)) {
         members_free(members);
         return NULL;
     }
@@ -129,8 +129,8 @@ uint64_t members_next_us(const struct members *members)
 /* Messages still in flight from a node's earlier boot are stale. */
 static bool is_stale(const struct members *members, struct members_sender sender)
 {
-    const uint32_t place = roster_index(members, sender.id);
-    return place != ROSTER_NONE && sender.boot < members->entries[place].life.boot;
+    const uint32_t index = roster_index(members, sender.id);
+    return index != ROSTER_NONE && sender.boot < members->entries[index].life.boot;
 }
 
 static void answer(struct members *members, const struct now *now, uint64_t from,
@@ -176,15 +176,15 @@ void members_receive(struct members *members, const struct now *now, struct memb
     answer(members, now, sender.id, message, output);
 }
 
-static void take_refusal(struct members *members, uint32_t place, struct members_output *output)
+static void handle_refusal(struct members *members, uint32_t index, struct members_output *output)
 {
-    struct entry *entry = &members->entries[place];
+    struct entry *entry = &members->entries[index];
     const bool first = entry->answered;
     entry->answered = false;
     /* The member has already refuted a refusal, so something in between is refusing. */
     if (!first && entry->own_evidence == 0)
         return;
-    suspect_accuse(members, place, true, output);
+    suspect_accuse(members, index, true, output);
     if (first)
         probe_confirm(members, entry->id, output);
 }
@@ -193,11 +193,11 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
                   enum members_link link, struct members_output *output)
 {
     begin(members, now, output);
-    const uint32_t place = roster_index(members, id);
-    if (place == ROSTER_NONE || place == SELF || members->leaving)
+    const uint32_t index = roster_index(members, id);
+    if (index == ROSTER_NONE || index == SELF || members->leaving)
         return;
     if (link == MEMBERS_LINK_REFUSED)
-        take_refusal(members, place, output);
+        handle_refusal(members, index, output);
     else if (link == MEMBERS_LINK_DOWN)
         members->probe_next = id;
     else
@@ -210,14 +210,14 @@ void members_link(struct members *members, const struct now *now, uint64_t id,
 static enum status list_one(struct members *members, const struct members_listed *listed)
 {
     CHECK(listed->id != 0);
-    uint32_t place = roster_index(members, listed->id);
-    if (place == SELF)
+    uint32_t index = roster_index(members, listed->id);
+    if (index == SELF)
         return STATUS_OK;
-    if (place == ROSTER_NONE)
-        place = roster_add(members, listed->id, &listed->details);
-    if (place == ROSTER_NONE)
+    if (index == ROSTER_NONE)
+        index = roster_add(members, listed->id, &listed->details);
+    if (index == ROSTER_NONE)
         return STATUS_FULL;
-    members->entries[place].listed = true;
+    members->entries[index].listed = true;
     return STATUS_OK;
 }
 

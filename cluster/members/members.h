@@ -162,7 +162,7 @@ struct members_view {
 
 /* This node is at index 0. The order of the others is arbitrary. */
 uint32_t members_count(const struct members *members);
-struct members_view members_at(const struct members *members, uint32_t place);
+struct members_view members_at(const struct members *members, uint32_t index);
 bool members_find(const struct members *members, uint64_t id, struct members_view *ret_view);
 
 /* Returns the view's digest of id, boot, incarnation, and alive (or suspect), failed or left. */

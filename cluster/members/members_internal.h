@@ -1,5 +1,5 @@
 /* cluster/members/members_internal.h -- Declarations shared by the membership module's files. See
- * members.h for the protocol. A `place` is a member's index in `entries`. */
+ * members.h for the protocol. An `index` is a member's position in `entries`. */
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 
@@ -122,11 +122,11 @@ uint32_t roster_index(const struct members *members, uint64_t id); /* ROSTER_NON
 /* Adds a member. If the table is full, evicts an unlisted member that has failed or left, or
  * returns ROSTER_NONE if there is none. */
 uint32_t roster_add(struct members *members, uint64_t id, const struct member_details *details);
-void roster_drop(struct members *members, uint32_t place);
+void roster_drop(struct members *members, uint32_t index);
 
 /* Advances a member's life and updates all derived state; nothing else may change a life. A
  * liveness change is reported in `output`, which is NULL for this node. */
-void roster_set_life(struct members *members, uint32_t place, const struct life *after,
+void roster_set_life(struct members *members, uint32_t index, const struct life *after,
                      struct members_output *output);
 
 bool life_routable(const struct life *life);
@@ -145,17 +145,17 @@ struct members_bundle {
 };
 
 /* Queues the member's life for dissemination. */
-void news_arm(struct members *members, uint32_t place);
+void news_arm(struct members *members, uint32_t index);
 /* Limits an update that arrived in bulk to one gossip round. Other nodes also learn it in bulk when
  * their digests differ. */
-void news_arm_few(struct members *members, uint32_t place);
-void news_arm_hints(struct members *members, uint32_t place);
+void news_arm_few(struct members *members, uint32_t index);
+void news_arm_hints(struct members *members, uint32_t index);
 
 /* Returns the rumours to piggyback on a message to this node. */
 struct members_bundle news_for(struct members *members, uint64_t to, struct members_output *output);
 
 /* Appends the member's full state as a rumour. Returns false if the output is full. */
-bool news_record(const struct members *members, uint32_t place, struct members_output *output);
+bool news_record(const struct members *members, uint32_t index, struct members_output *output);
 
 /* Returns true if an update needs its own message. Hints do not; they wait for pings. */
 bool news_wait(const struct members *members);
@@ -183,10 +183,10 @@ void probe_nack(struct members *members, const struct gossip *message);
 /* members_suspect.c: suspicion. */
 
 /* Records local evidence against a member. */
-void suspect_accuse(struct members *members, uint32_t place, bool refused,
+void suspect_accuse(struct members *members, uint32_t index, bool refused,
                     struct members_output *output);
 /* Records other observers' evidence about the member's current life. */
-void suspect_hear(struct members *members, uint32_t place, const struct rumour *rumour);
+void suspect_hear(struct members *members, uint32_t index, const struct rumour *rumour);
 void suspect_expire(struct members *members, struct members_output *output);
 /* Extends all suspicion timeouts after a local pause. */
 void suspect_delay(struct members *members, uint64_t gap_us);

@@ -32,12 +32,12 @@ static void refute(struct members *members, const struct life *rumoured)
 
 /* Within one boot, the higher version wins. The release is constant for a boot, and is kept apart
  * from that rule because older nodes relay hints without it. */
-static void take_hints(struct members *members, uint32_t place, const struct rumour *rumour)
+static void merge_hints(struct members *members, uint32_t index, const struct rumour *rumour)
 {
-    if (rumour->hints == NULL || place == SELF ||
-        rumour->life.boot != members->entries[place].life.boot)
+    if (rumour->hints == NULL || index == SELF ||
+        rumour->life.boot != members->entries[index].life.boot)
         return;
-    struct member_hints *known = &members->hints[place];
+    struct member_hints *known = &members->hints[index];
     struct member_hints heard = *rumour->hints;
     if (heard.release[0] == '\0')
         memcpy(heard.release, known->release, sizeof heard.release);
@@ -46,21 +46,21 @@ static void take_hints(struct members *members, uint32_t place, const struct rum
     if (heard.version <= known->version)
         return;
     *known = heard;
-    news_arm_hints(members, place);
+    news_arm_hints(members, index);
 }
 
-static void take_life(struct members *members, uint32_t place, const struct rumour *rumour,
-                      struct members_output *output)
+static void merge_life(struct members *members, uint32_t index, const struct rumour *rumour,
+                       struct members_output *output)
 {
-    struct entry *entry = &members->entries[place];
+    struct entry *entry = &members->entries[index];
     const int newer = life_compare(&rumour->life, &entry->life);
     if (newer > 0) {
         if (!life_same(&rumour->life, &entry->life))
-            members->details[place] = *rumour->details;
-        roster_set_life(members, place, &rumour->life, output);
+            members->details[index] = *rumour->details;
+        roster_set_life(members, index, &rumour->life, output);
     }
     if (newer >= 0)
-        suspect_hear(members, place, rumour);
+        suspect_hear(members, index, rumour);
 }
 
 /* Rejects values that no correct node sends. */
@@ -77,23 +77,23 @@ void merge_rumour(struct members *members, const struct rumour *rumour, enum mer
 {
     if (!is_valid(rumour))
         return;
-    uint32_t place = roster_index(members, rumour->id);
+    uint32_t index = roster_index(members, rumour->id);
     const bool lives = rumour->life.liveness != LIVENESS_UNHEARD;
-    if (place == SELF) {
+    if (index == SELF) {
         if (lives)
             refute(members, &rumour->life);
         return;
     }
-    if (place == ROSTER_NONE && lives)
-        place = roster_add(members, rumour->id, rumour->details);
-    if (place == ROSTER_NONE)
+    if (index == ROSTER_NONE && lives)
+        index = roster_add(members, rumour->id, rumour->details);
+    if (index == ROSTER_NONE)
         return;
     if (lives)
-        take_life(members, place, rumour, output);
-    take_hints(members, place, rumour);
+        merge_life(members, index, rumour, output);
+    merge_hints(members, index, rumour);
     if (from != MERGE_NEWS && lives &&
-        life_compare(&rumour->life, &members->entries[place].life) == 0)
-        members->entries[place].echo = members->pull_number;
+        life_compare(&rumour->life, &members->entries[index].life) == 0)
+        members->entries[index].echo = members->pull_number;
     if (from == MERGE_BULK)
-        news_arm_few(members, place);
+        news_arm_few(members, index);
 }

@@ -13,32 +13,32 @@ static uint8_t copies(const struct members *members)
     return (uint8_t)(4 + 2 * bits);
 }
 
-static void arm(struct members *members, uint32_t place)
+static void arm(struct members *members, uint32_t index)
 {
-    struct entry *entry = &members->entries[place];
+    struct entry *entry = &members->entries[index];
     if (entry->pending)
         return;
     CHECK(members->pending_count < members->members_max);
     entry->pending = true;
-    members->pending[members->pending_count++] = (uint16_t)place;
+    members->pending[members->pending_count++] = (uint16_t)index;
 }
 
-void news_arm(struct members *members, uint32_t place)
+void news_arm(struct members *members, uint32_t index)
 {
-    members->entries[place].news_left = copies(members);
-    arm(members, place);
+    members->entries[index].news_left = copies(members);
+    arm(members, index);
 }
 
-void news_arm_few(struct members *members, uint32_t place)
+void news_arm_few(struct members *members, uint32_t index)
 {
-    if (members->entries[place].news_left > FANOUT)
-        members->entries[place].news_left = FANOUT;
+    if (members->entries[index].news_left > FANOUT)
+        members->entries[index].news_left = FANOUT;
 }
 
-void news_arm_hints(struct members *members, uint32_t place)
+void news_arm_hints(struct members *members, uint32_t index)
 {
-    members->entries[place].hints_left = copies(members);
-    arm(members, place);
+    members->entries[index].hints_left = copies(members);
+    arm(members, index);
 }
 
 static struct rumour *add_rumour(struct members_output *output)
@@ -50,40 +50,40 @@ static struct rumour *add_rumour(struct members_output *output)
     return rumour;
 }
 
-static bool add_life(const struct members *members, uint32_t place, struct members_output *output)
+static bool add_life(const struct members *members, uint32_t index, struct members_output *output)
 {
-    const struct entry *entry = &members->entries[place];
+    const struct entry *entry = &members->entries[index];
     struct rumour *rumour = add_rumour(output);
     if (rumour == NULL)
         return false;
     rumour->id = entry->id;
     rumour->life = entry->life;
-    rumour->details = &members->details[place];
+    rumour->details = &members->details[index];
     rumour->accusation_count = entry->accusation_count;
     for (uint32_t i = 0; i < entry->accusation_count; i++)
         rumour->accusations[i] = entry->accusations[i];
     return true;
 }
 
-static bool add_hints(const struct members *members, uint32_t place, struct members_output *output)
+static bool add_hints(const struct members *members, uint32_t index, struct members_output *output)
 {
-    const struct entry *entry = &members->entries[place];
+    const struct entry *entry = &members->entries[index];
     struct rumour *rumour = add_rumour(output);
     if (rumour == NULL)
         return false;
     rumour->id = entry->id;
     rumour->life.boot = entry->life.boot;
-    rumour->hints = &members->hints[place];
+    rumour->hints = &members->hints[index];
     return true;
 }
 
-bool news_record(const struct members *members, uint32_t place, struct members_output *output)
+bool news_record(const struct members *members, uint32_t index, struct members_output *output)
 {
-    CHECK(members->entries[place].life.liveness != LIVENESS_UNHEARD);
-    if (!add_life(members, place, output))
+    CHECK(members->entries[index].life.liveness != LIVENESS_UNHEARD);
+    if (!add_life(members, index, output))
         return false;
-    if (members->hints[place].version > 0)
-        output->rumours[output->rumour_count - 1].hints = &members->hints[place];
+    if (members->hints[index].version > 0)
+        output->rumours[output->rumour_count - 1].hints = &members->hints[index];
     return true;
 }
 
@@ -95,24 +95,24 @@ static uint32_t urgency(const struct entry *entry)
 
 struct picks {
     uint32_t count;
-    uint16_t places[MESSAGE_NEWS_MAX]; /* the most urgent first */
+    uint16_t indexes[MESSAGE_NEWS_MAX]; /* the most urgent first */
 };
 
 static void pick(const struct members *members, struct picks *picks)
 {
     picks->count = 0;
     for (uint32_t i = 0; i < members->pending_count; i++) {
-        const uint16_t place = members->pending[i];
-        const uint32_t wanted = urgency(&members->entries[place]);
+        const uint16_t index = members->pending[i];
+        const uint32_t wanted = urgency(&members->entries[index]);
         uint32_t at = picks->count;
-        while (at > 0 && urgency(&members->entries[picks->places[at - 1]]) < wanted)
+        while (at > 0 && urgency(&members->entries[picks->indexes[at - 1]]) < wanted)
             at--;
         if (at == MESSAGE_NEWS_MAX)
             continue;
         picks->count += picks->count < MESSAGE_NEWS_MAX;
         for (uint32_t j = picks->count - 1; j > at; j--)
-            picks->places[j] = picks->places[j - 1];
-        picks->places[at] = place;
+            picks->indexes[j] = picks->indexes[j - 1];
+        picks->indexes[at] = index;
     }
 }
 
@@ -139,14 +139,14 @@ static void add_picks(struct members *members, const struct picks *picks, uint32
                       uint32_t without, struct members_output *output)
 {
     for (uint32_t i = 0; i < picks->count; i++) {
-        const uint32_t place = picks->places[i];
-        struct entry *entry = &members->entries[place];
+        const uint32_t index = picks->indexes[i];
+        struct entry *entry = &members->entries[index];
         if (entry->news_left > 0) {
-            if (place != without && !add_life(members, place, output))
+            if (index != without && !add_life(members, index, output))
                 break;
             count_sent(&entry->news_left, times);
         } else {
-            if (!add_hints(members, place, output))
+            if (!add_hints(members, index, output))
                 break;
             count_sent(&entry->hints_left, times);
         }
@@ -158,11 +158,11 @@ struct members_bundle news_for(struct members *members, uint64_t to, struct memb
 {
     const uint32_t first = output->rumour_count;
     /* Every message to an accused member carries the accusation, so that it can refute it. */
-    const uint32_t place = roster_index(members, to);
+    const uint32_t index = roster_index(members, to);
     uint32_t without = ROSTER_NONE;
-    if (place != ROSTER_NONE && members->entries[place].life.liveness > LIVENESS_ALIVE &&
-        add_life(members, place, output))
-        without = place;
+    if (index != ROSTER_NONE && members->entries[index].life.liveness > LIVENESS_ALIVE &&
+        add_life(members, index, output))
+        without = index;
     /* Every message carries our newest hints, so losing one does no lasting harm. */
     if (members->hints[SELF].version > 0)
         (void)add_hints(members, SELF, output);
@@ -191,7 +191,7 @@ static uint32_t choose(struct members *members, const struct picks *picks,
     uint32_t count = roster_pick(members, FANOUT, 0, targets);
     const uint8_t first_time = copies(members);
     for (uint32_t i = 0; i < picks->count; i++) {
-        const struct entry *entry = &members->entries[picks->places[i]];
+        const struct entry *entry = &members->entries[picks->indexes[i]];
         const bool accused =
             entry->life.liveness == LIVENESS_SUSPECT || entry->life.liveness == LIVENESS_FAILED;
         if (!accused || entry->news_left != first_time)
@@ -221,7 +221,7 @@ void news_flush(struct members *members, struct members_output *output)
     struct picks picks;
     pick(members, &picks);
     /* Hints alone can wait for the next ping. */
-    while (picks.count > 0 && members->entries[picks.places[picks.count - 1]].news_left == 0)
+    while (picks.count > 0 && members->entries[picks.indexes[picks.count - 1]].news_left == 0)
         picks.count--;
     if (picks.count == 0)
         return;

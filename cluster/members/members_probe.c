@@ -80,8 +80,8 @@ static void touch_troubled(struct members *members, const struct now *now,
 
 /* The probe. */
 
-static uint32_t ask_helpers(struct members *members, uint64_t target, uint32_t number,
-                            struct members_output *output)
+static uint32_t send_ping_requests(struct members *members, uint64_t target, uint32_t number,
+                                   struct members_output *output)
 {
     uint64_t helpers[HELPERS];
     const uint32_t count = roster_pick(members, HELPERS, target, helpers);
@@ -103,15 +103,15 @@ void probe_confirm(struct members *members, uint64_t id, struct members_output *
 {
     /* The number matches no ping, so replies are ignored. The aim is that the helpers see the
      * refusal themselves. */
-    (void)ask_helpers(members, id, ++members->ping_number, output);
+    (void)send_ping_requests(members, id, ++members->ping_number, output);
 }
 
 static uint64_t choose(struct members *members)
 {
     const uint64_t wanted = members->probe_next;
     members->probe_next = 0;
-    const uint32_t place = wanted != 0 ? roster_index(members, wanted) : ROSTER_NONE;
-    if (place != ROSTER_NONE && life_routable(&members->entries[place].life))
+    const uint32_t index = wanted != 0 ? roster_index(members, wanted) : ROSTER_NONE;
+    if (index != ROSTER_NONE && life_routable(&members->entries[index].life))
         return wanted;
     return roster_next(members);
 }
@@ -147,14 +147,14 @@ static bool is_being_introduced(const struct members *members, const struct entr
 static void probe_timed_out(struct members *members, struct members_output *output)
 {
     struct probe *probe = &members->probe;
-    const uint32_t place = roster_index(members, probe->target);
+    const uint32_t index = roster_index(members, probe->target);
     probe->active = false;
-    if (place != ROSTER_NONE && is_being_introduced(members, &members->entries[place]))
+    if (index != ROSTER_NONE && is_being_introduced(members, &members->entries[index]))
         return;
     const uint32_t silent = probe->helpers > probe->nacks ? probe->helpers - probe->nacks : 0;
     suspect_adjust_health(members, probe->helpers > 0 ? (int)silent : 1);
-    if (place != ROSTER_NONE)
-        suspect_accuse(members, place, false, output);
+    if (index != ROSTER_NONE)
+        suspect_accuse(members, index, false, output);
 }
 
 static void answered(struct members *members)
@@ -163,7 +163,7 @@ static void answered(struct members *members)
     suspect_adjust_health(members, -1);
 }
 
-/* Tells requesters that their indirect probe has had no ack yet. */
+/* Notifies requesters that their indirect probe has had no ack yet. */
 static void send_nacks(struct members *members, const struct now *now,
                        struct members_output *output)
 {
@@ -185,7 +185,7 @@ void probe_tick(struct members *members, const struct now *now, struct members_o
     send_nacks(members, now, output);
     if (probe->active && !probe->indirect && now->monotonic_us >= probe->indirect_us) {
         probe->indirect = true;
-        probe->helpers = ask_helpers(members, probe->target, probe->number, output);
+        probe->helpers = send_ping_requests(members, probe->target, probe->number, output);
     }
     if (probe->active && now->monotonic_us >= probe->end_us)
         probe_timed_out(members, output);
@@ -259,12 +259,12 @@ void probe_ack(struct members *members, const struct now *now, uint64_t from,
     }
     ack_probe(members, message->probe, from);
     struct ping *ping = find_ping(members, message->probe, from);
-    const uint32_t place = roster_index(members, from);
-    if (ping != NULL && place != ROSTER_NONE) {
-        members->entries[place].answered = true;
-        ping_times_add(&members->entries[place].ping_times, now->monotonic_us,
+    const uint32_t index = roster_index(members, from);
+    if (ping != NULL && index != ROSTER_NONE) {
+        members->entries[index].answered = true;
+        ping_times_add(&members->entries[index].ping_times, now->monotonic_us,
                        now->monotonic_us - ping->sent_us);
-        measure(&members->entries[place], now, ping, message->physical_us);
+        measure(&members->entries[index], now, ping, message->physical_us);
         if (ping->purpose == PING_RELAY)
             relay_ack(members, ping, output);
         ping->purpose = PING_NONE;

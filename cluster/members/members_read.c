@@ -7,17 +7,17 @@ uint32_t members_count(const struct members *members)
     return members->count;
 }
 
-struct members_view members_at(const struct members *members, uint32_t place)
+struct members_view members_at(const struct members *members, uint32_t index)
 {
-    CHECK(place < members->count);
-    const struct entry *entry = &members->entries[place];
+    CHECK(index < members->count);
+    const struct entry *entry = &members->entries[index];
     return (struct members_view){
         .id = entry->id,
         .life = entry->life,
         .routable = life_routable(&entry->life),
         .listed = entry->listed,
-        .details = &members->details[place],
-        .hints = &members->hints[place],
+        .details = &members->details[index],
+        .hints = &members->hints[index],
         .measured = entry->measured,
         .clock_offset_us = entry->clock_offset_us,
         .clock_error_us = entry->clock_error_us,
@@ -28,10 +28,10 @@ struct members_view members_at(const struct members *members, uint32_t place)
 
 bool members_find(const struct members *members, uint64_t id, struct members_view *ret_view)
 {
-    const uint32_t place = roster_index(members, id);
-    if (place == ROSTER_NONE)
+    const uint32_t index = roster_index(members, id);
+    if (index == ROSTER_NONE)
         return false;
-    *ret_view = members_at(members, place);
+    *ret_view = members_at(members, index);
     return true;
 }
 

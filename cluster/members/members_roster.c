@@ -38,8 +38,8 @@ uint32_t roster_index(const struct members *members, uint64_t id)
     const uint32_t rank = rank_of(members, id);
     if (rank == members->count)
         return ROSTER_NONE;
-    const uint32_t place = members->by_id[rank];
-    return members->entries[place].id == id ? place : ROSTER_NONE;
+    const uint32_t index = members->by_id[rank];
+    return members->entries[index].id == id ? index : ROSTER_NONE;
 }
 
 /* Suspicion is excluded because it is transient and resolves itself. */
@@ -82,24 +82,24 @@ static uint32_t find_spare(const struct members *members)
     return spare;
 }
 
-static void swap_places(uint16_t *places, uint64_t a, uint64_t b)
+static void swap_indexes(uint16_t *indexes, uint64_t a, uint64_t b)
 {
-    const uint16_t kept = places[a];
-    places[a] = places[b];
-    places[b] = kept;
+    const uint16_t kept = indexes[a];
+    indexes[a] = indexes[b];
+    indexes[b] = kept;
 }
 
-static void enter(struct members *members, uint32_t place)
+static void enter(struct members *members, uint32_t index)
 {
-    const uint32_t rank = rank_of(members, members->entries[place].id);
+    const uint32_t rank = rank_of(members, members->entries[index].id);
     memmove(&members->by_id[rank + 1], &members->by_id[rank],
             (members->count - rank) * sizeof members->by_id[0]);
-    members->by_id[rank] = (uint16_t)place;
-    if (place != SELF) {
+    members->by_id[rank] = (uint16_t)index;
+    if (index != SELF) {
         /* Insert at a random position, so that a new member need not wait a full probe round. */
         const uint32_t ring_count = members->count - 1;
-        members->ring[ring_count] = (uint16_t)place;
-        swap_places(members->ring, rng_below(&members->rng, ring_count + 1), ring_count);
+        members->ring[ring_count] = (uint16_t)index;
+        swap_indexes(members->ring, rng_below(&members->rng, ring_count + 1), ring_count);
     }
     members->count++;
 }
@@ -114,48 +114,48 @@ uint32_t roster_add(struct members *members, uint64_t id, const struct member_de
         roster_drop(members, spare);
     }
     CHECK(members->count < members->members_max);
-    const uint32_t place = members->count;
-    members->entries[place] = (struct entry){
+    const uint32_t index = members->count;
+    members->entries[index] = (struct entry){
         .id = id,
         .since_us = members->last_us,
         .bucket = (uint8_t)(hash_bytes(&id, sizeof id) % GOSSIP_BUCKETS),
         .answered = true,
     };
-    members->details[place] = *details;
-    members->hints[place] = (struct member_hints){0};
-    enter(members, place);
-    count_life(members, &members->entries[place].life, 1);
-    return place;
+    members->details[index] = *details;
+    members->hints[index] = (struct member_hints){0};
+    enter(members, index);
+    count_life(members, &members->entries[index].life, 1);
+    return index;
 }
 
-/* Removes `place` from a list of indexes, and renumbers `last` to `place`. */
-static uint32_t forget(uint16_t *places, uint32_t count, uint32_t place, uint32_t last)
+/* Removes `index` from a list of indexes, and renumbers `last` to `index`. */
+static uint32_t forget(uint16_t *indexes, uint32_t count, uint32_t index, uint32_t last)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (places[i] != place)
-            places[kept++] = places[i] == last ? (uint16_t)place : places[i];
+        if (indexes[i] != index)
+            indexes[kept++] = indexes[i] == last ? (uint16_t)index : indexes[i];
     }
     return kept;
 }
 
-void roster_drop(struct members *members, uint32_t place)
+void roster_drop(struct members *members, uint32_t index)
 {
-    CHECK(place != SELF);
-    CHECK(place < members->count);
-    struct entry *entry = &members->entries[place];
+    CHECK(index != SELF);
+    CHECK(index < members->count);
+    struct entry *entry = &members->entries[index];
     const uint32_t last = members->count - 1;
     members->buckets[entry->bucket] ^= entry->hash;
     members->changed_us = members->last_us;
     count_life(members, &entry->life, UINT32_MAX);
     if (members->probe.active && members->probe.target == entry->id)
         members->probe.active = false;
-    (void)forget(members->by_id, members->count, place, last);
-    (void)forget(members->ring, members->count - 1, place, last);
-    members->pending_count = forget(members->pending, members->pending_count, place, last);
-    members->entries[place] = members->entries[last];
-    members->details[place] = members->details[last];
-    members->hints[place] = members->hints[last];
+    (void)forget(members->by_id, members->count, index, last);
+    (void)forget(members->ring, members->count - 1, index, last);
+    members->pending_count = forget(members->pending, members->pending_count, index, last);
+    members->entries[index] = members->entries[last];
+    members->details[index] = members->details[last];
+    members->hints[index] = members->hints[last];
     members->count--;
 }
 
@@ -177,14 +177,14 @@ static void check_move(const struct life *before, const struct life *after)
 }
 
 /* Discards the state that belongs to an earlier boot. */
-static void forget_boot(struct members *members, uint32_t place)
+static void forget_boot(struct members *members, uint32_t index)
 {
-    struct entry *entry = &members->entries[place];
+    struct entry *entry = &members->entries[index];
     entry->answered = true;
     entry->measured = false;
     entry->known_us = members->last_us;
-    if (place != SELF)
-        members->hints[place] = (struct member_hints){0};
+    if (index != SELF)
+        members->hints[index] = (struct member_hints){0};
 }
 
 static void report_change(struct members_output *output, uint64_t id, const struct life *before,
@@ -195,14 +195,14 @@ static void report_change(struct members_output *output, uint64_t id, const stru
         (struct members_change){.id = id, .before = *before, .after = *after};
 }
 
-void roster_set_life(struct members *members, uint32_t place, const struct life *after,
+void roster_set_life(struct members *members, uint32_t index, const struct life *after,
                      struct members_output *output)
 {
-    struct entry *entry = &members->entries[place];
+    struct entry *entry = &members->entries[index];
     const struct life before = entry->life;
     check_move(&before, after);
     if (before.boot != after->boot)
-        forget_boot(members, place);
+        forget_boot(members, index);
     if (!life_same(&before, after) || after->liveness != LIVENESS_SUSPECT)
         entry->accusation_count = entry->own_evidence = 0;
     count_life(members, &before, UINT32_MAX);
@@ -213,7 +213,7 @@ void roster_set_life(struct members *members, uint32_t place, const struct life 
         members->changed_us = members->last_us;
     members->buckets[entry->bucket] ^= entry->hash ^ hash;
     entry->hash = hash;
-    news_arm(members, place);
+    news_arm(members, index);
     if (before.liveness == after->liveness)
         return;
     entry->since_us = members->last_us;
@@ -241,7 +241,7 @@ uint32_t roster_pick(struct members *members, uint32_t wanted, uint64_t without,
 static void shuffle(struct members *members)
 {
     for (uint32_t i = members->count - 1; i > 1; i--)
-        swap_places(members->ring, rng_below(&members->rng, i), i - 1);
+        swap_indexes(members->ring, rng_below(&members->rng, i), i - 1);
 }
 
 uint64_t roster_next(struct members *members)

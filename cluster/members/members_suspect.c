@@ -89,32 +89,32 @@ static bool add_accusation(struct entry *entry, const struct accusation *accusat
     return true;
 }
 
-void suspect_accuse(struct members *members, uint32_t place, bool refused,
+void suspect_accuse(struct members *members, uint32_t index, bool refused,
                     struct members_output *output)
 {
-    CHECK(place != SELF);
-    struct entry *entry = &members->entries[place];
+    CHECK(index != SELF);
+    struct entry *entry = &members->entries[index];
     if (!life_routable(&entry->life))
         return;
     if (entry->life.liveness == LIVENESS_ALIVE) {
         struct life life = entry->life;
         life.liveness = LIVENESS_SUSPECT;
-        roster_set_life(members, place, &life, output);
+        roster_set_life(members, index, &life, output);
         entry->deadline_us = UINT64_MAX;
     }
     const struct accusation accusation = {.observer = members->entries[SELF].id,
                                           .refused = refused};
     if (add_accusation(entry, &accusation))
-        news_arm(members, place);
+        news_arm(members, index);
     if (entry->own_evidence < UINT8_MAX)
         entry->own_evidence++;
     set_deadline(members, entry);
 }
 
-void suspect_hear(struct members *members, uint32_t place, const struct rumour *rumour)
+void suspect_hear(struct members *members, uint32_t index, const struct rumour *rumour)
 {
-    CHECK(place != SELF);
-    struct entry *entry = &members->entries[place];
+    CHECK(index != SELF);
+    struct entry *entry = &members->entries[index];
     if (entry->life.liveness != LIVENESS_SUSPECT)
         return;
     if (entry->accusation_count == 0)
@@ -126,7 +126,7 @@ void suspect_hear(struct members *members, uint32_t place, const struct rumour *
             news |= add_accusation(entry, accusation);
     }
     if (news)
-        news_arm(members, place);
+        news_arm(members, index);
     set_deadline(members, entry);
 }
 

@@ -16,7 +16,7 @@
  *
  * Slow disks. A leader steps down if a quorum is silent for an election timeout, and replies wait
  * for the disk. So while a write takes longer than a heartbeat interval, a follower also answers
- * each AppendEntries at once, with an acknowledgement of index 0, which promises nothing. It stops
+ * each AppendEntries at once, with an acknowledgement of index 0, which covers no entry. It stops
  * once the write has taken GROUP_LAGGING_MS, and then counts as unreachable.
  *
  * Truncation. When an AppendEntries replaces entries, TRUNCATE precedes APPEND, and the truncated

@@ -16,18 +16,18 @@ void group_base_put(const struct group_base *base, struct writer *writer)
 
 bool group_base_take(struct group_base *base, struct reader *reader)
 {
-    struct group_base taken = {0};
-    taken.index = take_u64(reader);
-    taken.term = take_u64(reader);
-    taken.replicas_index = take_u64(reader);
+    struct group_base decoded = {0};
+    decoded.index = take_u64(reader);
+    decoded.term = take_u64(reader);
+    decoded.replicas_index = take_u64(reader);
     const uint32_t bytes = take_u32(reader);
     const uint8_t *payload = bytes <= REPLICA_SET_BYTES_MAX ? take_bytes(reader, bytes) : NULL;
-    if (payload == NULL || replica_set_decode(&taken.replicas, payload, bytes) != STATUS_OK)
+    if (payload == NULL || replica_set_decode(&decoded.replicas, payload, bytes) != STATUS_OK)
         return false;
-    if (taken.index == 0 || taken.index >= RAFT_NUMBER_LIMIT || taken.term == 0 ||
-        taken.term >= RAFT_NUMBER_LIMIT || taken.replicas_index == 0 ||
-        taken.replicas_index > taken.index)
+    if (decoded.index == 0 || decoded.index >= RAFT_NUMBER_LIMIT || decoded.term == 0 ||
+        decoded.term >= RAFT_NUMBER_LIMIT || decoded.replicas_index == 0 ||
+        decoded.replicas_index > decoded.index)
         return false;
-    *base = taken;
+    *base = decoded;
     return true;
 }

@@ -97,17 +97,17 @@ void compact_more(struct group *group, const struct group_turn *turn)
 void compact_strand(struct group *group, uint64_t replica)
 {
     CHECK(replica != 0);
-    uint32_t free_place = REPLICA_SET_MAX;
+    uint32_t free_slot = REPLICA_SET_MAX;
     for (uint32_t i = 0; i < REPLICA_SET_MAX; i++) {
         if (group->stranded[i] == replica)
             return;
         /* Reuse the slot of a replica that was removed. */
         if (group->stranded[i] == 0 ||
             replica_set_find(&group->replicas, group->stranded[i]) == NULL)
-            free_place = i;
+            free_slot = i;
     }
-    if (free_place < REPLICA_SET_MAX)
-        group->stranded[free_place] = replica;
+    if (free_slot < REPLICA_SET_MAX)
+        group->stranded[free_slot] = replica;
 }
 
 void compact_unstrand(struct group *group, uint64_t replica)

@@ -2,7 +2,7 @@
 #include "cluster/raft/group_internal.h"
 
 /* Returns REPLICA_SET_MAX if the replica has no record. */
-static uint32_t place_of(const struct group *group, uint64_t replica)
+static uint32_t slot_of(const struct group *group, uint64_t replica)
 {
     uint32_t at = 0;
     while (at < REPLICA_SET_MAX && group->followers[at].replica != replica)
@@ -13,7 +13,7 @@ static uint32_t place_of(const struct group *group, uint64_t replica)
 /* May evict another record, which is as harmless as losing messages. */
 struct follower *follower_of(struct group *group, uint64_t replica)
 {
-    uint32_t at = place_of(group, replica);
+    uint32_t at = slot_of(group, replica);
     if (at < REPLICA_SET_MAX)
         return &group->followers[at];
     at = 0;
@@ -38,7 +38,7 @@ void followers_elected(struct group *group)
 
 uint64_t group_heard_ms(const struct group *group, uint64_t replica)
 {
-    const uint32_t at = place_of(group, replica);
+    const uint32_t at = slot_of(group, replica);
     return group_role(group) == GROUP_LEADER && at < REPLICA_SET_MAX ? group->followers[at].heard_ms
                                                                      : 0;
 }
@@ -88,7 +88,7 @@ bool group_caught_up(const struct group *group, uint64_t replica)
         return false;
     if (libraft_match(group, replica) >= group->commit)
         return true;
-    const uint32_t at = place_of(group, replica);
+    const uint32_t at = slot_of(group, replica);
     if (group->timeouts.round_trip_ms == 0 || at == REPLICA_SET_MAX)
         return false;
     const struct lag *lag = &group->followers[at].lag;
@@ -103,7 +103,7 @@ bool group_knows_configuration(const struct group *group, uint64_t replica)
 
 bool group_lags(const struct group *group, uint64_t replica)
 {
-    const uint32_t at = place_of(group, replica);
+    const uint32_t at = slot_of(group, replica);
     if (group_role(group) != GROUP_LEADER || at == REPLICA_SET_MAX)
         return false;
     const struct follower *follower = &group->followers[at];

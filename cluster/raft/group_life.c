@@ -105,7 +105,7 @@ static int compare_numbers(const void *a, const void *b)
     return (left->number > right->number) - (left->number < right->number);
 }
 
-/* Writes the initial entries. libraft takes them for durable, so messages wait until they are. */
+/* Writes the initial entries. libraft treats them as durable, so messages wait until they are. */
 static void write_founding(struct group *group, const struct group_turn *turn,
                            const struct log_entry *entries, uint32_t count)
 {

@@ -452,16 +452,16 @@ void libraft_vote(struct group *group, const struct group_turn *turn,
     if (group->role == GROUP_CANDIDATE && message->vote.pre_vote && outranks_us(group, message))
         group->yields = true;
     const bool votes = own == NULL || own->role == RAFT_VOTER;
-    struct group_message asked = *message;
+    struct group_message request = *message;
     if (has_lost_leader(group, votes && !group->passive))
-        asked.vote.disrupt_leader = true;
+        request.vote.disrupt_leader = true;
     if (votes) {
-        libraft_receive(group, turn, &asked, node);
+        libraft_receive(group, turn, &request, node);
         return;
     }
     const int role = own->role;
     own->role = RAFT_VOTER;
-    libraft_receive(group, turn, &asked, node);
+    libraft_receive(group, turn, &request, node);
     own->role = role; /* a vote never changes the configuration */
 }
 

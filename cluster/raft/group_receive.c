@@ -243,18 +243,18 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
     group->everywhere = message->append.everywhere;
 
     /* If too much awaits the disk, drop the entries and treat the message as a heartbeat. */
-    struct group_message taken = *message;
-    skip_compacted(group, &taken);
-    if (!durable_has_capacity(group, append_bytes(&taken), taken.append.count))
-        taken.append.count = 0;
+    struct group_message accepted = *message;
+    skip_compacted(group, &accepted);
+    if (!durable_has_capacity(group, append_bytes(&accepted), accepted.append.count))
+        accepted.append.count = 0;
     uint32_t at = 0, parts = 0;
     do {
-        const uint32_t stepped = step_part(group, turn, &taken, at, node);
+        const uint32_t stepped = step_part(group, turn, &accepted, at, node);
         if (stepped == 0)
             break;
         at += stepped;
         parts++;
-    } while (at < taken.append.count && parts < GROUP_PARTS_MAX);
+    } while (at < accepted.append.count && parts < GROUP_PARTS_MAX);
     if (!group->broken)
         send_sign_of_life(group);
     return true;

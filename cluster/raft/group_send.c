@@ -162,7 +162,7 @@ static void end_run(struct group *group, struct follower *follower)
 /* An AppendEntries that starts within the run extends it, and repeated entries are not resent. The
  * heartbeat sent in their place names the last entry sent, so a follower with a gap rejects it. Any
  * other AppendEntries starts a new run. */
-static struct follower *take_append(struct group *group, const struct held_message *held)
+static struct follower *add_to_run(struct group *group, const struct held_message *held)
 {
     struct follower *follower = follower_of(group, held->message.to);
     struct group_message *next = &follower->next.message;
@@ -310,7 +310,7 @@ static bool send_outbox(struct group *group, const struct group_turn *turn)
             return false;
         bool sent = true;
         if (held->message.type == GROUP_APPEND)
-            sent = send_run(group, turn, take_append(group, held));
+            sent = send_run(group, turn, add_to_run(group, held));
         else
             emit(group, turn, held, NULL, 0);
         outbox_remove(&group->outbox, i);

@@ -65,12 +65,12 @@ void outbox_add(struct outbox *outbox, const struct held_message *held)
     outbox->list[outbox->count++] = *held;
 }
 
-void outbox_remove(struct outbox *outbox, uint32_t place)
+void outbox_remove(struct outbox *outbox, uint32_t index)
 {
-    CHECK(place < outbox->count);
+    CHECK(index < outbox->count);
     outbox->count--;
-    memmove(&outbox->list[place], &outbox->list[place + 1],
-            (outbox->count - place) * sizeof outbox->list[0]);
+    memmove(&outbox->list[index], &outbox->list[index + 1],
+            (outbox->count - index) * sizeof outbox->list[0]);
 }
 
 void outbox_clear(struct outbox *outbox)

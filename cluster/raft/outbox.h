@@ -30,7 +30,7 @@ void outbox_fini(struct outbox *outbox);
 
 /* Aborts if out of memory. */
 void outbox_add(struct outbox *outbox, const struct held_message *held);
-void outbox_remove(struct outbox *outbox, uint32_t place);
+void outbox_remove(struct outbox *outbox, uint32_t index);
 void outbox_clear(struct outbox *outbox);
 
 #endif

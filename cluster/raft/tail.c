@@ -14,9 +14,9 @@ void tail_init(struct tail *tail, uint64_t first)
     *tail = (struct tail){.first = first};
 }
 
-static struct tail_slot *slot_at(const struct tail *tail, uint32_t place)
+static struct tail_slot *slot_at(const struct tail *tail, uint32_t offset)
 {
-    return &tail->slots[(tail->head + place) & (tail->capacity - 1)];
+    return &tail->slots[(tail->head + offset) & (tail->capacity - 1)];
 }
 
 void tail_fini(struct tail *tail)

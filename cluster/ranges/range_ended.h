@@ -3,7 +3,7 @@
  *
  * A range stops judging the hunt when its final version, the tombstone, activates there. Earlier
  * claims are settled as usual, because all ranges must compute the same winners, and so a range
- * must keep the hunt's totals while any other may still take claims. DROP gives the epoch from
+ * must keep the hunt's totals while any other may still accept claims. DROP gives the epoch from
  * which none does; below LEVEL_VERSIONS that is the tombstone's. Once the range has settled all
  * earlier epochs, it purges the hunt's players, finds and boards. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
@@ -52,7 +52,7 @@ bool range_ended_continue(struct range_ended *ended, uint64_t work, struct engin
 /* Call when an epoch closes. Retired engines are stripped or freed only if no snapshot is open. */
 void range_ended_closed(struct range_ended *ended, bool snapshot_open);
 
-/* Snapshot encoding, from rules 3 on: u64 bitmap of the deleted hunts, then u64 `from` for each. */
+/* Snapshot encoding, from level 3 on: u64 bitmap of the deleted hunts, then u64 `from` for each. */
 #define RANGE_ENDED_BYTES (8 + HUNTS_MAX * 8)
 void range_ended_put(const struct range_ended *ended, struct writer *writer);
 bool range_ended_take(struct range_ended *ended, struct reader *reader);

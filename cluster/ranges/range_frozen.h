@@ -56,7 +56,7 @@ void range_frozen_closed(struct range_frozen *frozen, struct summary *summary);
 /* Returns the retained summary that covers the epoch, or NULL. */
 struct summary *range_frozen_find(const struct range_frozen *frozen, uint64_t epoch);
 
-/* Snapshot encoding, from rules 3 on: u64 bitmap of the frozen hunts, u64 bitmap of those with a
+/* Snapshot encoding, from level 3 on: u64 bitmap of the frozen hunts, u64 bitmap of those with a
  * summary, then u64 `last` for each frozen hunt. The summaries follow in hunt order. */
 #define RANGE_FROZEN_BYTES (8 + 8 + HUNTS_MAX * 8)
 void range_frozen_put(const struct range_frozen *frozen, struct writer *writer);

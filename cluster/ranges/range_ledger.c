@@ -66,7 +66,8 @@ static const uint64_t *list_stamps(const struct engine_claim *first, uint32_t co
 }
 
 /* Consumes one treasure's claims, which are adjacent. */
-static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, struct arena *arena)
+static struct ledger_treasure consume_treasure(struct range_ledger_lists *lists,
+                                               struct arena *arena)
 {
     const struct engine_claim *first = &lists->claims[lists->claim_at];
     uint32_t count = 0;
@@ -84,8 +85,8 @@ static struct ledger_treasure take_treasure(struct range_ledger_lists *lists, st
     return treasure;
 }
 
-static void take_treasures(struct range_ledger_lists *lists, struct arena *arena,
-                           struct ledger_hunt *hunt)
+static void consume_treasures(struct range_ledger_lists *lists, struct arena *arena,
+                              struct ledger_hunt *hunt)
 {
     const uint32_t left = lists->claim_count - lists->claim_at;
     const uint32_t most = left < TREASURE_NUMBERS_MAX ? left : TREASURE_NUMBERS_MAX;
@@ -93,12 +94,12 @@ static void take_treasures(struct range_ledger_lists *lists, struct arena *arena
         most > 0 ? arena_alloc(arena, most * sizeof *treasures) : NULL;
     while (treasures != NULL && lists->claim_at < lists->claim_count &&
            lists->claims[lists->claim_at].hunt == hunt->hunt)
-        treasures[hunt->treasure_count++] = take_treasure(lists, arena);
+        treasures[hunt->treasure_count++] = consume_treasure(lists, arena);
     hunt->treasures = treasures;
 }
 
-static void take_reactions(struct range_ledger_lists *lists, struct arena *arena,
-                           struct ledger_hunt *hunt)
+static void consume_reactions(struct range_ledger_lists *lists, struct arena *arena,
+                              struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->reaction_count - lists->reaction_at;
     struct ledger_reaction *reactions =
@@ -112,8 +113,8 @@ static void take_reactions(struct range_ledger_lists *lists, struct arena *arena
     hunt->reactions = reactions;
 }
 
-static void take_returns(struct range_ledger_lists *lists, struct arena *arena,
-                         struct ledger_hunt *hunt)
+static void consume_returns(struct range_ledger_lists *lists, struct arena *arena,
+                            struct ledger_hunt *hunt)
 {
     const uint32_t most = lists->returned_count - lists->returned_at;
     struct ledger_return *returns = most > 0 ? arena_alloc(arena, most * sizeof *returns) : NULL;
@@ -161,9 +162,9 @@ void range_ledger(const struct engine *engine, struct range_supplies *supplies, 
         struct ledger_hunt *entry = &hunts[count++];
         *entry = (struct ledger_hunt){.hunt = hunt};
         (void)engine_definition(engine, hunt, &entry->version);
-        take_treasures(&lists, arena, entry);
-        take_reactions(&lists, arena, entry);
-        take_returns(&lists, arena, entry);
+        consume_treasures(&lists, arena, entry);
+        consume_reactions(&lists, arena, entry);
+        consume_returns(&lists, arena, entry);
         if (lists.table_at < lists.table_count && lists.tables[lists.table_at].hunt == hunt)
             entry->announced = lists.tables[lists.table_at++];
     }

@@ -31,7 +31,7 @@ bool range_pauses_begin(struct range_pauses *pauses, uint16_t hunt, uint32_t num
 /* Call on activating a version that resumes from pause `number` (0: none). */
 void range_pauses_end(struct range_pauses *pauses, uint16_t hunt, uint32_t number);
 
-/* Snapshot encoding, from rules 3 on: u64 bitmap of the hunts ever paused, u64 bitmap of those
+/* Snapshot encoding, from level 3 on: u64 bitmap of the hunts ever paused, u64 bitmap of those
  * paused now, then u32 number and u64 since for each of the former. */
 #define RANGE_PAUSES_BYTES (16 + HUNTS_MAX * 12)
 void range_pauses_put(const struct range_pauses *pauses, struct writer *writer);

@@ -116,11 +116,11 @@ uint32_t range_player_command(struct engine *engine, const struct record *record
 {
     if (record->kind == RECORD_BAN_JOINED)
         return ban_joined(engine, record, moment, ret_done);
-    struct board_entry place = {.score = 0};
+    struct board_entry entry = {.score = 0};
     *ret_done = (struct player_command_result){.status = apply(engine, record, moment, ranges),
                                                .hlc = moment->hlc};
-    if (engine_board_entry(engine, record->hunt, &record->player, &place))
-        ret_done->score = place.score;
+    if (engine_board_entry(engine, record->hunt, &record->player, &entry))
+        ret_done->score = entry.score;
     if (player_command_level(record->kind) < LEVEL_TOKENS)
         return 1;
     ret_done->generation = engine_generation(engine, record->hunt, &record->player);

@@ -34,7 +34,7 @@ struct range_pause {
 struct range_pause range_recover_pause(const struct range_state *state, uint16_t hunt);
 
 /* Replaces the hunt's pause. It is in effect unless `until_epoch` is the open epoch or earlier. A
- * range that has this pause keeps its own start; any other takes it as if it were logged now. */
+ * range that has this pause keeps its own start; any other adopts it as if it were logged now. */
 void range_recover_set_pause(struct range_state *state, uint16_t hunt,
                              const struct range_pause *pause);
 

@@ -365,9 +365,9 @@ static bool apply_return(struct range_state *state, const struct record *record)
 {
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
-    const uint32_t places = take_u32(&reader);
+    const uint32_t slots = take_u32(&reader);
     if (reader_done(&reader))
-        engine_return_join_slots(state->engine, record->hunt, places);
+        engine_return_join_slots(state->engine, record->hunt, slots);
     return reader_done(&reader);
 }
 

@@ -5,13 +5,13 @@
  * digest on every replica. It decides:
  * - Each action's stamp: hlc = base + i, where base = max(the record's stamp, last + 1). If base
  *   and base + n - 1 are in different epochs, base moves to the start of the later one.
- * - From rules 3 on, the stamps of settlement results and corrections, in the same way: a record
+ * - From level 3 on, the stamps of settlement results and corrections, in the same way: a record
  *   with n decisions takes n stamps.
  * - When an epoch closes: on CLOSE, or on the first record stamped in a later epoch. A closed epoch
  *   never changes. One close covers a run of epochs with the same active versions, so a record that
  *   passes a version's activation closes one run before it and another from it. Runs may differ
  *   between ranges, but each epoch's tie rule does not.
- * - Which rules apply: the highest of any record in this log so far (values/record.h).
+ * - Which level applies: the highest of any record in this log so far (values/record.h).
  * - How many players and receipts it can hold (range_capacity.h).
  * - Which version of a hunt is active (range_versions.h, range_promises.h).
  *
@@ -64,7 +64,7 @@ MUST_USE enum status range_state_apply(struct range_state *state, uint64_t index
 
 /* The same, but leaves the deletion of a hunt (range_ended.h) to range_state_continue_deleting(),
  * which does about `work` units of it. Until that is complete, the state still has the hunt, and
- * can be read, but takes no record and no snapshot. */
+ * can be read, but allows no record and no snapshot. */
 MUST_USE enum status range_state_begin_apply(struct range_state *state, uint64_t index,
                                              const struct log_entry *entry, struct arena *arena,
                                              struct range_applied *ret_applied);
@@ -75,7 +75,7 @@ void range_state_continue_deleting(struct range_state *state, uint64_t work);
 uint32_t range_state_action_work(const struct range_state *state, const struct action *action,
                                  uint32_t history);
 
-/* Returns the rules for the next record, unless that raises them. For checks. */
+/* Returns the level for the next record, unless that raises it. For checks. */
 uint32_t range_state_level(const struct range_state *state);
 
 uint64_t range_state_open_epoch(const struct range_state *state);

@@ -3,7 +3,7 @@
  *   range_state.c     applies records
  *   range_versions.c  schedules and activates versions of hunts
  *   range_promises.c  schedules them in two phases
- *   range_closing.c   tells which hunts have ended
+ *   range_closing.c   decides which hunts have ended
  *   range_capacity.c  raises the capacity
  *   range_snapshot.c  writes snapshots
  *   range_restore.c   reads snapshots

@@ -196,7 +196,7 @@ static void schedule(struct range_state *state, const struct coming *version)
 }
 
 /* Returns STATUS_NO_MEMORY, or any other error if the record has no effect. */
-static enum status take_version(struct range_state *state, const struct record *record)
+static enum status apply_version(struct range_state *state, const struct record *record)
 {
     const uint16_t hunt = record->hunt;
     struct version_body body;
@@ -230,7 +230,7 @@ static enum status take_version(struct range_state *state, const struct record *
 enum status range_versions_apply(struct range_state *state, const struct record *record,
                                  struct range_applied *applied)
 {
-    const enum status status = take_version(state, record);
+    const enum status status = apply_version(state, record);
     applied->ignored = status != STATUS_OK;
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }

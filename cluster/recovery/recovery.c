@@ -46,9 +46,9 @@ void recovery_free(struct recovery *recovery)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-static uint32_t group_at(uint32_t place)
+static uint32_t group_at(uint32_t group_index)
 {
-    return place == RECOVERY_SYSTEM ? GROUP_SYSTEM : place;
+    return group_index == RECOVERY_SYSTEM ? GROUP_SYSTEM : group_index;
 }
 
 /* All groups of a cluster must have the same settings. */
@@ -65,48 +65,49 @@ enum status recovery_stored_settings(struct recovery *recovery, const struct set
 }
 
 /* Returns true if the state contains nothing after `last_epoch`. */
-static bool is_early_enough(const struct recovery *recovery, uint32_t place)
+static bool is_early_enough(const struct recovery *recovery, uint32_t group_index)
 {
     const uint64_t last = recovery->config.last_epoch;
-    return last == 0 || place == RECOVERY_SYSTEM ||
-           range_state_open_epoch(recovery->ranges[place]) <= last;
+    return last == 0 || group_index == RECOVERY_SYSTEM ||
+           range_state_open_epoch(recovery->ranges[group_index]) <= last;
 }
 
-static enum status take_state(struct recovery *recovery, uint32_t place)
+static enum status adopt_state(struct recovery *recovery, uint32_t group_index)
 {
     struct read_state read;
     state_reader_finish(&recovery->reader, &read);
     recovery->reads = RECOVERY_GROUPS;
-    if (place == RECOVERY_SYSTEM)
+    if (group_index == RECOVERY_SYSTEM)
         recovery->system = read.system;
     else
-        recovery->ranges[place] = read.range;
-    recovery->logs[place] = (struct recovered_log){
+        recovery->ranges[group_index] = read.range;
+    recovery->logs[group_index] = (struct recovered_log){
         .index = read.base.index,
         .term = read.base.term,
         .replicas = read.base.replicas,
         .left = true,
     };
-    return is_early_enough(recovery, place) ? agree(recovery, &read.settings) : STATUS_CORRUPT;
+    return is_early_enough(recovery, group_index) ? agree(recovery, &read.settings)
+                                                  : STATUS_CORRUPT;
 }
 
-enum status recovery_chunk(struct recovery *recovery, uint32_t place, const uint8_t *data,
+enum status recovery_chunk(struct recovery *recovery, uint32_t group_index, const uint8_t *data,
                            uint32_t bytes)
 {
-    CHECK(place < RECOVERY_GROUPS);
-    if (recovery->reads != place) {
-        if (recovery->reads != RECOVERY_GROUPS || recovery->logs[place].left)
+    CHECK(group_index < RECOVERY_GROUPS);
+    if (recovery->reads != group_index) {
+        if (recovery->reads != RECOVERY_GROUPS || recovery->logs[group_index].left)
             return STATUS_CORRUPT;
         const enum status begun =
-            state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret,
-                               &recovery->hunt_pool);
+            state_reader_begin(&recovery->reader, group_at(group_index),
+                               recovery->config.index_secret, &recovery->hunt_pool);
         if (begun != STATUS_OK)
             return begun;
-        recovery->reads = place;
+        recovery->reads = group_index;
     }
     bool ended;
     const enum status status = state_reader_feed(&recovery->reader, data, bytes, &ended);
-    return status == STATUS_OK && ended ? take_state(recovery, place) : status;
+    return status == STATUS_OK && ended ? adopt_state(recovery, group_index) : status;
 }
 
 static enum status apply_system(struct recovery *recovery, const struct log_entry *entry)
@@ -164,11 +165,11 @@ static enum status apply_until_end(struct recovery *recovery, uint32_t range, ui
     return log->ended ? STATUS_OK : apply_range(recovery, range, index, entry);
 }
 
-enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t index,
+enum status recovery_entry(struct recovery *recovery, uint32_t group_index, uint64_t index,
                            const struct log_entry *entry)
 {
-    CHECK(place < RECOVERY_GROUPS);
-    struct recovered_log *log = &recovery->logs[place];
+    CHECK(group_index < RECOVERY_GROUPS);
+    struct recovered_log *log = &recovery->logs[group_index];
     if (recovery->reads != RECOVERY_GROUPS)
         return STATUS_CORRUPT;
     /* The log may still contain entries that the snapshot covers. */
@@ -185,8 +186,8 @@ enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t i
                    : STATUS_CORRUPT;
     if (entry->type != ENTRY_COMMAND)
         return STATUS_OK;
-    return place == RECOVERY_SYSTEM ? apply_system(recovery, entry)
-                                    : apply_until_end(recovery, place, index, entry);
+    return group_index == RECOVERY_SYSTEM ? apply_system(recovery, entry)
+                                          : apply_until_end(recovery, group_index, index, entry);
 }
 
 enum status recovery_apply(struct recovery *recovery, uint32_t range, struct record *record)
@@ -231,8 +232,8 @@ static uint32_t lost_replicas(const struct recovery *recovery, const uint64_t *n
                               uint32_t count, struct member lost[NODES_MAX])
 {
     uint32_t found = 0;
-    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
-        const struct replica_set *replicas = &recovery->logs[place].replicas;
+    for (uint32_t group_index = 0; group_index < RECOVERY_GROUPS; group_index++) {
+        const struct replica_set *replicas = &recovery->logs[group_index].replicas;
         for (uint32_t i = 0; i < replicas->count && found < NODES_MAX; i++) {
             const uint64_t node = replicas->list[i].node;
             if (!is_among(node, nodes, count) && !is_listed(node, lost, found))
@@ -267,10 +268,10 @@ bool recovery_needless(const struct recovery *recovery, const uint64_t *nodes, u
 {
     if (recovery->settings.ranges == 0 || !recovery->logs[RECOVERY_SYSTEM].left)
         return false;
-    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
-        if (place >= recovery->settings.ranges && place != RECOVERY_SYSTEM)
+    for (uint32_t group_index = 0; group_index < RECOVERY_GROUPS; group_index++) {
+        if (group_index >= recovery->settings.ranges && group_index != RECOVERY_SYSTEM)
             continue;
-        const struct replica_set *replicas = &recovery->logs[place].replicas;
+        const struct replica_set *replicas = &recovery->logs[group_index].replicas;
         uint32_t left = 0;
         for (uint32_t i = 0; i < replicas->count; i++)
             left += replicas->list[i].role == REPLICA_VOTER &&
@@ -336,8 +337,8 @@ struct named_photo *recovery_list_photos(const struct recovery *recovery)
 static uint64_t highest_replica(const struct recovery *recovery)
 {
     uint64_t highest = 0;
-    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
-        const struct replica_set *replicas = &recovery->logs[place].replicas;
+    for (uint32_t group_index = 0; group_index < RECOVERY_GROUPS; group_index++) {
+        const struct replica_set *replicas = &recovery->logs[group_index].replicas;
         for (uint32_t i = 0; i < replicas->count; i++) {
             const uint64_t number = replicas->list[i].number;
             highest = number > highest ? number : highest;
@@ -371,27 +372,28 @@ static enum status create_missing_states(struct recovery *recovery)
 /* Advances index and term past everything seen, as if an entry had made this the only replica. */
 static void advance_logs(struct recovery *recovery, const struct recovery_log *above)
 {
-    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
-        struct recovered_log *log = &recovery->logs[place];
-        log->index = (above[place].index > log->index ? above[place].index : log->index) + 1;
+    for (uint32_t group_index = 0; group_index < RECOVERY_GROUPS; group_index++) {
+        struct recovered_log *log = &recovery->logs[group_index];
+        log->index =
+            (above[group_index].index > log->index ? above[group_index].index : log->index) + 1;
         /* libraft treats a snapshot at index 1 as entry 1, and never sends it to a new replica. */
         if (log->index == 1)
             log->index++;
-        log->term = (above[place].term > log->term ? above[place].term : log->term) + 1;
+        log->term = (above[group_index].term > log->term ? above[group_index].term : log->term) + 1;
     }
 }
 
 /* Builds a group's snapshot and reads it as a starting node would. */
-static enum status read_back(struct recovery *recovery, uint32_t place, uint8_t *chunk)
+static enum status read_back(struct recovery *recovery, uint32_t group_index, uint8_t *chunk)
 {
     struct group_base base;
     struct snapshot_writer *writer;
-    enum status status = recovery_snapshot(recovery, place, &base, &writer);
+    enum status status = recovery_snapshot(recovery, group_index, &base, &writer);
     if (status != STATUS_OK)
         return status;
     bool ended = false;
-    status = state_reader_begin(&recovery->reader, group_at(place), recovery->config.index_secret,
-                                &recovery->hunt_pool);
+    status = state_reader_begin(&recovery->reader, group_at(group_index),
+                                recovery->config.index_secret, &recovery->hunt_pool);
     while (status == STATUS_OK && !ended) {
         const uint32_t bytes = snapshot_next(writer, chunk);
         if (bytes > 0)
@@ -400,9 +402,9 @@ static enum status read_back(struct recovery *recovery, uint32_t place, uint8_t 
             status = snapshot_failed(writer) ? STATUS_NO_MEMORY : STATUS_CORRUPT;
     }
     state_reader_end(&recovery->reader);
-    recovery_snapshot_end(recovery, place, writer);
+    recovery_snapshot_end(recovery, group_index, writer);
     if (status == STATUS_CORRUPT)
-        recovery->unreadable = place;
+        recovery->unreadable = group_index;
     return status;
 }
 
@@ -460,31 +462,33 @@ uint32_t recovery_level(const struct recovery *recovery)
     return level;
 }
 
-enum status recovery_snapshot(struct recovery *recovery, uint32_t place,
+enum status recovery_snapshot(struct recovery *recovery, uint32_t group_index,
                               struct group_base *ret_base, struct snapshot_writer **ret_writer)
 {
-    CHECK(place < recovery->settings.ranges || place == RECOVERY_SYSTEM);
+    CHECK(group_index < recovery->settings.ranges || group_index == RECOVERY_SYSTEM);
     const struct placement *placement = system_state_placement(recovery->system);
-    const uint32_t placed = place == RECOVERY_SYSTEM ? recovery->settings.ranges : place;
+    const uint32_t placed =
+        group_index == RECOVERY_SYSTEM ? recovery->settings.ranges : group_index;
     const uint64_t node = recovery->config.self.id;
     struct replica replica = {.node = node, .role = REPLICA_VOTER};
     const bool found = placement_find(placement, placed, node, &replica.number);
     CHECK(found);
-    const struct recovered_log *log = &recovery->logs[place];
+    const struct recovered_log *log = &recovery->logs[group_index];
     struct group_base base = {.index = log->index, .term = log->term, .replicas_index = log->index};
     const enum status made = replica_set_make(&base.replicas, &replica, 1);
     CHECK(made == STATUS_OK);
     *ret_base = base;
-    if (place == RECOVERY_SYSTEM)
+    if (group_index == RECOVERY_SYSTEM)
         return system_snapshot_begin(recovery->system, GROUP_SYSTEM, &base, ret_writer);
-    return range_snapshot_begin(recovery->ranges[place], &recovery->settings, &base, ret_writer);
+    return range_snapshot_begin(recovery->ranges[group_index], &recovery->settings, &base,
+                                ret_writer);
 }
 
-void recovery_snapshot_end(struct recovery *recovery, uint32_t place,
+void recovery_snapshot_end(struct recovery *recovery, uint32_t group_index,
                            struct snapshot_writer *writer)
 {
-    if (place == RECOVERY_SYSTEM)
+    if (group_index == RECOVERY_SYSTEM)
         system_snapshot_end(recovery->system, writer);
     else
-        range_snapshot_end(recovery->ranges[place], writer);
+        range_snapshot_end(recovery->ranges[group_index], writer);
 }

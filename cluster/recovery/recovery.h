@@ -34,7 +34,7 @@
 #include "cluster/values/log_entry.h"
 #include "cluster/values/settings.h"
 
-/* `place` is a group's index: a range's number, or RECOVERY_SYSTEM for the system group. */
+/* A `group_index` is a range's number, or RECOVERY_SYSTEM for the system group. */
 #define RECOVERY_SYSTEM RANGES_MAX
 #define RECOVERY_GROUPS (RANGES_MAX + 1)
 
@@ -99,9 +99,9 @@ MUST_USE enum status recovery_stored_settings(struct recovery *recovery,
 /* Feed a group's snapshot chunks in order, then its entries. The system group goes first, if it
  * survives. They return STATUS_CORRUPT for invalid data, STATUS_NOT_FOUND if the cluster settings
  * are unknown and a range without a snapshot needs them, or STATUS_NO_MEMORY. */
-MUST_USE enum status recovery_chunk(struct recovery *recovery, uint32_t place, const uint8_t *data,
-                                    uint32_t bytes);
-MUST_USE enum status recovery_entry(struct recovery *recovery, uint32_t place, uint64_t index,
+MUST_USE enum status recovery_chunk(struct recovery *recovery, uint32_t group_index,
+                                    const uint8_t *data, uint32_t bytes);
+MUST_USE enum status recovery_entry(struct recovery *recovery, uint32_t group_index, uint64_t index,
                                     const struct log_entry *entry);
 
 /* Lists the lost members, which are those not in `nodes`, and returns their count. They have no
@@ -148,7 +148,7 @@ struct recovery_conflict {
     struct name hunt_id, treasure_id;
     uint32_t lost_voids;
     uint32_t winner_count;
-    struct engine_award *winners; /* valid awards, sorted by place */
+    struct engine_award *winners; /* valid awards, sorted by rank */
 };
 /* After recovery_finish(): the conflicts, sorted by (hunt, treasure) and owned by the recovery. */
 const struct recovery_conflict *recovery_conflicts(const struct recovery *recovery,
@@ -159,10 +159,10 @@ uint32_t recovery_level(const struct recovery *recovery);
 
 /* Starts a snapshot of a group at *ret_base, with this node as its only replica. Call it after
  * recovery_finish(), for one group at a time. Can return STATUS_NO_MEMORY. */
-MUST_USE enum status recovery_snapshot(struct recovery *recovery, uint32_t place,
+MUST_USE enum status recovery_snapshot(struct recovery *recovery, uint32_t group_index,
                                        struct group_base *ret_base,
                                        struct snapshot_writer **ret_writer);
-void recovery_snapshot_end(struct recovery *recovery, uint32_t place,
+void recovery_snapshot_end(struct recovery *recovery, uint32_t group_index,
                            struct snapshot_writer *writer);
 
 #endif

@@ -34,19 +34,19 @@ static bool is_newer(const struct recovery_log *log, const struct recovery_log *
 }
 
 static void choose_log(const struct recovery_directory *const *directories, uint32_t count,
-                       uint32_t place, struct recovery_choice *choice)
+                       uint32_t group_index, struct recovery_choice *choice)
 {
-    struct recovery_log *above = &choice->above[place];
+    struct recovery_log *above = &choice->above[group_index];
     struct recovery_log newest = {0};
-    choice->newest[place] = count;
+    choice->newest[group_index] = count;
     for (uint32_t i = 0; i < count; i++) {
-        const struct recovery_log *log = &directories[i]->logs[place];
+        const struct recovery_log *log = &directories[i]->logs[group_index];
         above->term = log->term > above->term ? log->term : above->term;
         above->index = log->index > above->index ? log->index : above->index;
         if (!is_newer(log, &newest))
             continue;
         newest = *log;
-        choice->newest[place] = i;
+        choice->newest[group_index] = i;
     }
     above->last_term = newest.last_term;
 }
@@ -60,9 +60,9 @@ void recovery_choose(const struct recovery_directory *const *directories, uint32
     if (ret_choice->verdict != RECOVERY_POSSIBLE)
         return;
     bool any = false;
-    for (uint32_t place = 0; place < RECOVERY_GROUPS; place++) {
-        choose_log(directories, count, place, ret_choice);
-        any |= ret_choice->newest[place] < count;
+    for (uint32_t group_index = 0; group_index < RECOVERY_GROUPS; group_index++) {
+        choose_log(directories, count, group_index, ret_choice);
+        any |= ret_choice->newest[group_index] < count;
     }
     if (!any)
         ret_choice->verdict = RECOVERY_NOTHING;

@@ -1,10 +1,10 @@
 /* Detection of limited treasures with too many winners because a void was lost.
  *
- * A void is recorded only in the winner's range; the others just count the award as returned. If
- * the winner's range survives only in a replica from before the void, the award is valid again,
- * although another player may have won in its stead. There is no way to identify the award, so all
- * are reported. If its claim is lost too, an undecided claim may have taken its place
- * (recovery_supplies.h).
+ * A void is recorded only in the winner's range; the others just count the award as returned.
+ * If the winner's range survives only in a replica from before the void, the award is valid
+ * again, although another player may have won in its stead. There is no way to identify the
+ * award, so all are reported. If its claim is lost too, an undecided claim may have won its
+ * rank (recovery_supplies.h).
  *
  * The returned count is lowered to the number of surviving voids. Otherwise the treasure could be
  * won once more, and again when the organiser repeats the void. */
@@ -46,7 +46,7 @@ static uint32_t list_all_valid(const struct recovery *recovery, const struct eng
     return valid;
 }
 
-static int by_place(const void *left, const void *right)
+static int by_rank(const void *left, const void *right)
 {
     const struct engine_award *a = left, *b = right;
     return (a->rank > b->rank) - (a->rank < b->rank);
@@ -64,7 +64,7 @@ static enum status check_treasure(struct recovery *recovery, const struct engine
     if (winners == NULL)
         return STATUS_NO_MEMORY;
     (void)list_all_valid(recovery, of, winners);
-    qsort(winners, valid, sizeof *winners, by_place);
+    qsort(winners, valid, sizeof *winners, by_rank);
     recovery->conflicts[recovery->conflict_count++] = (struct recovery_conflict){
         .hunt = of->hunt,
         .treasure = of->treasure,

@@ -10,7 +10,7 @@
 struct supply {
     uint32_t awarded; /* according to the range that has settled furthest */
     uint32_t held;    /* surviving winners */
-    uint32_t waiting; /* claims that may have won the missing places */
+    uint32_t waiting; /* claims that may have won the missing ranks */
     /* Voided awards: according to that same range; in epochs that only some ranges have settled; in
      * epochs that none has. */
     uint32_t returned, returned_lately, returned_last;
@@ -218,51 +218,51 @@ enum status supplies_list(struct supplies *supplies, bool final)
     return STATUS_OK;
 }
 
-/* --- Assigning places ------------------------------------------------------------------------- */
+/* --- Assigning ranks -------------------------------------------------------------------------- */
 
-/* The occupied places of one treasure. */
-struct recovery_supplies_taken {
+/* The occupied ranks of one treasure. */
+struct recovery_supplies_occupied {
     uint16_t treasure;
     uint32_t count;
-    bool *places; /* 1-based */
+    bool *ranks; /* 1-based */
 };
 
-static bool mark_taken(void *context, const struct engine_award *award)
+static bool mark_occupied(void *context, const struct engine_award *award)
 {
-    struct recovery_supplies_taken *taken = context;
-    if (award->treasure != taken->treasure)
+    struct recovery_supplies_occupied *occupied = context;
+    if (award->treasure != occupied->treasure)
         return false;
-    if (award->rank <= taken->count)
-        taken->places[award->rank] = true;
+    if (award->rank <= occupied->count)
+        occupied->ranks[award->rank] = true;
     return true;
 }
 
-/* Assigns the free places to one treasure's winners. Winners of epochs that no range has settled
- * come after all existing places. */
-static enum status give_places(const struct supplies *supplies, struct settle_winner *winners,
-                               uint32_t count)
+/* Assigns the free ranks to one treasure's winners. Winners of epochs that no range has settled
+ * come after all existing ranks. */
+static enum status assign_free_ranks(const struct supplies *supplies, struct settle_winner *winners,
+                                     uint32_t count)
 {
     const uint16_t hunt = winners->hunt;
-    struct recovery_supplies_taken taken = {
+    struct recovery_supplies_occupied occupied = {
         .treasure = winners->treasure,
         .count = supplies->list[key_of(hunt, winners->treasure)].awarded,
     };
-    taken.places = calloc((size_t)taken.count + 1, sizeof taken.places[0]);
-    if (taken.places == NULL)
+    occupied.ranks = calloc((size_t)occupied.count + 1, sizeof occupied.ranks[0]);
+    if (occupied.ranks == NULL)
         return STATUS_NO_MEMORY;
     const struct engine_award_position start = {.treasure = winners->treasure};
     for (uint32_t range = 0; range < ranges_of(supplies); range++)
-        each_award(engine_of(supplies, range), hunt, start, mark_taken, &taken);
-    uint32_t place = 0;
+        each_award(engine_of(supplies, range), hunt, start, mark_occupied, &occupied);
+    uint32_t rank = 0;
     for (uint32_t i = 0; i < count; i++) {
-        if (winners[i].epoch >= supplies->settled_next && place < taken.count)
-            place = taken.count;
+        if (winners[i].epoch >= supplies->settled_next && rank < occupied.count)
+            rank = occupied.count;
         do
-            place++;
-        while (place <= taken.count && taken.places[place]);
-        winners[i].rank = place;
+            rank++;
+        while (rank <= occupied.count && occupied.ranks[rank]);
+        winners[i].rank = rank;
     }
-    free(taken.places);
+    free(occupied.ranks);
     return STATUS_OK;
 }
 
@@ -277,7 +277,7 @@ enum status supplies_assign_ranks(struct supplies *supplies, struct settlement *
         struct supply *supply = &supplies->list[key_of(winner->hunt, winner->treasure)];
         if (given_before(supplies, supply) < supply->awarded) {
             const enum status status =
-                give_places(supplies, &settlement->winners[first], i + 1 - first);
+                assign_free_ranks(supplies, &settlement->winners[first], i + 1 - first);
             if (status != STATUS_OK)
                 return status;
         }

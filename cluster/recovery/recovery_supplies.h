@@ -2,10 +2,10 @@
  * during recovery.
  *
  * A claim is undecided if its own range has not settled its epoch. Other ranges may have done so.
- * Places that they count as awarded, but that no range holds, were then won by such claims, in
- * order. If more places are missing than there are such claims, their winners are lost; those
- * places stay awarded and are not reassigned. If a whole range is lost, any missing place may have
- * been its own, so all stay awarded.
+ * Ranks that they count as awarded, but that no range holds, were then won by such claims, in
+ * order. If more ranks are missing than there are such claims, their winners are lost; those ranks
+ * stay awarded and are not reassigned. If a whole range is lost, any missing rank may have been its
+ * own, so all stay awarded.
  *
  * A voided award can be won again in a later epoch. Ranges that have settled the void know the
  * count, and the ledgers, which are kept until all have, give its epoch. */
@@ -40,7 +40,7 @@ void supplies_fini(struct supplies *supplies);
  * return STATUS_NO_MEMORY. */
 MUST_USE enum status supplies_list(struct supplies *supplies, bool final);
 
-/* Assigns places to the winners of a settlement that was computed from the earlier totals. Can
+/* Assigns ranks to the winners of a settlement that was computed from the earlier totals. Can
  * return STATUS_NO_MEMORY. */
 MUST_USE enum status supplies_assign_ranks(struct supplies *supplies,
                                            struct settlement *settlement);

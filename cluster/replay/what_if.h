@@ -12,12 +12,12 @@
  *   where the epochs were settled. Other hunts keep their logged settlements.
  * - Corrections and erasures are applied again, to claims whose outcome may differ. A void of a
  *   claim that is still pending is deferred until the claim is decided.
- * - A grant is repeated if it added a find in the real history. It then takes its seq even if it
+ * - A grant is repeated if it added a find in the real history. It then consumes its seq even if it
  *   adds none, because the player's later actions and the organiser's voids count on that. One with
  *   `as_of` adds none unless its answer is wrong there too or, for a prize, unless the player has
  *   lost it in the same epoch or has a sold-out claim. A gift of what is now unlimited is a grant.
  * - A repair of a timer is repeated, with the same times, unless it was refused.
- * - With a timer, an action whose seq is taken only there gets the next one, and voids follow it.
+ * - With a timer, an action whose seq is in use only there gets the next one, and voids follow it.
  * - A deleted hunt is judged up to its deletion. An earlier hunt with the same number is unchanged.
  * Players might have acted differently under other rules, and such claims are in no log. The replay
  * therefore counts the claims that follow their player's first changed result.
@@ -123,7 +123,7 @@ struct what_if_winner {
     uint32_t seq;
 };
 
-/* Lists the awards that were not voided, by treasure and place. Otherwise like what_if_players. */
+/* Lists the awards that were not voided, by treasure and rank. Otherwise like what_if_players. */
 MUST_USE enum status what_if_winners(const struct what_if *what_if, bool changed,
                                      struct what_if_winner **ret_list, uint32_t *ret_count);
 

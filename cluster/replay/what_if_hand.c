@@ -72,7 +72,7 @@ static struct correction logged_correction(const struct what_if_lane *lane)
     return correction;
 }
 
-/* Returns a record for `correction` that takes the place of the lane's. */
+/* Returns a record for `correction` that replaces the lane's. */
 static struct record record_of(struct what_if *what_if, const struct what_if_lane *lane,
                                const struct correction *correction)
 {
@@ -113,8 +113,8 @@ static bool substitute(struct what_if *what_if, struct what_if_lane *lane,
            (!ret_applied->ignored || what_if_fail(what_if, WHAT_IF_CORRUPT));
 }
 
-/* After a grant or a repair that added a find in the real history: takes a seq in the changed state
- * too, because the player's later actions count on that. */
+/* After a grant or a repair that added a find in the real history: consumes a seq in the changed
+ * state too, because the player's later actions count on that. */
 static void align_seqs(struct what_if *what_if, struct what_if_lane *lane,
                        const struct engine_corrected *changed)
 {
@@ -125,8 +125,8 @@ static void align_seqs(struct what_if *what_if, struct what_if_lane *lane,
                            &moment);
 }
 
-/* Applies a correction that only takes the grant's stamps. It leaves the player's ban as it is, or
- * is backdated to a stamp that no attempt has. */
+/* Applies a correction that only consumes the grant's stamps. It leaves the player's ban as it is,
+ * or is backdated to a stamp that no attempt has. */
 static bool omit_grant(struct what_if *what_if, struct what_if_lane *lane,
                        const struct correction *grant)
 {
@@ -187,7 +187,7 @@ bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane)
         return true;
     struct correction repair = logged_correction(lane);
     if (played.corrected->status != STATUS_OK)
-        repair.finish_ms = INT64_MAX; /* it is refused again, and only takes its stamps */
+        repair.finish_ms = INT64_MAX; /* it is refused again, and only uses its stamps */
     if (!substitute(what_if, lane, &repair, &changed))
         return false;
     if (added_find(played.corrected))

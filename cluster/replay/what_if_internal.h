@@ -7,7 +7,7 @@
  *    what_if_text.c     substitutes the new definition for the hunt's versions
  *    what_if_settle.c   recomputes settlements
  *    what_if_hand.c     defers voids and erasures, and repeats grants and repairs
- *    what_if_seqs.c     renumbers the actions whose seqs are taken in the changed state
+ *    what_if_seqs.c     renumbers the actions whose seqs are in use in the changed state
  *    what_if_answers.c  counts changed results
  *    what_if_report.c   reports ranks and winners in both states */
 #ifndef CAIRN_CLUSTER_REPLAY_WHAT_IF_INTERNAL_H
@@ -138,7 +138,7 @@ bool settle_again(struct what_if *what_if, struct what_if_lane *lane);
 /* what_if_hand.c: these apply the lane's ERASE or VOID to both states, deferring it if need be. */
 bool lane_apply_erase(struct what_if *what_if, struct what_if_lane *lane);
 bool lane_apply_void(struct what_if *what_if, struct what_if_lane *lane);
-/* Applies the lane's GRANT so that it takes a seq in both states or in neither. */
+/* Applies the lane's GRANT so that it consumes a seq in both states or in neither. */
 bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane);
 /* Applies the lane's TIME, which repairs a timer, to both states or to neither. */
 bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane);

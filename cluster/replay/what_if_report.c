@@ -61,9 +61,9 @@ static struct global_board *board_now(const struct what_if *what_if, bool change
     return board;
 }
 
-static struct what_if_standing place_of(const struct what_if *what_if, uint32_t range, bool changed,
-                                        const struct global_board *board,
-                                        const struct player_id *player)
+static struct what_if_standing standing_of(const struct what_if *what_if, uint32_t range,
+                                           bool changed, const struct global_board *board,
+                                           const struct player_id *player)
 {
     struct board_entry entry;
     if (!engine_board_entry(engine_of(what_if, range, changed), what_if->hunt, player, &entry))
@@ -83,31 +83,31 @@ struct what_if_ranks {
 
 /* A player may exist in only one history. Those without a real rank come from the changed one. */
 static bool add_player(const struct what_if *what_if, uint32_t range, bool changed, uint32_t at,
-                       struct what_if_ranks *places)
+                       struct what_if_ranks *ranks)
 {
     struct engine_holder holder;
     engine_read_holder(engine_of(what_if, range, changed), at, 0, &holder);
     const struct what_if_player player = {
         .player = holder.player,
-        .played = place_of(what_if, range, false, places->played, &holder.player),
-        .changed = place_of(what_if, range, true, places->changed, &holder.player),
+        .played = standing_of(what_if, range, false, ranks->played, &holder.player),
+        .changed = standing_of(what_if, range, true, ranks->changed, &holder.player),
     };
     if ((player.played.rank == 0) != changed ||
         (player.played.score == player.changed.score && player.played.rank == player.changed.rank &&
          player.played.elapsed_s == player.changed.elapsed_s))
         return true;
     struct what_if_player *grown =
-        array_reserve(places->list, sizeof *grown, places->count, &places->capacity, 256);
+        array_reserve(ranks->list, sizeof *grown, ranks->count, &ranks->capacity, 256);
     if (grown == NULL)
         return false;
-    places->list = grown;
-    places->list[places->count++] = player;
+    ranks->list = grown;
+    ranks->list[ranks->count++] = player;
     return true;
 }
 
 /* Returns false if out of memory. */
 static bool add_players(const struct what_if *what_if, uint32_t range, bool changed,
-                        struct what_if_ranks *places)
+                        struct what_if_ranks *ranks)
 {
     const struct engine *engine = engine_of(what_if, range, changed);
     const uint32_t players = engine_players(engine);
@@ -118,7 +118,7 @@ static bool add_players(const struct what_if *what_if, uint32_t range, bool chan
     engine_scan_players(engine, what_if->hunt, &scan);
     bool added = true;
     for (uint32_t i = 0; i < scan.count && added; i++)
-        added = add_player(what_if, range, changed, scan.entries[i].at, places);
+        added = add_player(what_if, range, changed, scan.entries[i].at, ranks);
     free(scan.entries);
     return added;
 }
@@ -146,22 +146,22 @@ enum status what_if_players(const struct what_if *what_if, struct what_if_player
                             uint32_t *ret_count)
 {
     struct global_board *played = board_now(what_if, false), *changed = board_now(what_if, true);
-    struct what_if_ranks places = {.played = played, .changed = changed};
+    struct what_if_ranks ranks = {.played = played, .changed = changed};
     bool made = played != NULL && changed != NULL;
     for (uint32_t i = 0; i < what_if->settings.ranges && made; i++)
-        made = add_players(what_if, i, false, &places) && add_players(what_if, i, true, &places);
+        made = add_players(what_if, i, false, &ranks) && add_players(what_if, i, true, &ranks);
     if (played != NULL)
         global_board_release(played);
     if (changed != NULL)
         global_board_release(changed);
     if (!made) {
-        free(places.list);
+        free(ranks.list);
         return STATUS_NO_MEMORY;
     }
-    if (places.count > 0)
-        qsort(places.list, places.count, sizeof *places.list, compare_players);
-    *ret_list = places.list;
-    *ret_count = places.count;
+    if (ranks.count > 0)
+        qsort(ranks.list, ranks.count, sizeof *ranks.list, compare_players);
+    *ret_list = ranks.list;
+    *ret_count = ranks.count;
     return STATUS_OK;
 }
 

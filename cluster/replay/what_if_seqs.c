@@ -1,6 +1,6 @@
 /* Seqs that differ between the states. A claim after a timer's finish or cut-off consumes no seq,
- * and a grant or a repair takes the player's next one. So a seq can be taken in only one state, or
- * name different claims in the two. */
+ * and a grant or a repair consumes the player's next one. So a seq can be used in only one state,
+ * or name different claims in the two. */
 #include <string.h>
 
 #include "cluster/base/array.h"

@@ -14,7 +14,7 @@ bool text_is_ours(const struct what_if *what_if, uint32_t version,
     return version >= what_if->first_version && name_equal(&definition->hunt, &what_if->text->hunt);
 }
 
-/* Takes the treasure numbers and the matcher from the hunt's first version in any log. */
+/* Copies the treasure numbers and the matcher from the hunt's first version in any log. */
 static bool inherit(struct what_if *what_if, const struct definition *first)
 {
     struct definition_names *names = what_if->names;
@@ -81,8 +81,8 @@ static bool may_replace(struct what_if *what_if, const struct what_if_lane *lane
     return what_if->found || inherit(what_if, logged);
 }
 
-static bool take_version(struct what_if *what_if, struct what_if_lane *lane,
-                         const struct definition *logged)
+static bool learn_in_both(struct what_if *what_if, struct what_if_lane *lane,
+                          const struct definition *logged)
 {
     struct range_applied applied;
     if (!may_replace(what_if, lane, logged) ||
@@ -128,7 +128,7 @@ bool text_learn(struct what_if *what_if, struct what_if_lane *lane)
         lane->last_version = lane->record.version;
         done = skip_both(what_if, lane);
     } else {
-        done = take_version(what_if, lane, logged);
+        done = learn_in_both(what_if, lane, logged);
     }
     definition_free(logged);
     return done;
@@ -204,7 +204,7 @@ static bool end_pauses(struct what_if *what_if, struct what_if_lane *lane,
 }
 
 /* Updates the lane's text as the record's version requires. A whole definition does not say how it
- * was shifted, so a range that skipped a resume takes the text of one that did not. */
+ * was shifted, so a range that skipped a resume copies the text of one that did not. */
 static bool shift_text(struct what_if *what_if, struct what_if_lane *lane,
                        const struct version_body *body, const struct definition *logged,
                        int64_t paused_at_ms)

@@ -8,7 +8,7 @@
  *
  * Chunk layout (little-endian):
  *
- *    0  u8   version: the state's rules (values/record.h), which determine all items' layouts
+ *    0  u8   version: the state's level (values/record.h), which determines all items' layouts
  *    1  u8   section
  *    2  u8   1: the item ends in this chunk; 0: it continues in the next
  *    3  u8   zero

@@ -10,14 +10,14 @@ void snapshot_head_put(const struct snapshot_head *head, struct writer *writer)
 
 bool snapshot_head_take(struct snapshot_head *head, struct reader *reader)
 {
-    struct snapshot_head taken;
+    struct snapshot_head decoded;
     const uint8_t kind = take_u8(reader);
-    taken.group = take_u32(reader);
-    if (!settings_decode(&taken.settings, reader) || !group_base_take(&taken.base, reader))
+    decoded.group = take_u32(reader);
+    if (!settings_decode(&decoded.settings, reader) || !group_base_take(&decoded.base, reader))
         return false;
     if (kind != SNAPSHOT_RANGE && kind != SNAPSHOT_SYSTEM)
         return false;
-    taken.kind = (enum snapshot_kind)kind;
-    *head = taken;
+    decoded.kind = (enum snapshot_kind)kind;
+    *head = decoded;
     return true;
 }

@@ -34,16 +34,16 @@
 #define ORGANISER_REQUESTS_MAX 4
 #define ORGANISER_VERSIONS_MAX 8
 
-/* An organiser's upload may not take the files of all hunts with an organiser beyond this. */
+/* An organiser's upload may not raise the files of all hunts with an organiser beyond this. */
 #define ORGANISERS_FILES_BYTES_MAX (CLUSTER_FILES_BYTES_MAX / 4 * 3)
 
-/* An organiser's player can take as many finds and corrections as this many ordinary ones. */
+/* An organiser's player can have as many finds and corrections as this many ordinary ones. */
 #define ORGANISER_PLAYER_WEIGHT 16
 
 struct hunt;
 struct system_state;
 
-/* Returns true if an organiser who holds `held` units of a table may take another, while all
+/* Returns true if an organiser who holds `held` units of a table may acquire another, while all
  * organisers hold `all`. A quarter of the table is kept for administrators, and another for
  * organisers who hold nothing yet. */
 bool organiser_share_admits(uint32_t held, uint32_t held_max, uint32_t all, uint32_t capacity);

@@ -2,12 +2,12 @@
  *
  * Each range's leader admits its own players, without coordinating on every join. Half of the limit
  * is granted when the hunt starts, and the rest is the pool. A range that exhausts its quota gets a
- * share of the pool (step/requests/join_quota.c), finally just the places that it needs.
+ * share of the pool (step/requests/join_quota.c), finally just the join slots that it needs.
  *
- * Places come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
- * erasures have released. From LEVEL_RETURNED_SLOTS on, it returns its unused ones once the pool
- * is empty, or negative because `max` was lowered; they then count against its quota as if players
- * had taken them. No count ever falls, which is why a stale copy or a duplicate is harmless. */
+ * Slots come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
+ * erasures have released. From LEVEL_RETURNED_SLOTS on, it returns its unused ones once the pool is
+ * empty, or negative because `max` was lowered; they then count against its quota as if players had
+ * used them. No count ever falls, which is why a stale copy or a duplicate is harmless. */
 #include "cluster/base/check.h"
 #include "cluster/system/system_state_internal.h"
 
@@ -52,7 +52,7 @@ uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hun
     return share > 1 ? (uint32_t)share : 1;
 }
 
-/* Where ranges cannot return places, a lowered limit is divided in proportion to their quotas.
+/* Where ranges cannot return slots, a lowered limit is divided in proportion to their quotas.
  * Rounding the running totals makes the parts add up to it. */
 static uint32_t scale_down(const struct hunt *hunt, uint32_t range)
 {
@@ -96,11 +96,11 @@ bool hunt_quota_apply(struct system_state *state, const struct record *record)
     struct reader reader;
     reader_init(&reader, record->body, record->body_bytes);
     struct range_quota *quota = quota_of(state, record, take_u32(&reader));
-    const uint32_t places = take_u32(&reader);
-    if (!reader_done(&reader) || quota == NULL || places <= quota->slots ||
-        places - quota->slots > hunt_quota_pool(state->hunts[record->hunt]))
+    const uint32_t slots = take_u32(&reader);
+    if (!reader_done(&reader) || quota == NULL || slots <= quota->slots ||
+        slots - quota->slots > hunt_quota_pool(state->hunts[record->hunt]))
         return false;
-    quota->slots = places;
+    quota->slots = slots;
     hunt_quota_add_up(state, state->hunts[record->hunt]);
     return true;
 }

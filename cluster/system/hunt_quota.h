@@ -21,14 +21,14 @@ struct join_quotas {
     int64_t held, released; /* sums over the ranges; `held`: granted and not returned */
 };
 
-/* Return true if the hunt has `join.max`, and if bans and erasures free its places. */
+/* Return true if the hunt has `join.max`, and if bans and erasures free its join slots. */
 bool hunt_quota_limited(const struct hunt *hunt);
 bool hunt_quota_reused(const struct hunt *hunt);
 
-/* Returns the places that no range holds. It is negative if the ranges hold more than `max`. */
+/* Returns the slots that no range holds. It is negative if the ranges hold more than `max`. */
 int64_t hunt_quota_pool(const struct hunt *hunt);
 
-/* hunt_quota() returns how many places a range may use, returned ones included. hunt_quota_due()
+/* hunt_quota() returns how many slots a range may use, returned ones included. hunt_quota_due()
  * returns how many more than `used` to grant a range that has none left, or 0. */
 uint32_t hunt_quota(const struct system_state *state, const struct hunt *hunt, uint32_t range);
 uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hunt, uint32_t range,

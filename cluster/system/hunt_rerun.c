@@ -41,17 +41,17 @@ void hunt_rerun_note_delays(struct hunt *hunt, const struct definition *before,
 {
     const bool resumes = after->resumes != 0;
     note_delay(&hunt->delays.late_ms, before->late_ms, after->late_ms, resumes);
-    uint16_t places[TREASURE_NUMBERS_MAX] = {0}; /* in `before`, plus 1 */
+    uint16_t positions[TREASURE_NUMBERS_MAX] = {0}; /* in `before`, plus 1 */
     for (uint16_t i = 0; i < before->treasure_count; i++)
-        places[before->treasures[i].number] = (uint16_t)(i + 1);
+        positions[before->treasures[i].number] = (uint16_t)(i + 1);
     for (uint16_t i = 0; i < after->treasure_count; i++) {
         const struct treasure *treasure = &after->treasures[i];
-        const uint16_t place = places[treasure->number];
+        const uint16_t position = positions[treasure->number];
         int64_t *added_ms = &hunt->delays.decay_ms[treasure->number];
-        if (place == 0)
+        if (position == 0)
             *added_ms = 0;
         else
-            note_delay(added_ms, before->treasures[place - 1].decay_delay_ms,
+            note_delay(added_ms, before->treasures[position - 1].decay_delay_ms,
                        treasure->decay_delay_ms, resumes);
     }
 }

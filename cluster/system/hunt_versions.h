@@ -39,7 +39,7 @@ bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, 
  * before that end. The pause then came too late for all ranges, and holds nothing. */
 bool hunt_pause_is_late(const struct hunt *hunt, uint32_t version);
 
-/* Returns the index of the version to evict from a full list in this epoch, under these rules. */
+/* Returns the index of the version to evict from a full list in this epoch, at this level. */
 uint32_t hunt_versions_evictable(const struct hunt *hunt, uint32_t level, uint64_t epoch);
 
 #endif

@@ -15,8 +15,8 @@ void placement_bootstrap(struct placement *placement, uint32_t ranges, const uin
     CHECK(ranges >= 1 && ranges <= RANGES_MAX);
     CHECK(count >= 1 && count <= REPLICAS_MAX);
     *placement = (struct placement){.next_number = 1, .group_count = ranges + 1};
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        struct placed *placed = &placement->groups[place];
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        struct placed *placed = &placement->groups[group_index];
         for (uint32_t i = 0; i < count; i++)
             placed->list[placed->count++] =
                 (struct placed_replica){.number = placement->next_number++, .node = nodes[i]};
@@ -30,11 +30,11 @@ void placement_copy(struct placement *to, const struct placement *from)
     memcpy(to->groups, from->groups, from->group_count * sizeof from->groups[0]);
 }
 
-bool placement_find(const struct placement *placement, uint32_t place, uint64_t node,
+bool placement_find(const struct placement *placement, uint32_t group_index, uint64_t node,
                     uint64_t *ret_number)
 {
-    CHECK(place < placement->group_count);
-    const struct placed *placed = &placement->groups[place];
+    CHECK(group_index < placement->group_count);
+    const struct placed *placed = &placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         if (placed->list[i].node == node) {
             *ret_number = placed->list[i].number;
@@ -47,21 +47,21 @@ bool placement_find(const struct placement *placement, uint32_t place, uint64_t 
 bool placement_has_node(const struct placement *placement, uint64_t node)
 {
     uint64_t number;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (placement_find(placement, place, node, &number))
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        if (placement_find(placement, group_index, node, &number))
             return true;
     }
     return false;
 }
 
-enum status placement_add(struct placement *placement, uint32_t place, uint64_t node,
+enum status placement_add(struct placement *placement, uint32_t group_index, uint64_t node,
                           uint64_t *ret_number)
 {
     uint64_t number;
-    if (place >= placement->group_count || node == 0 ||
-        placement_find(placement, place, node, &number))
+    if (group_index >= placement->group_count || node == 0 ||
+        placement_find(placement, group_index, node, &number))
         return STATUS_INVALID;
-    struct placed *placed = &placement->groups[place];
+    struct placed *placed = &placement->groups[group_index];
     if (placed->count >= REPLICAS_MAX)
         return STATUS_FULL;
     *ret_number = placement->next_number++;
@@ -69,12 +69,12 @@ enum status placement_add(struct placement *placement, uint32_t place, uint64_t 
     return STATUS_OK;
 }
 
-enum status placement_put(struct placement *placement, uint32_t place, uint64_t node,
+enum status placement_put(struct placement *placement, uint32_t group_index, uint64_t node,
                           uint64_t *ret_number)
 {
-    if (place >= placement->group_count || node == 0)
+    if (group_index >= placement->group_count || node == 0)
         return STATUS_INVALID;
-    struct placed *placed = &placement->groups[place];
+    struct placed *placed = &placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         if (placed->list[i].node != node)
             continue;
@@ -91,11 +91,11 @@ enum status placement_put(struct placement *placement, uint32_t place, uint64_t 
     return STATUS_OK;
 }
 
-const struct placed_replica *placement_replica(const struct placement *placement, uint32_t place,
-                                               uint64_t number)
+const struct placed_replica *placement_replica(const struct placement *placement,
+                                               uint32_t group_index, uint64_t number)
 {
-    CHECK(place < placement->group_count);
-    const struct placed *placed = &placement->groups[place];
+    CHECK(group_index < placement->group_count);
+    const struct placed *placed = &placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         if (placed->list[i].number == number)
             return &placed->list[i];
@@ -108,21 +108,21 @@ bool placement_was_allocated(const struct placement *placement, uint64_t number)
     return number < placement->next_number;
 }
 
-uint32_t placement_staying(const struct placement *placement, uint32_t place)
+uint32_t placement_staying(const struct placement *placement, uint32_t group_index)
 {
-    CHECK(place < placement->group_count);
-    const struct placed *placed = &placement->groups[place];
+    CHECK(group_index < placement->group_count);
+    const struct placed *placed = &placement->groups[group_index];
     uint32_t staying = 0;
     for (uint32_t i = 0; i < placed->count; i++)
         staying += !placed->list[i].leaving;
     return staying;
 }
 
-bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_mark_leaving(struct placement *placement, uint32_t group_index, uint64_t number)
 {
-    if (place >= placement->group_count || placement_staying(placement, place) < 2)
+    if (group_index >= placement->group_count || placement_staying(placement, group_index) < 2)
         return false;
-    struct placed *placed = &placement->groups[place];
+    struct placed *placed = &placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         struct placed_replica *replica = &placed->list[i];
         if (replica->number != number || replica->leaving)
@@ -135,11 +135,11 @@ bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_
     return false;
 }
 
-bool placement_remove(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_remove(struct placement *placement, uint32_t group_index, uint64_t number)
 {
-    if (place >= placement->group_count || placement->groups[place].count == 1)
+    if (group_index >= placement->group_count || placement->groups[group_index].count == 1)
         return false;
-    struct placed *placed = &placement->groups[place];
+    struct placed *placed = &placement->groups[group_index];
     uint32_t at = 0;
     while (at < placed->count && placed->list[at].number != number)
         at++;
@@ -153,35 +153,36 @@ bool placement_remove(struct placement *placement, uint32_t place, uint64_t numb
     return true;
 }
 
-bool placement_mark_voter(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_mark_voter(struct placement *placement, uint32_t group_index, uint64_t number)
 {
     const struct placed_replica *replica =
-        place < placement->group_count ? placement_replica(placement, place, number) : NULL;
+        group_index < placement->group_count ? placement_replica(placement, group_index, number) : NULL;
     if (replica == NULL || placement_is_known_voter(replica))
         return false;
-    struct placed *placed = &placement->groups[place];
+    struct placed *placed = &placement->groups[group_index];
     placed->list[replica - placed->list].votes = true;
     placed->list[replica - placed->list].guessed = false;
     return true;
 }
 
-uint32_t placement_voter_bits(const struct placement *placement, uint32_t place, uint32_t replicas)
+uint32_t placement_voter_bits(const struct placement *placement, uint32_t group_index,
+                              uint32_t replicas)
 {
-    const struct placed *placed = &placement->groups[place];
+    const struct placed *placed = &placement->groups[group_index];
     uint32_t bits = 0;
     for (uint32_t i = 0; i < placed->count; i++)
         bits |= (uint32_t)placed->list[i].votes << i;
     if (bits != 0)
         return bits;
-    const uint32_t staying = placement_staying(placement, place);
+    const uint32_t staying = placement_staying(placement, group_index);
     return (UINT32_C(1) << placement_voters(replicas, staying > 0 ? staying : 1)) - 1;
 }
 
 void placement_guess_voters(struct placement *placement, uint32_t replicas, bool certain)
 {
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        struct placed *placed = &placement->groups[place];
-        const uint32_t bits = placement_voter_bits(placement, place, replicas);
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        struct placed *placed = &placement->groups[group_index];
+        const uint32_t bits = placement_voter_bits(placement, group_index, replicas);
         for (uint32_t i = 0; i < placed->count; i++) {
             placed->list[i].votes = (bits >> i & 1) != 0;
             placed->list[i].guessed = placed->list[i].votes && !certain;
@@ -189,20 +190,22 @@ void placement_guess_voters(struct placement *placement, uint32_t replicas, bool
     }
 }
 
-bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number)
+bool placement_set_leader(struct placement *placement, uint32_t group_index, uint64_t number)
 {
-    const struct placed_replica *replica =
-        place < placement->group_count ? placement_replica(placement, place, number) : NULL;
-    if (replica == NULL || replica->leaving || placement->groups[place].leader == number)
+    const struct placed_replica *replica = group_index < placement->group_count
+                                               ? placement_replica(placement, group_index, number)
+                                               : NULL;
+    if (replica == NULL || replica->leaving || placement->groups[group_index].leader == number)
         return false;
-    placement->groups[place].leader = number;
+    placement->groups[group_index].leader = number;
     return true;
 }
 
-const struct placed_replica *placement_leader(const struct placement *placement, uint32_t place)
+const struct placed_replica *placement_leader(const struct placement *placement,
+                                              uint32_t group_index)
 {
-    const uint64_t leader = placement->groups[place].leader;
-    return leader != 0 ? placement_replica(placement, place, leader) : NULL;
+    const uint64_t leader = placement->groups[group_index].leader;
+    return leader != 0 ? placement_replica(placement, group_index, leader) : NULL;
 }
 
 uint32_t placement_voters(uint32_t replicas, uint32_t nodes)
@@ -221,19 +224,19 @@ static uint32_t load_of(const struct placement *placement, uint64_t node)
 {
     uint32_t load = 0;
     uint64_t number;
-    for (uint32_t place = 0; place < placement->group_count; place++)
-        load += placement_find(placement, place, node, &number);
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++)
+        load += placement_find(placement, group_index, node, &number);
     return load;
 }
 
 /* Returns 0 if every node already has a replica of the group. */
 static uint64_t choose_node(const struct placement *placement, const uint64_t *nodes,
-                            uint32_t node_count, uint32_t place)
+                            uint32_t node_count, uint32_t group_index)
 {
     uint64_t chosen = 0, number;
     uint32_t least = UINT32_MAX;
     for (uint32_t i = 0; i < node_count; i++) {
-        if (placement_find(placement, place, nodes[i], &number))
+        if (placement_find(placement, group_index, nodes[i], &number))
             continue;
         const uint32_t load = load_of(placement, nodes[i]);
         if (load < least) {
@@ -246,12 +249,12 @@ static uint64_t choose_node(const struct placement *placement, const uint64_t *n
 
 /* Counts the group's replicas on these nodes. */
 static uint32_t count_on(const struct placement *placement, const uint64_t *nodes,
-                         uint32_t node_count, uint32_t place)
+                         uint32_t node_count, uint32_t group_index)
 {
     uint32_t count = 0;
     uint64_t number;
     for (uint32_t i = 0; i < node_count; i++)
-        count += placement_find(placement, place, nodes[i], &number);
+        count += placement_find(placement, group_index, nodes[i], &number);
     return count;
 }
 
@@ -260,14 +263,14 @@ bool placement_next(const struct placement *placement, const uint64_t *nodes, ui
                     uint32_t wanted, struct placement_step *ret_step)
 {
     for (uint32_t i = 0; i < placement->group_count; i++) {
-        const uint32_t place = (i + placement->group_count - 1) % placement->group_count;
-        if (placement->groups[place].count >= REPLICAS_MAX ||
-            count_on(placement, nodes, node_count, place) >= wanted)
+        const uint32_t group_index = (i + placement->group_count - 1) % placement->group_count;
+        if (placement->groups[group_index].count >= REPLICAS_MAX ||
+            count_on(placement, nodes, node_count, group_index) >= wanted)
             continue;
-        const uint64_t node = choose_node(placement, nodes, node_count, place);
+        const uint64_t node = choose_node(placement, nodes, node_count, group_index);
         if (node == 0)
             continue;
-        *ret_step = (struct placement_step){.group_index = place, .node = node};
+        *ret_step = (struct placement_step){.group_index = group_index, .node = node};
         return true;
     }
     return false;
@@ -277,8 +280,8 @@ void placement_encode(const struct placement *placement, uint32_t level, struct 
 {
     put_u64(writer, placement->next_number);
     put_u32(writer, placement->group_count);
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        const struct placed *placed = &placement->groups[place];
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        const struct placed *placed = &placement->groups[group_index];
         put_u8(writer, (uint8_t)placed->count);
         for (uint32_t i = 0; i < placed->count; i++) {
             put_u64(writer, placed->list[i].number);
@@ -337,8 +340,8 @@ bool placement_decode(struct placement *placement, uint32_t ranges, uint32_t lev
     placement->group_count = take_u32(reader);
     if (placement->next_number >= RAFT_NUMBER_LIMIT || placement->group_count != ranges + 1)
         return false;
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        if (!decode_placed(&placement->groups[place], placement->next_number, level, reader))
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        if (!decode_placed(&placement->groups[group_index], placement->next_number, level, reader))
             return false;
     }
     return reader_ok(reader);

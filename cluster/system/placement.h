@@ -24,7 +24,7 @@
 #include "cluster/base/status.h"
 #include "cluster/raft/replica_set.h"
 
-/* `place` is a group's index: a range's number, or the range count for the system group. */
+/* A `group_index` is a range's number, or the range count for the system group. */
 #define PLACEMENT_GROUPS_MAX (RANGES_MAX + 1)
 
 struct placed_replica {
@@ -59,24 +59,26 @@ void placement_copy(struct placement *to, const struct placement *from);
 
 /* Adds a replica of a group on a node. Returns STATUS_INVALID if the group does not exist or the
  * node already has one, or STATUS_FULL at REPLICAS_MAX. */
-MUST_USE enum status placement_add(struct placement *placement, uint32_t place, uint64_t node,
+MUST_USE enum status placement_add(struct placement *placement, uint32_t group_index, uint64_t node,
                                    uint64_t *ret_number);
 /* Like placement_add(), from LEVEL_MOVES on, with the limit PLACED_MAX. If the node's replica is
  * LEAVING, cancels its removal instead: it is PLACED again, with the same number. */
-MUST_USE enum status placement_put(struct placement *placement, uint32_t place, uint64_t node,
+MUST_USE enum status placement_put(struct placement *placement, uint32_t group_index, uint64_t node,
                                    uint64_t *ret_number);
 
 /* Marks a PLACED replica as LEAVING. Returns false if it is not PLACED, or is the last such. */
-MUST_USE bool placement_mark_leaving(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_mark_leaving(struct placement *placement, uint32_t group_index,
+                                     uint64_t number);
 /* Makes a replica GONE by unlisting it. Returns false if it is not listed or is the last one. */
-MUST_USE bool placement_remove(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_remove(struct placement *placement, uint32_t group_index, uint64_t number);
 
 /* Records that a replica votes. Returns false if it is not listed, or that is known already. */
-MUST_USE bool placement_mark_voter(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_mark_voter(struct placement *placement, uint32_t group_index,
+                                   uint64_t number);
 /* Returns the group's voters, as bits by their position in `list`. If none is recorded, it guesses
  * the oldest replicas: a leaving one votes until the others can do without it, which may be never.
  */
-uint32_t placement_voter_bits(const struct placement *placement, uint32_t place, uint32_t replicas);
+uint32_t placement_voter_bits(const struct placement *placement, uint32_t group_index, uint32_t replicas);
 /* Records those guesses, where the record begins. They are `certain` in a new cluster. */
 void placement_guess_voters(struct placement *placement, uint32_t replicas, bool certain);
 
@@ -86,17 +88,19 @@ static inline bool placement_is_known_voter(const struct placed_replica *replica
 }
 
 /* Sets the preferred leader. Returns false if the replica is not PLACED, or already preferred. */
-MUST_USE bool placement_set_leader(struct placement *placement, uint32_t place, uint64_t number);
+MUST_USE bool placement_set_leader(struct placement *placement, uint32_t group_index,
+                                   uint64_t number);
 /* Returns the preferred leader, or NULL. */
-const struct placed_replica *placement_leader(const struct placement *placement, uint32_t place);
+const struct placed_replica *placement_leader(const struct placement *placement,
+                                              uint32_t group_index);
 
 /* Returns NULL if the replica is gone or not known yet (see placement_was_allocated). */
-const struct placed_replica *placement_replica(const struct placement *placement, uint32_t place,
-                                               uint64_t number);
+const struct placed_replica *placement_replica(const struct placement *placement,
+                                               uint32_t group_index, uint64_t number);
 /* Returns true if the replica number has been allocated, whether or not it is GONE since. */
 bool placement_was_allocated(const struct placement *placement, uint64_t number);
 /* Counts the group's replicas that are not leaving. */
-uint32_t placement_staying(const struct placement *placement, uint32_t place);
+uint32_t placement_staying(const struct placement *placement, uint32_t group_index);
 
 /* Returns the desired number of voters: the largest odd number not above either argument. */
 uint32_t placement_voters(uint32_t replicas, uint32_t nodes);
@@ -108,7 +112,7 @@ uint32_t placement_copies(uint32_t replicas, uint32_t nodes);
 /* A replica to add, below LEVEL_MOVES (later: plan.h). placement_next() finds a group, the system
  * group first, with fewer than `wanted` replicas on `nodes`, and picks the node with the fewest
  * replicas; a tie goes to the earliest in `nodes`. Replicas on other nodes are neither counted nor
- * removed. It returns false if no group both needs and can take another. */
+ * removed. It returns false if no group both needs and can hold another. */
 struct placement_step {
     uint32_t group_index;
     uint64_t node;
@@ -120,7 +124,7 @@ bool placement_next(const struct placement *placement, const uint64_t *nodes, ui
 bool placement_has_node(const struct placement *placement, uint64_t node);
 
 /* Returns true, with its number, if the group has a replica placed on the node. */
-bool placement_find(const struct placement *placement, uint32_t place, uint64_t node,
+bool placement_find(const struct placement *placement, uint32_t group_index, uint64_t node,
                     uint64_t *ret_number);
 
 /* Encoding: u64 next number, u32 groups, each: u8 count, each: u64 number, u64 node and, from level

@@ -63,56 +63,57 @@ static void index_zones(struct plan *plan)
     plan->zone_most = (plan->wanted + zones - 1) / zones;
 }
 
-static bool is_range(const struct plan *plan, uint32_t place)
+static bool is_range(const struct plan *plan, uint32_t group_index)
 {
-    return place + 1 < plan->placement->group_count;
+    return group_index + 1 < plan->placement->group_count;
 }
 
-static bool has_leaving(const struct placement *placement, uint32_t place)
+static bool has_leaving(const struct placement *placement, uint32_t group_index)
 {
-    return placement_staying(placement, place) < placement->groups[place].count;
+    return placement_staying(placement, group_index) < placement->groups[group_index].count;
 }
 
 /* Returns the share of PLAN_MOVING_BYTES_MAX that a move of the group takes. */
-static uint64_t weight_of(const struct plan *plan, uint32_t place)
+static uint64_t weight_of(const struct plan *plan, uint32_t group_index)
 {
     const uint64_t least = PLAN_MOVING_BYTES_MAX / PLAN_MOVES_MAX;
     const uint64_t most = PLAN_MOVING_BYTES_MAX / PLAN_LARGE_MOVES_MAX;
-    const uint64_t bytes = plan->nodes->bytes[place];
+    const uint64_t bytes = plan->nodes->bytes[group_index];
     return bytes == 0 || bytes > most ? most : bytes < least ? least : bytes;
 }
 
-static uint64_t moving_bytes(const struct plan *plan, uint32_t place)
+static uint64_t moving_bytes(const struct plan *plan, uint32_t group_index)
 {
-    const bool moving = !plan->nodes->leaderless[place] && has_leaving(plan->placement, place);
-    return moving ? weight_of(plan, place) : 0;
+    const bool moving =
+        !plan->nodes->leaderless[group_index] && has_leaving(plan->placement, group_index);
+    return moving ? weight_of(plan, group_index) : 0;
 }
 
-static void index_group(struct plan *plan, uint32_t place)
+static void index_group(struct plan *plan, uint32_t group_index)
 {
-    const struct placed *placed = &plan->placement->groups[place];
-    plan->placed[place] = plan->staying[place] = 0;
-    plan->leader[place] = NODES_MAX;
-    plan->moving_bytes += moving_bytes(plan, place);
+    const struct placed *placed = &plan->placement->groups[group_index];
+    plan->placed[group_index] = plan->staying[group_index] = 0;
+    plan->leader[group_index] = NODES_MAX;
+    plan->moving_bytes += moving_bytes(plan, group_index);
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint32_t at = find_node(plan->nodes, placed->list[i].node);
         if (at == NODES_MAX)
             continue;
-        plan->placed[place] |= node_bit(at);
+        plan->placed[group_index] |= node_bit(at);
         if (placed->list[i].leaving)
             continue;
-        plan->staying[place] |= node_bit(at);
-        plan->load[at] += is_range(plan, place);
+        plan->staying[group_index] |= node_bit(at);
+        plan->load[at] += is_range(plan, group_index);
         if (placed->list[i].number == placed->leader)
-            plan->leader[place] = (uint8_t)at;
+            plan->leader[group_index] = (uint8_t)at;
     }
 }
 
-static void unindex_group(struct plan *plan, uint32_t place)
+static void unindex_group(struct plan *plan, uint32_t group_index)
 {
-    plan->moving_bytes -= moving_bytes(plan, place);
-    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1)
-        plan->load[node_first(rest)] -= is_range(plan, place);
+    plan->moving_bytes -= moving_bytes(plan, group_index);
+    for (uint64_t rest = plan->staying[group_index]; rest != 0; rest &= rest - 1)
+        plan->load[node_first(rest)] -= is_range(plan, group_index);
 }
 
 /* Returns true if another group may move just to rebalance. */
@@ -146,12 +147,12 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
     const uint32_t present = node_count(plan->usable & plan->there);
     plan->present = present > 0 ? placement_copies(replicas, present) : 0;
     index_zones(plan);
-    for (uint32_t place = 0; place < placement->group_count; place++)
-        index_group(plan, place);
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++)
+        index_group(plan, group_index);
     return true;
 }
 
-/* --- Taking steps ----------------------------------------------------------------------------- */
+/* --- Adding steps ----------------------------------------------------------------------------- */
 
 static bool is_full(const struct plan *plan)
 {
@@ -174,7 +175,7 @@ static bool apply(struct placement *placement, const struct plan_step *step)
     UNREACHABLE();
 }
 
-static void take(struct plan *plan, const struct plan_step *step)
+static void add_step(struct plan *plan, const struct plan_step *step)
 {
     CHECK(!is_full(plan));
     plan->steps[plan->step_count++] = *step;
@@ -188,23 +189,26 @@ static void take(struct plan *plan, const struct plan_step *step)
 
 /* --- Replica counts --------------------------------------------------------------------------- */
 
-static bool is_last_at_home(const struct plan *plan, uint32_t place, uint32_t node)
+static bool is_last_at_home(const struct plan *plan, uint32_t group_index, uint32_t node)
 {
-    return (plan->staying[place] & plan->home) == node_bit(node);
+    return (plan->staying[group_index] & plan->home) == node_bit(node);
 }
 
 /* Picks the node for a new replica. Prefers one with a leaving replica, which already has the data;
  * then the zone with the fewest of the group's replicas; then a home node, if the group lacks one;
  * then the least loaded node. Returns NODES_MAX if there is none. */
-static uint32_t choose_node(const struct plan *plan, uint32_t place)
+static uint32_t choose_node(const struct plan *plan, uint32_t group_index)
 {
-    const uint64_t back = plan->placed[place] & ~plan->staying[place] & plan->usable;
-    const bool full = plan->placement->groups[place].count == PLACED_MAX;
-    const uint64_t free = full ? back : back != 0 ? back : plan->usable & ~plan->placed[place];
-    const uint64_t sought = (plan->staying[place] & plan->home) == 0 ? plan->home : 0;
+    const uint64_t back = plan->placed[group_index] & ~plan->staying[group_index] & plan->usable;
+    const bool full = plan->placement->groups[group_index].count == PLACED_MAX;
+    const uint64_t free = full        ? back
+                          : back != 0 ? back
+                                      : plan->usable & ~plan->placed[group_index];
+    const uint64_t sought = (plan->staying[group_index] & plan->home) == 0 ? plan->home : 0;
     uint32_t chosen = NODES_MAX, least = UINT32_MAX;
     for (uint32_t i = 0; i < plan->nodes->count; i++) {
-        const uint32_t in_zone = node_count(plan->staying[place] & plan->usable & plan->zones[i]);
+        const uint32_t in_zone =
+            node_count(plan->staying[group_index] & plan->usable & plan->zones[i]);
         const uint32_t rank = 2 * in_zone + ((sought & node_bit(i)) == 0);
         const uint32_t weight = rank * (RANGES_MAX + 1) + plan->load[i];
         if ((free & node_bit(i)) != 0 && weight < least) {
@@ -216,9 +220,9 @@ static uint32_t choose_node(const struct plan *plan, uint32_t place)
 }
 
 /* Returns the group's replica on a draining node, or 0. */
-static uint64_t find_draining(const struct plan *plan, uint32_t place)
+static uint64_t find_draining(const struct plan *plan, uint32_t group_index)
 {
-    const struct placed *placed = &plan->placement->groups[place];
+    const struct placed *placed = &plan->placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         const uint32_t at = find_node(plan->nodes, placed->list[i].node);
         if (!placed->list[i].leaving && at < NODES_MAX &&
@@ -230,9 +234,9 @@ static uint64_t find_draining(const struct plan *plan, uint32_t place)
 
 /* Returns the group's size in voters, at least `least`, and at most `whole`. An even number is
  * rounded down, since the last voter adds no tolerance of failures. */
-static uint32_t size_of(const struct plan *plan, uint32_t place, uint32_t least)
+static uint32_t size_of(const struct plan *plan, uint32_t group_index, uint32_t least)
 {
-    const struct placed *placed = &plan->placement->groups[place];
+    const struct placed *placed = &plan->placement->groups[group_index];
     uint32_t voters = 0;
     bool recorded = false;
     for (uint32_t i = 0; i < placed->count; i++) {
@@ -251,43 +255,45 @@ static uint32_t size_of(const struct plan *plan, uint32_t place, uint32_t least)
 /* Returns the replicas that the group keeps, even if some are on unusable nodes. One that could not
  * grow to `whole` yet is repaired at its present size, or the replacement for a dead voter would
  * wait for a second learner, for which there is no node. */
-static uint32_t whole_of(const struct plan *plan, uint32_t place)
+static uint32_t whole_of(const struct plan *plan, uint32_t group_index)
 {
-    return size_of(plan, place, plan->wanted);
+    return size_of(plan, group_index, plan->wanted);
 }
 
 /* A group does not grow on the strength of a node that is away. Each new leader of the system group
  * waits anew for such a node, so groups would otherwise grow and shrink again and again. */
-static bool lacks_replica(const struct plan *plan, uint32_t place)
+static bool lacks_replica(const struct plan *plan, uint32_t group_index)
 {
-    const uint32_t kept = node_count(plan->staying[place] & plan->usable);
-    return kept < plan->wanted && kept < size_of(plan, place, plan->present);
+    const uint32_t kept = node_count(plan->staying[group_index] & plan->usable);
+    return kept < plan->wanted && kept < size_of(plan, group_index, plan->present);
 }
 
-static bool next_place(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
+static bool next_add(const struct plan *plan, uint32_t group_index, struct plan_step *ret_step)
 {
     /* If all the group's replicas are down, none could add a new one, which would stay empty. */
-    if (plan->nodes->leaderless[place] || !lacks_replica(plan, place) ||
-        (plan->placed[place] & plan->there) == 0)
+    if (plan->nodes->leaderless[group_index] || !lacks_replica(plan, group_index) ||
+        (plan->placed[group_index] & plan->there) == 0)
         return false;
     /* If a replica on a draining node still serves, this is an ordinary move. */
-    const bool moves = node_count(plan->staying[place] & plan->living) >= plan->wanted;
-    const uint32_t node = moves && !may_move(plan) ? NODES_MAX : choose_node(plan, place);
+    const bool moves = node_count(plan->staying[group_index] & plan->living) >= plan->wanted;
+    const uint32_t node = moves && !may_move(plan) ? NODES_MAX : choose_node(plan, group_index);
     if (node == NODES_MAX)
         return false;
     *ret_step = (struct plan_step){
         .kind = PLAN_ADD,
-        .group_index = place,
+        .group_index = group_index,
         .what = plan->nodes->list[node].id,
-        .leaves = moves && plan->wanted >= whole_of(plan, place) ? find_draining(plan, place) : 0,
+        .leaves = moves && plan->wanted >= whole_of(plan, group_index)
+                      ? find_draining(plan, group_index)
+                      : 0,
     };
     return true;
 }
 
 /* Picks the replica to remove: on an unusable node, else by fullest zone, then fullest node. */
-static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
+static uint64_t choose_leaving(const struct plan *plan, uint32_t group_index)
 {
-    const struct placed *placed = &plan->placement->groups[place];
+    const struct placed *placed = &plan->placement->groups[group_index];
     uint64_t chosen = 0;
     uint32_t most = 0;
     for (uint32_t i = 0; i < placed->count; i++) {
@@ -296,9 +302,9 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
             continue;
         if (at == NODES_MAX || (plan->usable & node_bit(at)) == 0)
             return placed->list[i].number;
-        const uint32_t in_zone = node_count(plan->staying[place] & plan->zones[at]);
+        const uint32_t in_zone = node_count(plan->staying[group_index] & plan->zones[at]);
         const uint32_t weight = in_zone * (RANGES_MAX + 1) + plan->load[at];
-        if (weight > most && !is_last_at_home(plan, place, at)) {
+        if (weight > most && !is_last_at_home(plan, group_index, at)) {
             most = weight;
             chosen = placed->list[i].number;
         }
@@ -308,40 +314,42 @@ static uint64_t choose_leaving(const struct plan *plan, uint32_t place)
 
 /* A replica on an absent node may be the last copy of some data. It is removed only when the group
  * has as many others as it keeps. */
-static bool next_leave(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
+static bool next_leave(const struct plan *plan, uint32_t group_index, struct plan_step *ret_step)
 {
-    const uint32_t kept = node_count(plan->staying[place] & plan->usable);
-    const bool others = placement_staying(plan->placement, place) > kept;
-    const uint32_t whole = whole_of(plan, place);
-    if (plan->nodes->leaderless[place] || (others ? kept < whole : kept <= whole))
+    const uint32_t kept = node_count(plan->staying[group_index] & plan->usable);
+    const bool others = placement_staying(plan->placement, group_index) > kept;
+    const uint32_t whole = whole_of(plan, group_index);
+    if (plan->nodes->leaderless[group_index] || (others ? kept < whole : kept <= whole))
         return false;
     *ret_step = (struct plan_step){
-        .kind = PLAN_LEAVE, .group_index = place, .what = choose_leaving(plan, place)};
+        .kind = PLAN_LEAVE, .group_index = group_index, .what = choose_leaving(plan, group_index)};
     return true;
 }
 
 /* --- Rebalancing ------------------------------------------------------------------------------ */
 
 /* Returns true if the group is led and has just the desired staying replicas, on usable nodes. */
-static bool is_whole(const struct plan *plan, uint32_t place)
+static bool is_whole(const struct plan *plan, uint32_t group_index)
 {
-    return !plan->nodes->leaderless[place] && (plan->staying[place] & ~plan->usable) == 0 &&
-           node_count(plan->staying[place]) == plan->wanted &&
-           placement_staying(plan->placement, place) == plan->wanted;
+    return !plan->nodes->leaderless[group_index] &&
+           (plan->staying[group_index] & ~plan->usable) == 0 &&
+           node_count(plan->staying[group_index]) == plan->wanted &&
+           placement_staying(plan->placement, group_index) == plan->wanted;
 }
 
 /* Like is_whole(), and no replica is leaving. */
-static bool is_at_rest(const struct plan *plan, uint32_t place)
+static bool is_at_rest(const struct plan *plan, uint32_t group_index)
 {
-    return is_whole(plan, place) && plan->placement->groups[place].count == plan->wanted;
+    return is_whole(plan, group_index) &&
+           plan->placement->groups[group_index].count == plan->wanted;
 }
 
 /* Returns the nodes to which the group's replica on `from` could move. */
-static uint64_t other_nodes(const struct plan *plan, uint32_t place, uint32_t from)
+static uint64_t other_nodes(const struct plan *plan, uint32_t group_index, uint32_t from)
 {
-    const uint64_t others = plan->staying[place] & ~node_bit(from);
-    const uint64_t allowed = is_last_at_home(plan, place, from) ? plan->home : plan->usable;
-    uint64_t free = allowed & plan->steady & ~plan->staying[place];
+    const uint64_t others = plan->staying[group_index] & ~node_bit(from);
+    const uint64_t allowed = is_last_at_home(plan, group_index, from) ? plan->home : plan->usable;
+    uint64_t free = allowed & plan->steady & ~plan->staying[group_index];
     for (uint64_t rest = others; rest != 0; rest &= rest - 1) {
         const uint64_t zone = plan->zones[node_first(rest)];
         if (node_count(others & zone) >= plan->zone_most)
@@ -350,54 +358,57 @@ static uint64_t other_nodes(const struct plan *plan, uint32_t place, uint32_t fr
     return free;
 }
 
-static void move(const struct plan *plan, uint32_t place, uint32_t from, uint32_t to,
+static void move(const struct plan *plan, uint32_t group_index, uint32_t from, uint32_t to,
                  struct plan_step *ret_step)
 {
     uint64_t leaves = 0;
-    const struct placed *placed = &plan->placement->groups[place];
+    const struct placed *placed = &plan->placement->groups[group_index];
     for (uint32_t i = 0; i < placed->count; i++) {
         if (placed->list[i].node == plan->nodes->list[from].id)
             leaves = placed->list[i].number;
     }
     CHECK(leaves != 0);
-    *ret_step = (struct plan_step){
-        .kind = PLAN_ADD, .group_index = place, .what = plan->nodes->list[to].id, .leaves = leaves};
+    *ret_step = (struct plan_step){.kind = PLAN_ADD,
+                                   .group_index = group_index,
+                                   .what = plan->nodes->list[to].id,
+                                   .leaves = leaves};
 }
 
 /* Moves the replica on the fullest of the nodes `from` that can go to one of the nodes `to`. */
-static bool next_between(const struct plan *plan, uint32_t place, uint64_t from, uint64_t to,
+static bool next_between(const struct plan *plan, uint32_t group_index, uint64_t from, uint64_t to,
                          struct plan_step *ret_step)
 {
-    if (from == 0 || !may_move(plan) || !is_at_rest(plan, place))
+    if (from == 0 || !may_move(plan) || !is_at_rest(plan, group_index))
         return false;
     uint32_t chosen = NODES_MAX;
     for (; from != 0; from &= from - 1) {
         const uint32_t node = node_first(from);
-        if ((other_nodes(plan, place, node) & to) != 0 &&
+        if ((other_nodes(plan, group_index, node) & to) != 0 &&
             (chosen == NODES_MAX || plan->load[node] > plan->load[chosen]))
             chosen = node;
     }
     if (chosen == NODES_MAX)
         return false;
-    const uint64_t free = other_nodes(plan, place, chosen) & to;
-    move(plan, place, chosen, node_least_loaded(free, plan->load), ret_step);
+    const uint64_t free = other_nodes(plan, group_index, chosen) & to;
+    move(plan, group_index, chosen, node_least_loaded(free, plan->load), ret_step);
     return true;
 }
 
-static bool next_out_of_zone(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
+static bool next_out_of_zone(const struct plan *plan, uint32_t group_index,
+                             struct plan_step *ret_step)
 {
     uint64_t crowded = 0;
-    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1) {
-        const uint64_t in_zone = plan->staying[place] & plan->zones[node_first(rest)];
+    for (uint64_t rest = plan->staying[group_index]; rest != 0; rest &= rest - 1) {
+        const uint64_t in_zone = plan->staying[group_index] & plan->zones[node_first(rest)];
         crowded |= node_count(in_zone) > plan->zone_most ? in_zone : 0;
     }
-    return next_between(plan, place, crowded, plan->usable, ret_step);
+    return next_between(plan, group_index, crowded, plan->usable, ret_step);
 }
 
-static bool next_home(const struct plan *plan, uint32_t place, struct plan_step *ret_step)
+static bool next_home(const struct plan *plan, uint32_t group_index, struct plan_step *ret_step)
 {
-    return plan->home != 0 && (plan->staying[place] & plan->home) == 0 &&
-           next_between(plan, place, plan->staying[place], plan->home, ret_step);
+    return plan->home != 0 && (plan->staying[group_index] & plan->home) == 0 &&
+           next_between(plan, group_index, plan->staying[group_index], plan->home, ret_step);
 }
 
 /* Picks a range to move, preferably one that `from` does not lead, to avoid a leadership transfer.
@@ -405,12 +416,12 @@ static bool next_home(const struct plan *plan, uint32_t place, struct plan_step 
 static uint32_t choose_range(const struct plan *plan, uint32_t from, uint32_t to)
 {
     uint32_t chosen = plan->placement->group_count;
-    for (uint32_t place = 0; place + 1 < plan->placement->group_count; place++) {
-        if ((plan->staying[place] & node_bit(from)) == 0 || !is_at_rest(plan, place) ||
-            (other_nodes(plan, place, from) & node_bit(to)) == 0)
+    for (uint32_t group_index = 0; group_index + 1 < plan->placement->group_count; group_index++) {
+        if ((plan->staying[group_index] & node_bit(from)) == 0 || !is_at_rest(plan, group_index) ||
+            (other_nodes(plan, group_index, from) & node_bit(to)) == 0)
             continue;
-        chosen = place;
-        if (plan->leader[place] != from)
+        chosen = group_index;
+        if (plan->leader[group_index] != from)
             break;
     }
     return chosen;
@@ -431,13 +442,13 @@ static bool is_even(const struct plan *plan)
 typedef void graph_fn(struct move_graph *graph, uint32_t from, uint64_t to);
 
 /* Adds the moves of the range's replicas to the graph, or removes them. */
-static void update_replica_moves(const struct plan *plan, uint32_t place, bool resting,
+static void update_replica_moves(const struct plan *plan, uint32_t group_index, bool resting,
                                  struct move_graph *graph, graph_fn *update)
 {
-    if (!(resting ? is_at_rest(plan, place) : is_whole(plan, place)))
+    if (!(resting ? is_at_rest(plan, group_index) : is_whole(plan, group_index)))
         return;
-    for (uint64_t rest = plan->staying[place]; rest != 0; rest &= rest - 1)
-        update(graph, node_first(rest), other_nodes(plan, place, node_first(rest)));
+    for (uint64_t rest = plan->staying[group_index]; rest != 0; rest &= rest - 1)
+        update(graph, node_first(rest), other_nodes(plan, group_index, node_first(rest)));
 }
 
 /* The best move may need a range that is still moving. To avoid waiting for it, a second pass takes
@@ -447,20 +458,20 @@ static void balance_replicas(struct plan *plan, bool resting)
     if (is_full(plan) || !may_move(plan) || is_even(plan))
         return;
     struct move_graph graph = {0};
-    for (uint32_t place = 0; is_range(plan, place); place++)
-        update_replica_moves(plan, place, resting, &graph, move_graph_add);
+    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++)
+        update_replica_moves(plan, group_index, resting, &graph, move_graph_add);
     uint32_t from, to;
     while (!is_full(plan) && may_move(plan) &&
            move_graph_find(&graph, plan->usable, plan->load, &from, &to)) {
-        const uint32_t place = choose_range(plan, from, to);
-        if (place == plan->placement->group_count ||
+        const uint32_t group_index = choose_range(plan, from, to);
+        if (group_index == plan->placement->group_count ||
             (resting && plan->load[to] + 2 > plan->load[from]))
             return;
         struct plan_step step;
-        move(plan, place, from, to, &step);
-        update_replica_moves(plan, place, resting, &graph, move_graph_remove);
-        take(plan, &step);
-        update_replica_moves(plan, place, resting, &graph, move_graph_add);
+        move(plan, group_index, from, to, &step);
+        update_replica_moves(plan, group_index, resting, &graph, move_graph_remove);
+        add_step(plan, &step);
+        update_replica_moves(plan, group_index, resting, &graph, move_graph_add);
     }
 }
 
@@ -472,57 +483,61 @@ struct leading {
 };
 
 /* Returns the nodes among which the range's leader is chosen, whether or not they hold it. */
-static uint64_t peers_of(const struct plan *plan, uint32_t place)
+static uint64_t peers_of(const struct plan *plan, uint32_t group_index)
 {
     const uint64_t able = plan->able & plan->steady, home = able & plan->home;
-    return (plan->staying[place] & home) != 0 ? home : able & ~home;
+    return (plan->staying[group_index] & home) != 0 ? home : able & ~home;
 }
 
 /* Returns NODES_MAX if there is no preferred leader, or its node should not lead the range. */
-static uint32_t leader_of(const struct plan *plan, uint32_t place)
+static uint32_t leader_of(const struct plan *plan, uint32_t group_index)
 {
-    const uint32_t at = plan->leader[place];
-    return at < NODES_MAX && (peers_of(plan, place) & node_bit(at)) != 0 ? at : NODES_MAX;
+    const uint32_t at = plan->leader[group_index];
+    return at < NODES_MAX && (peers_of(plan, group_index) & node_bit(at)) != 0 ? at : NODES_MAX;
 }
 
-static void count_leader(const struct plan *plan, struct leading *leading, uint32_t place)
+static void count_leader(const struct plan *plan, struct leading *leading, uint32_t group_index)
 {
-    const uint32_t leader = leader_of(plan, place);
+    const uint32_t leader = leader_of(plan, group_index);
     if (leader == NODES_MAX)
         return;
     leading->load[leader]++;
-    move_graph_add(&leading->graph, leader, plan->staying[place] & peers_of(plan, place));
+    move_graph_add(&leading->graph, leader,
+                   plan->staying[group_index] & peers_of(plan, group_index));
 }
 
-static void lead(struct plan *plan, struct leading *leading, uint32_t place, uint32_t node)
+static void lead(struct plan *plan, struct leading *leading, uint32_t group_index, uint32_t node)
 {
-    const uint32_t before = leader_of(plan, place);
+    const uint32_t before = leader_of(plan, group_index);
     if (before < NODES_MAX) {
         leading->load[before]--;
-        move_graph_remove(&leading->graph, before, plan->staying[place] & peers_of(plan, place));
+        move_graph_remove(&leading->graph, before,
+                          plan->staying[group_index] & peers_of(plan, group_index));
     }
     uint64_t number;
-    const bool there = placement_find(plan->placement, place, plan->nodes->list[node].id, &number);
+    const bool there =
+        placement_find(plan->placement, group_index, plan->nodes->list[node].id, &number);
     CHECK(there);
-    take(plan, &(struct plan_step){.kind = PLAN_LEAD, .group_index = place, .what = number});
-    count_leader(plan, leading, place);
+    add_step(plan,
+             &(struct plan_step){.kind = PLAN_LEAD, .group_index = group_index, .what = number});
+    count_leader(plan, leading, group_index);
 }
 
 /* Returns true if the node would lead the range if each node led a contiguous share. */
-static bool is_in_share(const struct plan *plan, uint32_t place, uint32_t node)
+static bool is_in_share(const struct plan *plan, uint32_t group_index, uint32_t node)
 {
-    const uint64_t peers = peers_of(plan, place);
-    const uint32_t turn = place * node_count(peers) / (plan->placement->group_count - 1);
+    const uint64_t peers = peers_of(plan, group_index);
+    const uint32_t turn = group_index * node_count(peers) / (plan->placement->group_count - 1);
     return (peers & node_bit(node)) != 0 && node_count(peers & (node_bit(node) - 1)) == turn;
 }
 
 /* Prefers the node whose contiguous share includes the range, or else the one that leads fewest. */
 static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
-                              uint32_t place)
+                              uint32_t group_index)
 {
-    const uint64_t able = peers_of(plan, place) & plan->staying[place];
+    const uint64_t able = peers_of(plan, group_index) & plan->staying[group_index];
     for (uint64_t rest = able; rest != 0; rest &= rest - 1) {
-        if (is_in_share(plan, place, node_first(rest)))
+        if (is_in_share(plan, group_index, node_first(rest)))
             return node_first(rest);
     }
     return node_least_loaded(able, leading->load);
@@ -532,13 +547,14 @@ static uint32_t choose_leader(const struct plan *plan, const struct leading *lea
 static uint32_t choose_led(const struct plan *plan, uint32_t from, uint32_t to)
 {
     uint32_t chosen = plan->placement->group_count;
-    for (uint32_t place = 0; is_range(plan, place); place++) {
-        if ((plan->staying[place] & node_bit(to)) == 0 || leader_of(plan, place) != from)
+    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++) {
+        if ((plan->staying[group_index] & node_bit(to)) == 0 ||
+            leader_of(plan, group_index) != from)
             continue;
-        if (is_in_share(plan, place, to))
-            return place;
+        if (is_in_share(plan, group_index, to))
+            return group_index;
         if (chosen == plan->placement->group_count || is_in_share(plan, chosen, from))
-            chosen = place;
+            chosen = group_index;
     }
     CHECK(chosen < plan->placement->group_count);
     return chosen;
@@ -548,10 +564,11 @@ static uint32_t choose_led(const struct plan *plan, uint32_t from, uint32_t to)
  * not lead. Returns group_count if there is none. */
 static uint32_t find_swappable(const struct plan *plan, uint32_t holder, uint32_t other, bool leads)
 {
-    for (uint32_t place = 0; is_range(plan, place); place++) {
-        if ((plan->staying[place] & (node_bit(holder) | node_bit(other))) == node_bit(holder) &&
-            (plan->leader[place] == holder) == leads && is_at_rest(plan, place))
-            return place;
+    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++) {
+        if ((plan->staying[group_index] & (node_bit(holder) | node_bit(other))) ==
+                node_bit(holder) &&
+            (plan->leader[group_index] == holder) == leads && is_at_rest(plan, group_index))
+            return group_index;
     }
     return plan->placement->group_count;
 }
@@ -575,9 +592,9 @@ static bool swap_at_home(struct plan *plan, const uint32_t leads[NODES_MAX])
         return false;
     struct plan_step step;
     move(plan, led, busy, idle, &step);
-    take(plan, &step);
+    add_step(plan, &step);
     move(plan, followed, idle, busy, &step);
-    take(plan, &step);
+    add_step(plan, &step);
     return true;
 }
 
@@ -585,13 +602,14 @@ static bool swap_at_home(struct plan *plan, const uint32_t leads[NODES_MAX])
 static bool balance_leaders(struct plan *plan)
 {
     struct leading leading = {0};
-    for (uint32_t place = 0; is_range(plan, place); place++)
-        count_leader(plan, &leading, place);
-    for (uint32_t place = 0; is_range(plan, place) && !is_full(plan); place++) {
-        const uint32_t node =
-            leader_of(plan, place) == NODES_MAX ? choose_leader(plan, &leading, place) : NODES_MAX;
+    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++)
+        count_leader(plan, &leading, group_index);
+    for (uint32_t group_index = 0; is_range(plan, group_index) && !is_full(plan); group_index++) {
+        const uint32_t node = leader_of(plan, group_index) == NODES_MAX
+                                  ? choose_leader(plan, &leading, group_index)
+                                  : NODES_MAX;
         if (node < NODES_MAX)
-            lead(plan, &leading, place, node);
+            lead(plan, &leading, group_index, node);
     }
     uint32_t from, to;
     while (!is_full(plan) && move_graph_find(&leading.graph, plan->able, leading.load, &from, &to))
@@ -601,28 +619,28 @@ static bool balance_leaders(struct plan *plan)
 
 /* --- A round ---------------------------------------------------------------------------------- */
 
-typedef bool next_fn(const struct plan *plan, uint32_t place, struct plan_step *ret_step);
+typedef bool next_fn(const struct plan *plan, uint32_t group_index, struct plan_step *ret_step);
 
 /* The system group goes first, because it holds all other metadata. */
-static void take_in_each(struct plan *plan, next_fn *next)
+static void plan_each_group(struct plan *plan, next_fn *next)
 {
     const uint32_t groups = plan->placement->group_count;
     struct plan_step step;
     for (uint32_t i = 0; i < groups; i++) {
         while (!is_full(plan) && next(plan, (i + groups - 1) % groups, &step))
-            take(plan, &step);
+            add_step(plan, &step);
     }
 }
 
-static uint32_t take_steps(struct plan *plan, struct plan_step *ret_steps, uint32_t steps_max)
+static uint32_t plan_steps(struct plan *plan, struct plan_step *ret_steps, uint32_t steps_max)
 {
     plan->steps = ret_steps;
     plan->step_count = 0;
     plan->steps_max = steps_max;
-    take_in_each(plan, next_place);
-    take_in_each(plan, next_leave);
-    take_in_each(plan, next_out_of_zone);
-    take_in_each(plan, next_home);
+    plan_each_group(plan, next_add);
+    plan_each_group(plan, next_leave);
+    plan_each_group(plan, next_out_of_zone);
+    plan_each_group(plan, next_home);
     balance_replicas(plan, false);
     if (plan->moving_bytes > 0)
         balance_replicas(plan, true);
@@ -638,7 +656,7 @@ uint32_t plan_round(struct placement *placement, const struct plan_nodes *nodes,
     if (!plan_init(&plan, placement, nodes, replicas))
         return 0;
     plan.changed = placement;
-    return take_steps(&plan, ret_steps, steps_max);
+    return plan_steps(&plan, ret_steps, steps_max);
 }
 
 /* --- Obstacles -------------------------------------------------------------------------------- */
@@ -646,30 +664,31 @@ uint32_t plan_round(struct placement *placement, const struct plan_nodes *nodes,
 /* Returns the first group with a leader and a leaving replica, or group_count. */
 static uint32_t find_moving(const struct plan *plan)
 {
-    uint32_t place = 0;
-    while (place < plan->placement->group_count &&
-           (plan->nodes->leaderless[place] || !has_leaving(plan->placement, place)))
-        place++;
-    return place;
+    uint32_t group_index = 0;
+    while (group_index < plan->placement->group_count &&
+           (plan->nodes->leaderless[group_index] || !has_leaving(plan->placement, group_index)))
+        group_index++;
+    return group_index;
 }
 
 /* Returns the first leaderless group with a replica that is leaving or on an unusable node. */
 static uint32_t find_leaderless(const struct plan *plan)
 {
-    uint32_t place = 0;
-    while (place < plan->placement->group_count &&
-           (!plan->nodes->leaderless[place] ||
-            (!has_leaving(plan->placement, place) && (plan->staying[place] & ~plan->usable) == 0)))
-        place++;
-    return place;
+    uint32_t group_index = 0;
+    while (group_index < plan->placement->group_count &&
+           (!plan->nodes->leaderless[group_index] ||
+            (!has_leaving(plan->placement, group_index) &&
+             (plan->staying[group_index] & ~plan->usable) == 0)))
+        group_index++;
+    return group_index;
 }
 
 /* Returns a draining node that has a staying replica, or NODES_MAX. */
 static uint32_t find_overloaded(const struct plan *plan)
 {
     uint64_t holders = 0;
-    for (uint32_t place = 0; place < plan->placement->group_count; place++)
-        holders |= plan->staying[place];
+    for (uint32_t group_index = 0; group_index < plan->placement->group_count; group_index++)
+        holders |= plan->staying[group_index];
     uint32_t at = 0;
     while (at < plan->nodes->count && (holders & plan->living & ~plan->usable & node_bit(at)) == 0)
         at++;
@@ -693,12 +712,12 @@ void plan_waits(const struct placement *placement, const struct plan_nodes *node
     struct plan plan;
     struct plan_step steps[SWAP_STEPS];
     *ret_wait = (struct plan_wait){.obstacle = PLAN_FREE};
-    if (!plan_init(&plan, placement, nodes, replicas) || take_steps(&plan, steps, SWAP_STEPS) > 0)
+    if (!plan_init(&plan, placement, nodes, replicas) || plan_steps(&plan, steps, SWAP_STEPS) > 0)
         return;
     const struct plan_wait held = may_move(&plan) ? *ret_wait : move_obstacle(&plan);
     plan.returns = plan.moving_bytes = 0;
     const uint32_t leaderless = find_leaderless(&plan), overloaded = find_overloaded(&plan);
-    if (held.obstacle != PLAN_FREE && take_steps(&plan, steps, SWAP_STEPS) > 0)
+    if (held.obstacle != PLAN_FREE && plan_steps(&plan, steps, SWAP_STEPS) > 0)
         *ret_wait = held;
     else if (leaderless < placement->group_count)
         *ret_wait = (struct plan_wait){.obstacle = PLAN_LEADERLESS, .group_index = leaderless};

@@ -1,7 +1,7 @@
 /* cluster/system/plan.h -- Rebalancing planner: picks the next placement changes for the system
  * group's leader to propose.
  *
- * It is pure, and replaces placement_next() from LEVEL_MOVES on. A round applies these rules in
+ * It is pure, and replaces placement_next() from LEVEL_MOVES on. A round handles these cases in
  * order, to the system group before the ranges:
  *
  *   1. A group has too few replicas on usable nodes: add one on another node.
@@ -42,10 +42,10 @@
  * one (replica_set_change). */
 #define MOVED_REPLICAS_MIN 3
 
-/* The current members. Replicas on other nodes are replaced. For `place`, see placement.h. */
+/* The current members. Replicas on other nodes are replaced. For `group_index`, see placement.h. */
 struct plan_nodes {
-    bool leaderless[PLACEMENT_GROUPS_MAX]; /* by place: the group has long been leaderless */
-    uint32_t bytes[PLACEMENT_GROUPS_MAX];  /* by place: the state's size; 0: unknown, so large */
+    bool leaderless[PLACEMENT_GROUPS_MAX]; /* by group index: it has long been leaderless */
+    uint32_t bytes[PLACEMENT_GROUPS_MAX];  /* likewise: its state's size; 0: unknown, so large */
     uint32_t count;
     struct plan_node {
         uint64_t id;
@@ -68,8 +68,8 @@ enum plan_kind {
 struct plan_step {
     enum plan_kind kind;
     uint32_t group_index; /* the group's index */
-    uint64_t what;        /* PLACE: the node; else the replica's number */
-    uint64_t leaves;      /* PLACE: the replica that it replaces; 0: none */
+    uint64_t what;        /* ADD: the node; else the replica's number */
+    uint64_t leaves;      /* ADD: the replica that it replaces; 0: none */
 };
 
 /* Picks up to `steps_max` steps, and applies them to `placement`, which is the caller's copy.
@@ -85,7 +85,7 @@ enum plan_obstacle {
     PLAN_AWAY,       /* a node is down and may return */
     PLAN_BUSY,       /* as many groups as allowed are moving, including this one */
     PLAN_LEADERLESS, /* this group should change but has no leader */
-    PLAN_OVERLOADED, /* this node is draining, and no other can take its replicas */
+    PLAN_OVERLOADED, /* this node is draining, and no other can hold its replicas */
 };
 
 struct plan_wait {

@@ -94,7 +94,7 @@ static uint32_t learners_needed(uint32_t staying, uint32_t leaving)
     return voters == 1 || (voters % 2 == 1 && leaving == 0) ? 2 : 1;
 }
 
-/* Rules 1 to 3. Returns false if the voters stay unchanged. */
+/* Cases 1 to 3 of reshape.h. Returns false if the voters stay unchanged. */
 static bool change_voters(const struct reshape *group, struct reshape_step *ret_step)
 {
     const uint32_t staying = count_voters(group, true), leaving = count_voters(group, false);

@@ -1,8 +1,8 @@
 /* cluster/system/reshape.h -- Configuration reconciler: picks a group leader's next membership
  * change towards the placement.
  *
- * It runs on each tick and is stateless, so a new leader continues from what it finds. It applies
- * the first matching rule:
+ * It runs on each tick and is stateless, so a new leader continues from what it finds. It handles
+ * the first matching case:
  *
  *   1. A leaving voter is dead and a staying learner could vote: remove the voter. Promoting first
  *      would count the dead voter in a larger quorum, which would be lost if the new one died.

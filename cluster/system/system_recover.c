@@ -44,7 +44,7 @@ static void name_lost(struct name *name, uint32_t number)
 }
 
 /* Treasure ids keep their numbers permanently, even those of versions that never became active. */
-static void take_names(struct definition_names *names, const struct system_known *known)
+static void merge_names(struct definition_names *names, const struct system_known *known)
 {
     for (uint16_t i = names->count; i < known->names_count; i++) {
         const char *name = known->names[i];
@@ -133,7 +133,7 @@ static enum status enter_hunt(struct hunt *hunt, const struct system_known *know
                               const struct name *name)
 {
     *hunt = (struct hunt){.number = hunt->number, .name = *name, .pause = hunt->pause};
-    take_names(&hunt->names, known);
+    merge_names(&hunt->names, known);
     const enum status status = enter_version(hunt, known);
     if (status == STATUS_OK)
         hunt->versions[0].definition->hunt = *name;
@@ -182,7 +182,7 @@ enum status system_recover_hunt(struct system_state *state, const struct system_
     struct hunt *hunt = state->hunts[known->number];
     if (hunt->freed)
         return enter_hunt(hunt, known, &known->definition->hunt);
-    take_names(&hunt->names, known);
+    merge_names(&hunt->names, known);
     const struct hunt_version *active = hunt_newest_active(hunt);
     const uint32_t newest = active != NULL ? active->version : 0;
     return known->version > newest ? enter_version(hunt, known) : STATUS_OK;
@@ -237,8 +237,8 @@ void system_recover_bootstrap(struct system_state *state, const struct settings 
     state->removed = (struct removed){0};
     hunts_note_began(state);
     placement_bootstrap(&state->placement, settings->ranges, &member->id, 1);
-    for (uint32_t place = 0; place < state->placement.group_count; place++)
-        state->placement.groups[place].list[0].number += above;
+    for (uint32_t group_index = 0; group_index < state->placement.group_count; group_index++)
+        state->placement.groups[group_index].list[0].number += above;
     state->placement.next_number += above;
     if (state->rules >= LEVEL_MORE_REPLICAS)
         placement_guess_voters(&state->placement, state->live.replicas, true);

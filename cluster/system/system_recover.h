@@ -6,7 +6,7 @@
 #include "cluster/base/status.h"
 #include "cluster/system/system_state.h"
 
-/* Creates a state of only settings and rules, for a lost system group. NULL if out of memory. */
+/* Creates a state of only settings and a level, for a lost system group. NULL if out of memory. */
 struct system_state *system_recover_new(const struct settings *settings, uint32_t level);
 
 /* Raises the level. A stale system group may have missed an increase that ranges have logged. */
@@ -32,7 +32,7 @@ struct system_known {
 MUST_USE enum status system_recover_hunt(struct system_state *state,
                                          const struct system_known *known);
 
-/* Takes a treasure's first epoch from a range, unless an earlier one is known. 0 is ignored. */
+/* Adopts a treasure's first epoch from a range, unless an earlier one is known. 0 is ignored. */
 void system_recover_first_epoch(struct system_state *state, uint16_t hunt, uint16_t treasure,
                                 uint64_t epoch);
 
@@ -40,7 +40,7 @@ void system_recover_first_epoch(struct system_state *state, uint16_t hunt, uint1
 void system_recover_pause(struct system_state *state, uint16_t hunt,
                           const struct hunt_pause *pause);
 
-/* Records how many places of `join.max` a range has used, released and returned. */
+/* Records how many slots of `join.max` a range has used, released and returned. */
 void system_recover_entered(struct system_state *state, uint16_t hunt, uint32_t range,
                             const struct join_report *counts);
 

@@ -112,7 +112,7 @@ static bool take_hunt_commands(const struct system_state *state, struct reader *
            (freed == 0 || hunt->ended_from != 0);
 }
 
-/* Hunt fields added by levels 4, 7 and 12. A range that has reported a place has a quota. */
+/* Hunt fields added by levels 4, 7 and 12. A range that has reported a slot has a quota. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {

@@ -3,24 +3,24 @@
  *
  *   SECTION_HEAD        snapshot_head.h, then u64 digest, u16 members, u16 hunts, each member
  *                       (values/settings.h), the placement (placement.h)
- *     from rules 2 on   the excluded members (values/settings.h)
- *     from rules 3 on   each member's zone and u8 state; u16 removed members, each: u64 id; u64
+ *     from level 2 on   the excluded members (values/settings.h)
+ *     from level 3 on   each member's zone and u8 state; u16 removed members, each: u64 id; u64
  *                       time of the last backup
- *     from rules 4 on   each member's public address; u8 1 and the secret, or u8 0
+ *     from level 4 on   each member's public address; u8 1 and the secret, or u8 0
  *   SECTION_HUNT        u16 number, u8 length and name, u32 newest version, u16 versions, each: u32
  *                       version, u8 state, u64 active from; u16 ids, each: u8 length, id, u8 flags
  *                       (1 limited, 2 retired); by number
- *     from rules 3 on   the pause: u32 number, u64 since, u64 until epoch; u8 length and message,
+ *     from level 3 on   the pause: u32 number, u64 since, u64 until epoch; u8 length and message,
  *                       u64 ended from, u8 freed
- *     from rules 14 on  u8 whether the pause may lapse, u64 desks ended
- *     from rules 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
- *     from rules 7 on   for each quota, u32 places released
- *     from rules 12 on  for each quota, u32 places used and u32 places returned
- *     from rules 10 on  u16 files, each: its description (values/file.h); by hash
- *     from rules 12 on  for each version its amendment (hunt/amendment.h), u32 resumed and u64
+ *     from level 14 on  u8 whether the pause may lapse, u64 desks ended
+ *     from level 4 on   u64 first epoch + 1, u16 join quotas (0, or one per range), each a u32
+ *     from level 7 on   for each quota, u32 slots released
+ *     from level 12 on  for each quota, u32 slots used and u32 slots returned
+ *     from level 10 on  u16 files, each: its description (values/file.h); by hash
+ *     from level 12 on  for each version its amendment (hunt/amendment.h), u32 resumed and u64
  *                       confirmed from; for each id u64 first epoch; u64 deleted in
- *     from rules 13 on  varint pause delay of `late_ms`, and for each id that of its decay
- *     from rules 11 on  the organiser (values/organiser.h), or nothing
+ *     from level 13 on  varint pause delay of `late_ms`, and for each id that of its decay
+ *     from level 11 on  the organiser (values/organiser.h), or nothing
  *   SECTION_DEFINITION  u16 hunt, u32 version, the definition's canonical form; of all versions, in
  *                       order
  *   SECTION_FILES       whole contents, in the order of the descriptions. A copy (hunt_files.h)

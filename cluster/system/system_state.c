@@ -174,9 +174,9 @@ static enum status apply_join(struct system_state *state, const struct record *r
     return status;
 }
 
-/* Decodes the body of PLACE, LEAVE, GONE, VOTER and LEAD: a group, and a node or replica number. */
-static bool read_place(const struct system_state *state, const struct record *record,
-                       uint32_t *ret_place, uint64_t *ret_what)
+/* Decodes ADD_REPLICA, LEAVE, GONE, VOTER and LEAD: a group, and a node or replica number. */
+static bool read_replica_record(const struct system_state *state, const struct record *record,
+                                uint32_t *ret_group_index, uint64_t *ret_what)
 {
     struct reader reader;
     uint32_t group;
@@ -184,52 +184,53 @@ static bool read_place(const struct system_state *state, const struct record *re
     if (!replica_record_decode(&group, ret_what, &reader) ||
         (group != UINT32_MAX && group >= state->settings.ranges))
         return false;
-    *ret_place = group == UINT32_MAX ? state->settings.ranges : group;
+    *ret_group_index = group == UINT32_MAX ? state->settings.ranges : group;
     return true;
 }
 
-static bool apply_place(struct system_state *state, const struct record *record)
+static bool apply_add_replica(struct system_state *state, const struct record *record)
 {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t node, number;
-    if (!read_place(state, record, &place, &node) || system_state_find_member(state, node) == NULL)
+    if (!read_replica_record(state, record, &group_index, &node) ||
+        system_state_find_member(state, node) == NULL)
         return false;
     const enum status placed = state->level >= LEVEL_MOVES
-                                   ? placement_put(&state->placement, place, node, &number)
-                                   : placement_add(&state->placement, place, node, &number);
+                                   ? placement_put(&state->placement, group_index, node, &number)
+                                   : placement_add(&state->placement, group_index, node, &number);
     return placed == STATUS_OK;
 }
 
 static bool apply_leave(struct system_state *state, const struct record *record)
 {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t number;
-    return read_place(state, record, &place, &number) &&
-           placement_mark_leaving(&state->placement, place, number);
+    return read_replica_record(state, record, &group_index, &number) &&
+           placement_mark_leaving(&state->placement, group_index, number);
 }
 
 static bool apply_gone(struct system_state *state, const struct record *record)
 {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t number;
-    return read_place(state, record, &place, &number) &&
-           placement_remove(&state->placement, place, number);
+    return read_replica_record(state, record, &group_index, &number) &&
+           placement_remove(&state->placement, group_index, number);
 }
 
 static bool apply_voter(struct system_state *state, const struct record *record)
 {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t number;
-    return read_place(state, record, &place, &number) &&
-           placement_mark_voter(&state->placement, place, number);
+    return read_replica_record(state, record, &group_index, &number) &&
+           placement_mark_voter(&state->placement, group_index, number);
 }
 
 static bool apply_lead(struct system_state *state, const struct record *record)
 {
-    uint32_t place;
+    uint32_t group_index;
     uint64_t number;
-    return read_place(state, record, &place, &number) &&
-           placement_set_leader(&state->placement, place, number);
+    return read_replica_record(state, record, &group_index, &number) &&
+           placement_set_leader(&state->placement, group_index, number);
 }
 
 static bool apply_member(struct system_state *state, const struct record *record)
@@ -339,7 +340,7 @@ static enum status apply_record(struct system_state *state, const struct record 
     case RECORD_JOIN:
         return apply_join(state, record);
     case RECORD_ADD_REPLICA:
-        return status_of(apply_place(state, record));
+        return status_of(apply_add_replica(state, record));
     case RECORD_LEAVE:
         return status_of(apply_leave(state, record));
     case RECORD_GONE:

@@ -51,8 +51,8 @@ struct hunt_version {
 /* The newest pause of a hunt. */
 struct hunt_pause {
     uint32_t number; /* counts up; 0: never paused */
-    /* It began at LEVEL_LATE_PAUSES or above, so every range logs it under those rules, even one
-     * whose leader's system state is old. */
+    /* It began at LEVEL_LATE_PAUSES or above, so every range logs it at that level, even one whose
+     * leader's system state is old. */
     bool may_lapse;
     uint64_t since_us;
     uint64_t until_epoch; /* first epoch after it; RECORD_NO_EPOCH: no end is scheduled */
@@ -115,7 +115,7 @@ const struct settings *system_state_settings(const struct system_state *state);
 /* Never returns NULL. All values are zero until the cluster is founded. */
 const struct live_settings *system_state_live_settings(const struct system_state *state);
 
-/* Returns the cluster's level: the version of new records in all logs, and the rules for this log's
+/* Returns the cluster's level: the version of new records in all logs, and the level for this log's
  * next record (values/record.h). It is LEVEL_FIRST until the cluster is founded. */
 uint32_t system_state_level(const struct system_state *state);
 /* Returns true if the node was removed, or the level rose without it. Such a node does not count,
@@ -131,7 +131,7 @@ uint32_t system_state_member_index(const struct system_state *state, uint64_t id
 
 bool system_state_removed(const struct system_state *state, uint64_t node);
 
-/* Checks that the member could join: STATUS_CONFLICT if its id or name is taken, or STATUS_FULL. */
+/* Checks that the member could join: STATUS_CONFLICT for a duplicate id or name, or STATUS_FULL. */
 enum status system_state_admits(const struct system_state *state, const struct member *member);
 
 /* Returns the placement, which is valid once the cluster is founded. */

@@ -46,7 +46,7 @@ enum status system_hunts_decide(struct system_state *state, const struct record 
 enum status system_hunts_confirm(struct system_state *state, const struct record *record,
                                  struct system_change *change);
 enum status system_hunts_hash_start(struct system_state *state, const struct record *record);
-/* Call when the rules reach LEVEL_VERSIONS. */
+/* Call when the level reaches LEVEL_VERSIONS. */
 void system_hunts_rise(struct system_state *state);
 
 /* Returns how many more hunts can be added. */
@@ -106,7 +106,7 @@ bool hunt_quota_apply(struct system_state *state, const struct record *record);
 bool hunt_quota_apply_counts(struct system_state *state, const struct record *record);
 /* Updates the sums after a change to a range's quota or counts. */
 void hunt_quota_add_up(const struct system_state *state, struct hunt *hunt);
-/* Returns true if any range has ever had a place. */
+/* Returns true if any range has ever had a join slot. */
 bool hunt_quota_granted(const struct system_state *state, const struct hunt *hunt);
 /* Distributes the initial quotas when a version becomes active. */
 void hunt_quota_begin(const struct system_state *state, struct hunt *hunt);
