@@ -11,12 +11,12 @@
 
 /* An arena allocator for protobuf-c; freeing does nothing. */
 
-static void *take(void *arena, size_t bytes)
+static void *allocate(void *arena, size_t bytes)
 {
     return arena_alloc(arena, bytes);
 }
 
-static void give_back(void *arena, void *bytes)
+static void skip_free(void *arena, void *bytes)
 {
     (void)arena;
     (void)bytes;
@@ -24,7 +24,7 @@ static void give_back(void *arena, void *bytes)
 
 static ProtobufCAllocator allocator_of(struct arena *arena)
 {
-    return (ProtobufCAllocator){.alloc = take, .free = give_back, .allocator_data = arena};
+    return (ProtobufCAllocator){.alloc = allocate, .free = skip_free, .allocator_data = arena};
 }
 
 /* Requests. */

@@ -38,16 +38,16 @@ static enum status decode_rest(LZ4F_dctx *context, struct frame_lz4_output *outp
         uint8_t excess = 0;
         const bool full = output->used == output->capacity;
         size_t made = full ? 1 : output->capacity - output->used;
-        size_t taken = bytes - used;
+        size_t consumed = bytes - used;
         hint = LZ4F_decompress(context, full ? &excess : output->data + output->used, &made,
-                               frame + used, &taken, NULL);
+                               frame + used, &consumed, NULL);
         if (LZ4F_isError(hint) != 0)
             return STATUS_INVALID;
         if (full && made > 0)
             return STATUS_TOO_LARGE;
-        if (hint != 0 && made == 0 && taken == 0)
+        if (hint != 0 && made == 0 && consumed == 0)
             return STATUS_INVALID;
-        used += taken;
+        used += consumed;
         output->used += made;
     }
     return used == bytes ? STATUS_OK : STATUS_INVALID;

@@ -9,12 +9,12 @@
 
 /* An arena allocator for protobuf-c; freeing does nothing. */
 
-static void *take(void *arena, size_t bytes)
+static void *allocate(void *arena, size_t bytes)
 {
     return arena_alloc(arena, bytes);
 }
 
-static void give_back(void *arena, void *bytes)
+static void skip_free(void *arena, void *bytes)
 {
     (void)arena;
     (void)bytes;
@@ -255,7 +255,7 @@ enum status gossip_read(struct gossip *ret_message, struct arena *arena, struct 
         return STATUS_TOO_LARGE;
     if (!gossip_scan(bytes.data, bytes.bytes))
         return STATUS_INVALID;
-    ProtobufCAllocator allocator = {.alloc = take, .free = give_back, .allocator_data = arena};
+    ProtobufCAllocator allocator = {.alloc = allocate, .free = skip_free, .allocator_data = arena};
     const Cairn__Peer__V1__Gossip *message =
         cairn__peer__v1__gossip__unpack(&allocator, bytes.bytes, bytes.data);
     if (message == NULL)

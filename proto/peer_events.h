@@ -8,7 +8,7 @@
  *  if the reason is shown, plus 32 times `how`), u32 range, u64 hlc, u64 log index, u64 epoch, 16
  *  bytes player, u8 length and text of the name, i32 points, then
  *    FOUND, PENDING: u32 seq, u16 treasure, u32 version
- *    WON:            u32 seq, u16 treasure, u32 place, u32 uncertainty, u64 stamp of the claim
+ *    WON:            u32 seq, u16 treasure, u32 rank, u32 uncertainty, u64 stamp of the claim
  *    LOST:           u32 seq, u16 treasure
  *    VOIDED:         u32 seq, u16 treasure, the texts
  *    ADJUSTED, BANNED, UNBANNED: the texts: key, reason and by, each u8 length and text */
@@ -22,7 +22,7 @@
 #include "cluster/base/bytes.h"
 #include "cluster/query_message.h"
 
-/* Upper bounds on the encoded sizes of a query ("ask"; its fields are above) and of a reply. */
+/* Upper bounds on the encoded sizes of a query (its fields are above) and of a reply. */
 #define PEER_EVENTS_QUERY_BYTES (4 + 1 + 8 + RANGES_MAX * 8)
 size_t peer_events_bytes(const struct query_reply_message *reply);
 

@@ -105,11 +105,11 @@ static bool read_forward(struct forward_message *forward, bool tokens, struct ar
     return true;
 }
 
-static bool read_ask(struct message *message, struct arena *arena, struct reader *reader)
+static bool read_query(struct message *message, struct arena *arena, struct reader *reader)
 {
-    struct query_message *ask = arena_alloc(arena, sizeof *ask);
-    message->query = ask;
-    return peer_query_read(ask, arena, reader);
+    struct query_message *query = arena_alloc(arena, sizeof *query);
+    message->query = query;
+    return peer_query_read(query, arena, reader);
 }
 
 static bool read_player_command(struct message *message, struct arena *arena, struct reader *reader)
@@ -296,7 +296,7 @@ static bool read_content(struct message *message, struct arena *arena, struct re
     case MESSAGE_SNAPSHOT_ACK:
         return peer_snapshot_read(message, reader);
     case MESSAGE_QUERY:
-        return read_ask(message, arena, reader);
+        return read_query(message, arena, reader);
     case MESSAGE_QUERY_REPLY:
         return read_query_reply(message, arena, reader);
     case MESSAGE_PLAYER_COMMAND:

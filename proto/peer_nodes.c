@@ -29,7 +29,7 @@ static bool read_refused(struct refused_message *refused, struct reader *reader)
 #define WATERMARK_REPLACED UINT8_C(32)
 #define WATERMARK_FLAGS    63
 
-/* u8 kind, u64 node, u64 boot, u64 write, u32 place, u64 from, u64 cluster, u8 flags, u8 bytes of
+/* u8 kind, u64 node, u64 boot, u64 write, u32 handle, u64 from, u64 cluster, u8 flags, u8 bytes of
  * the address, the address */
 static void write_watermark(const struct watermark_message *watermark, struct writer *writer)
 {

@@ -1,12 +1,13 @@
-/* A set of ranges: 128 bytes, bit (range % 8) of byte (range / 8). A place: i64 score, u64 hlc, u32
- * range, 16 bytes player. A neighbour: a place, u8 flags (1 counted, 2 from LEVEL_AROUND_NAMES:
- * named), i64 score, u8 length and name, if any. A cutoff: u64 first stamp that the board excludes.
+/* A set of ranges: 128 bytes, bit (range % 8) of byte (range / 8). An entry: i64 score, u64 hlc,
+ * u32 range, 16 bytes player. A neighbour: an entry, u8 flags (1 counted, 2 from
+ * LEVEL_AROUND_NAMES: named), i64 score, u8 length and name, if any. A cutoff: u64 first stamp that
+ * the board excludes.
  *
  *  Query: u64 number, u8 kind, the ranges, u16 hunt, u32 limit, then
- *    AWARDS: u16 treasure, u32 place, u64 first excluded epoch; from LEVEL_FROZEN_FIXED on,
+ *    AWARDS: u16 treasure, u32 rank, u64 first excluded epoch; from LEVEL_FROZEN_FIXED on,
  *            optionally the cutoff for voids, above 0
- *    PLACE:  16 bytes player, the cutoff
- *    AROUND: the place, the cutoff
+ *    BOARD_ENTRY: 16 bytes player, the cutoff
+ *    AROUND: the entry, the cutoff
  *    the lists: u64 stamp and u32 range to resume after, the cutoff, u16 treasure;
  *            PLAYERS, from LEVEL_TEAM_CODES: the cutoff 0 lists the current players;
  *            PLAYERS, from LEVEL_FAIR_PLAY: optionally u8 order, never 0;
@@ -18,10 +19,10 @@
  *  Reply: u64 number, u8 kind, the ranges that it covers, u64 behind since, then
  *    SETTLED: u64 first unsettled epoch
  *    AWARDS:  u32 treasures, each: u16 number, u32 supply, u32 awarded
- *             u32 winners, each: u16 treasure, u32 place, 16 bytes player, u32 seq,
+ *             u32 winners, each: u16 treasure, u32 rank, 16 bytes player, u32 seq,
  *             u32 uncertainty, u64 hlc, u64 log index, u64 epoch, u32 range, u8 flags (1 voided,
  *             2 banned, 4 from LEVEL_PROOFS: a tag), u8 length and name, 16 bytes tag, if any
- *    PLACE:   u8 known, the player as a neighbour
+ *    BOARD_ENTRY: u8 known, the player as a neighbour
  *    AROUND:  u32 before, u32 after, the neighbours
  *    the lists: u64 stamp and u32 range up to which the list is complete, u8 flags (1 final, 2 from
  *             LEVEL_ATTEMPT_LIMITS: full), for PHOTOS u64 lowest applied stamp,
@@ -48,7 +49,7 @@
 #include "cluster/values/effects.h"
 #include "proto/peer_events.h"
 
-#define ASK_BYTES          256
+#define QUERY_BYTES        256
 #define HEAD_BYTES         192
 #define MEMBER_STATE_BYTES 36
 #define TREASURE_BYTES     10
@@ -104,7 +105,7 @@ static size_t neighbours_bytes(const struct neighbour *list, uint32_t count)
 
 size_t peer_query_bytes(const struct query_message *query)
 {
-    return ASK_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_QUERY_BYTES : 0);
+    return QUERY_BYTES + (query->kind == ASK_EVENTS ? PEER_EVENTS_QUERY_BYTES : 0);
 }
 
 size_t peer_query_reply_bytes(const struct query_reply_message *reply)
@@ -157,32 +158,32 @@ bool peer_name_read(struct player_name *name, struct reader *reader)
     return reader_ok(reader) && player_name_set(name, text, bytes) == STATUS_OK;
 }
 
-static void write_place(const struct board_entry *place, struct writer *writer)
+static void write_board_entry(const struct board_entry *entry, struct writer *writer)
 {
-    put_i64(writer, place->score);
-    put_u64(writer, place->hlc);
-    put_u32(writer, place->range);
-    peer_player_write(&place->player, writer);
+    put_i64(writer, entry->score);
+    put_u64(writer, entry->hlc);
+    put_u32(writer, entry->range);
+    peer_player_write(&entry->player, writer);
 }
 
-static void read_place(struct board_entry *place, struct reader *reader)
+static void read_board_entry(struct board_entry *entry, struct reader *reader)
 {
-    place->score = take_i64(reader);
-    place->hlc = take_u64(reader);
-    place->range = take_u32(reader);
-    peer_player_read(&place->player, reader);
+    entry->score = take_i64(reader);
+    entry->hlc = take_u64(reader);
+    entry->range = take_u32(reader);
+    peer_player_read(&entry->player, reader);
 }
 
-static void write_list_place(const struct list_position *place, struct writer *writer)
+static void write_list_position(const struct list_position *position, struct writer *writer)
 {
-    put_u64(writer, place->hlc);
-    put_u32(writer, place->range);
+    put_u64(writer, position->hlc);
+    put_u32(writer, position->range);
 }
 
-static void read_list_place(struct list_position *place, struct reader *reader)
+static void read_list_position(struct list_position *position, struct reader *reader)
 {
-    place->hlc = take_u64(reader);
-    place->range = take_u32(reader);
+    position->hlc = take_u64(reader);
+    position->range = take_u32(reader);
 }
 
 static bool is_kind(uint8_t kind)
@@ -209,10 +210,10 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         peer_player_write(&query->player, writer);
         put_u64(writer, query->before);
     } else if (query->kind == ASK_AROUND) {
-        write_place(&query->centre, writer);
+        write_board_entry(&query->centre, writer);
         put_u64(writer, query->before);
     } else if (ask_is_list(query->kind)) {
-        write_list_place(&query->beyond, writer);
+        write_list_position(&query->beyond, writer);
         put_u64(writer, query->before);
         put_u16(writer, query->treasure);
         if (query->kind == ASK_PLAYERS && query->order != PLAYERS_PLAIN)
@@ -233,7 +234,7 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
 static void read_list_query(struct query_message *query, struct reader *reader)
 {
     const enum ask_kind kind = query->kind;
-    read_list_place(&query->beyond, reader);
+    read_list_position(&query->beyond, reader);
     query->before = take_u64(reader);
     query->treasure = take_u16(reader);
     if (kind == ASK_PLAYERS && reader_left(reader) > 0) {
@@ -272,7 +273,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         peer_player_read(&query->player, reader);
         query->before = take_u64(reader);
     } else if (kind == ASK_AROUND) {
-        read_place(&query->centre, reader);
+        read_board_entry(&query->centre, reader);
         query->before = take_u64(reader);
     } else if (ask_is_list(query->kind)) {
         read_list_query(query, reader);
@@ -376,7 +377,7 @@ static bool read_winners(struct query_reply_message *reply, struct arena *arena,
 static void write_neighbour(const struct neighbour *neighbour, struct writer *writer)
 {
     const bool named = neighbour->name.text[0] != '\0';
-    write_place(&neighbour->entry, writer);
+    write_board_entry(&neighbour->entry, writer);
     put_u8(writer, (uint8_t)(neighbour->counted | named << 1));
     put_i64(writer, neighbour->score);
     if (named)
@@ -385,7 +386,7 @@ static void write_neighbour(const struct neighbour *neighbour, struct writer *wr
 
 static bool read_neighbour(struct neighbour *neighbour, struct reader *reader)
 {
-    read_place(&neighbour->entry, reader);
+    read_board_entry(&neighbour->entry, reader);
     const uint8_t flags = take_u8(reader);
     neighbour->counted = (flags & 1) != 0;
     neighbour->score = take_i64(reader);
@@ -576,14 +577,14 @@ static bool read_photo_line(struct list_line *line, struct reader *reader)
 static void write_lines(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->line_count <= ASK_LIMIT_MAX);
-    write_list_place(&reply->through, writer);
+    write_list_position(&reply->through, writer);
     put_u8(writer, (uint8_t)(reply->final | reply->full << 1));
     if (reply->kind == ASK_PHOTOS)
         put_u64(writer, reply->applied);
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
         const struct list_line *line = &reply->lines[i];
-        write_list_place(&line->position, writer);
+        write_list_position(&line->position, writer);
         peer_player_write(&line->player, writer);
         put_string(writer, line->name.text);
         if (reply->kind == ASK_PLAYERS)
@@ -601,7 +602,7 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
 static bool read_lines(struct query_reply_message *reply, struct arena *arena,
                        struct reader *reader)
 {
-    read_list_place(&reply->through, reader);
+    read_list_position(&reply->through, reader);
     const uint8_t flags = take_u8(reader);
     reply->applied = reply->kind == ASK_PHOTOS ? take_u64(reader) : 0;
     const uint32_t count = take_u32(reader);
@@ -615,7 +616,7 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     uint32_t used = 0;
     for (uint32_t i = 0; i < count; i++) {
         list[i] = (struct list_line){0};
-        read_list_place(&list[i].position, reader);
+        read_list_position(&list[i].position, reader);
         peer_player_read(&list[i].player, reader);
         if (!peer_name_read(&list[i].name, reader) ||
             (i > 0 && !list_position_before(&list[i - 1].position, &list[i].position)) ||

@@ -38,22 +38,22 @@ static bool read_snapshot(struct snapshot_message *snapshot, struct reader *read
 }
 
 /* u32 group, u64 from, u64 to, u64 index, u32 chunks */
-static void write_taken(const struct snapshot_ack_message *taken, struct writer *writer)
+static void write_ack(const struct snapshot_ack_message *ack, struct writer *writer)
 {
-    put_u32(writer, taken->group);
-    put_u64(writer, taken->from);
-    put_u64(writer, taken->to);
-    put_u64(writer, taken->index);
-    put_u32(writer, taken->chunks);
+    put_u32(writer, ack->group);
+    put_u64(writer, ack->from);
+    put_u64(writer, ack->to);
+    put_u64(writer, ack->index);
+    put_u32(writer, ack->chunks);
 }
 
-static void read_taken(struct snapshot_ack_message *taken, struct reader *reader)
+static void read_ack(struct snapshot_ack_message *ack, struct reader *reader)
 {
-    taken->group = take_u32(reader);
-    taken->from = take_u64(reader);
-    taken->to = take_u64(reader);
-    taken->index = take_u64(reader);
-    taken->chunks = take_u32(reader);
+    ack->group = take_u32(reader);
+    ack->from = take_u64(reader);
+    ack->to = take_u64(reader);
+    ack->index = take_u64(reader);
+    ack->chunks = take_u32(reader);
 }
 
 void peer_snapshot_write(const struct message *message, struct writer *writer)
@@ -63,7 +63,7 @@ void peer_snapshot_write(const struct message *message, struct writer *writer)
         write_snapshot(&message->snapshot, writer);
         return;
     case MESSAGE_SNAPSHOT_ACK:
-        write_taken(&message->snapshot_ack, writer);
+        write_ack(&message->snapshot_ack, writer);
         return;
     default:
         UNREACHABLE();
@@ -76,7 +76,7 @@ bool peer_snapshot_read(struct message *message, struct reader *reader)
     case MESSAGE_SNAPSHOT:
         return read_snapshot(&message->snapshot, reader);
     case MESSAGE_SNAPSHOT_ACK:
-        read_taken(&message->snapshot_ack, reader);
+        read_ack(&message->snapshot_ack, reader);
         return true;
     default:
         UNREACHABLE();

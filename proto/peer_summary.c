@@ -2,18 +2,18 @@
 
 #include "cluster/base/check.h"
 
-static void write_place(const struct summary_position *place, struct writer *writer)
+static void write_position(const struct summary_position *position, struct writer *writer)
 {
-    put_u32(writer, place->range);
-    put_u64(writer, place->from);
-    put_u64(writer, place->through);
-    put_u64(writer, place->digest);
-    put_u32(writer, place->offset);
+    put_u32(writer, position->range);
+    put_u64(writer, position->from);
+    put_u64(writer, position->through);
+    put_u64(writer, position->digest);
+    put_u32(writer, position->offset);
 }
 
 static void write_part(const struct summary_part_message *part, struct writer *writer)
 {
-    write_place(&part->position, writer);
+    write_position(&part->position, writer);
     put_u8(writer, part->whole);
     put_u32(writer, part->size);
     if (part->bytes > 0)
@@ -44,20 +44,20 @@ void peer_summary_write(const struct message *message, struct writer *writer)
         write_part(&message->summary_part, writer);
         return;
     case MESSAGE_SUMMARY_PART_PULL:
-        write_place(&message->summary_part_pull, writer);
+        write_position(&message->summary_part_pull, writer);
         return;
     default:
         UNREACHABLE();
     }
 }
 
-static void read_place(struct summary_position *place, struct reader *reader)
+static void read_position(struct summary_position *position, struct reader *reader)
 {
-    place->range = take_u32(reader);
-    place->from = take_u64(reader);
-    place->through = take_u64(reader);
-    place->digest = take_u64(reader);
-    place->offset = take_u32(reader);
+    position->range = take_u32(reader);
+    position->from = take_u64(reader);
+    position->through = take_u64(reader);
+    position->digest = take_u64(reader);
+    position->offset = take_u32(reader);
 }
 
 static void read_pull(struct pull_message *pull, struct reader *reader)
@@ -80,7 +80,7 @@ static bool read_summary(struct summary_message *summary, struct reader *reader)
 
 static bool read_part(struct summary_part_message *part, struct reader *reader)
 {
-    read_place(&part->position, reader);
+    read_position(&part->position, reader);
     const uint8_t whole = take_u8(reader);
     part->whole = whole == 1;
     part->size = take_u32(reader);
@@ -104,7 +104,7 @@ bool peer_summary_read(struct message *message, struct reader *reader)
     case MESSAGE_SUMMARY_PART:
         return read_part(&message->summary_part, reader);
     case MESSAGE_SUMMARY_PART_PULL:
-        read_place(&message->summary_part_pull, reader);
+        read_position(&message->summary_part_pull, reader);
         return true;
     default:
         UNREACHABLE();

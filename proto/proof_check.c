@@ -35,7 +35,7 @@ struct latest {
     const struct proof_line *lines[LATEST_MAX];
 };
 
-/* Returns the earlier line that won the previous place, or NULL. */
+/* Returns the earlier line that won the previous rank, or NULL. */
 static const struct proof_line *before(const struct proof_line *lines,
                                        const struct proof_line *line,
                                        const struct proof_line *latest)
@@ -47,8 +47,8 @@ static const struct proof_line *before(const struct proof_line *lines,
     return NULL;
 }
 
-static bool is_in_place(const struct proof_line *lines, const struct proof_line *line,
-                        struct latest *latest)
+static bool has_next_rank(const struct proof_line *lines, const struct proof_line *line,
+                          struct latest *latest)
 {
     const uint64_t hash = hash_bytes(line->treasure.text, strlen(line->treasure.text));
     const struct proof_line **newest = &latest->lines[hash % LATEST_MAX];
@@ -58,8 +58,8 @@ static bool is_in_place(const struct proof_line *lines, const struct proof_line 
                         : line->rank == last->rank + 1 && compare_claims(last, line) < 0;
 }
 
-/* The last line with this place must be its award. Voids are manual, and so rare. */
-static bool takes_back_an_award(const struct proof_line *lines, const struct proof_line *line)
+/* The last line with this rank must be its award. Voids are manual, and so rare. */
+static bool voids_an_award(const struct proof_line *lines, const struct proof_line *line)
 {
     for (const struct proof_line *at = line; at-- != lines;) {
         if (at->rank == line->rank && name_equal(&at->treasure, &line->treasure))
@@ -100,9 +100,9 @@ enum proof_fault proof_check_list(const struct proof_document *document, struct 
         return PROOF_OTHER_ROOT;
     for (uint64_t i = 0; i < document->count; i++) {
         *ret_at = i + 1;
-        if (lines[i].word == PROOF_WON && !is_in_place(lines, &lines[i], &latest))
+        if (lines[i].word == PROOF_WON && !has_next_rank(lines, &lines[i], &latest))
             return PROOF_BAD_RANK;
-        if (lines[i].word == PROOF_VOID && !takes_back_an_award(lines, &lines[i]))
+        if (lines[i].word == PROOF_VOID && !voids_an_award(lines, &lines[i]))
             return PROOF_BAD_VOID;
     }
     return PROOF_SOUND;
@@ -149,7 +149,7 @@ static bool is_same_claim(const struct proof_line *line, const struct proof_line
            memcmp(line->tag, receipt->tag, sizeof line->tag) == 0;
 }
 
-/* A voided place is reawarded to a later claim, so only winners before the first void after the
+/* A voided award is given to a later claim, so only winners before the first void after the
  * receipt's claim count. A claim that lost cannot have been first. A line from its epoch or later
  * shows that it was settled when the list was made. */
 static enum proof_fault check_order(const struct proof_line *lines, uint64_t count,

@@ -13,7 +13,7 @@ enum proof_fault {
     PROOF_BAD_LINE,    /* `at`: malformed, or valid only in a receipt */
     PROOF_OTHER_COUNT, /* the line count differs from the checkpoint's */
     PROOF_OTHER_ROOT,  /* the root hash differs from the checkpoint's */
-    PROOF_BAD_RANK,    /* `at`: a treasure's places are not 1, 2, 3 in claim order */
+    PROOF_BAD_RANK,    /* `at`: a treasure's ranks are not 1, 2, 3 in claim order */
     PROOF_BAD_VOID,    /* `at`: voids an award that is missing or already void */
     PROOF_REWRITTEN,   /* an older checkpoint covers different lines */
     PROOF_LEFT_OUT,    /* a receipt's winning claim is not in the list */

@@ -2,10 +2,10 @@
  *
  *   won frog 1 898766156 7362692357835874304 3 225 1800 3650cb71c4b8a737b4fbcb41ffe61268 1
  *
- * The fields are outcome, treasure, place (1 for its first winner), epoch, stamp, range, log index,
- * clock uncertainty in microseconds (0: not recorded), tag (the player's pseudonym) and seq. The
- * form is canonical (decimal without leading zeros, single spaces), so equal content has an equal
- * hash. */
+ * The fields are outcome, treasure, rank (the API's `place`: 1 for its first winner), epoch, stamp,
+ * range, log index, clock uncertainty in microseconds (0: not recorded), tag (the player's
+ * pseudonym) and seq. The form is canonical (decimal without leading zeros, single spaces), so
+ * equal content has an equal hash. */
 #ifndef CAIRN_PROTO_PROOF_LINE_H
 #define CAIRN_PROTO_PROOF_LINE_H
 

@@ -34,11 +34,10 @@ static int compare_claims(const void *first, const void *second)
     return order != 0 ? order : compare(a->line.range, b->line.range);
 }
 
-static void take_award(struct proof_entry *taken_back, size_t count, const struct proof_line *award)
+static void complete_void(struct proof_entry *voids, size_t count, const struct proof_line *award)
 {
     const struct proof_entry key = {.claim_hlc = award->hlc, .line.range = award->range};
-    struct proof_entry *found =
-        bsearch(&key, taken_back, count, sizeof *taken_back, compare_claims);
+    struct proof_entry *found = bsearch(&key, voids, count, sizeof *voids, compare_claims);
     if (award->word != PROOF_WON || found == NULL)
         return;
     found->line.treasure = award->treasure;
@@ -47,25 +46,24 @@ static void take_award(struct proof_entry *taken_back, size_t count, const struc
     memcpy(found->line.tag, award->tag, sizeof found->line.tag);
 }
 
-size_t proof_find_awards(struct proof_entry *taken_back, size_t count,
-                         const struct proof_entry *won, size_t won_count, const char *lines,
-                         size_t lines_bytes)
+size_t proof_find_awards(struct proof_entry *voids, size_t count, const struct proof_entry *won,
+                         size_t won_count, const char *lines, size_t lines_bytes)
 {
     struct proof_span left = {lines, lines_bytes}, text;
     struct proof_line line;
     if (count == 0)
         return 0;
-    qsort(taken_back, count, sizeof *taken_back, compare_claims);
+    qsort(voids, count, sizeof *voids, compare_claims);
     for (size_t i = 0; i < won_count; i++)
-        take_award(taken_back, count, &won[i].line);
+        complete_void(voids, count, &won[i].line);
     while (proof_next_line(&left, &text)) {
         if (proof_line_read(&line, text.text, text.bytes) == STATUS_OK)
-            take_award(taken_back, count, &line);
+            complete_void(voids, count, &line);
     }
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
-        if (taken_back[i].line.rank > 0)
-            taken_back[kept++] = taken_back[i];
+        if (voids[i].line.rank > 0)
+            voids[kept++] = voids[i];
     }
     return kept;
 }

@@ -1,7 +1,7 @@
 /* proto/proof_list.h -- A hunt's proof of winners: one line for each award of a limited treasure
  * and each voided award, and a checkpoint: their count and Merkle root, signed.
  *
- * The list is append-only: ordered by epoch, then awards before voids, then by treasure and place.
+ * The list is append-only: ordered by epoch, then awards before voids, then by treasure and rank.
  * So all nodes write the same list, and a lagging node writes a prefix of it. Thread-safe. */
 #ifndef CAIRN_PROTO_PROOF_LIST_H
 #define CAIRN_PROTO_PROOF_LIST_H
@@ -27,11 +27,10 @@ struct proof_entry {
 void proof_hide_players(struct proof_entry *entries, size_t count, const struct proof_keys *keys,
                         const struct proof_name *name);
 
-/* Completes the voids in `taken_back` from their awards, found in `won` (already tagged) or in
- * `lines`. Drops voids of unlimited treasures, which have no award, and returns how many remain. */
-size_t proof_find_awards(struct proof_entry *taken_back, size_t count,
-                         const struct proof_entry *won, size_t won_count, const char *lines,
-                         size_t lines_bytes);
+/* Completes `voids` from their awards, found in `won` (already tagged) or in `lines`. Drops voids
+ * of unlimited treasures, which have no award, and returns how many remain. */
+size_t proof_find_awards(struct proof_entry *voids, size_t count, const struct proof_entry *won,
+                         size_t won_count, const char *lines, size_t lines_bytes);
 
 void proof_sort_entries(struct proof_entry *entries, size_t count);
 

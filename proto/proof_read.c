@@ -15,10 +15,10 @@ bool proof_next_line(struct proof_span *span, struct proof_span *line)
         return false;
     const char *end = memchr(span->text, '\n', span->bytes);
     const size_t length = end != NULL ? (size_t)(end - span->text) : span->bytes;
-    const size_t taken = end != NULL ? length + 1 : length;
+    const size_t consumed = end != NULL ? length + 1 : length;
     *line = (struct proof_span){span->text, length};
-    span->text += taken;
-    span->bytes -= taken;
+    span->text += consumed;
+    span->bytes -= consumed;
     return true;
 }
 
