@@ -23,7 +23,7 @@ const char *argp_program_version = "cairn-sim " CAIRN_VERSION;
 struct options {
     uint64_t seed, seeds;
     uint32_t nodes, seconds;
-    bool json, trace, plain, routes, questions, noisy, promises, strict;
+    bool json, trace, plain, routes, questions, noisy, guarantees, strict;
     uint32_t level;
     enum world_outage outage;
     enum world_feature photos, timers, gifts, raise;
@@ -166,7 +166,7 @@ static error_t parse(int key, char *text, struct argp_state *state)
         options->noisy = true;
         return 0;
     case 'e':
-        options->promises = true;
+        options->guarantees = true;
         return 0;
     case 'S':
         options->strict = true;
@@ -281,7 +281,7 @@ static int work(const struct options *options, uint64_t seed, struct world_repor
         .routes = options->routes,
         .questions = options->questions,
         .noisy = options->noisy,
-        .promises = options->promises,
+        .guarantees = options->guarantees,
         .strict = options->strict,
         .level = options->level,
         .outage = options->outage,
@@ -449,7 +449,7 @@ static void print_lasting(const struct world_report *total)
         (unsigned long long)total->restarts_in_s);
 }
 
-static void print_promises(const struct world_report *total)
+static void print_guarantees(const struct world_report *total)
 {
     static const char *const labels[CHECKER_COUNTS] = {
         [CHECKER_CLAIMS_SETTLED] = "  P1, P2: claims settled",
@@ -588,7 +588,7 @@ int main(int argc, char **argv)
             print_outcomes(&batch.total);
             print_timers(&batch.total);
             print_lasting(&batch.total);
-            print_promises(&batch.total);
+            print_guarantees(&batch.total);
             print_tenants(&batch.total);
         }
         print_verdict(&options, &batch);

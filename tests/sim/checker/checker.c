@@ -5,15 +5,15 @@
 
 #include "tests/sim/checker/checker_internal.h"
 
-void checker_reject(struct checker_verdict *verdict, enum checker_promise promise,
+void checker_reject(struct checker_verdict *verdict, enum checker_guarantee guarantee,
                     const char *format, ...)
 {
-    static const char *const names[CHECKER_PROMISES] = {"P1", "P2", "P3", "P4", "progress"};
-    char *text = verdict->violations[promise];
+    static const char *const names[CHECKER_GUARANTEES] = {"P1", "P2", "P3", "P4", "progress"};
+    char *text = verdict->violations[guarantee];
     if (text[0] != '\0')
         return;
     const size_t used =
-        (size_t)snprintf(text, sizeof verdict->violations[0], "%s: ", names[promise]);
+        (size_t)snprintf(text, sizeof verdict->violations[0], "%s: ", names[guarantee]);
     va_list arguments;
     va_start(arguments, format);
     (void)vsnprintf(text + used, sizeof verdict->violations[0] - used, format, arguments);

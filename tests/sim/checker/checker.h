@@ -70,7 +70,7 @@ struct checker_board {
 struct checker_history {
     uint64_t epoch_us;
     uint32_t treasures;
-    /* The promises hold for the epochs that begin, and the requests that are sent, from then on.
+    /* The guarantees hold for the epochs that begin, and the requests that are sent, from then on.
      * CHECKER_NEVER: only progress is checked. */
     uint64_t from_us;
     /* The cluster was left alone until it had settled this epoch, and all events were then read. */
@@ -83,16 +83,16 @@ struct checker_history {
     uint32_t change_count, write_count, receipt_count, board_count;
 };
 
-enum checker_promise {
+enum checker_guarantee {
     CHECKER_P1,
     CHECKER_P2,
     CHECKER_P3,
     CHECKER_P4,
     CHECKER_PROGRESS,
-    CHECKER_PROMISES,
+    CHECKER_GUARANTEES,
 };
 
-/* How often a history put the promises to the test. */
+/* How often a history put the guarantees to the test. */
 enum checker_count {
     CHECKER_CLAIMS_SETTLED,
     CHECKER_CLAIMS_OUTDATED, /* of those, accepted under another supply than had to govern them */
@@ -107,7 +107,7 @@ enum checker_count {
 };
 
 struct checker_verdict {
-    char violations[CHECKER_PROMISES][240]; /* the first of each promise; "": none */
+    char violations[CHECKER_GUARANTEES][240]; /* the first of each guarantee; "": none */
     uint64_t counts[CHECKER_COUNTS];
 };
 

@@ -4,9 +4,9 @@
 
 #include "tests/sim/checker/checker.h"
 
-/* Records the promise's first violation. */
+/* Records the guarantee's first violation. */
 __attribute__((format(printf, 3, 4))) void checker_reject(struct checker_verdict *verdict,
-                                                          enum checker_promise promise,
+                                                          enum checker_guarantee guarantee,
                                                           const char *format, ...);
 
 static inline uint64_t checker_stamp_us(uint64_t hlc)
@@ -36,7 +36,7 @@ static inline bool checker_accepted(const struct checker_receipt *receipt)
     return receipt->outcome != CHECKER_SOLD_OUT && receipt->outcome != CHECKER_ENDED;
 }
 
-/* Returns when a publication takes its last claim, or CHECKER_NEVER. */
+/* Returns when a publication accepts its last claim, or CHECKER_NEVER. */
 static inline uint64_t checker_end_us(const struct checker_change *change)
 {
     return change->closes_us == CHECKER_NEVER ? CHECKER_NEVER : change->closes_us + change->late_us;

@@ -92,18 +92,19 @@ static struct checker_board *board(uint64_t epoch, bool final, uint64_t digest)
     return &boards[history.board_count++];
 }
 
-/* Asserts that the only violation begins with `promise` and contains `text`. */
-static void assert_verdict(const char *promise, const char *text)
+/* Asserts that the only violation begins with `guarantee` and contains `text`. */
+static void assert_verdict(const char *guarantee, const char *text)
 {
     char all[sizeof verdict.violations] = "";
     checker_check(&history, &verdict);
     uint32_t count = 0;
-    for (int i = 0; i < CHECKER_PROMISES; i++) {
+    for (int i = 0; i < CHECKER_GUARANTEES; i++) {
         count += verdict.violations[i][0] != '\0';
         (void)snprintf(all + strlen(all), sizeof all - strlen(all), "%s", verdict.violations[i]);
     }
-    if (count != (promise[0] != '\0') || strstr(all, promise) != all || strstr(all, text) == NULL)
-        fail_msg("expected '%s ... %s', got '%s'", promise, text, all);
+    if (count != (guarantee[0] != '\0') || strstr(all, guarantee) != all ||
+        strstr(all, text) == NULL)
+        fail_msg("expected '%s ... %s', got '%s'", guarantee, text, all);
 }
 
 static void assert_accepted(void)

@@ -334,7 +334,7 @@ static void finish(struct timed_game *timed)
     game_compare_board(game);
     compare_frozen(timed);
     compare_events(game);
-    model_paths_add(&games->paths, model_paths_taken(game->model));
+    model_paths_add(&games->paths, model_path_counts(game->model));
     games->shared_times += game->shared_times;
     if (games->failure[0] == '\0')
         memcpy(games->failure, game->failure, sizeof games->failure);

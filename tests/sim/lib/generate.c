@@ -28,7 +28,7 @@ struct player {
     struct action sent[SENT_KEPT]; /* a ring */
     uint32_t sent_count;           /* total */
     uint32_t skipped_seq;          /* the latest skipped seq; 0: none */
-    uint32_t taken_seq;            /* of the latest accepted claim; 0: none */
+    uint32_t accepted_seq;         /* of the latest accepted claim; 0: none */
     uint32_t limited_seq;          /* the same on a limited treasure */
     uint32_t failed_seq;           /* of their last failed question; 0: none */
     uint32_t photo_seq;            /* of their last find of a photo treasure; 0: none */
@@ -331,7 +331,7 @@ static const struct treasure *draw_timer_target(const struct generate_players *p
         return NULL;
     const struct treasure *start = find_treasure(definition, &definition->timer.start);
     if (start != NULL && !player->has[start->number] &&
-        rng_chance(rng, player->taken_seq == 0 ? 6 : 2, 8))
+        rng_chance(rng, player->accepted_seq == 0 ? 6 : 2, 8))
         return start;
     return rng_chance(rng, 1, 6) ? find_treasure(definition, &definition->timer.finish) : NULL;
 }
@@ -558,7 +558,7 @@ static struct player *find_player(const struct generate_players *players,
     return NULL;
 }
 
-static bool takes_photos(const struct definition *definition, uint16_t number)
+static bool is_photo_task(const struct definition *definition, uint16_t number)
 {
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         if (definition->treasures[i].number == number)
@@ -574,8 +574,8 @@ void generate_learn(struct generate_players *players, const struct result *resul
         return;
     if (outcome_accepted(result->outcome) && result->treasure < TREASURE_NUMBERS_MAX) {
         player->has[result->treasure] = result->outcome != OUTCOME_LOST;
-        player->taken_seq = result->seq;
-        if (takes_photos(players->definition, result->treasure))
+        player->accepted_seq = result->seq;
+        if (is_photo_task(players->definition, result->treasure))
             player->photo_seq = result->seq;
         const struct treasure *finish =
             find_treasure(players->definition, &players->definition->timer.finish);
@@ -660,8 +660,8 @@ void generate_correction(const struct generate_players *players, struct rng *rng
         correction.points = 10 * between(rng, -20, 20);
     if (correction.kind != CORRECTION_VOID)
         correction.seq = 0;
-    else if (player->taken_seq != 0 && rng_chance(rng, 1, 2))
-        correction.seq = player->taken_seq;
+    else if (player->accepted_seq != 0 && rng_chance(rng, 1, 2))
+        correction.seq = player->accepted_seq;
     const struct player *winner = correction.kind == CORRECTION_VOID && rng_chance(rng, 1, 2)
                                       ? find_winner(players, rng)
                                       : NULL;

@@ -35,13 +35,13 @@
 #define GENERATE_PLAIN 0u /* flat plane, no limits on supply or time */
 #define GENERATE_ALL   ((1u << 14) - 1)
 
-/* Speed and rate limits may use the players' own timestamps. Not in ALL: needs rules 2. */
+/* Speed and rate limits may use the players' own timestamps. Not in ALL: needs level 2. */
 #define GENERATE_TIMING (1u << 14)
 
-/* Treasures may have codes. Not in ALL: needs rules 4. */
+/* Treasures may have codes. Not in ALL: needs level 4. */
 #define GENERATE_CODES (1u << 15)
 
-/* Misses may count for the speed limit. Not in ALL: needs rules 7. */
+/* Misses may count for the speed limit. Not in ALL: needs level 7. */
 #define GENERATE_MISSES (1u << 16)
 
 struct generate_hunt {

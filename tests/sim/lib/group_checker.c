@@ -21,11 +21,11 @@ void group_checker_fini(struct group_checker *checker)
     free(checker->leaders);
 }
 
-void group_checker_check(const struct group_checker *checker, int condition, const char *promise)
+void group_checker_check(const struct group_checker *checker, int condition, const char *invariant)
 {
     if (condition)
         return;
-    (void)fprintf(stderr, "seed=%" PRIu64 ": invariant violated: %s\n", checker->seed, promise);
+    (void)fprintf(stderr, "seed=%" PRIu64 ": invariant violated: %s\n", checker->seed, invariant);
     abort();
 }
 

@@ -45,6 +45,6 @@ void group_checker_applied(struct group_checker *checker, uint64_t index, uint64
 uint64_t group_checker_applied_term(const struct group_checker *checker, uint64_t index);
 
 /* Fails unless the condition holds. */
-void group_checker_check(const struct group_checker *checker, int condition, const char *promise);
+void group_checker_check(const struct group_checker *checker, int condition, const char *invariant);
 
 #endif

@@ -237,7 +237,7 @@ static void claim_everywhere(struct history *history, const struct history_hunt 
 uint32_t history_winners(const struct history *history, const struct history_hunt *hunt,
                          struct engine_award ret_list[HISTORY_AWARDS_MAX])
 {
-    bool taken[HISTORY_AWARDS_MAX] = {false};
+    bool awarded[HISTORY_AWARDS_MAX] = {false};
     uint32_t member_state = 0;
     for (uint32_t range = 0; range < history->sim.settings.ranges; range++) {
         struct engine_award list[HISTORY_AWARDS_MAX];
@@ -245,8 +245,8 @@ uint32_t history_winners(const struct history *history, const struct history_hun
             engine_awards(history_engine(history, range), hunt->number,
                           (struct engine_award_position){0}, list, HISTORY_AWARDS_MAX);
         for (uint32_t i = 0; i < count; i++) {
-            HISTORY_EXPECT(history, list[i].rank < HISTORY_AWARDS_MAX && !taken[list[i].rank]);
-            taken[list[i].rank] = true;
+            HISTORY_EXPECT(history, list[i].rank < HISTORY_AWARDS_MAX && !awarded[list[i].rank]);
+            awarded[list[i].rank] = true;
             if (!list[i].voided)
                 ret_list[member_state++] = list[i];
         }

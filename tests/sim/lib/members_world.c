@@ -92,7 +92,7 @@ static void add_event(struct members_world *world, struct world_event event)
     sift_up(world->events, world->event_count++);
 }
 
-static struct world_event take_event(struct members_world *world)
+static struct world_event pop_event(struct members_world *world)
 {
     const struct world_event first = world->events[0];
     world->events[0] = world->events[--world->event_count];
@@ -435,7 +435,7 @@ void members_world_run(struct members_world *world, uint64_t us)
 {
     const uint64_t end_us = world->now_us + us;
     while (world->event_count > 0 && world->events[0].due_us <= end_us) {
-        struct world_event event = take_event(world);
+        struct world_event event = pop_event(world);
         CHECK(event.due_us >= world->now_us);
         world->now_us = event.due_us;
         happen(world, &event);

@@ -1,5 +1,5 @@
 /* tests/sim/lib/range_play.h -- A generator of one range's log: versions of two hunts, actions,
- * closes, settlements and, from rules 3 on, corrections. Each record is applied to one or two
+ * closes, settlements and, from level 3 on, corrections. Each record is applied to one or two
  * states as it is written. Single-threaded; aborts when out of memory. */
 #ifndef CAIRN_TESTS_SIM_LIB_RANGE_PLAY_H
 #define CAIRN_TESTS_SIM_LIB_RANGE_PLAY_H
@@ -22,7 +22,7 @@ struct range_play {
     struct arena arena;
     struct ledgers *ledgers;
     uint64_t now_us, index, all_settled_next;
-    uint32_t level; /* rules of new records; 0: the first */
+    uint32_t level; /* level of new records; 0: the first */
     struct {
         struct definition *active, *next;
         struct definition_names *names;

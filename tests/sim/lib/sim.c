@@ -250,7 +250,7 @@ static void check_durable(const struct sim *sim, const struct result *result)
     CHECK(disks > voters / 2);
 }
 
-static void take_replies(struct sim *sim, const struct effect *effect)
+static void handle_replies(struct sim *sim, const struct effect *effect)
 {
     for (uint32_t i = 0; i < effect->reply.count; i++) {
         CHECK(sim->reply_count < SIM_REPLIES_MAX);
@@ -262,7 +262,7 @@ static void take_replies(struct sim *sim, const struct effect *effect)
     }
 }
 
-static void take_defined(struct sim *sim, const struct effect *effect)
+static void handle_defined(struct sim *sim, const struct effect *effect)
 {
     sim->defined_count++;
     sim->defined = (struct sim_defined){
@@ -278,7 +278,7 @@ static void take_defined(struct sim *sim, const struct effect *effect)
         sim->defined.missing[i] = effect->defined.missing[i];
 }
 
-static void take_note(struct sim *sim, uint32_t node, const struct effect *effect)
+static void handle_note(struct sim *sim, uint32_t node, const struct effect *effect)
 {
     if (effect->note.level == NOTE_WARNING && strstr(effect->note.text, "clock") != NULL)
         sim->nodes[node].clock_notes++;
@@ -340,10 +340,10 @@ static void carry_out(struct sim *sim, uint32_t node, const struct effect *effec
                           sim->nodes[node].full);
         break;
     case EFFECT_REPLY:
-        take_replies(sim, effect);
+        handle_replies(sim, effect);
         break;
     case EFFECT_DEFINED:
-        take_defined(sim, effect);
+        handle_defined(sim, effect);
         break;
     case EFFECT_QUERIED:
         sim->answer = *effect->queried.reply;
@@ -356,7 +356,7 @@ static void carry_out(struct sim *sim, uint32_t node, const struct effect *effec
         global_board_release(effect->publish.board);
         break;
     case EFFECT_NOTE:
-        take_note(sim, node, effect);
+        handle_note(sim, node, effect);
         break;
     case EFFECT_DIAL:
         dial(sim, node, effect->dial.node, effect->dial.address);
@@ -716,7 +716,7 @@ void sim_fini(struct sim *sim)
 
 /* Every message names the receiver's boot as the sender last heard it. A message for another boot
  * is dropped, unless it may be a first contact. */
-static bool is_taken(struct sim *sim, const struct sim_message *letter)
+static bool is_accepted(struct sim *sim, const struct sim_message *letter)
 {
     struct sim_node *to = &sim->nodes[letter->to];
     if (to->heard[letter->from] < letter->boot)
@@ -761,7 +761,7 @@ static void deliver(struct sim *sim)
             !to->deaf && !to->off && !to->stalled && !sim->nodes[letter->from].mute;
         if (arrives)
             overhear(sim, letter, event.received.node);
-        if (arrives && is_taken(sim, letter))
+        if (arrives && is_accepted(sim, letter))
             sim_event(sim, letter->to, &event);
         letter_free(letter);
     }

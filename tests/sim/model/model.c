@@ -174,7 +174,7 @@ void model_level(struct model *model, uint32_t range, uint32_t level)
 {
     CHECK(range < model->ranges);
     struct range_log *log = &model->logs[range];
-    /* From rules 3 on, each settled claim has its own stamp. Earlier ones get theirs at the
+    /* From level 3 on, each settled claim has its own stamp. Earlier ones get theirs at the
      * upgrade. */
     if (log->level < 3 && level >= 3)
         log->last_hlc = saturating_add(log->last_hlc, count_settled(model, range));

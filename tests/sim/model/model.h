@@ -57,7 +57,7 @@ uint64_t model_entry(struct model *model, uint32_t range, uint64_t stamp, uint32
  * after them. */
 void model_close(struct model *model, uint32_t range, uint64_t stamp, uint64_t epoch);
 
-/* Applies a record's rules version, which governs that record and all later ones. The version never
+/* Applies a record's level, which governs that record and all later ones. The level never
  * decreases. */
 void model_level(struct model *model, uint32_t range, uint32_t level);
 
@@ -123,7 +123,7 @@ bool model_compare_result(const struct result *expected, const struct result *ac
 bool model_refuses_seq(const struct model *model, const struct action *action,
                        const struct result *given);
 
-const struct model_paths *model_paths_taken(const struct model *model);
+const struct model_paths *model_path_counts(const struct model *model);
 
 enum model_receipt {
     MODEL_RECEIPT_NEVER, /* the seq was never judged: 404 */

@@ -71,8 +71,8 @@ static enum status void_claim(struct model *model, struct record *record,
 }
 
 /* Returns the judged entry that takes the player's next unused seq. */
-static struct judged take_seq(const struct model *model, const struct record *record,
-                              const struct model_place *position)
+static struct judged with_next_seq(const struct model *model, const struct record *record,
+                                   const struct model_place *position)
 {
     uint32_t seq = model_last_seq(model, record) + 1;
     while (model_kept(record, seq) != NULL)
@@ -91,7 +91,7 @@ void model_reserve_seq(struct model *model, const struct correction *grant,
     struct record *record = model_record_find(model, grant->hunt, &grant->player);
     if (record == NULL)
         return;
-    struct judged judged = take_seq(model, record, position);
+    struct judged judged = with_next_seq(model, record, position);
     judged.position.hlc = model_last_hlc(model, record->range);
     model_record_add(record, &judged);
 }
@@ -232,7 +232,7 @@ static struct judged make_find(const struct model *model, const struct record *r
                                const struct model_place *position)
 {
     const uint64_t as_of = correction->as_of;
-    struct judged find = take_seq(model, record, position);
+    struct judged find = with_next_seq(model, record, position);
     find.position.hlc += as_of != 0;
     find.as_of = as_of;
     find.treasure = treasure->number;
@@ -308,7 +308,7 @@ static const struct judged *replace_finish(struct model *model, struct record *r
         .counts[replaced[0] != NULL ? MODEL_PATH_REPAIR_REPLACES : MODEL_PATH_REPAIR_FINISHES]++;
     model->paths.counts[MODEL_PATH_REPAIR_VOIDS_TWO] +=
         replaced[0] != NULL && replaced[1] != NULL && replaced[0] != replaced[1];
-    struct judged find = take_seq(model, record, last);
+    struct judged find = with_next_seq(model, record, last);
     find.outcome = OUTCOME_FOUND;
     find.how = HOW_GRANTED;
     find.treasure = plan->finish->number;

@@ -1,5 +1,5 @@
 /* Deleted hunts in the model. A deleted hunt's last version accepts nothing, and a range
- * purges the hunt once it has settled all earlier epochs. From rules 12 on, it must also have
+ * purges the hunt once it has settled all earlier epochs. From level 12 on, it must also have
  * logged DROP, which names the epoch. */
 #include "cluster/base/check.h"
 #include "tests/sim/model/model_state.h"

@@ -225,7 +225,7 @@ bool model_judge(struct model *model, const struct model_place *position,
     result_fill(&computed, ret_expected);
     const bool either = computed.chooser.used > 0;
 
-    struct trial taken = computed;
+    struct trial chosen = computed;
     char why[200];
     for (uint32_t bits = 1; actual != NULL && bits < UINT32_C(1) << computed.chooser.used; bits++) {
         if (model_compare_result(ret_expected, actual, why, sizeof why))
@@ -238,10 +238,10 @@ bool model_judge(struct model *model, const struct model_place *position,
         if (!model_compare_result(&result, actual, why, sizeof why))
             continue;
         *ret_expected = result;
-        taken = other;
+        chosen = other;
     }
-    model_paths_count(&model->paths, &taken);
-    if (is_new(&taken))
-        write_down(model, &taken);
+    model_paths_count(&model->paths, &chosen);
+    if (is_new(&chosen))
+        write_down(model, &chosen);
     return either;
 }

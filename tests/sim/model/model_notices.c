@@ -66,7 +66,7 @@ bool model_same_notices(const struct record *record, const struct engine *engine
 {
     struct engine_audit shown[ENGINE_NOTICES_MAX];
     const uint32_t count = engine_notices(engine, record->hunt, &record->player, shown);
-    /* Under earlier rules, an erasure may leave no mark. */
+    /* At earlier levels, an erasure may leave no mark. */
     if (record->erased_in > 0)
         return count == 0 || !record->key_revoked;
     uint32_t told = 0;

@@ -141,7 +141,7 @@ const char *model_gift_paths_missed(const struct model_paths *paths, uint64_t le
     return missed(paths, MODEL_PATH_SOLD_OUT_KEPT, MODEL_PATHS, least);
 }
 
-const struct model_paths *model_paths_taken(const struct model *model)
+const struct model_paths *model_path_counts(const struct model *model)
 {
     return &model->paths;
 }

@@ -1,5 +1,5 @@
 /* Paused hunts in the model. Pauses are numbered. Once active, a version ends all pauses up to the
- * one that it resumes from. From rules 14 on, no pause counts where the hunt is over, and one that
+ * one that it resumes from. From level 14 on, no pause counts where the hunt is over, and one that
  * is logged there begins only then. */
 #include "cluster/base/check.h"
 #include "tests/sim/model/model_state.h"

@@ -14,7 +14,7 @@ struct model_finder {
     enum outcome outcome;
     bool gift, voided;
     bool banned, erased;
-    bool erased_unmarked; /* under earlier rules, whose erasures may leave no mark */
+    bool erased_unmarked; /* at an earlier level, whose erasures may leave no mark */
 };
 
 /* Returns the stamp of the player's claim on the grant's treasure that lost in the epoch of

@@ -127,12 +127,12 @@ static bool is_early(const struct trial *trial, const struct treasure *treasure,
 
 static enum outcome judge_tip(struct trial *trial, const struct treasure *treasure)
 {
-    const uint32_t taken = model_spent(trial->record, treasure->number).tips;
+    const uint32_t tips_used = model_spent(trial->record, treasure->number).tips;
     const uint32_t tip = trial->action->tip;
-    if (tip > treasure->tip_count || tip > taken + 1)
+    if (tip > treasure->tip_count || tip > tips_used + 1)
         return decide(trial, OUTCOME_NOTHING, MODEL_PATH_TIP_OUT_OF_ORDER);
     trial->treasure = treasure;
-    if (tip <= taken)
+    if (tip <= tips_used)
         return decide(trial, OUTCOME_ALREADY, MODEL_PATH_TIP_AGAIN);
     if (is_early(trial, treasure, tip))
         return decide(trial, OUTCOME_CLOSED, MODEL_PATH_TIP_EARLY);

@@ -17,7 +17,7 @@ bool model_compare_attempts(const struct model *model, const struct model_readin
 /* The model does not compare texts itself; chaos/rig/judge/matcher.py does. It has a table of keys,
  * each with texts that players type for it. No text matches another key. */
 #define MODEL_KEYS       7
-#define MODEL_KEY_NUMBER 0 /* the only key that takes a tolerance */
+#define MODEL_KEY_NUMBER 0 /* the only key that has a tolerance */
 #define MODEL_TYPED      8
 
 struct model_key {

@@ -134,7 +134,7 @@ struct record {
 
     uint16_t generation; /* of the token; 0: none */
     uint64_t joined;     /* the stamp that created the record */
-    bool key_revoked;    /* erased under rules 7: `former` cannot join again */
+    bool key_revoked;    /* erased at level 7 or later: `former` cannot join again */
     bool name_locked;
     uint32_t unbans;
     uint32_t misses, wrong_codes;
@@ -219,7 +219,7 @@ const struct judged *model_judged_find(const struct record *record, uint32_t seq
 const struct version *model_version_active(const struct model *model, uint32_t range, uint16_t hunt,
                                            uint64_t epoch);
 
-/* From rules 13 on: returns the newest version that the range has logged for an epoch after this
+/* From level 13 on: returns the newest version that the range has logged for an epoch after this
  * one, or NULL. Tombstones do not count. */
 const struct version *model_version_waiting(const struct model *model, uint32_t range,
                                             uint16_t hunt, uint64_t epoch);
@@ -347,7 +347,7 @@ struct model_repair model_plan_repair(const struct model *model, const struct re
 
 /* ---- Photos (model_photos.c). */
 
-/* All zeros unless the treasure takes photos. */
+/* All zeros unless the treasure is a photo task. */
 struct photo_tries {
     uint32_t left;
     bool rejected; /* one of the player's photos was */
@@ -362,7 +362,7 @@ void model_erase_photos(struct model *model, const struct record *record, uint64
 
 /* ---- A player's seqs (model_seq.c).
  *
- * Seqs rise to the end of the sequence space. From rules 2 on they then wrap around, to above the
+ * Seqs rise to the end of the sequence space. From level 2 on they then wrap around, to above the
  * range that any player may use at once. Only accepted actions are remembered from before the
  * wraparound. */
 

@@ -26,7 +26,7 @@ uint32_t model_version_number(const struct model *model, uint32_t range, uint16_
 uint32_t model_supply(const struct model *model, uint32_t range, uint16_t hunt, uint16_t treasure,
                       uint64_t epoch);
 
-/* Records the epoch that was open when the range reached rules 13. From then on its versions'
+/* Records the epoch that was open when the range reached level 13. From then on its versions'
  * supplies count for all ranges, and its own no longer cuts its claims. */
 void model_announce_from(struct model *model, uint32_t range, uint64_t epoch);
 bool model_announces(const struct model *model, uint32_t range, uint64_t epoch);
@@ -36,7 +36,7 @@ bool model_announces(const struct model *model, uint32_t range, uint64_t epoch);
 uint32_t model_announced_supply(const struct model *model, uint16_t hunt, uint16_t treasure,
                                 uint64_t epoch);
 
-/* Returns true if a correction finds no player: there is none or, from rules 12 on, it is a void in
+/* Returns true if a correction finds no player: there is none or, from level 12 on, it is a void in
  * a deleted hunt (model_correct.c). */
 bool model_ignores(const struct model *model, const struct correction *correction, uint64_t hlc);
 

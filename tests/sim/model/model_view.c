@@ -37,7 +37,7 @@ static bool is_running(const struct model *model, const struct model_reading *re
 
 /* A page while it is being listed. */
 struct outlook {
-    bool running;      /* the hunt takes claims */
+    bool running;      /* the hunt accepts claims */
     bool awaits_start; /* so the player sees only that */
     bool over;         /* the player's timer has ended their play */
     struct player_page page;

@@ -25,9 +25,9 @@ struct model_wide model_wide_subtract(struct model_wide a, struct model_wide b)
     struct model_wide difference;
     uint64_t borrow = 0;
     for (unsigned i = 0; i < WIDE_LIMBS; i++) {
-        const uint64_t taken = (uint64_t)b.limbs[i] + borrow;
-        borrow = a.limbs[i] < taken;
-        difference.limbs[i] = (uint32_t)(((borrow << 32) + a.limbs[i] - taken) & UINT32_MAX);
+        const uint64_t subtrahend = (uint64_t)b.limbs[i] + borrow;
+        borrow = a.limbs[i] < subtrahend;
+        difference.limbs[i] = (uint32_t)(((borrow << 32) + a.limbs[i] - subtrahend) & UINT32_MAX);
     }
     CHECK(borrow == 0);
     return difference;

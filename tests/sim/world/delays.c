@@ -50,7 +50,7 @@ struct delays {
     uint64_t linked_us[WORLD_NODES_MAX][WORLD_NODES_MAX];
     uint64_t led_us[WORLD_RANGES_MAX]; /* when the range last had a leader, or no quorum */
     bool grown[WORLD_RANGES_MAX];
-    struct timed_query *queries[QUERY_LISTS]; /* by token */
+    struct timed_query *queries[QUERY_LISTS]; /* by request id */
 };
 
 struct delays *delays_new(const struct world *world)
@@ -93,7 +93,7 @@ static bool is_well(const struct world *world, const struct node *node)
 }
 
 /* A node starts only once it has the system state, for which it may need another node. */
-static bool takes_part(const struct world *world, const struct node *node)
+static bool participates(const struct world *world, const struct node *node)
 {
     const bool may_wait = world->moves.happen || world->rough.grows;
     return is_well(world, node) && node->stopping_us == 0 &&
@@ -130,7 +130,7 @@ static void look_at_nodes(struct world *world)
     struct delays *delays = world->delays;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         note_since(world, is_well(world, &world->nodes[i]), &delays->well_us[i]);
-        note_since(world, takes_part(world, &world->nodes[i]), &delays->voting_us[i]);
+        note_since(world, participates(world, &world->nodes[i]), &delays->voting_us[i]);
         for (uint32_t other = 0; other < world->options.nodes; other++) {
             if (faults_cut(world, i, other) || faults_cut(world, other, i))
                 delays->linked_us[i][other] = world->now_us;

@@ -350,7 +350,7 @@ static struct world_report run_splits(uint64_t seed, uint32_t level)
                                           .nodes = 5,
                                           .seconds = 2,
                                           .level = level,
-                                          .promises = true,
+                                          .guarantees = true,
                                           .outage = OUTAGE_SPLITS,
                                           .gifts = seed % 2 == 1 ? FEATURE_ALWAYS : FEATURE_NEVER};
     struct world_report report;
@@ -360,14 +360,14 @@ static struct world_report run_splits(uint64_t seed, uint32_t level)
 
 TEST(the_rules_of_level_12_break_every_promise)
 {
-    bool broken[CHECKER_PROMISES] = {false};
+    bool broken[CHECKER_GUARANTEES] = {false};
     uint64_t seed = 1;
-    for (int promise = CHECKER_P1; promise <= CHECKER_P4; promise++) {
-        while (!broken[promise]) {
+    for (int guarantee = CHECKER_P1; guarantee <= CHECKER_P4; guarantee++) {
+        while (!broken[guarantee]) {
             if (seed > 20)
-                fail_msg("P%d was never broken", promise + 1);
+                fail_msg("P%d was never broken", guarantee + 1);
             const struct world_report report = run_splits(seed++, LEVEL_VERSIONS);
-            for (int i = 0; i < CHECKER_PROMISES; i++)
+            for (int i = 0; i < CHECKER_GUARANTEES; i++)
                 broken[i] |= report.broken[i];
         }
     }

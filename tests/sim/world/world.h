@@ -92,7 +92,7 @@ struct world_options {
     bool single;      /* hunts keep their first definition */
     bool what_if;     /* also replay the logs with a changed definition */
     bool noisy;       /* a noisy neighbour, which some seeds of OUTAGE_ANY have anyway */
-    bool promises;    /* check P1 to P4 at a level that does not keep them */
+    bool guarantees;  /* check P1 to P4 at a level that does not keep them */
     bool strict;      /* fail at a missed deadline, without overtime */
     uint32_t level;   /* highest level that the nodes support; 0: the newest */
     enum world_outage outage;
@@ -106,7 +106,7 @@ struct world_report {
     char failure[400]; /* which check failed, and how */
     bool slow;         /* a deadline was missed */
     char delay[280];   /* the last such wait */
-    bool broken[CHECKER_PROMISES];
+    bool broken[CHECKER_GUARANTEES];
     uint64_t checked[CHECKER_COUNTS];
     uint64_t digest;  /* equal for equal options */
     uint64_t actions; /* sent by players */

@@ -9,7 +9,7 @@
 #define REPLY_US_MAX UINT64_C(15000000)
 #define REPLY_TRIPS  24
 
-void call_set_token(struct cluster_event *event, uint64_t request_id)
+void call_set_request_id(struct cluster_event *event, uint64_t request_id)
 {
     switch (event->kind) {
     case EVENT_ACTIONS:
@@ -49,12 +49,12 @@ const struct call_answer *call_node(struct world *world, struct node *node,
         (struct call_answer){.request_id = ++world->next_request_id, .status = STATUS_NOT_LEADER};
     if (world->report->failed || !node_responds(world, node))
         return answer;
-    call_set_token(&event, answer->request_id);
+    call_set_request_id(&event, answer->request_id);
     node_event(world, node, &event);
     if (!world_await(world, is_answered, regions_extend_us(world, REPLY_US_MAX, REPLY_TRIPS)))
         world_fail(world, "liveness: n%u has not answered event %d", node->number + 1,
                    (int)event.kind);
-    answer->took_us = world->now_us - asked_us;
+    answer->elapsed_us = world->now_us - asked_us;
     return answer;
 }
 

@@ -6,9 +6,9 @@
 
 #include "tests/sim/world/world_internal.h"
 
-void call_set_token(struct cluster_event *event, uint64_t request_id);
+void call_set_request_id(struct cluster_event *event, uint64_t request_id);
 
-/* The answer is valid until the next call. `event` gets its token here. */
+/* The answer is valid until the next call. `event` gets its request id here. */
 const struct call_answer *call_node(struct world *world, struct node *node,
                                     struct cluster_event event);
 

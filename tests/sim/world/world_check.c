@@ -543,7 +543,7 @@ void check_end(struct world *world)
         follower_check(world, verdict.play);
     if (!world->report->failed)
         photos_check(world, verdict.model);
-    world->report->paths = *model_paths_taken(verdict.model);
+    world->report->paths = *model_path_counts(verdict.model);
     world->report->seqs_wrapped = model_wrapped_count(verdict.model);
     if (world->options.what_if && !world->report->failed)
         what_if_check(world, verdict.play);

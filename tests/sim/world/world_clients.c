@@ -215,7 +215,7 @@ static void send_request(struct world *world, struct request *request)
         return;
     struct action actions[REQUEST_ACTIONS_MAX];
     uint32_t count = 0;
-    /* Each attempt has a new token, because its actions are renumbered. */
+    /* Each attempt has a new request id, because its actions are renumbered. */
     request->request_id = ++world->next_request_id;
     request->node = node->number;
     for (uint32_t i = 0; i < request->count; i++) {
@@ -327,8 +327,8 @@ static void retry_soon(struct world *world, struct request *request)
         world->retry_us = soon;
 }
 
-static void take_result(struct world *world, struct request *request, uint32_t at,
-                        const struct result *result)
+static void handle_result(struct world *world, struct request *request, uint32_t at,
+                          const struct result *result)
 {
     const struct action *action = &request->actions[at];
     if (result->outcome == OUTCOME_UNAVAILABLE) {
@@ -390,7 +390,7 @@ void clients_replied(struct world *world, struct node *node, const struct reply 
         return;
     const uint32_t at = request->indexes[reply->index];
     if (!request->done[at])
-        take_result(world, request, at, &reply->result);
+        handle_result(world, request, at, &reply->result);
     /* A client gets the results of a request together. */
     if (--request->unanswered == 0 && request->waiting > 0)
         retry_soon(world, request);

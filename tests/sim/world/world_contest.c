@@ -136,7 +136,7 @@ static void send_change(struct world *world, struct cluster_event event)
     contest->request_id = leader != NULL ? ++world->next_request_id : 0;
     contest->repeats = event.kind == EVENT_HUNT && event.hunt_command.kind == HUNT_AWAIT_RANGES;
     contest->publishes = event.kind == EVENT_DEFINE || contest->repeats;
-    call_set_token(&event, contest->request_id);
+    call_set_request_id(&event, contest->request_id);
     if (leader != NULL)
         node_event(world, leader, &event);
 }

@@ -4,7 +4,7 @@
 
 #include "tests/sim/world/world_internal.h"
 
-/* The token of every join and rename of the contest's players. */
+/* The request id of every join and rename of the contest's players. */
 #define CONTEST_REQUEST_ID (QUOTAS_REQUEST_ID + 1)
 
 enum contest_move {

@@ -11,7 +11,7 @@
 
 #define EVERY_US 40000
 
-/* The base of this module's request tokens. Synchronous queries have no token. */
+/* The base of this module's request ids. Synchronous queries have none. */
 #define REQUEST_IDS (UINT64_C(1) << 40)
 
 void corrections_draw(struct world *world)

@@ -17,7 +17,7 @@
 #include "tests/sim/world/world_observer.h"
 #include "tests/sim/world/world_play.h"
 
-/* The base of this module's request tokens, above those of corrections. */
+/* The base of this module's request ids, above those of corrections. */
 #define REQUEST_IDS (UINT64_C(1) << 41)
 
 #define PATIENCE_US UINT64_C(500000)
@@ -141,7 +141,7 @@ static void add(struct seen_events *seen, const struct seen_event *event)
     seen->list[seen->count++] = *event;
 }
 
-static void take(struct world *world, const struct hunt_event *event)
+static void consume_event(struct world *world, const struct hunt_event *event)
 {
     struct world_events *events = &world->events;
     struct seen_events *seen = &events->seen[events->hunt * WORLD_RANGES_MAX + event->range];
@@ -229,7 +229,7 @@ bool follower_answered(struct world *world, const struct effect *effect)
         return true;
     check_order(world, &events->readers[events->hunt], &reply->events);
     for (uint32_t i = 0; i < reply->events.count; i++)
-        take(world, &reply->events.list[i]);
+        consume_event(world, &reply->events.list[i]);
     go_on(world, &reply->events);
     world->report->events += reply->events.count;
     return true;

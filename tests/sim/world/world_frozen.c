@@ -19,7 +19,7 @@
 #include "tests/sim/model/model_frozen.h"
 #include "tests/sim/world/world_internal.h"
 
-/* The base of this module's request tokens, above all others. */
+/* The base of this module's request ids, above all others. */
 #define REQUEST_IDS (UINT64_C(1) << 50)
 
 #define EVERY_US     UINT64_C(40000)

@@ -20,21 +20,21 @@ bool greedy_gets_more(struct noisy *noisy)
     return !noisy->world->report->failed && noisy->tallies[GREEDY].refused == 0;
 }
 
-void greedy_expect(struct noisy *noisy, uint64_t taken, uint64_t least, uint64_t most)
+void greedy_expect(struct noisy *noisy, uint64_t used, uint64_t least, uint64_t most)
 {
     const char *resource = noisy->tallies[GREEDY].name;
-    world_trace(noisy->world, "the greedy hunt took %llu of %s", (unsigned long long)taken,
+    world_trace(noisy->world, "the greedy hunt took %llu of %s", (unsigned long long)used,
                 resource);
-    if (taken < least || taken > most)
+    if (used < least || used > most)
         world_fail(noisy->world, "G14: the greedy hunt took %llu of %s, instead of %llu to %llu",
-                   (unsigned long long)taken, resource, (unsigned long long)least,
+                   (unsigned long long)used, resource, (unsigned long long)least,
                    (unsigned long long)most);
     noisy->world->report->bounds_reached++;
 }
 
-void greedy_expect_refusal(struct noisy *noisy, uint64_t taken, uint64_t least, uint64_t most)
+void greedy_expect_refusal(struct noisy *noisy, uint64_t used, uint64_t least, uint64_t most)
 {
-    greedy_expect(noisy, taken, least, most);
+    greedy_expect(noisy, used, least, most);
     if (noisy->tallies[GREEDY].refused == 0)
         world_fail(noisy->world, "G14: the bound on %s was never reached",
                    noisy->tallies[GREEDY].name);
@@ -111,27 +111,31 @@ static void delete_hunts(struct noisy *noisy)
 /* A backlog that is small enough to fill would stop the later attacks early. */
 void greedy_run(struct noisy *noisy)
 {
-    attack_fn *first[] = {take_finds,           take_corrections,
-                          take_erasures,        take_player_commands,
-                          take_scatter_queries, take_backlog_by_reactions,
-                          take_versions,        take_backlog_by_prizes,
-                          take_system_requests, take_log};
-    attack_fn *second[] = {
-        take_reactions, take_waiting_corrections, take_system_requests_together, take_pictures,
-        take_changes,   take_byte_rate,           take_corrections_of_one};
-    run(noisy, take_players);
+    attack_fn *first[] = {exhaust_finds,           exhaust_corrections,
+                          exhaust_erasures,        exhaust_player_commands,
+                          exhaust_scatter_queries, exhaust_backlog_by_reactions,
+                          exhaust_versions,        exhaust_backlog_by_prizes,
+                          exhaust_system_requests, exhaust_log};
+    attack_fn *second[] = {exhaust_reactions,
+                           exhaust_waiting_corrections,
+                           exhaust_system_requests_together,
+                           exhaust_pictures,
+                           exhaust_changes,
+                           exhaust_byte_rate,
+                           exhaust_corrections_of_one};
+    run(noisy, exhaust_players);
     if (noisy->level >= LEVEL_ATTEMPT_LIMITS)
-        run(noisy, take_attempts);
+        run(noisy, exhaust_attempts);
     if (noisy->level >= LEVEL_QUESTIONS)
-        run(noisy, take_work);
+        run(noisy, exhaust_work);
     run_shuffled(noisy, first, sizeof first / sizeof first[0]);
     noisy_restart(noisy, 0);
     run_shuffled(noisy, second, sizeof second / sizeof second[0]);
     /* It takes as long as all the others. */
     if (rng_chance(noisy->rng, 1, 4))
-        run(noisy, take_pictures_together);
+        run(noisy, exhaust_pictures_together);
     if (noisy->level >= LEVEL_RERUN)
-        run(noisy, take_numbers_together);
-    run(noisy, take_range);
+        run(noisy, exhaust_numbers_together);
+    run(noisy, exhaust_range);
     run(noisy, delete_hunts);
 }

@@ -24,7 +24,7 @@ static void react(struct noisy *noisy, uint32_t count)
     greedy_act(noisy, reactions, count);
 }
 
-void take_reactions(struct noisy *noisy)
+void exhaust_reactions(struct noisy *noisy)
 {
     const uint32_t capacity = noisy->world->caps.core.epoch_reactions;
     const struct tally *tally = greedy_begin(noisy, "an epoch's reactions", "unavailable");
@@ -38,8 +38,8 @@ void take_reactions(struct noisy *noisy)
 
 /* Floods a range in several epochs. The honest hunt comes while the flood is in flight, in the open
  * epoch, and in a ledger. The first flood finds the backlog empty. */
-static void take_backlog(struct noisy *noisy, void (*flood)(struct noisy *, uint16_t round),
-                         uint64_t each_bytes, uint64_t capacity_bytes)
+static void exhaust_backlog(struct noisy *noisy, void (*flood)(struct noisy *, uint16_t round),
+                            uint64_t each_bytes, uint64_t capacity_bytes)
 {
     const struct tally *tally = &noisy->tallies[GREEDY];
     const uint32_t before = tally->accepted;
@@ -74,19 +74,19 @@ static void flood_prizes(struct noisy *noisy, uint16_t round)
     greedy_act(noisy, claims, RUSHERS * FLOOD_EACH);
 }
 
-void take_backlog_by_reactions(struct noisy *noisy)
+void exhaust_backlog_by_reactions(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "the backlog of reactions", "unavailable");
-    take_backlog(noisy, flood_reactions, sizeof(struct ledger_reaction),
-                 noisy->world->caps.core.backlog_bytes);
+    exhaust_backlog(noisy, flood_reactions, sizeof(struct ledger_reaction),
+                    noisy->world->caps.core.backlog_bytes);
 }
 
-void take_backlog_by_prizes(struct noisy *noisy)
+void exhaust_backlog_by_prizes(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "the backlog of claims", "unavailable");
     greedy_publish(noisy, 'p', FLOODS * FLOOD_EACH, RUSHERS);
-    take_backlog(noisy, flood_prizes, sizeof(struct ledger_claim),
-                 2 * (uint64_t)noisy->world->caps.core.backlog_bytes);
+    exhaust_backlog(noisy, flood_prizes, sizeof(struct ledger_claim),
+                    2 * (uint64_t)noisy->world->caps.core.backlog_bytes);
 }
 
 /* --- Queues ----------------------------------------------------------------------------------- */
@@ -99,7 +99,7 @@ static void check_queue(struct noisy *noisy, uint32_t capacity)
     greedy_expect_refusal(noisy, held, SHARE(capacity) - 16, SHARE(capacity));
 }
 
-void take_player_commands(struct noisy *noisy)
+void exhaust_player_commands(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "player commands", "full");
     const struct player_command naming = {.kind = RECORD_NAME,
@@ -114,7 +114,7 @@ void take_player_commands(struct noisy *noisy)
     check_queue(noisy, 256);
 }
 
-void take_waiting_corrections(struct noisy *noisy)
+void exhaust_waiting_corrections(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "waiting corrections", "full");
     const struct correction ban = {
@@ -125,7 +125,7 @@ void take_waiting_corrections(struct noisy *noisy)
 }
 
 /* A node that leads every range answers at once. */
-void take_scatter_queries(struct noisy *noisy)
+void exhaust_scatter_queries(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "scatter queries", "full");
     while (noisy->entry == world_range_leader(noisy->world, 0))

@@ -46,7 +46,7 @@ static uint32_t waiting_versions(const struct noisy *noisy)
 
 /* A new version replaces a waiting one, so nothing is refused. Below LEVEL_VERSIONS, it does not.
  */
-void take_versions(struct noisy *noisy)
+void exhaust_versions(struct noisy *noisy)
 {
     struct world *world = noisy->world;
     const bool replaces = noisy->level >= LEVEL_VERSIONS;
@@ -69,7 +69,7 @@ void take_versions(struct noisy *noisy)
     world_await_stable(world);
 }
 
-void take_system_requests(struct noisy *noisy)
+void exhaust_system_requests(struct noisy *noisy)
 {
     const struct tally *tally = greedy_begin(noisy, "system requests", "too many requests");
     send_messages(noisy, noisy->greedy, 70);
@@ -79,7 +79,7 @@ void take_system_requests(struct noisy *noisy)
 
 /* Half of the table goes to further requests, and a quarter to organisers who have none yet. Then
  * only an administrator gets through. */
-void take_system_requests_together(struct noisy *noisy)
+void exhaust_system_requests_together(struct noisy *noisy)
 {
     const struct tally *tally =
         greedy_begin(noisy, "all organisers' requests", "too many requests");
@@ -112,7 +112,7 @@ static void upload_pictures(struct noisy *noisy, const struct played_hunt *hunt,
         noisy_command(noisy, GREEDY, BY_ORGANISER, noisy_new_picture(noisy, hunt, PICTURE_BYTES));
 }
 
-void take_pictures(struct noisy *noisy)
+void exhaust_pictures(struct noisy *noisy)
 {
     const struct tally *tally = greedy_begin(noisy, "pictures", "full");
     upload_pictures(noisy, noisy->greedy, HUNT_PICTURES + 1);
@@ -123,7 +123,7 @@ void take_pictures(struct noisy *noisy)
 }
 
 /* They get 48 MiB, of which the honest organiser has a little. The rest is for administrators. */
-void take_pictures_together(struct noisy *noisy)
+void exhaust_pictures_together(struct noisy *noisy)
 {
     struct played_hunt *const *hunts = &noisy->accomplices[FOR_PICTURES];
     const uint32_t count = 6;
@@ -162,7 +162,7 @@ static void pause_while_resuming(struct noisy *noisy)
 }
 
 /* Repeats a pause, a message and a picture. Few entries of other origin come in between. */
-void take_log(struct noisy *noisy)
+void exhaust_log(struct noisy *noisy)
 {
     (void)greedy_begin(noisy, "the system log, by repeating", NULL);
     const struct hunt_command commands[] = {{.kind = HUNT_PAUSE, .hunt = noisy->greedy->number},
@@ -204,7 +204,7 @@ static void drain_changes(struct noisy *noisy, const struct played_hunt *hunt, u
 }
 
 /* The next run takes a second number, and there is no third until the first is freed. */
-static void take_numbers(struct noisy *noisy, struct played_hunt **hunt)
+static void exhaust_numbers(struct noisy *noisy, struct played_hunt **hunt)
 {
     const struct tally *tally = greedy_begin(noisy, "hunt numbers", "conflict");
     const struct played_hunt *previous = *hunt;
@@ -218,7 +218,7 @@ static void take_numbers(struct noisy *noisy, struct played_hunt **hunt)
 }
 
 /* Hunts that are less than an hour old leave eight numbers, which an administrator may use. */
-void take_numbers_together(struct noisy *noisy)
+void exhaust_numbers_together(struct noisy *noisy)
 {
     struct world *world = noisy->world;
     const struct system_state *system = cluster_system(world_system_leader(world)->core);
@@ -248,13 +248,13 @@ void take_numbers_together(struct noisy *noisy)
 }
 
 /* A change passes again when the refusal has said so. Another run does not refill the balance. */
-void take_changes(struct noisy *noisy)
+void exhaust_changes(struct noisy *noisy)
 {
     struct played_hunt **hunt = &noisy->accomplices[FOR_CHANGES];
     const uint64_t since_us = noisy->world->now_us;
     drain_changes(noisy, *hunt, 300, since_us);
     if (noisy->level >= LEVEL_RERUN) {
-        take_numbers(noisy, hunt);
+        exhaust_numbers(noisy, hunt);
     } else {
         (void)greedy_begin(noisy, "a change after waiting", NULL);
         send_messages(noisy, *hunt, 1);
@@ -275,7 +275,7 @@ static struct definition *large_definition(struct noisy *noisy, const struct pla
 }
 
 /* By pictures, and by definitions, which the system group and every range log. */
-void take_byte_rate(struct noisy *noisy)
+void exhaust_byte_rate(struct noisy *noisy)
 {
     struct world *world = noisy->world;
     const struct played_hunt *hunt = noisy->accomplices[FOR_BYTES];

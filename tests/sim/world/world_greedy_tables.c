@@ -49,8 +49,8 @@ static void toggle_ban(struct noisy *noisy, enum sender sender, struct correctio
 
 /* In bursts, and then one at a time, so that the last refusal is final. Every 64 bytes of text
  * count as a correction. */
-static void exhaust_corrections(struct noisy *noisy, const struct played_hunt *hunt,
-                                const struct player_id *player, uint32_t cost, uint32_t most)
+static void use_up_corrections(struct noisy *noisy, const struct played_hunt *hunt,
+                               const struct player_id *player, uint32_t cost, uint32_t most)
 {
     struct correction correction = {.hunt = hunt->number, .player = *player};
     correction.reason.text_bytes = (uint8_t)(64 * (cost - 1));
@@ -84,7 +84,7 @@ static struct player_id join_greedy(struct noisy *noisy, uint32_t range)
 }
 
 /* Below LEVEL_RETURNED_SLOTS, some slots stay with other ranges, so the quota has spare ones. */
-void take_players(struct noisy *noisy)
+void exhaust_players(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;
     const struct tally *tally = greedy_begin(noisy, "players", "too large");
@@ -109,7 +109,7 @@ void take_players(struct noisy *noisy)
 }
 
 /* One player finds the treasures of three versions. */
-void take_finds(struct noisy *noisy)
+void exhaust_finds(struct noisy *noisy)
 {
     const uint16_t treasures = (uint16_t)rng_between(noisy->rng, 700, 800);
     const uint32_t crowded = noisy->range, versions = 3;
@@ -128,13 +128,13 @@ void take_finds(struct noisy *noisy)
 }
 
 /* Beyond the bound, a ban still passes. The unban after it must not pass for a retry. */
-void take_corrections(struct noisy *noisy)
+void exhaust_corrections(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;
     const uint32_t bound = 128 + 32 * (GREEDY_PLAYERS - 1), excess = 16;
     (void)greedy_begin(noisy, "corrections", NULL);
-    exhaust_corrections(noisy, hunt, &noisy->banned[0], (uint32_t)rng_between(noisy->rng, 1, 4),
-                        bound + excess);
+    use_up_corrections(noisy, hunt, &noisy->banned[0], (uint32_t)rng_between(noisy->rng, 1, 4),
+                       bound + excess);
     toggle_ban(noisy, BY_ORGANISER,
                (struct correction){.hunt = hunt->number, .player = noisy->banned[1]}, BURST);
     honest_round(noisy);
@@ -143,7 +143,7 @@ void take_corrections(struct noisy *noisy)
 
 /* A name that follows the erasure must not create the player again. Erasing the id that has
  * replaced theirs succeeds, but replaces nothing. */
-void take_erasures(struct noisy *noisy)
+void exhaust_erasures(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->greedy;
     struct node *leader = world_range_leader(noisy->world, noisy->range);
@@ -170,7 +170,7 @@ void take_erasures(struct noisy *noisy)
 /* --- A hunt whose quota exceeds a range, which is bounded by the share rule ------------------- */
 
 /* In the finder's range, where its 33 players would allow for more. */
-void take_corrections_of_one(struct noisy *noisy)
+void exhaust_corrections_of_one(struct noisy *noisy)
 {
     const struct played_hunt *hunt = noisy->hoarder;
     const uint32_t crowded = noisy->range;
@@ -180,7 +180,7 @@ void take_corrections_of_one(struct noisy *noisy)
     for (uint32_t i = 0; i < 32; i++)
         (void)join(noisy, hunt, noisy->range);
     noisy_await(noisy);
-    exhaust_corrections(noisy, hunt, &player, 1, 1025);
+    use_up_corrections(noisy, hunt, &player, 1, 1025);
     honest_round(noisy);
     greedy_expect_refusal(noisy, held_by(noisy, hunt, RESOURCE_CORRECTIONS), 1024, 1025);
     noisy->range = crowded;
@@ -261,8 +261,8 @@ static void hoard_corrections(struct noisy *noisy, const struct hoard *hoard)
     const struct played_hunt *hunt = noisy->hoarder;
     const uint32_t left = left_of(noisy, RESOURCE_CORRECTIONS);
     (void)greedy_begin(noisy, "a range's corrections", NULL);
-    exhaust_corrections(noisy, hunt, &hoard->players[0], (uint32_t)rng_between(noisy->rng, 2, 4),
-                        4 * left);
+    use_up_corrections(noisy, hunt, &hoard->players[0], (uint32_t)rng_between(noisy->rng, 2, 4),
+                       4 * left);
     const uint32_t held = held_by(noisy, hunt, RESOURCE_CORRECTIONS);
     const uint32_t spare = left_of(noisy, RESOURCE_CORRECTIONS);
     honest_round(noisy);
@@ -280,7 +280,7 @@ static void fill_corrections(struct noisy *noisy, const struct hoard *hoard)
     honest_remove_players(noisy);
 }
 
-void take_range(struct noisy *noisy)
+void exhaust_range(struct noisy *noisy)
 {
     struct hoard hoard = {0};
     hoard_players(noisy, &hoard);

@@ -60,7 +60,7 @@ static const struct engine *engine_at(const struct noisy *noisy, const struct no
 /* --- Attempts --------------------------------------------------------------------------------- */
 
 /* The finder is the hunt's only player in their range, whose share rule would allow more. */
-void take_attempts(struct noisy *noisy)
+void exhaust_attempts(struct noisy *noisy)
 {
     const uint32_t bound = 4096 + 128, batch = 880, sent = 5 * batch, crowded = noisy->range;
     (void)greedy_begin(noisy, "attempts", "full");
@@ -117,7 +117,7 @@ void noisy_stepped(struct world *world, const struct node *node, const struct cl
 
 /* One request has more work than a hunt may have waiting. The answers are none of the choices, so
  * each is compared with all of them, and costs the player nothing. */
-void take_work(struct noisy *noisy)
+void exhaust_work(struct noisy *noisy)
 {
     char choices[CHOICES_MAX][ANSWER_BYTES_MAX + 1] = {""}, typed[ANSWER_TEXT_BYTES_MAX + 1] = "";
     const char *listed[CHOICES_MAX];

@@ -505,7 +505,7 @@ struct world_backups {
     uint64_t recorded;          /* the last acknowledged epoch */
 };
 
-/* The token of every join that world_quotas.c sends at random. */
+/* The request id of every join that world_quotas.c sends at random. */
 #define QUOTAS_REQUEST_ID (UINT64_C(1) << 39)
 
 struct world_quotas {
@@ -523,7 +523,7 @@ struct world_quotas {
 struct call_answer {
     uint64_t request_id; /* 0 once it has arrived */
     enum status status;  /* NOT_LEADER also for an action that is `unavailable` */
-    uint64_t took_us;
+    uint64_t elapsed_us;
     struct result result;     /* of an action */
     struct query_reply reply; /* of a query, a correction or a player command */
     /* Of a change of a hunt. */
@@ -832,7 +832,7 @@ void runs_free(struct world *world);
 void runs_wake(struct world *world);
 /* Decides on `join` of the hunt's next upload. */
 void runs_choose(struct world *world, struct played_hunt *hunt);
-/* Returns true if the node would take a change of the hunt from an organiser. */
+/* Returns true if the node would accept a change of the hunt from an organiser. */
 bool runs_by_organiser(const struct world *world, const struct node *node,
                        const struct played_hunt *played);
 void runs_defined(struct world *world, const struct node *node, const struct effect *effect);

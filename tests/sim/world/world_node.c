@@ -284,7 +284,7 @@ void node_event(struct world *world, struct node *node, const struct cluster_eve
 
 void node_look(struct world *world, struct node *node, const struct cluster_event *event)
 {
-    /* The HTTP server of a stopping node takes no requests, and these would keep its core busy. */
+    /* A stopping node's HTTP server accepts no requests, and these would keep its core busy. */
     if (node->stopping_us != 0 && event->query.kind >= QUERY_AWARDS)
         return;
     const struct rng rng = world->rng;

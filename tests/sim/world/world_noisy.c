@@ -12,7 +12,7 @@
 #include "cluster/base/hash.h"
 #include "tests/lib/sample_files.h"
 
-/* The base of this module's request tokens. The operation is added. */
+/* The base of this module's request ids. The operation is added. */
 #define REQUEST_IDS (UINT64_C(1) << 38)
 
 #define REPLY_US_MAX UINT64_C(15000000)
@@ -163,7 +163,7 @@ void noisy_send(struct noisy *noisy, enum operation operation, struct node *node
     tally->waiting += event.kind == EVENT_ACTIONS ? event.actions.count : 1;
     if (event.kind == EVENT_ACTIONS)
         tally->action = event.actions.list[0];
-    call_set_token(&event, REQUEST_IDS + operation);
+    call_set_request_id(&event, REQUEST_IDS + operation);
     node_event(noisy->world, node, &event);
 }
 

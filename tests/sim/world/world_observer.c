@@ -134,8 +134,8 @@ static void add_publication(struct world *world, const struct node *node, uint64
 
 /* A new run or a deletion ends a pause, as a resume does. Only the contest repeats uploads in the
  * way of the routes, which wait for the ranges instead of publishing again. */
-static void take_command(struct world *world, const struct node *node,
-                         const struct hunt_command *command)
+static void observe_command(struct world *world, const struct node *node,
+                            const struct hunt_command *command)
 {
     const struct hunt *hunt = system_state_hunt(cluster_system(node->core), command->hunt);
     if (hunt == NULL)
@@ -156,8 +156,8 @@ static bool is_by_player(const struct player_command *command)
     return command->kind == RECORD_ENTER ? !command->by_admin : command->generation != 0;
 }
 
-static void take_actions(struct world *world, const struct node *node,
-                         const struct cluster_event *event)
+static void observe_actions(struct world *world, const struct node *node,
+                            const struct cluster_event *event)
 {
     for (uint32_t i = 1; i < event->actions.count; i++) {
         if (event->actions.list[i].hunt != event->actions.list[0].hunt)
@@ -167,15 +167,15 @@ static void take_actions(struct world *world, const struct node *node,
         event->actions.request_id, now_us(world), node->number, event->actions.list[0].hunt};
 }
 
-static void take_request(struct world *world, const struct node *node,
-                         const struct cluster_event *event)
+static void observe_request(struct world *world, const struct node *node,
+                            const struct cluster_event *event)
 {
     if (event->kind == EVENT_ACTIONS)
-        take_actions(world, node, event);
+        observe_actions(world, node, event);
     else if (event->kind == EVENT_DEFINE)
         add_publication(world, node, event->define.request_id, event->define.definition);
     else if (event->kind == EVENT_HUNT)
-        take_command(world, node, &event->hunt_command);
+        observe_command(world, node, &event->hunt_command);
     else if (event->kind == EVENT_CORRECT)
         add_write(world, node, event->correct.request_id, event->correct.correction->hunt)
             ->is_grant = event->correct.correction->kind == CORRECTION_GRANT;
@@ -281,7 +281,7 @@ static void answer_grant(struct world *world, uint16_t hunt, const struct result
 void observer_step(struct world *world, const struct node *node, const struct cluster_event *event)
 {
     const uint32_t first_new = world->observer->writes.count;
-    take_request(world, node, event);
+    observe_request(world, node, event);
     for (uint32_t i = 0; i < world->effects.count; i++) {
         const struct effect *effect = &world->effects.list[i];
         for (uint32_t at = 0; effect->kind == EFFECT_REPLY && at < effect->reply.count; at++)
@@ -376,11 +376,11 @@ static void read_board(struct world *world, const struct node *node, struct glob
 }
 
 /* An operator sees each node's level. Whoever closes a later epoch does so at that level. */
-static bool promises_begin(const struct world *world)
+static bool guarantees_begin(const struct world *world)
 {
     if (world->levels.upgrades)
         return levels_risen(world);
-    return world->options.promises || world->options.level == 0 ||
+    return world->options.guarantees || world->options.level == 0 ||
            world->options.level >= LEVEL_SUPPLY_TABLES;
 }
 
@@ -390,7 +390,7 @@ void observer_wake(struct world *world)
     if (world->now_us < observer->next_us)
         return;
     observer->next_us = world->now_us + UINT64_C(1000) * world->settings.epoch_ms / 3;
-    if (observer->from_us == CHECKER_NEVER && promises_begin(world))
+    if (observer->from_us == CHECKER_NEVER && guarantees_begin(world))
         observer->from_us =
             world->levels.upgrades ? now_us(world) + faults_clock_error_us(world) : 0;
     for (uint32_t i = 0; i < world->options.nodes && observer->from_us != CHECKER_NEVER; i++) {
@@ -438,7 +438,7 @@ static void report(struct world *world, const struct hunt *hunt,
     checker_check(history, &verdict);
     for (int i = 0; i < CHECKER_COUNTS; i++)
         world->report->checked[i] += verdict.counts[i];
-    for (int i = 0; i < CHECKER_PROMISES; i++) {
+    for (int i = 0; i < CHECKER_GUARANTEES; i++) {
         if (verdict.violations[i][0] == '\0' ||
             (i == CHECKER_P3 && world->observer->hunts[hunt->number].old_pause))
             continue;

@@ -18,7 +18,7 @@
 #define ATTEMPT_US  UINT64_C(1000000) /* after which a node resends */
 #define SLOW_US_MAX UINT64_C(4000000)
 
-/* The base of this module's request tokens. */
+/* The base of this module's request ids. */
 #define REQUEST_IDS (UINT64_C(1) << 42)
 
 enum once_kind { ONCE_CLAIM, ONCE_NAME, ONCE_CORRECTION };

@@ -19,7 +19,7 @@
 #include "tests/sim/model/model_photos.h"
 #include "tests/sim/world/world_internal.h"
 
-/* The base of this module's request tokens, above those of all others. */
+/* The base of this module's request ids, above those of all others. */
 #define REQUEST_IDS (UINT64_C(1) << 60)
 
 #define EVERY_US    UINT64_C(200000)

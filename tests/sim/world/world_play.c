@@ -679,7 +679,7 @@ static int by_order(const void *left, const void *right)
     return a->range < b->range ? -1 : a->range > b->range;
 }
 
-/* The announced supply counts. Claims of ranges below rules 13 bring their own, and the lowest. */
+/* The announced supply counts. Claims of ranges below level 13 bring their own, and the lowest. */
 static uint32_t governing_supply(const struct play *play, struct pending_claim *const *claims,
                                  size_t count, const struct pending_claim *claim)
 {
@@ -809,7 +809,7 @@ static uint32_t count_undecided(const struct play *play, const struct reading *r
     return count;
 }
 
-/* From rules 3 on, a settlement takes one stamp for each claim that it decides. Returns false if
+/* From level 3 on, a settlement takes one stamp for each claim that it decides. Returns false if
  * they fall in an epoch that may not open yet, which voids the settlement. */
 static bool stamp_settlement(struct play *play, struct reading *reading,
                              const struct record *record, uint64_t through)

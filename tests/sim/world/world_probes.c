@@ -72,14 +72,15 @@ static enum service classify(const struct world *world, const struct call_answer
                              enum status done)
 {
     if (answer->status == STATUS_NOT_LEADER)
-        return answer->took_us <= FAST_US ? SERVICE_FAILS_FAST : SERVICE_UNAVAILABLE;
+        return answer->elapsed_us <= FAST_US ? SERVICE_FAILS_FAST : SERVICE_UNAVAILABLE;
     if (answer->status != STATUS_OK)
         return SERVICE_WRONG;
     if (done != STATUS_OK)
         return done == STATUS_TOO_LARGE  ? SERVICE_FULL
                : done == STATUS_CONFLICT ? SERVICE_CONFLICT
                                          : SERVICE_WRONG;
-    return answer->took_us <= regions_extend_us(world, SLOW_US, 8) ? SERVICE_WORKS : SERVICE_SLOW;
+    return answer->elapsed_us <= regions_extend_us(world, SLOW_US, 8) ? SERVICE_WORKS
+                                                                      : SERVICE_SLOW;
 }
 
 /* Sends a read or a correction to the node that holds the player's range. */
@@ -95,14 +96,14 @@ static struct call_answer ask_holder(struct outage *outage, struct node *node,
         const bool lost = cluster_range_lost(node->core, range);
         if (probes_reach(outage, node, holder) && (!lost || event.kind == EVENT_QUERY))
             answer = *call_node(world, holder, event);
-        answer.took_us = world->now_us - asked_us;
+        answer.elapsed_us = world->now_us - asked_us;
         if (answer.status == STATUS_NOT_LEADER && lost && event.kind == EVENT_QUERY &&
             holder != NULL && holder != node) {
             declined++;
             continue;
         }
         if (answer.status != STATUS_NOT_LEADER || lost || world->report->failed ||
-            answer.took_us > regions_extend_us(world, RETRY_US, TIMEOUTS_FAILOVER_TRIPS))
+            answer.elapsed_us > regions_extend_us(world, RETRY_US, TIMEOUTS_FAILOVER_TRIPS))
             return answer;
         world_wait(world, BACKOFF_US);
     }

@@ -30,8 +30,8 @@ static bool is_transient(const struct outage *outage, const struct node *node,
                          const struct call_answer *answer)
 {
     return answer->status == STATUS_CONFLICT ||
-           (answer->status == STATUS_NOT_LEADER && answer->took_us == 0 && !outage->system_lost &&
-            !set_has(outage->victims, node->number));
+           (answer->status == STATUS_NOT_LEADER && answer->elapsed_us == 0 &&
+            !outage->system_lost && !set_has(outage->victims, node->number));
 }
 
 static struct call_answer change(struct outage *outage, struct node *node,

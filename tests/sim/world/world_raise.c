@@ -114,7 +114,7 @@ static uint32_t group_at(const struct world *world, uint32_t group_index)
     return group_index == world->settings.ranges ? GROUP_SYSTEM : group_index;
 }
 
-static void take_down(struct world *world, struct node *node)
+static void power_off(struct world *world, struct node *node)
 {
     world_trace(world, "n%u: stays down", node->number + 1);
     if (node->core != NULL)
@@ -262,8 +262,8 @@ void raise_run(struct world *world)
     struct node *victims[] = {find_node(world, placed->list[0].node),
                               find_node(world, placed->list[1].node)};
     world_trace(world, "n%u: survives two failures", announcer->number + 1);
-    take_down(world, victims[0]);
-    take_down(world, victims[1]);
+    power_off(world, victims[0]);
+    power_off(world, victims[1]);
     world->raise.struck_epoch = world_epoch(world);
     overtime_await(world, why_stalled, STALL_US);
     bring_back(world);

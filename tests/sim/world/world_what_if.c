@@ -415,14 +415,14 @@ static void check_changed(struct world *world, const struct play *played, uint16
     if (counts->others > 0)
         world_fail(world, "what if: the results of an unrelated hunt changed");
     world->report->changed_answers += counts->changed;
-    model_paths_add(&world->report->changed_paths, model_paths_taken(model));
+    model_paths_add(&world->report->changed_paths, model_path_counts(model));
     what_if_free(what_if);
     play_free(play);
 }
 
 /* --- Choosing the definition ------------------------------------------------------------------ */
 
-/* Returns the lowest rules under which a range has logged a version of the hunt. */
+/* Returns the lowest level at which a range has logged a version of the hunt. */
 static uint32_t first_level(const struct world *world, const struct play *played, uint16_t hunt)
 {
     uint32_t level = LEVEL_NEWEST;

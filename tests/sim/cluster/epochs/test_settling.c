@@ -419,8 +419,8 @@ static void add_reactions(const struct world *world, uint32_t range,
     }
 }
 
-static void model_take(struct world *world, uint32_t range, const struct settle_input *settle_input,
-                       struct seen *seen)
+static void apply_to_model(struct world *world, uint32_t range,
+                           const struct settle_input *settle_input, struct seen *seen)
 {
     for (uint32_t i = 0; i < settle_input->what.awarded_count; i++) {
         const struct engine_awarded *awarded = &settle_input->awarded[i];
@@ -488,7 +488,7 @@ static void settle(struct world *world, uint32_t range, uint64_t through, struct
                          STATUS_INVALID); /* logged twice */
         assert_true(engine_tally(engine)->ignored == 0);
     }
-    model_take(world, range, &settle_input, seen);
+    apply_to_model(world, range, &settle_input, seen);
     spread(world, range, through);
     seen->runs += through > world->settled_next[range];
     world->settled_next[range] = through + 1;

@@ -126,7 +126,7 @@ static void play_routed_game(uint64_t seed, struct model_paths *paths)
             game_play_correction(&game);
         game_compare_view(&game, game_any_player(&game));
     }
-    model_paths_add(paths, model_paths_taken(game.model));
+    model_paths_add(paths, model_path_counts(game.model));
     finish(&game);
 }
 
@@ -171,7 +171,7 @@ static void play_question_game(uint64_t seed, bool photos, struct model_paths *p
             play_expiry(&game);
         game_compare_view(&game, game_any_player(&game));
     }
-    model_paths_add(paths, model_paths_taken(game.model));
+    model_paths_add(paths, model_path_counts(game.model));
     finish(&game);
 }
 
@@ -201,7 +201,7 @@ TEST(the_engine_matches_the_model)
         assert_true(outcomes[must_occur[i]] > wanted / 1000);
 }
 
-/* Under the first rules, a player who reaches the last seq is locked out. */
+/* At the first level, a player who reaches the last seq is locked out. */
 TEST(the_engine_matches_the_model_when_seqs_wrap_around)
 {
     const uint64_t first = environment_number("CAIRN_DIFFERENTIAL_SEED", 1);
@@ -321,7 +321,7 @@ TEST(the_engine_matches_the_model_when_timers_take_the_last_attempts)
                             &repair);
             game_correct(&game, repair);
         }
-        model_paths_add(&paths, model_paths_taken(game.model));
+        model_paths_add(&paths, model_path_counts(game.model));
         finish(&game);
     }
     assert_in_range(paths.counts[MODEL_PATH_TIMER_FULL], 10, UINT32_MAX);
@@ -384,7 +384,7 @@ TEST(the_engine_matches_the_model_when_no_space_is_left_for_sold_out_claims)
         treasure->supply = treasure->choice_count == 0 && treasure->tries == 0 && !treasure->skip;
     }
     game_activate(&game, definition, game.epoch);
-    const uint64_t *counts = model_paths_taken(game.model)->counts;
+    const uint64_t *counts = model_path_counts(game.model)->counts;
     while (counts[MODEL_PATH_SOLD_OUT_FULL] < 20) {
         game_play_entry(&game, 0);
         if (game.log_index % 64 == 0)

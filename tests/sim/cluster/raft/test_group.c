@@ -103,15 +103,15 @@ TEST(proposals_are_rejected_while_too_much_waits_for_the_disk)
     group_world_found(&world, 1);
     group_world_run(&world, 10);
     world.nodes[1].disk.held = true;
-    uint32_t taken = 0;
+    uint32_t accepted = 0;
     enum status status;
-    while ((status = group_world_propose(&world, 1, taken, 256)) == STATUS_OK)
-        taken++;
+    while ((status = group_world_propose(&world, 1, accepted, 256)) == STATUS_OK)
+        accepted++;
     assert_int_equal(status, STATUS_FULL);
-    assert_int_equal(taken, 8); /* twice the tail */
+    assert_int_equal(accepted, 8); /* twice the tail */
     world.nodes[1].disk.held = false;
     group_world_run(&world, 20);
-    /* A single entry above the bound is taken when nothing waits. */
+    /* A single entry above the bound is accepted when nothing waits. */
     assert_int_equal(group_world_propose(&world, 1, 1, 4096), STATUS_OK);
     settle();
 }

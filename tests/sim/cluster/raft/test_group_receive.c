@@ -156,8 +156,8 @@ static struct group_message append_of(uint64_t from, uint64_t term, uint64_t pre
     return message;
 }
 
-static void take_entries(uint64_t from, uint64_t term, uint64_t previous,
-                         const struct log_entry *entries, uint32_t count)
+static void receive_entries(uint64_t from, uint64_t term, uint64_t previous,
+                            const struct log_entry *entries, uint32_t count)
 {
     const struct group_message message = append_of(from, term, previous, entries, count);
     receive(&message);
@@ -170,7 +170,7 @@ static void take_entries(uint64_t from, uint64_t term, uint64_t previous,
 TEST(entries_are_acknowledged_when_they_are_on_disk)
 {
     const struct log_entry entries[] = {command(2), command(2)};
-    take_entries(2, 2, 1, entries, 2);
+    receive_entries(2, 2, 1, entries, 2);
     assert_null(find(EFFECT_SEND));
     assert_null(find(EFFECT_TRUNCATE));
     assert_int_equal(find(EFFECT_HARD_STATE)->hard_state.term, 2);
@@ -249,11 +249,11 @@ TEST(installing_a_snapshot_keeps_the_term_and_the_vote)
 TEST(truncated_entries_are_not_reported_as_persisted)
 {
     const struct log_entry old[] = {command(2), command(2), command(2)};
-    take_entries(2, 2, 1, old, 3);
+    receive_entries(2, 2, 1, old, 3);
     const uint64_t old_write_seq = turn.write_seq;
     end_turn();
     const struct log_entry newer[] = {command(3)};
-    take_entries(3, 3, 2, newer, 1);
+    receive_entries(3, 3, 2, newer, 1);
     assert_int_equal(find(EFFECT_TRUNCATE)->truncate.from, 3);
     assert_true(find(EFFECT_TRUNCATE) < find(EFFECT_APPEND));
     end_turn();
@@ -270,13 +270,13 @@ TEST(truncated_entries_are_not_reported_as_persisted)
 TEST(a_truncation_also_removes_durable_entries)
 {
     const struct log_entry old[] = {command(2), command(2), command(2)};
-    take_entries(2, 2, 1, old, 3);
+    receive_entries(2, 2, 1, old, 3);
     end_turn();
     persist(turn.write_seq - 1);
     assert_int_equal(view().durable_index, 4);
     end_turn();
     const struct log_entry newer[] = {command(3)};
-    take_entries(3, 3, 2, newer, 1);
+    receive_entries(3, 3, 2, newer, 1);
     assert_int_equal(view().durable_index, 2);
     end_turn();
     persist(turn.write_seq - 1);
@@ -335,7 +335,7 @@ TEST(the_second_of_two_changes_is_rolled_back_alone)
     assert_int_equal(view().replicas[3].role, REPLICA_VOTER);
     end_turn();
     const struct log_entry newer[] = {command(3)};
-    take_entries(3, 3, 4, newer, 1);
+    receive_entries(3, 3, 4, newer, 1);
     assert_int_equal(view().replica_count, 4);
     assert_int_equal(view().replicas[3].role, REPLICA_LEARNER);
 }
@@ -343,22 +343,22 @@ TEST(the_second_of_two_changes_is_rolled_back_alone)
 TEST(a_change_that_was_truncated_from_the_middle_of_an_append_is_rolled_back)
 {
     const struct log_entry entries[] = {command(2), change_to(2, founders, 4), command(2)};
-    take_entries(2, 2, 1, entries, 3);
+    receive_entries(2, 2, 1, entries, 3);
     assert_int_equal(view().replica_count, 4);
     end_turn();
     /* Noted at index 2, where the message began, it would survive a truncation at its own. */
     const struct log_entry newer[] = {command(3)};
-    take_entries(3, 3, 2, newer, 1);
+    receive_entries(3, 3, 2, newer, 1);
     assert_int_equal(view().replica_count, 3);
 }
 
 TEST(a_change_that_was_truncated_as_the_last_entry_is_rolled_back)
 {
     const struct log_entry change = change_to(2, founders, 4), newer = command(3);
-    take_entries(2, 2, 1, &change, 1);
+    receive_entries(2, 2, 1, &change, 1);
     assert_int_equal(view().replica_count, 4);
     end_turn();
-    take_entries(3, 3, 1, &newer, 1);
+    receive_entries(3, 3, 1, &newer, 1);
     assert_int_equal(view().replica_count, 3);
 }
 
@@ -409,7 +409,7 @@ TEST(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat)
         entries[i].data = large;
         entries[i].bytes = sizeof large;
     }
-    take_entries(2, 2, 1, entries, 2);
+    receive_entries(2, 2, 1, entries, 2);
     const struct group_message more = append_of(2, 2, 3, entries, 1);
     receive(&more);
     assert_int_equal(view().last_index, 3);
@@ -432,7 +432,7 @@ TEST(replicas_that_we_do_not_know_may_ask_for_votes_and_lead)
     assert_true(answer()->vote_result.granted);
     end_turn();
     const struct log_entry entries[] = {command(5)};
-    take_entries(7, 5, 1, entries, 1);
+    receive_entries(7, 5, 1, entries, 1);
     assert_int_equal(view().leader, 7);
 }
 
@@ -470,7 +470,7 @@ TEST(entries_that_contradict_committed_ones_break_the_group)
 TEST(a_second_leader_in_one_term_is_ignored)
 {
     const struct log_entry entries[] = {command(2)};
-    take_entries(2, 2, 1, entries, 1);
+    receive_entries(2, 2, 1, entries, 1);
     const struct group_message other = append_of(3, 2, 2, entries, 1);
     receive(&other);
     assert_int_equal(view().dropped, 1);
@@ -616,7 +616,7 @@ TEST(damaged_appends_are_dropped_and_change_nothing)
     }
     /* The undamaged message is accepted. */
     struct log_entry entries[] = {command(2), command(2)};
-    take_entries(2, 2, 1, entries, 2);
+    receive_entries(2, 2, 1, entries, 2);
 }
 
 TEST(a_large_append_of_several_entries_is_dropped)
@@ -629,7 +629,7 @@ TEST(a_large_append_of_several_entries_is_dropped)
     receive(&both);
     assert_int_equal(view().dropped, 1);
     entries[0].bytes = ENTRY_BYTES_MAX;
-    take_entries(2, 2, 1, entries, 1);
+    receive_entries(2, 2, 1, entries, 1);
 }
 
 /* Votes wait until a term has passed, so that we may become a candidate and a leader. */
@@ -694,7 +694,7 @@ TEST(another_leader_of_our_own_term_is_not_believed)
     assert_int_equal(view().last_index, 1);
 }
 
-/* Ticks that come too early would make libraft take its followers for unreachable, and entries wait
+/* Ticks that come too early would make libraft consider its followers unreachable, and entries wait
  * for the next heartbeat. */
 TEST(early_ticks_do_nothing)
 {
@@ -768,7 +768,7 @@ TEST(appends_awaiting_a_log_read_are_dropped_on_step_down)
 {
     lead_a_restored_log();
     const struct log_entry newer[] = {command(9)};
-    take_entries(3, 9, 1, newer, 1);
+    receive_entries(3, 9, 1, newer, 1);
     assert_null(find(EFFECT_SEND));
     effects->count = 0;
     /* From before the truncation: no sign of corruption. */
@@ -874,13 +874,13 @@ TEST(no_message_whatsoever_aborts)
 {
     struct rng rng;
     rng_init(&rng, 42);
-    uint64_t broken = 0, taken = 0;
+    uint64_t broken = 0, accepted = 0;
     for (int i = 0; i < 200000; i++) {
         struct log_entry entries[4];
         const struct group_message message = some_message(&rng, entries);
         const uint64_t dropped = view().dropped;
         receive(&message);
-        taken += view().dropped == dropped;
+        accepted += view().dropped == dropped;
         end_turn();
         if (rng_chance(&rng, 1, 3))
             persist(turn.write_seq - 1 - rng_below(&rng, 2));
@@ -896,6 +896,6 @@ TEST(no_message_whatsoever_aborts)
             found();
         }
     }
-    assert_true(taken > 20000);
+    assert_true(accepted > 20000);
     assert_true(broken > 100); /* only what contradicts committed entries */
 }

@@ -118,7 +118,7 @@ static void assert_same_state(struct range_state *a, struct range_state *b, uint
 
 /* ---- The same state. */
 
-/* Runs under these rules. Returns the numbers of settlements and corrections. */
+/* Runs at this level. Returns the numbers of settlements and corrections. */
 static uint64_t restore_again_and_again(uint32_t level, uint64_t *ret_corrected)
 {
     uint64_t settled = 0;
@@ -183,7 +183,7 @@ TEST(a_restored_range_keeps_which_reasons_are_shown)
     assert_true(corrected > 15 * SEEDS);
 }
 
-/* Claims settled under older rules become the same decisions on every replica, whether it applied
+/* Claims settled at an older level become the same decisions on every replica, whether it applied
  * the log or started from a snapshot. */
 TEST(decisions_are_the_same_wherever_the_rules_are_raised)
 {
@@ -205,7 +205,7 @@ TEST(decisions_are_the_same_wherever_the_rules_are_raised)
     }
 }
 
-/* Snapshots must stay byte-identical for nodes that support only the first rules. */
+/* Snapshots must stay byte-identical for nodes that support only the first level. */
 TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
 {
     struct range_play play;
@@ -240,7 +240,7 @@ TEST(rules_are_raised_by_a_record_and_restored_with_the_state)
 
     play.level = 2;
     play_records(&play, 1);
-    play.level = 1; /* from a lagging leader; the raised rules still apply */
+    play.level = 1; /* from a lagging leader; the raised level still applies */
     play_records(&play, 200);
     assert_false(play.differed);
     assert_int_equal(range_state_level(play.state), 2);
@@ -368,7 +368,7 @@ TEST(a_snapshot_is_unaffected_by_a_raise_and_the_growth_after_it)
     }
 }
 
-/* Under the first rules these players have no seq left. That state too must be read as the first
+/* At the first level these players have no seq left. That state too must be read as the first
  * release wrote it. */
 TEST(players_whose_seqs_wrapped_around_are_restored)
 {
@@ -602,7 +602,7 @@ static void forge_every_byte(uint32_t level)
     struct range_play play;
     struct file file = {0};
     small_file(&play, &file, level);
-    uint32_t refused = 0, taken = 0;
+    uint32_t refused = 0, accepted = 0;
     for (uint32_t i = 0; i < file.count; i++) {
         for (uint32_t at = 0; at < file.chunks[i].bytes; at++) {
             const uint8_t before = file.chunks[i].data[at];
@@ -611,7 +611,7 @@ static void forge_every_byte(uint32_t level)
             struct group_base base;
             struct range_state *made = read_file(&file, &base);
             refused += made == NULL;
-            taken += made != NULL;
+            accepted += made != NULL;
             if (made != NULL) {
                 (void)engine_digest(range_state_engine(made));
                 struct file again = {0};
@@ -625,7 +625,7 @@ static void forge_every_byte(uint32_t level)
     }
     seal_again(&file);
     assert_true(refused > 1000);
-    assert_true(taken > 0);
+    assert_true(accepted > 0);
     file_clear(&file);
     range_play_fini(&play);
 }

@@ -235,7 +235,7 @@ TEST(a_lost_range_counts_awards_of_a_removed_treasure)
     assert_int_equal(engine_awarded(play_engine(&play, LEFT, 1), PLAY_HUNT, PLAY_RARE), 1);
 }
 
-/* Hunts with other ids take all numbers but the first. */
+/* Hunts with other ids use all numbers but the first. */
 static void use_other_numbers(void)
 {
     for (uint32_t i = 1; i < HUNTS_MAX; i++) {

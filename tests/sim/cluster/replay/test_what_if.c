@@ -92,9 +92,9 @@ TEST(changed_questions_and_repeated_grants_match_the_model)
     const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
     const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS);
     struct model_paths changed = {0};
-    size_t taken = 0;
+    size_t covered = 0;
     for (uint64_t seed = first;
-         seed < first + seeds || (wants_rare_paths() && taken < sizeof wanted / sizeof wanted[0]);
+         seed < first + seeds || (wants_rare_paths() && covered < sizeof wanted / sizeof wanted[0]);
          seed++) {
         assert_true(seed < first + seeds + 100);
         const struct world_options options = {
@@ -112,10 +112,10 @@ TEST(changed_questions_and_repeated_grants_match_the_model)
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
         model_paths_add(&changed, &report.changed_paths);
-        while (taken < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[taken]] > 0)
-            taken++;
+        while (covered < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[covered]] > 0)
+            covered++;
     }
-    assert_true(taken > 0);
+    assert_true(covered > 0);
 }
 
 TEST(changed_photo_treasures_match_the_model)
@@ -150,8 +150,8 @@ TEST(changed_timers_and_repeated_repairs_match_the_model)
     const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
     const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS / 2);
     struct model_paths changed = {0};
-    size_t taken = 0;
-    for (uint64_t seed = first; seed < first + seeds || taken < sizeof wanted / sizeof wanted[0];
+    size_t covered = 0;
+    for (uint64_t seed = first; seed < first + seeds || covered < sizeof wanted / sizeof wanted[0];
          seed++) {
         assert_in_range(seed, first, first + seeds + 100);
         const struct world_options options = {
@@ -167,8 +167,8 @@ TEST(changed_timers_and_repeated_repairs_match_the_model)
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
         model_paths_add(&changed, &report.changed_paths);
-        while (taken < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[taken]] > 0)
-            taken++;
+        while (covered < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[covered]] > 0)
+            covered++;
     }
 }
 
@@ -179,8 +179,8 @@ TEST(changed_supplies_and_repeated_gifts_match_the_model)
     const uint64_t first = environment_number("CAIRN_WHAT_IF_SEED", 1);
     const uint64_t seeds = environment_number("CAIRN_WHAT_IF_SEEDS", SEEDS / 2);
     struct model_paths changed = {0};
-    size_t taken = 0;
-    for (uint64_t seed = first; seed < first + seeds || taken < sizeof wanted / sizeof wanted[0];
+    size_t covered = 0;
+    for (uint64_t seed = first; seed < first + seeds || covered < sizeof wanted / sizeof wanted[0];
          seed++) {
         assert_in_range(seed, first, first + seeds + 100);
         const struct world_options options = {
@@ -197,7 +197,7 @@ TEST(changed_supplies_and_repeated_gifts_match_the_model)
         if (report.failed)
             fail_msg("seed=%llu: %s", (unsigned long long)seed, report.failure);
         model_paths_add(&changed, &report.changed_paths);
-        while (taken < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[taken]] > 0)
-            taken++;
+        while (covered < sizeof wanted / sizeof wanted[0] && changed.counts[wanted[covered]] > 0)
+            covered++;
     }
 }

@@ -22,7 +22,7 @@ static struct action claims[PLAYERS_MAX];
 static enum outcome outcomes[PLAYERS_MAX];
 static uint32_t reply_count;
 
-/* A request's token is the index of its first claim, plus one. */
+/* A request's id is the index of its first claim, plus one. */
 static void note_reply(const struct reply *reply)
 {
     const uint64_t index = reply->request_id - 1 + reply->index;
@@ -213,7 +213,7 @@ static void list_player(const struct player_id *player)
     listing.players[listing.count++] = *player;
 }
 
-static void take_lines(const struct list_answer *page)
+static void collect_lines(const struct list_answer *page)
 {
     for (uint32_t i = 0; i < page->count; i++) {
         const struct list_line *line = &page->lines[i];
@@ -228,7 +228,7 @@ static void take_lines(const struct list_answer *page)
     listing.more = page->more;
 }
 
-static void take_events(const struct events_answer *page)
+static void collect_events(const struct events_answer *page)
 {
     for (uint32_t i = 0; i < page->count; i++)
         list_player(&page->list[i].player);
@@ -237,13 +237,13 @@ static void take_events(const struct events_answer *page)
     listing.more = page->more;
 }
 
-static void take_page(const struct query_reply *reply)
+static void collect_page(const struct query_reply *reply)
 {
     assert_int_equal(reply->status, STATUS_OK);
     if (listing.query.kind == QUERY_EVENTS)
-        take_events(&reply->events);
+        collect_events(&reply->events);
     else
-        take_lines(&reply->list);
+        collect_lines(&reply->list);
     if (listing.pages++ == 0)
         listing.first_page = listing.count;
 }
@@ -252,7 +252,7 @@ static void list_all(struct query query)
 {
     listing = (struct listing){.query = query, .more = true};
     listing.query.limit = QUERY_LIMIT_MAX;
-    sim->answered = take_page;
+    sim->answered = collect_page;
     for (uint32_t asked = 1; listing.more; asked++) {
         assert_true(asked < 10);
         const struct query next = listing.query;

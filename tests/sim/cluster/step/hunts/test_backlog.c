@@ -64,7 +64,7 @@ TEST(settling_resumes_after_an_outage_that_exceeded_the_ledger_budget)
     play_fini(&play);
 }
 
-/* The budget holds some 400 of these ledgers, and 256 are taken from a replica at a time. */
+/* The budget holds some 400 of these ledgers, and 256 are fetched from a replica at a time. */
 TEST(settling_resumes_after_a_thousand_epochs)
 {
     begin_small(5 * SMALL_BYTES, 0);

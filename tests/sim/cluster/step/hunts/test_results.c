@@ -588,7 +588,7 @@ TEST(a_recovery_does_not_reopen_a_range_that_has_ended_without_the_pause)
     assert_held_only_where_paused_in_time();
 }
 
-/* A range whose leader has yet to hear of the rise would take such a pause by the old rules. */
+/* A range whose leader has yet to hear of the rise would log such a pause at the old level. */
 TEST(a_pause_from_level_13_does_not_lapse)
 {
     const int64_t end_ms = begin_closing(LEVEL_LATE_PAUSES - 1);

@@ -39,7 +39,7 @@ static void grow(void)
     roster_await_stable(&play);
 }
 
-static void assert_all_ranges_take_claims(uint32_t player)
+static void assert_all_ranges_accept_claims(uint32_t player)
 {
     const uint32_t first = play.sent_count;
     sim_settle(sim);
@@ -64,10 +64,10 @@ TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
     grow();
     play_power_off(&play);
     play_power_on(&play);
-    assert_all_ranges_take_claims(0);
+    assert_all_ranges_accept_claims(0);
     for (uint32_t node = 0; node < SIM_NODES_MAX; node++) {
         sim_restart(sim, node);
-        assert_all_ranges_take_claims(1 + node);
+        assert_all_ranges_accept_claims(1 + node);
     }
     play_fini(&play);
 }
@@ -118,7 +118,7 @@ TEST(a_replica_starts_although_its_fellow_voters_are_no_contacts)
     find_stranger(&node, &contact);
     forget_all_but(node, contact);
     sim_restart(sim, node);
-    assert_all_ranges_take_claims(0);
+    assert_all_ranges_accept_claims(0);
     play_fini(&play);
 }
 
@@ -133,7 +133,7 @@ TEST(nodes_start_in_any_order_and_far_apart)
             sim_restart(sim, (first + 5 * i) % SIM_NODES_MAX);
             sim_run(sim, 1500);
         }
-        assert_all_ranges_take_claims(first);
+        assert_all_ranges_accept_claims(first);
     }
     play_fini(&play);
 }
@@ -165,7 +165,7 @@ TEST(a_replica_starts_although_its_fellow_voters_were_replaced)
     sim_off(sim, 1);
     sim_off(sim, 2); /* node 0 is needed for the quorum */
     sim_run(sim, 2000);
-    assert_all_ranges_take_claims(0);
+    assert_all_ranges_accept_claims(0);
     play_fini(&play);
 }
 

@@ -980,7 +980,7 @@ TEST(stamps_do_not_fall_below_a_restored_snapshot)
 
 /* --- Request ids ------------------------------------------------------------------------------ */
 
-/* Otherwise the response to a request from before a restart would be taken for a new one's. */
+/* Otherwise the response to a request from before a restart would be mistaken for a new one's. */
 TEST(request_ids_differ_between_boots)
 {
     uint64_t earlier[3] = {0};

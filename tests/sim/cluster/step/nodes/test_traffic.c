@@ -22,7 +22,7 @@ static struct voters {
     uint32_t lost[2], survivor;
 } voters;
 
-static bool takes_traffic(uint32_t node)
+static bool accepts_traffic(uint32_t node)
 {
     const char *reason;
     return cluster_accepts_traffic(sim.nodes[node].core, &reason);
@@ -52,12 +52,12 @@ static bool is_lost(uint32_t node)
     return node == voters.lost[0] || node == voters.lost[1];
 }
 
-static void run_while_the_others_take_traffic(uint32_t ms)
+static void run_while_the_others_accept_traffic(uint32_t ms)
 {
     for (uint32_t i = 0; i < ms; i += LOOK_MS) {
         sim_run(&sim, LOOK_MS);
         for (uint32_t node = 0; node < NODES; node++)
-            assert_true(is_lost(node) || takes_traffic(node));
+            assert_true(is_lost(node) || accepts_traffic(node));
     }
 }
 
@@ -66,7 +66,7 @@ static void lose_quorum(uint32_t group)
     choose_voters(group);
     sim_off(&sim, voters.lost[0]);
     sim_off(&sim, voters.lost[1]);
-    run_while_the_others_take_traffic(3 * GROUP_LAGGING_MS);
+    run_while_the_others_accept_traffic(3 * GROUP_LAGGING_MS);
     assert_false(stays_ready(voters.survivor));
 }
 
@@ -104,9 +104,9 @@ static void check_outage_and_recovery(uint32_t group)
     lose_quorum(group);
     sim_restart(&sim, voters.lost[0]);
     sim_restart(&sim, voters.lost[1]);
-    run_while_the_others_take_traffic(2 * GROUP_LAGGING_MS);
+    run_while_the_others_accept_traffic(2 * GROUP_LAGGING_MS);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_true(stays_ready(node) && takes_traffic(node));
+        assert_true(stays_ready(node) && accepts_traffic(node));
 }
 
 TEST(the_survivors_take_traffic_throughout_the_outage_of_a_range)
@@ -126,9 +126,9 @@ static void restart_the_survivors(uint32_t group)
         if (is_lost(node))
             continue;
         sim_restart(&sim, node);
-        assert_false(takes_traffic(node));
+        assert_false(accepts_traffic(node));
         sim_run(&sim, 5000);
-        run_while_the_others_take_traffic(1000);
+        run_while_the_others_accept_traffic(1000);
     }
     assert_false(stays_ready(voters.survivor));
 }
@@ -182,21 +182,21 @@ TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
     choose_voters(0);
     sim.silent_group = 0;
     sim_run(&sim, DETECT_MS);
-    assert_false(takes_traffic(voters.survivor));
+    assert_false(accepts_traffic(voters.survivor));
 }
 
 TEST(a_stopping_node_takes_no_traffic_during_an_outage)
 {
     lose_quorum(0);
     sim_event(&sim, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
-    assert_false(takes_traffic(voters.survivor));
+    assert_false(accepts_traffic(voters.survivor));
 }
 
 TEST(a_failed_replica_is_not_overlooked_during_an_outage)
 {
     lose_quorum(0);
     group_retire(replicas_group(sim.nodes[voters.survivor].core, 0));
-    assert_false(takes_traffic(voters.survivor));
+    assert_false(accepts_traffic(voters.survivor));
 }
 
 TEST(the_nodes_of_a_minority_take_no_traffic)
@@ -205,7 +205,7 @@ TEST(the_nodes_of_a_minority_take_no_traffic)
     sim_off(&sim, voters.survivor);
     sim_run(&sim, DETECT_MS);
     for (uint32_t node = 0; node < NODES; node++)
-        assert_true(sim.nodes[node].off || !takes_traffic(node));
+        assert_true(sim.nodes[node].off || !accepts_traffic(node));
 }
 
 TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
@@ -217,11 +217,11 @@ TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
                                                        .node = sim.members[node].id,
                                                        .member_state = MEMBER_STATE_DRAINING}});
     sim_run(&sim, MOVES_MS);
-    assert_true(takes_traffic(node));
+    assert_true(accepts_traffic(node));
     cut(node, true, true);
     sim_run(&sim, 4 * DETECT_MS);
     assert_true(stays_ready(node));
-    assert_false(takes_traffic(node));
+    assert_false(accepts_traffic(node));
 }
 
 /* The two nodes spend the disruption budget, so that no survivor is evicted. */
@@ -232,8 +232,8 @@ static void check_partition(bool deaf, bool mute)
     cut(voters.lost[1], deaf, mute);
     sim_run(&sim, DETECT_MS);
     for (uint32_t ms = 0; ms < 30000; ms += LOOK_MS) {
-        run_while_the_others_take_traffic(LOOK_MS);
-        assert_false(takes_traffic(voters.lost[0]) || takes_traffic(voters.lost[1]));
+        run_while_the_others_accept_traffic(LOOK_MS);
+        assert_false(accepts_traffic(voters.lost[0]) || accepts_traffic(voters.lost[1]));
     }
     assert_false(stays_ready(voters.survivor));
 }
@@ -258,6 +258,6 @@ TEST(a_single_node_that_only_receives_fails_within_ten_seconds)
 {
     choose_voters(0);
     cut(voters.lost[0], false, true);
-    run_while_the_others_take_traffic(10000);
-    assert_false(takes_traffic(voters.lost[0]));
+    run_while_the_others_accept_traffic(10000);
+    assert_false(accepts_traffic(voters.lost[0]));
 }

@@ -1,4 +1,4 @@
-/* tests/sim/cluster/step/requests/test_hunt_shares.c -- One hunt takes all that it can of a range's
+/* tests/sim/cluster/step/requests/test_hunt_shares.c -- One hunt uses all that it can of a range's
  * tables and a node's queues, and another hunt is unaffected. */
 #include "cluster/hunt/engine_capacity.h"
 #include "cluster/hunt/engine_desk.h"

@@ -12,7 +12,7 @@
 
 #define SOON_MS    100  /* a redirect, a round trip and two disk writes */
 #define HELD_MS    3100 /* how long a request waits for a leader */
-#define NOTICED_MS 5000 /* after a fault, as the manual promises */
+#define NOTICED_MS 5000 /* after a fault, as the manual states */
 #define COMMANDS   300  /* more than a node holds */
 
 /* Sets of nodes are bit masks. */

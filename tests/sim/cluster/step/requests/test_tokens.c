@@ -290,7 +290,7 @@ static void count_rejected_read(const struct query_reply *reply)
     rejections += reply->status == STATUS_CONFLICT;
 }
 
-/* Sends more reads than the log takes at once. Returns for how many the token was rejected. */
+/* Sends more reads than the log accepts at once. Returns for how many the token was rejected. */
 static uint32_t flood_with_reads(uint32_t node)
 {
     enum { READS = GROUP_PENDING_ENTRIES_MAX + 100 };

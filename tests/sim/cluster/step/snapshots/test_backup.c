@@ -268,9 +268,9 @@ TEST(entries_are_not_offered_until_they_are_on_the_local_disk)
 static enum status note(uint64_t epoch)
 {
     const uint32_t before = sim->defined_count;
-    const struct cluster_event taken = {
+    const struct cluster_event event = {
         .kind = EVENT_BACKED_UP, .backed_up = {.request_id = ++play.request_id, .epoch = epoch}};
-    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &taken);
+    sim_event(sim, sim_leader(sim, GROUP_SYSTEM), &event);
     SIM_AWAIT(sim, sim->defined_count != before, 1000);
     return sim->defined.status;
 }

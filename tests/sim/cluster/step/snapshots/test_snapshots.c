@@ -258,14 +258,14 @@ TEST(the_log_stays_for_a_replica_that_is_away)
     sim_settle(&sim);
     const uint64_t has = stored(away, 0)->count;
     claim(0, 4, 4, 30);
-    uint32_t taken = 0;
+    uint32_t snapshots = 0;
     for (uint32_t node = 0; node < 3; node++) {
         if (node == away)
             continue;
-        taken += stored(node, 0)->snapshot_index > has;
+        snapshots += stored(node, 0)->snapshot_index > has;
         assert_true(stored(node, 0)->compacted < has);
     }
-    assert_int_equal(taken, 2);
+    assert_int_equal(snapshots, 2);
 
     sim_restart(&sim, away);
     sim_settle(&sim);
@@ -301,34 +301,34 @@ TEST(a_range_that_is_always_due_waits_for_the_others)
     claim(1, 4, 1, 40);
     const uint64_t before = stored(0, 1)->snapshot_index;
     sim.nodes[0].full = false;
-    uint32_t taken = 0;
+    uint32_t snapshots = 0;
     uint64_t newest = stored(0, 0)->snapshot_index;
     for (uint32_t seq = 4; stored(0, 1)->snapshot_index == before; seq++) {
         assert_true(seq < 8000);
         struct cluster_snapshot snapshot;
         assert_true(cluster_snapshot(sim.nodes[0].core, 0, &snapshot));
-        for (uint32_t i = 0; i < 12 && (snapshot.under_way || taken > 0); i++)
+        for (uint32_t i = 0; i < 12 && (snapshot.under_way || snapshots > 0); i++)
             flood(0, 12 * seq + i);
         sim_run(&sim, 1);
         sim.reply_count = 0; /* the replies are not needed */
-        taken += stored(0, 0)->snapshot_index != newest;
+        snapshots += stored(0, 0)->snapshot_index != newest;
         newest = stored(0, 0)->snapshot_index;
     }
-    assert_true(taken <= 2);
+    assert_true(snapshots <= 2);
     sim_fini(&sim);
 }
 
 /* Counts the first node's snapshots of a group over some seconds. */
-static uint32_t taken_in(uint32_t group, uint32_t seconds)
+static uint32_t count_snapshots(uint32_t group, uint32_t seconds)
 {
-    uint32_t taken = 0;
+    uint32_t snapshots = 0;
     uint64_t newest = stored(0, group)->snapshot_index;
     for (uint32_t i = 0; i < 10 * seconds; i++) {
         sim_run(&sim, 100);
-        taken += stored(0, group)->snapshot_index != newest;
+        snapshots += stored(0, group)->snapshot_index != newest;
         newest = stored(0, group)->snapshot_index;
     }
-    return taken;
+    return snapshots;
 }
 
 /* An idle range still logs the ends of its epochs. The system group logs nothing, and needs no
@@ -338,15 +338,15 @@ TEST(an_old_snapshot_is_replaced_however_short_the_log_is)
     sim_init_with_snapshots(&sim, 1, 1, 1000, UINT32_MAX);
     sim_settle(&sim);
     sim.snapshot_us = 5000000;
-    assert_int_equal(taken_in(0, 10), 0);
+    assert_int_equal(count_snapshots(0, 10), 0);
     sim_restart(&sim, 0);
     sim_settle(&sim);
-    assert_in_range(taken_in(0, 40), 7, 11);
+    assert_in_range(count_snapshots(0, 40), 7, 11);
     assert_true(stored(0, GROUP_SYSTEM)->snapshot_index > 0);
-    assert_int_equal(taken_in(GROUP_SYSTEM, 20), 0);
+    assert_int_equal(count_snapshots(GROUP_SYSTEM, 20), 0);
     sim_restart(&sim, 0); /* the snapshot's age survives a restart */
     sim_settle(&sim);
-    assert_in_range(taken_in(0, 20), 3, 6);
+    assert_in_range(count_snapshots(0, 20), 3, 6);
     sim_fini(&sim);
 }
 
@@ -357,14 +357,14 @@ TEST(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little)
     sim_init_with_snapshots(&sim, 1, RANGES, EPOCH_MS, SNAPSHOT_LOG_BYTES);
     sim_settle(&sim);
     uint64_t index[RANGES] = {0};
-    uint32_t taken[RANGES] = {0};
+    uint32_t snapshots[RANGES] = {0};
     for (uint32_t epoch = 100; epoch <= 4200; epoch += 100) {
         sim_run(&sim, 100 * EPOCH_MS);
         uint32_t together = 0;
         for (uint32_t range = 0; range < RANGES; range++) {
             const bool is_new = stored(0, range)->snapshot_index != index[range];
             index[range] = stored(0, range)->snapshot_index;
-            taken[range] += is_new;
+            snapshots[range] += is_new;
             together += is_new;
         }
         assert_true(together <= 1);
@@ -372,7 +372,7 @@ TEST(idle_ranges_take_snapshots_in_turn_so_that_restarts_replay_little)
             sim_restart(&sim, 0);
     }
     for (uint32_t range = 0; range < RANGES; range++) {
-        assert_int_equal(taken[range], 1);
+        assert_int_equal(snapshots[range], 1);
         assert_true(stored(0, range)->compacted > stored(0, range)->count / 2);
     }
     sim_fini(&sim);
@@ -390,7 +390,7 @@ TEST(a_fast_clock_makes_no_snapshot_due)
     sim_restart(&sim, 0);
     sim_settle(&sim);
     assert_int_not_equal(sim_leader(&sim, 0), 0);
-    assert_in_range(taken_in(0, 10), 30, 55); /* one per 200 ms, not per epoch */
+    assert_in_range(count_snapshots(0, 10), 30, 55); /* one per 200 ms, not per epoch */
     sim_fini(&sim);
 }
 
