@@ -181,7 +181,8 @@ static void handle_refusal(struct members *members, uint32_t index, struct membe
     struct entry *entry = &members->entries[index];
     const bool first = entry->answered;
     entry->answered = false;
-    /* The member has already refuted a refusal, so something in between is refusing. */
+    /* The member has already refuted a refusal, so something in between is refusing, and further
+     * refusals are no evidence until the member answers us again. */
     if (!first && entry->own_evidence == 0)
         return;
     suspect_accuse(members, index, true, output);

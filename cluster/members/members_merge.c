@@ -6,7 +6,7 @@
 /* Announces this node as alive, or as left, in the incarnation after this one. */
 static void raise_incarnation(struct members *members, uint64_t incarnation)
 {
-    /* Only a forged rumour reaches this limit. A restart recovers. */
+    /* Only a forged rumour reaches this limit. It cannot be refuted until a restart. */
     if (incarnation >= INCARNATION_MAX)
         return;
     const struct life life = {
@@ -30,8 +30,8 @@ static void refute(struct members *members, const struct life *rumoured)
     raise_incarnation(members, rumoured->incarnation);
 }
 
-/* Within one boot, the higher version wins. The release is constant for a boot, and is kept apart
- * from that rule because older nodes relay hints without it. */
+/* Within one boot, the higher version wins. Older nodes relay hints without the release, which is
+ * constant for a boot, so a release is kept from hints of any version. */
 static void merge_hints(struct members *members, uint32_t index, const struct rumour *rumour)
 {
     if (rumour->hints == NULL || index == SELF ||

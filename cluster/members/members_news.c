@@ -184,7 +184,8 @@ void news_send(struct members_output *output, uint64_t to, const struct gossip *
     output->sends[output->send_count++] = (struct members_send){.to = to, .message = *message};
 }
 
-/* Chooses random members, plus those whose suspicion or failure is gossiped for the first time. */
+/* Chooses random members, plus those whose suspicion or failure is gossiped for the first time, so
+ * that they can refute it at once. */
 static uint32_t choose(struct members *members, const struct picks *picks,
                        uint64_t targets[FANOUT + MESSAGE_NEWS_MAX])
 {

@@ -1,7 +1,8 @@
 /* cluster/members/members_probe.c -- Direct and indirect probes: pings, acks and nacks. */
 #include "cluster/members/members_internal.h"
 
-/* Round trips until a new member can answer: it obtains the member list, and both sides connect. */
+/* Round trips until a new member can answer: it obtains the member list, and both sides connect.
+ * Until then, a failed probe does not count against it. */
 #define INTRODUCTION_TRIPS 8
 
 /* The error of a measured clock offset grows by 2% of its age, the maximum combined slew rate. A
@@ -122,7 +123,8 @@ static void start(struct members *members, const struct now *now, struct members
     members->next_probe_us = now->monotonic_us + MEMBERS_PERIOD_US;
     if (target == 0)
         return;
-    /* Poor health means slow processing, which does not grow with distance. */
+    /* Poor health means slow processing, which does not grow with distance, so the score multiplies
+     * only the base timeouts. */
     const struct timeouts base = timeouts_for(0);
     const uint64_t ping_ms = members->timeouts.ping_ms + members->health * base.ping_ms;
     const uint64_t probe_ms = members->timeouts.probe_ms + members->health * base.probe_ms;
@@ -233,7 +235,7 @@ static void measure(struct entry *entry, const struct now *now, const struct pin
     entry->clock_offset_us = ahead ? (int64_t)apart_us : -(int64_t)apart_us;
 }
 
-/* The probe is matched apart from `pings`, where relayed pings may have displaced it. */
+/* Relayed pings may have displaced the probe from `pings`, so it is matched separately. */
 static void ack_probe(struct members *members, uint32_t number, uint64_t target)
 {
     const struct probe *probe = &members->probe;

@@ -42,7 +42,7 @@ uint32_t roster_index(const struct members *members, uint64_t id)
     return members->entries[index].id == id ? index : ROSTER_NONE;
 }
 
-/* Suspicion is excluded because it is transient and resolves itself. */
+/* Suspicion is transient, so a suspect hashes as alive and triggers no anti-entropy. */
 static uint64_t life_hash(uint64_t id, const struct life *life)
 {
     if (life->liveness == LIVENESS_UNHEARD)

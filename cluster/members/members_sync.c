@@ -17,7 +17,7 @@
 #define RESTLESS_US UINT64_C(2000000)
 #define PULL_US     UINT64_C(100000)
 
-/* If all buckets differ, the reply omits nothing. */
+/* If all buckets differ, the last view also repeats the members that the peer has just sent. */
 #define ALL_BUCKETS UINT64_MAX
 
 static bool is_time(const struct members *members)

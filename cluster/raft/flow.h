@@ -14,7 +14,7 @@
 
 #include "cluster/base/bounds.h"
 
-/* Well below the election timeout. */
+/* Well below the election timeout, so a heartbeat that waits behind backlog causes no election. */
 #define FLOW_QUEUE_MS 100
 
 #define FLOW_WINDOW_BYTES_MIN (UINT32_C(32) << 10)

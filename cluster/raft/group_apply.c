@@ -16,7 +16,7 @@ static bool entry_to_apply(const struct group *group, uint64_t index, struct log
     return true;
 }
 
-/* Tracks the applied configuration, for snapshots. Every CHANGE was validated on arrival. */
+/* Tracks the applied configuration, for snapshots. A CHANGE decodes: it was checked on arrival. */
 static void note_replicas(struct group *group, const struct log_entry *entry)
 {
     struct replica_set set;

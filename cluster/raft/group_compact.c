@@ -48,7 +48,7 @@ static void cut_log(struct group *group, const struct group_turn *turn, uint64_t
     libraft_compact(group, turn, through);
     if (through > group->terms.base)
         terms_drop(&group->terms, through, through == base->index ? base->term : 0);
-    /* The outstanding read may refer to compacted entries. */
+    /* The outstanding read may refer to compacted entries, so its result is ignored. */
     if (group->reading && group->read_first <= through)
         group->read_overtaken = true;
 }

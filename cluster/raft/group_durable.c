@@ -131,7 +131,8 @@ bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t en
     const uint64_t waiting = group->terms.last_index - settled;
     if (waiting == 0)
         return true;
-    /* Only tests have entries larger than the tail. Small ones must not crowd those out for good.
+    /* An entry counts as at most one tail, or a stream of small ones would keep a larger one out
+     * for good. Only tests have such entries.
      */
     const uint64_t tail_max = group->config.tail_bytes_max;
     return waiting + entries <= GROUP_PENDING_ENTRIES_MAX &&

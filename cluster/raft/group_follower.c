@@ -45,7 +45,8 @@ uint64_t group_heard_ms(const struct group *group, uint64_t replica)
 
 /* --- Lag -------------------------------------------------------------------------------------- */
 
-/* A follower can apply an entry a round trip after receiving it, at the earliest. */
+/* A follower applies an entry at least a round trip after receiving it, so both limits grow with
+ * the round trip. */
 static uint32_t synced_ms(const struct group *group)
 {
     return timeouts_extend(&group->timeouts, GROUP_SYNCED_MS, 2);
@@ -113,7 +114,8 @@ bool group_lags(const struct group *group, uint64_t replica)
 
 void lag_heard_leader(struct group *group, const struct group_message *append)
 {
-    /* A restarted leader does not know the commit index yet, but sends from the end of its log. */
+    /* A restarted leader does not know the commit index yet, but sends from the end of its log, so
+     * the higher of the two is the index to reach. */
     const uint64_t index = append->append.commit > append->append.previous_index
                                ? append->append.commit
                                : append->append.previous_index;
@@ -136,7 +138,7 @@ void lag_watch_own(struct group *group)
     lag_update(group, &group->lag, reached, group->leader_index);
     if (group_in_sync(group))
         group->keeps_up_until_ms = group->lag.target_ms + lagging_ms(group);
-    else if (!group_votes(group)) /* a learner is promoted before it has applied its log */
+    else if (!group_votes(group)) /* once promoted, it still needs time to apply its log */
         group->keeps_up_until_ms = group->now_ms + lagging_ms(group);
 }
 

@@ -258,7 +258,7 @@ enum status group_start(struct group *group, const struct group_turn *turn,
         return STATUS_CORRUPT;
     if (group->base.index > 0 && !group_has(group, group->base.index, group->base.term))
         return STATUS_CORRUPT;
-    /* The base may be the only record of the last term. */
+    /* The base may be the only record of the last term, so the hard state must cover it too. */
     if (hard_state->term < group->base.term)
         return STATUS_CORRUPT;
     start(group, turn, *hard_state, NULL, 0);
@@ -324,7 +324,8 @@ static uint64_t deadline(const struct group *group)
         return UINT64_MAX;
     const uint64_t due_ms = libraft_deadline(group);
     const uint64_t beat_ms = on_grid(due_ms - group_quiet_ms(group), group->timeouts.heartbeat_ms);
-    /* A heartbeat can leave work that is due slightly later. */
+    /* A heartbeat can leave work that is due slightly later, so once this beat has been sent, the
+     * finer grid applies. */
     if (group->role == GROUP_LEADER && beat_ms > group->heartbeat_ms)
         return beat_ms;
     return on_grid(due_ms, GROUP_GRID_MS);
@@ -341,7 +342,7 @@ void group_tick(struct group *group, const struct group_turn *turn)
 {
     if (!group_enter(group, turn))
         return;
-    /* An early timeout would make libraft consider its followers unreachable. */
+    /* libraft gets no timeout before the deadline, or it would deem its followers unreachable. */
     if (group->now_ms >= deadline(group)) {
         group->heartbeat_ms = group->now_ms;
         libraft_timeout(group, turn);
@@ -403,7 +404,7 @@ static uint64_t known_leader(const struct group *group)
         return 0;
     if (group->role == GROUP_LEADER)
         return group->config.replica;
-    /* A learner has no election timeout that would make it forget its leader. */
+    /* A learner has no election timeout to make it forget a silent leader, so that is done here. */
     if (group->now_ms - group->leader_heard_ms > group_contact_ms(group))
         return 0;
     return group->leader_term == libraft_term(group) ? group->leader : 0;

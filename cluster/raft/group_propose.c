@@ -60,7 +60,8 @@ static enum status barrier(struct group *group, const struct group_turn *turn)
 }
 
 /* A voter that lacks committed entries cannot contribute to a quorum (Ongaro, 2014, section 4.2.1).
- * It might not even know that it is in the group, and would refuse to vote. */
+ * It might not even know that it is in the group, and would refuse to vote. So only a learner that
+ * has caught up may become a voter. */
 static bool new_voters_are_up_to_date(const struct group *group, const struct replica_set *next)
 {
     for (uint32_t i = 0; i < next->count; i++) {

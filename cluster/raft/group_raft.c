@@ -27,7 +27,7 @@ void libraft_open(struct group *group)
     char address[REPLICA_ADDRESS_BYTES];
     replica_address_format(address, group->config.replica, 0);
     CHECK(raft_init(&group->raft, NULL, NULL, group->config.replica, address) == 0);
-    /* libraft formats every trace line even if nothing reads it. */
+    /* libraft formats every trace line even if nothing reads it, so tracing is turned off. */
     group->raft.tracer = NULL;
     raft_seed(&group->raft, group->config.seed);
     libraft_set_timeouts(group);
@@ -200,8 +200,9 @@ static void translate_back(const struct group_message *message, struct raft_mess
 /* --- One step --------------------------------------------------------------------------------- */
 
 /* An InstallSnapshot means that the follower needs compacted entries; the caller sends the
- * snapshot. On a timeout libraft emits it instead of a heartbeat, which the follower still needs.
- * A heartbeat in reply to a rejection would be rejected in turn, in a tight loop. */
+ * snapshot. On a timeout libraft emits it instead of a heartbeat, so it is sent as one. Otherwise
+ * it is dropped, because a heartbeat in reply to a rejection would be rejected in turn, in a
+ * tight loop. */
 static void absorb_messages(struct group *group, const struct raft_event *event,
                             const struct raft_update *update)
 {
@@ -267,7 +268,7 @@ static void absorb(struct group *group, const struct group_turn *turn,
 }
 
 /* Returns libraft's result code. Any error other than the three ordinary rejections leaves libraft
- * in an undefined state. */
+ * in an undefined state, so it marks the group as broken. */
 static int step(struct group *group, const struct group_turn *turn, struct raft_event *event)
 {
     struct raft_update update = {0};
@@ -423,10 +424,12 @@ static bool outranks_us(const struct group *group, const struct group_message *r
 
 /* libraft refuses votes while it has a leader, which it forgets only on an election timeout.
  * Learners and passive replicas never time out, and a voter does so long after the failure detector
- * has reported the leader dead.
+ * has reported the leader dead. So this function decides, and the caller overrides libraft by
+ * setting `disrupt_leader`.
  *
- * That a quorum must time out keeps short stalls from causing elections. Timeouts that are extended
- * for distance outlast such stalls anyway, and waiting for the slowest voter would take seconds. */
+ * An election needs a quorum to time out, so short stalls cause none. Timeouts that are extended
+ * for distance outlast such stalls anyway, and waiting for the slowest voter would take seconds, so
+ * a follower then grants votes before its own randomised timeout has expired. */
 static bool has_lost_leader(const struct group *group, bool campaigns)
 {
     const uint64_t silent_ms = group->now_ms - group->leader_heard_ms;
@@ -440,7 +443,7 @@ static bool has_lost_leader(const struct group *group, bool campaigns)
 /* A candidate asks only the voters of its own configuration, which may be newer than ours. For
  * example, a sole voter that crashed while promoting us needs our vote to lead again. Safety
  * depends on whose votes are counted, not on who grants them (Ongaro, 2014, section 4.1), but
- * libraft refuses to vote as a learner. */
+ * libraft refuses to vote as a learner. So a learner poses as a voter for this one step. */
 void libraft_vote(struct group *group, const struct group_turn *turn,
                   const struct group_message *message, uint64_t node)
 {

@@ -68,7 +68,7 @@ static bool append_ok(const struct group_message *message)
     return count <= 1 || bytes <= GROUP_APPEND_BYTES_MAX;
 }
 
-/* A follower acknowledges only what we sent in this term. */
+/* A follower acknowledges only what we sent in this term, so an index beyond our log is invalid. */
 static bool append_result_ok(const struct group *group, const struct group_message *message)
 {
     const uint64_t rejected = message->append_result.rejected;
@@ -229,7 +229,7 @@ static bool receive_append(struct group *group, const struct group_turn *turn,
         reject_old_leader(group, message, node);
         return true;
     }
-    /* A term has at most one leader. */
+    /* A term has at most one leader, so a message from a second one is invalid. */
     if (message->term == term && group->role == GROUP_LEADER)
         return false;
     if (message->term == group->leader_term && message->from != group->leader)
@@ -271,7 +271,7 @@ void group_receive(struct group *group, const struct group_turn *turn,
         follower_of(group, message->from)->heard_ms = group->now_ms;
         if (message->term == libraft_term(group) && !is_stale(group, message))
             send_answered(group, message, node);
-        /* An empty replica accepts anything after index 0, which proves nothing. */
+        /* Even an empty replica acknowledges index 0, so only a higher one clears the mark. */
         if (message->append_result.rejected == 0 && message->append_result.last_index > 0)
             compact_unstrand(group, message->from);
     }

@@ -217,7 +217,7 @@ void send_answered(struct group *group, const struct group_message *result, uint
         end_run(group, follower);
 }
 
-/* A new leader may not know the commit index yet. */
+/* A new leader may not know the commit index yet, so all that predates its election is backlog. */
 static bool is_backlog(const struct group *group, const struct follower *follower)
 {
     const uint64_t index = follower->next.message.append.previous_index + 1;

@@ -193,7 +193,7 @@ enum status replica_set_decode(struct replica_set *set, const uint8_t *data, siz
 
 void replica_address_format(char text[REPLICA_ADDRESS_BYTES], uint64_t number, uint64_t node)
 {
-    /* This runs for every Raft message, where snprintf() would be a tenth of the cost. */
+    /* Formatted by hand, because snprintf() would be a tenth of the cost of every Raft message. */
     size_t digits = 1;
     for (uint64_t rest = number; rest >= 10; rest /= 10)
         digits++;

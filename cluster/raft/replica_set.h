@@ -20,7 +20,7 @@
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
 
-/* During a move, new replicas are added before old ones are removed. */
+/* During a move, new replicas are added before old ones are removed, so both must fit. */
 #define REPLICA_SET_MAX (REPLICAS_MAX * 2)
 
 /* Upper bound of replica numbers, terms and indexes, so that their sums cannot overflow. */

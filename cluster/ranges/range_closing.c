@@ -26,7 +26,7 @@ static bool has_ended(const struct range_state *state, uint16_t hunt, uint64_t h
     return ended;
 }
 
-/* An unresolved version may or may not become the newest. */
+/* An unresolved version may or may not become the newest, so it counts as another tie rule. */
 static bool may_reorder(const struct range_state *state, uint16_t hunt)
 {
     for (uint32_t i = 0; i < state->coming_count; i++) {

@@ -17,7 +17,7 @@
 #include "cluster/hunt/engine_delete_hunt.h"
 
 /* An engine that a purge has replaced. This turn's results may still point to its treasures, and a
- * snapshot in progress reads its lists. */
+ * snapshot in progress reads its lists, so it is freed later. */
 struct retired {
     struct retired *next;
     struct engine *engine;

@@ -18,7 +18,7 @@ struct range_ledger_lists {
 static void read_engine(const struct engine *engine, uint64_t epoch, struct arena *arena,
                         struct range_ledger_lists *lists)
 {
-    /* Counting candidates visits every treasure of every hunt. */
+    /* Counting candidates visits every treasure of every hunt, so it is skipped if possible. */
     if (engine_pending(engine) > 0)
         lists->claim_count = engine_candidates(engine, epoch, NULL, 0);
     if (lists->claim_count > 0) {
@@ -147,7 +147,8 @@ static uint16_t next_hunt(const struct range_ledger_lists *lists)
 void range_ledger(const struct engine *engine, struct range_supplies *supplies, uint64_t epoch,
                   struct arena *arena, struct ledger *ret_ledger)
 {
-    /* The engine's list of claims is several times the ledger's, and many ranges close in a turn.
+    /* The engine's list of claims is several times the ledger's, and many ranges close in a turn,
+     * so it is freed here instead of staying in the turn's arena.
      */
     struct arena scratch;
     arena_init(&scratch);

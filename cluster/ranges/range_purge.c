@@ -4,14 +4,15 @@
 
 #include "cluster/ranges/range_state_internal.h"
 
-/* A player who joined after the summary was made has only taken over an erased player's id. */
+/* A player who joined after the summary was made has only reused an erased player's id, so the one
+ * that it names is gone. */
 static bool is_gone(const struct engine *engine, const struct summary *summary, uint16_t hunt,
                     const struct player_id *player)
 {
     return engine_joined(engine, hunt, player) > summary->last_hlc;
 }
 
-/* A board that the previous summary has too has passed the check there. */
+/* A board that is shared with the previous summary was checked there, so it is skipped. */
 static bool board_is_stale(const struct engine *engine, const struct summary *summary,
                            const struct summary_section *board,
                            const struct summary_section *before)

@@ -132,7 +132,8 @@ enum status range_recover_begin(struct range_state *state,
         if (state->learned[hunt] > newest[hunt])
             state->learned[hunt] = newest[hunt];
     }
-    /* The ranges' tables may differ, and the ledgers that would align them are gone. */
+    /* The ranges' tables may differ, and the ledgers that would align them are gone, so every range
+     * announces its versions again. */
     if (state->level >= LEVEL_SUPPLY_TABLES)
         range_supplies_restart(&state->supplies, state->learned);
     state->digest = hash_chain(state->digest, &settlement->settled_digest, sizeof(uint64_t));

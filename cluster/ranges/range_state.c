@@ -93,8 +93,8 @@ static void move_hlc(struct range_state *state, uint64_t stamp)
 
 /* Called when the epochs between these times close. A jump is a long shutdown, or a wrong clock
  * that may soon be corrected, so the new time counts only once the cluster has run with it for a
- * period. Using the time before the jump lets photos expire on a server that never runs for that
- * long. */
+ * period. A jump does expire photos by the time before it, or none would on a server that never
+ * runs for that long. */
 static void expire_photos(struct range_state *state, uint64_t from_ms, uint64_t to_ms)
 {
     if (state->level >= LEVEL_HELD_EXPIRY && to_ms - from_ms > PHOTO_EXPIRY_PERIOD_MS) {
@@ -204,7 +204,7 @@ static void judge_all(struct range_state *state, struct moment moment, const str
                       struct range_applied *applied)
 {
     const uint32_t n = applied->count;
-    /* Both are read after closing the earlier epochs. */
+    /* Closing the earlier epochs may have activated versions, so both are read only now. */
     const struct definition *waiting[HUNTS_MAX];
     moment.paused = range_closing_paused(state, moment.hlc);
     moment.waiting = range_closing_waiting(state, waiting);
@@ -560,7 +560,7 @@ enum status range_state_begin_apply(struct range_state *state, uint64_t index,
             range_supplies_restart(&state->supplies, state->learned);
         state->level = record.level;
         if (state->level >= LEVEL_FROZEN_FIXED)
-            range_frozen_fini(&state->frozen); /* the retained summaries may have erased names */
+            range_frozen_fini(&state->frozen); /* its summaries could keep erased names */
         state->last_hlc = engine_raise(state->engine, state->level, state->last_hlc, index);
         range_capacity_update(state);
     }

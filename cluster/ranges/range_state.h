@@ -120,9 +120,9 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 /* Returns true if a version whose epoch has opened is waiting for the next one. */
 bool range_state_defers_version(const struct range_state *state, uint16_t hunt);
 
-/* Returns an epoch that is not before the last in which the range, having missed its newest version
- * of the hunt, judged by an older one. For a purged hunt, likewise the epoch of the purge. It is no
- * part of the replicated state: a replica that was restored from a snapshot may return more. */
+/* Returns an upper bound on the last epoch in which the range judged by an older version of the
+ * hunt, because the newest arrived late. For a purged hunt, it bounds the epoch of the purge. It is
+ * not replicated: a replica that was restored from a snapshot may return more. */
 uint64_t range_state_outdated_epoch(const struct range_state *state, uint16_t hunt);
 
 /* The two stages after a tombstone (range_ended.h). */

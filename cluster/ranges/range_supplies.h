@@ -23,7 +23,7 @@ struct range_supplies {
     struct supply_table settled[HUNTS_MAX]; /* with interned rows */
 };
 
-/* Drops all about the hunts in the bitmap. */
+/* Drops everything about the hunts in the bitmap. */
 void range_supplies_drop(struct range_supplies *supplies, uint64_t hunts);
 
 /* Starts without any table, so that all versions up to `learned` are announced. For the rise to the
@@ -40,7 +40,7 @@ MUST_USE enum status range_supplies_store(struct range_supplies *supplies, struc
                                           const struct supply_table *table);
 
 /* Snapshot encoding: u64 bitmap of the hunts with any value, then for each u32 whole, u32 announced
- * and the settled table. Taking returns STATUS_CORRUPT or STATUS_NO_MEMORY. */
+ * and the settled table. Decoding can return STATUS_CORRUPT or STATUS_NO_MEMORY. */
 size_t range_supplies_bytes_max(const struct range_supplies *supplies);
 void range_supplies_put(const struct range_supplies *supplies, struct writer *writer);
 MUST_USE enum status range_supplies_take(struct range_supplies *supplies, struct intern_pool *pool,

@@ -145,7 +145,8 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 {
     if (state->level >= LEVEL_SUPPLY_TABLES)
         return definition->ends;
-    /* Entries in flight may activate a waiting version, and its supplies, before this one. */
+    /* Entries in flight may activate a waiting version before this one, so the active supplies may
+     * not be the ones that it changes. */
     for (uint32_t i = 0; i < state->coming_count; i++) {
         if (state->coming[i].hunt == hunt)
             return true;
@@ -153,7 +154,8 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
     return definition->ends || engine_changes_supply(state->engine, hunt, definition);
 }
 
-/* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes.
+/* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes,
+ * so a change of supply waits for the next epoch if this one has pending claims.
  */
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
@@ -250,7 +252,7 @@ bool range_state_newest_version(const struct range_state *state, uint16_t hunt,
                                 struct range_version *ret_version)
 {
     CHECK(hunt < HUNTS_MAX);
-    /* Pending versions are in the order in which they were learned. */
+    /* Pending versions are in the order in which they were learned, so the last is the newest. */
     for (uint32_t i = state->coming_count; i-- > 0;) {
         const struct coming *coming = &state->coming[i];
         if (coming->hunt != hunt || coming->promise != PROMISE_NONE)

@@ -376,7 +376,8 @@ static void advance_logs(struct recovery *recovery, const struct recovery_log *a
         struct recovered_log *log = &recovery->logs[group_index];
         log->index =
             (above[group_index].index > log->index ? above[group_index].index : log->index) + 1;
-        /* libraft treats a snapshot at index 1 as entry 1, and never sends it to a new replica. */
+        /* libraft treats a snapshot at index 1 as entry 1, and never sends it to a new replica, so
+         * the base is at least 2. */
         if (log->index == 1)
             log->index++;
         log->term = (above[group_index].term > log->term ? above[group_index].term : log->term) + 1;

@@ -129,7 +129,7 @@ uint64_t recovery_players(const struct recovery *recovery);
 
 /* Counts the photos that rows name. Their bytes are in the photo store. */
 uint64_t recovery_photos(const struct recovery *recovery);
-/* Returns that many, or NULL if out of memory. The caller frees them. */
+/* Lists those photos, or returns NULL if out of memory. The caller frees the list. */
 struct named_photo *recovery_list_photos(const struct recovery *recovery);
 
 /* Builds the new cluster's states and verifies that each one's snapshot can be restored. `above`

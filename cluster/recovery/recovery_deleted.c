@@ -32,7 +32,8 @@ static struct hunt_view range_view(const struct range_state *state, uint16_t hun
     return view;
 }
 
-/* Level 3 does not record the first epoch, but keeps the first version until the list fills. */
+/* Level 3 does not record the first epoch, so it comes from the oldest active version. Once the
+ * list is full, that may not be the first, and the epoch is unknown. */
 static uint64_t system_began(const struct hunt *hunt)
 {
     if (hunt->began_plus_1 != 0)
@@ -65,7 +66,8 @@ static struct hunt_view view_at(const struct recovery *recovery, uint32_t at, ui
                                           : system_view(system_state_hunt(recovery->system, hunt));
 }
 
-/* A range that learned the hunt in an earlier recovery may report too late a first epoch. */
+/* A range that learned the hunt in an earlier recovery may report too late a first epoch, so the
+ * earliest among the groups with the newest version counts. */
 static struct hunt_view newest_view(const struct recovery *recovery, uint16_t hunt)
 {
     struct hunt_view newest = {0};

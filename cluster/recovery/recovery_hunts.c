@@ -96,7 +96,8 @@ static void merge_join_counts(struct recovery *recovery)
     }
 }
 
-/* Points decay from a treasure's first epoch, which a stale system group may have missed. */
+/* Points decay from a treasure's first epoch, which a stale system group may have missed, so it
+ * adopts the earliest that any range knows. */
 static void merge_first_epochs(struct recovery *recovery)
 {
     const uint16_t hunts = (uint16_t)system_state_hunts(recovery->system);
@@ -126,7 +127,7 @@ static enum status resolve(struct recovery *recovery, uint32_t range, uint16_t h
     return recovery_apply(recovery, range, &record);
 }
 
-/* Each RESOLVE removes one version from the list. */
+/* Each RESOLVE removes one version from the list, so the loop always reads the first. */
 static enum status resolve_learned(struct recovery *recovery, uint32_t range)
 {
     struct range_learned learned;

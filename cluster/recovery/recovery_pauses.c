@@ -20,14 +20,16 @@ static struct range_pause newest_pause(const struct recovery *recovery, const st
             continue;
         if (own.until_epoch < newest.until_epoch)
             newest.until_epoch = own.until_epoch;
-        /* A resume extends the hunt from the true start, which a late range does not have. */
+        /* A resume extends the hunt from the true start. A range that logged the pause late has a
+         * later one, so the earliest counts. */
         if (own.until_epoch == RECORD_NO_EPOCH && own.since_us < newest.since_us)
             newest.since_us = own.since_us;
     }
     return newest;
 }
 
-/* A range ends a pause only when it activates the resuming version. */
+/* A range ends a pause only when it activates the resuming version, so a future end can stand only
+ * if every range has scheduled it. */
 static bool all_will_resume(const struct recovery *recovery, uint16_t hunt,
                             const struct range_pause *pause)
 {

@@ -159,7 +159,8 @@ static enum status settle_some(struct deciding *deciding, enum which which, uint
         .awarded = deciding->supplies.given,
         .awarded_count = deciding->supplies.given_count,
         .tables = deciding->tables,
-        .table_count = which == UNDECIDED ? deciding->table_count : 0, /* settling frees them */
+        /* Settling a range frees its tables, so only the computation before that gets them. */
+        .table_count = which == UNDECIDED ? deciding->table_count : 0,
         .settled_digest = deciding->recovery->config.cluster,
         /* Returns and supplies count from all ledgers, settled or not. */
         .returning = deciding->supplies.returning,

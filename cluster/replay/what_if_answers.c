@@ -55,7 +55,7 @@ static bool same_treasure(const char *played, const char *changed)
 
 static bool same_answer(const struct result *played, const struct result *changed)
 {
-    /* The treasure in a conflict is that of the action or the grant that consumed the seq. */
+    /* A conflict names the treasure of whatever consumed the seq, so only outcomes are compared. */
     if (played->outcome == OUTCOME_CONFLICT)
         return changed->outcome == OUTCOME_CONFLICT;
     return played->outcome == changed->outcome && played->how == changed->how &&

@@ -13,7 +13,8 @@ static bool is_ours(const struct what_if *what_if, const struct what_if_lane *la
            text_is_ours(what_if, ret_version->version, ret_version->definition);
 }
 
-/* Returns true if a version is learned but unresolved: the state does not expose its contents. */
+/* Returns true if a version is learned but unresolved. The state does not expose its contents, so
+ * the replay cannot start there. */
 static bool is_undecided(const struct what_if *what_if, const struct what_if_lane *lane)
 {
     struct range_learned learned;

@@ -176,8 +176,8 @@ bool lane_apply_grant(struct what_if *what_if, struct what_if_lane *lane)
                      added_find(changed.corrected) ? changed.corrected->receipt.seq : SEQ_ABSENT);
 }
 
-/* A later void of the real finish voids the changed one, even if the repair has left that as it
- * was. */
+/* Maps the real finish's seq to that of the changed one, even if the repair has left that as it
+ * was, so that a later void cancels both. */
 bool lane_apply_repair(struct what_if *what_if, struct what_if_lane *lane)
 {
     struct range_applied played, changed;

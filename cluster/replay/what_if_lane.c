@@ -85,7 +85,8 @@ static bool apply_both(struct what_if *what_if, struct what_if_lane *lane)
 }
 
 /* A record that decides claims opens the epoch of its stamp. If the changed state has no claims to
- * decide, it would lag behind and reject the next settlement as premature. */
+ * decide, it would lag behind and reject the next settlement as premature, so it is closed up to
+ * the same epoch. */
 static bool catch_up(struct what_if *what_if, struct what_if_lane *lane)
 {
     const uint64_t open = range_state_open_epoch(lane->played);

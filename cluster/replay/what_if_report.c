@@ -81,7 +81,8 @@ struct what_if_ranks {
     uint32_t count, capacity;
 };
 
-/* A player may exist in only one history. Those without a real rank come from the changed one. */
+/* A player may exist in only one history, so both are scanned. To list nobody twice, the changed
+ * one adds only those without a real rank. */
 static bool add_player(const struct what_if *what_if, uint32_t range, bool changed, uint32_t at,
                        struct what_if_ranks *ranks)
 {

@@ -38,7 +38,7 @@
 
 #define SNAPSHOT_HEADER_BYTES 16
 
-/* Far above the size of any real item. */
+/* Far above the size of any real item, so it only bounds the memory that a corrupt one can use. */
 #define SNAPSHOT_ITEM_BYTES_MAX ((size_t)1 << 30)
 
 enum snapshot_section {

@@ -126,7 +126,8 @@ bool snapshot_failed(const struct snapshot_writer *writer)
     return writer->failed;
 }
 
-/* Definitions are encoded lazily, as they are most of the work for a snapshot's small items. */
+/* Encoding definitions would be most of the work of starting a snapshot, so each is encoded only
+ * when its chunk is due. */
 static bool append_definition(struct item *item)
 {
     if (item->definition == NULL)

@@ -92,7 +92,8 @@ static enum status resume_hunt(struct system_state *state, struct hunt *hunt,
     return STATUS_OK;
 }
 
-/* A version that was added since the proposal may have moved the end, and the pause then holds. */
+/* A version that was added since the proposal may have moved the end, and the pause then holds. So
+ * the record names a version, and is ignored unless that is still the newest. */
 static enum status lapse_pause(const struct system_state *state, struct hunt *hunt,
                                const struct record *record)
 {

@@ -145,7 +145,7 @@ struct log_entry system_files_entry_for_copy(const struct log_entry *entry,
     if (record_decode(&record, entry->data, entry->bytes) != STATUS_OK ||
         record.kind != RECORD_FILE)
         return brief;
-    /* A malformed record must stay malformed. */
+    /* A malformed record must stay malformed, so that a copy ignores it as the replicas do. */
     record.body_bytes = read_file(&record, true, &info) ? FILE_INFO_BYTES : 0;
     const enum status encoded = record_encode(&record, buffer, FILE_RECORD_BRIEF_BYTES);
     CHECK(encoded == STATUS_OK);

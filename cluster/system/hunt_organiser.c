@@ -10,7 +10,7 @@ bool hunt_organiser_matches(const struct hunt *hunt, const uint8_t hash[ORGANISE
     if (hunt == NULL || hunt->organiser.players_max == 0)
         return false;
     const struct hunt_version *undecided = hunt_undecided(hunt);
-    /* The time that this takes can reveal only the hash, which does not give the token. */
+    /* Timing can reveal only the hash, which does not give the token, so memcmp() is safe. */
     return (undecided == NULL || !undecided->definition->ends) &&
            memcmp(hunt->organiser.token_hash, hash, ORGANISER_HASH_BYTES) == 0;
 }
@@ -125,7 +125,8 @@ static enum status set_organiser(struct hunt *hunt, const struct record *record)
     return STATUS_OK;
 }
 
-/* Desk tokens are bound to the organiser's hash too, but revoking makes that empty again. */
+/* Desk tokens are bound to the organiser's hash too, but revoking makes that empty again, which
+ * would revive those from before there was an organiser. So every change of it ends them. */
 enum status hunt_organiser_apply(const struct system_state *state, struct hunt *hunt,
                                  const struct record *record)
 {

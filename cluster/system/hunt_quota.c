@@ -44,7 +44,7 @@ uint32_t hunt_quota_due(const struct system_state *state, const struct hunt *hun
 {
     CHECK(range < state->settings.ranges);
     const uint32_t own = hunt->quotas.ranges[range].slots;
-    /* Players who joined before there was a limit count too. */
+    /* Players who joined before there was a limit can exceed the quota, and so reduce the pool. */
     const int64_t pool = hunt_quota_pool(hunt) - (used > own ? used - own : 0);
     if (pool <= 0)
         return 0;
@@ -124,7 +124,7 @@ bool hunt_quota_apply_counts(struct system_state *state, const struct record *re
         !(returns ? hunt_quota_is_news(quota, &report)
                   : report.released > quota->reported.released))
         return false;
-    /* More are used if players joined, or were unbanned, before there was a quota for that. */
+    /* Players may have joined, or been unbanned, without a quota, so it rises to cover them. */
     raise_to(&quota->slots, report.used);
     raise_to(&quota->reported.used, returns ? report.used : 0);
     raise_to(&quota->reported.released, report.released);

@@ -56,7 +56,7 @@ void hunt_rerun_note_delays(struct hunt *hunt, const struct definition *before,
     }
 }
 
-/* After a recovery, the sum can be that of another version. */
+/* After a recovery, the sum can be that of another version, so it is ignored if it exceeds `ms`. */
 static int64_t without_delay(int64_t ms, int64_t added_ms)
 {
     return added_ms <= ms ? ms - added_ms : ms;

@@ -1,4 +1,4 @@
-/* cluster/system/hunt_versions.h -- Questions that span a hunt's retained versions.
+/* cluster/system/hunt_versions.h -- Queries that span a hunt's retained versions.
  *
  * The current versions are the one in effect in an epoch and those scheduled after it. If none is
  * known to be in effect, because it was evicted or the node's clock is behind, all retained ones
@@ -30,9 +30,8 @@ bool hunt_has_ended(const struct hunt *hunt, uint32_t epoch_ms, uint64_t epoch);
 bool hunt_is_final(const struct hunt *hunt, uint32_t epoch_ms, uint64_t settled_next);
 
 /* Returns true if a version from `version` on, or a pause, keeps the hunt from having ended at the
- * start of `epoch`, although every range has ended it under `version`. A state that lacks the
- * version knows nothing that the ranges do not. Nor does one whose only news is a pause that may
- * lapse. */
+ * start of `epoch`, although every range has ended it under `version`. It is false if this state
+ * lacks the version, or adds only a pause that may lapse: it then knows no more than the ranges. */
 bool hunt_goes_on(const struct hunt *hunt, uint32_t version, uint32_t epoch_ms, uint64_t epoch);
 
 /* Given that every range has ended the hunt under `version`, returns true if its open pause began

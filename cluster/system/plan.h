@@ -32,8 +32,8 @@
 #include "cluster/system/placement.h"
 
 /* A move copies a group's state over the network, and starts only while the moving groups are
- * smaller than this in all. Each counts as at least such a share that PLAN_MOVES_MAX fill the
- * limit, and at most such that PLAN_LARGE_MOVES_MAX do. */
+ * smaller than this in all. A group's size is clamped, so that at most PLAN_MOVES_MAX move at once,
+ * and PLAN_LARGE_MOVES_MAX can however large they are. */
 #define PLAN_MOVING_BYTES_MAX (UINT32_C(64) << 20)
 #define PLAN_MOVES_MAX        128
 #define PLAN_LARGE_MOVES_MAX  4
@@ -67,9 +67,9 @@ enum plan_kind {
 
 struct plan_step {
     enum plan_kind kind;
-    uint32_t group_index; /* the group's index */
-    uint64_t what;        /* ADD: the node; else the replica's number */
-    uint64_t leaves;      /* ADD: the replica that it replaces; 0: none */
+    uint32_t group_index;
+    uint64_t what;   /* ADD: the node; else the replica's number */
+    uint64_t leaves; /* ADD: the replica that it replaces; 0: none */
 };
 
 /* Picks up to `steps_max` steps, and applies them to `placement`, which is the caller's copy.

@@ -158,7 +158,7 @@ void system_state_check(const struct system_state *state, const struct definitio
     if (before == NULL || before->definition == NULL)
         return;
     definition_check_change(before->definition, definition, &hunt->names, state->level, faults);
-    /* The store files photos under the instance. */
+    /* The photo store files photos under the instance, so a run without one can have none. */
     if (before->definition->instance == 0 && definition_has_photos(definition))
         definition_fault(faults, "treasures", fault_photo_needs_rerun());
 }
@@ -434,7 +434,8 @@ static struct definition *writable_definition(struct system_state *state,
     return version->definition;
 }
 
-/* The only change to a stored version. It alters no player's route. */
+/* Replaces a player's id in `route.starts` with its hash. This is the only change to a stored
+ * version, and is safe because it alters no player's route. */
 enum status system_hunts_hash_start(struct system_state *state, const struct record *record)
 {
     if (record->hunt >= state->hunt_count)
@@ -448,8 +449,9 @@ enum status system_hunts_hash_start(struct system_state *state, const struct rec
     return STATUS_OK;
 }
 
-/* Ranges may have promised an undecided version, and it cannot change protocols halfway. A
- * scheduled one may now be replaced before a range has dated its treasures. */
+/* Ranges may have promised an undecided version, and it cannot change protocols halfway, so it is
+ * cancelled. A scheduled one may now be replaced before a range has dated its treasures, so they
+ * are dated here. */
 void system_hunts_rise(struct system_state *state)
 {
     for (uint32_t i = 0; i < state->hunt_count; i++) {

@@ -43,7 +43,8 @@ static void name_lost(struct name *name, uint32_t number)
     CHECK(status == STATUS_OK);
 }
 
-/* Treasure ids keep their numbers permanently, even those of versions that never became active. */
+/* Treasure ids keep their numbers permanently, even those of versions that never became active, so
+ * a number whose id is lost gets a placeholder. */
 static void merge_names(struct definition_names *names, const struct system_known *known)
 {
     for (uint16_t i = names->count; i < known->names_count; i++) {
@@ -217,7 +218,8 @@ void system_recover_entered(struct system_state *state, uint16_t number, uint32_
     struct range_quota *quota = &hunt->quotas.ranges[range];
     if (hunt_quota_limited(hunt) && counts->used > quota->slots)
         quota->slots = counts->used;
-    /* The range may have lost records that it had reported. It reports further ones itself. */
+    /* The range may have lost records that it had reported, so the counts are lowered to its own.
+     * They need no raising, because it reports higher ones itself. */
     lower_to(&quota->reported.used, counts->used);
     lower_to(&quota->reported.released, counts->released);
     lower_to(&quota->reported.returned, counts->returned);

@@ -112,7 +112,8 @@ static bool take_hunt_commands(const struct system_state *state, struct reader *
            (freed == 0 || hunt->ended_from != 0);
 }
 
-/* Hunt fields added by levels 4, 7 and 12. A range that has reported a slot has a quota. */
+/* Hunt fields added by levels 4, 7 and 12. A range that has reported a slot has a quota, so a hunt
+ * without quotas has no counts to store. */
 static void put_quotas(const struct system_state *state, struct writer *writer,
                        const struct hunt *hunt)
 {
@@ -161,7 +162,8 @@ static void put_files(struct writer *writer, const struct hunt_files *files)
         file_info_encode(&files->list[i].info, writer);
 }
 
-/* The hunt is not in the state yet. Hashes must ascend, and a deleted hunt has no files. */
+/* Hashes must ascend, and a deleted hunt has no files. The hunt is not in the state yet, so its
+ * bytes are added to the cluster's here. */
 static bool take_files(const struct system_state *state, struct reader *reader, struct hunt *hunt)
 {
     struct hunt_files *files = &hunt->files;

@@ -5,8 +5,9 @@
  *                       (values/settings.h), the placement (placement.h)
  *     from level 2 on   the excluded members (values/settings.h)
  *     from level 3 on   each member's zone and u8 state; u16 removed members, each: u64 id; u64
- *                       time of the last backup
+ *                       last epoch of the newest backup
  *     from level 4 on   each member's public address; u8 1 and the secret, or u8 0
+ *     from level 9 on   the live settings (live_settings_encode), with `replicas` from level 14 on
  *   SECTION_HUNT        u16 number, u8 length and name, u32 newest version, u16 versions, each: u32
  *                       version, u8 state, u64 active from; u16 ids, each: u8 length, id, u8 flags
  *                       (1 limited, 2 retired); by number

@@ -401,7 +401,7 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         return;
 
     ret_change->kind = record.kind;
-    /* Every log begins with the founding, and later records depend on its settings. */
+    /* Other records depend on the founding's settings, so any that precedes it is ignored. */
     if (!state->founded && record.kind != RECORD_FOUND)
         return;
     const uint32_t level_before = state->level;

@@ -59,7 +59,8 @@ struct hunt_pause {
 };
 
 /* What resumes have added to the durations in the newest version, and the next run drops again
- * (LEVEL_RERUN_DELAYS). An upload that changes a value makes all of it the organiser's own. */
+ * (LEVEL_RERUN_DELAYS). An upload that changes a value clears its delay, so the next run keeps all
+ * of the new value. */
 struct pause_delays {
     int64_t late_ms;
     int64_t decay_ms[TREASURE_NUMBERS_MAX]; /* by treasure number */

@@ -81,7 +81,7 @@ static bool may_have_players_on(struct global_board *board, const struct hunt *h
     return may;
 }
 
-/* The newest board may lack a range that is late, for which the last complete one stands in. */
+/* The newest board may lack a range that is late, for which the newest complete one stands in. */
 static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
 {
     return may_have_players_on(cluster_newest_board(cluster), hunt) ||
