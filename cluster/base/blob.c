@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Owners and loans are counted in the two halves of one word. */
+/* Owners and loans are counted in the two halves of one word, so one atomic operation sees both. */
 #define OWNER (UINT64_C(1) << 32)
 #define LOAN  UINT64_C(1)
 

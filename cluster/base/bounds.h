@@ -49,7 +49,7 @@
 #define ANSWER_TEXT_BYTES_MAX      64 /* of an answer in the log */
 #define CHOICES_MIN                2
 #define CHOICES_MAX                6
-#define CHOICE_DISTINCT_BYTES      60 /* choices differ within them, and so in the log */
+#define CHOICE_DISTINCT_BYTES      60 /* choices must differ by then: the log cuts them */
 #define TRIES_MAX                  8  /* also the wrong answers stored per player and treasure */
 #define TIPS_MAX                   3
 #define TIP_BYTES_MAX              500
@@ -73,7 +73,7 @@
 #define DIVISIONS_MIN    2
 #define DIVISIONS_MAX    16
 
-/* The players whose `sold_out` claim on one prize a range keeps. */
+/* Per prize, a range keeps the `sold_out` claims of this many players, to find a runner-up. */
 #define SOLD_OUT_KEPT_MAX 16
 
 /* Pictures. */
@@ -100,7 +100,7 @@
 #define RANGES_DEFAULT      16
 #define REPLICAS_MAX        7
 #define NODES_MAX           64
-#define SPREAD_AFTER_MS     3000 /* a leader elected after a failure may fail too */
+#define SPREAD_AFTER_MS     3000 /* a new leader's wait before it yields to the preferred one */
 #define EPOCH_MS_MIN        100
 #define EPOCH_MS_MAX        600000
 #define ROUND_TRIP_MS_MAX   500

@@ -1,6 +1,5 @@
 /* cluster/base/cut.h -- A cut: a copy-on-write view of an array at one point in time, so that a
- * snapshot can be written incrementally while the array keeps changing. `number` is an element's
- * index.
+ * snapshot can be written incrementally while the array keeps changing. `number` is an array index.
  *
  * The caller must call cut_touch before it modifies an existing element. That costs one comparison
  * while no cut is active, and otherwise at most one copy of a small block. Elements appended after

@@ -17,8 +17,7 @@ static inline int digits_hex_value(char c)
     return c >= 'A' && c <= 'F' ? c - 'A' + 10 : -1;
 }
 
-/* Writes the number at the end of the buffer, unterminated. Returns the index of its first digit.
- */
+/* Writes the number at the end of the buffer, unterminated. Returns its first digit's index. */
 static inline size_t digits_decimal(char digits[DIGITS_DECIMAL_MAX], uint64_t number)
 {
     size_t at = DIGITS_DECIMAL_MAX;

@@ -236,7 +236,8 @@ static void find_freezes(struct global_build *build, const struct global_input *
     }
 }
 
-/* A summary that spans further than the board may have a freeze that begins after the board. */
+/* A summary that spans further than the board may have a freeze that begins after the board, so the
+ * freeze counts only if its last public epoch is within the board. */
 static void find_frozen_sections(struct global_build *build, const struct global_input *input)
 {
     for (uint32_t range = 0; range < input->ranges; range++) {

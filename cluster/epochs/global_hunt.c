@@ -180,7 +180,7 @@ static void index_player(struct global_hunt *hunt, const struct player_id *playe
     hunt->slots[slot] = (uint16_t)(at + 1);
 }
 
-/* Equal times are a true tie, whereas equal real stamps of two ranges are not. */
+/* Under TIES_FIRST, only equal times share a rank: equal real stamps of two ranges are no tie. */
 static bool share_rank(const struct global_hunt *hunt, const struct board_entry *a,
                        const struct board_entry *b)
 {
@@ -201,7 +201,8 @@ static void add_entry(struct global_hunt *hunt, const struct board_entry *entry)
 /* The state of listing a hunt's names and divisions. */
 struct global_hunt_labels {
     size_t capacity; /* of the hunt's `names` */
-    /* A hash table by id. Players keep the ids of removed divisions, so each can have another. */
+    /* A hash table by id. Players keep the ids of removed divisions, so it needs space for one id
+     * per entry, not just DIVISIONS_MAX. */
     struct global_hunt_division {
         uint16_t entries, last;
     } divisions[GLOBAL_SLOTS];

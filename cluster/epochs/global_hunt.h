@@ -17,8 +17,7 @@ struct global_entry {
     uint64_t rank;
     struct board_entry entry;
     uint32_t name, division; /* offsets into the hunt's `names`; 0: none */
-    /* Among the players of the division. Everyone above a listed player is listed, so it is exact.
-     */
+    /* Within the division. Everyone above a listed player is listed, so it is exact. */
     uint32_t division_rank;
 };
 

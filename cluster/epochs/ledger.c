@@ -259,7 +259,7 @@ static bool read_treasure(struct ledger_walk *walk, struct ledger_treasure *trea
 
 static bool read_treasures(struct ledger_walk *walk, struct ledger_hunt *hunt)
 {
-    /* An epoch of a complete ledger can have claims under several versions. */
+    /* A complete ledger can have claims under several versions, so its limit is higher. */
     const uint32_t limit = walk->seen.complete ? TREASURE_NUMBERS_MAX : TREASURES_MAX;
     if (!read_count(&walk->reader, TREASURE_BYTES_LEAST, limit, &hunt->treasure_count))
         return false;

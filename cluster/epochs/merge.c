@@ -250,7 +250,7 @@ static void keep_board(struct merge *merge, struct global_board *board)
 }
 
 /* Returns the cached board that probably shares most hunts with a new one, or NULL. A partial board
- * differs from a complete one in all hunts. */
+ * differs from a complete one in all hunts, so neither is a base for the other. */
 static struct global_board *choose_base(const struct merge *merge, uint64_t epoch, bool complete)
 {
     if (!complete)
@@ -321,7 +321,8 @@ static void continue_build(struct merge *merge, size_t *work, size_t work_max)
     global_board_release(board);
 }
 
-/* A build is finished even if a newer epoch is covered by then, or none might ever be. */
+/* A build continues even if a newer epoch is covered meanwhile. If it restarted, a slow node might
+ * never finish a board. */
 bool merge_advance(struct merge *merge, size_t *work, size_t work_max)
 {
     while (merge->complete_next < merge->covered_next) {

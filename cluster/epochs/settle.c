@@ -113,7 +113,7 @@ static uint64_t count_returns(const struct settle_input *input)
     return returns;
 }
 
-/* A complete ledger's claims behind as many others as the supply cannot win. */
+/* A complete ledger lists every claim, but only its first `supply` can win, so only those count. */
 static uint32_t count_candidates(const struct ledger_treasure *treasure, uint32_t supply)
 {
     return treasure->stamps != NULL && supply < treasure->claim_count ? supply
@@ -490,7 +490,7 @@ void settlement_identify(struct settlement *settlement, uint32_t range, const st
         struct ledger_claim *claim = &settlement->winners[i].claim;
         if (settlement->winners[i].range != range || claim->seq != 0)
             continue;
-        /* Only a replica that has diverged lacks the claim. It ignores this winner. */
+        /* Only a diverged replica lacks the claim, and engine_settle() then ignores the winner. */
         struct engine_claim pending = {.seq = SEQ_MIN};
         (void)engine_find_pending(engine, claim->hlc, &pending);
         claim->player = pending.player;

@@ -46,8 +46,8 @@ struct settle_winner {
     uint32_t range;
     uint32_t rank;  /* 1-based, cluster-wide */
     uint64_t epoch; /* of the claim */
-    struct ledger_claim
-        claim; /* from a complete ledger only its hlc, until settlement_identify() */
+    /* From a complete ledger it has only its hlc, until settlement_identify(). */
+    struct ledger_claim claim;
 };
 
 /* Converts a winner to the form that its own range applies. */

@@ -52,7 +52,7 @@ void summary_section_release(struct summary_section *section)
         free(section);
 }
 
-/* The digest alone is not enough: players choose their names, and the hash is not cryptographic. */
+/* Players choose their names and could make digests collide, so the bytes are compared too. */
 bool summary_section_equal(const struct summary_section *a, const struct summary_section *b)
 {
     if (a == b || a == NULL || b == NULL)
@@ -90,7 +90,8 @@ static bool lists_division(const struct board *board, const struct engine *engin
     return false;
 }
 
-/* Writes all from the tie rule to the entries. Omits names and divisions if `engine` is NULL. */
+/* Writes the tie rule, the count of players and the entries. Omits names and divisions if `engine`
+ * is NULL. */
 static FLATTEN void put_entries(struct writer *writer, struct board *board,
                                 const struct engine *engine, struct summary_section *section)
 {

@@ -147,7 +147,7 @@ static bool matches_spelt_out(const struct answer_rule *rule, const char *key, c
     return false;
 }
 
-/* The key is no number. */
+/* Compares with a key that is not a number. */
 static bool matches_other(const struct answer_rule *rule, const char *key, const char *typed)
 {
     if (rule->match == MATCH_EXACT)

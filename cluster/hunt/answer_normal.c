@@ -15,8 +15,8 @@ struct replacement {
     const char *text;
 };
 
-/* It applies to a character before folding, and again to what folding makes of any other. It is
- * sorted, for bisection, and has:
+/* The table is tried before folding and, if it has no match, again on the folded characters. It is
+ * sorted, for binary search, and has:
  *
  *   - control characters, spaces, dashes, quotation marks, points and commas of all scripts;
  *   - apostrophes, what is typed for them, the okina, and the Arabic thousands separator;
@@ -180,7 +180,7 @@ static void append_character(struct normal_answer *normal, const char *text, uin
             append(normal, "°", strlen("°"));
             return;
         }
-        /* Folding alone would make 11/2 of 1½, and 102 of 10². */
+        /* Folding alone would make 11/2 of 1½, and 102 of 10², so a separator goes first. */
         if (is_fraction(point))
             append(normal, " ", 1);
         else if (is_superscript(point) && !is_superscript(previous))

@@ -30,8 +30,7 @@ void answer_normalise(struct normal_answer *ret_normal, const char *text);
  * one lookup for each character. */
 bool answer_has_form(const char *text, const struct normal_answer *form);
 
-/* Returns true if the character is in the set of ASCII characters, which the end of a text never
- * is. */
+/* Returns true if the character is in `set`, which is ASCII. False for the terminating zero. */
 bool normal_is_in(char character, const char *set);
 
 static inline bool normal_is_digit(char character)

@@ -37,7 +37,8 @@ static const struct {
     {"$", {"dollar", "dolar"}},
 };
 
-/* Tails that may change the value, in their normal form: as whole words, and as beginnings. */
+/* Text after a number that may change its value, so that the number has no reading. In normal form:
+ * first whole words, then beginnings of words. */
 /* clang-format off */
 static const char *const changing_words[] = {
     "k", "x", "bn", "mil", "mille", "mio", "mrd", "tsd", "tiers", "quart", "quarts",

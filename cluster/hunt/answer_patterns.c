@@ -98,7 +98,7 @@ bool answer_is_list(const char *key)
     }
     if (*at != '\0' || runs < 2)
         return false;
-    /* 3,14159265 and 1,000,000,000,000 only have too many digits to be numbers. */
+    /* 3,14159265 and 1,000,000,000,000 are overlong numbers, so they must not count as lists. */
     return strpbrk(key, " ;") != NULL || (runs > 2 && !answer_number_is_grouped(key, strlen(key)));
 }
 
@@ -129,7 +129,7 @@ void answer_formula_shorten(char *formula)
 {
     char *out = formula, before = '\0';
     for (const char *at = formula; *at != '\0'; at++) {
-        /* The normal form of x² is x2. */
+        /* The normal form of x² is x2, so x^2 must shorten to that too. */
         const bool optional =
             (*at == '*' && (normal_is_letter(at[1]) || at[1] == '(')) ||
             (*at == '^' && normal_is_digit(at[1]) && (normal_is_letter(before) || before == ')'));

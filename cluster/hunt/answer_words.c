@@ -13,7 +13,7 @@ static const char *const articles[] = {"the ", "a ",    "an ",  "le ",  "la ",  
                                        "l'",   "un ",   "une ", "der ", "die ", "das ",
                                        "ein ", "eine ", "el ",  "los ", "las ", "una "};
 
-/* A and la are also notes. */
+/* "A" and "la" are also musical notes, so before these words they are not articles. */
 static const char *const note_words[] = {"minor", "major",  "flat",      "sharp", "moll",
                                          "dur",   "mineur", "majeur",    "menor", "mayor",
                                          "bemol", "diese",  "sostenido", NULL};
@@ -61,7 +61,7 @@ static bool has_characters(const char *text, size_t count)
     return count == 0;
 }
 
-/* The vowel and the final consonant of a Hangul syllable are characters of their own. */
+/* Folding splits a Hangul syllable, so its vowel and final consonant do not count as letters. */
 static bool has_letters(const char *text, size_t count)
 {
     for (; count > 0 && *text != '\0'; text += first_bytes(text)) {

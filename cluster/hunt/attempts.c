@@ -13,7 +13,7 @@ _Static_assert(sizeof(struct attempt) == 88, "the manual gives a row's size");
 #define AT_LEAST        4096
 #define ATTEMPTS_MAX    (UINT32_C(1) << 30)
 
-/* One hunt's limit in a range. Its player may use as much as 16 ordinary ones. */
+/* One hunt's limit in a range. Per player, that is 16 times what the capacity provides. */
 #define HUNT_BASE            4096
 #define HUNT_FOR_EACH_PLAYER 128
 
@@ -48,7 +48,7 @@ uint32_t attempts_hunt_max(const struct attempts *attempts)
     return attempts->capacity - attempts->capacity / (SHARE_RATIO + 1);
 }
 
-/* No player has such a slot. */
+/* SOLD_OUT rows are indexed by hunt. No player has so high a slot, so the keys cannot collide. */
 static uint32_t hunt_as_owner(uint16_t hunt)
 {
     return UINT32_MAX - hunt;

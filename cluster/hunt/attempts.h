@@ -27,8 +27,7 @@ enum attempt_kind {
     /* From LEVEL_TIMERS. Their treasure is TREASURE_NONE, so no reader of answers meets them. They
      * can share their stamp with one row of the other kinds, which comes first. */
     ATTEMPT_TIMER = 5, /* at most one per player, which claims update */
-    ATTEMPT_TIMES =
-        6, /* one for each finish and each repair; found by its stamp, not by the index */
+    ATTEMPT_TIMES = 6, /* one per finish and per repair; found by its stamp, not by the index */
     /* From LEVEL_GIFTS: a player's first claim on a prize that was sold out, for the first
      * SOLD_OUT_KEPT_MAX players. Indexed by the prize, so no reader of answers meets them. */
     ATTEMPT_SOLD_OUT = 7,
@@ -61,7 +60,7 @@ struct attempt {
     };
 };
 
-/* The state of such a row in a snapshot. */
+/* The state of a photo's row in a snapshot. */
 enum photo_row_state { PHOTO_ROW_KEPT = 0, PHOTO_ROW_EMPTIED = 1, PHOTO_ROW_REJECTED = 2 };
 
 static inline bool attempt_has_photo(const struct attempt *attempt)
@@ -120,7 +119,7 @@ struct attempts_made {
     uint32_t tips, wrong, photos;
     uint32_t tip_costs, wrong_costs;
     bool late;     /* it has a late answer, which the other members ignore */
-    bool rejected; /* one of the photos is */
+    bool rejected; /* one of the photos was rejected */
     bool repeated; /* one of the wrong answers equals `answer`, which may be NULL */
 };
 struct attempts_made attempts_made(const struct attempts *attempts, uint32_t player,

@@ -38,7 +38,6 @@ static uint32_t *find_link(struct awards *awards, struct award_chain *chain, uin
     return link;
 }
 
-/* Makes space for one more award. */
 static void reserve(struct awards *awards)
 {
     awards->list = list_reserve(awards->list, sizeof awards->list[0], awards->count + 1,

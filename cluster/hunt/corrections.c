@@ -109,7 +109,8 @@ static bool has_space(const struct corrections *corrections, size_t bytes, uint3
     return load.count < corrections->capacity && load.bytes + bytes <= corrections->text_capacity;
 }
 
-/* Bans beyond the capacity are bounded: lifting one needs space, so each player gets one more. */
+/* A ban may exceed the capacity, but lifting it needs space, so the excess is at most one ban for
+ * each player. */
 bool corrections_fit(const struct corrections *corrections, const struct correction *correction,
                      uint32_t level)
 {
@@ -118,7 +119,8 @@ bool corrections_fit(const struct corrections *corrections, const struct correct
     return can_store(corrections, bytes) && (reserved || has_space(corrections, bytes, level));
 }
 
-/* Earlier programs erased a player more than once, which may have used up the reserve. */
+/* Earlier programs erased a player more than once, which may have used up the reserve. Below
+ * LEVEL_HUNT_SHARES, an erasure then needs ordinary space. */
 bool corrections_fit_erasure(const struct corrections *corrections, uint32_t level)
 {
     const bool reserved =

@@ -83,13 +83,12 @@ bool corrections_fit_erasure(const struct corrections *corrections, uint32_t lev
  * player can have many adjustments. */
 bool corrections_nearly_full(const struct corrections *corrections, uint32_t level);
 
-/* It is nearly full once the first of these has reached the second. Corrections with long texts
- * count as more than one, and those in a reserve as none. */
+/* corrections_nearly_full() is true once the first of these has reached the second. Corrections
+ * with long texts count as more than one, and those in a reserve as none. */
 uint32_t corrections_used(const struct corrections *corrections, uint32_t level);
 uint32_t corrections_adjustments_max(const struct corrections *corrections);
 
-/* Stores a correction with the key and reason of `request`, which must fit. Returns its reference.
- */
+/* Stores a correction, which must fit, with the texts of `request`. Returns its reference. */
 uint32_t corrections_add(struct corrections *corrections, const struct corrected *corrected,
                          const struct correction *request, uint16_t hunt);
 

@@ -7,7 +7,6 @@
 
 _Static_assert(sizeof(struct decision) == 24, "a decision is small and has no hidden padding");
 
-/* Makes space for one more decision. */
 static void reserve(struct decisions *decisions)
 {
     decisions->list = list_reserve(decisions->list, sizeof decisions->list[0], decisions->count + 1,

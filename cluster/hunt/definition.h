@@ -222,7 +222,7 @@ struct definition_work {
     uint32_t position; /* a claim without a code or a name */
     uint32_t lookup;   /* any other */
     uint32_t keys;     /* in addition, for an answer: the keys of one question */
-    bool ampersand;    /* a key has one */
+    bool ampersand;    /* a key contains `&`, which multiplies the comparisons */
     bool keeps_wrong;  /* a typed answer may be compared with the player's earlier ones */
 };
 
@@ -402,8 +402,7 @@ uint8_t *definition_encoded(const struct definition *definition, size_t *ret_byt
  * Returns STATUS_INVALID for any other input, or STATUS_NO_MEMORY. */
 MUST_USE enum status definition_decode(struct definition **ret_definition, const void *data,
                                        size_t size);
-/* The same for the encoding of a definition that has passed that check, which is most of the cost.
- */
+/* The same for bytes that are known to be valid. It skips the check, which is most of the cost. */
 MUST_USE enum status definition_decode_valid(struct definition **ret_definition, const void *data,
                                              size_t size);
 

@@ -154,7 +154,7 @@ static void check_voucher(const struct definition_position *where,
         fault_at(where, "voucher", fault_voucher_id_too_long(VOUCHER_ID_LENGTH_MAX));
 }
 
-/* An upload needs a player's token. */
+/* An upload needs a player's token, so a photo treasure needs `join`. */
 static void check_photo(const struct definition_position *where,
                         const struct definition *definition, const struct treasure *treasure)
 {

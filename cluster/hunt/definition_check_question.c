@@ -101,7 +101,8 @@ static void check_tips(const struct definition_position *where, const struct tre
     }
 }
 
-/* A treasure that is skipped or failed is held at once, which a prize never is. */
+/* A skipped or failed treasure is held at once, but a prize only after settlement. So a prize
+ * cannot have the keys that let a player skip or fail it. */
 static void check_combinations(const struct definition_position *where,
                                const struct treasure *treasure)
 {

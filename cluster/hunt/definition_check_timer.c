@@ -29,7 +29,8 @@ static const char *forbidden_key(const struct treasure *treasure, bool starts)
     return NULL;
 }
 
-/* Nothing counts after the finish, and a forgotten start must block nothing. */
+/* Nothing counts after the finish, and a forgotten start must block nothing, so neither may be a
+ * station of the route or be required by another treasure. */
 static void check_unlisted(const struct definition *definition, uint16_t index, bool starts,
                            struct definition_faults *faults)
 {

@@ -86,19 +86,20 @@ void definition_extend(struct definition *definition, int64_t paused_at_ms, uint
     const int64_t pause_ms = later(until_ms - paused_at_ms, 0);
     const enum hunt_phase phase =
         level >= LEVEL_EXTEND_PHASE ? hunt_phase(definition, NOT_PAUSED, paused_at_ms) : PHASE_OPEN;
-    /* Moving a `closes_at` that had passed would count finds that were made after it. */
+    /* Moving a `closes_at` that had passed would admit later finds, so only `late_ms` grows. */
     if (phase == PHASE_LATE)
         definition->late_ms = (uint32_t)earlier(definition->late_ms + pause_ms, LATE_MS_MAX);
     if (phase == PHASE_LATE || phase == PHASE_ENDED)
         return;
-    /* Moving a freeze that had begun would reveal as much hidden play as the pause was long. */
+    /* A freeze that had begun stays: moving it would reveal play that it has hidden. */
     const bool keeps_freeze =
         level >= LEVEL_FROZEN_FIXED && definition->frozen_at_ms <= paused_at_ms;
     move_times(definition, earlier(pause_ms, MOMENT_MS_MAX - latest_time(definition)),
                definition->has_frozen_at && !keeps_freeze);
 }
 
-/* After a recovery a pause can seem to begin before its predecessor ended. */
+/* After a recovery a pause can seem to begin before its predecessor ended, so it is trimmed: no
+ * time may be subtracted twice. */
 static void remember_pause(struct past_pauses *pauses, struct past_pause pause)
 {
     if (pauses->count > 0)

@@ -542,7 +542,7 @@ struct engine_offer {
     uint32_t points;      /* after decay and the costs of their attempts */
     uint32_t tips;        /* revealed; an edit may have removed some of them */
     uint32_t tries_left;  /* 0: unlimited, or for a photo treasure none */
-    bool rejected;        /* one of their photos was, so they may skip it */
+    bool rejected;        /* a photo of theirs was rejected, so they may skip it */
     int64_t drop_ms;      /* when `points` next fall, within the window; 0: never */
     uint32_t drop_points; /* by how much */
 };
@@ -601,8 +601,8 @@ bool engine_board_entry(const struct engine *engine, uint16_t hunt, const struct
 /* engine_neighbours lists this range's players, with or without points, who rank closest to the
  * entry `centre`, which may be another range's: at most `limit` on each side, in board order. The
  * caller provides both lists, with `limit` entries each. A player exactly at `centre` is in
- * neither. For repeated queries the cost does not grow with the number of players
- * (engine_rank.h). */
+ * neither. Repeated queries use an index (engine_rank.h), so their cost does not grow with the
+ * number of players. */
 struct engine_neighbours {
     uint32_t limit;
     uint32_t above_count, below_count;

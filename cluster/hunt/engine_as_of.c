@@ -44,7 +44,7 @@ void engine_player_before(const struct engine *engine, uint16_t hunt,
     if (known == NULL || known->joined >= before)
         return;
     ret_page->known = true;
-    ret_page->banned = known->banned; /* a ban reaches the frozen board too */
+    ret_page->banned = known->banned; /* current, as bans apply to frozen boards too */
     ret_page->score = engine_score_before(engine, hunt, player, before);
     ret_page->last_seq = window_last(&known->window, engine->level);
     list_claims(engine, known, before, ret_page);

@@ -23,9 +23,9 @@ enum resource {
 /* Returns "players", "finds", "corrections" or "attempts". */
 const char *resource_name(enum resource resource);
 
-/* Requests are rejected once `used` has reached `capacity`. Corrections can exceed it: it is the
- * limit for adjustments, beyond which there is a reserve for bans and voids. So can attempts: it is
- * the most that one hunt gets. */
+/* Requests are rejected once `used` has reached `capacity`. For corrections that is the limit on
+ * adjustments, beyond which bans and voids have a reserve; for attempts it is the most that one
+ * hunt gets. So for these two, `used` can exceed it. */
 struct usage {
     uint32_t used, capacity;
 };

@@ -109,7 +109,8 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
         if (player->hunt != hunt || player->banned || player->score == 0)
             continue;
         const struct board_change change = change_of(engine, player);
-        /* Times do not ascend with the slot as stamps do, so each may displace an entry. */
+        /* Unlike stamps, finishers' times do not ascend with the slot. Each may displace an entry,
+         * so it counts as more work. */
         engine->work += board_stamp_seconds(change.hlc) != 0 ? WORK_COPY : 0;
         board_offer(board, &change);
     }
@@ -117,7 +118,6 @@ void engine_fill_board(struct engine *engine, uint16_t hunt)
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* A correction being applied, and its player. */
 struct engine_correct_work {
     struct engine *engine;
     const struct correction *request;
@@ -289,7 +289,7 @@ static enum status void_claim(const struct engine_correct_work *work)
         return STATUS_OK;
     if (!receipt_counts(receipt))
         return STATUS_CONFLICT;
-    /* Voiding the start would not reset the clock, as the organiser may expect; a repair does. */
+    /* Voiding the start would not reset the clock, so it is rejected; that needs a repair. */
     const struct hunt_state *hunt = engine_hunt(engine, player->hunt);
     if (hunt->definition != NULL &&
         name_equal(hunt_state_name(hunt, receipt->treasure), &hunt->definition->timer.start))
@@ -332,7 +332,8 @@ void engine_correct(struct engine *engine, const struct correction *correction,
         .player = players_find(&engine->players, correction->hunt, &correction->player),
     };
     *ret_corrected = (struct engine_corrected){.status = STATUS_NOT_FOUND};
-    /* A void in a deleted hunt would put it into the settlements of ranges that have purged it. */
+    /* A void in a deleted hunt would put it into the settlements of ranges that have purged it, so
+     * it gets NOT_FOUND like an unknown player. */
     if (work.player == NULL ||
         (engine->level >= LEVEL_VERSIONS && correction->kind == CORRECTION_VOID &&
          engine_hunt(engine, correction->hunt)->definition == NULL))

@@ -26,8 +26,7 @@ struct engine_events {
     uint64_t after, before; /* exclusive bounds on the stamps */
     uint32_t looks;         /* budget of records to visit, at least 1; decremented */
     uint32_t capacity;      /* at least 1 */
-    struct engine_event_position
-        *positions; /* the caller's, of `capacity` entries; in stamp order */
+    struct engine_event_position *positions; /* the caller's `capacity` entries; in stamp order */
     uint32_t count;
     uint64_t through; /* the result is complete up to this stamp; UINT64_MAX: entirely */
 };

@@ -59,7 +59,8 @@ static struct frozen_view *view_new(struct engine *engine, uint16_t hunt, uint64
     return view;
 }
 
-/* An erasure can reorder players with equal times. */
+/* Returns true if a new correction requires a rebuild. That includes the erasure of a player with a
+ * timer, because equal times are ordered by id. */
 static bool order_changed(const struct frozen_view *view, const struct engine *engine,
                           uint16_t hunt)
 {

@@ -17,8 +17,7 @@ struct frozen_view {
     uint32_t corrections; /* the number of the engine's corrections that it has seen */
     uint64_t renames;     /* board_renames() of the live board, when it was last seen */
     struct board *board;
-    uint32_t
-        awards[TREASURE_NUMBERS_MAX]; /* won in this range and not voided, by treasure number */
+    uint32_t awards[TREASURE_NUMBERS_MAX]; /* won in this range and not voided, by treasure */
 };
 
 /* Builds *view if it is NULL, and otherwise updates it. `before` is the first stamp of an epoch,

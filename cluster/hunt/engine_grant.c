@@ -107,7 +107,7 @@ static uint32_t value_as_of(const struct grant_target *target)
                        hlc_us(as_of), costs);
 }
 
-/* Without `as_of`, tips keep their cost, but the wrong answers may have been right. */
+/* Without `as_of`, only tips are deducted, because the wrong answers may have been right. */
 static uint32_t value_of(const struct grant_target *target, uint64_t now)
 {
     const struct engine *engine = target->engine;
@@ -275,7 +275,8 @@ void engine_grant(struct engine *engine, struct player *player, const struct cor
     corrected->status = !grant->skip && is_given_up(receipt) ? STATUS_CONFLICT : STATUS_OK;
 }
 
-/* A claim stays pending beyond its epoch, so the player has lost at most one in that of `as_of`. */
+/* Returns the stamp of the claim that the player lost in the epoch of `as_of`, or else of their
+ * sold-out claim. A claim stays pending beyond its epoch, so they lost at most one there. */
 static uint64_t runner_up_stamp(const struct grant_target *target)
 {
     const struct receipts *receipts = &target->engine->receipts;

@@ -95,7 +95,8 @@ static void refuse_seq(const struct player *player, enum outcome outcome, uint32
                        struct result *result)
 {
     const uint32_t last = window_last(&player->window, level);
-    /* After a window has wrapped, older receipts may occupy the player's next seqs. */
+    /* After a window has wrapped, older receipts may occupy the player's next seqs, so the remark
+     * makes the client skip this one. */
     const bool in_the_way = result->seq > last && result->seq - last <= SEQ_STEP_MAX;
     result->outcome = outcome;
     result->remark = (struct remark){.known = true, .last_seq = in_the_way ? result->seq : last};
@@ -468,7 +469,7 @@ static void judge_new(struct engine *engine, struct player *player, const struct
         result->why = verdict->too_early ? WHY_PAUSED : (enum why)verdict->ended;
         return;
     }
-    /* A stranger must not change a final board. */
+    /* Adding a player would change a final board, so an unknown one is not recorded. */
     if (player == NULL && verdict->over && moment->level >= LEVEL_CLOSED_ROSTER) {
         result->outcome = OUTCOME_ENDED;
         result->stranger = true;
@@ -509,7 +510,7 @@ static struct result not_open(const struct engine *engine, const struct player *
     };
 }
 
-/* Otherwise the player's record has a bit for each treasure, and few receipts. */
+/* An uncorrected player with a bit for every treasure has few receipts, so they count as none. */
 static uint32_t history_of(const struct hunt_state *hunt, const struct player *player)
 {
     return player != NULL && (hunt->names_count > PLAYER_BITS || player->corrected)
@@ -661,7 +662,7 @@ void engine_judge_all(struct engine *engine, const struct action *actions, uint3
             judge(engine, player, &actions[i], &at, &results[i]);
         }
     }
-    /* The ranges fill evenly, so they would otherwise all double their indexes in one turn. */
+    /* Doubling an index counts as work, or evenly filling ranges would all do it in one turn. */
     engine->work += WORK_INDEX_CELL * (index_cells(engine) - cells);
 }
 

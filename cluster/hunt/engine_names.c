@@ -44,7 +44,7 @@ enum status engine_name_self(struct engine *engine, uint16_t hunt, const struct 
         return STATUS_FORBIDDEN;
     if (named->name_locked)
         return STATUS_LOCKED;
-    /* A team that submits the name that it was given has not chosen it. */
+    /* A team that resubmits the name that it was given has not chosen it, so `own_name` stays. */
     struct player_name before;
     (void)names_get(&engine->names, players_slot(&engine->players, named), &before);
     const bool own = named->own_name || strcmp(before.text, name->text) != 0;

@@ -27,7 +27,7 @@ enum status engine_restore_head(struct engine_restore *restore, struct reader *r
     engine->level = restore->level;
     for (unsigned list = 0; list < engine_lists(restore->level); list++)
         restore->expected[list] = take_u32(reader);
-    /* Attempts have only an upper bound. */
+    /* The head has no length for the attempts, so their capacity is the bound. */
     restore->expected[ENGINE_ATTEMPTS] =
         restore->level >= LEVEL_QUESTIONS ? engine->attempts.capacity : 0;
     const uint32_t *expected = restore->expected;
@@ -442,7 +442,7 @@ static bool take_times(struct engine *engine, struct attempt *attempt, struct re
     return true;
 }
 
-/* Of the rows with one stamp, these come last, in this order. */
+/* Reads a TIMER or a TIMES row. Among the rows with one stamp they come last, in that order. */
 static bool take_timer_row(struct engine *engine, struct attempt *attempt, struct reader *reader)
 {
     const struct attempts *attempts = &engine->attempts;
@@ -522,7 +522,7 @@ enum status engine_restore_block(struct engine_restore *restore, enum engine_lis
                                  struct reader *reader)
 {
     do {
-        /* The expected lengths are within the capacities. */
+        /* The expected lengths are within the capacities, so an expected element always fits. */
         if (restore->restored[list]++ >= restore->expected[list] ||
             !take_element(restore, list, reader))
             return STATUS_CORRUPT;

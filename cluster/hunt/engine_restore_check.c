@@ -6,8 +6,7 @@
 
 /* --- Corrections ------------------------------------------------------------------------------ */
 
-/* A backdated grant or a gift and its receipt share their stamp, so no two have the same receipt.
- */
+/* A backdated grant or a gift must have its receipt's stamp, so no two can share a receipt. */
 static bool marks_grant(struct engine *engine, const struct corrected *grant)
 {
     if (grant->of == 0 || grant->of > engine->receipts.count)

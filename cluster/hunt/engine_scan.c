@@ -39,7 +39,6 @@ static void enter(struct engine_scan *scan, uint64_t hlc, uint32_t at)
     scan->entries[scan->count++] = (struct engine_scan_entry){.hlc = hlc, .at = at};
 }
 
-/* Returns the first index of the next block. */
 static uint32_t next_block(uint32_t at, uint32_t block)
 {
     return (at / block + 1) * block;

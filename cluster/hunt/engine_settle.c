@@ -27,7 +27,6 @@ static uint32_t pending_through(const struct engine *engine, uint64_t epoch)
     return pending_up_to(engine, end == UINT64_MAX ? end : end - 1);
 }
 
-/* A slice of the pending claims. */
 struct engine_settle_stretch {
     uint32_t first, end;
 };
@@ -40,7 +39,6 @@ static struct engine_settle_stretch pending_in(const struct engine *engine, uint
     };
 }
 
-/* A pending claim with its references resolved. */
 struct pending_view {
     const struct pending_claim *claim;
     const struct receipt *receipt;

@@ -249,7 +249,7 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     put_window(writer, &player->window);
     const struct cut *taps = &engine->players.taps.cut;
     put_taps(writer, player->taps != 0 ? cut_at(taps, player->taps - 1) : NULL);
-    /* The flags are used up, so an empty name precedes one that the player chose. */
+    /* No flag is left for `own_name`, so an empty name before the real one stands for it. */
     if (named && player->own_name)
         put_string(writer, "");
     if (named)

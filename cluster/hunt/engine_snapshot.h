@@ -45,10 +45,11 @@
  * them:
  *
  *   attempt     u64 hlc, u32 player, u32 cost, u16 treasure, u8 kind, text (answer_text_encode).
- *               A photo has instead of the text: u32 seq, u16 days, u8 enum photo_row_state, and if
- * it is kept, the photo (photo_encode). From level 14, a timer has instead: i64 start, first, last
- * and finish, u64 the finish's stamp, u32 lag, u8 fixed; and times have: i64 start, finish and
- * paused, u32 seconds, u32 penalty, u64 log index. A sold-out claim has nothing
+ *               Instead of the text, these kinds have (all but the first from level 14):
+ *     photo     u32 seq, u16 days, u8 enum photo_row_state; if it is kept, the photo (photo_encode)
+ *     timer     i64 start, first, last and finish, u64 the finish's stamp, u32 lag, u8 fixed
+ *     times     i64 start, finish and paused, u32 seconds, u32 penalty, u64 log index
+ *     sold out  nothing
  *
  * Not thread-safe. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H

@@ -51,18 +51,16 @@ struct hunt_key {
     int64_t min, max;
     int64_t fallback; /* the default of a flag, or of a number in a group; others default to zero */
     const char *words[HUNT_KEY_WORDS_MAX];
-    bool required; /* in a file, or in its group if the file has that */
-    bool always;   /* printed even if it has its default */
-    bool
-        display; /* only pages use it: it has no field, and is packed (node/hunts/hunt_display.h) */
-    uint32_t level;      /* needed if the key is set (values/levels.h); 0: any */
+    bool required;  /* in a file, or in its group if the file has that */
+    bool always;    /* printed even if it has its default */
+    bool display;   /* for pages only: it has no field, but is packed (node/hunts/hunt_display.h) */
+    uint32_t level; /* needed if the key is set (values/levels.h); 0: any */
     const char *feature; /* its name in the error for that level, unless the path will do */
-    uint8_t rank;        /* of keys with equal levels, that error names the highest, or the first */
+    uint8_t rank;        /* that error names the highest of a level's keys, or the first */
     uint8_t pass;        /* keys are parsed pass by pass, which orders the faults of one line */
     const char *summary; /* if set, a dry run has the key; cairnctl's line, with {} for the value */
-    const char
-        *schema;      /* the OpenAPI schema of the value or its items, unless the type implies it */
-    const char *help; /* Markdown for the manual, and without its links for OpenAPI */
+    const char *schema;  /* OpenAPI's for the value or its items, unless the type implies it */
+    const char *help;    /* Markdown for the manual, and without its links for OpenAPI */
 };
 
 /* Both are in the order in which keys are printed, and end with a row whose path is NULL. */
@@ -81,8 +79,7 @@ bool hunt_key_is_set(const struct hunt_key *key, const void *owner);
 int64_t hunt_key_load(struct hunt_key_field field, const void *owner);
 void hunt_key_store(struct hunt_key_field field, void *owner, int64_t value);
 
-/* Returns the field's word, name, code or text, borrowed. NULL if it is absent or of another type.
- */
+/* Returns the field's word, name, code or text, borrowed. NULL if absent or of another type. */
 const char *hunt_key_text(const struct hunt_key *key, const void *owner);
 
 /* For a KEY_WORD: the number of its words, and the fault that lists them. */

@@ -9,8 +9,8 @@
 
 _Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
-/* The row with MARKER(display) stands for its owner's display keys of that level in level errors.
- * The core cannot see later ones, so the node that receives an upload checks their level. */
+/* The core does not parse `display`, so in a level error the row with MARKER(display) stands for
+ * all display keys of its level. The node that receives an upload checks those of later levels. */
 #define OWNER struct definition
 const struct hunt_key hunt_keys[] = {
     {"hunt", KEY_NAME, FIELD(hunt), .required = true, .help = "The hunt's id, also used in URLs."},

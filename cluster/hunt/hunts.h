@@ -61,8 +61,7 @@ struct hunt_state {
     const struct treasure_facts *facts;
     struct settled_awards *awards;
 
-    /* The storage of the names: a block for each version that added any, so addresses are stable.
-     */
+    /* The names, in a block for each version that added any, so their addresses are stable. */
     const struct name **name_blocks;
     uint32_t name_block_count, name_block_capacity;
 
@@ -90,8 +89,8 @@ MUST_USE enum status hunt_state_activate(struct hunt_state *hunt, uint32_t versi
 MUST_USE enum status hunt_state_date(struct hunt_state *hunt, const struct definition *definition,
                                      const uint64_t *first_epochs);
 
-/* Adds the number, without a name, if no learned version has reached it. Aborts if out of memory.
- */
+/* Adds the number, without a name, if no learned version has reached it, so that its awards can be
+ * stored. Aborts if out of memory. */
 void hunt_state_reserve(struct hunt_state *hunt, uint16_t number);
 
 /* Returns true if the definition changes the supply of a limited treasure, or removes one. */

@@ -41,8 +41,8 @@ void itinerary_steps(const struct itinerary *itinerary, uint8_t ret_steps[STATIO
 bool itinerary_assigns(const struct itinerary *itinerary, uint16_t index);
 
 /* Returns true if the route and the groups let the player claim a treasure that they do not hold:
- * it is assigned to them, a station is among their next `ahead`, and `last` follows all stations.
- */
+ * it must be assigned to them; a station must be among their next `ahead`; and `last` opens only
+ * after all stations. */
 bool itinerary_allows(struct itinerary *itinerary, uint16_t index);
 
 #endif

@@ -16,7 +16,6 @@ void names_fini(struct names *names)
     *names = (struct names){0};
 }
 
-/* Returns a cell for modification. */
 static struct name_cell *open_cell(struct names *names, uint32_t reference)
 {
     CHECK(reference > 0);

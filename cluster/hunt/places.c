@@ -270,7 +270,8 @@ bool places_next(struct places_scan *scan, struct places_hit *ret_hit)
     return false;
 }
 
-/* Returns NULL if none of `count` sites has the hash. Always compares all of them. */
+/* Returns NULL if none of `count` sites has the hash. It compares all of them, so its time does not
+ * depend on which one matches. */
 static const struct places_site *find_site(const struct places *places, uint32_t first,
                                            uint32_t count, uint64_t hash)
 {

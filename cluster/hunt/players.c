@@ -89,7 +89,6 @@ bool players_full(const struct players *players)
     return players->count == players->capacity;
 }
 
-/* Returns the keyed hash for the index. */
 static uint64_t secret_hash(const struct players *players, uint16_t hunt,
                             const struct player_id *id)
 {

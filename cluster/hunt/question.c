@@ -4,7 +4,8 @@
 
 #include "cluster/hunt/answer_match.h"
 
-/* A longer key does not make its question ask for a number. Every player's page reads the keys. */
+/* Every player's page parses the keys, to see whether a question asks for a number. To bound that
+ * work, a question with a longer key never does. */
 #define NUMBER_KEY_BYTES_MAX 32
 
 static bool is_logged_as(const char *text, const struct answer_text *answer)
@@ -40,7 +41,7 @@ static bool matches_by_code(const struct treasure *treasure, const struct answer
     return false;
 }
 
-/* All of question_asks_number() but reading the keys. */
+/* The conditions of question_asks_number() that need no parsing of the keys. */
 static bool may_be_numeric(enum matcher_edition edition, const struct treasure *treasure)
 {
     bool may = edition >= MATCHER_SECOND &&

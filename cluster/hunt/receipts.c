@@ -13,7 +13,6 @@ bool receipt_counts(const struct receipt *receipt)
            receipt->voided == 0;
 }
 
-/* Makes space for one more receipt. */
 static void reserve(struct receipts *receipts)
 {
     receipts->list = list_reserve(receipts->list, sizeof receipts->list[0], receipts->count + 1,

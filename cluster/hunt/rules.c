@@ -189,8 +189,8 @@ static bool is_made_in_time(const struct trial *trial, const struct definition *
            is_before(earliest_us(trial), definition->closes_at_ms);
 }
 
-/* Rates the action by a version's closing time. A claim that was made before it may arrive in the
- * late phase. */
+/* Returns the action's phase by a version's closing time. A claim that was made before it may
+ * arrive in the late phase. */
 static enum hunt_phase rate_closing(const struct trial *trial, const struct definition *definition)
 {
     const enum hunt_phase phase = hunt_closing_phase(definition, time_ms_of(trial));
@@ -549,7 +549,7 @@ static void judge_help(const struct trial *trial, const struct rules_candidate *
 {
     const struct treasure *treasure = &trial->hunt->definition->treasures[named->index];
     const bool skips = trial->action->request == REQUEST_SKIP;
-    /* A rejected photo must not block a route. */
+    /* A rejected photo must not block a route, so the player may then skip the treasure. */
     const bool may_skip =
         treasure->skip || (treasure->photo && attempts_of(trial, treasure, NULL).rejected);
     if (skips ? !may_skip : treasure->tip_count == 0)
@@ -565,8 +565,8 @@ static void judge_help(const struct trial *trial, const struct rules_candidate *
     }
 }
 
-/* `made` compares the claim's bytes. Different guesses can be cut to the same text, but different
- * choices cannot. */
+/* `made` compares the logged bytes. Different guesses can be cut to the same text, so a cut answer
+ * never counts as repeated. Choices differ before the cut, so they can. */
 static bool is_repeated(const struct trial *trial, const struct treasure *treasure,
                         const struct attempts_made *made)
 {
@@ -640,8 +640,8 @@ __attribute__((noinline)) static bool judge_named(const struct trial *trial,
     return true;
 }
 
-/* Rules 7 and 9 for a photo. Other finds overtake its upload, so it has no part in the speed
- * check. */
+/* Rules 7 and 9 for a photo. Later finds can arrive during its upload, so the speed check neither
+ * judges it nor starts from it. */
 __attribute__((noinline)) static void judge_photo(const struct trial *trial,
                                                   const struct spot *spot, struct verdict *verdict)
 {

@@ -36,14 +36,14 @@ struct verdict {
     const struct treasure *treasure; /* the one that the result names, or NULL */
     uint32_t points;                 /* found: scored; pending: scored if it wins */
     bool too_early; /* not_open: only the waiting version accepts it. Nothing is recorded */
-    bool over;      /* ended: so it is for every action, under the waiting version too */
+    bool over;      /* ended: the hunt has ended for all, under the waiting version too */
     uint8_t ended;  /* ended: enum why, if the player's timer is the cause. Nothing is recorded */
     bool moves;     /* the next speed check starts from this claim */
     bool spent_allowance; /* the action was charged to the rate limit */
     struct bucket bucket; /* if `spent_allowance`: the updated bucket */
     uint64_t pace_us;     /* the time used for the timer, and the speed and rate checks */
     uint8_t how;          /* found: enum how */
-    bool no_number;       /* nothing: the question asks for a number, and the answer is none */
+    bool no_number;       /* nothing: the question asks for a number, and the answer is not one */
     /* Whether it needs space for an attempt. That does not depend on the answer, or a full list
      * would make guesses free. Otherwise the attempt is stored only if there is space. */
     bool needs_row;
@@ -75,8 +75,7 @@ const struct treasure *rules_awaited_start(const struct definition *definition,
                                            const struct timer_state *timer,
                                            struct holdings *holdings, uint64_t t_us);
 
-/* Returns the first time after `t_us` at which a treasure's decay takes a step, or 0 if it has
- * none. */
+/* Returns the time of the treasure's first step of decay after `t_us`, or 0 if it has none. */
 int64_t rules_next_decay_ms(const struct hunt_state *hunt, const struct treasure *treasure,
                             uint32_t epoch_ms, uint64_t t_us);
 

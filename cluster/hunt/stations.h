@@ -36,8 +36,7 @@ bool stations_needed(const struct definition *definition);
  * and STATIONS_MAX stations. A station that is listed twice keeps its first position. */
 void stations_resolve(union stations_storage *ret_storage, const struct definition *definition);
 
-/* Returns the pool's copy of the index, or NULL if out of memory. Release it with intern_release.
- */
+/* Returns the pool's copy of the index, for intern_release(), or NULL if out of memory. */
 const struct stations *stations_share(struct intern_pool *pool,
                                       const struct definition *definition);
 

@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 
-/* Older taps cannot count under any version of the hunt. */
+/* Older taps cannot count under any version of the hunt, so they are dropped. */
 #define KEPT_US (UINT64_C(1000) * TAPS_WITHIN_MS_MAX)
 _Static_assert(KEPT_US <= UINT32_MAX, "a click's distance from the last one fits 32 bits");
 

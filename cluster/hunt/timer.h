@@ -34,8 +34,7 @@ struct TIMER_PACKED timer_state {
     bool fixed;
 };
 
-/* The times of a finish or a repair. They never change, so events and frozen boards can use them.
- */
+/* The times of a finish or a repair. Immutable, so events and frozen boards can use them. */
 struct TIMER_PACKED timer_result {
     int64_t start_ms, finish_ms;
     int64_t paused_ms;  /* between the two */

@@ -54,8 +54,8 @@ enum author_role {
 /* Returns the role's name in the API and the log; "" if it is unknown. */
 const char *author_role_name(enum author_role role);
 
-/* The reason for a change and its author. The texts are the caller's own claims: zero-terminated
- * UTF-8; "" if not given. */
+/* The reason for a change and its author. The texts come from the caller, unverified:
+ * zero-terminated UTF-8; "" if not given. */
 struct reason {
     uint8_t role; /* enum author_role */
     bool shown;   /* the player sees `text`; from LEVEL_SHOW_REASON */

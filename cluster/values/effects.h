@@ -76,9 +76,9 @@ enum note_level {
 struct effect {
     enum effect_kind kind;
     uint32_t group; /* HARD_STATE, APPEND, TRUNCATE, READ_LOG, SNAPSHOT_*, COMPACT, DROP */
-    uint64_t
-        write_seq; /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes of a `write_seq`
-                    * become durable together and in order, then EVENT_PERSISTED follows */
+    /* HARD_STATE, APPEND, TRUNCATE, COMPACT, MARK, DROP: all writes with the same number become
+     * durable together and in order, then EVENT_PERSISTED follows. */
+    uint64_t write_seq;
     union {
         struct {
             uint64_t node;

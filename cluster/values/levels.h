@@ -112,22 +112,19 @@
 #define LEVEL_PHOTOS         13 /* photo treasures and claims, their lists and quotas; `link` */
 
 /* Level 14. */
-#define LEVEL_LATE_PAUSES 14 /* a pause that a range logs after the end holds nothing there */
-#define LEVEL_LINK_PROBES 14 /* of peers only: bulk connections are probed */
-#define LEVEL_SHOW_REASON 14 /* a correction's reason can be shown to its player */
-#define LEVEL_TIMED_STATIONS                                                                       \
-    14                         /* open-ended windows, delayed tips, `requires_any`, 64 `requires` */
-#define LEVEL_TIMERS        14 /* `timer`, and its repair */
-#define LEVEL_DIVISIONS     14 /* `divisions`; players and summaries have their ids */
-#define LEVEL_GIFTS         14 /* a grant with `award`; the first `sold_out` claims are kept */
-#define LEVEL_DESK_ENDS     14 /* a hunt's desk tokens can be ended for good */
-#define LEVEL_FIRST_TOKENS  14 /* a join can name the generation of the first token */
-#define LEVEL_LATE_CUTOFF   14 /* no late answer is kept once the solutions are released */
-#define LEVEL_HELD_EXPIRY   14 /* no photo expires in the hour after a jump of the time */
-#define LEVEL_JOIN_REASONS  14 /* of peers only: a join can be refused for a lost quorum */
-#define LEVEL_MORE_REPLICAS 14 /* `replicas` can rise; the placement records the voters */
-#define LEVEL_MATCHER_THIRD                                                                        \
-    14 /* new hunts and runs get the third edition of the answer matcher                           \
-        */
+#define LEVEL_LATE_PAUSES    14 /* a pause that a range logs after the end holds nothing there */
+#define LEVEL_LINK_PROBES    14 /* of peers only: bulk connections are probed */
+#define LEVEL_SHOW_REASON    14 /* a correction's reason can be shown to its player */
+#define LEVEL_TIMED_STATIONS 14 /* endless windows, tip delays, `requires_any`, 64 `requires` */
+#define LEVEL_TIMERS         14 /* `timer`, and its repair */
+#define LEVEL_DIVISIONS      14 /* `divisions`; players and summaries have their ids */
+#define LEVEL_GIFTS          14 /* a grant with `award`; the first `sold_out` claims are kept */
+#define LEVEL_DESK_ENDS      14 /* a hunt's desk tokens can be ended for good */
+#define LEVEL_FIRST_TOKENS   14 /* a join can name the generation of the first token */
+#define LEVEL_LATE_CUTOFF    14 /* no late answer is kept once the solutions are released */
+#define LEVEL_HELD_EXPIRY    14 /* no photo expires in the hour after a jump of the time */
+#define LEVEL_JOIN_REASONS   14 /* of peers only: a join can be refused for a lost quorum */
+#define LEVEL_MORE_REPLICAS  14 /* `replicas` can rise; the placement records the voters */
+#define LEVEL_MATCHER_THIRD  14 /* new hunts and runs get the matcher's third edition */
 
 #endif

@@ -57,8 +57,8 @@ struct learned_message {
     uint32_t range;
     uint16_t hunt;
     uint32_t version;
-    /* Below LEVEL_VERSIONS: it opens no later epoch until it knows when the version becomes active.
-     * From then on: range_state_outdated_epoch(). */
+    /* Below LEVEL_VERSIONS, its prepare vote: it opens no later epoch until it knows when the
+     * version becomes active. From then on: range_state_outdated_epoch(). */
     uint64_t promise;
     bool purged; /* the version is a tombstone, and the hunt's data is gone */
 };
@@ -226,8 +226,8 @@ struct system_changes_message {
     uint32_t count; /* 1 to SYSTEM_CHANGES_MAX */
 };
 
-/* A round in which the system group's leader confirms its leadership. A
- * voter returns it unchanged, as MESSAGE_READ_INDEX_ECHO, if `term` is its current term. */
+/* A ReadIndex round, in which the system group's leader confirms its leadership. A voter returns it
+ * unchanged, as MESSAGE_READ_INDEX_ECHO, if `term` is its current term. */
 struct read_index_message {
     uint64_t replica; /* the voter's number */
     uint64_t term, round;
@@ -289,10 +289,10 @@ struct reach_entry {
 
 /* The state of the sender's direct links (step/nodes/detours.h). */
 struct reach_message {
-    bool hears;   /* the sender has lately had the receiver's */
+    bool hears;   /* the sender has recently received the receiver's REACH */
     bool silent;  /* with `hears`: but nothing on their bulk connection (LEVEL_LINK_PROBES) */
-    bool avoids;  /* it has lately seen their link fail */
-    bool stalled; /* its core has lately not run for a while */
+    bool avoids;  /* it has recently seen their link fail */
+    bool stalled; /* its core has recently stalled */
     const struct reach_entry *list;
     uint32_t count; /* at most NODES_MAX */
 };

@@ -33,7 +33,7 @@ bool result_consumes_seq(const struct result *result)
     case OUTCOME_UNAVAILABLE:
         return false;
     default:
-        /* A first result without a version means that the hunt had none. */
+        /* A first result without a version means that the hunt had none, so nothing was stored. */
         return !why_rejects(result->why) && !result->stranger &&
                (result->replayed || result->definition_version != 0);
     }

@@ -19,7 +19,7 @@ struct timeouts timeouts_for(uint32_t round_trip_ms)
     const struct timeouts given = {.round_trip_ms = round_trip_ms};
     return (struct timeouts){
         .round_trip_ms = round_trip_ms,
-        /* A vote or a new leader's first reply, and one TCP retransmission. */
+        /* Two round trips: a vote or a new leader's first reply, and one TCP retransmission. */
         .election_ms = timeouts_extend(&given, GROUP_ELECTION_MS, 2),
         .heartbeat_ms = heartbeat_ms(&given),
         .ping_ms = timeouts_extend(&given, 80, 1),

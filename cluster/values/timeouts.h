@@ -27,12 +27,12 @@ struct timeouts {
     uint32_t heartbeat_ms; /* a multiple of 10, and well below any node's election timeout */
 
     /* The failure detector (members/members.h). */
-    uint32_t ping_ms;      /* for a direct ack; longer round trips are not allowed for */
+    uint32_t ping_ms;      /* for a direct ack; so also the longest usable round trip */
     uint32_t nack_ms;      /* until a helper reports that it has no ack either */
     uint32_t probe_ms;     /* for a direct or an indirect ack */
     uint32_t suspicion_ms; /* the shortest, without a refused connection */
-    uint32_t
-        refutation_ms; /* with one: for the accusation to arrive and the refutation to return */
+    /* The suspicion after a refused connection: time for the accusation and its refutation. */
+    uint32_t refutation_ms;
 
     /* Requests to a leader (step/requests/leader_retry.h). */
     uint32_t attempt_ms;
