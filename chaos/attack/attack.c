@@ -147,7 +147,7 @@ static void judge(struct attack *attack, const struct attacker *attacker, int st
                        request->name, status, request->status);
 }
 
-static void take_answer(struct attack *attack, struct attacker *attacker)
+static void handle_answer(struct attack *attack, struct attacker *attacker)
 {
     const bool open = receive(attacker);
     const int status = answer_status(attacker);
@@ -173,7 +173,7 @@ static void serve(struct attack *attack, struct attacker *attacker, short events
 {
     const bool news = (events & (POLLIN | POLLHUP | POLLERR)) != 0;
     if (news || ((events & POLLOUT) != 0 && !send_some(attacker, SIZE_MAX)))
-        take_answer(attack, attacker);
+        handle_answer(attack, attacker);
 }
 
 /* --- The attack ------------------------------------------------------------------------------- */
@@ -209,7 +209,7 @@ static void start_due(struct attack *attack, uint64_t due)
             continue;
         begin(attacker, &attack->requests.list[attack->next++ % attack->requests.count]);
         if (!send_some(attacker, SIZE_MAX))
-            take_answer(attack, attacker);
+            handle_answer(attack, attacker);
     }
 }
 

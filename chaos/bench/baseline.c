@@ -168,7 +168,7 @@ static enum outcome judge(struct load_players *players, const struct load_claim 
 }
 
 /* Returns false if an outcome is wrong. */
-static bool take_outcomes(struct baseline *baseline, const struct baseline_link *link)
+static bool check_outcomes(struct baseline *baseline, const struct baseline_link *link)
 {
     for (uint32_t i = 0; i < link->claims_count; i++) {
         if (link->outcomes[i] != judge(&baseline->players, &link->claims[i]))
@@ -188,7 +188,7 @@ static void on_answered(void *context, struct baseline_link *link)
     if (link->read != LOAD_READ_NONE) {
         report->reads++;
         histogram_add(&report->read_latency, now - link->due_us, 1);
-    } else if (take_outcomes(baseline, link)) {
+    } else if (check_outcomes(baseline, link)) {
         load_report_latency(report, now - link->due_us);
     } else {
         end(baseline, STATUS_INVALID, "received an outcome that does not match the claim");

@@ -41,7 +41,7 @@ struct load_hunt {
  * treasures, or STATUS_NO_MEMORY. */
 MUST_USE enum status load_hunt_from_definition(struct load_hunt *ret_hunt, const json_t *page);
 
-/* Takes the treasures whose positions are shown from the state of a player without finds. Errors as
+/* Reads the treasures whose positions are shown from the state of a player without finds. Errors as
  * above. */
 MUST_USE enum status load_hunt_from_player(struct load_hunt *ret_hunt, const json_t *page);
 

@@ -116,7 +116,7 @@ bool load_upstreams_idle(const struct load *load);
 
 /* Queues the request for a lane, at the front if `first`. */
 void load_upstreams_push(struct load *load, struct load_request *request, bool first);
-/* Dequeues a request and takes an idle lane for it. Returns NULL if either is missing. */
+/* Dequeues a request and acquires an idle lane for it. Returns NULL if either is missing. */
 struct load_request *load_upstream_pop(struct load *load, struct load_upstream *upstream,
                                        struct load_lane **ret_lane);
 /* Redistributes the queued requests after a change of leader or of reachability. */

@@ -71,7 +71,7 @@ static uint64_t open_stations(const struct load_itinerary *itinerary)
         if (index != STATIONS_NONE && !holds_any(itinerary, index))
             left |= UINT64_C(1) << i;
     }
-    for (uint32_t taken = 0; taken < route->ahead && left != 0; taken++) {
+    for (uint32_t opened = 0; opened < route->ahead && left != 0; opened++) {
         uint64_t next = 0, lowest = 0;
         for (uint32_t i = 0; i < route->station_count; i++) {
             if ((left >> i & 1) != 0 && (next == 0 || numbers[i] < lowest)) {

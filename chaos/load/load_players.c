@@ -237,7 +237,7 @@ static int32_t find_treasure(struct load_players *players, uint32_t player, enum
 }
 
 /* Removes an entry by moving the gap to the end of the holders, then to the end of the pool. */
-static void take(struct load_pool *pool, uint32_t at)
+static void pool_remove(struct load_pool *pool, uint32_t at)
 {
     CHECK(at < pool->count);
     if (at < pool->holders) {
@@ -281,7 +281,7 @@ enum status load_players_begin(struct load_players *players, uint32_t ranges)
     return STATUS_OK;
 }
 
-/* Draws an intent and takes a free player who can fulfil it. Failing that, takes any player and
+/* Draws an intent and picks a free player who can fulfil it. Failing that, picks any player and
  * falls back to a claim that they can make. */
 static void choose(struct load_players *players, struct load_pool *pool, struct load_claim *claim,
                    int64_t time_ms)
@@ -299,7 +299,7 @@ static void choose(struct load_players *players, struct load_pool *pool, struct 
     if (claim->treasure == LOAD_NO_TREASURE && intent == INTENT_FOUND)
         claim->treasure = find_held(players, pool->free[at]);
     claim->player = pool->free[at];
-    take(pool, at);
+    pool_remove(pool, at);
 }
 
 static bool is_behind(const struct load_players *players, uint32_t player, int64_t time_ms)
@@ -352,7 +352,7 @@ static void choose_scheduled(struct load_players *players, struct load_pool *poo
     const bool leads = rng_chance(&players->rng, 1, 2);
     const uint32_t at = find_next_player(players, pool, leads, time_ms);
     claim->player = pool->free[at];
-    take(pool, at);
+    pool_remove(pool, at);
     claim->treasure = find_scheduled(players, claim->player, time_ms);
     if (claim->treasure == LOAD_NO_TREASURE && rng_chance(&players->rng, 1, ALREADY_ONE_IN))
         claim->treasure = find_held(players, claim->player);
@@ -440,7 +440,7 @@ bool load_players_claim(struct load_players *players, uint32_t range, struct loa
         if (players->once) {
             claim->player = pool->free[pool->count - 1];
             claim->treasure = 0;
-            take(pool, pool->count - 1);
+            pool_remove(pool, pool->count - 1);
         } else if (i < persons && has_schedule(players)) {
             choose_scheduled(players, pool, claim, time_ms);
         } else if (i < persons) {
@@ -473,7 +473,7 @@ bool load_players_react(struct load_players *players, uint32_t range, struct loa
         if (i < persons) {
             const uint32_t at = (uint32_t)rng_below(&players->rng, pool->count);
             claim->player = pool->free[at];
-            take(pool, at);
+            pool_remove(pool, at);
         } else {
             claim->player = claims[i % persons].player;
         }

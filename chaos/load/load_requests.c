@@ -121,7 +121,7 @@ static bool all_begun(const struct load *load, uint64_t now)
 
 /* Generates the request's actions from a range's free players. Falls back to claims if reactions
  * are not possible. */
-static bool take_of_range(struct load *load, struct load_request *request, uint32_t range)
+static bool generate_for_range(struct load *load, struct load_request *request, uint32_t range)
 {
     const struct load_options *options = load->options;
     struct load_players *players = &load->players;
@@ -135,7 +135,7 @@ static bool take_of_range(struct load *load, struct load_request *request, uint3
 
 /* Chooses the range so that all players are equally likely, wherever their leader is. Only a closed
  * loop skips ranges whose upstream is busy. */
-static bool take_actions(struct load *load, struct load_request *request)
+static bool generate_actions(struct load *load, struct load_request *request)
 {
     struct load_players *players = &load->players;
     request->read = load_reads_draw(&load->options->reads, &players->rng);
@@ -146,13 +146,13 @@ static bool take_actions(struct load *load, struct load_request *request)
         return true;
     }
     if (players->ranges == 1)
-        return take_of_range(load, request, 0);
+        return generate_for_range(load, request, 0);
     const uint32_t first = players->list[rng_below(&players->rng, players->count)].range;
     for (uint32_t i = 0; i < players->ranges; i++) {
         const uint32_t range = (first + i) % players->ranges;
         if (load->options->rate == 0 && load_upstream_of(load, range, 0)->idle_count == 0)
             continue;
-        if (take_of_range(load, request, range))
+        if (generate_for_range(load, request, range))
             return true;
     }
     return false;
@@ -172,7 +172,7 @@ static struct load_request *begin_request(struct load *load, uint64_t now)
     if (!has_capacity(load) || all_begun(load, now))
         return NULL;
     request->due_us = load->options->rate == 0 ? now : due_of(load, load->begun);
-    if (request->due_us > now || !take_actions(load, request))
+    if (request->due_us > now || !generate_actions(load, request))
         return NULL;
     load->unused = request->next;
     load->begun++;
@@ -189,8 +189,8 @@ static struct load_request *begin_request(struct load *load, uint64_t now)
 
 /* Responses. */
 
-static void take_result(struct load_request *request, uint32_t at, uint64_t now,
-                        const struct load_wire_result *result)
+static void handle_result(struct load_request *request, uint32_t at, uint64_t now,
+                          const struct load_wire_result *result)
 {
     struct load *load = request->load;
     enum outcome outcome = OUTCOME_NONE;
@@ -212,8 +212,8 @@ static void take_result(struct load_request *request, uint32_t at, uint64_t now,
 }
 
 /* Results are in the order of the claims sent. If their number differs, all are discarded. */
-static void take_results(struct load_request *request, const struct load_lane *lane,
-                         const struct http_response *response)
+static void handle_results(struct load_request *request, const struct load_lane *lane,
+                           const struct http_response *response)
 {
     const uint64_t now = clock_monotonic_us();
     struct load_wire *wire = &request->load->wire;
@@ -227,7 +227,7 @@ static void take_results(struct load_request *request, const struct load_lane *l
             if (request->answered[i])
                 continue;
             const struct load_wire_result result = load_wire_result(wire, next++);
-            take_result(request, i, now, &result);
+            handle_result(request, i, now, &result);
         }
     }
     load_wire_forget(wire);
@@ -269,7 +269,7 @@ static void on_answer(void *context, const struct http_response *response)
     lane->failures = 0;
     load_lane_idle(lane);
     if (response->status == 200) {
-        take_results(request, lane, response);
+        handle_results(request, lane, response);
     } else {
         load_problem_answer(load->report, lane->url->text, "/hunt", response);
         if (is_retryable(response->status))

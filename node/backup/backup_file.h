@@ -60,7 +60,7 @@ struct backup_part {
 
 /* --- Writing. STATUS_FULL: out of disk space; STATUS_IO: see errno. --------------------------- */
 
-/* Takes all the bytes, or fails like the writer. */
+/* Consumes all the bytes, or fails like the writer. */
 typedef enum status backup_sink_fn(void *context, const void *data, size_t bytes);
 
 struct backup_writer {

@@ -40,8 +40,8 @@ static enum status check_content(struct backup_reading *reading, enum status sta
 
 /* --- Parts ------------------------------------------------------------------------------------ */
 
-static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
-                              uint32_t bytes)
+static enum status apply_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
+                               uint32_t bytes)
 {
     struct backup_reading *reading = context;
     (void)chunk;
@@ -50,11 +50,11 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
                          recovery_chunk(reading->recovery, reading->group_index, data, bytes));
 }
 
-static enum status take_snapshot(struct backup_reading *reading, const struct backup_part *part)
+static enum status apply_snapshot(struct backup_reading *reading, const struct backup_part *part)
 {
     if (reading->next_index != 1)
         return refuse(reading, "a snapshot follows the log");
-    const enum status status = backup_reader_snapshot(&reading->file, part, take_chunk, reading);
+    const enum status status = backup_reader_snapshot(&reading->file, part, apply_chunk, reading);
     const struct recovery *recovery = reading->recovery;
     const bool whole = reading->group_index == RECOVERY_SYSTEM
                            ? recovery_settings(recovery) != NULL
@@ -63,7 +63,7 @@ static enum status take_snapshot(struct backup_reading *reading, const struct ba
     return status == STATUS_OK && !whole ? refuse(reading, "a snapshot is incomplete") : status;
 }
 
-static enum status take_entry(void *context, const struct log_entry *entry)
+static enum status apply_entry(void *context, const struct log_entry *entry)
 {
     struct backup_reading *reading = context;
     return check_content(reading, recovery_entry(reading->recovery, reading->group_index,
@@ -90,18 +90,18 @@ static enum status end_group(struct backup_reading *reading, const struct backup
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 
-static enum status take_part(struct backup_reading *reading, const struct backup_part *part)
+static enum status apply_part(struct backup_reading *reading, const struct backup_part *part)
 {
     if (part->group != group_at(reading->group_index) ||
         reading->groups > reading->file.head.ranges)
         return refuse(reading, "its groups are out of order");
     switch (part->kind) {
     case BACKUP_SNAPSHOT:
-        return take_snapshot(reading, part);
+        return apply_snapshot(reading, part);
     case BACKUP_LOG:
         if (part->index != reading->next_index)
             return refuse(reading, "log entries are missing");
-        return backup_reader_log(&reading->file, part, take_entry, reading);
+        return backup_reader_log(&reading->file, part, apply_entry, reading);
     case BACKUP_GROUP:
         return end_group(reading, part);
     case BACKUP_END:
@@ -119,7 +119,7 @@ static enum status read_parts(struct backup_reading *reading)
         if (status == STATUS_OK && part.kind == BACKUP_END)
             break;
         if (status == STATUS_OK)
-            status = take_part(reading, &part);
+            status = apply_part(reading, &part);
     }
     if (status == STATUS_OK && reading->groups <= reading->file.head.ranges)
         return refuse(reading, "a range is missing");

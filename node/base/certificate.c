@@ -385,11 +385,11 @@ static enum status make_context(SSL_CTX **ret_context, STACK_OF(X509) * list, EV
         return refuse_memory(fault);
     }
     ERR_clear_error();
-    bool taken = SSL_CTX_use_certificate(context, sk_X509_value(list, 0)) == 1 &&
-                 SSL_CTX_use_PrivateKey(context, key) == 1;
-    for (int i = 1; i < sk_X509_num(list) && taken; i++)
-        taken = SSL_CTX_add1_chain_cert(context, sk_X509_value(list, i)) == 1;
-    if (taken) {
+    bool accepted = SSL_CTX_use_certificate(context, sk_X509_value(list, 0)) == 1 &&
+                    SSL_CTX_use_PrivateKey(context, key) == 1;
+    for (int i = 1; i < sk_X509_num(list) && accepted; i++)
+        accepted = SSL_CTX_add1_chain_cert(context, sk_X509_value(list, i)) == 1;
+    if (accepted) {
         *ret_context = context;
         return STATUS_OK;
     }

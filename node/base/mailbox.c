@@ -39,7 +39,7 @@ bool mailbox_open_all(struct mailbox *mailbox)
     return any;
 }
 
-/* The eventfd is reset before the list is taken, so no wake-up is lost. */
+/* The eventfd is reset before the list is drained, so no wake-up is lost. */
 static void on_woken(void *context)
 {
     struct mailbox *mailbox = context;

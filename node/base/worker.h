@@ -4,7 +4,7 @@
  * woken, and the owner may wait for its results:
  *
  *    owner:   lock, put work, wake, unlock             lock, while (not done) await, unlock
- *    thread:  lock, while (no work) sleep, take work, unlock, do it, lock, notify, ...
+ *    thread:  lock, while (no work) sleep, pop work, unlock, do it, lock, notify, ...
  *
  * Workers block all signals, which go to the main thread. */
 #ifndef CAIRN_NODE_BASE_WORKER_H

@@ -205,7 +205,7 @@ static bool fail_missing(struct backup_download *backup, uint32_t group_index)
     return give_up(backup, backup->why);
 }
 
-static bool take_inventory(struct backup_download *backup)
+static bool fetch_inventory(struct backup_download *backup)
 {
     struct ctl_answer answer = ctl_get(backup->ctl, "/v1/cluster");
     if (!answer.ok)
@@ -352,7 +352,7 @@ static bool await_purge(struct backup_download *backup)
 bool backup_sources_choose(struct backup_download *backup)
 {
     for (;;) {
-        if (!take_inventory(backup))
+        if (!fetch_inventory(backup))
             return false;
         if (backup->purge_epoch == 0)
             backup->purge_epoch = backup->head.epoch + DELETION_EPOCHS;

@@ -25,7 +25,7 @@ void backup_stream_close(struct backup_stream *stream);
 /* A backup_sink_fn whose context is the stream. errno is EPIPE if the reader has gone. */
 MUST_USE enum status backup_stream_write(void *context, const void *data, size_t bytes);
 
-/* Waits until the reader of a pipe has taken every byte, or syncs a file. Fails like a write. */
+/* Waits until the reader of a pipe has consumed every byte, or syncs a file. Fails like a write. */
 MUST_USE enum status backup_stream_finish(const struct backup_stream *stream);
 
 #endif

@@ -76,7 +76,7 @@ bool defaults_load_file(void)
         (void)fprintf(stderr, "cairnctl: %s: %s\n", path, strerror(errno));
         return false;
     }
-    const bool taken = take_lines(file, path);
+    const bool valid = take_lines(file, path);
     (void)fclose(file);
-    return taken;
+    return valid;
 }

@@ -130,7 +130,7 @@ static void put_treasures(struct tables *tables, const json_t *list)
                                   json_true());
 }
 
-static bool take_players(void *context, const json_t *page)
+static bool export_players(void *context, const json_t *page)
 {
     struct tables *tables = context;
     struct csv_file *csv = &tables->csv[PLAYERS];
@@ -164,7 +164,7 @@ static bool take_players(void *context, const json_t *page)
     return true;
 }
 
-static bool take_finders(void *context, const json_t *page)
+static bool export_finders(void *context, const json_t *page)
 {
     struct tables *tables = context;
     struct csv_file *csv = &tables->csv[FINDS];
@@ -193,7 +193,7 @@ static bool take_finders(void *context, const json_t *page)
     return true;
 }
 
-static void take_winners(struct tables *tables, const json_t *award)
+static void export_winners(struct tables *tables, const json_t *award)
 {
     const json_t *winners = json_object_get(award, "winners");
     struct csv_file *csv = &tables->csv[AWARDS];
@@ -217,14 +217,14 @@ static void take_winners(struct tables *tables, const json_t *award)
     }
 }
 
-static bool take_awards(void *context, const json_t *page)
+static bool export_awards(void *context, const json_t *page)
 {
     struct tables *tables = context;
     const json_t *awards = json_object_get(page, "awards");
     for (size_t i = 0; i < json_array_size(awards); i++) {
         const json_t *award = json_array_get(awards, i);
         const char *treasure = print_text(award, "treasure");
-        take_winners(tables, award);
+        export_winners(tables, award);
         /* It may have claims even without a winner. */
         (void)json_object_set_new(tables->treasures, treasure, json_true());
     }
@@ -314,7 +314,7 @@ static struct ctl_answer read_finds(struct tables *tables)
         json_decref(answer.json);
         tables->treasure = list[i];
         answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/treasures/{}/finders",
-                                (const char *const[]){tables->hunt, list[i], NULL}, take_finders,
+                                (const char *const[]){tables->hunt, list[i], NULL}, export_finders,
                                 tables);
     }
     free(list);
@@ -396,14 +396,14 @@ static struct ctl_answer read_all(struct tables *tables)
     const char *const hunt[] = {tables->hunt, NULL};
     struct ctl_answer answer = begin_players(tables, hunt);
     if (answer.ok)
-        answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/players", hunt, take_players, tables);
+        answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/players", hunt, export_players, tables);
     if (!answer.ok)
         return answer;
     json_decref(answer.json);
     note_versions(tables);
     begin_treasure_table(tables, FINDS);
     begin_treasure_table(tables, AWARDS);
-    answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/awards", hunt, take_awards, tables);
+    answer = ctl_read_pages(tables->ctl, "/v1/hunts/{}/awards", hunt, export_awards, tables);
     if (!answer.ok)
         return answer;
     json_decref(answer.json);

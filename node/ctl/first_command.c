@@ -43,7 +43,7 @@ static size_t index_of(const struct first_pair *pair, const json_t *claim)
     return 2;
 }
 
-static bool take_finders(void *context, const json_t *page)
+static bool collect_finders(void *context, const json_t *page)
 {
     struct first_pair *pair = context;
     const json_t *finders = json_object_get(page, "finders");
@@ -59,12 +59,12 @@ static bool take_finders(void *context, const json_t *page)
 }
 
 /* Two named players are compared by any claim, but the first two are those that competed. */
-static bool take_sold_out(void *context, const json_t *page)
+static bool collect_sold_out(void *context, const json_t *page)
 {
     struct first_pair *pair = context;
     const json_t *finders = json_object_get(page, "finders");
     if (pair->wanted[0] != NULL)
-        return take_finders(context, page);
+        return collect_finders(context, page);
     for (size_t i = 0; i < json_array_size(finders); i++) {
         if (pair->sold_out == NULL)
             pair->sold_out = json_array();
@@ -82,7 +82,7 @@ static bool is_same(const json_t *winner, const json_t *claim)
 }
 
 /* The clock uncertainty is recorded only with awards. */
-static bool take_awards(void *context, const json_t *page)
+static bool collect_awards(void *context, const json_t *page)
 {
     struct first_pair *pair = context;
     const json_t *awards = json_object_get(page, "awards");
@@ -243,10 +243,10 @@ static struct ctl_answer read_pair(struct ctl *ctl, struct first_pair *pair,
 {
     const char *const path[] = {words[0], words[1], NULL};
     struct ctl_answer answer =
-        ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders", path, take_finders, pair);
+        ctl_read_pages(ctl, "/v1/hunts/{}/treasures/{}/finders", path, collect_finders, pair);
     if (answer.ok) {
         json_decref(answer.json);
-        answer = ctl_read_sold_out(ctl, path, take_sold_out, pair);
+        answer = ctl_read_sold_out(ctl, path, collect_sold_out, pair);
     }
     if (!answer.ok)
         return answer;
@@ -261,7 +261,7 @@ static struct ctl_answer read_pair(struct ctl *ctl, struct first_pair *pair,
     if (pair->claims[0] == NULL || pair->claims[1] == NULL)
         return describe(pair, words);
     answer = ctl_read_pages(ctl, "/v1/hunts/{}/awards", (const char *const[]){words[0], NULL},
-                            take_awards, pair);
+                            collect_awards, pair);
     if (!answer.ok)
         return answer;
     json_decref(answer.json);

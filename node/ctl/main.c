@@ -225,7 +225,7 @@ static enum status read_token_variable(char ret_token[TOKEN_BYTES], const char *
 
 /* Returns 0 or an exit code. If the environment names a token file that this user may not read,
  * continues without it, since some commands need no token. */
-static int take_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *given)
+static int load_token(struct ctl *ctl, char token[TOKEN_BYTES], const char *given)
 {
     const char *name = given_or_default(given, DEFAULT_TOKEN_FILE);
     enum status status = name != NULL ? token_file_read(token, name) : STATUS_NOT_FOUND;
@@ -303,7 +303,7 @@ static int prepare(struct ctl *ctl, char token[TOKEN_BYTES], const struct option
     char *list = strdup(nodes != NULL ? nodes : CTL_NODE_DEFAULT);
     const int code = list != NULL ? open_best(ctl, options, list) : EXIT_FAILURE;
     free(list);
-    return code != 0 ? code : take_token(ctl, token, options->token_file);
+    return code != 0 ? code : load_token(ctl, token, options->token_file);
 }
 
 /* An offline command must work without a network, whatever the node and the token are set to. */

@@ -22,7 +22,7 @@ static struct ctl_answer get_with_retries(struct ctl *ctl, const char *target)
 }
 
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
-                                 ctl_page_fn *take, void *context)
+                                 ctl_page_fn *on_page, void *context)
 {
     char target[CTL_TARGET_BYTES], next[2 * CTL_TARGET_BYTES] = "";
     if (!ctl_target(target, pattern, words))
@@ -32,7 +32,7 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
     for (;;) {
         struct ctl_answer answer = get_with_retries(ctl, next);
         const char *cursor = answer.ok ? print_text(answer.json, "next_cursor") : "";
-        if (!answer.ok || !take(context, answer.json) || cursor[0] == '\0')
+        if (!answer.ok || !on_page(context, answer.json) || cursor[0] == '\0')
             return answer;
         const int used =
             snprintf(next, sizeof next, "%s%climit=1000&cursor=%s", target, joint, cursor);
@@ -42,11 +42,11 @@ struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const cha
     }
 }
 
-struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *take,
+struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *on_page,
                                     void *context)
 {
     struct ctl_answer answer = ctl_read_pages(
-        ctl, "/v1/hunts/{}/treasures/{}/finders?sold_out=true", words, take, context);
+        ctl, "/v1/hunts/{}/treasures/{}/finders?sold_out=true", words, on_page, context);
     /* Nodes up to 0.5.0 do not know the parameter. */
     answer.ok |= answer.status == 501 || answer.status == 400;
     return answer;

@@ -9,15 +9,15 @@
 /* Receives one page. Returns false to stop. */
 typedef bool ctl_page_fn(void *context, const json_t *page);
 
-/* Fetches pages of 1000 entries and passes each to `take`. `pattern` and `words` are as in
+/* Fetches pages of 1000 entries and passes each to `on_page`. `pattern` and `words` are as in
  * ctl_target. Retries for a while if a range has no leader. Returns the last response, which the
  * caller releases. */
 struct ctl_answer ctl_read_pages(struct ctl *ctl, const char *pattern, const char *const *words,
-                                 ctl_page_fn *take, void *context);
+                                 ctl_page_fn *on_page, void *context);
 
 /* The same for a prize's sold-out claims; `words` are the hunt and the treasure. A cluster that
  * keeps none succeeds without a page. */
-struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *take,
+struct ctl_answer ctl_read_sold_out(struct ctl *ctl, const char *const *words, ctl_page_fn *on_page,
                                     void *context);
 
 #endif

@@ -59,7 +59,7 @@ static const char *name_of(const json_t *row)
     return print_text(row, has(row, "name") ? "name" : "player");
 }
 
-static bool take_awards(void *context, const json_t *page)
+static bool collect_awards(void *context, const json_t *page)
 {
     struct prize_claims *claims = context;
     const json_t *rows = json_object_get(page, "finders"), *gift = claims->passing->gift;
@@ -82,7 +82,7 @@ static bool take_awards(void *context, const json_t *page)
 }
 
 /* A player whose award was voided does not get the prize back. */
-static bool take_runner_up(void *context, const json_t *page)
+static bool find_runner_up(void *context, const json_t *page)
 {
     struct prize_claims *claims = context;
     const json_t *rows = json_object_get(page, "finders");
@@ -113,11 +113,12 @@ static struct ctl_answer prize_claims_read(struct prize_claims *claims,
     const char *const *words = passing->arguments->words;
     const char *const path[] = {words[0], words[2], NULL};
     *claims = (struct prize_claims){.passing = passing, .awards = json_object()};
-    struct ctl_answer answer = go_on_after(ctl_read_pages(ctl, pattern, path, take_awards, claims));
+    struct ctl_answer answer =
+        go_on_after(ctl_read_pages(ctl, pattern, path, collect_awards, claims));
     if (answer.ok && claims->pending == 0)
-        answer = go_on_after(ctl_read_pages(ctl, pattern, path, take_runner_up, claims));
+        answer = go_on_after(ctl_read_pages(ctl, pattern, path, find_runner_up, claims));
     if (answer.ok && claims->pending == 0 && claims->runner_up == NULL)
-        answer = go_on_after(ctl_read_sold_out(ctl, path, take_runner_up, claims));
+        answer = go_on_after(ctl_read_sold_out(ctl, path, find_runner_up, claims));
     return answer;
 }
 

@@ -36,7 +36,7 @@ static json_t *new_team(const json_t *player)
                      "division", json_object_get(player, "division"));
 }
 
-static bool take_page(void *context, const json_t *page)
+static bool collect_page(void *context, const json_t *page)
 {
     struct team_listing *listing = context;
     const json_t *players = json_object_get(page, "players");
@@ -66,7 +66,7 @@ static struct ctl_answer read_players(struct team_list *list, struct ctl *ctl, c
          waited_ms += RETRY_MS) {
         (void)json_array_clear(list->players);
         answer = ctl_read_pages(ctl, "/v1/hunts/{}/players", (const char *const[]){hunt, NULL},
-                                take_page, &listing);
+                                collect_page, &listing);
         if (!answer.ok)
             return answer;
         const bool current = epoch_of(answer.json) >= listing.epoch;

@@ -105,7 +105,7 @@ static void show_wrong_answers(const json_t *object)
     free(rows);
 }
 
-static bool take_page(void *context, const json_t *page)
+static bool collect_page(void *context, const json_t *page)
 {
     (void)json_array_extend(context, json_object_get(page, "wrong_answers"));
     return true;
@@ -116,7 +116,7 @@ int ctl_wrong_answers(struct ctl *ctl, const struct ctl_arguments *arguments)
     json_t *list = json_array();
     const char *pattern = arguments->words[1] == NULL ? "/v1/hunts/{}/wrong-answers"
                                                       : "/v1/hunts/{}/wrong-answers?player={}";
-    struct ctl_answer answer = ctl_read_pages(ctl, pattern, arguments->words, take_page, list);
+    struct ctl_answer answer = ctl_read_pages(ctl, pattern, arguments->words, collect_page, list);
     if (answer.ok)
         (void)json_object_set(answer.json, "wrong_answers", list);
     json_decref(list);

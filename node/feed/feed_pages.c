@@ -176,7 +176,7 @@ static void send_keepalive(struct feed_follower *follower, uint64_t now_us)
     follower->sent_us = now_us;
 }
 
-static void take_page(struct feed_follower *follower, const struct feed_page *page)
+static void deliver_page(struct feed_follower *follower, const struct feed_page *page)
 {
     struct feeds *feeds = page->feed->feeds;
     const uint64_t now_us = clock_monotonic_us();
@@ -232,7 +232,7 @@ static void hand_out(struct feed_page *page, bool good)
                 continue;
             follower->awaits = NULL;
             if (good)
-                take_page(follower, page);
+                deliver_page(follower, page);
             else
                 follower->idle = true;
         }
@@ -279,7 +279,7 @@ void feed_pages_step(struct feed_follower *follower)
         return;
     struct feed_page *page = find_page(follower);
     if (page != NULL && !page->asked) {
-        take_page(follower, page);
+        deliver_page(follower, page);
         return;
     }
     const bool known = page != NULL;

@@ -133,7 +133,7 @@ static struct feed *find_feed(struct feeds *feeds, uint16_t hunt)
 }
 
 /* Allocates a channel number. There are `readers_max` of them, so one is always free. */
-static uint32_t take_number(struct feeds *feeds)
+static uint32_t alloc_channel_number(struct feeds *feeds)
 {
     uint32_t number = 0;
     while (feeds->channels[number])
@@ -159,7 +159,7 @@ static struct channel *find_channel(struct feed *feed, const struct feed_subscri
     channel->feed = feed;
     channel->view = subscription->view;
     channel->types = types;
-    channel->number = take_number(feed->feeds);
+    channel->number = alloc_channel_number(feed->feeds);
     TAILQ_INIT(&channel->followers);
     TAILQ_INSERT_TAIL(&feed->channels, channel, entry);
     return channel;
@@ -213,7 +213,7 @@ static bool has_room(const struct feeds *feeds, const struct feed_subscription *
 {
     const uint32_t readers_max = feeds->settings.readers_max;
     const uint32_t kept = is_privileged(subscription) ? 0 : readers_max / 8;
-    return feeds->seats.taken < readers_max - kept;
+    return feeds->seats.occupied < readers_max - kept;
 }
 
 bool feeds_admit(const struct feeds *feeds, const struct feed_subscription *subscription)
@@ -242,8 +242,8 @@ static void make_room(struct feeds *feeds, const struct feed_subscription *newco
     }
 }
 
-static void take_seat(struct feeds *feeds, struct seat *seat,
-                      const struct feed_subscription *subscription)
+static void acquire_seat(struct feeds *feeds, struct seat *seat,
+                         const struct feed_subscription *subscription)
 {
     seat->caller = subscription->caller;
     seat->privileged = is_privileged(subscription);
@@ -282,7 +282,7 @@ static struct feed_follower *new_follower(struct channel *channel,
     TAILQ_INSERT_TAIL(&channel->followers, follower, entry);
     channel->feed->feeds->measures.streams++;
     follower->seat.follower = follower;
-    take_seat(channel->feed->feeds, &follower->seat, subscription);
+    acquire_seat(channel->feed->feeds, &follower->seat, subscription);
     return follower;
 }
 
@@ -321,7 +321,7 @@ static void on_detached(void *context, struct http_stream *stream)
 {
     struct newcomer *newcomer = context;
     struct feeds *feeds = newcomer->feeds;
-    const bool admitted = newcomer->seat.taken && !feeds->stopping;
+    const bool admitted = newcomer->seat.occupied && !feeds->stopping;
     seats_release(&feeds->seats, &newcomer->seat);
     if (stream != NULL && admitted)
         start_stream(feeds, &newcomer->subscription, stream);
@@ -346,7 +346,7 @@ void feeds_follow(struct feeds *feeds, const struct feed_subscription *subscript
     if (subscription->newest == 0)
         newcomer->after = *subscription->after;
     make_room(feeds, subscription);
-    take_seat(feeds, &newcomer->seat, subscription);
+    acquire_seat(feeds, &newcomer->seat, subscription);
     http_reply_stream(request, head, on_detached, newcomer);
 }
 
@@ -379,7 +379,7 @@ struct feed_waiter *feeds_await(struct feeds *feeds, const struct feed_subscript
     }
     make_room(feeds, subscription);
     waiter->seat.waiter = waiter;
-    take_seat(feeds, &waiter->seat, subscription);
+    acquire_seat(feeds, &waiter->seat, subscription);
     waiter->feed = feed;
     waiter->view = subscription->view;
     waiter->types = subscription->types & event_view_types(subscription->view);

@@ -31,7 +31,7 @@ struct feed_follower {
     uint64_t state;           /* hash of the last state message sent */
     uint64_t sent_us;         /* time of the last send */
     bool is_due;
-    bool ready; /* the socket has taken everything sent so far */
+    bool ready; /* the socket has accepted everything sent so far */
     bool idle;  /* has no page to fetch until the feed advances */
     bool live;
 };

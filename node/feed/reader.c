@@ -38,26 +38,26 @@ static void finish(struct feed_reader *reader, enum reader_news news)
 
 /* --- Sending ---------------------------------------------------------------------------------- */
 
-enum reader_taken {
-    TAKEN,   /* *ret_bytes were written, at least 1 */
+enum reader_write_result {
+    WRITTEN, /* *ret_bytes were written, at least 1 */
     BLOCKED, /* the write would block */
     BROKEN,
 };
 
-static enum reader_taken write_plain(const struct feed_reader *reader, const char *data,
-                                     size_t bytes, size_t *ret_bytes)
+static enum reader_write_result write_plain(const struct feed_reader *reader, const char *data,
+                                            size_t bytes, size_t *ret_bytes)
 {
     const ssize_t sent = send(reader->stream.fd, data, bytes, MSG_NOSIGNAL | MSG_DONTWAIT);
     if (sent > 0) {
         *ret_bytes = (size_t)sent;
-        return TAKEN;
+        return WRITTEN;
     }
     return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR ? BLOCKED : BROKEN;
 }
 
 /* OpenSSL requires a blocked write to be retried with the same data, which the buffer retains. */
-static enum reader_taken write_secure(const struct feed_reader *reader, const char *data,
-                                      size_t bytes, size_t *ret_bytes)
+static enum reader_write_result write_secure(const struct feed_reader *reader, const char *data,
+                                             size_t bytes, size_t *ret_bytes)
 {
     SSL *ssl = reader->stream.ssl;
     ERR_clear_error();
@@ -66,24 +66,25 @@ static enum reader_taken write_secure(const struct feed_reader *reader, const ch
     ERR_clear_error();
     if (sent > 0) {
         *ret_bytes = (size_t)sent;
-        return TAKEN;
+        return WRITTEN;
     }
     return error == SSL_ERROR_WANT_WRITE || error == SSL_ERROR_WANT_READ ? BLOCKED : BROKEN;
 }
 
 /* Writes as much as the socket accepts. Returns BLOCKED if some is left. */
-static enum reader_taken write_all(const struct feed_reader *reader, struct bundle_span *left)
+static enum reader_write_result write_all(const struct feed_reader *reader,
+                                          struct bundle_span *left)
 {
-    enum reader_taken taken = TAKEN;
-    while (left->bytes > 0 && taken == TAKEN) {
+    enum reader_write_result result = WRITTEN;
+    while (left->bytes > 0 && result == WRITTEN) {
         size_t bytes = 0;
-        taken = reader->stream.ssl != NULL ? write_secure(reader, left->data, left->bytes, &bytes)
-                                           : write_plain(reader, left->data, left->bytes, &bytes);
+        result = reader->stream.ssl != NULL ? write_secure(reader, left->data, left->bytes, &bytes)
+                                            : write_plain(reader, left->data, left->bytes, &bytes);
         left->data += bytes;
         left->bytes -= bytes;
         (void)atomic_fetch_add_explicit(reader->sent_bytes, bytes, memory_order_relaxed);
     }
-    return taken;
+    return result;
 }
 
 static size_t waiting_bytes(const struct feed_reader *reader)
@@ -103,17 +104,17 @@ static void on_writable(evutil_socket_t fd, short what, void *context)
 {
     struct feed_reader *reader = context;
     struct evbuffer_iovec vector;
-    enum reader_taken taken = TAKEN;
+    enum reader_write_result result = WRITTEN;
     (void)fd;
     (void)what;
-    while (taken == TAKEN && evbuffer_peek(reader->waiting, -1, NULL, &vector, 1) > 0) {
+    while (result == WRITTEN && evbuffer_peek(reader->waiting, -1, NULL, &vector, 1) > 0) {
         struct bundle_span left = {vector.iov_base, vector.iov_len};
-        taken = write_all(reader, &left);
+        result = write_all(reader, &left);
         (void)evbuffer_drain(reader->waiting, vector.iov_len - left.bytes);
     }
-    if (taken == BROKEN)
+    if (result == BROKEN)
         finish(reader, READER_LEFT);
-    else if (taken == BLOCKED)
+    else if (result == BLOCKED)
         (void)event_add(&reader->writable, NULL);
     else
         report_ready(reader);
@@ -151,8 +152,8 @@ void reader_send(struct feed_reader *reader, struct bundle *bundle)
         finish(reader, READER_CUT);
         return;
     }
-    const enum reader_taken taken = waiting > 0 ? BLOCKED : write_all(reader, &left);
-    if (taken == BROKEN)
+    const enum reader_write_result result = waiting > 0 ? BLOCKED : write_all(reader, &left);
+    if (result == BROKEN)
         finish(reader, READER_LEFT);
     else if (left.bytes > 0 && !keep(reader, &left, bundle))
         finish(reader, READER_CUT);

@@ -11,7 +11,7 @@
 TAILQ_HEAD(reader_list, feed_reader);
 
 enum reader_command_kind {
-    COMMAND_TAKE,
+    COMMAND_ADD,
     COMMAND_SEND,
     COMMAND_JOIN,
     COMMAND_BROADCAST,
@@ -105,7 +105,7 @@ static void carry_out(struct readers *readers, const struct reader_command *comm
 {
     struct feed_reader *reader = command->reader;
     switch (command->kind) {
-    case COMMAND_TAKE:
+    case COMMAND_ADD:
         enter(reader, readers->settings.channels);
         reader_begin(reader, readers->base);
         return;
@@ -241,7 +241,7 @@ struct feed_reader *readers_add(struct readers *readers, struct http_stream *str
     reader->sent_bytes = &readers->sent_bytes;
     reader->stream = *stream;
     *stream = (struct http_stream){.fd = -1};
-    if (put(readers, &(struct reader_command){.kind = COMMAND_TAKE, .reader = reader}))
+    if (put(readers, &(struct reader_command){.kind = COMMAND_ADD, .reader = reader}))
         return reader;
     http_stream_close(&reader->stream);
     free(reader);
@@ -294,7 +294,7 @@ static void drop_commands(struct readers *readers)
     while (!TAILQ_EMPTY(&readers->due)) {
         struct reader_command *first = TAILQ_FIRST(&readers->due);
         TAILQ_REMOVE(&readers->due, first, entry);
-        if (first->kind == COMMAND_TAKE) {
+        if (first->kind == COMMAND_ADD) {
             http_stream_close(&first->reader->stream);
             enter(first->reader, readers->settings.channels);
         }

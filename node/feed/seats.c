@@ -5,9 +5,9 @@
 void seats_acquire(struct seats *seats, struct seat *seat)
 {
     const uint16_t slot = seat->caller.slot;
-    CHECK(!seat->taken);
-    seat->taken = true;
-    seats->taken++;
+    CHECK(!seat->occupied);
+    seat->occupied = true;
+    seats->occupied++;
     if (seat->privileged)
         return;
     if (seats->counts[slot]++ == 0)
@@ -17,10 +17,10 @@ void seats_acquire(struct seats *seats, struct seat *seat)
 
 void seats_release(struct seats *seats, struct seat *seat)
 {
-    if (!seat->taken)
+    if (!seat->occupied)
         return;
-    seat->taken = false;
-    seats->taken--;
+    seat->occupied = false;
+    seats->occupied--;
     if (seat->privileged)
         return;
     seats->counts[seat->caller.slot]--;

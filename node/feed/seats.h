@@ -18,16 +18,16 @@ struct seat {
     TAILQ_ENTRY(seat) entry;
     struct http_caller caller;
     bool privileged;
-    bool taken;
+    bool occupied;
     /* The occupant; at most one is set. */
     struct feed_follower *follower;
     struct feed_waiter *waiter;
 };
 TAILQ_HEAD(seat_list, seat);
 
-/* All zeros: no seat is taken. */
+/* All zeros: no seat is occupied. */
 struct seats {
-    uint32_t taken;
+    uint32_t occupied;
     uint32_t counts[HTTP_SLOTS];
     struct seat_list lists[HTTP_SLOTS]; /* valid while the slot's count is above 0 */
 };

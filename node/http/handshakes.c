@@ -62,7 +62,7 @@ struct handshakes {
     int news;   /* signals finished handshakes */
     /* Owned by the event loop. */
     struct event *reports; /* watches `news` */
-    struct handshake_list taken;
+    struct handshake_list collected;
 };
 
 /* --- Handshake thread ------------------------------------------------------------------------- */
@@ -193,7 +193,7 @@ static void on_ready(evutil_socket_t fd, short what, void *context)
     schedule_turn(handshake->all);
 }
 
-/* Takes one step of one handshake. */
+/* Runs one step of one handshake. */
 static void on_turn(evutil_socket_t fd, short what, void *context)
 {
     struct handshakes *all = context;
@@ -269,17 +269,17 @@ static void on_news(evutil_socket_t fd, short what, void *context)
     (void)what;
     (void)eventfd_read(fd, &count);
     worker_lock(&all->worker);
-    TAILQ_CONCAT(&all->taken, &all->done, entry);
+    TAILQ_CONCAT(&all->collected, &all->done, entry);
     worker_unlock(&all->worker);
     const uint64_t until_us = clock_monotonic_us() + PORTION_US;
-    while (!TAILQ_EMPTY(&all->taken) && clock_monotonic_us() < until_us) {
-        struct handshake *first = TAILQ_FIRST(&all->taken);
-        TAILQ_REMOVE(&all->taken, first, entry);
+    while (!TAILQ_EMPTY(&all->collected) && clock_monotonic_us() < until_us) {
+        struct handshake *first = TAILQ_FIRST(&all->collected);
+        TAILQ_REMOVE(&all->collected, first, entry);
         if (first->owner != NULL)
             all->settings.done(first->owner, &first->arrival);
         free(first);
     }
-    if (!TAILQ_EMPTY(&all->taken))
+    if (!TAILQ_EMPTY(&all->collected))
         event_active(all->reports, EV_READ, 0);
 }
 
@@ -309,7 +309,7 @@ static void dismantle(struct handshakes *all)
 {
     drop(&all->due);
     drop(&all->done);
-    drop(&all->taken);
+    drop(&all->collected);
     if (all->calls != NULL)
         event_free(all->calls);
     if (all->turn != NULL)
@@ -353,7 +353,7 @@ struct handshakes *handshakes_new(const struct handshakes_settings *settings)
     TAILQ_INIT(&all->done);
     TAILQ_INIT(&all->cancelled);
     TAILQ_INIT(&all->running);
-    TAILQ_INIT(&all->taken);
+    TAILQ_INIT(&all->collected);
     http_slots_init(&all->slots, NULL);
     all->called = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
     all->news = eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);

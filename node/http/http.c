@@ -177,7 +177,7 @@ static bool must_wait(const struct http_server *server)
                                    : http_limits_are_closing(server);
 }
 
-static void take_socket(struct http_server *server, int fd, const union socket_address *peer)
+static void adopt_socket(struct http_server *server, int fd, const union socket_address *peer)
 {
     const struct http_newcomer newcomer = {.fd = fd,
                                            .address = ip_from_socket(&peer->any),
@@ -205,7 +205,7 @@ static void on_accept(evutil_socket_t fd, short what, void *context)
         socklen_t bytes = sizeof peer;
         const int accepted = accept4(fd, &peer.any, &bytes, SOCK_NONBLOCK | SOCK_CLOEXEC);
         if (accepted >= 0) {
-            take_socket(server, accepted, &peer);
+            adopt_socket(server, accepted, &peer);
             continue;
         }
         if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {

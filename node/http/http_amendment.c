@@ -20,7 +20,7 @@ const char *http_amendment_header(const struct http_amendment *amendment,
 void http_amendment_reply(const struct http_amendment *amendment, struct http_request *request,
                           const struct http_answer *answer)
 {
-    if (amendment->reply != NULL && (answer->status == 200 || amendment->takes_errors))
+    if (amendment->reply != NULL && (answer->status == 200 || amendment->handles_errors))
         amendment->reply(request, answer, amendment);
     else
         http_reply(request, answer);

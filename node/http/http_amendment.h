@@ -12,12 +12,11 @@
 struct http_amendment {
     const char *path;  /* borrowed for the call that forwards, or NULL for the request's own */
     const char *query; /* a string literal, or NULL for the request's own */
-    /* Replies in place of the upstream node's 200. Other responses are passed on, unless
-     * `takes_errors`. */
+    /* Replaces the upstream node's 200. Other responses are passed on, unless `handles_errors`. */
     void (*reply)(struct http_request *request, const struct http_answer *answer,
                   const struct http_amendment *amendment);
     const void *context; /* must outlive the request */
-    bool takes_errors;
+    bool handles_errors;
 };
 
 /* Return the query, and a header's value or NULL, to forward. */

@@ -306,7 +306,7 @@ static void take_bytes(struct http_client *client, const char *bytes, size_t cou
         finish(client);
 }
 
-static void take_some(struct http_client *client, const char *bytes, ssize_t count)
+static void handle_read(struct http_client *client, const char *bytes, ssize_t count)
 {
     if (client->state == CLIENT_IDLE)
         disconnect(client);
@@ -330,7 +330,7 @@ static void read_session(struct http_client *client)
             fail(client, HTTP_FAILURE_SECURE);
             return;
         }
-        take_some(client, bytes, count);
+        handle_read(client, bytes, count);
     }
 }
 
@@ -349,7 +349,7 @@ static void on_readable(evutil_socket_t fd, short what, void *context)
     const ssize_t count = recv(fd, bytes, sizeof bytes, 0);
     if (count < 0 && (errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR))
         return;
-    take_some(client, bytes, count);
+    handle_read(client, bytes, count);
 }
 
 /* Calls. */
@@ -433,7 +433,7 @@ struct http_client_waiting {
     struct http_response *response;
 };
 
-static void take_waited(void *context, const struct http_response *response)
+static void store_response(void *context, const struct http_response *response)
 {
     struct http_client_waiting *waiting = context;
     waiting->done = true;
@@ -444,7 +444,7 @@ void http_client_wait(struct http_client *client, const struct http_call *call,
                       struct http_response *ret_response)
 {
     struct http_client_waiting waiting = {.response = ret_response};
-    http_client_call(client, call, take_waited, &waiting);
+    http_client_call(client, call, store_response, &waiting);
     while (!waiting.done)
         CHECK(event_base_loop(client->settings.base, EVLOOP_ONCE) == 0);
 }

@@ -204,10 +204,10 @@ static bool send_direct(struct http_connection *connection, struct iovec *parts,
         return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR;
     size_t left = (size_t)sent;
     for (size_t i = 0; i < parts_count; i++) {
-        const size_t taken = left < parts[i].iov_len ? left : parts[i].iov_len;
-        parts[i].iov_base = (char *)parts[i].iov_base + taken;
-        parts[i].iov_len -= taken;
-        left -= taken;
+        const size_t consumed = left < parts[i].iov_len ? left : parts[i].iov_len;
+        parts[i].iov_base = (char *)parts[i].iov_base + consumed;
+        parts[i].iov_len -= consumed;
+        left -= consumed;
     }
     return true;
 }
@@ -362,8 +362,8 @@ void http_connection_detach(struct http_connection *connection, struct http_stre
     const size_t unsent = unsent_bytes(connection);
     struct evbuffer *output = bufferevent_get_output(connection->stream);
     (void)evbuffer_unfreeze(output, 1); /* otherwise only libevent may drain it */
-    const int taken = evbuffer_remove(output, ret_stream->first, unsent);
-    CHECK(taken == (int)unsent);
+    const int removed = evbuffer_remove(output, ret_stream->first, unsent);
+    CHECK(removed == (int)unsent);
     http_server_update_time(server);
     http_request_count_answer(&connection->request);
     stream_free(connection);
@@ -403,7 +403,7 @@ static void finish(struct http_connection *connection)
     UNREACHABLE();
 }
 
-static enum http_step take_step(struct http_connection *connection)
+static enum http_step run_step(struct http_connection *connection)
 {
     switch (connection->state) {
     case HTTP_HEAD_STATE:
@@ -471,7 +471,7 @@ void http_connection_run(struct http_connection *connection)
     connection->running = true;
     enum http_step step = HTTP_STEP_MORE;
     while (step == HTTP_STEP_MORE && connection->served < served_max && server->now_us < until_us)
-        step = take_step(connection);
+        step = run_step(connection);
     if (step == HTTP_STEP_MORE)
         http_server_resume(connection);
     else

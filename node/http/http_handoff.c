@@ -7,7 +7,7 @@
 #include "node/base/loop.h"
 #include "node/http/http_workers.h"
 
-/* How long the front waits for the workers to take copied responses. */
+/* How long the front waits for the workers to collect copied responses. */
 #define COPIED_WAIT_US 1000
 #define COPIED_POLL_US 100
 
@@ -53,8 +53,8 @@ static void send_back(struct http_connection *connection, void (*open)(struct ma
     mail_send(connection->worker->from_front, &connection->mail);
 }
 
-/* On the worker: takes the request back, and the response if one was copied. */
-static struct http_copy *take_back(struct http_connection *connection)
+/* On the worker: reclaims the request, and the response if one was copied. */
+static struct http_copy *reclaim_request(struct http_connection *connection)
 {
     struct http_copy *copy = connection->copy;
     connection->away = false;
@@ -103,7 +103,7 @@ void http_handoff_request(struct http_request *request, void *context)
 static void on_unhandled(struct mail *mail)
 {
     struct http_connection *connection = connection_of_mail(mail);
-    (void)take_back(connection);
+    (void)reclaim_request(connection);
     http_connection_free(connection);
 }
 
@@ -234,7 +234,7 @@ static void on_answer(struct mail *mail)
 {
     struct http_connection *connection = connection_of_mail(mail);
     struct http_workers *workers = connection->worker->all;
-    struct http_copy *copy = take_back(connection);
+    struct http_copy *copy = reclaim_request(connection);
     http_reply(&connection->request, copy != NULL ? &copy->answer : &no_memory);
     free_copy(workers, copy);
 }
@@ -248,7 +248,7 @@ void http_handoff_reply(struct http_request *request, const struct http_answer *
 static void on_prepared_answer(struct mail *mail)
 {
     struct http_connection *connection = connection_of_mail(mail);
-    (void)take_back(connection);
+    (void)reclaim_request(connection);
     http_reply_prepared(&connection->request);
 }
 
@@ -260,7 +260,7 @@ void http_handoff_reply_prepared(struct http_request *request)
 static void on_read_body(struct mail *mail)
 {
     struct http_connection *connection = connection_of_mail(mail);
-    (void)take_back(connection);
+    (void)reclaim_request(connection);
     http_input_read_upload(connection);
 }
 
@@ -293,7 +293,7 @@ static void on_stream_head(struct mail *mail)
     struct http_connection *connection = connection_of_mail(mail);
     const struct http_worker *worker = connection->worker;
     struct stream_mail *returned = connection->stream_mail;
-    struct http_copy *copy = take_back(connection);
+    struct http_copy *copy = reclaim_request(connection);
     if (copy != NULL)
         http_reply_stream(&connection->request, &copy->answer, keep_stream, returned);
     else

@@ -80,7 +80,7 @@ void http_input_discard(struct http_connection *connection)
 }
 
 /* Moves bytes from the front of the input to the end of the body. */
-static bool message_take(struct http_connection *connection, size_t bytes)
+static bool message_append(struct http_connection *connection, size_t bytes)
 {
     const struct http_received *received = &connection->received;
     if (!message_reserve(connection, message_bytes(connection) + bytes))
@@ -293,7 +293,7 @@ enum http_step http_input_head(struct http_connection *connection)
         return available < bytes_max ? HTTP_STEP_WAIT : http_input_refuse(connection, &long_head);
     if (status != STATUS_OK)
         return http_input_refuse(connection, &bad_lines);
-    if (!message_take(connection, head_bytes))
+    if (!message_append(connection, head_bytes))
         return run_out_of_memory(connection);
     connection->head_bytes = head_bytes;
     connection->body_bytes = 0;
@@ -310,7 +310,7 @@ enum http_step http_input_body(struct http_connection *connection)
     const size_t wanted = (size_t)connection->request.head.content_length - connection->body_bytes;
     const size_t available = http_input_bytes(connection);
     const size_t bytes = available < wanted ? available : wanted;
-    if (bytes > 0 && !message_take(connection, bytes))
+    if (bytes > 0 && !message_append(connection, bytes))
         return run_out_of_memory(connection);
     return bytes == wanted ? hand_over(connection) : HTTP_STEP_WAIT;
 }

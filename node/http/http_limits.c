@@ -229,7 +229,7 @@ bool http_limits_admit_body(struct http_connection *connection)
     return false;
 }
 
-/* Eviction takes the oldest body, so a stream of new uploads could keep all from finishing. Once
+/* Eviction picks the oldest body, so a stream of new uploads could keep all from finishing. Once
  * half of the budget is in use, only a client that holds little may begin another. */
 bool http_limits_admit_upload(struct http_connection *connection)
 {

@@ -51,9 +51,9 @@ static int on_header_name(http_parser *parser, const char *text, size_t bytes)
         reader->header_name_bytes = 0;
     reader->in_value = false;
     const size_t left = sizeof reader->header_name - reader->header_name_bytes;
-    const size_t taken = bytes < left ? bytes : left;
-    memcpy(reader->header_name + reader->header_name_bytes, text, taken);
-    reader->header_name_bytes += taken;
+    const size_t copied = bytes < left ? bytes : left;
+    memcpy(reader->header_name + reader->header_name_bytes, text, copied);
+    reader->header_name_bytes += copied;
     return 0;
 }
 
@@ -80,9 +80,9 @@ static void append_truncated(char *text, size_t capacity, const char *part, size
 {
     const size_t used = strlen(text);
     const size_t left = capacity - 1 - used;
-    const size_t taken = bytes < left ? bytes : left;
-    memcpy(text + used, part, taken);
-    text[used + taken] = '\0';
+    const size_t copied = bytes < left ? bytes : left;
+    memcpy(text + used, part, copied);
+    text[used + copied] = '\0';
 }
 
 static void read_seconds(struct http_response_reader *reader, const char *text, size_t bytes)

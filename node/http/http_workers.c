@@ -177,7 +177,7 @@ static bool deliver_once(struct http_workers *workers)
 
 /* Afterwards no request is away or queued, so a reply from a release function takes effect
  * immediately, as it does without workers. */
-static void take_over(struct http_workers *workers)
+static void reclaim_requests(struct http_workers *workers)
 {
     while (deliver_once(workers))
         continue;
@@ -212,7 +212,7 @@ void http_workers_close(struct http_workers *workers)
     if (workers == NULL)
         return;
     join_all(workers);
-    take_over(workers);
+    reclaim_requests(workers);
     for (unsigned i = 0; i < workers->count; i++)
         http_server_close(workers->list[i].server);
     for (unsigned i = 0; i < workers->count; i++)

@@ -32,12 +32,12 @@ static const struct hunt_key *inner_keys(const struct hunt_key *key)
 
 /* A code, a time or answers that were not filled in must not leave a treasure unprotected, so only
  * null omits those. */
-static bool takes_empty_string(const struct hunt_key *key)
+static bool accepts_empty_string(const struct hunt_key *key)
 {
     return key->type == KEY_WORD || key->type == KEY_NAME || key->type == KEY_TEXT;
 }
 
-static bool takes_empty_list(const struct hunt_key *key)
+static bool accepts_empty_list(const struct hunt_key *key)
 {
     return key->type == KEY_LIST && strcmp(key->path, "answers") != 0;
 }
@@ -45,9 +45,9 @@ static bool takes_empty_list(const struct hunt_key *key)
 static bool is_empty(const struct tree_node *node, const struct hunt_key *key)
 {
     if (node->kind == TREE_SCALAR)
-        return tree_is_null(node) || (takes_empty_string(key) && node->text[0] == '\0');
+        return tree_is_null(node) || (accepts_empty_string(key) && node->text[0] == '\0');
     if (node->kind == TREE_LIST || key->type == KEY_LIST)
-        return node->kind == TREE_LIST && takes_empty_list(key) && node->first == NULL;
+        return node->kind == TREE_LIST && accepts_empty_list(key) && node->first == NULL;
     for (const struct tree_node *child = node->first; child != NULL; child = child->next) {
         const struct hunt_key *inner = find_key(inner_keys(key), child->key);
         if (inner == NULL || !is_empty(child, inner))

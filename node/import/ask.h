@@ -14,7 +14,7 @@
 /* Asks about the current table. `keys` has a bit for each enum plan_key that is an option. */
 void ask_key(struct import_places *places, uint32_t line, struct hunt_fault fault, unsigned keys);
 
-/* Each option is an object of role names by column letter. Takes both. */
+/* Each option is an object of role names by column letter. Takes ownership of both. */
 void ask_roles(struct import_places *places, uint32_t line, struct hunt_fault fault, json_t *first,
                json_t *second);
 

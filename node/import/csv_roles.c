@@ -46,7 +46,7 @@ static bool is_free_angle(const struct csv_column *column, enum axis axis)
            column->heading.part == 0;
 }
 
-static void take_angle(struct csv_column *column)
+static void assign_angle(struct csv_column *column)
 {
     column->role = ROLE_ANGLE;
     column->axis = column->heading.axis;
@@ -97,7 +97,7 @@ static void choose_angles(struct csv_table *table, enum axis axis, bool has_fall
         if (is_free_angle(column, axis) && column->filled > 0 &&
             (certainty == HEADING_SURE ||
              (certainty == HEADING_WEAK && column->decimals >= DECIMALS_CERTAIN))) {
-            take_angle(column);
+            assign_angle(column);
             better = true;
         }
     }
@@ -105,7 +105,7 @@ static void choose_angles(struct csv_table *table, enum axis axis, bool has_fall
         if (!better && is_free_angle(column, axis) && column->filled > 0 &&
             column->heading.certainty == HEADING_WEAK &&
             (!has_fallback || column->decimals >= DECIMALS_PLAUSIBLE))
-            take_angle(column);
+            assign_angle(column);
     }
 }
 
@@ -116,11 +116,11 @@ static void choose_empty_angle(struct csv_table *table)
     for (struct csv_column *column = table->columns; column < csv_table_end(table); column++) {
         if (lone != NULL && !has_source(table) && column->filled == 0 &&
             is_free_angle(column, lone->axis == AXIS_LATITUDE ? AXIS_LONGITUDE : AXIS_LATITUDE))
-            take_angle(column);
+            assign_angle(column);
     }
 }
 
-/* Takes the most precise of the columns such as X and North, unless the axis has an angle. */
+/* Picks the most precise of the columns such as X and North, unless the axis has an angle. */
 static struct csv_column *choose_axis(struct csv_table *table, enum axis axis)
 {
     struct csv_column *best = csv_find_role(table, ROLE_ANGLE, axis);
@@ -132,7 +132,7 @@ static struct csv_column *choose_axis(struct csv_table *table, enum axis axis)
             best = column;
     }
     if (best != NULL)
-        take_angle(best);
+        assign_angle(best);
     return best;
 }
 

@@ -110,12 +110,12 @@ static void add_single(struct place_fields *fields, const struct field_text *tex
 {
     const struct heading *heading = &text->heading;
     struct field_text *kept = &fields->texts[heading->field];
-    const bool taken = kept->text[0] != '\0';
+    const bool filled = kept->text[0] != '\0';
     /* A note is not worth its place. */
     const bool usable = heading->field != PLACE_FIELD_NONE &&
                         (heading->field != PLACE_FIELD_NOTE || cell_is_readable(text->kind));
-    const bool wins = usable && (!taken || heading->rank < kept->heading.rank);
-    const bool differs = taken && strcmp(kept->text, text->text) != 0;
+    const bool wins = usable && (!filled || heading->rank < kept->heading.rank);
+    const bool differs = filled && strcmp(kept->text, text->text) != 0;
     if (text->text[0] == '\0')
         return;
     if (!usable || differs)

@@ -5,7 +5,7 @@
 
 #include "node/import/slug.h"
 
-static bool is_taken(const struct import_places *places, uint32_t before, const struct name *id)
+static bool is_used(const struct import_places *places, uint32_t before, const struct name *id)
 {
     for (uint32_t i = 0; i < before; i++) {
         if (name_equal(&places->list[i].id, id))
@@ -63,7 +63,7 @@ void place_ids_assign(struct import_places *places)
         for (uint32_t j = i; j-- > 0 && numbers[i] == 1;)
             numbers[i] = name_equal(&names[i], &names[j]) ? numbers[j] + 1 : 1;
         place->id = numbers[i] > 1 ? with_number(&names[i], numbers[i]) : names[i];
-        while (is_taken(places, i, &place->id))
+        while (is_used(places, i, &place->id))
             place->id = with_number(&names[i], ++numbers[i]);
     }
     if (!places->neutral_ids && places->no_titles)

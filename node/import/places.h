@@ -122,7 +122,8 @@ MUST_USE enum status places_reject_line(struct import_places *places, uint32_t l
  */
 MUST_USE enum status places_list_imported(struct import_places *places);
 
-/* Takes the item. Frees the list and returns NULL if either is NULL, so that a failure is sticky.
+/* Takes ownership of the item. Frees the list and returns NULL if either is NULL, so that a failure
+ * is sticky.
  */
 json_t *places_append(json_t *list, json_t *item);
 

@@ -14,7 +14,7 @@
 
 struct unpacking {
     struct import_archive archive;
-    size_t packed_left; /* bytes of the archive that no unpacked entry has taken yet */
+    size_t packed_left; /* bytes of the archive that no unpacked entry has used yet */
     const char *entry;  /* the name of the one that is being read, or "" */
     bool reads_draft;
     struct saved_hunt *hunt;

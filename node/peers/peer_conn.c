@@ -145,7 +145,7 @@ static void on_readable(void *context)
 
 /* --- Lifecycle -------------------------------------------------------------------------------- */
 
-static int take_error(int fd)
+static int socket_error(int fd)
 {
     int error = 0;
     socklen_t bytes = sizeof error;
@@ -172,7 +172,7 @@ static void on_writable(void *context)
 {
     struct peer_conn *conn = context;
     if (conn->state == PEER_CONN_CONNECTING) {
-        const int error = take_error(conn->fd);
+        const int error = socket_error(conn->fd);
         if (error == 0)
             greet(conn);
         else

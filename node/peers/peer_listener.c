@@ -123,17 +123,17 @@ static void drop(struct inbound *inbound)
 
 /* --- Messages --------------------------------------------------------------------------------- */
 
-enum peer_listener_taken { TAKEN_ALL, TAKEN_SOME, TAKEN_ENDED };
+enum peer_listener_delivery { DELIVERED_ALL, DELIVERED_SOME, DELIVERY_ENDED };
 
-/* Delivers whole messages. TAKEN_SOME: the rest waits. TAKEN_ENDED: the connection is closed. */
-static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *read)
+/* Delivers whole messages. DELIVERED_SOME: the rest waits. DELIVERY_ENDED: `inbound` is closed. */
+static enum peer_listener_delivery deliver(struct inbound *inbound, struct sp_bytes *read)
 {
     const struct peer_listener_settings *settings = &inbound->listener->settings;
     struct raw_message raw_message = {.fd = inbound->fd, .inbound = inbound};
     struct sp_bytes message;
     for (uint32_t i = 0; read->bytes > 0 || inbound->stream.given; i++) {
         if (read->bytes > 0 && (i == ROUND_MESSAGES || !settings->ready(settings->context)))
-            return TAKEN_SOME;
+            return DELIVERED_SOME;
         switch (sp_next(&inbound->stream, read, &message)) {
         case SP_WAITS:
         case SP_GREETED:
@@ -146,10 +146,10 @@ static enum peer_listener_taken take(struct inbound *inbound, struct sp_bytes *r
         case SP_BROKEN:
         case SP_NO_MEMORY:
             drop(inbound);
-            return TAKEN_ENDED;
+            return DELIVERY_ENDED;
         }
     }
-    return TAKEN_ALL;
+    return DELIVERED_ALL;
 }
 
 /* Schedules a retry: after a delay if the core is not ready, otherwise after pending events. */
@@ -236,15 +236,15 @@ static void on_readable(void *context)
     if (inbound->trusted || inbound->stream.used == 0)
         inbound->since_ms = clock_monotonic_ms();
     struct sp_bytes read = {listener->read, (size_t)bytes};
-    const enum peer_listener_taken taken = take(inbound, &read);
-    if (taken == TAKEN_ENDED)
+    const enum peer_listener_delivery delivery = deliver(inbound, &read);
+    if (delivery == DELIVERY_ENDED)
         return;
     inbound->progressed |=
-        inbound->followed != 0 && (taken == TAKEN_SOME || inbound->stream.used > 0);
+        inbound->followed != 0 && (delivery == DELIVERED_SOME || inbound->stream.used > 0);
     inbound->reads++;
     count_received(inbound, (size_t)bytes);
     choose_priority(inbound);
-    if (taken == TAKEN_SOME)
+    if (delivery == DELIVERED_SOME)
         hold(inbound, &read);
     else if (!inbound->trusted)
         limit_untrusted(listener);
@@ -260,11 +260,11 @@ static void on_again(void *context)
             continue;
         struct sp_bytes read = {inbound->held + inbound->held_at,
                                 inbound->held_bytes - inbound->held_at};
-        const enum peer_listener_taken taken = take(inbound, &read);
-        if (taken == TAKEN_SOME) {
+        const enum peer_listener_delivery delivery = deliver(inbound, &read);
+        if (delivery == DELIVERED_SOME) {
             inbound->held_at = inbound->held_bytes - read.bytes;
             waits = true;
-        } else if (taken == TAKEN_ALL) {
+        } else if (delivery == DELIVERED_ALL) {
             free(inbound->held);
             inbound->held = NULL;
             inbound->since_ms = clock_monotonic_ms();

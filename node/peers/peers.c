@@ -203,7 +203,7 @@ static bool reject(struct peers *peers, const struct raw_message *raw_message,
     return false;
 }
 
-static bool take(void *context, const struct raw_message *raw_message)
+static bool receive(void *context, const struct raw_message *raw_message)
 {
     struct peers *peers = context;
     const uint64_t now_ms = peers_now_ms();
@@ -511,7 +511,7 @@ static enum status begin(struct peers *peers)
         .node = peers->settings.node,
         .boot = peers->settings.boot,
         .ready = is_ready,
-        .take = take,
+        .take = receive,
         .progressed = on_progress,
         .dropped = on_connection_dropped,
         .context = peers,

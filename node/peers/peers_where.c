@@ -40,7 +40,7 @@ static void replace_endpoints(struct peer_location *where, const struct endpoint
 }
 
 /* A failed lookup keeps the previous endpoints. */
-static void take_answer(struct peer_location *where)
+static void apply_lookup(struct peer_location *where)
 {
     const char *why = NULL;
     const struct endpoints *answer =
@@ -66,7 +66,7 @@ static void look_up(struct peer_location *where)
 
 const char *where_current(struct peer_location *where)
 {
-    take_answer(where);
+    apply_lookup(where);
     if (where->count > 0)
         return where->endpoints[where->at];
     look_up(where);
@@ -77,7 +77,7 @@ bool where_has_moved(struct peer_location *where, const char *endpoint)
 {
     if (where->address.numeric)
         return false;
-    take_answer(where);
+    apply_lookup(where);
     look_up(where);
     return strcmp(where->endpoints[where->at], endpoint) != 0;
 }

@@ -170,7 +170,7 @@ bool rpc_supported(const struct rpc *rpc, uint64_t node)
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Acknowledges the HELLO if the sender still needs that. */
-static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
+static bool handle_hello(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
     if (frame->bytes != 1 || frame->data[0] > 1)
         return false;
@@ -182,7 +182,7 @@ static bool take_hello(struct rpc *rpc, struct rpc_node *node, const struct peer
     return true;
 }
 
-static bool take_payload(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
+static bool handle_payload(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
     struct payload_frame text;
     if (!payload_frame_read(&text, frame))
@@ -194,7 +194,7 @@ static bool take_payload(struct rpc *rpc, struct rpc_node *node, const struct pe
     return true;
 }
 
-static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
+static bool handle_small(struct rpc *rpc, struct rpc_node *node, const struct peer_frame *frame)
 {
     struct reader reader;
     reader_init(&reader, frame->data, frame->bytes);
@@ -211,31 +211,31 @@ static bool take_small(struct rpc *rpc, struct rpc_node *node, const struct peer
     return true;
 }
 
-static void take(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame)
+static void handle_frame(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame)
 {
     struct rpc_node *node = sender_of(rpc, from);
-    bool taken = false;
+    bool valid = false;
     if (node == NULL) {
         rpc->passed_by++;
         return;
     }
     switch (frame->kind) {
     case RPC_FRAME_HELLO:
-        taken = take_hello(rpc, node, frame);
+        valid = handle_hello(rpc, node, frame);
         break;
     case RPC_FRAME_REQUEST:
     case RPC_FRAME_RESPONSE:
-        taken = take_payload(rpc, node, frame);
+        valid = handle_payload(rpc, node, frame);
         break;
     case RPC_FRAME_REQUEST_ACK:
     case RPC_FRAME_RESPONSE_ACK:
     case RPC_FRAME_REJECTED:
-        taken = take_small(rpc, node, frame);
+        valid = handle_small(rpc, node, frame);
         break;
     default: /* from a later version */
         break;
     }
-    rpc->passed_by += !taken;
+    rpc->passed_by += !valid;
 }
 
 bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_frame *frame,
@@ -243,7 +243,7 @@ bool rpc_received(struct rpc *rpc, struct rpc_peer from, const struct peer_frame
 {
     const uint64_t passed_by = rpc->passed_by;
     rpc->now_ms = now_ms;
-    take(rpc, from, frame);
+    handle_frame(rpc, from, frame);
     if (rpc->passed_by == passed_by)
         return true;
     drop_log_note(&rpc->drops, DROP_UNEXPECTED, log_id("node", from.node), 1, now_ms);

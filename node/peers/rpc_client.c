@@ -91,7 +91,8 @@ void rpc_client_on_response(struct rpc *rpc, struct rpc_node *node,
         end(rpc, node, pending, RPC_LOST);
         return;
     case INCOMING_MORE:
-        rpc_send_ack(rpc, node->node, RPC_FRAME_RESPONSE_ACK, frame->number, pending->answer.taken);
+        rpc_send_ack(rpc, node->node, RPC_FRAME_RESPONSE_ACK, frame->number,
+                     pending->answer.received);
         return;
     case INCOMING_WHOLE:
         end(rpc, node, pending, RPC_ANSWERED);

@@ -26,7 +26,7 @@
 struct rpc_outgoing {
     struct rpc_payload text; /* borrowed */
     uint32_t bytes, frames;
-    uint32_t sent, taken; /* frames */
+    uint32_t sent, acked; /* frames */
 };
 
 /* A payload being received. */
@@ -34,7 +34,7 @@ struct incoming {
     char *data; /* grows as frames arrive; zero-terminated when complete */
     size_t capacity;
     uint32_t bytes;                     /* 0: nothing received yet */
-    uint32_t taken;                     /* frames */
+    uint32_t received;                  /* frames */
     uint64_t have[RPC_FRAMES_MAX / 64]; /* bitmap of the frames received */
 };
 

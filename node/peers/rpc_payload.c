@@ -52,8 +52,8 @@ bool outgoing_is_sent(const struct rpc_outgoing *outgoing)
 
 void outgoing_on_ack(struct rpc_outgoing *outgoing, uint32_t frames)
 {
-    if (frames > outgoing->taken && frames <= outgoing->sent)
-        outgoing->taken = frames;
+    if (frames > outgoing->acked && frames <= outgoing->sent)
+        outgoing->acked = frames;
 }
 
 /* Writes `bytes` from offset `from`, across both parts of the payload. */
@@ -88,7 +88,7 @@ static struct peer_frame write_frame(struct rpc *rpc, uint8_t kind, uint64_t num
 bool rpc_send_payload(struct rpc *rpc, uint64_t node, uint8_t kind, uint64_t number,
                       struct rpc_outgoing *outgoing)
 {
-    while (!outgoing_is_sent(outgoing) && outgoing->sent - outgoing->taken < RPC_WINDOW) {
+    while (!outgoing_is_sent(outgoing) && outgoing->sent - outgoing->acked < RPC_WINDOW) {
         const struct peer_frame frame = write_frame(rpc, kind, number, outgoing);
         if (!rpc->settings.send(rpc->settings.context, node, &frame))
             return false;
@@ -124,7 +124,8 @@ static bool ensure_capacity(struct rpc *rpc, struct incoming *incoming, size_t b
 static bool fits(const struct incoming *incoming, const struct payload_frame *frame)
 {
     const bool here = (incoming->have[frame->index / 64] >> frame->index % 64 & 1) != 0;
-    return frame->bytes == incoming->bytes && !here && frame->index < incoming->taken + RPC_WINDOW;
+    return frame->bytes == incoming->bytes && !here &&
+           frame->index < incoming->received + RPC_WINDOW;
 }
 
 enum incoming_step incoming_receive(struct rpc *rpc, struct incoming *incoming,
@@ -139,8 +140,8 @@ enum incoming_step incoming_receive(struct rpc *rpc, struct incoming *incoming,
         return INCOMING_FULL;
     memcpy(incoming->data + from, frame->data, frame->data_bytes);
     incoming->have[frame->index / 64] |= UINT64_C(1) << frame->index % 64;
-    incoming->taken++;
-    if (incoming->taken < frames_of(incoming->bytes))
+    incoming->received++;
+    if (incoming->received < frames_of(incoming->bytes))
         return INCOMING_MORE;
     CHECK(incoming->capacity > incoming->bytes);
     incoming->data[incoming->bytes] = '\0';

@@ -70,8 +70,8 @@ static struct rpc_request *begin(struct rpc *rpc, struct rpc_node *node, uint64_
     return request;
 }
 
-static void take_frame(struct rpc *rpc, struct rpc_request *request,
-                       const struct payload_frame *frame)
+static void receive_frame(struct rpc *rpc, struct rpc_request *request,
+                          const struct payload_frame *frame)
 {
     switch (incoming_receive(rpc, &request->call, frame)) {
     case INCOMING_IGNORED:
@@ -83,7 +83,7 @@ static void take_frame(struct rpc *rpc, struct rpc_request *request,
         return;
     case INCOMING_MORE:
         rpc_send_ack(rpc, request->node->node, RPC_FRAME_REQUEST_ACK, request->number,
-                     request->call.taken);
+                     request->call.received);
         return;
     case INCOMING_WHOLE:
         request->state = RPC_REQUEST_QUEUED;
@@ -107,7 +107,7 @@ void rpc_server_on_request(struct rpc *rpc, struct rpc_node *node,
     if (request == NULL)
         rpc_send_rejected(rpc, node->node, frame->number);
     else if (request->state == RPC_REQUEST_RECEIVING)
-        take_frame(rpc, request, frame);
+        receive_frame(rpc, request, frame);
     else
         rpc->passed_by++;
 }

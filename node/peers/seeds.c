@@ -118,7 +118,7 @@ static bool are_equal(const struct endpoints *one, const struct endpoints *other
 }
 
 /* Returns true if the result changes anything. */
-static bool take_answer(struct seed *seed, const struct endpoints *answer)
+static bool apply_lookup(struct seed *seed, const struct endpoints *answer)
 {
     if (answer->count == 0) {
         const bool first = !seed->failed;
@@ -144,7 +144,7 @@ static bool poll_name(struct seed *seed, uint64_t now_ms)
         seed->lookup != NULL ? lookup_answer(seed->lookup, &why) : NULL;
     if (answer == NULL)
         return false;
-    const bool changed = take_answer(seed, answer);
+    const bool changed = apply_lookup(seed, answer);
     lookup_end(seed->lookup);
     seed->lookup = NULL;
     return changed;

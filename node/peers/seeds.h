@@ -34,7 +34,7 @@ struct seeds *seeds_new(char *const *entries, uint32_t count, const char *listen
 /* Accepts NULL. */
 void seeds_free(struct seeds *seeds);
 
-/* Starts the lookups that are due and takes their answers. True: the list has changed. */
+/* Starts the lookups that are due and applies their answers. True: the list has changed. */
 bool seeds_poll(struct seeds *seeds, uint64_t now_ms);
 
 const struct seed_list *seeds_list(const struct seeds *seeds);

@@ -69,21 +69,21 @@ static bool go_on(struct sp_stream *stream, struct sp_bytes *read, size_t bytes)
 {
     CHECK(stream->used < bytes);
     const size_t missing = bytes - stream->used;
-    const size_t taken = read->bytes < missing ? read->bytes : missing;
-    if (taken > stream->capacity - stream->used) {
+    const size_t copied = read->bytes < missing ? read->bytes : missing;
+    if (copied > stream->capacity - stream->used) {
         size_t capacity = stream->capacity > 0 ? 2 * stream->capacity : BEGUN_BYTES;
-        if (capacity < stream->used + taken)
-            capacity = stream->used + taken;
+        if (capacity < stream->used + copied)
+            capacity = stream->used + copied;
         uint8_t *begun = realloc(stream->begun, capacity);
         if (begun == NULL)
             return false;
         stream->begun = begun;
         stream->capacity = capacity;
     }
-    memcpy(stream->begun + stream->used, read->data, taken);
-    stream->used += taken;
-    read->data += taken;
-    read->bytes -= taken;
+    memcpy(stream->begun + stream->used, read->data, copied);
+    stream->used += copied;
+    read->data += copied;
+    read->bytes -= copied;
     return true;
 }
 

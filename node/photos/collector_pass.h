@@ -61,7 +61,7 @@ MUST_USE enum status collector_pass_count_orphans(const struct collector_pass *p
                                                   struct photo_store *store, uint64_t *ret_count,
                                                   struct photo_error *error);
 
-/* Takes a page of the second reading. Its rows without an object become `wanted` if `copies`, and
+/* Checks a page of the second reading. Its rows without an object become `wanted` if `copies`, and
  * are otherwise counted as missing. Returns false if out of memory. */
 MUST_USE bool collector_pass_check(struct collector_pass *pass, const struct list_answer *page,
                                    bool copies);

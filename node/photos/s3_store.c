@@ -59,10 +59,10 @@ static size_t receive(char *data, size_t one, size_t bytes, void *context)
 {
     struct s3_request *request = context;
     const size_t room = request->capacity - request->response.bytes;
-    const size_t taken = one * bytes < room ? one * bytes : room;
-    memcpy(request->response.data + request->response.bytes, data, taken);
-    request->response.bytes += taken;
-    return taken;
+    const size_t copied = one * bytes < room ? one * bytes : room;
+    memcpy(request->response.data + request->response.bytes, data, copied);
+    request->response.bytes += copied;
+    return copied;
 }
 
 /* S3 requires the body's hash, which older versions of libcurl do not send. */

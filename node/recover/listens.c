@@ -11,7 +11,7 @@
 
 #define CONNECT_MS 1000
 
-static bool takes_connection(const struct addrinfo *at)
+static bool accepts_connection(const struct addrinfo *at)
 {
     const int fd = socket(at->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (fd < 0)
@@ -39,7 +39,7 @@ bool peer_is_listening(const char *peer)
         return false;
     bool listens = false;
     for (const struct addrinfo *at = list; at != NULL && !listens; at = at->ai_next)
-        listens = takes_connection(at);
+        listens = accepts_connection(at);
     freeaddrinfo(list);
     return listens;
 }

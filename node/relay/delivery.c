@@ -101,7 +101,7 @@ struct delivery *deliveries_open(struct deliveries *deliveries, const struct rel
         return NULL;
     const struct relay_event *event = &batch->events[at];
     *unused = (struct delivery){
-        .open = true, .range = event->range, .hlc = event->hlc, .taken = deliveries->taken};
+        .open = true, .range = event->range, .hlc = event->hlc, .accepted = deliveries->accepted};
     memcpy(unused->id, event->id, sizeof unused->id);
     deliveries->begun[at] = true;
     *ret_at = at;
@@ -120,8 +120,9 @@ uint64_t delivery_due_ms(const struct deliveries *deliveries, const struct deliv
     if (before == NULL || is_passed(deliveries, before, now_ms))
         return delivery->wait_ms;
     const bool turn =
-        before->sent ? hangs(before, now_ms) && before->failures == 0 && delivery->failures == 0
-                     : before->failures != delivery->turn && before->taken == deliveries->taken;
+        before->sent
+            ? hangs(before, now_ms) && before->failures == 0 && delivery->failures == 0
+            : before->failures != delivery->turn && before->accepted == deliveries->accepted;
     return turn ? 0 : DELIVERY_NOT_YET;
 }
 
@@ -147,7 +148,7 @@ void delivery_close(struct deliveries *deliveries, struct delivery *delivery)
 
 void delivery_mark_accepted(struct deliveries *deliveries, struct delivery *delivery)
 {
-    deliveries->taken++;
+    deliveries->accepted++;
     if (delivery->number > deliveries->newest)
         deliveries->newest = delivery->number;
     delivery_close(deliveries, delivery);
@@ -168,7 +169,7 @@ bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, u
                      bool refused)
 {
     const bool alone = delivery->range == EVENT_RANGE_NONE;
-    const bool proven = delivery->taken != deliveries->taken;
+    const bool proven = delivery->accepted != deliveries->accepted;
     const uint32_t last = DELIVERY_PATIENCE * (deliveries->attempts + (alone ? ALONE : 0));
     CHECK(delivery->sent);
     /* One hang has delayed the other events as long as several quick failures. */
@@ -176,7 +177,7 @@ bool delivery_failed(struct deliveries *deliveries, struct delivery *delivery, u
         delivery->failures = PASSED_AFTER - 1;
     delivery->failures++;
     delivery->sent = false;
-    delivery->taken = deliveries->taken;
+    delivery->accepted = deliveries->accepted;
     if (proven && !alone && delivery->failures >= PASSED_AFTER)
         delivery->passed = true;
     if (alone ? refused : proven || delivery->counted + DELIVERY_PATIENCE * PROVEN < last)

@@ -42,12 +42,12 @@ struct delivery {
     uint32_t failures; /* failed attempts */
 
     /* Private. */
-    uint32_t counted; /* failure score: DELIVERY_PATIENCE per rejection, otherwise 1 */
-    bool passed;      /* later events may overtake it */
-    uint64_t taken;   /* deliveries.taken when it was opened or last failed */
-    uint32_t turn;    /* the predecessor's `failures` when this one was last sent */
-    uint64_t sent_ms; /* time of the last attempt */
-    uint64_t number;  /* sequence number of that attempt */
+    uint32_t counted;  /* failure score: DELIVERY_PATIENCE per rejection, otherwise 1 */
+    bool passed;       /* later events may overtake it */
+    uint64_t accepted; /* deliveries.accepted when it was opened or last failed */
+    uint32_t turn;     /* the predecessor's `failures` when this one was last sent */
+    uint64_t sent_ms;  /* time of the last attempt */
+    uint64_t number;   /* sequence number of that attempt */
 };
 
 struct deliveries {
@@ -55,7 +55,7 @@ struct deliveries {
     uint32_t attempts; /* rejections before an event is dead-lettered */
 
     /* Private. */
-    uint64_t taken;               /* events accepted by the receiver */
+    uint64_t accepted;            /* events accepted by the receiver */
     uint64_t sendings;            /* attempts, over all events */
     uint64_t newest;              /* number of the latest accepted attempt */
     uint64_t over[RANGES_MAX];    /* per range: last stamp accepted or dead-lettered */

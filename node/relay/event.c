@@ -126,15 +126,15 @@ const char *batch_array(struct relay_batch *batch)
 
 bool round_next(struct relay_round *round, const struct relay_batch *batch)
 {
-    bool taken[RANGES_MAX + 1] = {false};
+    bool in_round[RANGES_MAX + 1] = {false};
     round->count = 0;
     while (round->first < batch->count && round->gone[round->first])
         round->first++;
     for (uint32_t i = round->first; i < batch->count && round->count < ROUND_MAX; i++) {
         const uint32_t range = batch->events[i].range;
-        if (round->gone[i] || taken[range])
+        if (round->gone[i] || in_round[range])
             continue;
-        taken[range] = round->gone[i] = true;
+        in_round[range] = round->gone[i] = true;
         round->at[round->count++] = i;
     }
     return round->count > 0;

@@ -86,7 +86,7 @@ void feed_free(struct relay_feed *feed)
 
 /* --- Connecting ------------------------------------------------------------------------------- */
 
-static size_t take_received(char *data, size_t one, size_t bytes, void *context)
+static size_t buffer_received(char *data, size_t one, size_t bytes, void *context)
 {
     struct relay_feed *feed = context;
     CHECK(one == 1);
@@ -152,7 +152,7 @@ static void ask_node(struct relay_feed *feed, const char *cursor)
     (void)curl_easy_setopt(call, CURLOPT_PROXY, ""); /* no proxy, like cairnctl */
     (void)curl_easy_setopt(call, CURLOPT_HTTPHEADER, feed->fields);
     (void)curl_easy_setopt(call, CURLOPT_USERAGENT, "cairn-relay/" CAIRN_VERSION);
-    (void)curl_easy_setopt(call, CURLOPT_WRITEFUNCTION, take_received);
+    (void)curl_easy_setopt(call, CURLOPT_WRITEFUNCTION, buffer_received);
     (void)curl_easy_setopt(call, CURLOPT_WRITEDATA, feed);
     (void)curl_easy_setopt(call, CURLOPT_BUFFERSIZE, (long)CHUNK_BYTES);
     (void)curl_easy_setopt(call, CURLOPT_ERRORBUFFER, feed->curl_error);
@@ -229,18 +229,18 @@ static bool read_inflow(struct relay_feed *feed, struct relay_position *position
                         struct relay_batch *batch)
 {
     enum sse_news news = SSE_EVENT;
-    bool taken = true;
+    bool valid = true;
     feed->announced = false;
-    while (news == SSE_EVENT && taken && !feed->announced && batch_has_capacity(batch)) {
+    while (news == SSE_EVENT && valid && !feed->announced && batch_has_capacity(batch)) {
         struct sse_bytes data, read = {feed->inflow + feed->read, feed->used - feed->read};
         news = sse_next(&feed->sse, &read, &data);
         feed->read = feed->used - read.bytes;
         if (news == SSE_EVENT)
-            taken = take_event(feed, data, position, batch);
+            valid = take_event(feed, data, position, batch);
     }
     if (feed->read == feed->used)
         feed->read = feed->used = 0;
-    return taken && news != SSE_BROKEN && (has_begun(position) || batch_has_capacity(batch));
+    return valid && news != SSE_BROKEN && (has_begun(position) || batch_has_capacity(batch));
 }
 
 /* Parses an error response (RFC 9457). Returns true if it says that the cluster was restored. */

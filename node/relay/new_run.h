@@ -11,7 +11,7 @@
 #include "node/relay/position.h"
 
 /* Adds the event to the batch, which must have capacity, if `message` is the state of a later run
- * than the one whose events were taken. Returns true if it did. */
+ * than the one whose events were accepted. Returns true if it did. */
 bool new_run_announce(struct relay_batch *batch, struct relay_position *position,
                       const char *message, size_t bytes);
 

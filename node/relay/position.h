@@ -2,7 +2,7 @@
  * deduplicates the feed, which is at-least-once and unordered across ranges.
  *
  * A cursor holds a stamp up to which no event is missing. Each range's events arrive in order, so
- * an event is new if its stamp is above the last one taken from its range. No I/O. */
+ * an event is new if its stamp is above the last one accepted from its range. No I/O. */
 #ifndef CAIRN_NODE_RELAY_POSITION_H
 #define CAIRN_NODE_RELAY_POSITION_H
 
@@ -12,7 +12,7 @@
 
 struct relay_position {
     char cursor[CURSOR_BYTES]; /* "": the start of the hunt */
-    uint64_t last[RANGES_MAX]; /* per range: stamp of the last event taken */
+    uint64_t last[RANGES_MAX]; /* per range: stamp of the last event accepted */
 };
 
 /* Accepts CLUSTER.STAMP with an optional suffix, or CURSOR_LATEST. A valid cursor is printable and

@@ -72,9 +72,9 @@ enum status position_file_read(const struct position_file *file,
         return errno == ENOENT ? STATUS_NOT_FOUND : STATUS_IO;
     json_t *value = json_loadf(stream, 0, NULL);
     (void)fclose(stream);
-    const bool taken = read_position(value, file->hunt, ret_position);
+    const bool valid = read_position(value, file->hunt, ret_position);
     json_decref(value);
-    return taken ? STATUS_OK : STATUS_INVALID;
+    return valid ? STATUS_OK : STATUS_INVALID;
 }
 
 /* Returns NULL if out of memory. */
@@ -189,21 +189,21 @@ static bool pass_sealed(FILE *dead)
     return ferror(dead) == 0 && fseek(dead, behind, SEEK_SET) == 0;
 }
 
-/* Offers each dead letter, and copies those that are not taken to `left`. */
-static bool offer(FILE *dead, int left, position_file_deliver_fn *take, void *context)
+/* Offers each dead letter, and copies those that are not delivered to `left`. */
+static bool offer(FILE *dead, int left, position_file_deliver_fn *deliver, void *context)
 {
     char *line = NULL, *copy = NULL, *body;
     size_t capacity = 0;
     bool written = true;
-    enum position_file_delivery taken = POSITION_FILE_LEFT;
+    enum position_file_delivery delivery = POSITION_FILE_LEFT;
     while (written && getline(&line, &capacity, dead) >= 0) {
         char id[EVENT_ID_BYTES];
         free(copy);
         copy = strdup(line);
         written = copy != NULL;
-        if (written && taken != POSITION_FILE_LEFT_ALL)
-            taken = read_dead(line, id, &body) ? take(context, id, body) : POSITION_FILE_LEFT;
-        if (written && taken != POSITION_FILE_DELIVERED)
+        if (written && delivery != POSITION_FILE_LEFT_ALL)
+            delivery = read_dead(line, id, &body) ? deliver(context, id, body) : POSITION_FILE_LEFT;
+        if (written && delivery != POSITION_FILE_DELIVERED)
             written = write_whole(left, copy);
     }
     free(line);
@@ -212,7 +212,7 @@ static bool offer(FILE *dead, int left, position_file_deliver_fn *take, void *co
 }
 
 /* The old file stays locked, for any process that has already opened it. */
-enum status position_file_redeliver(struct position_file *file, position_file_deliver_fn *take,
+enum status position_file_redeliver(struct position_file *file, position_file_deliver_fn *deliver,
                                     void *context)
 {
     char next[PATH_MAX + 8];
@@ -222,7 +222,7 @@ enum status position_file_redeliver(struct position_file *file, position_file_de
         return STATUS_IO;
     const int left = open(next, O_WRONLY | O_APPEND | O_CREAT | O_TRUNC | O_CLOEXEC, MODE);
     const bool written = left >= 0 && flock(left, LOCK_EX | LOCK_NB) == 0 && pass_sealed(dead) &&
-                         offer(dead, left, take, context) && fsync(left) == 0 &&
+                         offer(dead, left, deliver, context) && fsync(left) == 0 &&
                          rename(next, file->dead_path) == 0 && sync_folder(file->dead_path);
     (void)fclose(dead);
     if (written)

@@ -40,8 +40,8 @@ MUST_USE enum status position_file_add_dead_letter(const struct position_file *f
  * Returns STATUS_IO with errno set. */
 MUST_USE enum status position_file_seal(const struct position_file *file, const char *id);
 
-/* Offers the dead letters for redelivery, oldest first, and removes those that are taken. Returns
- * STATUS_IO with errno set. */
+/* Offers the dead letters for redelivery, oldest first, and removes those that are delivered.
+ * Returns STATUS_IO with errno set. */
 enum position_file_delivery {
     POSITION_FILE_DELIVERED,
     POSITION_FILE_LEFT,
@@ -50,6 +50,6 @@ enum position_file_delivery {
 typedef enum position_file_delivery position_file_deliver_fn(void *context, const char *id,
                                                              char *body);
 MUST_USE enum status position_file_redeliver(struct position_file *file,
-                                             position_file_deliver_fn *take, void *context);
+                                             position_file_deliver_fn *deliver, void *context);
 
 #endif

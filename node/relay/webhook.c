@@ -188,8 +188,8 @@ static int send_due(struct webhook *webhook)
     return (int)wait_ms;
 }
 
-static enum status take_answers(struct webhook *webhook, uint32_t *ret_count,
-                                struct sink_fault *fault)
+static enum status handle_responses(struct webhook *webhook, uint32_t *ret_count,
+                                    struct sink_fault *fault)
 {
     int left;
     enum status status = STATUS_OK;
@@ -234,7 +234,7 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
         open_deliveries(webhook, batch);
         const int wait_ms = send_due(webhook);
         (void)curl_multi_perform(webhook->multi, &running);
-        status = take_answers(webhook, &answers, fault);
+        status = handle_responses(webhook, &answers, fault);
         webhook->unnoted += answers;
         if (status == STATUS_OK && webhook->unnoted >= DELIVERIES_MAX)
             status = save_position(webhook, batch, fault);
@@ -291,12 +291,12 @@ static enum position_file_delivery send_again(void *context, const char *id, cha
     (void)curl_easy_getinfo(call.handle, CURLINFO_RESPONSE_CODE, &answer);
     call_describe(&call, code, answer, why);
     call_end(&call);
-    const bool taken = call_succeeded(code, answer);
-    log_write(taken ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR,
-              taken ? "redelivered a dead-lettered event"
-                    : "redelivery failed: the event stays in the dead-letter file",
+    const bool accepted = call_succeeded(code, answer);
+    log_write(accepted ? LOG_LEVEL_INFO : LOG_LEVEL_ERROR,
+              accepted ? "redelivered a dead-lettered event"
+                       : "redelivery failed: the event stays in the dead-letter file",
               LOG_FIELDS(log_text("event", id), log_text("why", why)));
-    if (taken)
+    if (accepted)
         return POSITION_FILE_DELIVERED;
     if (clock_monotonic_ms() < hangs_ms)
         return POSITION_FILE_LEFT;

@@ -129,7 +129,7 @@ static enum status wait_for_answer(struct against *against, const struct against
     return status;
 }
 
-static void take_decided(struct against *against)
+static void collect_decided(struct against *against)
 {
     struct against_decided decided;
     while (against_claims_decided(against->claims, &decided)) {
@@ -146,7 +146,7 @@ static enum status hand_over(struct against *against)
         struct against_claim claim;
         char line[LINE_BYTES];
         enum status status = against_claims_next(against->claims, &claim, &against->error->range);
-        take_decided(against);
+        collect_decided(against);
         if (status == STATUS_NOT_FOUND) {
             against->over = true;
             against_program_finish(&against->program);

@@ -141,7 +141,7 @@ bool against_claims_decided(struct against_claims *claims, struct against_decide
 }
 
 /* After a settlement, reports the claims that are no longer pending. */
-static enum status take_settled(struct against_claims *claims, struct against_claims_lane *lane)
+static enum status report_settled(struct against_claims *claims, struct against_claims_lane *lane)
 {
     const struct engine *engine = range_state_engine(lane->state);
     struct pending_list *pending = &lane->pending;
@@ -179,7 +179,7 @@ static void forget_entry(struct against_claims_lane *lane)
 }
 
 /* A hunt number is being reused: the hunt played under it earlier was deleted. */
-static void take_learned(struct against_claims_lane *lane, uint16_t hunt)
+static void handle_learned(struct against_claims_lane *lane, uint16_t hunt)
 {
     uint32_t version;
     if (engine_definition(range_state_engine(lane->state), hunt, &version) == NULL)
@@ -205,8 +205,9 @@ static enum status apply_next(struct against_claims *claims, struct against_clai
     }
     reader_init(&lane->actions, record.body, record.body_bytes);
     if (record.kind == RECORD_LEARN || record.kind == RECORD_VERSION)
-        take_learned(lane, record.hunt);
-    return range_state_settle_next(lane->state) != settled ? take_settled(claims, lane) : STATUS_OK;
+        handle_learned(lane, record.hunt);
+    return range_state_settle_next(lane->state) != settled ? report_settled(claims, lane)
+                                                           : STATUS_OK;
 }
 
 /* Returns true if the action is a claim that the hunt's rules judged. */

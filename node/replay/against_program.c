@@ -221,8 +221,8 @@ enum program_news against_program_read(struct against_program *program, char **r
         return PROGRAM_ENDED;
     /* The last line may lack its line feed. */
     line[bytes] = '\0';
-    const size_t taken = end != NULL ? bytes + 1 : bytes;
-    program->from_first += taken;
-    program->from_used -= taken;
+    const size_t consumed = end != NULL ? bytes + 1 : bytes;
+    program->from_first += consumed;
+    program->from_used -= consumed;
     return PROGRAM_LINE;
 }

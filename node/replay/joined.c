@@ -83,7 +83,7 @@ static enum status list_parts(struct joined *joined, struct joined_error *error)
 /* Takes a group's optional snapshot, log and end marker. Returns false if they are malformed. */
 static bool take_group(struct joined *joined, uint32_t group, size_t *at)
 {
-    struct joined_group *taken = &joined->groups[group_index_of(joined, group)];
+    struct joined_group *found = &joined->groups[group_index_of(joined, group)];
     const struct joined_part *parts = joined->parts;
     const size_t count = joined->parts_count;
     const struct backup_part *first = &parts[*at].part;
@@ -100,16 +100,16 @@ static bool take_group(struct joined *joined, uint32_t group, size_t *at)
         };
         (*at)++;
     }
-    taken->log = &parts[*at];
+    found->log = &parts[*at];
     for (; *at < count && parts[*at].part.kind == BACKUP_LOG && parts[*at].part.group == group;
          (*at)++)
-        taken->log_count++;
+        found->log_count++;
     if (*at == count || parts[*at].part.kind != BACKUP_GROUP || parts[*at].part.group != group)
         return false;
-    taken->last = parts[*at].part.index;
-    taken->boards = parts[*at].part.digest;
+    found->last = parts[*at].part.index;
+    found->boards = parts[*at].part.digest;
     (*at)++;
-    return taken->last > 0;
+    return found->last > 0;
 }
 
 /* The system group comes first. */

@@ -7,33 +7,33 @@
 #include "node/replay/joined_parts.h"
 
 /* Consumer of a snapshot's chunks. */
-struct taking {
+struct base_reading {
     struct snapshot_reader reader; /* reads the metadata ... */
     struct snapshot_info *info;
     struct state_reader *state; /* ... or the whole state */
     bool done;
 };
 
-static enum status take_info(struct taking *taking, const uint8_t *data, uint32_t bytes)
+static enum status take_info(struct base_reading *reading, const uint8_t *data, uint32_t bytes)
 {
     struct snapshot_item item;
-    const enum status status = snapshot_read_chunk(&taking->reader, data, bytes, &item);
+    const enum status status = snapshot_read_chunk(&reading->reader, data, bytes, &item);
     if (status != STATUS_OK || !item.whole)
         return status;
-    taking->done = snapshot_info_read(taking->info, &item);
-    return taking->done ? STATUS_OK : STATUS_CORRUPT;
+    reading->done = snapshot_info_read(reading->info, &item);
+    return reading->done ? STATUS_OK : STATUS_CORRUPT;
 }
 
 /* STATUS_TRUNCATED stops early: the rest of the snapshot is not needed. */
-static enum status take_chunk(struct taking *taking, const uint8_t *data, uint32_t bytes)
+static enum status take_chunk(struct base_reading *reading, const uint8_t *data, uint32_t bytes)
 {
-    if (taking->state != NULL)
-        return state_reader_feed(taking->state, data, bytes, &taking->done);
-    const enum status status = take_info(taking, data, bytes);
-    return status == STATUS_OK && taking->done ? STATUS_TRUNCATED : status;
+    if (reading->state != NULL)
+        return state_reader_feed(reading->state, data, bytes, &reading->done);
+    const enum status status = take_info(reading, data, bytes);
+    return status == STATUS_OK && reading->done ? STATUS_TRUNCATED : status;
 }
 
-static enum status read_chunks(struct snapshot_file_reader *file, struct taking *taking)
+static enum status read_chunks(struct snapshot_file_reader *file, struct base_reading *reading)
 {
     enum status status = STATUS_OK;
     while (status == STATUS_OK && file->chunk < file->sum.chunks) {
@@ -41,7 +41,7 @@ static enum status read_chunks(struct snapshot_file_reader *file, struct taking 
         uint32_t bytes = 0;
         status = snapshot_file_reader_next(file, &data, &bytes);
         if (status == STATUS_OK)
-            status = take_chunk(taking, data, bytes);
+            status = take_chunk(reading, data, bytes);
     }
     return status;
 }
@@ -59,7 +59,8 @@ static enum status open_file(const struct joined_base *base, int *ret_fd, const 
 
 /* Reads as much of the snapshot as is needed. *ret_content is the digest of its chunks. */
 static enum status read_base(const struct joined *joined, const struct joined_base *base,
-                             struct taking *taking, uint64_t *ret_content, const char **ret_fault)
+                             struct base_reading *reading, uint64_t *ret_content,
+                             const char **ret_fault)
 {
     struct snapshot_file_reader file = {.fd = joined->file.fd};
     const bool is_part = base->bytes > 0;
@@ -70,10 +71,10 @@ static enum status read_base(const struct joined *joined, const struct joined_ba
     status = is_part ? snapshot_file_reader_init_in(&file, fd, base->at, base->bytes, &base->id)
                      : snapshot_file_reader_init(&file, fd, &base->id);
     if (status == STATUS_OK)
-        status = read_chunks(&file, taking);
+        status = read_chunks(&file, reading);
     if (status == STATUS_TRUNCATED)
         status = STATUS_OK;
-    if (status == STATUS_OK && !taking->done)
+    if (status == STATUS_OK && !reading->done)
         status = STATUS_CORRUPT;
     *ret_content = file.sum.digest;
     *ret_fault = file.fault != NULL         ? file.fault
@@ -88,7 +89,7 @@ static enum status read_base(const struct joined *joined, const struct joined_ba
 enum status joined_base_read_info(const struct joined *joined, struct joined_base *base,
                                   const char **ret_fault)
 {
-    struct taking taking = {.info = &base->info};
+    struct base_reading reading = {.info = &base->info};
     if (base->bytes == 0) {
         int fd = -1;
         enum status status = open_file(base, &fd, ret_fault);
@@ -99,9 +100,9 @@ enum status joined_base_read_info(const struct joined *joined, struct joined_bas
         if (status != STATUS_OK || base->id.cluster != joined->file.head.cluster)
             return status;
     }
-    snapshot_reader_init(&taking.reader);
-    const enum status status = read_base(joined, base, &taking, &base->content, ret_fault);
-    snapshot_reader_fini(&taking.reader);
+    snapshot_reader_init(&reading.reader);
+    const enum status status = read_base(joined, base, &reading, &base->content, ret_fault);
+    snapshot_reader_fini(&reading.reader);
     return status;
 }
 
@@ -109,12 +110,12 @@ enum status joined_base_state(const struct joined *joined, const struct joined_b
                               struct read_state *ret_state, const char **ret_fault)
 {
     struct state_reader reader = {0};
-    struct taking taking = {.state = &reader};
+    struct base_reading reading = {.state = &reader};
     uint64_t content;
     *ret_fault = status_name(STATUS_NO_MEMORY);
     enum status status = state_reader_begin(&reader, base->id.group, joined->index_secret, NULL);
     if (status == STATUS_OK)
-        status = read_base(joined, base, &taking, &content, ret_fault);
+        status = read_base(joined, base, &reading, &content, ret_fault);
     if (status == STATUS_OK)
         state_reader_finish(&reader, ret_state);
     else

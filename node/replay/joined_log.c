@@ -205,8 +205,8 @@ static bool is_equal(const struct log_entry *a, const struct log_entry *b)
 }
 
 /* The first copy becomes the entry; the others must equal it. */
-static enum status take_copy(struct joined_log_parts *log, const struct log_entry *copy,
-                             const char *path, struct log_entry *entry)
+static enum status merge_copy(struct joined_log_parts *log, const struct log_entry *copy,
+                              const char *path, struct log_entry *entry)
 {
     if (entry->term == 0) {
         *entry = *copy;
@@ -216,7 +216,7 @@ static enum status take_copy(struct joined_log_parts *log, const struct log_entr
     return is_equal(copy, entry) ? STATUS_OK : fail(log, STATUS_CORRUPT, "differs between", path);
 }
 
-static enum status take_copies(struct joined_log_parts *log, struct log_entry *entry)
+static enum status merge_copies(struct joined_log_parts *log, struct log_entry *entry)
 {
     struct log_entry copy;
     uint64_t index = 0;
@@ -236,7 +236,7 @@ static enum status take_copies(struct joined_log_parts *log, struct log_entry *e
             continue;
         }
         CHECK(index == log->next);
-        status = take_copy(log, &copy, source->run->path, entry);
+        status = merge_copy(log, &copy, source->run->path, entry);
         if (status != STATUS_OK)
             return status;
         at++;
@@ -270,12 +270,12 @@ static enum status next_entry(void *context, uint64_t *ret_index, struct log_ent
         return STATUS_NOT_FOUND;
     enum status status = join_those_that_begin(log);
     if (status == STATUS_OK)
-        status = take_copies(log, &entry);
+        status = merge_copies(log, &entry);
     if (status != STATUS_OK)
         return status;
     status = own_entry(log, &own, &fault);
     if (status == STATUS_OK)
-        status = take_copy(log, &own, log->joined->backup, &entry);
+        status = merge_copy(log, &own, log->joined->backup, &entry);
     else if (status == STATUS_NOT_FOUND)
         status = entry.term > 0 ? STATUS_OK : miss(log, STATUS_CORRUPT, NULL);
     else

@@ -173,8 +173,8 @@ static void logs_close(struct logs *logs)
 }
 
 /* Takes ownership of the base state. Returns NULL if out of memory. */
-static struct range_state *take_state(struct read_state *begin, const struct settings *settings,
-                                      uint32_t range)
+static struct range_state *adopt_state(struct read_state *begin, const struct settings *settings,
+                                       uint32_t range)
 {
     struct range_state *state = begin->range;
     begin->range = NULL;
@@ -207,8 +207,8 @@ static bool open_range(struct logs *logs, const struct joined *joined, uint32_t 
         return false;
     }
     begin->entries = log->entries;
-    begin->played = take_state(&log->state, settings, range);
-    begin->changed = take_state(&again, settings, range);
+    begin->played = adopt_state(&log->state, settings, range);
+    begin->changed = adopt_state(&again, settings, range);
     read_state_free(&again);
     if (begin->played != NULL && begin->changed != NULL)
         return true;

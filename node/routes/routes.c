@@ -30,7 +30,7 @@
 #include "node/routes/views/hunt_feed.h"
 
 /* Reads the tokens, if they are configured. On failure, logs `message` and returns false. */
-static bool take_tokens(struct token_set **ret_set, struct secret_source source,
+static bool load_tokens(struct token_set **ret_set, struct secret_source source,
                         const char *message)
 {
     struct token_list list;
@@ -105,9 +105,9 @@ struct routes *routes_new(struct node *node, struct photos *photos)
     else if (!make_parts(routes, node, photos))
         log_write(LOG_LEVEL_ERROR,
                   "cannot initialise the HTTP routes: out of memory, descriptors or threads", NULL);
-    else if (take_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),
+    else if (load_tokens(&routes->admin, config_secret(config, CONFIG_ADMIN_TOKEN),
                          "cannot read the admin token") &&
-             take_tokens(&routes->backend, config_secret(config, CONFIG_BACKEND_TOKEN),
+             load_tokens(&routes->backend, config_secret(config, CONFIG_BACKEND_TOKEN),
                          "cannot read the back-end token"))
         return routes;
     routes_free(routes);

@@ -93,7 +93,7 @@ static const struct http_route table[] = {
      .get = {routes_get_hunt_info, .access = ACCESS_PUBLIC}},
     {"/v1/hunts/{hunt}/tiles",
      .get = {routes_get_tiles, .access = ACCESS_ORGANISER}},
-    /* The handler takes SHARE_FILES itself, if it has to ask another node. */
+    /* The handler acquires SHARE_FILES itself, if it has to query another node. */
     {"/v1/hunts/{hunt}/files/{file}",
      .get = {routes_get_file, .access = ACCESS_PUBLIC, .level = NEEDS_FILES, .sheds = true,
              .needs_cluster = true},
@@ -121,7 +121,7 @@ static const struct http_route table[] = {
              .level = NEEDS_PROOFS, .sheds = true}},
     {"/v1/hunts/{hunt}/proof/key",
      .get = {routes_get_proof_key, .access = ACCESS_PUBLIC, .level = NEEDS_PROOFS, .sheds = true}},
-    /* The handler takes SHARE_QUERIES itself, for each query of a page but not for a stream. */
+    /* The handler acquires SHARE_QUERIES itself, for each query of a page but not for a stream. */
     {"/v1/hunts/{hunt}/events",
      .get = {routes_get_events, .access = ACCESS_EVENTS, .owner = OWNER_ALL_RANGES,
              .level = {LEVEL_EVENTS, "the event feed", .deferred = true}, .sheds = true,
@@ -130,7 +130,7 @@ static const struct http_route table[] = {
      .get = {routes_get_players, .access = ACCESS_BACKEND, .owner = OWNER_ALL_RANGES,
              .level = NEEDS_LISTS, .sheds = true, .parameters = {"limit", "cursor", "order"},
              .share = SHARE_QUERIES}},
-    /* The handler takes SHARE_COMMANDS itself, for as many ranges as it works on at once. */
+    /* The handler acquires SHARE_COMMANDS itself, for as many ranges as it works on at once. */
     {"/v1/hunts/{hunt}/bans",
      .post = {routes_ban_joined, .access = ACCESS_ORGANISER,
               .level = {LEVEL_JOIN_CONTROL, "banning by the time of joining", .deferred = false},

@@ -16,7 +16,7 @@ struct disk_space {
 
     struct worker worker; /* its mutex guards the fields below */
     uint64_t free_bytes;  /* at the last poll */
-    uint64_t taken;       /* store_submitted_bytes() just before that poll */
+    uint64_t submitted;   /* store_submitted_bytes() just before that poll */
     bool gone;
 };
 
@@ -30,7 +30,7 @@ bool disk_space_is_full(bool full, uint64_t free_bytes, uint64_t reserve_bytes)
 static bool poll_disk(struct disk_space *space)
 {
     struct statvfs reported;
-    const uint64_t taken = store_submitted_bytes(space->store);
+    const uint64_t submitted = store_submitted_bytes(space->store);
     if (statvfs(space->path, &reported) != 0) {
         const bool gone = errno == ENOENT;
         worker_lock(&space->worker);
@@ -41,7 +41,7 @@ static bool poll_disk(struct disk_space *space)
     const bool limited = reported.f_blocks > 0;
     worker_lock(&space->worker);
     space->free_bytes = limited ? (uint64_t)reported.f_bavail * reported.f_frsize : UINT64_MAX;
-    space->taken = taken;
+    space->submitted = submitted;
     worker_unlock(&space->worker);
     return true;
 }
@@ -93,10 +93,10 @@ void disk_space_stop(struct disk_space *space)
 
 uint64_t disk_space_left(struct disk_space *space)
 {
-    const uint64_t taken = store_submitted_bytes(space->store);
+    const uint64_t submitted = store_submitted_bytes(space->store);
     worker_lock(&space->worker);
     const uint64_t reported = space->free_bytes;
-    const uint64_t since = taken - space->taken;
+    const uint64_t since = submitted - space->submitted;
     worker_unlock(&space->worker);
     if (reported == UINT64_MAX)
         return reported;

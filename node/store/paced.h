@@ -12,7 +12,7 @@
 struct paced {
     int fd;
     struct write_budget *budget;
-    uint64_t paid;    /* bytes taken from the budget */
+    uint64_t paid;    /* bytes acquired from the budget */
     uint64_t started; /* bytes whose writeback has been requested */
 };
 

@@ -131,7 +131,7 @@ static void send_command(struct snapshots *snapshots, const struct snapshot_comm
 
 /* Removes a snapshot's commands from the queue, so that repeated aborts cannot fill it. Returns
  * true if they included BEGIN, so the worker never saw the snapshot. The caller holds the mutex. */
-static bool take_back(struct snapshots *snapshots, uint64_t number)
+static bool withdraw_commands(struct snapshots *snapshots, uint64_t number)
 {
     bool begin = false;
     uint32_t kept = 0;
@@ -157,7 +157,7 @@ void snapshots_begin(struct snapshots *snapshots, const struct snapshot_id *id)
     CHECK(id->index > 0);
     /* Commands of a failed snapshot may still be queued. */
     worker_lock(&snapshots->worker);
-    const bool unknown = take_back(snapshots, snapshots->number);
+    const bool unknown = withdraw_commands(snapshots, snapshots->number);
     worker_unlock(&snapshots->worker);
     CHECK(!unknown);
     snapshots->number++;
@@ -220,7 +220,7 @@ void snapshots_abort(struct snapshots *snapshots, uint32_t group, uint64_t index
     if (newest)
         snapshots->current = false;
     worker_lock(&snapshots->worker);
-    if (!newest || !take_back(snapshots, snapshots->number))
+    if (!newest || !withdraw_commands(snapshots, snapshots->number))
         enqueue(snapshots, &command);
     worker_unlock(&snapshots->worker);
 }

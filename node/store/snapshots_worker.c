@@ -204,7 +204,7 @@ static bool commit_waits(const struct snapshots *snapshots)
 }
 
 /* Waits for a command, with the mutex held. Returns false on shutdown if no commit is queued. */
-static bool take_command(struct snapshots *snapshots, struct snapshot_command *ret_command)
+static bool pop_command(struct snapshots *snapshots, struct snapshot_command *ret_command)
 {
     while (snapshots->count == 0 && !snapshots->worker.ending)
         worker_sleep(&snapshots->worker);
@@ -233,7 +233,7 @@ void snapshots_worker_run(void *context)
     struct snapshot_command command;
     worker_lower_priority();
     worker_lock(&snapshots->worker);
-    while (take_command(snapshots, &command)) {
+    while (pop_command(snapshots, &command)) {
         worker_unlock(&snapshots->worker);
         execute(snapshots, &command);
         worker_lock(&snapshots->worker);

@@ -170,9 +170,9 @@ bool framing_intact_after(const struct framing *framing, size_t skipped)
 
 static void record_extend(struct framing_record *record, const uint8_t *data, size_t size)
 {
-    const size_t taken = size < FRAMING_TAIL_BYTES ? size : FRAMING_TAIL_BYTES;
-    memmove(record->tail, record->tail + taken, FRAMING_TAIL_BYTES - taken);
-    memcpy(record->tail + FRAMING_TAIL_BYTES - taken, data + size - taken, taken);
+    const size_t copied = size < FRAMING_TAIL_BYTES ? size : FRAMING_TAIL_BYTES;
+    memmove(record->tail, record->tail + copied, FRAMING_TAIL_BYTES - copied);
+    memcpy(record->tail + FRAMING_TAIL_BYTES - copied, data + size - copied, copied);
     record->bytes += size;
 }
 

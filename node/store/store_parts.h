@@ -61,7 +61,7 @@ struct store {
     struct worker worker; /* the log thread; its mutex guards the fields below */
     struct store_buffer queued;
     size_t writing_bytes; /* size of the write in progress */
-    uint64_t taken;       /* total bytes submitted */
+    uint64_t submitted;   /* total bytes submitted */
     uint64_t turns;
     uint64_t writes;
     uint64_t bytes;

@@ -199,7 +199,7 @@ static bool queue_turn(struct store *store, uint64_t write_seq)
             queued->level = building->level;
     }
     CHECK(queued->turns == 0 || write_seq > queued->write_seq);
-    store->taken += bytes;
+    store->submitted += bytes;
     queued->write_seq = write_seq;
     queued->turns++;
     buffer_clear(building);
@@ -241,7 +241,7 @@ size_t store_backlog(struct store *store)
 uint64_t store_submitted_bytes(struct store *store)
 {
     worker_lock(&store->worker);
-    const uint64_t bytes = store->taken;
+    const uint64_t bytes = store->submitted;
     worker_unlock(&store->worker);
     return bytes;
 }
@@ -330,8 +330,8 @@ static void keep_pace(struct store *store)
     worker_lock(&store->worker);
 }
 
-/* Waits for turns, with the mutex held, and takes all. Returns false on shutdown with none. */
-static bool take_queued(struct store *store)
+/* Waits for turns, with the mutex held, and collects all. Returns false on shutdown with none. */
+static bool collect_queued(struct store *store)
 {
     while (store->queued.turns == 0 && !store->worker.ending)
         worker_sleep(&store->worker);
@@ -385,7 +385,7 @@ void store_log_run(void *context)
     struct store *store = context;
     enum status status = STATUS_OK;
     worker_lock(&store->worker);
-    while (status == STATUS_OK && take_queued(store)) {
+    while (status == STATUS_OK && collect_queued(store)) {
         worker_unlock(&store->worker);
         store->pace.turns = store->writing.turns;
         store->pace.began_us = clock_monotonic_us();

@@ -30,7 +30,7 @@ static void announce(struct inbox *inbox)
     inbox->any = true;
     (void)pthread_mutex_unlock(&inbox->mutex);
     if (first)
-        (void)eventfd_write(inbox->wake, 1); /* cannot overflow: once per take */
+        (void)eventfd_write(inbox->wake, 1); /* cannot overflow: once per drain */
 }
 
 void inbox_written(struct inbox *inbox, uint64_t write_seq, enum status status)

@@ -35,7 +35,7 @@ void inbox_written(struct inbox *inbox, uint64_t write_seq, enum status status);
 /* Posts a snapshot's WRITTEN or STORED report. Thread-safe. */
 void inbox_snapshot(struct inbox *inbox, const struct snapshot_report *report);
 
-/* Takes the pending updates; returns false if there are none. Event-loop thread only. */
+/* Drains the pending updates; returns false if there are none. Event-loop thread only. */
 bool inbox_drain(struct inbox *inbox, struct inbox_updates *ret_news);
 
 #endif

@@ -245,7 +245,7 @@ void node_outsiders_explain(const struct node *node, char text[ALARM_BYTES]);
  * must have returned true. */
 void turn_step(struct node *node, const struct cluster_event *event);
 
-/* Briefly continues unfinished work so that the core can take an event. Returns false if it is
+/* Briefly continues unfinished work so that the core can accept an event. Returns false if it is
  * still busy, is waiting for the disk, or has not started. */
 bool turn_ready(struct node *node);
 

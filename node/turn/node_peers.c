@@ -142,7 +142,7 @@ void node_peers_flush(struct node *node)
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
-static bool can_take(void *context)
+static bool can_receive(void *context)
 {
     return turn_ready(context);
 }
@@ -217,8 +217,8 @@ static void dispatch_frame(struct node *node, const struct peer_delivery *from,
     node->handlers[at].fn(node->handlers[at].context, &handed);
 }
 
-static void take_frame(struct node *node, const struct peer_delivery *from,
-                       const struct peer_frame *frame)
+static void handle_frame(struct node *node, const struct peer_delivery *from,
+                         const struct peer_frame *frame)
 {
     if (frame->kind >= PEER_FRAME_NODE) {
         dispatch_frame(node, from, frame);
@@ -236,8 +236,8 @@ static void take_frame(struct node *node, const struct peer_delivery *from,
 
 /* Handles a frame on a detour, as its receiver or as its middle node. Only the origin's own frames
  * are passed on, so none can circle. */
-static void take_relayed(struct node *node, const struct peer_delivery *from,
-                         const struct peer_frame *frame)
+static void handle_relayed(struct node *node, const struct peer_delivery *from,
+                           const struct peer_frame *frame)
 {
     struct peer_relayed relayed;
     if (!peer_relayed_read(&relayed, frame)) {
@@ -249,12 +249,12 @@ static void take_relayed(struct node *node, const struct peer_delivery *from,
         (ours ? relayed.to_boot != node->identity.boot : relayed.from != from->node))
         node_peers_drop(node, from->node, DROP_MISADDRESSED);
     else if (ours)
-        take_frame(node,
-                   &(struct peer_delivery){.node = relayed.from,
-                                           .boot = relayed.from_boot,
-                                           .stamp = relayed.stamp,
-                                           .to_us = true},
-                   &relayed.frame);
+        handle_frame(node,
+                     &(struct peer_delivery){.node = relayed.from,
+                                             .boot = relayed.from_boot,
+                                             .stamp = relayed.stamp,
+                                             .to_us = true},
+                     &relayed.frame);
     else if (!enqueue(node, relayed.to, relayed.bulk, frame->data - PEER_FRAME_HEAD,
                       PEER_FRAME_HEAD + (size_t)frame->bytes))
         node->metrics.messages_dropped++;
@@ -268,9 +268,9 @@ static void on_message(void *context, const struct peer_delivery *from)
     reader_init(&body, from->body, from->body_bytes);
     while (peer_frame_next(&body, &frame)) {
         if (frame.kind == PEER_FRAME_RELAYED)
-            take_relayed(node, from, &frame);
+            handle_relayed(node, from, &frame);
         else
-            take_frame(node, from, &frame);
+            handle_frame(node, from, &frame);
     }
     if (!reader_ok(&body))
         node_peers_drop(node, from->node, DROP_MALFORMED);
@@ -366,7 +366,7 @@ enum status node_peers_open(struct node *node, int *ret_exit_code)
         .boot = node->identity.boot,
         .cluster = node->identity.cluster,
         .former = node->identity.made_of,
-        .ready = can_take,
+        .ready = can_receive,
         .received = on_message,
         .news = on_news,
         .progressed = on_progress,

@@ -190,7 +190,7 @@ static void check_disk(const struct node *node, const struct snapshot_report *re
                             log_text("data", node->config->node.data)));
 }
 
-static void take_stored(struct node *node, const struct snapshot_report *report)
+static void handle_stored(struct node *node, const struct snapshot_report *report)
 {
     struct metrics *metrics = &node->metrics;
     if (report->status == STATUS_OK) {
@@ -227,7 +227,7 @@ void node_snapshots_handle(struct node *node, const struct inbox_updates *news)
     if (news->stored_any)
         check_disk(node, &news->stored);
     if (news->stored_any && snapshots_is_current(node->snapshots, &news->stored))
-        take_stored(node, &news->stored);
+        handle_stored(node, &news->stored);
 }
 
 bool node_snapshots_event(struct node *node, struct cluster_event *ret_event)

@@ -298,7 +298,7 @@ void turn_step(struct node *node, const struct cluster_event *event)
 }
 
 /* Continues work that overflowed the effect list, until `until_us`. Returns true if the core can
- * take a new event. */
+ * accept a new event. */
 static bool continue_steps(struct node *node, uint64_t until_us)
 {
     const struct cluster_event event = {.kind = EVENT_CONTINUE};

@@ -68,9 +68,9 @@ static bool take_points(const struct request_reading *reading, const json_t *roo
     const struct integer_member member = {"points", -ADJUSTMENT_MAX, ADJUSTMENT_MAX,
                                           "-1000000 to 1000000"};
     int64_t points = 0;
-    const bool taken = take_integer(reading, root, &member, &points);
+    const bool valid = take_integer(reading, root, &member, &points);
     *ret_points = (int32_t)points;
-    return taken;
+    return valid;
 }
 
 /* A stamp is quoted, because it is too large for a JSON number. */

@@ -234,15 +234,15 @@ static void read_large(struct reading *reading)
     large->read_us = clock_monotonic_us() - begun_us;
 }
 
-static void take_large(const struct call *call, struct reading *reading)
+static void finish_large(const struct call *call, struct reading *reading)
 {
     struct actions_reading *large = (struct actions_reading *)reading;
     struct request_actions actions;
     const uint64_t begun_us = clock_monotonic_us();
-    const bool taken = take_actions(call, &large->wire, large->status, &large->fault, &actions);
-    const uint64_t take_us = clock_monotonic_us() - begun_us;
-    histogram_add(&node_metrics(call->routes->node)->parse, large->read_us + take_us, 1);
-    if (!taken)
+    const bool valid = take_actions(call, &large->wire, large->status, &large->fault, &actions);
+    const uint64_t finish_us = clock_monotonic_us() - begun_us;
+    histogram_add(&node_metrics(call->routes->node)->parse, large->read_us + finish_us, 1);
+    if (!valid)
         return;
     judge(call, &actions);
     free(actions.list);
@@ -266,7 +266,8 @@ static void post_large(const struct call *call, struct wire_request *wire)
         routes_refuse_memory(call->request);
         return;
     }
-    large->reading = (struct reading){.read = read_large, .take = take_large, .free = free_large};
+    large->reading =
+        (struct reading){.read = read_large, .finish = finish_large, .free = free_large};
     large->wire = *wire;
     routes_read_large(call, &large->reading);
 }
@@ -279,9 +280,9 @@ static bool read_here(const struct call *call, struct wire_request *wire,
 {
     struct request_fault fault;
     const enum status status = routes_wire_read(wire, &fault);
-    const bool taken = take_actions(call, wire, status, &fault, ret_actions);
+    const bool valid = take_actions(call, wire, status, &fault, ret_actions);
     routes_wire_close(wire);
-    return taken;
+    return valid;
 }
 
 /* Returns false if the actions do not fit the hunt's plane, and the request is not answered yet. */
@@ -311,9 +312,9 @@ static void post_actions(const struct call *call, bool names_hunt)
         post_large(call, &wire);
         return;
     }
-    const bool taken = opened && read_here(call, &wire, &actions);
+    const bool valid = opened && read_here(call, &wire, &actions);
     histogram_add(&node_metrics(node)->parse, node_monotonic_us(node) - begun_us, 1);
-    if (!taken)
+    if (!valid)
         return;
     judge(call, &actions);
     free(actions.list);

@@ -192,7 +192,7 @@ static bool take_cursor(const struct call *call, const struct hunt *hunt, struct
 
 /* Limits the query to the awards that a frozen hunt's last public board counts. Those are from
  * earlier epochs, because an award counts from the epoch in which it becomes final. */
-static bool take_frozen(const struct call *call, const struct hunt *hunt, struct query *query)
+static bool apply_freeze(const struct call *call, const struct hunt *hunt, struct query *query)
 {
     uint64_t last;
     query->before = routes_frozen_since(call, hunt);
@@ -341,7 +341,7 @@ void routes_get_awards(const struct call *call)
     const bool dated = query.pinned;
     const bool named = take_cursor(call, hunt, &query);
     const char *field = dated ? "epoch" : query.pinned ? "cursor" : NULL;
-    if (!named || !take_frozen(call, hunt, &query) || routes_forward_to_owner(call) ||
+    if (!named || !apply_freeze(call, hunt, &query) || routes_forward_to_owner(call) ||
         !routes_admit_public_scatter(call))
         return;
     query.hunt = hunt->number;

@@ -203,7 +203,7 @@ static void read_chunk(struct reading *reading)
     chunk->status = chunk->snapshot.index > 0 ? read_snapshot(chunk) : read_log(chunk);
 }
 
-static void take_chunk(const struct call *call, struct reading *reading)
+static void reply_chunk(const struct call *call, struct reading *reading)
 {
     static const struct http_header uncached = {"Cache-Control", "no-store"};
     const struct chunk_reading *chunk = (const struct chunk_reading *)reading;
@@ -264,7 +264,7 @@ void routes_get_backup_chunk(const struct call *call)
     how.snapshot.capacity = CHUNK_BYTES;
     how.snapshots = node_snapshot_files(node);
     how.store = node_store(node);
-    how.reading = (struct reading){.read = read_chunk, .take = take_chunk, .free = free_chunk};
+    how.reading = (struct reading){.read = read_chunk, .finish = reply_chunk, .free = free_chunk};
     struct chunk_reading *chunk = malloc(sizeof *chunk);
     if (chunk == NULL) {
         routes_refuse_memory(call->request);

@@ -101,7 +101,7 @@ static void on_batch(void *context, const struct query_reply *reply)
     release(bulk);
 }
 
-static void take_next_range(struct bulk_ban_lane *lane)
+static void start_next_range(struct bulk_ban_lane *lane)
 {
     struct bulk_ban *bulk = lane->bulk;
     uint64_t tries = 0;
@@ -142,7 +142,7 @@ static void advance(void *context)
         struct bulk_ban_lane *lane = &bulk->lanes[i];
         lane->bulk = bulk;
         if (lane->state == LANE_FREE && bulk->next_range < bulk->ranges)
-            take_next_range(lane);
+            start_next_range(lane);
         done = done && lane->state == LANE_FREE;
         if (lane->state == LANE_READY)
             send_batch(lane);

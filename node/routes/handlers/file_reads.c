@@ -122,7 +122,7 @@ void routes_get_file(const struct call *call)
     if (!routes_hunt_name(call, &name) || !routes_path_file(call, &hash) ||
         reply_locally(call, &name, &hash))
         return;
-    /* Trusted callers take the share too, since it bounds the memory of the responses. */
+    /* Trusted callers acquire the share too, since it bounds the memory of the responses. */
     if (!http_request_is_inside(call->request) &&
         !shares_acquire(call->routes->shares, call->request,
                         &(struct share_need){.kind = SHARE_FILES}))

@@ -52,7 +52,7 @@ static const struct hunt *hunt_of(const struct call *call, const struct file_cha
 
 /* Returns the path's hunt if this node should propose the change. Otherwise answers or forwards the
  * request and returns NULL. */
-static const struct hunt *take_hunt(const struct call *call)
+static const struct hunt *admit_hunt(const struct call *call)
 {
     const struct hunt *hunt = routes_path_hunt(call);
     return hunt != NULL && !routes_forward_to_owner(call) && routes_admit_growth(call) ? hunt
@@ -122,7 +122,7 @@ static void deleted(const struct call *call, void *state, const struct effect *d
 void routes_delete_file(const struct call *call)
 {
     struct file_info info = {0};
-    const struct hunt *hunt = routes_path_file(call, &info.hash) ? take_hunt(call) : NULL;
+    const struct hunt *hunt = routes_path_file(call, &info.hash) ? admit_hunt(call) : NULL;
     if (hunt == NULL)
         return;
     const struct file_change change = {hunt->name, info, routes_has_organiser_token(call)};
@@ -285,7 +285,7 @@ static void hash_content(struct reading *reading)
     (void)crypto_hash_sha256(hashing->actual.bytes, hashing->content, hashing->info.bytes);
 }
 
-static void take_hash(const struct call *call, struct reading *reading)
+static void check_hash(const struct call *call, struct reading *reading)
 {
     const struct file_hashing *hashing = (const struct file_hashing *)reading;
     if (file_hash_compare(&hashing->actual, &hashing->info.hash) == 0) {
@@ -316,7 +316,7 @@ void routes_put_file(const struct call *call)
                       "the body must be JPEG, PNG or WebP: the picture's bytes, not a form");
         return;
     }
-    const struct hunt *hunt = take_hunt(call);
+    const struct hunt *hunt = admit_hunt(call);
     if (hunt == NULL)
         return;
     struct file_hashing *hashing = malloc(sizeof *hashing);
@@ -325,7 +325,7 @@ void routes_put_file(const struct call *call)
         return;
     }
     *hashing = (struct file_hashing){
-        .reading = {.read = hash_content, .take = take_hash, .free = free_hashing},
+        .reading = {.read = hash_content, .finish = check_hash, .free = free_hashing},
         .content = content,
         .hunt = hunt->name,
         .info = info,

@@ -380,7 +380,7 @@ static bool admit_photos(const struct call *call, const struct hunt *hunt,
 }
 
 /* Handles a valid file. Nothing else runs between these checks and the DEFINE proposal. */
-static void take_definition(const struct call *call, struct hunt_reading *reading)
+static void handle_definition(const struct call *call, struct hunt_reading *reading)
 {
     const struct hunt *hunt =
         system_state_find_hunt(routes_system_state(call->routes), reading->name.text);
@@ -427,7 +427,7 @@ static void keep_unlisted(const struct call *call, struct hunt_reading *reading)
     reading->definition->unlisted |= reading->kept_unlisted;
 }
 
-static void take_file(const struct call *call, struct reading *reading)
+static void handle_file(const struct call *call, struct reading *reading)
 {
     struct hunt_reading *hunt = (struct hunt_reading *)reading;
     if (hunt->status == STATUS_OK)
@@ -440,7 +440,7 @@ static void take_file(const struct call *call, struct reading *reading)
              !check_definition(call, &hunt->file, hunt->definition, &hunt->faults))
         refuse_file(call, hunt);
     else
-        take_definition(call, hunt);
+        handle_definition(call, hunt);
 }
 
 static void free_file(struct reading *reading)
@@ -472,13 +472,13 @@ static void open_file(const struct call *call, const struct hunt_reading *how)
     hunt->has_organiser = known != NULL && known->organiser.players_max != 0;
     hunt->file.hunt = &hunt->name;
     hunt->file.kept = &hunt->tree;
-    hunt->reading = (struct reading){.read = read_file, .take = take_file, .free = free_file};
+    hunt->reading = (struct reading){.read = read_file, .finish = handle_file, .free = free_file};
     if (hunt->file.size > SMALL_FILE_BYTES) {
         hunt_queue_add(call->routes->drafts, call, &hunt->name, &hunt->reading);
         return;
     }
     read_file(&hunt->reading);
-    take_file(call, &hunt->reading);
+    handle_file(call, &hunt->reading);
     free_file(&hunt->reading);
 }
 

@@ -184,7 +184,7 @@ static bool take_request(const struct call *call, struct import_job *job)
 void routes_post_import(const struct call *call)
 {
     struct name hunt;
-    struct import_job wanted = {.reading = {.read = work, .take = reply, .free = drop},
+    struct import_job wanted = {.reading = {.read = work, .finish = reply, .free = drop},
                                 .body = http_request_body(call->request),
                                 .body_bytes = http_request_body_bytes(call->request)};
     if (!routes_hunt_name(call, &hunt) ||

@@ -123,20 +123,20 @@ static bool take_earlier_token(const struct call *call, const json_t *body,
 static bool take_members(const struct call *call, const json_t *body,
                          struct join_request *ret_request)
 {
-    const bool taken = json_object_get(body, "token") != NULL
+    const bool valid = json_object_get(body, "token") != NULL
                            ? take_earlier_token(call, body, &ret_request->earlier)
                            : take_key(call, body, ret_request);
     (void)snprintf(ret_request->division, sizeof ret_request->division, "%s",
                    routes_member_text(body, "division"));
-    return taken && routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
+    return valid && routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
 }
 
 static bool take_request(const struct call *call, struct join_request *ret_request)
 {
     json_t *body = routes_take_object(call, &join_schema);
-    const bool taken = body != NULL && take_members(call, body, ret_request);
+    const bool valid = body != NULL && take_members(call, body, ret_request);
     json_decref(body);
-    return taken;
+    return valid;
 }
 
 /* --- Responses */
@@ -396,10 +396,10 @@ static bool take_name_check(const struct call *call, struct join_request *ret_re
         "one of: name, code", .members = {{"name", body_check_text, .required = true},
                                           {"code", .check = body_check_text}}};
     json_t *body = routes_take_object(call, &schema);
-    const bool taken = body != NULL && take_code(call, body, ret_request) &&
+    const bool valid = body != NULL && take_code(call, body, ret_request) &&
                        routes_take_name(call, routes_member_text(body, "name"), &ret_request->name);
     json_decref(body);
-    return taken;
+    return valid;
 }
 
 /* For a join, the player's range decides this. */

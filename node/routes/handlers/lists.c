@@ -177,7 +177,7 @@ static void queue_wrong_answers(const struct call *call, const struct hunt *hunt
         return;
     }
     *job = (struct wrong_answers_job){
-        .reading = {.read = write_job, .take = reply_job, .free = free_job}, .page = page};
+        .reading = {.read = write_job, .finish = reply_job, .free = free_job}, .page = page};
     hunt_queue_add(call->routes->drafts, call, &hunt->name, &job->reading);
 }
 

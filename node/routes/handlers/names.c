@@ -18,10 +18,10 @@ static bool take_name(const struct call *call, struct player_name *ret_name)
     static const struct body_schema schema = {
         "only: name", .members = {{"name", body_check_text, .required = true}}};
     json_t *body = routes_take_object(call, &schema);
-    const bool taken =
+    const bool valid =
         body != NULL && routes_take_name(call, routes_member_text(body, "name"), ret_name);
     json_decref(body);
-    return taken;
+    return valid;
 }
 
 struct naming {
@@ -181,11 +181,11 @@ void routes_put_division(const struct call *call)
         return;
     const struct hunt *hunt = find_hunt(call, &change.player);
     json_t *body = hunt != NULL ? routes_take_object(call, &schema) : NULL;
-    const bool taken =
+    const bool valid =
         body != NULL &&
         routes_take_division(call, hunt, routes_member_text(body, "division"), &change.division);
     json_decref(body);
-    if (!taken)
+    if (!valid)
         return;
     struct player_command command = {.kind = RECORD_DIVISION,
                                      .hunt = hunt->number,

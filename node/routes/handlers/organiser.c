@@ -128,7 +128,7 @@ static void issue_token(const struct call *call, const struct hunt *hunt, struct
     sodium_memzero(issue.token, sizeof issue.token);
 }
 
-static void take_quotas(const struct call *call, const struct hunt *hunt, const json_t *body)
+static void apply_quotas(const struct call *call, const struct hunt *hunt, const json_t *body)
 {
     const bool has_photos = cluster_level(node_cluster(call->routes->node)) >= LEVEL_PHOTOS;
     struct organiser quotas = {.players_max = routes_member_integer(body, QUOTA),
@@ -151,7 +151,7 @@ void routes_put_organiser(const struct call *call)
     json_t *body = routes_take_object(call, &schema);
     const struct hunt *hunt = body != NULL ? routes_hunt_to_command(call) : NULL;
     if (hunt != NULL)
-        take_quotas(call, hunt, body);
+        apply_quotas(call, hunt, body);
     json_decref(body);
 }
 

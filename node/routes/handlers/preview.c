@@ -57,7 +57,7 @@ void routes_post_preview(const struct call *call)
     const struct node *node = call->routes->node;
     const struct system_state *system = routes_system_state(call->routes);
     *job = (struct preview_reading){
-        .reading = {.read = play, .take = reply, .free = free_job},
+        .reading = {.read = play, .finish = reply, .free = free_job},
         .body = http_request_body(call->request),
         .body_bytes = http_request_body_bytes(call->request),
         .config = node_config(node),

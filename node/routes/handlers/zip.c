@@ -135,7 +135,7 @@ static void fetch(const struct call *call, const struct hunt *hunt, const struct
                    file_hash_format(hash, name));
     struct call amended = *call;
     amended.amendment = (struct http_amendment){
-        .path = path, .reply = fetched, .context = call->routes, .takes_errors = true};
+        .path = path, .reply = fetched, .context = call->routes, .handles_errors = true};
     if (clock_monotonic_us() < http_request_arrived_us(call->request) + FETCHING_US &&
         file_content_fetch(&amended))
         call->routes->files->fetches++;
@@ -150,7 +150,7 @@ static void save(const struct call *call, const struct hunt *hunt)
         routes_refuse_memory(call->request);
         return;
     }
-    job->reading = (struct reading){.read = pack, .take = reply_packed, .free = free_job};
+    job->reading = (struct reading){.read = pack, .finish = reply_packed, .free = free_job};
     job->encoded = definition_encoded(hunt_newest_active(hunt)->definition, &job->encoded_bytes);
     job->delays = hunt->delays;
     job->hunt.files = hunt->files;
@@ -256,7 +256,7 @@ void routes_post_zip(const struct call *call)
         routes_refuse_memory(call->request);
         return;
     }
-    job->reading = (struct reading){.read = unpack, .take = reply_unpacked, .free = free_job};
+    job->reading = (struct reading){.read = unpack, .finish = reply_unpacked, .free = free_job};
     job->wants_draft = wants_draft;
     job->body = http_request_body(call->request);
     job->body_bytes = http_request_body_bytes(call->request);

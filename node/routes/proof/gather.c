@@ -125,7 +125,7 @@ static void wait_for_replica(struct proof_gather *gather)
         end(gather, GATHER_LAGGING);
 }
 
-static void take_events(struct proof_gather *gather, const struct events_answer *events)
+static void collect_events(struct proof_gather *gather, const struct events_answer *events)
 {
     for (uint32_t i = 0; i < events->count; i++) {
         if (!add_void(gather, &events->list[i])) {
@@ -197,8 +197,8 @@ static void know_all_winners(struct proof_gather *gather, uint64_t through)
         end(gather, GATHERED);
 }
 
-static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
-                        const struct awards_answer *awards)
+static void collect_awards(struct proof_gather *gather, const struct hunt *hunt,
+                           const struct awards_answer *awards)
 {
     if (awards->settled_through < gather->reach.next_epoch)
         end(gather, GATHERED); /* nothing new */
@@ -214,7 +214,7 @@ static void take_awards(struct proof_gather *gather, const struct hunt *hunt,
 
 /* --- Querying */
 
-static void take_page(void *context, const struct query_reply *reply)
+static void handle_page(void *context, const struct query_reply *reply)
 {
     struct proof_gather *gather = context;
     const struct cluster *cluster = node_cluster(gather->node);
@@ -223,15 +223,15 @@ static void take_page(void *context, const struct query_reply *reply)
     if (reply->status != STATUS_OK || hunt == NULL)
         end(gather, GATHER_UNANSWERED);
     else if (gather->query.kind == QUERY_AWARDS)
-        take_awards(gather, hunt, &reply->awards);
+        collect_awards(gather, hunt, &reply->awards);
     else
-        take_events(gather, &reply->events);
+        collect_events(gather, &reply->events);
 }
 
 static void ask(void *context)
 {
     struct proof_gather *gather = context;
-    node_query(gather->node, &gather->query, take_page, gather);
+    node_query(gather->node, &gather->query, handle_page, gather);
 }
 
 struct proof_gather *proof_gather_new(struct node *node, uint16_t hunt,

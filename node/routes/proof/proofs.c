@@ -238,7 +238,7 @@ static bool is_newest(const struct list *list)
 
 /* --- Stage transitions */
 
-static void take_news(void *context);
+static void on_gathered(void *context);
 
 static void refuse_memory(const struct list *list)
 {
@@ -256,7 +256,7 @@ static void begin_due(struct proofs *proofs)
         if (list->stage != STAGE_DUE || proofs->busy == BUSY_MAX)
             continue;
         list->gather =
-            proof_gather_new(proofs->node, list->key.hunt, &list->reach, take_news, list);
+            proof_gather_new(proofs->node, list->key.hunt, &list->reach, on_gathered, list);
         if (list->gather == NULL) {
             refuse_memory(list);
             list->stage = STAGE_KEPT;
@@ -330,7 +330,7 @@ static void drop_writing(void *context)
     free(writing);
 }
 
-static void take_text(void *context)
+static void on_written(void *context)
 {
     struct proofs_writing *writing = context;
     struct list *list = writing->list;
@@ -355,7 +355,7 @@ static bool write_news(struct list *list, struct proof_gather *gather)
     if (writing == NULL)
         return false;
     writing->job = (struct body_job){
-        .work = write_text, .done = take_text, .drop = drop_writing, .context = writing};
+        .work = write_text, .done = on_written, .drop = drop_writing, .context = writing};
     writing->list = list;
     writing->reach = gather->reach;
     writing->news = (struct proof_news){.name = list->key.name,
@@ -379,7 +379,7 @@ static void refuse(const struct list *list, const struct proof_gather *gather)
 }
 
 /* Called when the gather is done. Without new entries the text is reused. */
-static void take_news(void *context)
+static void on_gathered(void *context)
 {
     struct list *list = context;
     struct proof_gather *gather = list->gather;

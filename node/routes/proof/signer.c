@@ -87,7 +87,7 @@ static void reply(void *context)
 }
 
 /* Dequeues up to one batch. */
-static struct slip *take_some(struct signer *signer)
+static struct slip *pop_batch(struct signer *signer)
 {
     struct slip *first = signer->first, **end = &signer->first;
     for (uint32_t i = 0; i < ROUND_MAX && *end != NULL; i++)
@@ -118,7 +118,7 @@ static void begin(struct signer *signer)
     round->job = (struct body_job){.work = sign, .done = reply, .drop = drop, .context = round};
     round->signer = signer;
     round->keys = signer->keys;
-    round->slips = take_some(signer);
+    round->slips = pop_batch(signer);
     signer->round = round;
     body_reader_run(signer->thread, &round->job);
 }

@@ -8,8 +8,8 @@
 
 /* Load shedding: 503 if the core's backlog is too long. */
 bool routes_admit_load(const struct call *call);
-/* Takes the client's share of a resource, unless the caller is routes_sees_all() or another node.
- * On false the request may also be waiting for it, as shares_acquire() describes. */
+/* Acquires the client's share of a resource, unless the caller is routes_sees_all() or another
+ * node. On false the request may also be waiting for it, as shares_acquire() describes. */
 bool routes_admit_share(const struct call *call, const struct share_need *need);
 /* Likewise for a read, if it is consistent. Call it before forwarding, which hides the client. */
 bool routes_admit_read(const struct call *call, const struct query *query);

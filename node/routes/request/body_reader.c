@@ -24,7 +24,7 @@ struct body_reader {
 /* --- On the worker thread */
 
 /* Removes the first job, with the mutex held. */
-static struct body_job *take(struct queue *queue)
+static struct body_job *pop(struct queue *queue)
 {
     struct body_job *job = STAILQ_FIRST(queue);
     STAILQ_REMOVE_HEAD(queue, entry);
@@ -60,9 +60,9 @@ static void run(void *context)
     worker_lock(&reader->worker);
     for (;;) {
         if (!STAILQ_EMPTY(&reader->dropped))
-            drop(reader, take(&reader->dropped));
+            drop(reader, pop(&reader->dropped));
         else if (!STAILQ_EMPTY(&reader->due) && reader->begun == NULL)
-            work_on(reader, take(&reader->due));
+            work_on(reader, pop(&reader->due));
         else if (reader->worker.ending)
             break;
         else
@@ -81,7 +81,7 @@ static void put_and_wake(struct body_reader *reader, struct queue *queue, struct
     worker_unlock(&reader->worker);
 }
 
-static struct body_job *take_worked(struct body_reader *reader)
+static struct body_job *pop_worked(struct body_reader *reader)
 {
     worker_lock(&reader->worker);
     struct body_job *job = reader->worked;
@@ -96,7 +96,7 @@ static void read_news(void *context)
     struct body_reader *reader = context;
     eventfd_t count;
     (void)eventfd_read(reader->news, &count);
-    struct body_job *job = take_worked(reader);
+    struct body_job *job = pop_worked(reader);
     if (job == NULL)
         return;
     reader->waiting--;

@@ -237,7 +237,7 @@ void routes_retry_leaderless(const struct call *call, uint64_t until_ms)
         retry_later(call, BACKOFF_MS, until_ms, (struct confirmation){0});
 }
 
-/* Returns false if this node can take the correction, or has to reject it for good. */
+/* Returns false if this node can handle the correction, or has to reject it for good. */
 static bool decline_correction(const struct call *call)
 {
     uint32_t range;

@@ -88,11 +88,12 @@ static bool on_send(void *context, uint64_t node, const struct peer_frame *frame
 static void on_frame(void *context, const struct node_frame *frame)
 {
     const struct forwarder *forwarder = context;
-    const struct peer_frame taken = {
+    const struct peer_frame received = {
         .kind = frame->kind, .data = frame->data, .bytes = (uint32_t)frame->bytes};
     const struct rpc_peer from = {frame->from, frame->boot};
     struct node *node = forwarder->routes->node;
-    if (frame->to_us && !rpc_received(forwarder->rpc, from, &taken, node_monotonic_us(node) / 1000))
+    if (frame->to_us &&
+        !rpc_received(forwarder->rpc, from, &received, node_monotonic_us(node) / 1000))
         node_metrics(node)->messages_dropped++;
 }
 

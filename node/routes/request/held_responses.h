@@ -22,9 +22,9 @@ struct held_responses *held_responses_new(struct node *node);
 /* Accepts NULL. The HTTP server must have been closed. */
 void held_responses_free(struct held_responses *responses);
 
-/* Takes the request and copies the response of node `from`, if that is ahead of the local system
- * state. Otherwise, or if out of memory, returns false, and the caller replies. It does not step
- * the core, so it may be called from an RPC's callback. */
+/* Takes over the request and copies the response of node `from`, if that is ahead of the local
+ * system state. Otherwise, or if out of memory, returns false, and the caller replies. It does not
+ * step the core, so it may be called from an RPC's callback. */
 bool held_responses_add(struct held_responses *responses, struct http_request *request,
                         uint64_t from, const char *response, size_t bytes);
 

@@ -11,7 +11,7 @@ const struct hunt_queue_limits hunt_queue_imports = {"imports", IMPORTS_MAX, IMP
 const struct hunt_queue_limits hunt_queue_drafts = {"hunt files, previews and pictures", DRAFTS_MAX,
                                                     DRAFTS_HUNT_MAX};
 
-static void take_out(struct reading *reading)
+static void dequeue(struct reading *reading)
 {
     TAILQ_REMOVE(&reading->queue->readings, reading, entry);
     reading->queue->count--;
@@ -42,7 +42,7 @@ static void done(void *context)
 {
     struct reading *reading = context;
     struct hunt_queue *queue = reading->queue;
-    take_out(reading);
+    dequeue(reading);
     end_turn(queue, &reading->hunt);
     begin_next(queue);
     routes_reading_finish(reading);
@@ -53,7 +53,7 @@ static void on_released(void *context)
 {
     struct reading *reading = context;
     struct hunt_queue *queue = reading->queue;
-    take_out(reading);
+    dequeue(reading);
     if (reading != queue->begun) {
         reading->free(reading);
         return;

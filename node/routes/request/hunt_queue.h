@@ -41,7 +41,7 @@ struct hunt_queue *hunt_queue_new(struct event_base *base, const struct hunt_que
 /* Call after the HTTP server is closed. Accepts NULL. */
 void hunt_queue_free(struct hunt_queue *queue);
 
-/* Like routes_read_large(), but replies 503 at either limit instead of taking a share. */
+/* Like routes_read_large(), but replies 503 at either limit instead of acquiring a share. */
 void hunt_queue_add(struct hunt_queue *queue, const struct call *call, const struct name *hunt,
                     struct reading *reading);
 

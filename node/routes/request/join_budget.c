@@ -33,7 +33,7 @@ static bool is_empty(uint64_t full_us, const struct rate *rule, uint64_t now_us)
     return rate_wait_us(rule, full_us, now_us) > 0;
 }
 
-/* Takes a token if there is one. Returns true if the bucket is empty afterwards. */
+/* Charges the bucket unless it is empty. Returns true if it is empty afterwards. */
 static bool charge(uint64_t *full_us, const struct rate *rule, uint64_t now_us)
 {
     if (!is_empty(*full_us, rule, now_us))

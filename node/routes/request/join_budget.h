@@ -35,7 +35,7 @@ struct join_attempt {
     struct http_caller caller;
     bool privileged; /* it is neither limited nor charged */
     bool guessable;  /* the hunt's code is short */
-    bool delayed;    /* it takes SHARE_CODES, and so obeys only the node's bucket */
+    bool delayed;    /* it acquires SHARE_CODES, and so obeys only the node's bucket */
     const char *hunt;
     uint64_t now_us;
 };

@@ -46,7 +46,7 @@ void routes_reading_finish(struct reading *reading)
     if (routes_organiser_lapsed(&call))
         routes_challenge_organiser(reading->request);
     else
-        reading->take(&call, reading);
+        reading->finish(&call, reading);
 }
 
 static void done(void *context)

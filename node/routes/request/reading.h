@@ -19,7 +19,7 @@ struct reading {
     void (*read)(struct reading *reading);
     /* Replies or waits for the core (waiting.h), on the event loop. An organiser token is verified
      * again first. */
-    void (*take)(const struct call *call, struct reading *reading);
+    void (*finish)(const struct call *call, struct reading *reading);
     /* Frees everything, on the worker thread, because that can take as long as parsing. */
     void (*free)(struct reading *reading);
     /* Private. */

@@ -46,7 +46,7 @@ struct wire_request {
 
 /* The functions that return bool reply with the error and return false on failure. */
 
-/* Takes the body, decompressing it if the result is small. On failure there is nothing to close. */
+/* Reads the body, decompressing it if the result is small. On failure there is nothing to close. */
 bool routes_wire_open(const struct call *call, bool names_hunt, struct wire_request *ret_wire);
 void routes_wire_close(struct wire_request *wire);
 

@@ -44,15 +44,15 @@ static void write_photo(struct json_text *text, const struct open_treasure *open
     json_text_object_end(text);
 }
 
-/* Writes an array of the first `listed` tips, with the texts of the first `taken`. */
+/* Writes an array of the first `listed` tips, with the texts of the first `revealed`. */
 static void write_tips(struct json_text *text, const struct treasure *treasure, uint32_t listed,
-                       uint32_t taken)
+                       uint32_t revealed)
 {
     json_text_array(text);
     for (uint16_t i = 0; i < treasure->tip_count && i < listed; i++) {
         json_text_object(text);
         json_text_add_number(text, "cost", treasure->tips[i].cost);
-        if (i < taken)
+        if (i < revealed)
             json_text_add_string(text, "text", treasure->tips[i].text);
         else
             routes_write_nonzero(text, "from_ms", treasure_tip_from_ms(treasure, i));
@@ -205,11 +205,11 @@ static void add_places(struct claimed_map *map, const uint16_t *numbers, uint16_
 static void add_tips(struct claimed_map *map, const struct player_answer *answer)
 {
     for (uint16_t index = 0; index < answer->definition->treasure_count; index++) {
-        const uint32_t taken = answer->page.treasures[index].tips;
-        if (taken == 0)
+        const uint32_t revealed = answer->page.treasures[index].tips;
+        if (revealed == 0)
             continue;
         map_key(map, &answer->definition->treasures[index].id);
-        write_tips(map->text, &answer->definition->treasures[index], taken, taken);
+        write_tips(map->text, &answer->definition->treasures[index], revealed, revealed);
     }
 }
 
