@@ -2,7 +2,9 @@
  * close to wall time. The caller reads the clock and passes the time in.
  *
  * A stamp is a u64: 52 bits of microseconds since 1970, then a 12-bit counter, so stamps compare as
- * integers. The counter overflows into the microseconds. All arithmetic saturates. */
+ * integers. The counter overflows into the microseconds. All arithmetic saturates.
+ * ranges/range_state.h stamps the actions of an entry so that stamps increase within a range under
+ * any leader, and order claims across ranges. */
 #ifndef CAIRN_CLUSTER_BASE_HLC_H
 #define CAIRN_CLUSTER_BASE_HLC_H
 

@@ -2,7 +2,11 @@
  *
  * While there are other hunts, a hunt gets another unit only if it holds less than SHARE_RATIO
  * times what is free. So one greedy hunt leaves a ninth of the table, and two leave 1/81; a hunt
- * that holds nothing gets any unit that is free. Nothing is reserved for idle hunts. */
+ * that holds nothing gets any unit that is free. Nothing is reserved for idle hunts.
+ *
+ * It divides a range's tables and a node's queues. A range's leader applies it before it proposes,
+ * and counts what it has in flight (step/requests/hunt_shares.h), so those limits hold at every
+ * level of the cluster. */
 #ifndef CAIRN_CLUSTER_BASE_SHARE_H
 #define CAIRN_CLUSTER_BASE_SHARE_H
 

@@ -1,6 +1,7 @@
 /* cluster/epochs/global_hunt.h -- One hunt's leaderboard across all ranges, merged from the
- * sections of their summaries. It is immutable and its reference count is atomic. The global boards
- * of successive epochs share it for as long as no section changes. */
+ * sections of their summaries. A division travels with the player's name, and the merge ranks
+ * within it. The result is immutable and its reference count is atomic. The global boards of
+ * successive epochs share it for as long as no section changes. */
 #ifndef CAIRN_CLUSTER_EPOCHS_GLOBAL_HUNT_H
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_HUNT_H
 

@@ -1,6 +1,7 @@
 /* cluster/epochs/summary_codec.h -- The two encodings of an epoch summary: the canonical one
  * (summary.h) and, from LEVEL_SUMMARY_DIGESTS on, a delta against a base, which is a summary of the
- * same range that the reader has.
+ * same range that the reader has. So a hunt that has not changed is not encoded or sent again, and
+ * the merge shares it with the previous epoch (global_board.h).
  *
  *    0  u16  SUMMARY_DELTA
  *    2  u64  the base's last epoch

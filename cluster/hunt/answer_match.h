@@ -1,6 +1,6 @@
 /* cluster/hunt/answer_match.h -- The comparison of a typed answer with an accepted one, its key
  * (answer_match.md). It decides what the log means, so an edition must never change once it has
- * been released. */
+ * been released, and each run of a hunt keeps its edition. */
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H
 

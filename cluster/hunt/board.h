@@ -1,7 +1,8 @@
 /* cluster/hunt/board.h -- The live leaderboard of one hunt in one range: an exact histogram of
  * scores, and the best BOARD_TOP players.
  *
- * Scores range from 0 to BOARD_SCORE_MAX. The histogram is a tree of counters (score_tree.h).
+ * Scores range from 0 to BOARD_SCORE_MAX. A stamp breaks ties; a finisher's seconds replace it, and
+ * sort before every real stamp. The histogram is a tree of counters (score_tree.h).
  *
  * The top list holds up to 2 x BOARD_TOP candidates. It is pruned when full, and sorted only then
  * and when it is read. A pruned player has BOARD_TOP players above them, so can return only by

@@ -1,7 +1,8 @@
 /* cluster/hunt/engine_desk.h -- The part of a range's corrections that prize desks have made.
  *
- * A desk's corrections are handovers with the organiser's role and the author DESK_AUTHOR, at every
- * level. Only a range's leader needs them counted, so applying a record does not do it. */
+ * A handover is an adjustment of zero points. A desk's corrections are handovers with the
+ * organiser's role and the author DESK_AUTHOR, at every level. Only a range's leader needs them
+ * counted, so applying a record does not do it. */
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_DESK_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_DESK_H
 

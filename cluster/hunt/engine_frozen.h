@@ -1,4 +1,5 @@
-/* cluster/hunt/engine_frozen.h -- A hunt's frozen board in one range.
+/* cluster/hunt/engine_frozen.h -- A hunt's frozen board in one range, which the range's summaries
+ * carry beside the live board.
  *
  * It has the scores and awards that the boards counted before a stamp, but today's player ids and
  * bans. It is a function of the engine's state, so a replica that has kept it up to date and one

@@ -1,5 +1,6 @@
 /* cluster/hunt/fault.h -- An error or a warning ("fault") about a hunt or an import: a stable code
- * and its arguments for programs, and an English message for people. Any thread.
+ * and its arguments for programs, and an English message for people. Responses carry them as
+ * `code`, `args` and `detail`, and the pages translate by code. Any thread.
  *
  * Every message is a row of fault_table.h, or of the importer's table. The row
  *

@@ -1,8 +1,9 @@
 /* cluster/hunt/hunt_key.h -- The table of hunt keys: one row for each key of a hunt file.
  *
  * The core reads bounds and levels from it. node/ parses, prints and summarises a hunt by it, and
- * tests/style/reference_hunt_keys.py generates the schemas and the manual's tables from it. A key's
- * owner is the `struct definition` or `struct treasure` that holds its value. */
+ * tests/style/reference_hunt_keys.py generates the schemas and the manual's tables from it. The
+ * binary codec, the checks across keys, the rules and the editor's forms are written by hand. A
+ * key's owner is the `struct definition` or `struct treasure` that holds its value. */
 #ifndef CAIRN_CLUSTER_HUNT_HUNT_KEY_H
 #define CAIRN_CLUSTER_HUNT_HUNT_KEY_H
 

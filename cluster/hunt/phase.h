@@ -5,7 +5,8 @@
  * A hunt in its lobby is scheduled until it ends.
  *
  * A pause that began before the end holds the hunt until it is resumed, whatever the time, because
- * the resume may extend it. A pause that began later has no effect.
+ * the resume may extend it. A pause that began later has no effect. The results of an ended hunt
+ * are final only once cluster_board_final() says so.
  *
  * `phaseOf` in node/pages/shared/hunt-model.js mirrors this; tests/unit/cluster/hunt/phases.txt
  * tests both. */

@@ -1,5 +1,5 @@
 /* cluster/hunt/question.h -- A treasure's question: the verdict on a typed answer or a choice, and
- * the tries that a player has. */
+ * the tries that a player has. The engine compares answers itself, so that it can count tries. */
 #ifndef CAIRN_CLUSTER_HUNT_QUESTION_H
 #define CAIRN_CLUSTER_HUNT_QUESTION_H
 

@@ -1,4 +1,6 @@
-/* cluster/hunt/receipts.h -- The receipts of accepted claims, kept as long as the hunt.
+/* cluster/hunt/receipts.h -- The receipts of accepted claims, kept as long as the hunt. A skipped,
+ * failed or granted treasure is an ordinary receipt too, so routes, boards and voids need no
+ * special case.
  *
  * A growing array (list.h) in log order. Each player's receipts form a linked list in it, highest
  * seq first. A reference is an index plus 1; 0 means none.

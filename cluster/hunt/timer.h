@@ -1,5 +1,6 @@
 /* cluster/hunt/timer.h -- The rules of a player's own clock (docs/hunts.md#the-timer). They are
- * pure; engine_timer.c stores their results.
+ * pure; engine_timer.c stores their results as two kinds of row in attempts.h, so a hunt without a
+ * timer pays nothing for it. The pauses to subtract are part of the definition.
  *
  * The clock is a few times that accepted claims have set. The passing of time writes nothing: a
  * cut-off is computed whenever a claim arrives or a page is read, so a final board stays final.

@@ -2,7 +2,11 @@
  *
  * The core has no clock within a step, so it bounds its turns by these estimates. A unit is about
  * 5 ns. They only decide when work is done, never its result, so releases need not agree on them.
- * `./dev bench turns` measures the worst cases. */
+ *
+ * No input may make a turn long. A leader ends an entry at WORK_MAX, and between two ticks a node
+ * applies about that much (step/replicas/apply_budget.h), and likewise serves and merges scatter
+ * queries. So a new loop over user data must count its work, and get a case in
+ * tests/bench/turn_cases.py; `./dev bench turns` measures those worst cases. */
 #ifndef CAIRN_CLUSTER_HUNT_WORK_H
 #define CAIRN_CLUSTER_HUNT_WORK_H
 

@@ -1,5 +1,7 @@
 /* cluster/values/action.h -- Player actions and their outcomes. An action is a claim (one attempt
- * at a treasure) or a reaction (an emoji for another player's score). */
+ * at a treasure) or a reaction (an emoji for another player's score). A typed answer is a code
+ * (proto/answer_code.h); from LEVEL_QUESTIONS its claim also has the treasure and the answer's
+ * first bytes. */
 #ifndef CAIRN_CLUSTER_VALUES_ACTION_H
 #define CAIRN_CLUSTER_VALUES_ACTION_H
 

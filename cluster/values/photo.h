@@ -1,5 +1,5 @@
 /* cluster/values/photo.h -- A photo as the log knows it: its id and size (LEVEL_PHOTOS). The bytes
- * are in the photo store (node/photos/).
+ * are in the photo store (node/photos/), so no node replicates or decodes a photo.
  *
  * A claim can name a photo only within PHOTO_CLAIM_MS of its upload. That is what makes deletion
  * safe: once every range has applied a later stamp, a photo without a row can never get one. */

@@ -1,10 +1,11 @@
 /* cluster/values/timeouts.h -- Timeouts as a function of the longest round trip between nodes.
  *
  * Every timeout has a base value, which allows for round trips of up to TIMEOUTS_BASE_TRIP_MS. It
- * grows by the excess of a longer round trip, once for each round trip that it has to cover. The
- * margin for disks and scheduling therefore stays the same at any distance.
+ * grows by the excess of a longer round trip (the setting `round_trip_ms`), once for each round
+ * trip that it has to cover. The margin for disks and scheduling is thus the same at any distance.
  *
- * Timeouts affect only liveness, so nodes may use different values while the setting changes. */
+ * Timeouts affect only liveness, so nodes may use different values while the setting changes.
+ * step/nodes/round_trip.c selects the one in effect. */
 #ifndef CAIRN_CLUSTER_VALUES_TIMEOUTS_H
 #define CAIRN_CLUSTER_VALUES_TIMEOUTS_H
 
