@@ -1,5 +1,6 @@
 /* proto/photo_ticket.h -- Photo tickets. A node gives a player one for each photo that it has
- * stored, and their claim presents it. So the log names only photos that exist:
+ * stored, and their claim presents it to any node, which verifies it. So the log names only photos
+ * that exist:
  *
  *    60 bytes in unpadded base64url: the photo (photo_encode), and 16 of a MAC
  *

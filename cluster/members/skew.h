@@ -1,9 +1,10 @@
 /* cluster/members/skew.h -- Clock skew detector: decides whether this node's clock is the outlier.
  *
  * A node estimates its peers' clocks from the midpoints of its pings. If a majority of the live
- * members are more than SKEW_OUT_US off in the same direction, the node itself is skewed. It should
- * then lead no group until it has been within SKEW_BACK_US for SKEW_QUIET_US. The majority defines
- * the time, even if it is wrong. With two nodes there is no verdict, since one is not a majority.
+ * members are more than SKEW_OUT_US off in the same direction, the node itself is skewed. It still
+ * votes and replicates, but should lead no group until it has been within SKEW_BACK_US for
+ * SKEW_QUIET_US. The majority defines the time, even if it is wrong. With two nodes there is no
+ * verdict, since one is not a majority.
  *
  *            a majority certainly beyond 250 ms, to one side
  *      NONE -------------------------------------------------> AHEAD or BEHIND

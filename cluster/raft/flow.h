@@ -3,7 +3,8 @@
  * All groups of a node share one link to each peer, with heartbeats, gossip and new entries. So the
  * backlog that is in flight to a peer is limited by one window for all groups. The window is what
  * the peer acknowledges in one round trip plus FLOW_QUEUE_MS: it grows until the link, the peer's
- * disk or its CPU is the limit, and then other messages wait about FLOW_QUEUE_MS behind it.
+ * disk or its CPU is the limit, and then other messages wait about FLOW_QUEUE_MS behind it. New
+ * entries never wait for the window.
  *
  * A batch that is never acknowledged expires, so a group that loses its leadership or is freed
  * need not report that. Time is in ms, monotonic. A zeroed struct flow is empty. One thread. */

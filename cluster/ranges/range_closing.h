@@ -4,7 +4,9 @@
  * for the active version and for every waiting one. Only another version can then reopen it.
  *
  * From LEVEL_LATE_PAUSES, a pause therefore holds a hunt beyond its end only in a range that logged
- * it before the hunt had ended there. Such a range lists no ending, so no board is final. */
+ * it before the hunt had ended there. Such a range lists no ending, so no board is final. Finality
+ * rests on the endings that summaries list, never on a node's copy of the system state, which can
+ * be old. */
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
 #define CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
 

@@ -4,7 +4,8 @@
  * It is deterministic: the same records in the same order produce the same results, summaries and
  * digest on every replica. It decides:
  * - Each action's stamp: hlc = base + i, where base = max(the record's stamp, last + 1). If base
- *   and base + n - 1 are in different epochs, base moves to the start of the later one.
+ *   and base + n - 1 are in different epochs, base moves to the start of the later one. So stamps
+ *   increase within a range under any leader, and order claims across ranges.
  * - From level 3 on, the stamps of settlement results and corrections, in the same way: a record
  *   with n decisions takes n stamps.
  * - When an epoch closes: on CLOSE, or on the first record stamped in a later epoch. A closed epoch

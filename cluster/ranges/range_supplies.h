@@ -1,5 +1,7 @@
-/* cluster/ranges/range_supplies.h -- A range's part in agreeing on supplies (LEVEL_SUPPLY_TABLES):
- * the tables that its ledgers have yet to announce, and those that settlement has arrived at.
+/* cluster/ranges/range_supplies.h -- A range's part in agreeing on supplies
+ * (LEVEL_SUPPLY_TABLES): the tables that its ledgers have yet to announce, and those that
+ * settlement has arrived at. A node's copy of the system state can be old, so settlement uses
+ * only the supplies that ledgers announce.
  *
  * Only a version that was logged whole can change a supply. The range announces each version that
  * is active when an epoch closes, until it has announced that one or a later one. It does so even

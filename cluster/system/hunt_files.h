@@ -1,12 +1,13 @@
-/* cluster/system/hunt_files.h -- The files of hunts in the system state (LEVEL_FILES).
+/* cluster/system/hunt_files.h -- The files (pictures) of hunts in the system state (LEVEL_FILES).
  *
  * FILE adds one and FILE_DELETE removes it. Both are idempotent, and deleting a hunt removes all of
  * its files. A file counts against the limits once for each hunt that has it.
  *
  * A replica has the contents, in its log, state and snapshots. A node without a replica has only a
  * *copy* of the state, which lists the files but has no contents, so that following the system
- * group stays cheap. A copy is sent FILE records without the content, and gets the same results and
- * the same digest from them. Not thread-safe. */
+ * group stays cheap. That node fetches a content from a replica when it needs it, and caches it. A
+ * copy is sent FILE records without the content, and gets the same results and the same digest from
+ * them. Not thread-safe. */
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_FILES_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_FILES_H
 

@@ -1,9 +1,9 @@
 /* cluster/system/hunt_organiser.h -- The organisers of hunts in the system state
  * (LEVEL_ORGANISERS).
  *
- * ORGANISER sets, replaces or removes a hunt's one organiser. It is idempotent, and the organiser
- * ends with the hunt. While a hunt has one, every new version must keep to the limits that protect
- * other hunts, whoever uploads it:
+ * ORGANISER sets, replaces or removes a hunt's one organiser: the hash of their token, and their
+ * quotas. It is idempotent, and the organiser ends with the hunt. While a hunt has one, every new
+ * version must keep to the limits that protect other hunts, whoever uploads it:
  *
  *   - `join.max` is within the quota. Without `join`, any claim would create a player.
  *   - `join.reuse` is off, because banned and erased players still take memory.

@@ -1,4 +1,15 @@
-/* cluster/system/hunt_quota.h -- Join quotas, as the system group stores them (hunt_quota.c). */
+/* cluster/system/hunt_quota.h -- Join quotas: the system group's division of a hunt's `join.max`
+ * among the ranges.
+ *
+ * Each range's leader admits its own players, without coordinating on every join. Half of the limit
+ * is granted when the hunt starts, and the rest is the pool. A range that exhausts its quota gets a
+ * share of the pool (step/requests/join_quota.c), finally just the join slots that it needs.
+ *
+ * Slots come back to the pool in two ways. With `join.reuse`, a range reports those that bans and
+ * erasures have released. From LEVEL_RETURNED_SLOTS on, it returns its unused ones once the pool is
+ * empty, or negative because `max` was lowered; they then count against its quota as if players had
+ * used them. So the limit is exact. No count ever falls, which is why a stale copy or a duplicate
+ * is harmless. */
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_QUOTA_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_QUOTA_H
 

@@ -6,10 +6,11 @@
  *
  * A group's Raft configuration is the actual state, and its leader works towards this one. A
  * LEAVING replica is to be removed from the configuration. A GONE replica is unlisted: its group
- * will never need it again, and its node deletes its data.
+ * will never need it again, and its node deletes its data. ADD_REPLICA, LEAVE and GONE log these
+ * transitions. No node keeps other state about a move, so a new leader continues it.
  *
- * From LEVEL_MORE_REPLICAS, it also records which replicas vote, as their leaders report it. Nodes
- * without a replica of a group could otherwise only guess, and would count learners.
+ * From LEVEL_MORE_REPLICAS, it also records which replicas vote, as their leaders report it
+ * (VOTER). Nodes without a replica of a group could otherwise only guess, and would count learners.
  *
  * Replica numbers are allocated here. They increase and are never reused, because votes are
  * recorded by number. So an allocated number that is not listed is gone. Not thread-safe. */

@@ -15,7 +15,8 @@
  * from there, and no move takes a group's last such replica elsewhere.
  *
  * If no node is free, a replica stays, and counts again when its node returns. Moves are not
- * urgent: the bytes in flight are limited, and none starts while a node that may return is down.
+ * urgent: the bytes in flight are limited (the ranges' leaders report their sizes:
+ * step/replicas/range_sizes.h), and none starts while a node that may return is down.
  *
  * A leaderless group cannot change. It is skipped until it has a leader and blocks no other: it
  * does not count as moving, and does not hide a path between nodes.

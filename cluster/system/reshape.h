@@ -6,8 +6,9 @@
  *
  *   1. A leaving voter is dead and a staying learner could vote: remove the voter. Promoting first
  *      would count the dead voter in a larger quorum, which would be lost if the new one died.
- *   2. Too few voters stay and a learner could vote: promote it. A sole voter does so only if a
- *      second promotion can follow at once, since two voters cannot tolerate a failure.
+ *   2. Too few voters stay and a learner could vote: promote it. An even number of voters is less
+ *      available than one fewer, so a group grows from one to three, or from three to five, only
+ *      when both learners have caught up.
  *   3. Enough voters stay and another is leaving: remove it. A leader first transfers leadership,
  *      to avoid waiting for an election.
  *   4. A placed replica is missing: add it as a learner. A leaving replica that was never added is
