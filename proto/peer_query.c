@@ -50,7 +50,7 @@
 #include "proto/peer_events.h"
 
 #define QUERY_BYTES        256
-#define HEAD_BYTES         192
+#define REPLY_HEAD_BYTES   192
 #define MEMBER_STATE_BYTES 36
 #define TREASURE_BYTES     10
 #define WINNER_BYTES       76 /* at most, without the name */
@@ -62,22 +62,22 @@
 #define USAGE_BYTES        64
 #define USAGE_BYTES_MIN    32
 
-_Static_assert(HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
+_Static_assert(REPLY_HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
                        ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "an awards reply must fit into one frame (a tagged winner has no name)");
-_Static_assert(HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
+_Static_assert(REPLY_HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a neighbours reply must fit into one frame");
-_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
+_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
                        2 * LIST_TREASURES_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a list reply must fit into one frame");
-_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX *
-                                (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX + ANSWER_TEXT_BYTES_MAX) <
+_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX +
+                                                   ANSWER_TEXT_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "so must one of wrong answers");
-_Static_assert(HEAD_BYTES + ASK_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
+_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "and one of photos");
 
@@ -86,7 +86,7 @@ static uint32_t treasures_of(const struct list_line *line)
     return line->found + (uint32_t)line->won;
 }
 
-static size_t line_bytes(enum ask_kind kind, const struct list_line *line)
+static size_t peer_line_bytes(enum ask_kind kind, const struct list_line *line)
 {
     const size_t name = list_line_extra_bytes(line);
     if (kind == ASK_PHOTOS)
@@ -95,7 +95,7 @@ static size_t line_bytes(enum ask_kind kind, const struct list_line *line)
                                      : LINE_BYTES + name + 2 * (size_t)treasures_of(line);
 }
 
-static size_t neighbours_bytes(const struct neighbour *list, uint32_t count)
+static size_t peer_neighbours_bytes(const struct neighbour *list, uint32_t count)
 {
     size_t bytes = 0;
     for (uint32_t i = 0; i < count; i++)
@@ -112,14 +112,14 @@ size_t peer_query_reply_bytes(const struct query_reply_message *reply)
 {
     if (reply->kind == ASK_EVENTS)
         return peer_events_bytes(reply);
-    size_t bytes = HEAD_BYTES + neighbours_bytes(&reply->self, 1) +
+    size_t bytes = REPLY_HEAD_BYTES + peer_neighbours_bytes(&reply->self, 1) +
                    reply->treasure_count * (size_t)TREASURE_BYTES +
                    reply->winner_count * (size_t)WINNER_BYTES +
                    reply->usage_count * (size_t)USAGE_BYTES +
-                   neighbours_bytes(reply->above, reply->above_count) +
-                   neighbours_bytes(reply->below, reply->below_count);
+                   peer_neighbours_bytes(reply->above, reply->above_count) +
+                   peer_neighbours_bytes(reply->below, reply->below_count);
     for (uint32_t i = 0; i < reply->line_count; i++)
-        bytes += line_bytes(reply->kind, &reply->lines[i]);
+        bytes += peer_line_bytes(reply->kind, &reply->lines[i]);
     for (uint32_t i = 0; i < reply->winner_count; i++)
         bytes += strlen(reply->winners[i].name.text);
     return bytes;
@@ -127,13 +127,13 @@ size_t peer_query_reply_bytes(const struct query_reply_message *reply)
 
 /* --- Common fields ---------------------------------------------------------------------------- */
 
-static void write_ranges(const struct range_set *ranges, struct writer *writer)
+static void peer_ranges_write(const struct range_set *ranges, struct writer *writer)
 {
     for (uint32_t i = 0; i < RANGE_SET_WORDS; i++)
         put_u64(writer, ranges->words[i]);
 }
 
-static void read_ranges(struct range_set *ranges, struct reader *reader)
+static void peer_ranges_read(struct range_set *ranges, struct reader *reader)
 {
     for (uint32_t i = 0; i < RANGE_SET_WORDS; i++)
         ranges->words[i] = take_u64(reader);
@@ -158,7 +158,7 @@ bool peer_name_read(struct player_name *name, struct reader *reader)
     return reader_ok(reader) && player_name_set(name, text, bytes) == STATUS_OK;
 }
 
-static void write_board_entry(const struct board_entry *entry, struct writer *writer)
+static void peer_entry_write(const struct board_entry *entry, struct writer *writer)
 {
     put_i64(writer, entry->score);
     put_u64(writer, entry->hlc);
@@ -166,7 +166,7 @@ static void write_board_entry(const struct board_entry *entry, struct writer *wr
     peer_player_write(&entry->player, writer);
 }
 
-static void read_board_entry(struct board_entry *entry, struct reader *reader)
+static void peer_entry_read(struct board_entry *entry, struct reader *reader)
 {
     entry->score = take_i64(reader);
     entry->hlc = take_u64(reader);
@@ -174,19 +174,19 @@ static void read_board_entry(struct board_entry *entry, struct reader *reader)
     peer_player_read(&entry->player, reader);
 }
 
-static void write_list_position(const struct list_position *position, struct writer *writer)
+static void peer_position_write(const struct list_position *position, struct writer *writer)
 {
     put_u64(writer, position->hlc);
     put_u32(writer, position->range);
 }
 
-static void read_list_position(struct list_position *position, struct reader *reader)
+static void peer_position_read(struct list_position *position, struct reader *reader)
 {
     position->hlc = take_u64(reader);
     position->range = take_u32(reader);
 }
 
-static bool is_kind(uint8_t kind)
+static bool peer_is_query_kind(uint8_t kind)
 {
     return kind >= ASK_SETTLED && kind <= ASK_PHOTOS;
 }
@@ -197,7 +197,7 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
 {
     put_u64(writer, query->number);
     put_u8(writer, (uint8_t)query->kind);
-    write_ranges(&query->ranges, writer);
+    peer_ranges_write(&query->ranges, writer);
     put_u16(writer, query->hunt);
     put_u32(writer, query->limit);
     if (query->kind == ASK_AWARDS) {
@@ -210,10 +210,10 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
         peer_player_write(&query->player, writer);
         put_u64(writer, query->before);
     } else if (query->kind == ASK_AROUND) {
-        write_board_entry(&query->centre, writer);
+        peer_entry_write(&query->centre, writer);
         put_u64(writer, query->before);
     } else if (ask_is_list(query->kind)) {
-        write_list_position(&query->beyond, writer);
+        peer_position_write(&query->beyond, writer);
         put_u64(writer, query->before);
         put_u16(writer, query->treasure);
         if (query->kind == ASK_PLAYERS && query->order != PLAYERS_PLAIN)
@@ -234,7 +234,7 @@ void peer_query_write(const struct query_message *query, struct writer *writer)
 static void read_list_query(struct query_message *query, struct reader *reader)
 {
     const enum ask_kind kind = query->kind;
-    read_list_position(&query->beyond, reader);
+    peer_position_read(&query->beyond, reader);
     query->before = take_u64(reader);
     query->treasure = take_u16(reader);
     if (kind == ASK_PLAYERS && reader_left(reader) > 0) {
@@ -258,7 +258,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
     *query = (struct query_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
     query->kind = (enum ask_kind)kind;
-    read_ranges(&query->ranges, reader);
+    peer_ranges_read(&query->ranges, reader);
     query->hunt = take_u16(reader);
     query->limit = take_u32(reader);
     if (kind == ASK_AWARDS) {
@@ -273,7 +273,7 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         peer_player_read(&query->player, reader);
         query->before = take_u64(reader);
     } else if (kind == ASK_AROUND) {
-        read_board_entry(&query->centre, reader);
+        peer_entry_read(&query->centre, reader);
         query->before = take_u64(reader);
     } else if (ask_is_list(query->kind)) {
         read_list_query(query, reader);
@@ -282,14 +282,14 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
         if (!peer_events_query_read(query, arena, reader))
             return false;
     }
-    return reader_ok(reader) && is_kind(kind) && query->hunt < HUNTS_MAX && query->limit >= 1 &&
-           query->limit <= ASK_LIMIT_MAX && query->after.treasure < TREASURE_NUMBERS_MAX &&
-           query->treasure < TREASURE_NUMBERS_MAX;
+    return reader_ok(reader) && peer_is_query_kind(kind) && query->hunt < HUNTS_MAX &&
+           query->limit >= 1 && query->limit <= ASK_LIMIT_MAX &&
+           query->after.treasure < TREASURE_NUMBERS_MAX && query->treasure < TREASURE_NUMBERS_MAX;
 }
 
 /* --- Replies ---------------------------------------------------------------------------------- */
 
-static void write_treasures(const struct query_reply_message *reply, struct writer *writer)
+static void peer_treasures_write(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->treasure_count <= TREASURE_NUMBERS_MAX);
     put_u32(writer, reply->treasure_count);
@@ -300,8 +300,8 @@ static void write_treasures(const struct query_reply_message *reply, struct writ
     }
 }
 
-static bool read_treasures(struct query_reply_message *reply, struct arena *arena,
-                           struct reader *reader)
+static bool peer_treasures_read(struct query_reply_message *reply, struct arena *arena,
+                                struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
     if (count > TREASURE_NUMBERS_MAX || count * (size_t)TREASURE_BYTES > reader_left(reader))
@@ -319,7 +319,7 @@ static bool read_treasures(struct query_reply_message *reply, struct arena *aren
     return true;
 }
 
-static void write_winners(const struct query_reply_message *reply, struct writer *writer)
+static void peer_winners_write(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->winner_count <= ASK_LIMIT_MAX);
     put_u32(writer, reply->winner_count);
@@ -341,8 +341,8 @@ static void write_winners(const struct query_reply_message *reply, struct writer
     }
 }
 
-static bool read_winners(struct query_reply_message *reply, struct arena *arena,
-                         struct reader *reader)
+static bool peer_winners_read(struct query_reply_message *reply, struct arena *arena,
+                              struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
     if (count > ASK_LIMIT_MAX || count * (size_t)WINNER_BYTES_MIN > reader_left(reader))
@@ -374,10 +374,10 @@ static bool read_winners(struct query_reply_message *reply, struct arena *arena,
     return true;
 }
 
-static void write_neighbour(const struct neighbour *neighbour, struct writer *writer)
+static void peer_neighbour_write(const struct neighbour *neighbour, struct writer *writer)
 {
     const bool named = neighbour->name.text[0] != '\0';
-    write_board_entry(&neighbour->entry, writer);
+    peer_entry_write(&neighbour->entry, writer);
     put_u8(writer, (uint8_t)(neighbour->counted | named << 1));
     put_i64(writer, neighbour->score);
     if (named)
@@ -386,7 +386,7 @@ static void write_neighbour(const struct neighbour *neighbour, struct writer *wr
 
 static bool read_neighbour(struct neighbour *neighbour, struct reader *reader)
 {
-    read_board_entry(&neighbour->entry, reader);
+    peer_entry_read(&neighbour->entry, reader);
     const uint8_t flags = take_u8(reader);
     neighbour->counted = (flags & 1) != 0;
     neighbour->score = take_i64(reader);
@@ -397,11 +397,12 @@ static bool read_neighbour(struct neighbour *neighbour, struct reader *reader)
            neighbour->name.text[0] != '\0';
 }
 
-static void write_neighbours(const struct neighbour *list, uint32_t count, struct writer *writer)
+static void peer_neighbours_write(const struct neighbour *list, uint32_t count,
+                                  struct writer *writer)
 {
     CHECK(count <= ASK_LIMIT_MAX);
     for (uint32_t i = 0; i < count; i++)
-        write_neighbour(&list[i], writer);
+        peer_neighbour_write(&list[i], writer);
 }
 
 /* Returns NULL if malformed. */
@@ -416,8 +417,8 @@ static const struct neighbour *read_neighbours(uint32_t count, struct arena *are
     return list;
 }
 
-static bool read_around(struct query_reply_message *reply, struct arena *arena,
-                        struct reader *reader)
+static bool peer_around_read(struct query_reply_message *reply, struct arena *arena,
+                             struct reader *reader)
 {
     reply->above_count = take_u32(reader);
     reply->below_count = take_u32(reader);
@@ -429,7 +430,7 @@ static bool read_around(struct query_reply_message *reply, struct arena *arena,
     return reply->above != NULL && reply->below != NULL;
 }
 
-static bool read_self(struct query_reply_message *reply, struct reader *reader)
+static bool peer_self_read(struct query_reply_message *reply, struct reader *reader)
 {
     const uint8_t known = take_u8(reader);
     reply->known = known == 1;
@@ -574,17 +575,17 @@ static bool read_photo_line(struct list_line *line, struct reader *reader)
            photo_decode(&line->photo, reader);
 }
 
-static void write_lines(const struct query_reply_message *reply, struct writer *writer)
+static void peer_lines_write(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->line_count <= ASK_LIMIT_MAX);
-    write_list_position(&reply->through, writer);
+    peer_position_write(&reply->through, writer);
     put_u8(writer, (uint8_t)(reply->final | reply->full << 1));
     if (reply->kind == ASK_PHOTOS)
         put_u64(writer, reply->applied);
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
         const struct list_line *line = &reply->lines[i];
-        write_list_position(&line->position, writer);
+        peer_position_write(&line->position, writer);
         peer_player_write(&line->player, writer);
         put_string(writer, line->name.text);
         if (reply->kind == ASK_PLAYERS)
@@ -599,10 +600,10 @@ static void write_lines(const struct query_reply_message *reply, struct writer *
 }
 
 /* Rows must be in ascending order, or paging might never terminate. */
-static bool read_lines(struct query_reply_message *reply, struct arena *arena,
-                       struct reader *reader)
+static bool peer_lines_read(struct query_reply_message *reply, struct arena *arena,
+                            struct reader *reader)
 {
-    read_list_position(&reply->through, reader);
+    peer_position_read(&reply->through, reader);
     const uint8_t flags = take_u8(reader);
     reply->applied = reply->kind == ASK_PHOTOS ? take_u64(reader) : 0;
     const uint32_t count = take_u32(reader);
@@ -616,7 +617,7 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     uint32_t used = 0;
     for (uint32_t i = 0; i < count; i++) {
         list[i] = (struct list_line){0};
-        read_list_position(&list[i].position, reader);
+        peer_position_read(&list[i].position, reader);
         peer_player_read(&list[i].player, reader);
         if (!peer_name_read(&list[i].name, reader) ||
             (i > 0 && !list_position_before(&list[i - 1].position, &list[i].position)) ||
@@ -633,7 +634,7 @@ static bool read_lines(struct query_reply_message *reply, struct arena *arena,
     return true;
 }
 
-static void write_usage(const struct query_reply_message *reply, struct writer *writer)
+static void peer_usage_write(const struct query_reply_message *reply, struct writer *writer)
 {
     CHECK(reply->usage_count <= HUNTS_MAX);
     put_u8(writer,
@@ -654,8 +655,8 @@ static void write_usage(const struct query_reply_message *reply, struct writer *
     }
 }
 
-static bool read_usage(struct query_reply_message *reply, struct arena *arena,
-                       struct reader *reader)
+static bool peer_usage_read(struct query_reply_message *reply, struct arena *arena,
+                            struct reader *reader)
 {
     const uint8_t flags = take_u8(reader);
     const uint32_t count = take_u32(reader);
@@ -684,37 +685,37 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
 {
     put_u64(writer, reply->number);
     put_u8(writer, (uint8_t)reply->kind);
-    write_ranges(&reply->ranges, writer);
+    peer_ranges_write(&reply->ranges, writer);
     put_u64(writer, reply->behind_since_ms);
     switch (reply->kind) {
     case ASK_SETTLED:
         put_u64(writer, reply->settled_next);
         return;
     case ASK_AWARDS:
-        write_treasures(reply, writer);
-        write_winners(reply, writer);
+        peer_treasures_write(reply, writer);
+        peer_winners_write(reply, writer);
         return;
     case ASK_BOARD_ENTRY:
         put_u8(writer, reply->known);
-        write_neighbour(&reply->self, writer);
+        peer_neighbour_write(&reply->self, writer);
         return;
     case ASK_AROUND:
         put_u32(writer, reply->above_count);
         put_u32(writer, reply->below_count);
-        write_neighbours(reply->above, reply->above_count, writer);
-        write_neighbours(reply->below, reply->below_count, writer);
+        peer_neighbours_write(reply->above, reply->above_count, writer);
+        peer_neighbours_write(reply->below, reply->below_count, writer);
         return;
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
     case ASK_PHOTOS:
-        write_lines(reply, writer);
+        peer_lines_write(reply, writer);
         return;
     case ASK_EVENTS:
         peer_events_write(reply, writer);
         return;
     case ASK_USAGE:
-        write_usage(reply, writer);
+        peer_usage_write(reply, writer);
         return;
     }
     UNREACHABLE();
@@ -725,9 +726,9 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
 {
     *reply = (struct query_reply_message){.number = take_u64(reader)};
     const uint8_t kind = take_u8(reader);
-    read_ranges(&reply->ranges, reader);
+    peer_ranges_read(&reply->ranges, reader);
     reply->behind_since_ms = take_u64(reader);
-    if (!reader_ok(reader) || !is_kind(kind))
+    if (!reader_ok(reader) || !peer_is_query_kind(kind))
         return false;
     reply->kind = (enum ask_kind)kind;
     switch (reply->kind) {
@@ -735,20 +736,20 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
         reply->settled_next = take_u64(reader);
         return true;
     case ASK_AWARDS:
-        return read_treasures(reply, arena, reader) && read_winners(reply, arena, reader);
+        return peer_treasures_read(reply, arena, reader) && peer_winners_read(reply, arena, reader);
     case ASK_BOARD_ENTRY:
-        return read_self(reply, reader);
+        return peer_self_read(reply, reader);
     case ASK_AROUND:
-        return read_around(reply, arena, reader);
+        return peer_around_read(reply, arena, reader);
     case ASK_PLAYERS:
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
     case ASK_PHOTOS:
-        return read_lines(reply, arena, reader);
+        return peer_lines_read(reply, arena, reader);
     case ASK_EVENTS:
         return peer_events_read(reply, arena, reader);
     case ASK_USAGE:
-        return read_usage(reply, arena, reader);
+        return peer_usage_read(reply, arena, reader);
     }
     UNREACHABLE();
 }
