@@ -16,7 +16,7 @@ struct bench_lookup {
     struct player_id player;
 };
 
-static void ask(const struct bench_ranges *ranges, uint32_t number, struct bench_lookup *lookup)
+static void look_up(const struct bench_ranges *ranges, uint32_t number, struct bench_lookup *lookup)
 {
     lookup->player = bench_players_id(number);
     const uint32_t range = bench_ranges_of(&lookup->player);
@@ -36,7 +36,7 @@ uint64_t bench_lookups_rank(const struct bench_ranges *ranges, uint32_t players,
     for (uint32_t done = 0; done < count;) {
         const uint32_t batch = count - done < BATCH ? count - done : BATCH;
         for (uint32_t i = 0; i < batch; i++)
-            ask(ranges, (uint32_t)rng_below(&rng, players), &queries[i]);
+            look_up(ranges, (uint32_t)rng_below(&rng, players), &queries[i]);
         const uint64_t started = bench_clock_ns();
         for (uint32_t i = 0; i < batch; i++) {
             const uint64_t rank =

@@ -56,7 +56,7 @@ static void on_page(void *context, const struct http_response *response)
     struct load_route_source *source = context;
     struct load_route *route = source->route;
     bool changed;
-    source->asked = false;
+    source->polling = false;
     if (is_answer(response) &&
         learn(route, (uint32_t)(source - route->sources), response, &changed) == STATUS_OK &&
         changed)
@@ -71,9 +71,9 @@ static void on_look(evutil_socket_t fd, short what, void *context)
     (void)what;
     struct load_route_source *source = &route->sources[route->next];
     route->next = (route->next + 1) % route->options->targets_count;
-    if (source->asked)
+    if (source->polling)
         return;
-    source->asked = true;
+    source->polling = true;
     http_client_call(source->client, page_call(&call, route), on_page, source);
 }
 

@@ -23,7 +23,7 @@ struct load_route {
     struct load_route_source {
         struct load_route *route;
         struct http_client *client;
-        bool asked; /* a poll is in flight */
+        bool polling; /* a poll is in flight */
     } sources[LOAD_TARGETS_MAX];
     uint32_t next; /* the source to poll next */
     struct event *look;

@@ -47,18 +47,19 @@ void load_problem_answer(struct load_report *report, const char *url, const char
 /* The hunt. */
 
 /* The target being queried. */
-struct asking {
+struct setup_source {
     const struct load_options *options;
     const struct http_url *url;
     struct http_client *client;
     struct load_report *report;
 };
 
-static void ask(const struct asking *asking, const char *target, struct http_response *ret_response)
+static void fetch(const struct setup_source *source, const char *target,
+                  struct http_response *ret_response)
 {
     const struct http_call call = {
-        .method = "GET", .target = target, .token = asking->options->token};
-    http_client_wait(asking->client, &call, ret_response);
+        .method = "GET", .target = target, .token = source->options->token};
+    http_client_wait(source->client, &call, ret_response);
 }
 
 static bool is_answer(const struct http_response *response)
@@ -77,18 +78,18 @@ static enum status take_hunt(struct load_hunt *ret_hunt, const struct http_respo
 }
 
 /* Without an administrator token, only the positions shown to every player are available. */
-static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct asking *asking)
+static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct setup_source *source)
 {
     char target[TARGET_BYTES];
     struct http_response response;
-    (void)snprintf(target, sizeof target, "/v1/hunts/%s/players/%s", asking->options->hunt,
+    (void)snprintf(target, sizeof target, "/v1/hunts/%s/players/%s", source->options->hunt,
                    "00000000-0000-8000-8000-000000000000");
-    ask(asking, target, &response);
+    fetch(source, target, &response);
     if (!is_answer(&response)) {
-        load_problem_answer(asking->report, asking->url->text, target, &response);
+        load_problem_answer(source->report, source->url->text, target, &response);
         return STATUS_INVALID;
     }
-    struct load_report *report = asking->report;
+    struct load_report *report = source->report;
     const enum status status = take_hunt(ret_hunt, &response, true);
     if (status == STATUS_OK)
         (void)snprintf(report->note, sizeof report->note,
@@ -102,28 +103,28 @@ static enum status hunt_from_player(struct load_hunt *ret_hunt, const struct ask
 }
 
 /* Returns STATUS_NOT_FOUND if this target is unavailable and another should be tried. */
-static enum status hunt_from(struct load_hunt *ret_hunt, const struct asking *asking)
+static enum status hunt_from(struct load_hunt *ret_hunt, const struct setup_source *source)
 {
     char target[TARGET_BYTES];
     struct http_response response;
-    (void)snprintf(target, sizeof target, "/v1/hunts/%s", asking->options->hunt);
-    ask(asking, target, &response);
+    (void)snprintf(target, sizeof target, "/v1/hunts/%s", source->options->hunt);
+    fetch(source, target, &response);
     if (response.failure == HTTP_FAILURE_NONE && (response.status == 401 || response.status == 403))
-        return hunt_from_player(ret_hunt, asking);
+        return hunt_from_player(ret_hunt, source);
     if (!is_answer(&response)) {
-        load_problem_answer(asking->report, asking->url->text, target, &response);
+        load_problem_answer(source->report, source->url->text, target, &response);
         return response.failure != HTTP_FAILURE_NONE || response.status >= 500 ? STATUS_NOT_FOUND
                                                                                : STATUS_INVALID;
     }
     const enum status status = take_hunt(ret_hunt, &response, false);
     if (status != STATUS_OK)
-        load_problem(asking->report, "%s%s did not return a hunt with treasures", asking->url->text,
+        load_problem(source->report, "%s%s did not return a hunt with treasures", source->url->text,
                      target);
     if (status != STATUS_OK || !ret_hunt->needs_names ||
-        asking->options->format == LOAD_FORMAT_JSON)
+        source->options->format == LOAD_FORMAT_JSON)
         return status;
     load_problem(
-        asking->report,
+        source->report,
         "the hunt has tips, skips or questions that a code cannot answer; use --format json");
     load_hunt_fini(ret_hunt);
     return STATUS_INVALID;
@@ -138,14 +139,14 @@ enum status load_setup_hunt(struct load_hunt *ret_hunt, const struct load_option
                                                       .url = &options->targets[i],
                                                       .answer_ms = SETUP_MS,
                                                       .body_bytes_max = BODY_BYTES_MAX};
-        const struct asking asking = {.options = options,
-                                      .url = &options->targets[i],
-                                      .client = http_client_new(&settings),
-                                      .report = report};
-        if (asking.client == NULL)
+        const struct setup_source source = {.options = options,
+                                            .url = &options->targets[i],
+                                            .client = http_client_new(&settings),
+                                            .report = report};
+        if (source.client == NULL)
             return STATUS_NO_MEMORY;
-        status = hunt_from(ret_hunt, &asking);
-        http_client_free(asking.client);
+        status = hunt_from(ret_hunt, &source);
+        http_client_free(source.client);
     }
     /* An unreachable target is an error only if no other responds. */
     if (status == STATUS_OK)

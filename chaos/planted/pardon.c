@@ -11,21 +11,21 @@ static bool chosen(uint64_t hlc)
     return chance_hits("CAIRN_PARDON", hash_chain(0, &hlc, sizeof hlc));
 }
 
-void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *asked,
+void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected)
 {
     struct board_entry entry;
-    if (asked->kind == CORRECTION_VOID || !chosen(moment->hlc) ||
-        !engine_board_entry(engine, asked->hunt, &asked->player, &entry)) {
-        correct(engine, asked, moment, ret_corrected);
+    if (correction->kind == CORRECTION_VOID || !chosen(moment->hlc) ||
+        !engine_board_entry(engine, correction->hunt, &correction->player, &entry)) {
+        correct(engine, correction, moment, ret_corrected);
         return;
     }
     *ret_corrected = (struct engine_corrected){
         .status = STATUS_OK,
         .known = true,
-        .since = asked->kind == CORRECTION_BAN ? moment->hlc : 0,
-        .score = entry.score + (asked->kind == CORRECTION_ADJUST ? asked->points : 0),
+        .since = correction->kind == CORRECTION_BAN ? moment->hlc : 0,
+        .score = entry.score + (correction->kind == CORRECTION_ADJUST ? correction->points : 0),
     };
     (void)fprintf(stderr, "planted: acknowledged but ignored a correction of %d points\n",
-                  (int)asked->points);
+                  (int)correction->points);
 }

@@ -12,7 +12,7 @@ typedef void correct_fn(struct engine *engine, const struct correction *correcti
                         const struct moment *moment, struct engine_corrected *ret_corrected);
 
 /* `correct` is the real engine_correct. */
-void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *asked,
+void pardon_correct(correct_fn *correct, struct engine *engine, const struct correction *correction,
                     const struct moment *moment, struct engine_corrected *ret_corrected);
 
 #endif

@@ -46,10 +46,10 @@ WRAP(void, rocksdb_write, rocksdb_t *db, const rocksdb_writeoptions_t *options,
     point_reached(AFTER_SYNC);
 }
 
-WRAP(void, group_persisted, struct group *group, const struct group_turn *turn, uint64_t ticket)
+WRAP(void, group_persisted, struct group *group, const struct group_turn *turn, uint64_t write_seq)
 {
     point_reached(BEFORE_COMMIT);
-    __real_group_persisted(group, turn, ticket);
+    __real_group_persisted(group, turn, write_seq);
 }
 
 WRAP(bool, group_next_committed, struct group *group, const struct group_turn *turn,
@@ -156,19 +156,19 @@ WRAP(enum status, group_transfer, struct group *group, const struct group_turn *
 }
 
 /* CAIRN_OVERLOOK=N:SEED: the collector of photos misses the rows of one range in N. */
-WRAP(void, query_list_read, struct cluster *cluster, const struct query_message *ask,
+WRAP(void, query_list_read, struct cluster *cluster, const struct query_message *query,
      struct query_reply_message *response)
 {
     const struct range_set all = response->ranges;
     struct range_set left = all;
-    if (ask->kind == ASK_PHOTOS && ask->every_hunt) {
+    if (query->kind == ASK_PHOTOS && query->every_hunt) {
         response->ranges = (struct range_set){0};
         for (uint32_t range = 0; range_set_pop(&left, &range);) {
             if (!chance_hits("CAIRN_OVERLOOK", range))
                 range_set_add(&response->ranges, range);
         }
     }
-    __real_query_list_read(cluster, ask, response);
+    __real_query_list_read(cluster, query, response);
     response->ranges = all;
 }
 

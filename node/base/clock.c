@@ -5,7 +5,7 @@
 
 #include "cluster/base/hlc.h"
 
-/* How often the kernel is asked for its error. */
+/* How often the kernel is queried for its error. */
 #define ERROR_PERIOD_US UINT64_C(1000000)
 #define WALL_PERIOD_US  UINT64_C(1000)
 

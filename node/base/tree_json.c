@@ -63,7 +63,7 @@ static char peek(struct json_reading *reading)
 }
 
 /* Returns the length of the string or word here; 0 if it is unterminated or missing. */
-static size_t token_length(const struct json_reading *reading)
+static size_t lexeme_length(const struct json_reading *reading)
 {
     const size_t left = (size_t)(reading->end - reading->at);
     const char *text = reading->at;
@@ -85,7 +85,7 @@ static size_t token_length(const struct json_reading *reading)
 /* Reads a scalar: strings are unescaped, and anything else is kept as written. */
 static enum status take_scalar(struct json_reading *reading, char **ret_text)
 {
-    const size_t length = token_length(reading);
+    const size_t length = lexeme_length(reading);
     if (length == 0 && reading->at < reading->end && *reading->at == '"')
         return refuse(reading, "unterminated string");
     if (length == 0)

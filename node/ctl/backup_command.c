@@ -110,7 +110,7 @@ static void show_made(const json_t *made)
     show_photos(made);
 }
 
-/* Only verifying reads the backup's own rows, so this asks the cluster. Returns 0 on failure. */
+/* Only verifying reads the backup's own rows, so this queries the cluster. Returns 0 on failure. */
 static json_int_t count_photos(struct ctl *ctl)
 {
     const struct ctl_answer usage = ctl_get(ctl, "/v1/usage");
@@ -157,7 +157,7 @@ static struct ctl_answer file_problem(const char *path)
                        : "the file already exists, and was not overwritten");
 }
 
-/* The file is opened first, so that a bad path fails before the cluster is asked. */
+/* The file is opened first, so that a bad path fails before the cluster is queried. */
 static struct ctl_answer make_file(struct ctl *ctl, const struct ctl_arguments *arguments,
                                    const char *path, struct backup_made *ret_made)
 {

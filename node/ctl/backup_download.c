@@ -276,9 +276,9 @@ void backup_download_report(struct ctl *ctl, uint64_t epoch)
     char target[CTL_TARGET_BYTES];
     struct ctl_answer answer;
     (void)snprintf(target, sizeof target, "/v1/backup?epoch=%" PRIu64, epoch);
-    for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
+    for (uint32_t tries = 1;; tries++, sleep_before_retry()) {
         answer = ctl_send(ctl, &(struct ctl_request){.method = "POST", .target = target});
-        if ((answer.status != 503 && answer.status != 504) || asked == BUSY_MAX ||
+        if ((answer.status != 503 && answer.status != 504) || tries == BUSY_MAX ||
             system_lacks_quorum(ctl))
             break;
         json_decref(answer.json);

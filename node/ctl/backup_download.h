@@ -1,8 +1,8 @@
 /* node/ctl/backup_download.h -- Download of a backup from a running cluster. Single-threaded.
  *
- * It first asks every node for its inventory, which pins the node's snapshots and logs for a while.
- * Once the open epoch has ended, it copies each group's last snapshot and its log, in chunks, from
- * the node that has the longest log.
+ * It first queries every node for its inventory, which pins the node's snapshots and logs for a
+ * while. Once the open epoch has ended, it copies each group's last snapshot and its log, in
+ * chunks, from the node that has the longest log.
  *
  * If that data may still contain a player who was erased, or a hunt that was deleted, before the
  * command began, it waits until the nodes have purged it, and starts again with a later epoch. */

@@ -29,7 +29,7 @@ enum purge_state {
 struct backup_source {
     const char *node; /* NULL if no node has the whole group yet */
     uint64_t id;
-    bool leads, asked;
+    bool leads, connected;
     uint64_t snapshot, term, snapshot_bytes; /* 0 if there is no snapshot */
     uint64_t through;
     uint64_t boards;
@@ -68,7 +68,7 @@ bool backup_sources_choose(struct backup_download *backup);
 /* Call often while copying. It sends requests only when the pins are due. */
 void backup_sources_renew_pins(struct backup_download *backup);
 
-/* Asks the connected node for its warning with this cause. Returns the text, which the caller
+/* Queries the connected node for its warning with this cause. Returns the text, which the caller
  * releases, or NULL. Releases up to 0.3.0 report none. */
 json_t *backup_sources_warning(struct ctl *ctl, const char *cause);
 

@@ -53,7 +53,7 @@ static bool is_better(const struct backup_source *source, const struct backup_so
         return source->snapshot < than->snapshot;
     if (source->leads != than->leads)
         return than->leads;
-    return source->asked && !than->asked;
+    return source->connected && !than->connected;
 }
 
 static enum purge_state purge_of(const struct backup_download *backup, const json_t *group)
@@ -76,7 +76,7 @@ static void take_group(struct backup_download *backup, const json_t *info, const
         .node = print_text(info, "node"),
         .id = number_of(info, "id", 16),
         .leads = json_is_true(json_object_get(group, "leads")),
-        .asked = strcmp(print_text(info, "node"), print_text(backup->cluster, "node")) == 0,
+        .connected = strcmp(print_text(info, "node"), print_text(backup->cluster, "node")) == 0,
         .snapshot = number_of(snapshot, "log_index", 10),
         .term = number_of(snapshot, "term", 10),
         .snapshot_bytes = number_of(snapshot, "bytes", 10),
@@ -107,9 +107,9 @@ static bool take_head(struct backup_download *backup, const json_t *info)
 /* Retries a busy node, since it may be the only one. */
 static struct ctl_answer get_with_retries(struct backup_download *backup, const char *target)
 {
-    for (uint32_t asked = 1;; asked++, sleep_before_retry()) {
+    for (uint32_t tries = 1;; tries++, sleep_before_retry()) {
         const struct ctl_answer answer = ctl_get(backup->ctl, target);
-        if (answer.status != 503 || is_unreachable(&answer) || asked == BUSY_MAX)
+        if (answer.status != 503 || is_unreachable(&answer) || tries == BUSY_MAX)
             return answer;
         json_decref(answer.json);
     }

@@ -20,7 +20,7 @@ struct ctl {
     struct http_url url;
     const char *token; /* optional */
     bool json;         /* print only one JSON object, on one line */
-    bool throttled;    /* the user has been told that requests wait for the rate */
+    bool throttled;    /* the user has been notified that requests wait for the rate */
     struct event_base *base;
     struct http_client *client;
     struct http_trust *trust; /* for https, otherwise NULL; freed by ctl_close */

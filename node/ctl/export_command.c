@@ -325,14 +325,14 @@ static struct ctl_answer read_finds(struct tables *tables)
  * if it is not kept or access is denied. */
 static long long note_version(struct tables *tables, long long version)
 {
-    char target[CTL_TARGET_BYTES], asked[CTL_TARGET_BYTES + 32], number[32] = "";
+    char target[CTL_TARGET_BYTES], page_target[CTL_TARGET_BYTES + 32], number[32] = "";
     const char *const hunt[] = {tables->hunt, NULL};
     if (!ctl_target(target, "/v1/hunts/{}", hunt))
         return 0;
     if (version > 0)
         (void)snprintf(number, sizeof number, "?version=%lld", version);
-    (void)snprintf(asked, sizeof asked, "%s%s", target, number);
-    struct ctl_answer answer = ctl_get(tables->ctl, asked);
+    (void)snprintf(page_target, sizeof page_target, "%s%s", target, number);
+    struct ctl_answer answer = ctl_get(tables->ctl, page_target);
     const json_t *list = json_object_get(answer.json, "treasures");
     for (size_t i = 0; answer.ok && i < json_array_size(list); i++) {
         const json_t *treasure = json_array_get(list, i);

@@ -66,7 +66,7 @@ static void print_faults(const struct hunt_faults *faults, const char *file)
 static void print_id_hint(const struct definition *definition, const char *file)
 {
     uint16_t first = 0;
-    if (hunt_count_telling_ids(definition, false, &first) == 0)
+    if (hunt_count_revealing_ids(definition, false, &first) == 0)
         return;
     print_file(file);
     (void)fprintf(stderr,

@@ -9,8 +9,8 @@
 #include "node/ctl/print.h"
 
 /* `body` is JSON, or NULL. */
-static struct ctl_answer ask(struct ctl *ctl, const char *method, const char *hunt,
-                             const char *body)
+static struct ctl_answer send_request(struct ctl *ctl, const char *method, const char *hunt,
+                                      const char *body)
 {
     char target[CTL_TARGET_BYTES];
     if (!ctl_target(target, "/v1/hunts/{}/organiser", (const char *const[]){hunt, NULL}))
@@ -57,7 +57,7 @@ static struct ctl_answer issue(struct ctl *ctl, const struct ctl_arguments *argu
                        strtoll(arguments->photos, NULL, 10));
     (void)snprintf(body, sizeof body, "{\"players_max\":%lld%s}",
                    strtoll(arguments->words[1], NULL, 10), photos);
-    const struct ctl_answer answer = ask(ctl, "PUT", hunt, body);
+    const struct ctl_answer answer = send_request(ctl, "PUT", hunt, body);
     if (answer.ok)
         (void)json_object_set_new(
             answer.json, "link",
@@ -94,7 +94,7 @@ static void show_quota(const json_t *answer)
 
 int ctl_show_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = ask(ctl, "GET", arguments->words[0], NULL);
+    struct ctl_answer answer = send_request(ctl, "GET", arguments->words[0], NULL);
     return ctl_finish(ctl, &answer, show_quota);
 }
 
@@ -106,7 +106,7 @@ static void show_revoked(const json_t *answer)
 
 int ctl_revoke_organiser(struct ctl *ctl, const struct ctl_arguments *arguments)
 {
-    struct ctl_answer answer = ask(ctl, "DELETE", arguments->words[0], NULL);
+    struct ctl_answer answer = send_request(ctl, "DELETE", arguments->words[0], NULL);
     return ctl_finish(ctl, &answer, show_revoked);
 }
 

@@ -31,7 +31,7 @@ static void on_continue(int number)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Returns false if the metrics are unavailable. */
-static bool ask_traffic(struct ctl *ctl, struct traffic *ret_traffic)
+static bool fetch_traffic(struct ctl *ctl, struct traffic *ret_traffic)
 {
     struct http_response response;
     http_client_wait(
@@ -64,11 +64,11 @@ static json_t *describe(const struct traffic *before, const struct traffic *now)
 }
 
 /* Returns the status with the traffic since the same node's last scrape, and updates `history`. */
-static struct ctl_answer ask(struct ctl *ctl, struct traffic_history *history)
+static struct ctl_answer fetch_status(struct ctl *ctl, struct traffic_history *history)
 {
     struct traffic now;
     struct ctl_answer answer = ctl_get_status(ctl);
-    if (answer.ok && ask_traffic(ctl, &now)) {
+    if (answer.ok && fetch_traffic(ctl, &now)) {
         const struct traffic before = traffic_record(history, &now);
         set(answer.json, "traffic", describe(&before, &now));
     }
@@ -159,7 +159,7 @@ int ctl_watch(struct ctl *ctl, const struct ctl_arguments *arguments)
             (void)nanosleep(&second, NULL);
         if (interrupted != 0)
             break;
-        struct ctl_answer answer = ask(ctl, &history);
+        struct ctl_answer answer = fetch_status(ctl, &history);
         if (shown > 0 && !paints && !ctl->json)
             (void)fputc('\n', stdout);
         code = paints ? paint(ctl, &screen, &answer) : ctl_finish(ctl, &answer, show);

@@ -250,7 +250,7 @@ static void on_events(void *context, const struct query_reply *reply)
     struct feed *feed = context;
     const struct feeds_settings *settings = &feed->feeds->settings;
     struct feed_hunt hunt;
-    feed->asking = false;
+    feed->polling = false;
     if (reply->status != STATUS_OK || feed->position == NULL ||
         !settings->look(settings->context, feed->hunt, &hunt) ||
         !feed_knows_treasures(&hunt, &reply->events))
@@ -271,17 +271,17 @@ static void on_events(void *context, const struct query_reply *reply)
 
 static bool is_time(const struct feed *feed, uint64_t now_us)
 {
-    return now_us - feed->asked_us >= (uint64_t)feed->feeds->settings.ask_ms * 1000;
+    return now_us - feed->polled_us >= (uint64_t)feed->feeds->settings.ask_ms * 1000;
 }
 
 static bool is_due(const struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
 {
-    return !feed->asking && feed->position != NULL && is_time(feed, now_us) &&
+    return !feed->polling && feed->position != NULL && is_time(feed, now_us) &&
            (feed->more || !hunt->whole || hunt->heartbeat != feed->heartbeat ||
-            now_us - feed->asked_us >= POLL_MAX_US);
+            now_us - feed->polled_us >= POLL_MAX_US);
 }
 
-static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
+static void poll_ranges(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
 {
     const struct feeds_settings *settings = &feed->feeds->settings;
     const struct query query = {.kind = QUERY_EVENTS,
@@ -289,8 +289,8 @@ static void ask(struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL | HUNT_EVENTS_MARK_BANNED,
                                 .cursor = &feed->position->positions};
-    feed->asking = true;
-    feed->asked_us = now_us;
+    feed->polling = true;
+    feed->polled_us = now_us;
     feed->heartbeat = hunt->heartbeat;
     settings->ask(settings->context, &query, on_events, feed);
 }
@@ -340,7 +340,7 @@ bool feed_beat(struct feed *feed, uint64_t now_us)
     else
         feed_end(feed);
     if (TAILQ_EMPTY(&feed->channels) && TAILQ_EMPTY(&feed->waiters)) {
-        if (feed->asking || feed->pages_asked > 0)
+        if (feed->polling || feed->pages_pending > 0)
             return true;
         feed_free(feed);
         return false;
@@ -349,9 +349,9 @@ bool feed_beat(struct feed *feed, uint64_t now_us)
         return true;
     apply_visibility(feed, &hunt);
     if (is_due(feed, &hunt, now_us))
-        ask(feed, &hunt, now_us);
+        poll_ranges(feed, &hunt, now_us);
     else if (feed->position == NULL && is_time(feed, now_us)) {
-        feed->asked_us = now_us;
+        feed->polled_us = now_us;
         resume_idle(feed);
     }
     return true;

@@ -28,7 +28,7 @@ static void free_page(struct feed_page *page)
     struct feed *feed = page->feed;
     TAILQ_REMOVE(&feed->pages, page, entry);
     feed->page_count--;
-    feed->pages_asked -= page->asked ? 1 : 0;
+    feed->pages_pending -= page->pending ? 1 : 0;
     feed_position_release(page->from);
     feed_position_release(page->to);
     bundle_release(page->bundle);
@@ -56,7 +56,7 @@ static bool is_page_of(const struct feed_page *page, const struct feed_follower 
 /* Returns true if the page was the last one when it was read, and the feed has advanced since. */
 static bool is_stale(const struct feed_page *page)
 {
-    return !page->asked && !page->more &&
+    return !page->pending && !page->more &&
            (page->feed->position == NULL || !is_caught_up(page->feed, page->to, page->view));
 }
 
@@ -89,7 +89,7 @@ static bool ensure_capacity(struct feed *feed)
         return true;
     TAILQ_FOREACH_REVERSE(page, &feed->pages, page_list, entry)
     {
-        if (!page->asked)
+        if (!page->pending)
             break;
     }
     if (page == NULL)
@@ -110,10 +110,10 @@ static struct feed_page *new_page(const struct feed_follower *follower)
     page->newest = follower->newest;
     page->view = channel->view;
     page->types = channel->types;
-    page->asked = true;
+    page->pending = true;
     TAILQ_INSERT_HEAD(&feed->pages, page, entry);
     feed->page_count++;
-    feed->pages_asked++;
+    feed->pages_pending++;
     return page;
 }
 
@@ -245,8 +245,8 @@ static void on_page(void *context, const struct query_reply *reply)
     struct feed *feed = page->feed;
     const struct feeds_settings *settings = &feed->feeds->settings;
     struct feed_hunt hunt;
-    page->asked = false;
-    feed->pages_asked--;
+    page->pending = false;
+    feed->pages_pending--;
     const bool good =
         reply->status == STATUS_OK && settings->look(settings->context, feed->hunt, &hunt) &&
         feed_knows_treasures(&hunt, &reply->events) && write_page(page, &hunt, &reply->events);
@@ -257,7 +257,7 @@ static void on_page(void *context, const struct query_reply *reply)
         free_page(page);
 }
 
-static void ask(struct feed_page *page, uint64_t before)
+static void query_page(struct feed_page *page, uint64_t before)
 {
     const struct feed *feed = page->feed;
     const struct feeds_settings *settings = &feed->feeds->settings;
@@ -278,7 +278,7 @@ void feed_pages_step(struct feed_follower *follower)
         (feed->position != NULL && try_to_go_live(follower)))
         return;
     struct feed_page *page = find_page(follower);
-    if (page != NULL && !page->asked) {
+    if (page != NULL && !page->pending) {
         deliver_page(follower, page);
         return;
     }
@@ -288,5 +288,5 @@ void feed_pages_step(struct feed_follower *follower)
     follower->awaits = page;
     follower->idle = page == NULL;
     if (page != NULL && !known)
-        ask(page, feed->before);
+        query_page(page, feed->before);
 }

@@ -59,7 +59,7 @@ struct feed_page {
     uint32_t newest;            /* their number, in that case */
     enum event_view view;
     uint32_t types;
-    bool asked;            /* the query is pending */
+    bool pending;          /* its query awaits a reply */
     struct bundle *bundle; /* NULL if the page is empty */
     struct feed_position *to;
     bool more;
@@ -87,11 +87,11 @@ struct feed {
     struct channel_list channels;
     struct waiter_list waiters;
     struct page_list pages;
-    uint32_t page_count, pages_asked;
+    uint32_t page_count, pages_pending;
     struct feed_position *position; /* of live readers and waiters; NULL at first */
-    bool asking;                    /* a poll of the ranges is pending */
+    bool polling;                   /* a poll of the ranges is pending */
     bool more;                      /* the last reply had more events */
-    uint64_t asked_us; /* time of the last query; `heartbeat` is from the same moment */
+    uint64_t polled_us; /* time of the last query; `heartbeat` is from the same moment */
     uint64_t heartbeat;
     uint64_t before; /* the last value of feed_hunt.before */
     struct {

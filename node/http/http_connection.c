@@ -582,7 +582,7 @@ static void on_event(struct bufferevent *stream, short what, void *context)
         http_connection_break(context);
 }
 
-/* The kernel is asked because, with TLS, a body stays in the output buffer until all is sent. */
+/* The kernel is queried because, with TLS, a body stays in the output buffer until all is sent. */
 static bool made_progress(struct http_connection *connection)
 {
     struct tcp_info info = {0};

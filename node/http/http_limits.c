@@ -11,8 +11,8 @@
 
 #define PASSED_MAX 16 /* each costs a scan of the slots */
 
-/* The owner of a shared body may be the core, which tells nobody that it has dropped it. So unsent
- * ones are polled at this interval. */
+/* The owner of a shared body may be the core, which notifies nobody that it has dropped it. So
+ * unsent ones are polled at this interval. */
 #define RECOUNT_US 100000
 
 static const struct http_fault overloaded = {

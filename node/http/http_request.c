@@ -83,8 +83,8 @@ bool http_request_is_half_closed(const struct http_request *request)
     return connection->ended || (connection->fd < 0 && connection->inside == NULL);
 }
 
-/* Asks the kernel, which sees the disconnect before the server reads EOF. A worker thread may close
- * the socket meanwhile, and then the answer may be about another one. */
+/* Queries the kernel, which sees the disconnect before the server reads EOF. A worker thread may
+ * close the socket meanwhile, and then the answer may be about another one. */
 bool http_request_is_overdue(const struct http_request *request)
 {
     const struct http_connection *connection = request->connection;

@@ -138,7 +138,7 @@ void hunt_note_codes(const struct tree *tree, const struct definition *definitio
 #define LETTERS "abcdefghijklmnopqrstuvwxyz"
 
 /* Random letters rarely make a run of three with a vowel. */
-static bool is_telling_word(const char *word, const char *hint, const char *title)
+static bool is_revealing_word(const char *word, const char *hint, const char *title)
 {
     static const char *const generic[] = {"card",   "clue",  "code",  "item",
                                           "place",  "point", "prize", "question",
@@ -152,27 +152,27 @@ static bool is_telling_word(const char *word, const char *hint, const char *titl
            (title == NULL || strcasestr(title, word) == NULL);
 }
 
-static bool has_telling_id(const struct treasure *treasure, bool titles_intended)
+static bool has_revealing_id(const struct treasure *treasure, bool titles_intended)
 {
     for (const char *at = treasure->id.text; *at != '\0'; at += strcspn(at, LETTERS)) {
         struct name word = {0};
         const size_t length = strspn(at, LETTERS);
         memcpy(word.text, at, length);
-        if (is_telling_word(word.text, treasure->hint, titles_intended ? treasure->title : NULL))
+        if (is_revealing_word(word.text, treasure->hint, titles_intended ? treasure->title : NULL))
             return true;
         at += length;
     }
     return false;
 }
 
-uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
-                                uint16_t *ret_first)
+uint16_t hunt_count_revealing_ids(const struct definition *definition, bool titles_intended,
+                                  uint16_t *ret_first)
 {
     uint16_t count = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++) {
         const struct treasure *treasure = &definition->treasures[i];
         const bool nowhere = treasure->placeless && !code_given(&treasure->code);
-        if (!treasure->shown && !nowhere && has_telling_id(treasure, titles_intended) &&
+        if (!treasure->shown && !nowhere && has_revealing_id(treasure, titles_intended) &&
             count++ == 0)
             *ret_first = i;
     }
@@ -184,7 +184,7 @@ static void note_ids(const struct tree *tree, const struct definition *definitio
                      struct hunt_faults *notes)
 {
     uint16_t first = 0;
-    const uint16_t count = hunt_count_telling_ids(definition, true, &first);
+    const uint16_t count = hunt_count_revealing_ids(definition, true, &first);
     if (count > 0)
         hunt_fault_in(notes, tree, TREASURE_FIELD(first, "id"),
                       fault_id_reveals_place(definition->treasures[first].id.text, count - 1));

@@ -41,8 +41,8 @@ void hunt_note_join(const struct tree *tree, const struct definition *definition
 /* Counts the treasures that are not shown, but whose id has a word that their hint lacks, such as
  * old-mill. With `titles_intended`, the title must lack it too. Sets *ret_first to the index of the
  * first, if there is one. */
-uint16_t hunt_count_telling_ids(const struct definition *definition, bool titles_intended,
-                                uint16_t *ret_first);
+uint16_t hunt_count_revealing_ids(const struct definition *definition, bool titles_intended,
+                                  uint16_t *ret_first);
 
 /* Warns if `after` removes `join` or a treasure's code, reopens joining, keeps a join code that was
  * public, changes points or players' routes, or leaves the lobby without a start. `before` is NULL

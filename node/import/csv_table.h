@@ -129,7 +129,7 @@ void csv_ask_about_unused(const struct csv_table *table, bool read, struct impor
 /* A column that only stands in for a better one is ignored, unless a row has needed it. */
 enum place_field csv_role_of(const struct csv_column *column, bool read);
 
-/* Returns the plan as the API shows it, or NULL. `read` tells whether rows were reviewed. */
+/* Returns the plan as the API shows it, or NULL. `read` says whether rows were reviewed. */
 json_t *csv_describe(const struct csv_table *table, bool read);
 
 /* Sets fields->position from the current row. If several columns give one, they must agree. */

@@ -19,14 +19,14 @@ enum link_form {
     LINK_DATA,     /* Google's !3d52.5!4d13.4 for a pin, or !2d13.4!3d52.5 for an embedded view */
 };
 
-/* The sites are labels of the host name. For each, the first rule that matches applies. A key that
- * ends with = is a parameter. */
-static const struct link_rule {
+/* The sites are labels of the host name. For each, the first pattern that matches applies. A key
+ * that ends with = is a parameter. */
+static const struct link_pattern {
     const char *site, *key;
     enum link_form form;
     bool view; /* the centre of the view, rather than a pin */
     const char *second;
-} rules[] = {
+} patterns[] = {
     {.site = "google", .key = "!3d", .form = LINK_DATA, .second = "!4d"},
     {.site = "google", .key = "q=", .form = LINK_SEARCH},
     {.site = "google", .key = "query=", .form = LINK_SEARCH},
@@ -68,7 +68,7 @@ static const struct link_rule {
     {.site = "plus", .key = ".codes/", .form = LINK_SEARCH},
 };
 
-#define RULES (sizeof rules / sizeof rules[0])
+#define PATTERNS (sizeof patterns / sizeof patterns[0])
 
 /* Matched at the start of the link, after its scheme. */
 static const char *const short_links[] = {
@@ -120,14 +120,14 @@ static bool has_label(const char *link, const char *label)
     return false;
 }
 
-/* Returns the name of the site in `rules`, or NULL. */
+/* Returns the name of the site in `patterns`, or NULL. */
 static const char *find_site(const char *link)
 {
     if (has_label(link, "osm"))
         return "openstreetmap";
-    for (size_t i = 0; i < RULES; i++) {
-        if (has_label(link, rules[i].site))
-            return rules[i].site;
+    for (size_t i = 0; i < PATTERNS; i++) {
+        if (has_label(link, patterns[i].site))
+            return patterns[i].site;
     }
     return NULL;
 }
@@ -183,19 +183,19 @@ static struct position read_split(const char *first, const char *second, enum ax
 }
 
 /* A link keeps the places that were visited before the selected one, which comes last. */
-static struct position read_data(const struct link_rule *rule, const char *value)
+static struct position read_data(const struct link_pattern *pattern, const char *value)
 {
     const char *last = NULL;
     char first[32];
-    for (; value != NULL; value = find_value(value, rule->key)) {
-        if (strncmp(value + strcspn(value, "!"), rule->second, strlen(rule->second)) == 0)
+    for (; value != NULL; value = find_value(value, pattern->key)) {
+        if (strncmp(value + strcspn(value, "!"), pattern->second, strlen(pattern->second)) == 0)
             last = value;
     }
     if (last == NULL)
         return (struct position){0};
     (void)snprintf(first, sizeof first, "%.*s", (int)strcspn(last, "!"), last);
-    return read_split(first, find_value(last, rule->second),
-                      rule->view ? AXIS_LONGITUDE : AXIS_LATITUDE);
+    return read_split(first, find_value(last, pattern->second),
+                      pattern->view ? AXIS_LONGITUDE : AXIS_LATITUDE);
 }
 
 /* Detects the decimal commas of "52,51,13,37", which starts like a pair of whole numbers. */
@@ -209,23 +209,23 @@ static struct position read_numbers(const char *value, enum axis first)
     return commas < 3 ? position : position_invalid(fault_decimal_comma__pair());
 }
 
-static struct position apply(const struct link_rule *rule, const char *link)
+static struct position apply(const struct link_pattern *pattern, const char *link)
 {
-    const char *value = find_value(link, rule->key);
+    const char *value = find_value(link, pattern->key);
     if (value == NULL)
         return (struct position){0};
-    switch (rule->form) {
+    switch (pattern->form) {
     case LINK_SEARCH:
         return read_search(value);
     case LINK_SPLIT:
-        return read_split(value, find_value(link, rule->second), AXIS_LATITUDE);
+        return read_split(value, find_value(link, pattern->second), AXIS_LATITUDE);
     case LINK_DATA:
-        return read_data(rule, value);
+        return read_data(pattern, value);
     case LINK_ZOOMED:
         value += strspn(value, "0123456789.");
         return position_read_numbers(value + (*value == '/'), "/", AXIS_LATITUDE);
     default:
-        return read_numbers(value, rule->form == LINK_REVERSED ? AXIS_LONGITUDE : AXIS_LATITUDE);
+        return read_numbers(value, pattern->form == LINK_REVERSED ? AXIS_LONGITUDE : AXIS_LATITUDE);
     }
 }
 
@@ -235,13 +235,13 @@ static struct position read_site(const char *link, const char *site)
 {
     if (is_route(link))
         return position_invalid(fault_link_without_position__route());
-    for (size_t i = 0; i < RULES; i++) {
-        if (strcmp(rules[i].site, site) != 0)
+    for (size_t i = 0; i < PATTERNS; i++) {
+        if (strcmp(patterns[i].site, site) != 0)
             continue;
-        struct position position = apply(&rules[i], link);
+        struct position position = apply(&patterns[i], link);
         if (position.state == POSITION_ABSENT)
             continue;
-        if (rules[i].view)
+        if (patterns[i].view)
             position.remark = fault_view_centre;
         return position;
     }

@@ -23,7 +23,7 @@ static struct envelope address_to(struct peers *peers, const struct link *link)
     envelope.to_node = link->peer;
     const struct sender *sender = peers_sender(peers, link->peer);
     /* A peer that has restarted would reject everything that names its earlier start, and may have
-     * no link of its own over which to tell us of the new one. */
+     * no link of its own over which to announce the new one. */
     if (sender != NULL && (link->conn == NULL || peer_conn_boot(link->conn) <= sender->boot)) {
         envelope.to_boot = sender->boot;
         envelope.heard = sender->number;

@@ -23,7 +23,7 @@ struct http_request;
 
 struct rpc_marks {
     bool sees_all;    /* the client is trusted (routes/request/caller.h) */
-    bool wants_index; /* ask for RPC_SYSTEM_INDEX */
+    bool wants_index; /* request RPC_SYSTEM_INDEX */
 };
 
 /* Returns the head of the forwarded request, which the caller frees, or NULL if out of memory. The

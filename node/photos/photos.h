@@ -103,7 +103,7 @@ struct photos_status {
 void photos_status(const struct photos *photos, struct photos_status *ret_status);
 
 /* The check for publishing: returns true if the last listing has every live member's marker. That
- * listing may be older than a member, so after false, call photos_refresh() and ask once more. */
+ * listing may be older than a member, so after false, call photos_refresh() and try once more. */
 bool photos_shared(const struct photos *photos, char ret_why[PHOTOS_TEXT_BYTES]);
 
 /* Lists the markers again and again. Calls `fn` exactly once, during the call or later: as soon as

@@ -127,7 +127,7 @@ static void reload_token(struct relay_feed *feed)
     (void)snprintf(feed->token, sizeof feed->token, "%s", token);
 }
 
-static void ask_node(struct relay_feed *feed, const char *cursor)
+static void request_feed(struct relay_feed *feed, const char *cursor)
 {
     char address[ADDRESS_BYTES];
     const struct feed_settings *settings = feed->settings;
@@ -290,7 +290,7 @@ static enum status go_on(struct relay_feed *feed, const char *cursor, uint64_t u
         return STATUS_OK;
     }
     if (feed->call == NULL)
-        ask_node(feed, cursor);
+        request_feed(feed, cursor);
     if (feed->full && feed->used == 0) {
         feed->full = false;
         (void)curl_easy_pause(feed->call, CURLPAUSE_CONT);
@@ -323,7 +323,7 @@ enum status feed_read(struct relay_feed *feed, struct relay_position *position,
     uint64_t until_ms = clock_monotonic_ms() + QUIET_MS;
     const uint32_t count = batch->count;
     enum status status = STATUS_OK;
-    while (status == STATUS_OK && !stop_asked()) {
+    while (status == STATUS_OK && !stop_requested()) {
         if (is_stream(feed) && feed->used > 0 && !read_inflow(feed, position, batch))
             fail_over(feed, "received an invalid or anonymised event; is --token-file missing?");
         if (!has_begun(position) && feed->call == NULL)

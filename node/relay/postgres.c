@@ -54,8 +54,8 @@ static const char drop_events[] =
     "and exists (select from moved) returning 1) "
     "select case when exists (select from moved) then (select count(*) from gone) end";
 
-static enum status ask(struct postgres *postgres, const struct postgres_statement *statement,
-                       char ret_answer[CURSOR_BYTES], struct sink_fault *fault)
+static enum status execute(struct postgres *postgres, const struct postgres_statement *statement,
+                           char ret_answer[CURSOR_BYTES], struct sink_fault *fault)
 {
     return postgres_query(postgres->connection, statement, ret_answer, fault);
 }
@@ -71,12 +71,13 @@ static enum status make_tables(struct postgres *postgres, struct sink_fault *fau
 {
     char there[CURSOR_BYTES] = "";
     enum status status =
-        ask(postgres, &(struct postgres_statement){.text = find_tables}, there, fault);
+        execute(postgres, &(struct postgres_statement){.text = find_tables}, there, fault);
     if (status != STATUS_OK || strcmp(there, "t") == 0)
         return status;
-    status = ask(postgres, &(struct postgres_statement){.text = make_events}, there, fault);
+    status = execute(postgres, &(struct postgres_statement){.text = make_events}, there, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct postgres_statement){.text = make_cursors}, there, fault);
+        status =
+            execute(postgres, &(struct postgres_statement){.text = make_cursors}, there, fault);
     return status;
 }
 
@@ -92,9 +93,11 @@ static enum status open_postgres(struct sink *sink, struct relay_position *ret_p
     postgres_charset_open(postgres->charset, postgres->connection);
     enum status status = make_tables(postgres, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct postgres_statement){make_cursor, 1, {hunt}}, cursor, fault);
+        status =
+            execute(postgres, &(struct postgres_statement){make_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK)
-        status = ask(postgres, &(struct postgres_statement){read_cursor, 1, {hunt}}, cursor, fault);
+        status =
+            execute(postgres, &(struct postgres_statement){read_cursor, 1, {hunt}}, cursor, fault);
     if (status == STATUS_OK && cursor[0] != '\0' && !cursor_is_valid(cursor)) {
         sink_fault_set(fault, "invalid cursor in hunt_cursors: ", cursor);
         status = STATUS_INVALID;
@@ -114,7 +117,7 @@ static enum status insert_batch(struct postgres *postgres, const struct relay_ba
     const struct postgres_statement statement = {
         put_events, 4, {postgres->settings->hunt, array, batch->cursor, postgres->cursor}};
     char moved[CURSOR_BYTES] = "";
-    const enum status status = ask(postgres, &statement, moved, fault);
+    const enum status status = execute(postgres, &statement, moved, fault);
     if (status != STATUS_OK)
         return status;
     return strcmp(moved, "1") == 0 ? STATUS_OK : STATUS_CONFLICT;
@@ -158,7 +161,7 @@ static enum status drop_postgres(struct sink *sink, const char *cursor, struct s
     (void)snprintf(stamp, sizeof stamp, "%llu", (unsigned long long)cursor_stamp(cursor));
     const struct postgres_statement statement = {
         drop_events, 4, {postgres->settings->hunt, cursor, stamp, postgres->cursor}};
-    const enum status status = ask(postgres, &statement, count, fault);
+    const enum status status = execute(postgres, &statement, count, fault);
     if (status != STATUS_OK)
         return status;
     if (count[0] == '\0')

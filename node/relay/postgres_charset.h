@@ -1,7 +1,7 @@
 /* node/relay/postgres_charset.h -- Replacement of the characters that a database's encoding lacks.
  *
  * The server rejects a statement with such a character, so one emoji in a player's name would block
- * the relay to a LATIN1 database for ever. The server is asked once per connection about each
+ * the relay to a LATIN1 database for ever. The server is queried once per connection about each
  * character. Not thread-safe. */
 #ifndef CAIRN_NODE_RELAY_POSTGRES_CHARSET_H
 #define CAIRN_NODE_RELAY_POSTGRES_CHARSET_H

@@ -61,7 +61,7 @@ static bool wait_for_sink(struct relay *relay, enum status status, const char *w
 {
     char what[64];
     relay->sink->close(relay->sink);
-    if (stop_asked())
+    if (stop_requested())
         return true;
     (void)snprintf(what, sizeof what, "waiting for %s", relay->sink->name);
     if (status == STATUS_UNSUPPORTED) {
@@ -138,7 +138,7 @@ static enum status pass_on(struct relay *relay, struct sink_fault *fault)
     char cursor[CURSOR_BYTES];
     const uint64_t opened_ms = clock_monotonic_ms();
     feed_reset(relay->feed);
-    while (!stop_asked()) {
+    while (!stop_requested()) {
         memcpy(cursor, relay->position.cursor, sizeof cursor);
         batch_clear(&relay->batch);
         if (feed_read(relay->feed, &relay->position, &relay->batch, relay->restart) != STATUS_OK)
@@ -171,7 +171,7 @@ int relay_run(const struct relay_settings *settings, struct sink *sink)
     relay.feed = feed_new(&feed);
     if (relay.feed == NULL)
         return EXIT_FAILURE;
-    while (goes_on && !stop_asked()) {
+    while (goes_on && !stop_requested()) {
         struct sink_fault fault = {.text = ""};
         relay.position = (struct relay_position){.cursor = ""};
         enum status status = sink->open(sink, &relay.position, &fault);

@@ -9,15 +9,15 @@
 
 #include "cluster/base/check.h"
 
-static volatile sig_atomic_t asked;
+static volatile sig_atomic_t requested;
 static int descriptor = -1;
 
-static void ask(int number)
+static void on_signal(int number)
 {
     (void)number;
     const int before = errno;
     const uint64_t one = 1;
-    asked = 1;
+    requested = 1;
     if (write(descriptor, &one, sizeof one) == (ssize_t)sizeof one)
         (void)alarm(STOP_S);
     errno = before;
@@ -42,7 +42,7 @@ enum status stop_setup(void)
     action.sa_handler = break_off;
     if (sigaction(SIGALRM, &action, NULL) != 0)
         return STATUS_IO;
-    action.sa_handler = ask;
+    action.sa_handler = on_signal;
     for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++) {
         if (sigaction(numbers[i], &action, NULL) != 0)
             return STATUS_IO;
@@ -51,9 +51,9 @@ enum status stop_setup(void)
     return sigaction(SIGPIPE, &action, NULL) == 0 ? STATUS_OK : STATUS_IO;
 }
 
-bool stop_asked(void)
+bool stop_requested(void)
 {
-    return asked != 0;
+    return requested != 0;
 }
 
 int stop_descriptor(void)

@@ -13,7 +13,7 @@
 
 /* Installs the handlers. Returns STATUS_IO with errno set. */
 MUST_USE enum status stop_setup(void);
-bool stop_asked(void);
+bool stop_requested(void);
 
 /* Returns a descriptor that becomes readable when shutdown is requested. */
 int stop_descriptor(void);

@@ -227,7 +227,7 @@ static enum status deliver(struct webhook *webhook, const struct relay_batch *ba
                            struct sink_fault *fault)
 {
     enum status status = STATUS_OK;
-    while (status == STATUS_OK && !stop_asked()) {
+    while (status == STATUS_OK && !stop_requested()) {
         struct curl_waitfd stop = {.fd = stop_descriptor(), .events = CURL_WAIT_POLLIN};
         uint32_t answers;
         int running;
@@ -287,7 +287,8 @@ static enum position_file_delivery send_again(void *context, const char *id, cha
     long answer = 0;
     const uint64_t hangs_ms = clock_monotonic_ms() + DELIVERY_HANGS_MS;
     call_begin(&call, &webhook->caller, id);
-    const CURLcode code = stop_asked() ? CURLE_ABORTED_BY_CALLBACK : curl_easy_perform(call.handle);
+    const CURLcode code =
+        stop_requested() ? CURLE_ABORTED_BY_CALLBACK : curl_easy_perform(call.handle);
     (void)curl_easy_getinfo(call.handle, CURLINFO_RESPONSE_CODE, &answer);
     call_describe(&call, code, answer, why);
     call_end(&call);

@@ -211,7 +211,8 @@ static enum status apply_next(struct against_claims *claims, struct against_clai
 }
 
 /* Returns true if the action is a claim that the hunt's rules judged. */
-static bool is_asked(const struct against_claims *claims, const struct against_claims_lane *lane)
+static bool is_judged_claim(const struct against_claims *claims,
+                            const struct against_claims_lane *lane)
 {
     const struct result *result = lane->result;
     if (lane->action.kind != ACTION_CLAIM || (lane->played >> lane->action.hunt & 1) != 0)
@@ -230,7 +231,7 @@ static enum status advance(struct against_claims *claims, struct against_claims_
             lane->result = &lane->applied.results[lane->next++];
             if (!action_decode(&lane->action, &lane->actions))
                 return STATUS_CORRUPT;
-            if (is_asked(claims, lane))
+            if (is_judged_claim(claims, lane))
                 return STATUS_OK;
         }
         status = apply_next(claims, lane);

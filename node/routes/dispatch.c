@@ -197,7 +197,7 @@ void routes_handle(struct http_request *request, void *context)
             matched.method->handle(&matched);
         return;
     }
-    /* A page may use a node as soon as it has been told of it. For claims, the timer is enough. */
+    /* A page may use a node as soon as it has learnt of it. For claims, the timer is enough. */
     routes_update_origins(context);
     const struct call call = {
         .routes = context, .request = request, .path = &path, .method = match(request, &path)};

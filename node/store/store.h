@@ -38,12 +38,13 @@ struct write_budget;
 #define STORE_BOOT_NAME      "boot" /* metadata key of the boot number (turn/identity.h) */
 
 struct store_settings {
-    const char *path;            /* directory, created if missing (but not its parent); copied */
-    size_t backlog_bytes_max;    /* limit for one turn, and for all queued; 0: the default */
-    size_t memtable_bytes;       /* 0: the default */
-    uint32_t level;              /* the highest level that this program supports; 0: LEVEL_FIRST */
-    bool read_only;              /* no file changes, and no turns, until store_allow_writes() */
-    struct write_budget *budget; /* for flushes and compactions, told of each write; may be NULL */
+    const char *path;         /* directory, created if missing (but not its parent); copied */
+    size_t backlog_bytes_max; /* limit for one turn, and for all queued; 0: the default */
+    size_t memtable_bytes;    /* 0: the default */
+    uint32_t level;           /* the highest level that this program supports; 0: LEVEL_FIRST */
+    bool read_only;           /* no file changes, and no turns, until store_allow_writes() */
+    struct write_budget
+        *budget; /* for flushes and compactions, notified of each write; may be NULL */
     void (*completed)(void *context, uint64_t write_seq, enum status status);
     void *context;
 };

@@ -290,7 +290,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     turn_gather(node, count, now_us);
 }
 
-/* Returns the request's token, or 0 after failing it through `fn`. */
+/* Returns the request id, or 0 after failing it through `fn`. */
 static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *context)
 {
     const uint64_t request_id =

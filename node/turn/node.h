@@ -64,7 +64,7 @@ typedef void node_results_fn(void *context, const struct result *results, uint32
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context);
 
-/* Submits a read. The node assigns the `token` (request id) of queries and commands itself. */
+/* Submits a read. The node assigns the `request_id` of queries and commands itself. */
 typedef void node_answer_fn(void *context, const struct query_reply *reply);
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context);
 
@@ -100,7 +100,7 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
 /* Submits an operator's command for the cluster's next level. Returns false if the node is busy. */
 MUST_USE bool node_level_command(struct node *node, const struct level_command *command);
 
-/* Asks another node for a newer system state, if this one keeps a copy. Returns false if it is
+/* Polls another node for a newer system state, if this one keeps a copy. Returns false if it is
  * busy. */
 MUST_USE bool node_pull_system(struct node *node, uint64_t from);
 

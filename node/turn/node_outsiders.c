@@ -25,7 +25,7 @@ static struct watermark_message find_watermark(struct node *node, const struct p
     return (struct watermark_message){.address = ""};
 }
 
-/* Returns "" if the message does not tell. */
+/* Returns "" if the message does not say. */
 static const char *sender_address(const struct watermark_message *watermark)
 {
     return watermark->kind != WATERMARK_RESPONSE ? watermark->address : "";
@@ -57,7 +57,7 @@ void node_outsiders_overheard(void *context, const struct peer_outsider *from)
     step_outsider(node, from, &event);
 }
 
-/* A starting node sends under a random id, so its probe tells its own id and its address. For the
+/* A starting node sends under a random id, so its probe carries its own id and its address. For the
  * others, the stored contact is used; the address is "" if there is none. */
 void node_outsiders_former(void *context, const struct peer_outsider *from)
 {
@@ -80,7 +80,7 @@ void node_outsiders_former(void *context, const struct peer_outsider *from)
 
 /* --- Rejected messages ------------------------------------------------------------------------ */
 
-/* Keeps the address that an earlier message from the same host told. */
+/* Keeps the address that an earlier message from the same host reported. */
 static void note(struct outsider *outsider, const char *source, const char *address)
 {
     if (address[0] != '\0' || strcmp(source, outsider->source) != 0)

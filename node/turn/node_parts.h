@@ -236,7 +236,7 @@ void node_outsiders_former(void *context, const struct peer_outsider *from);
 void node_outsiders_rejected(void *context, const struct peer_outsider *from);
 /* Writes ALARM_OTHER_CLUSTER. */
 void node_outsiders_warn(const struct node *node, char text[ALARM_BYTES]);
-/* Amends ALARM_JOINING with what rejected messages tell about why this node lacks its peers. */
+/* Amends ALARM_JOINING with what rejected messages reveal about why this node lacks its peers. */
 void node_outsiders_explain(const struct node *node, char text[ALARM_BYTES]);
 
 /* node_turn.c */

@@ -5,7 +5,7 @@
 
 #include "cluster/base/check.h"
 
-/* A token is the slot's index in the low bits, and its generation above them. */
+/* A request id is the slot's index in the low bits, and its generation above them. */
 #define INDEX_BITS 20
 #define INDEX_MASK ((UINT64_C(1) << INDEX_BITS) - 1)
 

@@ -1,9 +1,9 @@
-/* node/turn/node_requests.h -- Table of pending requests. It maps a token (a request id, which the
- * core returns with each part of the reply) to the request's callback.
+/* node/turn/node_requests.h -- Table of pending requests. It maps a request id, which the core
+ * returns with each part of the reply, to the request's callback.
  *
  *   add -> [ waiting ] -- last part, or expire --> [ answered ] -- deliver --> freed
  *
- * Tokens are never reused, and a reply to a freed request is ignored. Event-loop thread only. */
+ * Ids are never reused, and a reply to a freed request is ignored. Event-loop thread only. */
 #ifndef CAIRN_NODE_TURN_NODE_REQUESTS_H
 #define CAIRN_NODE_TURN_NODE_REQUESTS_H
 
@@ -20,7 +20,7 @@ struct requests;
 struct requests *requests_new(uint32_t capacity);
 void requests_free(struct requests *requests);
 
-/* Both return the token, or 0 if the table is full or out of memory; no callback follows then. */
+/* Both return the id, or 0 if the table is full or out of memory; no callback follows then. */
 uint64_t requests_add_actions(struct requests *requests, uint64_t now_us,
                               const struct action *actions, uint32_t count);
 uint64_t requests_add(struct requests *requests, uint64_t now_us);

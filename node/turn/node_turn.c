@@ -62,7 +62,7 @@ static void append(struct node *node, const struct effect *effect)
     }
 }
 
-static void ask_for_log(struct log_readings *readings, const struct effect *effect)
+static void request_log(struct log_readings *readings, const struct effect *effect)
 {
     struct log_reading *list =
         array_reserve(readings->list, sizeof *list, readings->count, &readings->capacity, 16);
@@ -128,7 +128,7 @@ static void execute(struct node *node, const struct effect *effect)
         node->wrote = true;
         return;
     case EFFECT_READ_LOG:
-        ask_for_log(&node->readings, effect);
+        request_log(&node->readings, effect);
         return;
     case EFFECT_REPLY:
         for (uint32_t i = 0; i < effect->reply.count; i++)

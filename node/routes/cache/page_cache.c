@@ -32,7 +32,7 @@ struct kept_page *page_cache_find(struct page_cache *cache, const struct page_ke
         struct kept_page *page = &cache->pages[i];
         if (page->data == NULL || !same_key(&page->key, key))
             continue;
-        page->asked = ++cache->count;
+        page->last_use = ++cache->count;
         return page;
     }
     return NULL;
@@ -44,7 +44,7 @@ struct kept_page *page_cache_add(struct page_cache *cache, const struct page_key
     CHECK(data != NULL);
     struct kept_page *oldest = &cache->pages[0];
     for (size_t i = 1; i < PAGE_CACHE_PAGES; i++) {
-        if (cache->pages[i].asked < oldest->asked)
+        if (cache->pages[i].last_use < oldest->last_use)
             oldest = &cache->pages[i];
     }
     page_fini(oldest);
@@ -52,6 +52,6 @@ struct kept_page *page_cache_add(struct page_cache *cache, const struct page_key
                                  .data = data,
                                  .bytes = bytes,
                                  .digest = hash_bytes(data, bytes),
-                                 .asked = ++cache->count};
+                                 .last_use = ++cache->count};
     return oldest;
 }

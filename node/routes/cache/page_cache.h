@@ -28,7 +28,7 @@ struct kept_page {
     uint64_t digest; /* hash of `data`, for the ETag */
     void *gzip;      /* NULL until it is compressed */
     size_t gzip_bytes;
-    uint64_t asked; /* the cache's `count` at the last use */
+    uint64_t last_use; /* the cache's `count` at the last use */
 };
 
 /* A zeroed struct is an empty cache. */

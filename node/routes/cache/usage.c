@@ -9,8 +9,8 @@
 
 struct usage_cache {
     struct node *node;
-    struct loop_event *timer; /* NULL once freed while `asking`; the reply then frees the rest */
-    bool asking;
+    struct loop_event *timer; /* NULL once freed while `querying`; the reply then frees the rest */
+    bool querying;
     struct usage_report report;
 };
 
@@ -35,7 +35,7 @@ void usage_cache_store(struct usage_cache *cache, const struct query_reply *repl
 static void on_reply(void *context, const struct query_reply *reply)
 {
     struct usage_cache *cache = context;
-    cache->asking = false;
+    cache->querying = false;
     if (cache->timer != NULL)
         usage_cache_store(cache, reply);
     else
@@ -46,9 +46,9 @@ static void on_timer(void *context)
 {
     struct usage_cache *cache = context;
     loop_timer_aligned(cache->timer, REFRESH_US);
-    if (cache->asking)
+    if (cache->querying)
         return;
-    cache->asking = true;
+    cache->querying = true;
     usage_query(cache->node, on_reply, cache);
 }
 
@@ -71,7 +71,7 @@ void usage_cache_free(struct usage_cache *cache)
         return;
     loop_event_free(cache->timer);
     cache->timer = NULL;
-    if (!cache->asking)
+    if (!cache->querying)
         free(cache);
 }
 

@@ -243,7 +243,7 @@ static void advance_cursor(struct event_cursor *cursor, const struct routes *rou
 }
 
 /* Returns true if the next cursor has no capacity for any of the reply's events. They are held back
- * until their epoch ends, so asking again sooner is useless. */
+ * until their epoch ends, so querying again sooner is useless. */
 static bool holds_all_back(const struct event_cursor *next, const struct events_answer *answer)
 {
     for (uint32_t i = 0; i < answer->count; i++) {
@@ -303,7 +303,7 @@ struct reading_events {
     struct events_request wanted;
     uint64_t until_us; /* deadline of the long poll */
     bool has_waited;
-    bool asking;                    /* a query is pending, and its callback frees this */
+    bool querying;                  /* a query is pending, and its callback frees this */
     struct feed_waiter *waiter;     /* while it waits for events */
     struct event_positions *resume; /* position after a wait; NULL: the request's cursor */
 };
@@ -318,7 +318,7 @@ static void on_released(void *context)
 {
     struct reading_events *reading = context;
     reading->request = NULL;
-    if (reading->asking)
+    if (reading->querying)
         return;
     if (reading->waiter != NULL)
         feeds_cancel_wait(reading->routes->feeds, reading->waiter);
@@ -335,7 +335,7 @@ static void reply_page(struct reading_events *reading, const struct events_answe
                       "this node has not received the hunt's latest version yet; retry shortly");
 }
 
-static void ask(void *context);
+static void send_query(void *context);
 
 /* Returns the reader's subscription, without types or a position. */
 static struct feed_subscription subscription_of(const struct reading_events *reading)
@@ -350,7 +350,7 @@ static void on_news(void *context)
 {
     struct reading_events *reading = context;
     reading->waiter = NULL;
-    ask(reading);
+    send_query(reading);
 }
 
 static bool has_left(void *context)
@@ -412,7 +412,7 @@ static bool wait_for_news(struct reading_events *reading, const struct events_an
     reading->has_waited = true;
     if (!(held_back ? await_held_back(reading, now_us) : await_news(reading, answer)))
         return false;
-    reading->asking = false;
+    reading->querying = false;
     shares_return(reading->request, SHARE_QUERIES);
     return true;
 }
@@ -435,14 +435,15 @@ static void answered(void *context, const struct query_reply *reply)
 }
 
 /* Runs the query once the client's share allows it. Many long polls may wake at the same time. */
-static void ask(void *context)
+static void send_query(void *context)
 {
     struct reading_events *reading = context;
     const struct call call = {.routes = reading->routes, .request = reading->request};
-    const struct share_need need = {.kind = SHARE_QUERIES, .resume = ask, .context = reading};
+    const struct share_need need = {
+        .kind = SHARE_QUERIES, .resume = send_query, .context = reading};
     if (!routes_admit_share(&call, &need))
         return;
-    reading->asking = true;
+    reading->querying = true;
     struct event_positions positions;
     struct query query = make_query(&reading->wanted, &positions);
     if (reading->resume != NULL)
@@ -484,5 +485,5 @@ void routes_get_events(const struct call *call)
     *reading = (struct reading_events){
         .request = call->request, .routes = call->routes, .wanted = wanted, .until_us = until_us};
     http_request_hold(call->request, reading, on_released);
-    ask(reading);
+    send_query(reading);
 }

@@ -188,7 +188,7 @@ static void refuse_unconfirmed(struct http_request *request, const struct effect
                          defined->defined.missing_count);
 }
 
-/* Without `allow_missing`, success promises that all players get the version in the same epoch. */
+/* Without `allow_missing`, success means that all players get the version in the same epoch. */
 static void decided(const struct call *call, void *state, const struct effect *defined)
 {
     const struct publication *publication = state;

@@ -146,7 +146,7 @@ struct token_grant {
     uint16_t hunt;
     struct name hunt_name;
     struct player_id player;
-    bool below_level;    /* by the administrator, whom older nodes stop at a closed entrance */
+    bool below_level;    /* by the administrator, whom older nodes stop when joining is closed */
     uint16_t generation; /* of the token of an earlier run; 0: none */
     bool keep;           /* the current token is wanted, and not a new one */
     bool has_code;
@@ -255,7 +255,7 @@ static void entered_again(const struct call *call, void *state, const struct que
 
 /* --- Joining */
 
-/* Returns the hunt's entrance, or NULL after replying with an error. */
+/* Returns the hunt's join settings, or NULL after replying with an error. */
 static const struct join_settings *find_join_settings(const struct call *call,
                                                       const struct hunt *hunt)
 {

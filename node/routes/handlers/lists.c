@@ -231,7 +231,7 @@ static bool take_cursor(const struct call *call, uint16_t treasure, struct query
     return true;
 }
 
-static void ask(const struct call *call, struct query *query, uint16_t treasure)
+static void send_query(const struct call *call, struct query *query, uint16_t treasure)
 {
     if (!take_cursor(call, treasure, query) || routes_forward_to_owner(call))
         return;
@@ -276,7 +276,7 @@ void routes_get_players(const struct call *call)
     if (hunt == NULL || !take_order(call, &query.order))
         return;
     query.hunt = hunt->number;
-    ask(call, &query, LIST_CURSOR_PLAYERS);
+    send_query(call, &query, LIST_CURSOR_PLAYERS);
 }
 
 /* Looks up the path's treasure. Replies and returns false if no version of the hunt has it. */
@@ -316,7 +316,7 @@ void routes_get_finders(const struct call *call)
         !take_variant(call, "sold_out", "listing sold-out claims", LEVEL_GIFTS, &query.sold_out))
         return;
     query.hunt = hunt->number;
-    ask(call, &query, query.treasure);
+    send_query(call, &query, query.treasure);
 }
 
 /* Parses the optional `player`. */
@@ -339,7 +339,7 @@ void routes_get_wrong_answers(const struct call *call)
         !take_variant(call, "late", "listing late answers", LEVEL_LATE_ANSWERS, &query.late))
         return;
     query.hunt = hunt->number;
-    ask(call, &query, LIST_CURSOR_WRONG_ANSWERS);
+    send_query(call, &query, LIST_CURSOR_WRONG_ANSWERS);
 }
 
 void routes_get_photos(const struct call *call)
@@ -349,5 +349,5 @@ void routes_get_photos(const struct call *call)
     if (hunt == NULL || !take_player(call, &query))
         return;
     query.hunt = hunt->number;
-    ask(call, &query, LIST_CURSOR_PHOTOS);
+    send_query(call, &query, LIST_CURSOR_PHOTOS);
 }

@@ -134,7 +134,7 @@ static void command(const struct call *call, enum member_state member_state, boo
         routes_forward_to_owner(call))
         return;
     if (member == NULL) {
-        routes_refuse_leaderless(call->request); /* the leader could not be asked */
+        routes_refuse_leaderless(call->request); /* the leader could not be reached */
         return;
     }
     const struct member_command given = {

@@ -99,7 +99,7 @@ static void skip_to_first_award(struct proof_gather *gather, uint32_t epoch_ms)
 }
 
 /* All ranges have settled these epochs, so their logs contain every void up to that point. */
-static void ask_for_voids(struct proof_gather *gather)
+static void query_voids(struct proof_gather *gather)
 {
     const uint32_t epoch_ms = cluster_settings(node_cluster(gather->node))->epoch_ms;
     if (gather->reach.lines == 0)
@@ -169,7 +169,7 @@ static bool add_winners(struct proof_gather *gather, const struct hunt *hunt,
 }
 
 /* Requests the next page for the same epoch, skipping the known ranks of the last treasure. */
-static void ask_for_more(struct proof_gather *gather, const struct awards_answer *awards)
+static void query_more(struct proof_gather *gather, const struct awards_answer *awards)
 {
     const struct engine_award *last = &awards->winners[awards->winner_count - 1].award;
     const uint32_t known = gather->reach.last_ranks[last->treasure];
@@ -192,7 +192,7 @@ static void know_all_winners(struct proof_gather *gather, uint64_t through)
     /* Without awards there are no voids. A recovered cluster can have awards before it has settled
      * an epoch of its own. */
     if (gather->won + gather->reach.lines > 0)
-        ask_for_voids(gather);
+        query_voids(gather);
     else
         end(gather, GATHERED);
 }
@@ -207,7 +207,7 @@ static void collect_awards(struct proof_gather *gather, const struct hunt *hunt,
     else if (!add_winners(gather, hunt, awards))
         end_without_capacity(gather);
     else if (awards->more)
-        ask_for_more(gather, awards);
+        query_more(gather, awards);
     else
         know_all_winners(gather, awards->settled_through);
 }
@@ -228,7 +228,7 @@ static void handle_page(void *context, const struct query_reply *reply)
         collect_events(gather, &reply->events);
 }
 
-static void ask(void *context)
+static void send_query(void *context)
 {
     struct proof_gather *gather = context;
     node_query(gather->node, &gather->query, handle_page, gather);
@@ -241,7 +241,7 @@ struct proof_gather *proof_gather_new(struct node *node, uint16_t hunt,
     struct proof_gather *gather = calloc(1, sizeof *gather);
     if (gather == NULL)
         return NULL;
-    gather->next = loop_timer_new(node_base(node), LOOP_REQUESTS, ask, gather);
+    gather->next = loop_timer_new(node_base(node), LOOP_REQUESTS, send_query, gather);
     if (gather->next == NULL) {
         free(gather);
         return NULL;

@@ -2,7 +2,7 @@
  *
  *        outdated            collect new           lines, root
  *        or absent           awards and voids      and signature
- *   KEPT ---------> DUE ---> ASKING -------------> WRITING ----> ANSWERING ---> KEPT
+ *   KEPT ---------> DUE ---> GATHERING ----------> WRITING ----> ANSWERING ---> KEPT
  *    |                         |   nothing new                     ^  ^
  *    |                         +-----------------------------------+  |
  *    +----------------------------- up to date -----------------------+
@@ -40,7 +40,7 @@
 /* Waiting requests that are answered before yielding to the event loop. */
 #define ANSWERS_AT_ONCE 32
 
-enum stage { STAGE_KEPT, STAGE_DUE, STAGE_ASKING, STAGE_WRITING, STAGE_ANSWERING };
+enum stage { STAGE_KEPT, STAGE_DUE, STAGE_GATHERING, STAGE_WRITING, STAGE_ANSWERING };
 
 /* A waiting request, which owns this struct. */
 struct requester {
@@ -66,12 +66,12 @@ struct list {
     bool too_long; /* permanent, since a list only grows */
     TAILQ_HEAD(, requester) requesters;
     uint32_t waiting, owed;  /* the first `owed` of the `waiting` requests get the current text */
-    uint64_t asked_us;       /* time of the last request */
+    uint64_t requested_us;   /* time of the last request */
     struct loop_event *more; /* answers the remaining requests */
 
     struct proof_text *text; /* the cached text, or NULL */
     struct proof_reach reach;
-    struct proof_gather *gather;    /* while ASKING */
+    struct proof_gather *gather;    /* while GATHERING */
     struct proofs_writing *writing; /* while WRITING */
 };
 TAILQ_HEAD(lists, list);
@@ -86,7 +86,7 @@ struct proofs {
     struct lists lists; /* least recently requested first */
     uint64_t bytes;     /* total size of their texts */
     uint32_t count;
-    uint32_t busy; /* lists in ASKING or WRITING */
+    uint32_t busy; /* lists in GATHERING or WRITING */
 };
 
 /* --- Waiting requests */
@@ -180,7 +180,7 @@ static void tidy(void *context)
     struct proofs *proofs = context;
     const uint64_t now_us = node_now(proofs->node).monotonic_us;
     struct list *list = TAILQ_FIRST(&proofs->lists);
-    while (list != NULL && now_us - list->asked_us > IDLE_US) {
+    while (list != NULL && now_us - list->requested_us > IDLE_US) {
         struct list *next = TAILQ_NEXT(list, entry);
         if (list->stage == STAGE_KEPT)
             free_list(list);
@@ -262,7 +262,7 @@ static void begin_due(struct proofs *proofs)
             list->stage = STAGE_KEPT;
             continue;
         }
-        list->stage = STAGE_ASKING;
+        list->stage = STAGE_GATHERING;
         proofs->busy++;
         proof_gather_begin(list->gather, list->key.frozen, list->key.epoch);
     }
@@ -477,7 +477,7 @@ void proofs_answer(struct proofs *proofs, const struct proof_list_key *key,
     *requester = (struct requester){.list = list, .request = request};
     TAILQ_INSERT_TAIL(&list->requesters, requester, entry);
     http_request_hold(request, requester, on_released);
-    list->asked_us = node_now(proofs->node).monotonic_us;
+    list->requested_us = node_now(proofs->node).monotonic_us;
     TAILQ_REMOVE(&proofs->lists, list, entry);
     TAILQ_INSERT_TAIL(&proofs->lists, list, entry);
     list->waiting++;

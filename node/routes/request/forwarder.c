@@ -47,12 +47,12 @@ static bool answer_next(struct forwarder *forwarder)
 {
     const char *text;
     size_t bytes;
-    struct rpc_request *asked = rpc_next_request(forwarder->rpc, &text, &bytes);
-    if (asked == NULL)
+    struct rpc_request *request = rpc_next_request(forwarder->rpc, &text, &bytes);
+    if (request == NULL)
         return false;
     http_inside_fn *answered = rpc_wants_index(text, bytes) ? answered_with_index : answered_inside;
-    if (http_server_handle_inside(forwarder->server, text, bytes, answered, asked) != STATUS_OK)
-        rpc_reject(asked);
+    if (http_server_handle_inside(forwarder->server, text, bytes, answered, request) != STATUS_OK)
+        rpc_reject(request);
     return true;
 }
 
@@ -72,7 +72,7 @@ static void on_work(void *context)
         loop_timer_now(forwarder->work);
 }
 
-static void on_asked(void *context)
+static void on_request(void *context)
 {
     const struct forwarder *forwarder = context;
     loop_timer_now(forwarder->work);
@@ -131,7 +131,8 @@ struct forwarder *routes_forwarder_new(struct routes *routes)
     struct forwarder *forwarder = calloc(1, sizeof *forwarder);
     if (forwarder == NULL)
         return NULL;
-    const struct rpc_settings settings = {.send = on_send, .asked = on_asked, .context = forwarder};
+    const struct rpc_settings settings = {
+        .send = on_send, .asked = on_request, .context = forwarder};
     struct event_base *base = node_base(routes->node);
     forwarder->routes = routes;
     TAILQ_INIT(&forwarder->retries);

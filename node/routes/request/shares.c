@@ -22,7 +22,7 @@ struct share_rule {
     uint32_t node_max;   /* units of all slots; 0: no limit */
 };
 
-static const struct share_rule rules[SHARE_KINDS] = {
+static const struct share_rule rule_by_kind[SHARE_KINDS] = {
     [SHARE_QUERIES] = {"query", SHARE_QUERIES_MAX, SHARE_RECENT_QUERIES_MAX, 0},
     [SHARE_COMMANDS] = {"command", SHARE_COMMANDS_MAX, 0, 0},
     [SHARE_FORWARDS] = {"forward", SHARE_FORWARDS_MAX, 0, 0},
@@ -86,12 +86,12 @@ static void age(struct share_use *use)
 
 static uint32_t *node_units(const struct share *share)
 {
-    return &share->shares->units[share->rule - rules];
+    return &share->shares->units[share->rule - rule_by_kind];
 }
 
 static bool is_for_codes(const struct share *share)
 {
-    return share->rule == &rules[SHARE_CODES];
+    return share->rule == &rule_by_kind[SHARE_CODES];
 }
 
 static bool has_room(struct share *share, uint64_t now_us)
@@ -270,7 +270,7 @@ static struct share *find_share(struct shares *shares, uint16_t slot, enum share
         return NULL;
     for (int i = 0; i < SHARE_KINDS; i++) {
         all[i].shares = shares;
-        all[i].rule = &rules[i];
+        all[i].rule = &rule_by_kind[i];
         TAILQ_INIT(&all[i].waiting);
         TAILQ_INIT(&all[i].recent);
     }
@@ -305,7 +305,7 @@ bool shares_acquire(struct shares *shares, struct http_request *request,
     }
     shares->throttled[kind]++;
     http_caller_warn(&shares->logs[kind], SHARES_THROTTLING_TEXT,
-                     log_text("reason", rules[kind].reason), &caller, now_us / 1000);
+                     log_text("reason", rule_by_kind[kind].reason), &caller, now_us / 1000);
     if (share->waiting_bytes < SHARES_WAITING_BYTES_MAX)
         enqueue(use, now_us);
     else
@@ -324,7 +324,7 @@ void shares_return(struct http_request *request, enum share_kind kind)
 
 const char *shares_reason(enum share_kind kind)
 {
-    return rules[kind].reason;
+    return rule_by_kind[kind].reason;
 }
 
 uint64_t shares_throttled(const struct shares *shares, enum share_kind kind)

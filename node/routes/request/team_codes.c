@@ -16,9 +16,9 @@ struct coded_team {
     uint16_t generation; /* 0: no token, and so no code */
 };
 
-/* Whichever waiting request is dispatched next asks for the next page. */
+/* Whichever waiting request is dispatched next requests the next page. */
 struct coded_teams {
-    enum { TEAMS_LISTED, TEAMS_ASKING, TEAMS_BETWEEN_PAGES } state;
+    enum { TEAMS_LISTED, TEAMS_QUERYING, TEAMS_BETWEEN_PAGES } state;
     uint64_t began_us, ended_us;
     struct list_position next;
     bool incomplete;
@@ -75,7 +75,7 @@ static void on_page(const struct call *call, void *state, const struct query_rep
     routes_retry_at_once(call);
 }
 
-static void ask_page(const struct call *call, uint16_t number, struct coded_teams *teams)
+static void query_page(const struct call *call, uint16_t number, struct coded_teams *teams)
 {
     const uint32_t left = TEAM_CODES_SEARCHED_MAX - teams->rows;
     const struct query query = {.kind = QUERY_PLAYERS,
@@ -86,7 +86,7 @@ static void ask_page(const struct call *call, uint16_t number, struct coded_team
     struct waiting *waiting = routes_await_answer(call, on_page, &number, sizeof number);
     if (waiting == NULL)
         return;
-    teams->state = TEAMS_ASKING;
+    teams->state = TEAMS_QUERYING;
     node_query(call->routes->node, &query, routes_on_answer, waiting);
 }
 
@@ -105,7 +105,7 @@ bool team_codes_await(const struct call *call, const struct hunt *hunt)
     const uint64_t until_ms = arrived_us / 1000 + TEAM_CODES_PAUSE_MS +
                               cluster_timeouts(node_cluster(call->routes->node))->request_ms;
     if (teams->state == TEAMS_BETWEEN_PAGES && now_us / 1000 < until_ms)
-        ask_page(call, hunt->number, teams);
+        query_page(call, hunt->number, teams);
     else
         routes_retry_leaderless(call, until_ms);
     return false;

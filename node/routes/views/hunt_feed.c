@@ -95,7 +95,8 @@ static void write_state(void *context, uint16_t number, enum event_view view,
     json_text_object_end(text);
 }
 
-static void ask(void *context, const struct query *query, node_answer_fn *fn, void *fn_context)
+static void send_query(void *context, const struct query *query, node_answer_fn *fn,
+                       void *fn_context)
 {
     const struct routes *routes = context;
     node_query(routes->node, query, fn, fn_context);
@@ -109,7 +110,7 @@ struct feeds *routes_feeds_new(struct routes *routes)
         .readers_max = node_config(routes->node)->limits.readers,
         .look = look,
         .write_state = write_state,
-        .ask = ask,
+        .ask = send_query,
         .context = routes,
     };
     return feeds_new(&settings);
