@@ -93,7 +93,7 @@
 
 /* Level 13. */
 #define LEVEL_SUPPLY_TABLES  13 /* ledgers announce supplies, and list every pending claim */
-#define LEVEL_ENDED_LISTS    13 /* summaries list the hunts that have ended, which decides `final` */
+#define LEVEL_ENDED_LISTS    13 /* summaries list the hunts that have ended, for `final` */
 #define LEVEL_AS_OF          13 /* a grant is valued at an earlier attempt; prizes are passed on */
 #define LEVEL_PROMPT_CLOSING 13 /* a new closing time applies as soon as a range has logged it */
 #define LEVEL_CLOSED_ROSTER  13 /* players cannot join or rename themselves after the end */
