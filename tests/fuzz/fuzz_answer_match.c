@@ -71,7 +71,7 @@ static void check_pair(const char *key, const char *typed)
           automatic == matches(MATCH_AUTO, 0, typed, key));
 }
 
-/* An answer that costs nothing must not tell anything about the key. */
+/* An answer that costs nothing must not reveal anything about the key. */
 static void check_free_answers(const char *key, const char *typed)
 {
     struct normal_answer of_key, of_typed;

@@ -8,8 +8,8 @@
 #include "node/backup/backup_file.h"
 #include "tests/fuzz/fuzz.h"
 
-static enum status take_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
-                              uint32_t bytes)
+static enum status check_chunk(void *context, uint32_t chunk, bool last, const uint8_t *data,
+                               uint32_t bytes)
 {
     (void)context;
     (void)chunk;
@@ -19,21 +19,21 @@ static enum status take_chunk(void *context, uint32_t chunk, bool last, const ui
     return STATUS_OK;
 }
 
-static enum status take_entry(void *context, const struct log_entry *entry)
+static enum status hash_entry(void *context, const struct log_entry *entry)
 {
     uint64_t *sum = context;
     *sum += hash_bytes(entry->data, entry->bytes);
     return STATUS_OK;
 }
 
-static enum status take_part(struct backup_reader *reader, const struct backup_part *part)
+static enum status read_part(struct backup_reader *reader, const struct backup_part *part)
 {
     uint64_t sum = 0;
     switch (part->kind) {
     case BACKUP_SNAPSHOT:
-        return backup_reader_snapshot(reader, part, take_chunk, NULL);
+        return backup_reader_snapshot(reader, part, check_chunk, NULL);
     case BACKUP_LOG:
-        return backup_reader_log(reader, part, take_entry, &sum);
+        return backup_reader_log(reader, part, hash_entry, &sum);
     case BACKUP_GROUP:
     case BACKUP_END:
         return STATUS_OK;
@@ -49,7 +49,7 @@ static void read_it(int fd)
     while (status == STATUS_OK && part.kind != BACKUP_END) {
         status = backup_reader_next(&reader, &part);
         if (status == STATUS_OK)
-            status = take_part(&reader, &part);
+            status = read_part(&reader, &part);
     }
     CHECK(status == STATUS_OK || reader.fault != NULL);
 }

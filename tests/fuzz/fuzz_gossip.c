@@ -18,7 +18,7 @@ static struct gossip_bytes check_canonical(struct arena *arena, const struct gos
 }
 
 /* Delivers the message twice, then advances time. */
-static void hear(const struct gossip *message)
+static void receive_gossip(const struct gossip *message)
 {
     const struct members_config config = {
         .id = 1, .boot = 1, .details = {.name = {"n1"}}, .members_max = 8, .seed = 1};
@@ -47,7 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     CHECK(status == STATUS_OK || status == STATUS_INVALID || status == STATUS_TOO_LARGE);
     if (status == STATUS_OK) {
         (void)check_canonical(&arena, &message);
-        hear(&message);
+        receive_gossip(&message);
     }
     arena_fini(&arena);
     free(copy);

@@ -64,32 +64,32 @@ static inline struct action fuzz_action(struct fuzz_input *input, uint64_t stamp
     return action;
 }
 
-/* The bits of `level` select the treasure's rules, so that all combinations occur. */
-static inline void fuzz_treasure(struct treasure *treasure, uint16_t place, uint8_t level)
+/* The bits of `rules` select the treasure's rules, so that all combinations occur. */
+static inline void fuzz_treasure(struct treasure *treasure, uint16_t index, uint8_t rules)
 {
-    (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)place);
-    treasure->number = place;
-    treasure->x = place * 100;
+    (void)snprintf(treasure->id.text, sizeof treasure->id.text, "t%u", (unsigned)index);
+    treasure->number = index;
+    treasure->x = index * 100;
     treasure->radius = 10;
-    treasure->points = 10U * place + 1;
+    treasure->points = 10U * index + 1;
     /* A new version may not change which treasures are limited. */
-    treasure->supply = place % 2 == 0 ? 1 + (level & 3U) : 0;
-    if ((level & 4) != 0 && place > 0) {
+    treasure->supply = index % 2 == 0 ? 1 + (rules & 3U) : 0;
+    if ((rules & 4) != 0 && index > 0) {
         treasure->requires_count = 1;
         static uint16_t previous[FUZZ_TREASURES];
-        previous[place] = (uint16_t)(place - 1);
-        treasure->requires = &previous[place];
+        previous[index] = (uint16_t)(index - 1);
+        treasure->requires = &previous[index];
     }
-    if ((level & 8) != 0) {
+    if ((rules & 8) != 0) {
         treasure->taps_count = 2;
         treasure->taps_within_ms = 5000;
     }
-    treasure->unlock_reactions = (level & 16) != 0 ? 1 : 0;
-    if ((level & 32) != 0) {
+    treasure->unlock_reactions = (rules & 16) != 0 ? 1 : 0;
+    if ((rules & 32) != 0) {
         treasure->decay_per_ms = 500;
         treasure->decay_points = 2;
     }
-    if ((level & 64) != 0) {
+    if ((rules & 64) != 0) {
         treasure->has_window = true;
         treasure->window_from_ms = (int64_t)(hlc_us(fuzz_start()) / 1000);
         treasure->window_to_ms = treasure->window_from_ms + 20000;

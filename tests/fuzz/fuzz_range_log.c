@@ -241,7 +241,7 @@ static void settle_run(struct lab *lab, uint64_t from, uint64_t through)
                                            .body_bytes = writer.used});
     }
     settlement_free(settlement);
-    /* From rules 3 on, the settlement is ignored if its stamps would open an epoch past a
+    /* From level 3 on, the settlement is ignored if its stamps would open an epoch past a
      * promise. */
     CHECK(range_state_settle_next(lab->states[0]) == through + 1 ||
           range_state_level(lab->states[0]) >= LEVEL_DECISIONS);
@@ -357,7 +357,7 @@ static void step_grant(struct lab *lab, struct fuzz_input *input)
     apply_record(lab, &record);
 }
 
-/* The records of level 7, after which all others are applied by its rules. */
+/* The records of level 7, after which all others are applied at that level. */
 static void step_fair_play(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t how = fuzz_u8(input);
@@ -469,7 +469,7 @@ static void step_version(struct lab *lab, struct fuzz_input *input, uint8_t form
     free(body);
 }
 
-static void take_step(struct lab *lab, struct fuzz_input *input)
+static void run_step(struct lab *lab, struct fuzz_input *input)
 {
     const uint8_t step = fuzz_u8(input);
     if (step >= 0xf0) {
@@ -607,7 +607,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         arena_init(&lab.arenas[at]);
     }
     for (size_t i = 0; i < RECORDS_MAX && input.left > 0; i++)
-        take_step(&lab, &input);
+        run_step(&lab, &input);
     read_all(&lab);
     for (size_t at = 0; at < 2; at++) {
         range_state_free(lab.states[at]);

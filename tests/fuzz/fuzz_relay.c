@@ -16,11 +16,11 @@ struct heard {
 static void check_new_run(struct sse_bytes data)
 {
     static struct relay_batch batch;
-    static struct relay_position place;
+    static struct relay_position position;
     struct relay_event event;
-    place = (struct relay_position){.last = {1}};
+    position = (struct relay_position){.last = {1}};
     batch_clear(&batch);
-    if (new_run_announce(&batch, &place, data.data, data.bytes))
+    if (new_run_announce(&batch, &position, data.data, data.bytes))
         CHECK(event_read(&event, batch.events[0].text, batch.events[0].bytes) == STATUS_OK);
 }
 
@@ -47,9 +47,10 @@ static struct heard read_all(const uint8_t *data, size_t bytes, size_t portion)
     sse_begin(&sse);
     for (size_t at = 0; at < bytes && heard.last != SSE_BROKEN; at += portion) {
         const size_t left = bytes - at;
-        struct sse_bytes told, read = {(const char *)data + at, left < portion ? left : portion};
-        while ((heard.last = sse_next(&sse, &read, &told)) == SSE_EVENT)
-            note(&heard, &sse, told);
+        struct sse_bytes event_data,
+            read = {(const char *)data + at, left < portion ? left : portion};
+        while ((heard.last = sse_next(&sse, &read, &event_data)) == SSE_EVENT)
+            note(&heard, &sse, event_data);
         CHECK(heard.last == SSE_BROKEN || read.bytes == 0);
     }
     return heard;

@@ -14,7 +14,7 @@
 #define FULL_FRAME 0x80 /* a full frame, which would not fit into the script */
 #define TIME       0xc0
 
-#define ASKED 3
+#define CALLS 3
 
 static struct event_base *base;
 static struct http_server *server;
@@ -24,7 +24,7 @@ static struct play {
     struct rpc *rpc;
     uint64_t now_ms;
     bool full; /* the link */
-    bool over[ASKED];
+    bool over[CALLS];
     const char *answer; /* response for the next request; NULL: it is another node's */
     size_t answer_bytes;
     uint32_t answered;
@@ -77,7 +77,7 @@ static void start_server(void)
 
 /* --- Calls ------------------------------------------------------------------------------------ */
 
-static bool take_frame(void *context, uint64_t node, const struct peer_frame *frame)
+static bool send_frame(void *context, uint64_t node, const struct peer_frame *frame)
 {
     (void)context;
     CHECK(node == PEER.node);
@@ -86,7 +86,7 @@ static bool take_frame(void *context, uint64_t node, const struct peer_frame *fr
     return !play.full;
 }
 
-static void note_asked(void *context)
+static void note_request(void *context)
 {
     (void)context;
 }
@@ -110,11 +110,11 @@ static void note_end(void *context, enum rpc_outcome end, const char *answer, si
 }
 
 /* One call of each size: one frame, several, and more than the window. */
-static void ask_all(void)
+static void start_calls(void)
 {
     static char text[(RPC_WINDOW + 2) * RPC_FRAME_BYTES];
-    static const size_t lengths[ASKED] = {10, 2 * RPC_FRAME_BYTES, sizeof text};
-    for (uint32_t i = 0; i < ASKED; i++) {
+    static const size_t lengths[CALLS] = {10, 2 * RPC_FRAME_BYTES, sizeof text};
+    for (uint32_t i = 0; i < CALLS; i++) {
         const struct rpc_call call = {.node = PEER.node,
                                       .text = {.head = text, .head_bytes = lengths[i]},
                                       .until_ms = 5000,
@@ -128,13 +128,13 @@ static void answer_all(void)
 {
     const char *text;
     size_t bytes;
-    struct rpc_request *asked = rpc_next_request(play.rpc, &text, &bytes);
-    while (asked != NULL) {
+    struct rpc_request *request = rpc_next_request(play.rpc, &text, &bytes);
+    while (request != NULL) {
         CHECK(text[bytes] == '\0');
         (void)rpc_wants_index(text, bytes);
-        if (http_server_handle_inside(server, text, bytes, answer_peer, asked) != STATUS_OK)
-            rpc_reject(asked);
-        asked = rpc_next_request(play.rpc, &text, &bytes);
+        if (http_server_handle_inside(server, text, bytes, answer_peer, request) != STATUS_OK)
+            rpc_reject(request);
+        request = rpc_next_request(play.rpc, &text, &bytes);
     }
 }
 
@@ -176,13 +176,13 @@ static void pass(uint8_t step)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
-    const struct rpc_settings settings = {.send = take_frame, .asked = note_asked};
+    const struct rpc_settings settings = {.send = send_frame, .asked = note_request};
     if (server == NULL)
         start_server();
     play = (struct play){.rpc = rpc_new(&settings)};
     CHECK(play.rpc != NULL);
     receive(RPC_FRAME_HELLO, (const uint8_t[]){1}, 1);
-    ask_all();
+    start_calls();
     while (input.left > 0) {
         const uint8_t step = fuzz_u8(&input);
         if (step >= TIME)
@@ -196,7 +196,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     }
     play.full = false;
     rpc_tick(play.rpc, play.now_ms + 5000);
-    for (uint32_t i = 0; i < ASKED; i++)
+    for (uint32_t i = 0; i < CALLS; i++)
         CHECK(play.over[i]);
     CHECK(rpc_get_stats(play.rpc).asking == 0);
     CHECK(http_server_busy(server) == 0);

@@ -1,5 +1,5 @@
 /* Fuzz target for S3's responses. What the parser passes on is bounded and terminated, an error's
- * code is plain, and a listing that is cut short is never taken for a whole one. */
+ * code is plain, and a listing that is cut short is never mistaken for a whole one. */
 #include <ctype.h>
 
 #include "node/photos/photo_store.h"

@@ -1,5 +1,5 @@
 /* Fuzzes settlement: decodes the input as a ledger and as a settlement part, and computes winners
- * from generated ledgers. Winners never exceed the supply, places have no gaps, the parts cover the
+ * from generated ledgers. Winners never exceed the supply, ranks have no gaps, the parts cover the
  * whole, and the split of epochs into runs does not matter. */
 #include "cluster/base/hash.h"
 #include "cluster/epochs/settle.h"

@@ -267,7 +267,7 @@ static void write_items(struct range_state *state, const struct settings *settin
 static struct range_state *read_items(const struct items *items, struct settings *ret_settings)
 {
     struct snapshot_info info;
-    const bool tells = snapshot_info_read(&info, &items->list[0]);
+    const bool has_info = snapshot_info_read(&info, &items->list[0]);
     struct range_restore *restore = range_restore_new(0, 2);
     CHECK(restore != NULL);
     enum status status = STATUS_OK;
@@ -278,7 +278,7 @@ static struct range_state *read_items(const struct items *items, struct settings
         status == STATUS_OK ? range_restore_finish(restore, ret_settings, &base) : NULL;
     range_restore_free(restore);
     if (state != NULL) {
-        CHECK(tells);
+        CHECK(has_info);
         CHECK(info.digest == range_state_digest(state));
         CHECK(info.last_hlc == range_state_last_hlc(state));
         CHECK(info.open_epoch == range_state_open_epoch(state));

@@ -6,46 +6,46 @@
 #define MESSAGE_BYTES_MAX 300
 
 /* A checksum of everything parsed from the input. */
-struct came {
+struct received {
     uint32_t greetings, messages;
     uint64_t sum;
     enum sp_next last;
 };
 
-static void note(struct came *came, const struct sp_bytes *message)
+static void note(struct received *received, const struct sp_bytes *message)
 {
     CHECK(message->bytes <= MESSAGE_BYTES_MAX);
-    came->messages++;
-    came->sum = came->sum * 31 + message->bytes;
+    received->messages++;
+    received->sum = received->sum * 31 + message->bytes;
     for (size_t i = 0; i < message->bytes; i++)
-        came->sum = came->sum * 31 + message->data[i];
+        received->sum = received->sum * 31 + message->data[i];
 }
 
-static void read_on(struct sp_stream *stream, struct sp_bytes read, struct came *came)
+static void read_on(struct sp_stream *stream, struct sp_bytes read, struct received *received)
 {
     struct sp_bytes message;
     do {
-        came->last = sp_next(stream, &read, &message);
-        came->greetings += came->last == SP_GREETED;
-        if (came->last == SP_MESSAGE)
-            note(came, &message);
-    } while (came->last == SP_GREETED || came->last == SP_MESSAGE);
-    CHECK(came->last == SP_WAITS || came->last == SP_BROKEN);
-    CHECK(came->last == SP_BROKEN || read.bytes == 0);
+        received->last = sp_next(stream, &read, &message);
+        received->greetings += received->last == SP_GREETED;
+        if (received->last == SP_MESSAGE)
+            note(received, &message);
+    } while (received->last == SP_GREETED || received->last == SP_MESSAGE);
+    CHECK(received->last == SP_WAITS || received->last == SP_BROKEN);
+    CHECK(received->last == SP_BROKEN || read.bytes == 0);
     CHECK(stream->capacity <= 2 * stream->used || stream->capacity <= 256);
 }
 
 /* Feeds the input in portions of at most the given size. */
-static struct came read_all(const uint8_t *data, size_t bytes, size_t portion)
+static struct received read_all(const uint8_t *data, size_t bytes, size_t portion)
 {
-    struct came came = {.last = SP_WAITS};
+    struct received received = {.last = SP_WAITS};
     struct sp_stream stream = {.socket = SP_PUSH, .message_bytes_max = MESSAGE_BYTES_MAX};
-    for (size_t at = 0; at < bytes && came.last == SP_WAITS; at += portion) {
+    for (size_t at = 0; at < bytes && received.last == SP_WAITS; at += portion) {
         const size_t left = bytes - at;
-        read_on(&stream, (struct sp_bytes){data + at, left < portion ? left : portion}, &came);
+        read_on(&stream, (struct sp_bytes){data + at, left < portion ? left : portion}, &received);
     }
     sp_stream_fini(&stream);
-    return came;
+    return received;
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
@@ -61,8 +61,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     sp_write_greeting(said, SP_PUSH);
     if (bytes > 0)
         memcpy(said + head, rest, bytes);
-    const struct came whole = read_all(said, head + bytes, head + bytes + 1);
-    const struct came cut = read_all(said, head + bytes, portion);
+    const struct received whole = read_all(said, head + bytes, head + bytes + 1);
+    const struct received cut = read_all(said, head + bytes, portion);
     CHECK(whole.greetings == cut.greetings);
     CHECK(whole.messages == cut.messages);
     CHECK(whole.sum == cut.sum);

@@ -29,7 +29,7 @@ static void step_raw(struct system_state *const states[2], struct fuzz_input *in
     free(data);
 }
 
-/* PLACE, LEAVE, GONE and VOTER over a small set of groups, nodes and replicas. */
+/* ADD_REPLICA, LEAVE, GONE and VOTER over a small set of groups, nodes and replicas. */
 static void step_move(struct system_state *const states[2], struct fuzz_input *input)
 {
     static const enum record_kind kinds[] = {RECORD_ADD_REPLICA, RECORD_LEAVE, RECORD_GONE};
@@ -48,8 +48,8 @@ static void step_move(struct system_state *const states[2], struct fuzz_input *i
     apply(states, data, record_bytes(&record));
 }
 
-/* JOIN_QUOTA and JOIN_COUNTS, after which all records are applied by the rules of level 7, or
- * of level 12 if a report has returned places. */
+/* JOIN_QUOTA and JOIN_COUNTS, after which all records are applied at level 7, or at level 12 if
+ * a report has returned slots. */
 static void step_quota(struct system_state *const states[2], struct fuzz_input *input)
 {
     uint8_t body[16], data[RECORD_HEADER_BYTES + sizeof body + 16];
@@ -189,9 +189,9 @@ static void step_sound(struct system_state *const states[2], struct fuzz_input *
     free(body);
 }
 
-/* The ranges may never use more places than the limit, which each released place raises. Unless it
- * has been lowered below those that they hold, all of them count, and the rest can be granted. */
-static void check_places(const struct system_state *state, const struct hunt *hunt)
+/* The ranges may never use more join slots than the limit, which each released slot raises. Unless
+ * it has been lowered below those they hold, all of them count, and the rest can be granted. */
+static void check_join_slots(const struct system_state *state, const struct hunt *hunt)
 {
     const struct hunt_version *version = hunt_newest_active(hunt);
     const uint32_t max =
@@ -201,10 +201,10 @@ static void check_places(const struct system_state *state, const struct hunt *hu
         return;
     for (uint32_t i = 0; i < system_state_settings(state)->ranges; i++) {
         const struct range_quota *quota = &hunt->quotas.ranges[i];
-        const uint32_t places = hunt_quota(state, hunt, i);
+        const uint32_t slots = hunt_quota(state, hunt, i);
         CHECK(quota->reported.released <= quota->slots);
         CHECK(quota->reported.returned <= quota->slots);
-        usable += places > quota->reported.returned ? places - quota->reported.returned : 0;
+        usable += slots > quota->reported.returned ? slots - quota->reported.returned : 0;
         held += quota->slots - quota->reported.returned;
         limit += hunt_quota_reused(hunt) ? quota->reported.released : 0;
     }
@@ -256,15 +256,15 @@ static void check_organiser(const struct hunt *hunt)
 /* Each group has replicas, on distinct nodes and with ascending numbers. */
 static void check_placement(const struct placement *placement)
 {
-    for (uint32_t place = 0; place < placement->group_count; place++) {
-        const struct placed *placed = &placement->groups[place];
+    for (uint32_t group_index = 0; group_index < placement->group_count; group_index++) {
+        const struct placed *placed = &placement->groups[group_index];
         CHECK(placed->count >= 1 && placed->count <= PLACED_MAX);
-        CHECK(placement_staying(placement, place) >= 1);
+        CHECK(placement_staying(placement, group_index) >= 1);
         for (uint32_t i = 0; i < placed->count; i++) {
             uint64_t number;
             CHECK(i == 0 || placed->list[i].number > placed->list[i - 1].number);
             CHECK(placement_was_allocated(placement, placed->list[i].number));
-            CHECK(placement_find(placement, place, placed->list[i].node, &number));
+            CHECK(placement_find(placement, group_index, placed->list[i].node, &number));
             CHECK(number == placed->list[i].number);
         }
     }
@@ -286,7 +286,7 @@ static void check_state(const struct system_state *state)
         check_hunt(system_state_hunt(state, i));
         check_files(system_state_hunt(state, i));
         check_organiser(system_state_hunt(state, i));
-        check_places(state, system_state_hunt(state, i));
+        check_join_slots(state, system_state_hunt(state, i));
     }
 }
 

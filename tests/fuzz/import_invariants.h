@@ -63,7 +63,7 @@ static inline void check_hunt(struct import_places *places)
 }
 
 /* The parameters of each option are valid. */
-static inline void check_ask(const struct import_places *places)
+static inline void check_options(const struct import_places *places)
 {
     CHECK(places->count == 0 && json_array_size(places->ask.options) >= 2);
     for (size_t i = 0; i < json_array_size(places->ask.options); i++) {
@@ -86,7 +86,7 @@ static inline void check_import_with(import_reader *read, struct plan_request re
     if (places.count > 0 && places.count <= TREASURES_MAX)
         check_hunt(&places);
     if (places_are_unclear(&places))
-        check_ask(&places);
+        check_options(&places);
     check_faults(&places.faults);
     check_faults(&places.notes);
     check_summary(summary_of_ignored(&places));

@@ -197,13 +197,13 @@ static void write_stream(void)
 
 /* Steps of fuzz_range_log.c: a version is learned and resolved, players claim and react, the epoch
  * is closed and settled, with each rule alone and then with all. */
-static void write_range_script(uint8_t level)
+static void write_range_script(uint8_t rules)
 {
     char name[24];
     begin();
-    put_bytes(&out, (const uint8_t[]){3, 0, 7, level, level, level, level, level, level, level},
+    put_bytes(&out, (const uint8_t[]){3, 0, 7, rules, rules, rules, rules, rules, rules, rules},
               10);
-    put_bytes(&out, (const uint8_t[]){level}, 1);
+    put_bytes(&out, (const uint8_t[]){rules}, 1);
     put_bytes(&out, (const uint8_t[]){4, 0, 0}, 3);
     for (uint8_t round = 0; round < 4; round++) {
         put_bytes(&out, (const uint8_t[]){6, 7, 16, 0}, 4);
@@ -214,15 +214,15 @@ static void write_range_script(uint8_t level)
         }
         put_bytes(&out, (const uint8_t[]){2, round, 5}, 3);
     }
-    /* Level 7: a bulk ban, an unban that needs a place, and a player's own name. */
+    /* Level 7: a bulk ban, an unban that needs a join slot, and a player's own name. */
     put_bytes(&out, (const uint8_t[]){0xec, 0, 0, 0, 0, 0xec, 0x61, 1, 0, 0}, 10);
     put_bytes(&out, (const uint8_t[]){0xec, 3, 1, 0, 0, 2, 'B', 'o'}, 8);
     /* Level 9: a raise of the capacity, and one to the limit with a raw body. */
     put_bytes(&out, (const uint8_t[]){0xe8, 14, 0xe8, 132, 0x00, 0xe1, 0xf5, 0x05}, 8);
     /* Level 12: a late definition, a resume, a late tombstone, its DROP, and the purge. */
-    put_bytes(&out, (const uint8_t[]){0xe4, 0, 0, 1, level, level, 0xe5, 0x48, 1, 0xe5, 4, 0}, 12);
+    put_bytes(&out, (const uint8_t[]){0xe4, 0, 0, 1, rules, rules, 0xe5, 0x48, 1, 0xe5, 4, 0}, 12);
     put_bytes(&out, (const uint8_t[]){2, 0, 0xe7, 0x48, 0, 2, 0, 5}, 8);
-    (void)snprintf(name, sizeof name, "rules_%02x", level);
+    (void)snprintf(name, sizeof name, "rules_%02x", rules);
     end("range_log", name);
 }
 
@@ -394,7 +394,7 @@ static void sample_divisions(struct sample *sample, uint8_t from)
 }
 
 /* Returns the first epoch's summary of a range with one hunt and three players. The hunt is frozen,
- * and two of them have divisions, if the rules allow it. */
+ * and two of them have divisions, if the level allows it. */
 static struct summary *sample_summary(uint32_t range, uint32_t level)
 {
     struct settings settings = fuzz_settings();
@@ -639,7 +639,7 @@ static void write_peer_queries(void)
         {.type = HUNT_EVENT_ADJUSTED, .hlc = 2, .texts = &texts},
         {.type = HUNT_EVENT_ERASED, .hlc = 3, .texts = &texts},
         {.type = HUNT_EVENT_FOUND, .hlc = 4, .elapsed_s = 61}};
-    const struct query_reply_message told = {
+    const struct query_reply_message reply = {
         .ranges = {{1}},
         .event_count = 4,
         .events = events,
@@ -663,19 +663,19 @@ static void write_peer_queries(void)
     const struct list_line photo = {.seq = 1, .photo = sample_photo(1, 2), .photo_days = 30};
     begin();
     for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_PHOTOS; kind++) {
-        const struct query_message ask = {.number = 1,
-                                          .kind = kind,
-                                          .ranges = {{1}},
-                                          .limit = 1,
-                                          .order = PLAYERS_MISSES,
-                                          .one_player = true,
-                                          .until = 1,
-                                          .cursor = &positions};
-        struct query_reply_message answer = told;
+        const struct query_message query = {.number = 1,
+                                            .kind = kind,
+                                            .ranges = {{1}},
+                                            .limit = 1,
+                                            .order = PLAYERS_MISSES,
+                                            .one_player = true,
+                                            .until = 1,
+                                            .cursor = &positions};
+        struct query_reply_message answer = reply;
         answer.kind = kind;
         answer.lines = kind == ASK_PHOTOS ? &photo : lines;
         answer.line_count -= kind == ASK_PHOTOS;
-        peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &ask}, &out);
+        peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &query}, &out);
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = &answer},
                            &out);
     }
@@ -698,14 +698,14 @@ static void put_request(uint8_t kind, uint64_t number, const char *text)
 
 static void write_rpc(void)
 {
-    static const char ask[] = "GET /v1/hunts?limit=3 HTTP/1.1\r\nHost: cairn\r\n\r\n";
+    static const char get[] = "GET /v1/hunts?limit=3 HTTP/1.1\r\nHost: cairn\r\n\r\n";
     static const char put[] = "PUT /v1/hunts/a HTTP/1.1\r\nHost: cairn\r\nContent-Type: "
                               "application/yaml\r\nContent-Length: 8\r\n\r\nhunt: a\n";
     static const char answer[] = "HTTP/1.1 200 OK\r\nDate: now\r\nContent-Type: text/plain\r\n"
                                  "ETag: \"1\"\r\nContent-Length: 3\r\n\r\nyes";
-    enum { HELLO, REQUEST, REQUEST_ACK, ANSWER, ANSWER_TAKEN, REFUSED };
+    enum { HELLO, REQUEST, REQUEST_ACK, ANSWER, ANSWER_ACK, REFUSED };
     begin();
-    put_request(REQUEST, 1, ask);
+    put_request(REQUEST, 1, get);
     put_request(ANSWER, 1, answer);
     put_request(REQUEST, 2, put);
     put_part(NULL, 0); /* an empty HELLO is invalid */
@@ -776,8 +776,8 @@ static void write_system(void)
 }
 
 /* Steps of fuzz_system_log.c: found, reach level 7, define and activate a hunt with `join.reuse`,
- * report released places, and grant them again. */
-static void write_released_places(void)
+ * report released join slots, and grant them again. */
+static void write_released_slots(void)
 {
     static uint8_t found[FOUND_BYTES_MAX];
     static uint8_t text[2048];
@@ -914,7 +914,7 @@ int main(int argc, char **argv)
     write_routes_system();
     write_epochs();
     write_system();
-    write_released_places();
+    write_released_slots();
     write_organiser();
     write_peer_lists();
     write_peer_groups();

@@ -64,10 +64,10 @@ static void start(struct test *test, const char *setting)
 }
 
 /* Sends a request on the well-behaved client's keep-alive connection. */
-static void ask(struct test *test)
+static void assert_still_served(struct test *test)
 {
     const struct answer answer =
-        http_ask(&test->good, test->process.port, "GET", "/v1/cluster", "");
+        http_exchange(&test->good, test->process.port, "GET", "/v1/cluster", "");
     assert_int_equal(answer.status, 200);
     assert_false(answer.last);
 }
@@ -137,13 +137,13 @@ TEST(a_request_that_is_sent_byte_by_byte_is_408)
     size_t sent[SLOW];
     unsigned answered = 0;
     start(test, "limits.request_ms=1000");
-    ask(test);
+    assert_still_served(test);
     const uint64_t from = process_now_ms();
     for (size_t i = 0; i < SLOW; i++)
         sent[i] = open_slow(test, i);
     while (answered < SLOW) {
         (void)poll(NULL, 0, 50);
-        ask(test);
+        assert_still_served(test);
         for (size_t i = 0; i < SLOW; i++) {
             struct answer answer;
             struct link *link = &test->links[i];
@@ -172,12 +172,12 @@ TEST(a_client_that_says_nothing_is_let_go)
     const uint64_t from = process_now_ms();
     for (size_t i = 0; i < LINKS_MAX; i++)
         assert_true(link_open(&test->links[i], test->process.port));
-    ask(test);
+    assert_still_served(test);
     wait_metric(test, CONNECTIONS, LINKS_MAX + 1, LINKS_MAX + 1);
     for (size_t i = 0; i < LINKS_MAX; i++)
         expect_end(&test->links[i]);
     assert_true(process_now_ms() - from >= REQUEST_MS);
-    ask(test);
+    assert_still_served(test);
     wait_metric(test, CONNECTIONS, 1, 1);
 }
 
@@ -207,7 +207,7 @@ TEST(a_client_that_vanished_is_let_go)
         if (!vanish(&test->links[i]))
             skip();
     }
-    ask(test);
+    assert_still_served(test);
     wait_metric(test, CONNECTIONS, 1, 1);
 }
 
@@ -219,7 +219,7 @@ TEST(a_local_proxy_is_no_administrator)
     start(test, "http.trusted_proxies=127.0.0.1");
     assert_int_equal(process_count_said(&test->process, "is set without an admin token"), 1);
     const struct answer answer =
-        http_ask(&test->good, test->process.port, "GET", "/v1/hunts/field", "");
+        http_exchange(&test->good, test->process.port, "GET", "/v1/hunts/field", "");
     assert_int_equal(answer.status, 403);
 }
 
@@ -261,7 +261,7 @@ static uint64_t go_on(struct test *test, uint64_t for_ms)
     const uint64_t from = process_now_ms();
     const uint64_t cpu = process_cpu_ms(&test->process);
     while (process_now_ms() - from < for_ms) {
-        ask(test);
+        assert_still_served(test);
         (void)poll(NULL, 0, 20);
     }
     return process_cpu_ms(&test->process) - cpu;
@@ -274,7 +274,7 @@ TEST(without_descriptors_old_clients_go_on_and_new_ones_wait)
     bool served[16];
     unsigned count = 0;
     start(test, "limits.request_ms=30000");
-    ask(test);
+    assert_still_served(test);
     const unsigned used = descriptors_of(&test->process);
     const rlim_t before = set_descriptors(&test->process, used + 4);
     for (size_t i = 0; i < 16; i++) {
@@ -297,7 +297,7 @@ TEST(without_descriptors_old_clients_go_on_and_new_ones_wait)
         if (!served[i])
             assert_int_equal(link_await(&test->links[i], "what had to wait").status, 200);
     }
-    ask(test);
+    assert_still_served(test);
 }
 
 /* Sends a claim for each of 1000 players. Returns false once the node has gone. */
@@ -333,7 +333,7 @@ TEST(a_store_without_descriptors_does_not_blame_the_disk)
     test->process.before = (const char *const[]){"env", "LSAN_OPTIONS=detect_leaks=0", NULL};
     start(test, "limits.request_ms=30000");
     load_put_hunt(&test->process);
-    ask(test);
+    assert_still_served(test);
     assert_true(claim_round(&test->good, 1));
     (void)set_descriptors(&test->process, 3);
     for (unsigned seq = 2; claim_round(&test->good, seq); seq++)
@@ -359,13 +359,13 @@ TEST(an_attack_is_refused_altogether)
     FILE *attack = popen(command, "r");
     assert_non_null(attack);
     while (fgets(line, sizeof line, attack) == NULL && !feof(attack))
-        ask(test);
+        assert_still_served(test);
     assert_int_equal(pclose(attack), 0);
     json_t *report = json_loads(line, 0, NULL);
     assert_true(json_integer_value(json_object_get(report, "refused")) > 100);
     assert_int_equal(json_integer_value(json_object_get(report, "unexpected")), 0);
     assert_true(json_integer_value(json_object_get(report, "slow_ended")) > 0);
     json_decref(report);
-    ask(test);
+    assert_still_served(test);
     wait_metric(test, CONNECTIONS, 1, 1);
 }

@@ -69,7 +69,7 @@ static void put_hunts(struct test *test)
         char target[64];
         (void)snprintf(target, sizeof target, "/v1/hunts/%s", hunts[i]);
         const struct answer answer =
-            http_ask(&test->good, test->process.port, "PUT", target, texts[i]);
+            http_exchange(&test->good, test->process.port, "PUT", target, texts[i]);
         assert_int_equal(answer.status, 200);
     }
 }
@@ -77,7 +77,8 @@ static void put_hunts(struct test *test)
 /* Returns the first action's outcome, which the caller frees. */
 static char *act(struct test *test, const char *body)
 {
-    const struct answer answer = http_ask(&test->good, test->process.port, "POST", "/hunt", body);
+    const struct answer answer =
+        http_exchange(&test->good, test->process.port, "POST", "/hunt", body);
     if (answer.status != 200)
         fail_msg("%d: %s", answer.status, answer.body);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
@@ -158,7 +159,7 @@ static void play_large(struct test *test)
 
 static uint64_t number_at(struct test *test, const char *target, const char *name)
 {
-    const struct answer answer = http_ask(&test->good, test->process.port, "GET", target, "");
+    const struct answer answer = http_exchange(&test->good, test->process.port, "GET", target, "");
     if (answer.status != 200)
         return 0;
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
@@ -260,8 +261,9 @@ static void send_all(struct test *test)
     assert_true(test->requests.count > 300);
     for (size_t i = 0; i < test->requests.count; i++) {
         wrong += send_bad(test, &test->requests.list[i]);
-        const struct answer answer = http_ask(&test->good, test->process.port, "GET",
-                                              "/v1/hunts/" BAD_FLAT_HUNT "/players/" PLAYER, "");
+        const struct answer answer =
+            http_exchange(&test->good, test->process.port, "GET",
+                          "/v1/hunts/" BAD_FLAT_HUNT "/players/" PLAYER, "");
         assert_int_equal(answer.status, 200);
         assert_false(answer.last);
     }
@@ -279,14 +281,14 @@ TEST(every_bad_request_is_refused_and_changes_nothing)
     play(test);
     play_large(test);
     wait_settled(test);
-    json_t *before = state_take(&test->good, &test->process, &all);
+    json_t *before = state_capture(&test->good, &test->process, &all);
     const uint64_t resident = process_resident_bytes(&test->process);
 
     for (unsigned round = 0; round < ROUNDS; round++)
         send_all(test);
 
     const uint64_t grown = process_resident_bytes(&test->process);
-    state_compare(before, state_take(&test->good, &test->process, &all));
+    state_compare(before, state_capture(&test->good, &test->process, &all));
     print_message("%zu requests refused; memory grew by %lld KiB\n", ROUNDS * test->requests.count,
                   ((long long)grown - (long long)resident) / 1024);
     /* Sanitizers quarantine freed memory. Each HTTP worker keeps its own scratch buffers, and

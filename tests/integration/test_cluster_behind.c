@@ -9,7 +9,7 @@
 #include "tests/lib/test.h"
 
 /* With this threshold, every group takes two snapshots within a few seconds. */
-static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
+static const char *const frequent_snapshots[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 /* With this many, some group has taken two, and keeps no log before the earlier one. */
 #define SNAPSHOTS (CLUSTER_RANGES + 2)
@@ -28,7 +28,7 @@ static uint64_t snapshots_stored(const struct trio *trio, uint32_t number)
     struct link link;
     link_init(&link);
     const struct answer answer =
-        http_ask(&link, trio->nodes.list[number].port, "GET", "/metrics", "");
+        http_exchange(&link, trio->nodes.list[number].port, "GET", "/metrics", "");
     const char *at = strstr(answer.body, name);
     assert_non_null(at);
     const uint64_t count = strtoull(at + strlen(name), NULL, 10);
@@ -59,7 +59,7 @@ TEST(a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots)
     struct trio *trio = *state;
     const uint32_t away = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);
     struct process *process = &trio->nodes.list[away];
-    trio->nodes.arguments = snapping;
+    trio->nodes.arguments = frequent_snapshots;
     trio_begin(trio);
     process_kill(process);
     run_until_dropped(trio, away);

@@ -21,8 +21,8 @@ struct versions {
     bool again[VERSIONS]; /* it was retried, so an earlier attempt may have activated it */
 };
 
-static json_t *ask(struct trio *trio, uint32_t number, const char *method, const char *target,
-                   const char *body, bool *ret_again)
+static json_t *request_json(struct trio *trio, uint32_t number, const char *method,
+                            const char *target, const char *body, bool *ret_again)
 {
     const struct process *process = &trio->nodes.list[number];
     const uint64_t start = process_now_ms();
@@ -32,7 +32,7 @@ static json_t *ask(struct trio *trio, uint32_t number, const char *method, const
     bool again = false;
     do {
         again |= answer.status != 0;
-        answer = http_ask(&link, process->port, method, target, body);
+        answer = http_exchange(&link, process->port, method, target, body);
     } while ((answer.status == 503 || answer.status == 504 || answer.status == 409) &&
              process_now_ms() - start < PROCESS_WAIT_MS && poll(NULL, 0, 20) == 0);
     if (answer.status != 200)
@@ -50,7 +50,7 @@ static void put_next(struct trio *trio, uint32_t number, struct versions *versio
     char yaml[256];
     (void)snprintf(yaml, sizeof yaml, turns, versions->count + 1);
     bool *again = &versions->again[versions->count];
-    json_t *json = ask(trio, number, "PUT", "/v1/hunts/turns", yaml, again);
+    json_t *json = request_json(trio, number, "PUT", "/v1/hunts/turns", yaml, again);
     const uint64_t version = json_u64(json, "version");
     if (!*again)
         assert_int_equal(version, versions->newest + 1);
@@ -72,8 +72,8 @@ static uint64_t find_well(struct trio *trio, const struct versions *versions)
                    "\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":1000}]}",
                    (unsigned)(player >> 32), (unsigned long long)(player & 0xffffffff));
     bool again = false;
-    json_t *json =
-        ask(trio, (uint32_t)rng_below(&trio->rng, CLUSTER_NODES), "POST", "/hunt", body, &again);
+    json_t *json = request_json(trio, (uint32_t)rng_below(&trio->rng, CLUSTER_NODES), "POST",
+                                "/hunt", body, &again);
     const json_t *result = json_array_get(json_object_get(json, "results"), 0);
     const uint64_t epoch = json_u64(result, "epoch");
     uint32_t put = 0;
@@ -96,9 +96,9 @@ static void wait_until_all_say_the_same_of_hunts(struct trio *trio)
     const uint64_t start = process_now_ms();
     for (;;) {
         uint32_t same = 0;
-        json_t *first = ask(trio, 0, "GET", "/v1/hunts", "", &(bool){false});
+        json_t *first = request_json(trio, 0, "GET", "/v1/hunts", "", &(bool){false});
         for (uint32_t i = 0; i < CLUSTER_NODES; i++) {
-            json_t *other = ask(trio, i, "GET", "/v1/hunts", "", &(bool){false});
+            json_t *other = request_json(trio, i, "GET", "/v1/hunts", "", &(bool){false});
             same += (uint32_t)json_equal(first, other);
             json_decref(other);
         }

@@ -154,12 +154,12 @@ static const json_t *reported_member(struct trio *trio, uint32_t at, uint32_t nu
 static void wait_for_state(struct trio *trio, uint32_t at, uint32_t number, const char *state)
 {
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
-    bool told = false;
-    while (!told) {
+    bool reported = false;
+    while (!reported) {
         json_t *page;
         const json_t *member = reported_member(trio, at, number, &page);
-        told = strcmp(json_text_of(member, "state"), state) == 0;
-        if (told && strcmp(state, "failed") == 0)
+        reported = strcmp(json_text_of(member, "state"), state) == 0;
+        if (reported && strcmp(state, "failed") == 0)
             assert_int_equal(json_integer_value(json_object_get(member, "leads")), 0);
         json_decref(page);
         assert_true(process_now_ms() < until);
@@ -170,13 +170,13 @@ static void wait_for_state(struct trio *trio, uint32_t at, uint32_t number, cons
 static void wait_for_clock_offset(struct trio *trio, uint32_t at, uint32_t number)
 {
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
-    bool told = false;
-    while (!told) {
+    bool reported = false;
+    while (!reported) {
         json_t *page;
         const json_t *offset =
             json_object_get(reported_member(trio, at, number, &page), "clock_offset_us");
-        told = json_is_integer(offset);
-        if (told)
+        reported = json_is_integer(offset);
+        if (reported)
             assert_in_range(json_integer_value(offset) + CLOCK_OFF_US, 0, 2 * CLOCK_OFF_US);
         json_decref(page);
         assert_true(process_now_ms() < until);
@@ -217,14 +217,14 @@ TEST(a_node_that_is_left_alone_says_whom_its_ranges_wait_for)
                                "n3 is back";
     struct trio *trio = *state;
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
-    bool told = false;
+    bool reported = false;
     trio_begin(trio);
     process_kill(&trio->nodes.list[1]);
     process_kill(&trio->nodes.list[2]);
-    while (!told) {
+    while (!reported) {
         int status = 0;
         json_t *ready = nodes_get(&trio->nodes, 0, "/readyz", &status);
-        told = status == 503 && strcmp(json_text_of(ready, "detail"), text) == 0;
+        reported = status == 503 && strcmp(json_text_of(ready, "detail"), text) == 0;
         if (process_now_ms() > until)
             fail_msg("it says %s", json_dumps(ready, 0));
         json_decref(ready);

@@ -26,9 +26,9 @@ TEST(all_nodes_are_ready_and_all_ranges_led_after_a_full_restart)
     fleet_launch_all(fleet);
     fleet_wait_all_ready(fleet);
     fleet_await(fleet, "leaders", fleet_is_led);
-    const uint64_t took_ms = process_now_ms() - start_ms;
+    const uint64_t elapsed_ms = process_now_ms() - start_ms;
     print_message("%u nodes are ready and all ranges led after %llu ms; the target is %d ms\n",
-                  (unsigned)nodes, (unsigned long long)took_ms, TARGET_MS);
+                  (unsigned)nodes, (unsigned long long)elapsed_ms, TARGET_MS);
     fleet_play(fleet, 300);
     fleet_compare(fleet, nodes - 1);
 }

@@ -117,8 +117,8 @@ static void send_command(struct scenario *scenario, const char *method, const ch
     for (uint32_t turn = 0;; turn++) {
         struct link link;
         link_init(&link);
-        const struct process *asked = scenario->trio->nodes.all[turn % CLUSTER_NODES];
-        const struct answer answer = http_ask(&link, asked->port, method, target, "");
+        const struct process *process = scenario->trio->nodes.all[turn % CLUSTER_NODES];
+        const struct answer answer = http_exchange(&link, process->port, method, target, "");
         const int status = answer.status;
         if (status != 200 && process_now_ms() - start > PROCESS_WAIT_MS)
             fail_msg("%s %s: %d %s", method, target, status, answer.body);

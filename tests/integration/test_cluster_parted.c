@@ -52,7 +52,7 @@ static void set_cable(const char *state)
 /* --- The cluster ------------------------------------------------------------------------------ */
 
 /* Configures the nodes. Non-loopback addresses need a key, which is in the first node's folder. */
-static void place_nodes(struct trio *trio, char *keys, size_t keys_bytes)
+static void configure_nodes(struct trio *trio, char *keys, size_t keys_bytes)
 {
     static const char *const hosts[CLUSTER_NODES] = {"tcp://10.77.0.9", "tcp://10.77.0.1",
                                                      "tcp://10.77.0.2"};
@@ -84,7 +84,7 @@ TEST(an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing)
     struct gold gold;
     char keys[2 * PROCESS_PATH_BYTES];
     const char *const arguments[] = {"--set=http.listen=0.0.0.0:0", keys, NULL};
-    place_nodes(trio, keys, sizeof keys);
+    configure_nodes(trio, keys, sizeof keys);
     trio->nodes.arguments = arguments;
     nodes_start(&trio->nodes, 0, CLUSTER_PEER_PORT);
     gold_init(&gold, &trio->nodes);

@@ -60,10 +60,10 @@ TEST(a_node_that_is_stopped_under_load_hands_over_first)
         if (code != 0)
             fail_msg("SIGTERM ends %s with %d; it said: %s", process->name, code,
                      process_said(process));
-        const uint64_t took_ms = process_now_ms() - begun;
+        const uint64_t elapsed_ms = process_now_ms() - begun;
         trio_run_until_answered(trio, 4 * LOAD_CLIENTS);
         print_message("%s led %u, stopped in %llu ms; refused=%llu longest_ms=%llu\n",
-                      process->name, led, (unsigned long long)took_ms,
+                      process->name, led, (unsigned long long)elapsed_ms,
                       (unsigned long long)(trio->load.refused - refused),
                       (unsigned long long)trio->load.longest_ms);
         assert_true(trio->load.longest_ms < ANSWERED_MS);

@@ -34,7 +34,7 @@ static uint64_t refused_for(const struct trio *trio, uint32_t number, const char
     char name[96];
     link_init(&link);
     const struct answer answer =
-        http_ask(&link, trio->nodes.list[number].port, "GET", "/metrics", "");
+        http_exchange(&link, trio->nodes.list[number].port, "GET", "/metrics", "");
     (void)snprintf(name, sizeof name, "cairn_peer_messages_refused_total{reason=\"%s\"} ", reason);
     const char *at = strstr(answer.body, name);
     if (at == NULL) {
@@ -205,9 +205,9 @@ TEST(a_node_of_another_cluster_that_calls_is_refused)
     wait_until_said(trio, ours, "two clusters may be accepting claims");
     struct link link;
     link_init(&link);
-    assert_non_null(strstr(http_ask(&link, ours->port, "GET", "/readyz", "").body,
+    assert_non_null(strstr(http_exchange(&link, ours->port, "GET", "/readyz", "").body,
                            "a node of another cluster, at 127."));
-    assert_non_null(strstr(http_ask(&link, ours->port, "GET", "/metrics", "").body,
+    assert_non_null(strstr(http_exchange(&link, ours->port, "GET", "/metrics", "").body,
                            "cairn_warning{cause=\"other_cluster\"} 1"));
     link_fini(&link);
     nodes_wait_whole(&trio->nodes);

@@ -88,12 +88,12 @@ static void kill_node(struct stage *stage, uint32_t node)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Sends one request. The caller owns the JSON body. */
-static json_t *ask(struct stage *stage, uint32_t node, const char *method, const char *target,
-                   const char *body, struct answer *ret_answer)
+static json_t *request_json(struct stage *stage, uint32_t node, const char *method,
+                            const char *target, const char *body, struct answer *ret_answer)
 {
     const struct process *process = &stage->nodes[node];
     link_close(&stage->links[node]); /* the node may have hung up meanwhile */
-    *ret_answer = http_ask(&stage->links[node], process->port, method, target, body);
+    *ret_answer = http_exchange(&stage->links[node], process->port, method, target, body);
     json_t *json = json_loadb(ret_answer->body, ret_answer->bytes, 0, NULL);
     if (json == NULL)
         fail_msg("%s answers %s %s with %d %s", process->name, method, target, ret_answer->status,
@@ -120,7 +120,7 @@ static json_t *get(struct stage *stage, uint32_t node, const char *target)
     const uint64_t begun = process_now_ms();
     for (;;) {
         struct answer answer;
-        json_t *json = ask(stage, node, "GET", target, "", &answer);
+        json_t *json = request_json(stage, node, "GET", target, "", &answer);
         if (answer.status == 200) {
             /* A node may report lag just after a restart; only the data is compared. */
             (void)json_object_del(json, "behind_since_ms");
@@ -187,7 +187,7 @@ static void claim(struct stage *stage, uint32_t from, uint32_t count, uint32_t s
     const uint64_t begun = process_now_ms();
     for (bool judged = false; !judged;) {
         struct answer answer;
-        json_t *json = ask(stage, (from + seq) % NODES, "POST", "/hunt", body, &answer);
+        json_t *json = request_json(stage, (from + seq) % NODES, "POST", "/hunt", body, &answer);
         judged = answer.status == 200 && are_judged(json_object_get(json, "results"));
         if (!judged && process_now_ms() - begun > PROCESS_WAIT_MS)
             fail_msg("claims are not judged, but %d %.500s", answer.status, json_dumps(json, 0));
@@ -200,7 +200,7 @@ static void claim(struct stage *stage, uint32_t from, uint32_t count, uint32_t s
 static void put_hunt(struct stage *stage)
 {
     struct answer answer;
-    json_t *put = ask(stage, 0, "PUT", "/v1/hunts/park", park, &answer);
+    json_t *put = request_json(stage, 0, "PUT", "/v1/hunts/park", park, &answer);
     assert_int_equal(answer.status, 200);
     const uint64_t from = json_u64(put, "active_from_epoch");
     json_decref(put);
@@ -312,11 +312,12 @@ static bool names(const json_t *list, const char *name)
     return false;
 }
 
-/* Counts each range in which `asked` is a voter and `node` is not. A node without a replica knows
- * only the planned placement. */
-static void count_moved(struct stage *stage, uint32_t node, uint32_t asked, uint32_t moved[RANGES])
+/* Counts each range in which `observer` is a voter and `node` is not. A node without a replica
+ * knows only the planned placement. */
+static void count_moved(struct stage *stage, uint32_t node, uint32_t observer,
+                        uint32_t moved[RANGES])
 {
-    json_t *cluster = get(stage, asked, "/v1/cluster");
+    json_t *cluster = get(stage, observer, "/v1/cluster");
     const json_t *ranges = json_object_get(cluster, "ranges");
     assert_int_equal(json_array_size(ranges), RANGES);
     for (size_t i = 0; i < RANGES; i++) {
@@ -324,7 +325,7 @@ static void count_moved(struct stage *stage, uint32_t node, uint32_t asked, uint
         const json_t *voters = json_object_get(range, "voters");
         moved[i] +=
             json_object_get(range, "applied") != NULL && json_array_size(voters) == REPLICAS &&
-            names(voters, stage->nodes[asked].name) && !names(voters, stage->nodes[node].name);
+            names(voters, stage->nodes[observer].name) && !names(voters, stage->nodes[node].name);
     }
     json_decref(cluster);
 }
@@ -347,7 +348,7 @@ static bool has_moved_from(struct stage *stage, uint32_t node)
 /* The remaining nodes must answer throughout. */
 static void lose_one(struct stage *stage, uint32_t lost)
 {
-    const uint32_t asked = NODES / 2;
+    const uint32_t observer = NODES / 2;
     const uint64_t begun = process_now_ms();
     uint32_t turn = 0;
     kill_node(stage, lost);
@@ -358,7 +359,7 @@ static void lose_one(struct stage *stage, uint32_t lost)
             check(stage, node, turn);
         if (process_now_ms() - begun > MOVED_MS)
             fail_msg("replicas of %s are not elsewhere; %s said: %s", stage->nodes[lost].name,
-                     stage->nodes[asked].name, process_said(&stage->nodes[asked]));
+                     stage->nodes[observer].name, process_said(&stage->nodes[observer]));
     }
     print_message("%u times asked while replicas moved\n", turn);
 }
@@ -366,14 +367,14 @@ static void lose_one(struct stage *stage, uint32_t lost)
 /* --- Quorum loss ------------------------------------------------------------------------------ */
 
 /* Two of the first range's three voters. */
-static void choose_two(struct stage *stage, uint32_t asked, uint32_t two[2])
+static void choose_two(struct stage *stage, uint32_t observer, uint32_t two[2])
 {
-    json_t *cluster = get(stage, asked, "/v1/cluster");
+    json_t *cluster = get(stage, observer, "/v1/cluster");
     const json_t *voters =
         json_object_get(json_array_get(json_object_get(cluster, "ranges"), 0), "voters");
     uint32_t count = 0;
     for (uint32_t i = 0; i < NODES && count < 2; i++) {
-        if (i != asked && names(voters, stage->nodes[i].name))
+        if (i != observer && names(voters, stage->nodes[i].name))
             two[count++] = i;
     }
     assert_int_equal(count, 2);
@@ -384,30 +385,30 @@ static void choose_two(struct stage *stage, uint32_t asked, uint32_t two[2])
 static void await_loss(struct stage *stage, uint32_t node, const char *target)
 {
     const uint64_t begun = process_now_ms();
-    for (bool told = false; !told;) {
+    for (bool reported = false; !reported;) {
         struct answer answer;
-        json_t *json = ask(stage, node, "GET", target, "", &answer);
+        json_t *json = request_json(stage, node, "GET", target, "", &answer);
         if (answer.status != 200)
             check_refusal(stage, node, target, &answer, json);
-        told = json_array_size(json_object_get(json, "missing_ranges")) > 0 ||
-               json_object_get(json, "behind_since_ms") != NULL;
-        if (!told && process_now_ms() - begun > PROCESS_WAIT_MS)
+        reported = json_array_size(json_object_get(json, "missing_ranges")) > 0 ||
+                   json_object_get(json, "behind_since_ms") != NULL;
+        if (!reported && process_now_ms() - begun > PROCESS_WAIT_MS)
             fail_msg("%s tells of no loss, but says %s", stage->nodes[node].name,
                      json_dumps(json, 0));
         json_decref(json);
     }
 }
 
-static void lose_a_majority(struct stage *stage, uint32_t asked)
+static void lose_a_majority(struct stage *stage, uint32_t observer)
 {
     uint32_t two[2];
-    choose_two(stage, asked, two);
+    choose_two(stage, observer, two);
     kill_node(stage, two[0]);
     kill_node(stage, two[1]);
-    await_loss(stage, asked, "/v1/hunts/park/awards");
+    await_loss(stage, observer, "/v1/hunts/park/awards");
     char target[TARGET_BYTES];
     (void)snprintf(target, sizeof target, "/v1/hunts/park/leaderboard/around/%s", player_id(0));
-    await_loss(stage, asked, target);
+    await_loss(stage, observer, target);
     for (uint32_t i = 0; i < 2; i++)
         process_launch(&stage->nodes[two[i]], NULL);
     for (uint32_t i = 0; i < 2; i++)

@@ -18,7 +18,7 @@ static size_t count_members(const struct process *process)
     struct link link;
     link_init(&link);
     assert_true(link_open_in(&link, process->network, process->port));
-    const struct answer answer = http_ask(&link, process->port, "GET", "/v1/cluster", "");
+    const struct answer answer = http_exchange(&link, process->port, "GET", "/v1/cluster", "");
     assert_int_equal(answer.status, 200);
     json_t *cluster = json_loadb(answer.body, answer.bytes, 0, NULL);
     const json_t *members = json_object_get(cluster, "members");
@@ -100,12 +100,12 @@ TEST(one_that_hears_from_nobody_denies_no_hunt)
     const struct process *left = &nodes.list[0];
     const uint64_t start = process_now_ms();
     /* While it is the leader, it knows all hunts. */
-    struct answer answer = http_ask(&link, left->port, "GET", "/v1/hunts/unheard-of", "");
+    struct answer answer = http_exchange(&link, left->port, "GET", "/v1/hunts/unheard-of", "");
     while (answer.status == 404) {
         if (process_now_ms() - start > PROCESS_WAIT_MS)
             fail_msg("%s goes on denying it; it said: %s", left->name, process_said(left));
         (void)poll(NULL, 0, 50);
-        answer = http_ask(&link, left->port, "GET", "/v1/hunts/unheard-of", "");
+        answer = http_exchange(&link, left->port, "GET", "/v1/hunts/unheard-of", "");
     }
     assert_int_equal(answer.status, 503);
     link_fini(&link);
@@ -130,11 +130,11 @@ static void put_long_hunt(const struct process *process)
     int status = 0;
     /* A leader change may lose the response; the upload is then pending or complete. */
     while (status != 200) {
-        status = http_ask(&link, process->port, "PUT", "/v1/hunts/long", text).status;
+        status = http_exchange(&link, process->port, "PUT", "/v1/hunts/long", text).status;
         assert_true(status == 200 || status == 503 || status == 504 || status == 409);
         (void)poll(NULL, 0, 50);
     }
-    while (http_ask(&link, process->port, "GET", "/v1/hunts/long", "").status != 200)
+    while (http_exchange(&link, process->port, "GET", "/v1/hunts/long", "").status != 200)
         (void)poll(NULL, 0, 50);
     link_fini(&link);
 }
@@ -165,7 +165,7 @@ TEST(one_that_has_not_read_all_takes_no_hunt_for_a_new_one)
     process_await_said(&nodes.list[0], "read snapshots and log");
     link_init(&link);
     const struct answer answer =
-        http_ask(&link, port_said(&nodes.list[0]), "DELETE", "/v1/hunts/long/pause", "");
+        http_exchange(&link, port_said(&nodes.list[0]), "DELETE", "/v1/hunts/long/pause", "");
     assert_int_equal(answer.status, 503);
     link_fini(&link);
     nodes_fini(&nodes);

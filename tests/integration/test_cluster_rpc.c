@@ -123,14 +123,14 @@ TEST_FIXTURE(open_cluster, close_cluster);
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* Sends one request. The caller owns *ret_json. */
-static int ask(const struct process *process, const char *method, const char *target,
-               const char *body, json_t **ret_json)
+static int request_json(const struct process *process, const char *method, const char *target,
+                        const char *body, json_t **ret_json)
 {
     struct link link;
     link_init(&link);
     if (!link_open_in(&link, process->network, process->port))
         fail_msg("%s does not listen; it said: %s", process->name, process_said(process));
-    const struct answer answer = http_ask(&link, process->port, method, target, body);
+    const struct answer answer = http_exchange(&link, process->port, method, target, body);
     *ret_json = json_loadb(answer.body, answer.bytes, 0, NULL);
     if (*ret_json == NULL)
         fail_msg("%s answers %s %s with %d %s", process->name, method, target, answer.status,
@@ -141,13 +141,13 @@ static int ask(const struct process *process, const char *method, const char *ta
 
 /* Retries until 200. The only errors allowed meanwhile are a leader change, another pending version
  * and an unknown result. */
-static json_t *ask_until_good(const struct process *process, const char *method, const char *target,
-                              const char *body)
+static json_t *request_until_ok(const struct process *process, const char *method,
+                                const char *target, const char *body)
 {
     const uint64_t begun = process_now_ms();
     for (;;) {
         json_t *json;
-        const int status = ask(process, method, target, body, &json);
+        const int status = request_json(process, method, target, body, &json);
         if (status == 200)
             return json;
         const bool wait = status == 503 || (*method == 'P' && (status == 504 || status == 409));
@@ -173,14 +173,14 @@ static json_t *get_of_player(const struct process *process, const char *before, 
     char target[TARGET_BYTES];
     (void)snprintf(target, sizeof target, "/v1/hunts/park/%s%s%s", before, player_id(player),
                    behind);
-    return ask_until_good(process, "GET", target, "");
+    return request_until_ok(process, "GET", target, "");
 }
 
 static uint64_t put_hunt(const struct process *process, const char *hunt, const char *text)
 {
     char target[TARGET_BYTES];
     (void)snprintf(target, sizeof target, "/v1/hunts/%s", hunt);
-    json_t *json = ask_until_good(process, "PUT", target, text);
+    json_t *json = request_until_ok(process, "PUT", target, text);
     const uint64_t version = json_u64(json, "version");
     json_decref(json);
     return version;
@@ -199,7 +199,7 @@ static void claim(const struct process *process, uint32_t player, uint32_t seq, 
                        "{\"hunt\":\"park\",\"claims\":[{\"player\":\"%s\",\"seq\":%u,\"x\":%d,"
                        "\"y\":0,\"time_ms\":1000}]}",
                        player_id(player), seq + 2 * attempt, x);
-        json_t *json = ask_until_good(process, "POST", "/hunt", body);
+        json_t *json = request_until_ok(process, "POST", "/hunt", body);
         const json_t *result = json_array_get(json_object_get(json, "results"), 0);
         const char *outcome = json_text_of(result, "outcome");
         const bool judged = strcmp(outcome, "found") == 0 || strcmp(outcome, "pending") == 0 ||
@@ -258,7 +258,7 @@ static json_t *winners_at(const struct process *process)
 {
     const uint64_t begun = process_now_ms();
     for (;;) {
-        json_t *awards = ask_until_good(process, "GET", "/v1/hunts/park/awards", "");
+        json_t *awards = request_until_ok(process, "GET", "/v1/hunts/park/awards", "");
         const json_t *treasure = json_array_get(json_object_get(awards, "awards"), 0);
         json_t *winners = json_incref(json_object_get(treasure, "winners"));
         if (process_now_ms() - begun > PROCESS_WAIT_MS)
@@ -323,9 +323,9 @@ static void check_faults(const struct process *process)
     int status = 503;
     const uint64_t begun = process_now_ms();
     do {
-        status =
-            ask(process, "PUT", "/v1/hunts/bad",
-                "hunt: bad\nplane: flat\ntreasures:\n  - { id: a }\n  - { id: b }\n", &problem);
+        status = request_json(process, "PUT", "/v1/hunts/bad",
+                              "hunt: bad\nplane: flat\ntreasures:\n  - { id: a }\n  - { id: b }\n",
+                              &problem);
         if (status == 503)
             json_decref(problem);
     } while (status == 503 && process_now_ms() - begun < PROCESS_WAIT_MS);
@@ -351,7 +351,7 @@ static void claim_what_was_just_put(struct stage *stage)
                        hunt, player_id(i));
         (void)put_hunt(&stage->nodes[i % NODES], hunt, text);
         for (uint32_t node = 0; node < NODES; node++)
-            json_decref(ask_until_good(&stage->nodes[node], "POST", "/hunt", body));
+            json_decref(request_until_ok(&stage->nodes[node], "POST", "/hunt", body));
     }
 }
 

@@ -1,5 +1,5 @@
-/* A node that has missed the deletion and re-creation of a hunt, and takes requests just before its
- * partition heals. Each must reach the current hunt, or get a retryable error.
+/* A node that has missed the deletion and re-creation of a hunt, and receives requests just before
+ * its partition heals. Each must reach the current hunt, or get a retryable error.
  *
  * The nodes run in a network namespace, in which the third node's peer address is made unreachable.
  * Needs root and ip(8); skipped (77) without. */
@@ -81,12 +81,12 @@ static void put_park(struct trio *trio, const char *code)
     insist(&trio->nodes.list[0], &(struct request){"POST", "/hunt", CLAIM(ANNA)}, "\"found\"");
 }
 
-static void take_token(struct trio *trio)
+static void join_for_token(struct trio *trio)
 {
     struct link link;
     link_init(&link);
-    const struct answer answer = http_ask(&link, trio->nodes.list[0].port, "POST",
-                                          requests[JOIN].target, requests[JOIN].body);
+    const struct answer answer = http_exchange(&link, trio->nodes.list[0].port, "POST",
+                                               requests[JOIN].target, requests[JOIN].body);
     assert_int_equal(answer.status, 200);
     json_t *joined = json_loads(answer.body, 0, NULL);
     (void)snprintf(token, sizeof token, "Authorization: Bearer %s\r\n",
@@ -132,7 +132,7 @@ static void miss_recreation(struct trio *trio, const char *epoch, bool beyond_le
     insist(&trio->nodes.list[0],
            &(struct request){"PUT", PARK "/players/" ANNA "/name", "{\"name\":\"Anna\"}"}, "");
     insist(&trio->nodes.list[0], &requests[NAMING], "");
-    take_token(trio);
+    join_for_token(trio);
     if (beyond_lease)
         insist(&trio->nodes.list[STALE], &(struct request){"GET", PARK "/players/" ANNA, ""},
                "behind_since_ms");

@@ -13,7 +13,7 @@ static bool has_only_links_to_members(struct fleet *fleet)
     bool only = true;
     for (uint32_t i = 0; i < 3; i++) {
         link_init(&link);
-        const struct answer page = http_ask(&link, fleet->list[i].port, "GET", "/metrics", "");
+        const struct answer page = http_exchange(&link, fleet->list[i].port, "GET", "/metrics", "");
         only &= strstr(page.body, "\ncairn_peer_links 2\n") != NULL;
         link_fini(&link);
     }
@@ -33,7 +33,7 @@ TEST(links_to_removed_members_are_closed)
         fleet_add(fleet, settings);
         fleet_stop(fleet, number);
         (void)snprintf(target, sizeof target, "/v1/cluster/nodes/%s", fleet->names[number]);
-        json_decref(fleet_ask(fleet, 0, "DELETE", target, "", 200));
+        json_decref(fleet_request(fleet, 0, "DELETE", target, "", 200));
     }
     fleet_await(fleet, "links to close", has_only_links_to_members);
 
@@ -64,7 +64,7 @@ TEST(the_level_is_not_raised_without_nodes_that_a_quorum_needs)
     const char *const orders[] = {"/v1/cluster/level/raise?without=n3,n4",
                                   "/v1/cluster/level/raise?without=n4"};
     for (size_t i = 0; i < sizeof orders / sizeof orders[0]; i++) {
-        json_t *problem = fleet_ask(fleet, 0, "POST", orders[i], "", 409);
+        json_t *problem = fleet_request(fleet, 0, "POST", orders[i], "", 409);
         assert_string_equal(json_text_of(problem, "code"), "too_few_nodes");
         json_decref(problem);
     }

@@ -59,7 +59,7 @@ static void note(void *context, const struct snapshot_report *report)
     (void)pthread_mutex_unlock(&outcome->mutex);
 }
 
-/* Waits until the worker can take this chunk. Returns false if the snapshot has failed. */
+/* Waits until the worker can accept this chunk. Returns false if the snapshot has failed. */
 static bool wait_for_capacity(struct storing *outcome, uint32_t chunk)
 {
     (void)pthread_mutex_lock(&outcome->mutex);
@@ -321,7 +321,7 @@ TEST(a_torn_end_is_gone_for_good_before_the_store_opens)
 
 /* --- A node ----------------------------------------------------------------------------------- */
 
-static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
+static const char *const frequent_snapshots[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 /* Runs the node under load with a failing call, until it exits. The call may come before the node
  * is ready. */
@@ -333,7 +333,7 @@ static void run_until_it_stops(struct single *test, const char *inject, const ch
     const char *const strace[] = {"strace", "-D", "-f", "-o", "/dev/null", "-e", injection, NULL};
     const uint32_t said_before = process_count_said(&test->process, says);
     test->process.before = strace;
-    process_launch(&test->process, snapping);
+    process_launch(&test->process, frequent_snapshots);
     test->process.before = NULL;
     if (process_ready_or_exited(&test->process)) {
         load_run(&test->load, &test->process, WITHIN_MS);
@@ -341,7 +341,7 @@ static void run_until_it_stops(struct single *test, const char *inject, const ch
             fail_msg("%s: it goes on; it said: %s", inject, process_said(&test->process));
     }
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), EXIT_DISK);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     if (process_count_said(&test->process, says) == said_before)
         fail_msg("%s: not '%s' in: %s", inject, says, process_said(&test->process));
 }
@@ -432,7 +432,7 @@ TEST_WITH(a_snapshot_on_a_full_disk_is_retried, single_setup, single_teardown)
                                   NULL};
     const uint64_t start_ms = process_now_ms();
     test->process.before = strace;
-    process_launch(&test->process, snapping);
+    process_launch(&test->process, frequent_snapshots);
     process_wait_ready(&test->process);
     test->process.before = NULL;
     load_put_hunt(&test->process);
@@ -443,7 +443,7 @@ TEST_WITH(a_snapshot_on_a_full_disk_is_retried, single_setup, single_teardown)
     } while (count_files(process_path(&test->process, "data/snapshots")) < 4);
     assert_non_null(strstr(process_said(&test->process), "a snapshot could not be stored"));
     process_kill(&test->process);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     check_that_nothing_is_lost(test);
 }
 

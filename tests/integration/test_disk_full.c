@@ -85,15 +85,15 @@ static void leave_free(const struct test *test, uint64_t bytes)
     assert_int_equal(close(fd), 0);
 }
 
-static struct answer ask(struct test *test, const char *method, const char *target,
-                         const char *body)
+static struct answer send_request(struct test *test, const char *method, const char *target,
+                                  const char *body)
 {
-    return http_ask(&test->link, test->single.process.port, method, target, body);
+    return http_exchange(&test->link, test->single.process.port, method, target, body);
 }
 
 static double metric(struct test *test, const char *name)
 {
-    const struct answer answer = ask(test, "GET", "/metrics", "");
+    const struct answer answer = send_request(test, "GET", "/metrics", "");
     assert_int_equal(answer.status, 200);
     return page_value(answer.body, name);
 }
@@ -112,7 +112,7 @@ static void wait_for_metric(struct test *test, const char *name, double value)
 static void assert_refused(struct test *test, const char *method, const char *target,
                            const char *body)
 {
-    const struct answer answer = ask(test, method, target, body);
+    const struct answer answer = send_request(test, method, target, body);
     assert_int_equal(answer.status, 503);
     assert_non_null(strstr(answer.body, "\"code\":\"disk_full\""));
 }
@@ -123,7 +123,7 @@ static void check_that_it_says_so(struct test *test, bool full)
     static const char words[] = "the disk is nearly full";
     char command[512];
     const char *programs = getenv("CAIRN_BIN");
-    const struct answer answer = ask(test, "GET", "/readyz", "");
+    const struct answer answer = send_request(test, "GET", "/readyz", "");
     assert_int_equal(answer.status, 200);
     assert_int_equal(strstr(answer.body, words) != NULL, full);
     (void)snprintf(command, sizeof command,
@@ -142,7 +142,7 @@ static void start(struct test *test)
 }
 
 /* Runs until every client has sent a new request. */
-static void take_what_was_sent_before(struct test *test)
+static void drain_earlier_requests(struct test *test)
 {
     const uint64_t now_ms = process_now_ms();
     for (uint32_t i = 0; i < LOAD_CLIENTS; i++) {
@@ -158,8 +158,8 @@ static void check_that_reading_goes_on(struct test *test)
     char target[128];
     (void)snprintf(target, sizeof target, "/v1/hunts/field/players/%s",
                    test->single.players.list[0].id);
-    assert_int_equal(ask(test, "GET", target, "").status, 200);
-    assert_int_equal(ask(test, "GET", "/v1/hunts/field/leaderboard", "").status, 200);
+    assert_int_equal(send_request(test, "GET", target, "").status, 200);
+    assert_int_equal(send_request(test, "GET", "/v1/hunts/field/leaderboard", "").status, 200);
     /* Epochs still close, because space is reserved for the log's own entries. */
     const double lag = metric(test, "cairn_epoch_lag_seconds");
     const double epoch = metric(test, "cairn_epoch");
@@ -189,7 +189,7 @@ TEST(claims_are_refused_before_the_disk_is_full_and_taken_again)
     assert_refused(test, "PUT", "/v1/hunts/other",
                    "{\"hunt\":\"other\",\"plane\":\"flat\",\"treasures\":[{\"id\":\"a\","
                    "\"at\":{\"x\":0,\"y\":0},\"radius\":1,\"points\":1}]}");
-    take_what_was_sent_before(test);
+    drain_earlier_requests(test);
     const uint64_t answers = test->single.load.answers;
     const uint64_t left = free_bytes(test);
     load_run(&test->single.load, &test->single.process, 1000);
@@ -225,7 +225,7 @@ TEST(a_node_starts_on_a_disk_that_is_nearly_full)
     load_run(&test->single.load, &test->single.process, 500);
     leave_free(test, RESERVE_BYTES / 2);
     process_kill(&test->single.process);
-    load_take_rest(&test->single.load);
+    load_drain(&test->single.load);
     start(test);
     assert_int_equal(metric(test, "cairn_disk_full"), 1);
     assert_refused(test, "POST", "/hunt", "{\"hunt\":\"field\",\"claims\":[]}");
@@ -248,7 +248,7 @@ TEST(a_purge_waits_for_free_space)
     process_wait_ready(&test->single.process);
     load_put_hunt(&test->single.process);
     leave_free(test, STORE_MEMTABLE_BYTES);
-    assert_int_equal(ask(test, "DELETE", "/v1/hunts/field", "").status, 200);
+    assert_int_equal(send_request(test, "DELETE", "/v1/hunts/field", "").status, 200);
     process_await_said(&test->single.process, "not enough free disk space");
     assert_int_equal(metric(test, "cairn_purge_pending"), 1);
     assert_int_equal(metric(test, "cairn_purges_total"), 0);
@@ -325,7 +325,7 @@ TEST(a_full_log_disk_stops_the_node_and_loses_nothing)
     leave_free(test, 0);
     put_until_it_ends(test);
     assert_int_equal(process_wait(&test->single.process, PROCESS_WAIT_MS), 74);
-    load_take_rest(&test->single.load);
+    load_drain(&test->single.load);
     assert_non_null(strstr(process_said(&test->single.process), "the disk refused a write"));
 
     /* Restarted on the full disk, it reports the lack of space. */

@@ -37,7 +37,7 @@ static void kill_under_load(struct single *test)
     load_run(&test->load, &test->process,
              rng_between(&test->rng, KILL_AFTER_MIN_MS, KILL_AFTER_MAX_MS));
     process_kill(&test->process);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
 }
 
 static uint32_t kill_again_and_again(struct single *test)

@@ -62,7 +62,8 @@ static void put(struct test *test, const char *hunt, const char *yaml, int statu
 {
     char target[128];
     (void)snprintf(target, sizeof target, "/v1/hunts/%s", hunt);
-    const struct answer answer = http_ask(&test->link, test->process.port, "PUT", target, yaml);
+    const struct answer answer =
+        http_exchange(&test->link, test->process.port, "PUT", target, yaml);
     if (answer.status != status)
         fail_msg("%s: %d %s", hunt, answer.status, answer.body);
 }
@@ -94,10 +95,11 @@ static size_t count_outcomes(const struct answer *answer, const char *outcome, s
     return count;
 }
 
-static void expect_taken(struct test *test, const char *body, size_t actions)
+static void expect_accepted(struct test *test, const char *body, size_t actions)
 {
     size_t all;
-    const struct answer answer = http_ask(&test->link, test->process.port, "POST", "/hunt", body);
+    const struct answer answer =
+        http_exchange(&test->link, test->process.port, "POST", "/hunt", body);
     if (answer.status != 200)
         fail_msg("%.200s: %d %s", body, answer.status, answer.body);
     assert_int_equal(count_outcomes(&answer, "not_open", &all), actions);
@@ -140,7 +142,7 @@ TEST(values_at_their_limits_are_taken)
     };
     start(test, "cluster.ranges=8");
     for (size_t i = 0; i < sizeof bodies / sizeof bodies[0]; i++)
-        expect_taken(test, bodies[i], 1);
+        expect_accepted(test, bodies[i], 1);
 }
 
 TEST(requests_at_their_limits_are_taken)
@@ -152,10 +154,10 @@ TEST(requests_at_their_limits_are_taken)
     start(test, "cluster.ranges=8");
 
     char *text = many_claims(1000, 1);
-    expect_taken(test, text, 1000);
+    expect_accepted(test, text, 1000);
     free(text);
     text = many_claims(1, 16);
-    expect_taken(test, text, 16);
+    expect_accepted(test, text, 16);
     free(text);
 
     text = malloc(BODY_BYTES_MAX + 1);
@@ -164,7 +166,7 @@ TEST(requests_at_their_limits_are_taken)
     memcpy(text, one, sizeof one - 1);
     text[BODY_BYTES_MAX - 1] = '}';
     text[BODY_BYTES_MAX] = '\0';
-    expect_taken(test, text, 1);
+    expect_accepted(test, text, 1);
 
     memset(text, 'a', HEADER_BYTES_MAX);
     memcpy(text, head, sizeof head - 1);
@@ -189,7 +191,8 @@ TEST(a_cluster_holds_64_hunts_and_no_more)
                        hunt);
         put(test, hunt, yaml, i < HUNTS ? 200 : 422);
     }
-    const struct answer answer = http_ask(&test->link, test->process.port, "GET", "/v1/hunts", "");
+    const struct answer answer =
+        http_exchange(&test->link, test->process.port, "GET", "/v1/hunts", "");
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     assert_int_equal(json_array_size(json_object_get(json, "hunts")), HUNTS);
     json_decref(json);
@@ -208,12 +211,13 @@ TEST(players_beyond_the_share_of_a_range_get_full)
     size_t full = 0;
     while (full == 0 && process_now_ms() - start_ms < PROCESS_WAIT_MS) {
         const struct answer answer =
-            http_ask(&test->link, test->process.port, "POST", "/hunt", text);
+            http_exchange(&test->link, test->process.port, "POST", "/hunt", text);
         assert_int_equal(answer.status, 200);
         full = count_outcomes(&answer, "full", &all);
     }
     assert_int_equal(full, 200 - RANGES);
-    const struct answer again = http_ask(&test->link, test->process.port, "POST", "/hunt", text);
+    const struct answer again =
+        http_exchange(&test->link, test->process.port, "POST", "/hunt", text);
     assert_int_equal(count_outcomes(&again, "found", &all), RANGES);
     free(text);
 }

@@ -10,8 +10,8 @@
 #include "tests/lib/process_players.h"
 #include "tests/lib/test.h"
 
-#define CLAIMS 40 /* of each player, one request each */
-#define ASKING 4  /* players */
+#define CLAIMS   40 /* of each player, one request each */
+#define CLAIMERS 4  /* players */
 
 struct test {
     struct rng rng;
@@ -45,7 +45,8 @@ TEST_FIXTURE(setup, teardown);
 /* The caller frees it. */
 static char *scrape(struct test *test)
 {
-    const struct answer answer = http_ask(&test->link, test->process.port, "GET", "/metrics", "");
+    const struct answer answer =
+        http_exchange(&test->link, test->process.port, "GET", "/metrics", "");
     assert_int_equal(answer.status, 200);
     char *page = strdup(answer.body);
     assert_non_null(page);
@@ -61,12 +62,13 @@ static void send_claim(struct test *test, uint32_t player, uint32_t claim)
     size_t used = (size_t)snprintf(body, sizeof body, "{\"hunt\":\"field\",\"claims\":[");
     used += players_write_claim(who, &who->claims[claim], body + used, sizeof body - used);
     (void)snprintf(body + used, sizeof body - used, "]}");
-    const struct answer answer = http_ask(&test->link, test->process.port, "POST", "/hunt", body);
+    const struct answer answer =
+        http_exchange(&test->link, test->process.port, "POST", "/hunt", body);
     assert_int_equal(answer.status, 200);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     const json_t *results = json_object_get(json, "results");
     assert_int_equal(json_array_size(results), 1);
-    assert_true(players_take(&test->players, player, claim, json_array_get(results, 0)));
+    assert_true(players_check_result(&test->players, player, claim, json_array_get(results, 0)));
     json_decref(json);
 }
 
@@ -98,8 +100,8 @@ TEST(the_counters_add_up_to_what_was_sent)
     process_start(&test->process);
     load_put_hunt(&test->process);
     char *before = scrape(test);
-    for (uint32_t i = 0; i < CLAIMS * ASKING; i++)
-        send_claim(test, i % ASKING, players_make_claim(&test->players, i % ASKING));
+    for (uint32_t i = 0; i < CLAIMS * CLAIMERS; i++)
+        send_claim(test, i % CLAIMERS, players_make_claim(&test->players, i % CLAIMERS));
     /* A retry is answered again, and so counted again. */
     send_claim(test, 0, test->players.list[0].count - 1);
     char *after = scrape(test);
@@ -108,7 +110,7 @@ TEST(the_counters_add_up_to_what_was_sent)
     count_verdicts(&test->players, counts);
     const struct player *first = &test->players.list[0];
     counts[first->claims[first->count - 1].verdict]++;
-    const double sent = CLAIMS * ASKING + 1;
+    const double sent = CLAIMS * CLAIMERS + 1;
     assert_grown(before, after, "cairn_actions_total{outcome=\"found\"}", counts[VERDICT_FOUND]);
     assert_grown(before, after, "cairn_actions_total{outcome=\"already\"}",
                  counts[VERDICT_ALREADY]);
@@ -126,7 +128,7 @@ TEST(the_counters_add_up_to_what_was_sent)
     assert_grown(before, after, "cairn_http_request_duration_seconds_count", sent + 1);
     assert_true(grown(before, after, "cairn_commit_duration_seconds_sum") > 0);
     assert_grown(before, after, "cairn_receipts", (double)test->players.finds);
-    assert_grown(before, after, "cairn_players", ASKING);
+    assert_grown(before, after, "cairn_players", CLAIMERS);
     free(before);
     free(after);
 }

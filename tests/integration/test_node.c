@@ -135,7 +135,7 @@ static void assert_second_ends_with(const struct node *node, const char *const *
 
 static int request(struct node *node, const char *method, const char *path, const char *body)
 {
-    const struct answer answer = http_ask(&node->link, node->process.port, method, path, body);
+    const struct answer answer = http_exchange(&node->link, node->process.port, method, path, body);
     node->body = answer.body;
     return answer.status;
 }

@@ -18,7 +18,7 @@ static void await_answer(const struct process *process, const char *method, cons
     struct link link;
     link_init(&link);
     for (;; (void)poll(NULL, 0, 50)) {
-        const struct answer answer = http_ask(&link, process->port, method, target, "");
+        const struct answer answer = http_exchange(&link, process->port, method, target, "");
         if (answer.status == status && strstr(answer.body, part) != NULL)
             break;
         if (process_now_ms() > until)
@@ -75,7 +75,7 @@ TEST_WITH(a_large_hunt_is_printed_so_that_it_can_be_put_again, trio_setup, trio_
     assert_int_equal(process_run(arguments), 0);
 }
 
-/* Two of five nodes ask the holders of the system group in turn. */
+/* Two of five nodes query the holders of the system group in turn. */
 TEST(every_node_reaches_the_leader_of_the_system_group_at_the_first_try)
 {
     struct fleet *fleet = *state;
@@ -86,7 +86,7 @@ TEST(every_node_reaches_the_leader_of_the_system_group_at_the_first_try)
         for (uint32_t i = 0; i < fleet->count; i++) {
             link_init(&link);
             const struct answer answer =
-                http_ask(&link, fleet->list[i].port, "GET", "/v1/hunts/none", "");
+                http_exchange(&link, fleet->list[i].port, "GET", "/v1/hunts/none", "");
             if (answer.status != 404)
                 fail_msg("%s: %d %s", fleet->names[i], answer.status, answer.body);
             link_fini(&link);
@@ -106,7 +106,7 @@ static void remove_during_failover(struct fleet *fleet, uint32_t through)
     link_init(&link);
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     do
-        answer = http_ask(&link, fleet->list[through].port, "DELETE", NODES "n4", "");
+        answer = http_exchange(&link, fleet->list[through].port, "DELETE", NODES "n4", "");
     while (strstr(answer.body, "node_alive") != NULL && process_now_ms() < until);
     if (answer.status != 200)
         fail_msg("%d %s", answer.status, answer.body);

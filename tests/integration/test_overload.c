@@ -26,13 +26,13 @@ static void assert_served(const struct single *test, struct link *link)
 {
     static const char *const cheap[] = {"/healthz", "/readyz", "/metrics"};
     for (size_t i = 0; i < sizeof cheap / sizeof cheap[0]; i++)
-        assert_int_equal(http_ask(link, test->process.port, "GET", cheap[i], "").status, 200);
+        assert_int_equal(http_exchange(link, test->process.port, "GET", cheap[i], "").status, 200);
 }
 
 static uint64_t shed_total(const struct single *test, struct link *link)
 {
     static const char name[] = "\ncairn_requests_shed_total ";
-    const struct answer page = http_ask(link, test->process.port, "GET", "/metrics", "");
+    const struct answer page = http_exchange(link, test->process.port, "GET", "/metrics", "");
     const char *line = strstr(page.body, name);
     assert_non_null(line);
     return strtoull(line + strlen(name), NULL, 10);

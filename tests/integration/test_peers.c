@@ -398,7 +398,7 @@ TEST(peers_are_linked_up_to_the_limit)
 }
 
 /* Sends raw bytes, such as an invalid nng message or a length of 16 GiB. */
-static void poke(uint16_t port, const void *bytes, size_t count)
+static void connect_and_send(uint16_t port, const void *bytes, size_t count)
 {
     const struct sockaddr_in address = {
         .sin_family = AF_INET,
@@ -421,8 +421,8 @@ TEST(garbage_on_the_port_disturbs_nobody)
     open_side(&side, false, 200);
     start_child(&side);
     link_child(&side);
-    poke(peers_port(side.peers), request, sizeof request - 1);
-    poke(peers_port(side.peers), greeting, sizeof greeting);
+    connect_and_send(peers_port(side.peers), request, sizeof request - 1);
+    connect_and_send(peers_port(side.peers), greeting, sizeof greeting);
     (void)run_until_echo(&side, BACK_MS);
     assert_false(side.timed_out);
     kill_child(&side);

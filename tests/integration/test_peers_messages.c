@@ -1,5 +1,5 @@
-/* Delivery rules for peer messages: which are accepted, when, and from whom. The other node is a
- * bare connection and listener, which send exactly what a test specifies. */
+/* Delivery of peer messages: which are accepted, when, and from whom. The other node is a bare
+ * connection and listener, which send exactly what a test specifies. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -31,8 +31,8 @@
 #define WAIT_US UINT64_C(10000000)
 
 /* A message that the other node received. */
-struct letter {
-    struct letter *next;
+struct received {
+    struct received *next;
     size_t bytes;
     uint8_t data[];
 };
@@ -42,11 +42,11 @@ struct side {
     struct peers *peers;
     struct loop_event *timer; /* ends a round of the loop */
     struct peer_listener *other;
-    struct letter *letters, **letters_end;
+    struct received *inbox, **inbox_end;
     struct peer_conn *to_us;
     uint32_t refusals; /* number of times that `ready` returns false */
-    uint32_t asked;
-    uint32_t taken, taken_to_us;
+    uint32_t ready_calls;
+    uint32_t delivered, delivered_to_us;
     uint32_t ups, works; /* link notifications */
     uint32_t progressed; /* reports */
     uint32_t third_ups, third_downs;
@@ -56,7 +56,7 @@ struct side {
 static bool is_ready(void *context)
 {
     struct side *side = context;
-    side->asked++;
+    side->ready_calls++;
     if (side->refusals == 0)
         return true;
     side->refusals--;
@@ -67,8 +67,8 @@ static void on_message(void *context, const struct peer_delivery *message)
 {
     struct side *side = context;
     assert_true(message->node == THEM);
-    side->taken++;
-    side->taken_to_us += message->to_us;
+    side->delivered++;
+    side->delivered_to_us += message->to_us;
     loop_stop(side->base);
 }
 
@@ -118,16 +118,16 @@ static bool always_ready(void *context)
     return true;
 }
 
-static bool keep_letter(void *context, const struct raw_message *raw_message)
+static bool keep_received(void *context, const struct raw_message *raw_message)
 {
     struct side *side = context;
-    struct letter *letter = malloc(sizeof *letter + raw_message->bytes);
-    assert_non_null(letter);
-    letter->next = NULL;
-    letter->bytes = raw_message->bytes;
-    memcpy(letter->data, raw_message->data, raw_message->bytes);
-    *side->letters_end = letter;
-    side->letters_end = &letter->next;
+    struct received *received = malloc(sizeof *received + raw_message->bytes);
+    assert_non_null(received);
+    received->next = NULL;
+    received->bytes = raw_message->bytes;
+    memcpy(received->data, raw_message->data, raw_message->bytes);
+    *side->inbox_end = received;
+    side->inbox_end = &received->next;
     return true;
 }
 
@@ -156,7 +156,7 @@ static void open_other(struct side *side, uint64_t boot)
                                                     .message_bytes_max = ENVELOPE_MESSAGE_MAX,
                                                     .boot = boot,
                                                     .ready = always_ready,
-                                                    .take = keep_letter,
+                                                    .take = keep_received,
                                                     .context = side};
     assert_int_equal(STATUS_OK, peer_listener_open(&side->other, &settings, side->base));
 }
@@ -166,7 +166,7 @@ static int set_up(void **state)
 {
     static struct side side;
     char address[64];
-    side = (struct side){.base = loop_new(), .letters_end = &side.letters};
+    side = (struct side){.base = loop_new(), .inbox_end = &side.inbox};
     const struct peers_settings settings = {
         .listen = "tcp://127.0.0.1:0",
         .node = US,
@@ -196,10 +196,10 @@ static int tear_down(void **state)
     struct side *side = *state;
     peer_conn_close(side->to_us);
     peer_listener_close(side->other);
-    while (side->letters != NULL) {
-        struct letter *next = side->letters->next;
-        free(side->letters);
-        side->letters = next;
+    while (side->inbox != NULL) {
+        struct received *next = side->inbox->next;
+        free(side->inbox);
+        side->inbox = next;
     }
     loop_event_free(side->timer);
     peers_close(side->peers);
@@ -222,7 +222,7 @@ static void send_as(struct side *side, const struct envelope *envelope)
 }
 
 /* Runs the loop until a message has been delivered. */
-static void run_until_taken(struct side *side)
+static void run_until_delivered(struct side *side)
 {
     side->late = false;
     loop_timer_after(side->timer, WAIT_US);
@@ -231,12 +231,12 @@ static void run_until_taken(struct side *side)
 }
 
 /* Runs the loop until `count` messages have arrived, delivered or not. */
-static void run_until_come(struct side *side, uint64_t count)
+static void run_until_received(struct side *side, uint64_t count)
 {
     struct peers_measures measures;
     peers_measure(side->peers, &measures);
     while (measures.received + measures.replayed < count) {
-        run_until_taken(side);
+        run_until_delivered(side);
         peers_measure(side->peers, &measures);
     }
 }
@@ -251,8 +251,8 @@ TEST(a_message_that_had_to_wait_is_taken_without_another)
                                      .number = 1,
                                      .to_node = US,
                                      .to_boot = OUR_BOOT});
-    run_until_taken(side);
-    assert_int_equal(1, side->taken);
+    run_until_delivered(side);
+    assert_int_equal(1, side->delivered);
     assert_int_equal(0, side->refusals);
 }
 
@@ -262,15 +262,15 @@ TEST(a_message_that_names_no_start_of_this_node_is_not_to_us)
     struct envelope envelope = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .number = 1, .to_node = US};
     send_as(side, &envelope);
-    run_until_taken(side);
-    assert_int_equal(1, side->taken);
-    assert_int_equal(0, side->taken_to_us);
+    run_until_delivered(side);
+    assert_int_equal(1, side->delivered);
+    assert_int_equal(0, side->delivered_to_us);
     envelope.number++;
     envelope.to_boot = OUR_BOOT;
     send_as(side, &envelope);
-    run_until_taken(side);
-    assert_int_equal(2, side->taken);
-    assert_int_equal(1, side->taken_to_us);
+    run_until_delivered(side);
+    assert_int_equal(2, side->delivered);
+    assert_int_equal(1, side->delivered_to_us);
 }
 
 TEST(a_message_is_taken_once_and_never_one_of_an_older_boot)
@@ -291,8 +291,8 @@ TEST(a_message_is_taken_once_and_never_one_of_an_older_boot)
                                          .to_boot = OUR_BOOT});
         fresh += sent[i].fresh;
     }
-    run_until_come(side, sizeof sent / sizeof sent[0]);
-    assert_int_equal(fresh, side->taken);
+    run_until_received(side, sizeof sent / sizeof sent[0]);
+    assert_int_equal(fresh, side->delivered);
 }
 
 /* Bulk traffic has its own connection and its own sequence numbers. */
@@ -307,11 +307,11 @@ TEST(bulk_may_overtake_the_rest_and_is_taken_once_too)
                                          .number = sent[i],
                                          .to_node = US,
                                          .to_boot = OUR_BOOT});
-    run_until_come(side, sizeof sent / sizeof sent[0]);
-    assert_int_equal(3, side->taken);
+    run_until_received(side, sizeof sent / sizeof sent[0]);
+    assert_int_equal(3, side->delivered);
 }
 
-static int knock(const struct side *side)
+static int open_connection(const struct side *side)
 {
     const struct sockaddr_in address = {.sin_family = AF_INET,
                                         .sin_port = htons(peers_port(side->peers)),
@@ -331,7 +331,7 @@ TEST(a_replayed_message_does_not_authenticate)
     int guests[PEER_LISTENER_CONNS_MAX];
     char address[64];
     send_as(side, &envelope);
-    run_until_taken(side);
+    run_until_delivered(side);
     struct peer_conn *node = side->to_us;
     (void)snprintf(address, sizeof address, "tcp://127.0.0.1:%u",
                    (unsigned)peers_port(side->peers));
@@ -344,7 +344,7 @@ TEST(a_replayed_message_does_not_authenticate)
         peers_measure(side->peers, &measures);
     }
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        guests[i] = knock(side);
+        guests[i] = open_connection(side);
         run_a_little(side);
     }
     run_a_little(side);
@@ -380,7 +380,7 @@ TEST(a_connection_whose_other_end_is_gone_does_not_stay)
 {
     struct side *side = *state;
     send_as(side, &(struct envelope){.cluster = CLUSTER, .node = THEM, .boot = 2, .number = 1});
-    run_until_taken(side);
+    run_until_delivered(side);
     assert_int_equal(1, count_kept_alive(peers_port(side->peers)));
 }
 
@@ -401,45 +401,45 @@ TEST(a_port_that_is_taken_is_said_to_be)
 #define BULK_FRAMES      64
 
 /* One message received by the other node, as the first byte of each frame. */
-struct came {
+struct arrival {
     uint64_t number;
     size_t bytes, wire_bytes;
     uint8_t first;
 };
 
-static struct letter *await_letter(struct side *side)
+static struct received *await_received(struct side *side)
 {
     const uint64_t begin_ms = peers_now_ms();
-    while (side->letters == NULL) {
+    while (side->inbox == NULL) {
         assert_true(peers_now_ms() - begin_ms < WAIT_US / 1000);
         run_a_little(side);
     }
-    struct letter *letter = side->letters;
-    side->letters = letter->next;
-    if (side->letters == NULL)
-        side->letters_end = &side->letters;
-    return letter;
+    struct received *received = side->inbox;
+    side->inbox = received->next;
+    if (side->inbox == NULL)
+        side->inbox_end = &side->inbox;
+    return received;
 }
 
 /* Runs our loop until the other node receives a message that is more than an acknowledgement. */
-static struct came take_next(struct side *side)
+static struct arrival receive_next(struct side *side)
 {
     static uint8_t body[ENVELOPE_SCRATCH_BYTES];
     const struct envelope_keys no_keys = {0};
     const struct envelope_reader reader = {
         .cluster = CLUSTER, .node = THEM, .boot = 2, .ring = &no_keys};
     struct envelope envelope;
-    struct came came = {0};
-    while (came.bytes == 0) {
-        struct letter *letter = await_letter(side);
-        assert_int_equal(ENVELOPE_OK, envelope_open(&envelope, &reader, letter->data, letter->bytes,
-                                                    body, &came.bytes));
-        came.wire_bytes = letter->bytes;
-        free(letter);
+    struct arrival arrival = {0};
+    while (arrival.bytes == 0) {
+        struct received *received = await_received(side);
+        assert_int_equal(ENVELOPE_OK, envelope_open(&envelope, &reader, received->data,
+                                                    received->bytes, body, &arrival.bytes));
+        arrival.wire_bytes = received->bytes;
+        free(received);
     }
-    came.number = envelope.number;
-    came.first = body[0];
-    return came;
+    arrival.number = envelope.number;
+    arrival.first = body[0];
+    return arrival;
 }
 
 static void link_other(struct side *side)
@@ -479,11 +479,11 @@ TEST(bulk_leaves_in_order_and_in_portions)
     send_much_bulk(side);
     size_t bytes = 0;
     while (bytes < BULK_FRAMES * BULK_FRAME_BYTES) {
-        const struct came came = take_next(side);
-        assert_true(came.bytes <= PEERS_BULK_BYTES);
-        assert_int_equal(bytes / BULK_FRAME_BYTES, came.first);
-        bytes += came.bytes;
-        confirm(side, came.number);
+        const struct arrival arrival = receive_next(side);
+        assert_true(arrival.bytes <= PEERS_BULK_BYTES);
+        assert_int_equal(bytes / BULK_FRAME_BYTES, arrival.first);
+        bytes += arrival.bytes;
+        confirm(side, arrival.number);
     }
     assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
@@ -497,7 +497,7 @@ TEST(bulk_does_not_wait_for_a_peer_that_never_acknowledges)
     /* If each portion waited for the previous one to time out, the last ones would expire. */
     size_t bytes = 0;
     while (bytes < BULK_FRAMES * BULK_FRAME_BYTES)
-        bytes += take_next(side).bytes;
+        bytes += receive_next(side).bytes;
 }
 
 /* Without acknowledgements, two bulk messages are in flight and the next has no bulk. */
@@ -509,16 +509,16 @@ TEST(a_heartbeat_does_not_wait_behind_bulk)
     while (side->works == 0) {
         assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
         peers_flush(side->peers, 1);
-        confirm(side, take_next(side).number);
-        run_until_taken(side);
+        confirm(side, receive_next(side).number);
+        run_until_delivered(side);
     }
     send_much_bulk(side);
     const uint64_t begin_ms = peers_now_ms();
-    assert_int_equal(0, take_next(side).first);
-    assert_true(take_next(side).bytes <= PEERS_BULK_BYTES);
+    assert_int_equal(0, receive_next(side).first);
+    assert_true(receive_next(side).bytes <= PEERS_BULK_BYTES);
     assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
     peers_flush(side->peers, 1);
-    const struct came third = take_next(side);
+    const struct arrival third = receive_next(side);
     /* Unacknowledged data counts as lost after a second, so a stalled machine sends more. */
     if (peers_now_ms() - begin_ms < PEERS_SILENT_MS)
         assert_int_equal(heartbeat, third.first);
@@ -534,15 +534,15 @@ TEST(a_confirmation_lets_the_next_bulk_go)
     while (side->works == 0) {
         assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
         peers_flush(side->peers, 1);
-        confirm(side, take_next(side).number);
-        run_until_taken(side);
+        confirm(side, receive_next(side).number);
+        run_until_delivered(side);
     }
     send_much_bulk(side);
-    const uint64_t first = take_next(side).number;
-    (void)take_next(side);
+    const uint64_t first = receive_next(side).number;
+    (void)receive_next(side);
     loop_event_pause(side->peers->timer);
     confirm(side, first);
-    assert_true(take_next(side).number > first);
+    assert_true(receive_next(side).number > first);
 }
 
 /* Links to a node that offers a bulk connection, as boot 2. */
@@ -557,7 +557,7 @@ static void link_with_bulk(struct side *side)
                                      .number = 1,
                                      .to_node = US,
                                      .to_boot = OUR_BOOT});
-    while (side->ups == 0 || side->taken == 0)
+    while (side->ups == 0 || side->delivered == 0)
         run_a_little(side);
 }
 
@@ -573,15 +573,15 @@ TEST(bulk_uses_its_own_connection_if_supported)
     while (bytes < BULK_FRAMES * BULK_FRAME_BYTES || beats < 3) {
         assert_true(peers_send(side->peers, THEM, &heartbeat, 1));
         peers_flush(side->peers, 1);
-        const struct came came = take_next(side);
-        if ((came.number & NUMBER_BULK) == 0) {
-            assert_int_equal(heartbeat, came.first);
+        const struct arrival arrival = receive_next(side);
+        if ((arrival.number & NUMBER_BULK) == 0) {
+            assert_int_equal(heartbeat, arrival.first);
             beats++;
             continue;
         }
-        assert_true(came.bytes <= PEERS_BULK_BYTES);
-        assert_int_equal(bytes / BULK_FRAME_BYTES, came.first);
-        bytes += came.bytes;
+        assert_true(arrival.bytes <= PEERS_BULK_BYTES);
+        assert_int_equal(bytes / BULK_FRAME_BYTES, arrival.first);
+        bytes += arrival.bytes;
     }
     assert_int_equal(BULK_FRAMES * BULK_FRAME_BYTES, bytes);
 }
@@ -593,14 +593,14 @@ TEST(bulk_uses_its_own_connection_if_supported)
 
 static void assert_probe_comes(struct side *side, size_t wire_bytes_min, size_t wire_bytes_max)
 {
-    const struct came came = take_next(side);
-    assert_int_equal(NUMBER_BULK | NUMBER_PROBE, came.number & (NUMBER_BULK | NUMBER_PROBE));
-    assert_in_range(came.wire_bytes, wire_bytes_min, wire_bytes_max);
+    const struct arrival arrival = receive_next(side);
+    assert_int_equal(NUMBER_BULK | NUMBER_PROBE, arrival.number & (NUMBER_BULK | NUMBER_PROBE));
+    assert_in_range(arrival.wire_bytes, wire_bytes_min, wire_bytes_max);
 }
 
 static void assert_bulk_comes(struct side *side)
 {
-    assert_int_equal(NUMBER_BULK, take_next(side).number & (NUMBER_BULK | NUMBER_PROBE));
+    assert_int_equal(NUMBER_BULK, receive_next(side).number & (NUMBER_BULK | NUMBER_PROBE));
 }
 
 TEST(a_probe_fills_a_packet_and_the_first_of_each_connection_fills_a_jumbo_frame)
@@ -638,7 +638,7 @@ TEST(a_probed_connection_outlasts_the_replacement_of_the_main_one)
     assert_probe_comes(side, JUMBO_BYTES, SIZE_MAX);
     assert_true(peers_send(side->peers, THEM, "x", 1)); /* it is never acknowledged */
     peers_flush(side->peers, 1);
-    (void)take_next(side);
+    (void)receive_next(side);
     for (const uint64_t begin_ms = peers_now_ms(); side->ups < 2; run_a_little(side))
         assert_in_range(peers_now_ms() - begin_ms, 0, WAIT_US / 1000);
     peers_probe(side->peers, THEM, 2, false);
@@ -685,7 +685,7 @@ TEST(probes_are_progress_and_so_are_parts_of_messages_after_the_first_probe)
 {
     struct side *side = *state;
     uint8_t head[SP_LENGTH_BYTES];
-    const int fd = knock(side), on = 1;
+    const int fd = open_connection(side), on = 1;
     assert_int_equal(0, setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on));
     sp_write_greeting(head, SP_PUSH);
     assert_int_equal(0, trickle(side, fd, head, 1));
@@ -693,7 +693,7 @@ TEST(probes_are_progress_and_so_are_parts_of_messages_after_the_first_probe)
     assert_int_equal(0, write_message(side, fd, NUMBER_BULK | 1));
     assert_int_equal(1, write_message(side, fd, NUMBER_BULK | NUMBER_PROBE | 2));
     assert_int_equal(0, write_message(side, fd, NUMBER_BULK | 3));
-    assert_int_equal(2, side->taken);
+    assert_int_equal(2, side->delivered);
     sp_write_length(head, PEERS_BULK_BYTES);
     assert_int_equal(1, trickle(side, fd, head, sizeof head));
     assert_int_equal(1, trickle(side, fd, "x", 1));

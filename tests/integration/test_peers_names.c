@@ -25,7 +25,7 @@
 
 /* The name's current addresses; NULL: it does not resolve. */
 static const char *_Atomic answer[2];
-static atomic_uint asked;
+static atomic_uint lookups;
 
 typedef int getaddrinfo_fn(const char *host, const char *service, const struct addrinfo *hints,
                            struct addrinfo **ret_list);
@@ -38,7 +38,7 @@ int getaddrinfo(const char *host, const char *service, const struct addrinfo *hi
     *(void **)&real = dlsym(RTLD_NEXT, "getaddrinfo");
     if (host == NULL || strcmp(host, NAME) != 0)
         return real(host, service, hints, ret_list);
-    (void)atomic_fetch_add(&asked, 1);
+    (void)atomic_fetch_add(&lookups, 1);
     if (answer[0] == NULL)
         return EAI_NONAME;
     const int error = real(answer[0], service, hints, ret_list);
@@ -54,7 +54,7 @@ struct side {
     struct peers *ours, *theirs;
     struct peers *third;         /* may be NULL */
     struct peer_listener *older; /* a listener that does not identify itself; may be NULL */
-    uint32_t heard, works, lost, refused, up, overheard, taken_by_older;
+    uint32_t heard, works, lost, refused, up, overheard, received_by_older;
 };
 
 static void on_heard(void *context, const struct peer_delivery *message)
@@ -133,7 +133,7 @@ static int set_up(void **state)
     side.ours = open_peers(&side, US, "tcp://127.0.0.1:0");
     open_theirs(&side, "tcp://127.0.0.1:0");
     answer[0] = answer[1] = NULL;
-    asked = 0;
+    lookups = 0;
     *state = &side;
     return 0;
 }
@@ -201,7 +201,7 @@ TEST(a_name_that_nobody_knows_yet_is_looked_up_again)
     assert_int_equal(0, side->heard);
     answer[0] = "127.0.0.1";
     run_until_more(side, &side->heard);
-    assert_true(asked >= 2);
+    assert_true(lookups >= 2);
 }
 
 /* As when a container restarts with a new address. */
@@ -239,11 +239,11 @@ static bool is_always_ready(void *context)
     return true;
 }
 
-static bool take_as_older(void *context, const struct raw_message *raw_message)
+static bool receive_as_older(void *context, const struct raw_message *raw_message)
 {
     struct side *side = context;
     (void)raw_message;
-    side->taken_by_older++;
+    side->received_by_older++;
     return true;
 }
 
@@ -254,7 +254,7 @@ static void open_older(struct side *side)
         .message_bytes_max = ENVELOPE_MESSAGE_MAX,
         .boot = 1,
         .ready = is_always_ready,
-        .take = take_as_older,
+        .take = receive_as_older,
         .context = side,
     };
     assert_int_equal(STATUS_OK, peer_listener_open(&side->older, &settings, side->base));
@@ -295,7 +295,7 @@ TEST(the_next_address_is_tried_after_a_node_that_does_not_say_who_it_is)
     answer[1] = "127.0.0.1";
     link_by_name(side);
     run_until_more(side, &side->works);
-    assert_true(side->taken_by_older > 0);
+    assert_true(side->received_by_older > 0);
 }
 
 /* Replies to a starting node use such a link, on which nothing is ever acknowledged. */
@@ -312,7 +312,7 @@ TEST(a_link_to_an_address_follows_its_name)
         assert_true(peers_now_ms() - begin_ms < WAIT_MS);
         assert_true(peers_send_to(side->ours, address, false, "x", 1));
         run_a_little(side);
-        if (side->taken_by_older > 0)
+        if (side->received_by_older > 0)
             answer[0] = "127.0.0.1";
     }
 }
@@ -326,7 +326,7 @@ TEST(a_name_where_nobody_is_is_looked_up_once_a_second)
     link_by_name(side);
     while (peers_now_ms() - begin_ms < 600)
         run_a_little(side);
-    const uint32_t times = asked;
+    const uint32_t times = lookups;
     assert_true(times <= 1 + (peers_now_ms() - begin_ms) / 1000);
 }
 

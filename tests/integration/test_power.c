@@ -143,7 +143,7 @@ static void cut_under_load(struct single *test)
     stand_still(&test->process);
     disk_cut(&disk);
     process_kill(&test->process);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     disk_unmount(&disk);
     assert_true(disk_mount(&disk));
 }

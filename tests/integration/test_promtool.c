@@ -35,7 +35,7 @@ TEST(promtool_has_nothing_to_say_against_the_page)
     process_init(&process);
     process_start(&process);
     load_put_hunt(&process);
-    const struct answer answer = http_ask(&link, process.port, "GET", "/metrics", "");
+    const struct answer answer = http_exchange(&link, process.port, "GET", "/metrics", "");
     assert_int_equal(answer.status, 200);
     char command[COMMAND_BYTES];
     (void)snprintf(command, sizeof command, "'%s' check metrics >&2", tool);

@@ -126,7 +126,8 @@ static void wait_until_begun(struct test *test)
     double answered = 0;
     while (answered < BEGUN) {
         assert_true(process_now_ms() < until);
-        const struct answer page = http_ask(&test->link, test->process.port, "GET", "/metrics", "");
+        const struct answer page =
+            http_exchange(&test->link, test->process.port, "GET", "/metrics", "");
         assert_int_equal(page.status, 200);
         answered = page_sum(page.body, "cairn_actions_total");
     }
@@ -163,7 +164,7 @@ static json_t *send_again(struct test *test, const json_t *action)
     struct answer answer = {.status = 503};
     while (answer.status == 503) {
         assert_true(process_now_ms() < until);
-        answer = http_ask(&test->link, test->process.port, "POST", "/hunt", text);
+        answer = http_exchange(&test->link, test->process.port, "POST", "/hunt", text);
     }
     if (answer.status != 200)
         fail_msg("%s: %d: %s", text, answer.status, answer.body);

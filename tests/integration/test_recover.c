@@ -83,7 +83,7 @@ static json_t *get(const struct process *process, const char *target, int *ret_s
 {
     struct link link;
     link_init(&link);
-    const struct answer answer = http_ask(&link, process->port, "GET", target, "");
+    const struct answer answer = http_exchange(&link, process->port, "GET", target, "");
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     if (json == NULL)
         fail_msg("%s answers GET %s with %d %s", process->name, target, answer.status, answer.body);
@@ -168,8 +168,8 @@ static uint64_t last_seq(const json_t *page)
 }
 
 /* Collects each player's highest seq among the survivors. */
-static void ask_survivors(const struct players *players, uint64_t killed_ms,
-                          uint64_t seqs[FIELD_PLAYERS])
+static void query_survivors(const struct players *players, uint64_t killed_ms,
+                            uint64_t seqs[FIELD_PLAYERS])
 {
     char target[128];
     for (uint32_t i = 0; i < FIELD_PLAYERS; i++) {
@@ -252,7 +252,7 @@ static void stop(struct process *process)
 }
 
 /* The node never becomes ready, but serves the reason over HTTP. */
-static void assert_tells_why(const struct process *process, const char *why)
+static void assert_reports_why(const struct process *process, const char *why)
 {
     static const char words[] = "serving HTTP http=";
     struct link link;
@@ -266,7 +266,7 @@ static void assert_tells_why(const struct process *process, const char *why)
     }
     link_init(&link);
     const struct answer answer =
-        http_ask(&link, (uint16_t)strtoul(port + 1, NULL, 10), "GET", "/readyz", "");
+        http_exchange(&link, (uint16_t)strtoul(port + 1, NULL, 10), "GET", "/readyz", "");
     if (answer.status != 503 || strstr(answer.body, why) == NULL)
         fail_msg("%s is asked whether it is ready: %d %s", process->name, answer.status,
                  answer.body);
@@ -286,7 +286,7 @@ static void those_that_come_back_stay_out(void)
         if (i != LOST)
             process_await_said(&five.list[i], said);
     }
-    assert_tells_why(&five.list[1], said);
+    assert_reports_why(&five.list[1], said);
     for (uint32_t i = 0; i < LOST; i++)
         process_kill(&five.list[i]);
     process_kill(other);
@@ -330,7 +330,7 @@ TEST(two_of_five_go_on_as_a_new_cluster)
     const uint64_t killed_ms = lose_three();
     load_fini(load);
 
-    ask_survivors(during, killed_ms, seqs);
+    query_survivors(during, killed_ms, seqs);
     stop(left);
     /* A running node must not be declared lost. */
     process_launch(left, (const char *const[]){"--recover", NULL});

@@ -29,14 +29,14 @@ static bool holds(struct fleet *fleet, uint32_t node, const char *group)
 {
     char target[64];
     (void)snprintf(target, sizeof target, "/v1/backup?node=%s", fleet->names[node]);
-    json_t *told = fleet_get(fleet, node, target);
-    const json_t *groups = json_object_get(told, "groups");
+    json_t *json = fleet_get(fleet, node, target);
+    const json_t *groups = json_object_get(json, "groups");
     bool found = false;
     for (size_t i = 0; i < json_array_size(groups); i++) {
         const json_t *name = json_object_get(json_array_get(groups, i), "group");
         found |= strcmp(json_string_value(name), group) == 0;
     }
-    json_decref(told);
+    json_decref(json);
     return found;
 }
 
@@ -79,7 +79,7 @@ static void claim_until(struct fleet *fleet, uint32_t node, const struct player_
                    "\"time_ms\":%lld000}]}",
                    player->text, (long long)time(NULL));
     for (bool done = false; !done; (void)poll(NULL, 0, AGAIN_MS)) {
-        json_t *answer = fleet_ask(fleet, node, "POST", "/hunt", body, 200);
+        json_t *answer = fleet_request(fleet, node, "POST", "/hunt", body, 200);
         const json_t *result = json_array_get(json_object_get(answer, "results"), 0);
         done = strcmp(json_string_value(json_object_get(result, "outcome")), outcome) == 0;
         if (!done && process_now_ms() > until)
@@ -93,7 +93,8 @@ static uint64_t settled_through(const struct process *process)
 {
     struct link link;
     link_init(&link);
-    const struct answer answer = http_ask(&link, process->port, "GET", "/v1/epochs/latest", "");
+    const struct answer answer =
+        http_exchange(&link, process->port, "GET", "/v1/epochs/latest", "");
     json_t *epoch = json_loadb(answer.body, answer.bytes, 0, NULL);
     const char *text = json_string_value(json_object_get(epoch, "settled_through_epoch"));
     const uint64_t number = text != NULL ? strtoull(text, NULL, 10) : 0;
@@ -119,7 +120,7 @@ static void void_claim(struct fleet *fleet, uint32_t node, const struct player_t
 {
     char target[128];
     (void)snprintf(target, sizeof target, "/v1/hunts/park/players/%s/actions/1/void", player->text);
-    json_decref(fleet_ask(fleet, node, "PUT", target, "", 200));
+    json_decref(fleet_request(fleet, node, "PUT", target, "", 200));
     await_settled(fleet, node);
 }
 
@@ -153,7 +154,7 @@ TEST(a_lost_void_is_reported_before_anything_is_written)
     const uint32_t stale = (fresh + 1) % NODES;
     const struct player_text first = find_player(fleet, fresh, false);
     const struct player_text second = find_player(fleet, fresh, true);
-    json_decref(fleet_ask(fleet, fresh, "PUT", "/v1/hunts/park", hunt, 200));
+    json_decref(fleet_request(fleet, fresh, "PUT", "/v1/hunts/park", hunt, 200));
     claim_until(fleet, fresh, &first, "won");
     await_settled(fleet, stale);
     process_kill(&fleet->list[stale]);
@@ -179,7 +180,7 @@ TEST(a_lost_void_is_reported_before_anything_is_written)
                    fleet->names[(fresh + 3) % NODES]);
     (void)recover(process, with, lost, 0);
 
-    /* Repeating the void frees no place: the second winner has it. */
+    /* Repeating the void frees no unit: the second winner has it. */
     fleet_launch(fleet, fresh);
     process_wait_ready(process);
     void_claim(fleet, fresh, &first);

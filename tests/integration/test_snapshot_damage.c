@@ -111,7 +111,7 @@ static bool has_file(const struct test *test, const char *name)
 
 /* --- The node --------------------------------------------------------------------------------- */
 
-static const char *const snapping[] = {"--set=disk.snapshot_bytes=4096", NULL};
+static const char *const frequent_snapshots[] = {"--set=disk.snapshot_bytes=4096", NULL};
 
 /* With this threshold, no new snapshots are taken. */
 static const char *const resting[] = {"--set=disk.snapshot_bytes=1073741824", NULL};
@@ -120,7 +120,7 @@ static const char *const resting[] = {"--set=disk.snapshot_bytes=1073741824", NU
 static void make_snapshots(struct test *test)
 {
     const uint64_t start_ms = process_now_ms();
-    process_launch(&test->single.process, snapping);
+    process_launch(&test->single.process, frequent_snapshots);
     process_wait_ready(&test->single.process);
     load_put_hunt(&test->single.process);
     do {
@@ -230,7 +230,7 @@ TEST(an_older_snapshot_does_not_stand_for_the_one_referred_to)
     (void)snprintf(older, sizeof older, "%s", test->names[0]);
     load_file(test, older, &old);
     const uint64_t start_ms = process_now_ms();
-    process_launch(&test->single.process, snapping);
+    process_launch(&test->single.process, frequent_snapshots);
     process_wait_ready(&test->single.process);
     while (has_file(test, older)) {
         assert_true(process_now_ms() - start_ms < WITHIN_MS);

@@ -196,7 +196,7 @@ static void kill_at(struct single *test, const struct moment *moment)
     if (!killer.killed)
         fail_msg("it never comes to it that %s", moment->what);
     assert_int_equal(process_wait(&test->process, PROCESS_WAIT_MS), PROCESS_KILLED_BY + SIGKILL);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
 }
 
 TEST_FIXTURE(single_setup, single_teardown);

@@ -113,7 +113,7 @@ static uint64_t run_and_stop(struct test *test)
     const int code = process_wait(&test->process, STOP_WITHIN_MS);
     if (code != 0)
         fail_msg("SIGTERM ends it with %d; it said: %s", code, process_said(&test->process));
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     /* A response is complete or absent. */
     assert_int_equal(test->load.cut, cut);
     assert_port_is_free(port);
@@ -175,7 +175,7 @@ TEST(a_request_half_sent_at_sigterm_is_answered_with_503)
     assert_true(link_send(&half, text, bytes - 20));
     /* When the first request is answered, the bytes behind it have been read too. */
     assert_int_equal(link_await(&half, "the first request").status, 200);
-    assert_int_equal(http_ask(&idle, test->process.port, "GET", "/healthz", "").status, 200);
+    assert_int_equal(http_exchange(&idle, test->process.port, "GET", "/healthz", "").status, 200);
     process_signal(&test->process, SIGTERM);
     wait_readable(&idle);
     assert_int_equal(link_receive(&idle, &answer), LINK_ENDED);
@@ -191,10 +191,10 @@ TEST(a_request_half_sent_at_sigterm_is_answered_with_503)
     link_close(&idle);
 
     process_start(&test->process);
-    answer = http_ask(&half, test->process.port, "POST", "/hunt", body);
+    answer = http_exchange(&half, test->process.port, "POST", "/hunt", body);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     const json_t *result = json_array_get(json_object_get(json, "results"), 0);
-    assert_true(players_take(&test->players, 0, claim, result));
+    assert_true(players_check_result(&test->players, 0, claim, result));
     assert_int_equal(json_is_true(json_object_get(result, "replayed")), judged);
     json_decref(json);
     link_fini(&half);
@@ -225,7 +225,7 @@ static uint32_t send_large(struct test *test, uint32_t player, struct link *link
 static uint64_t requests_total(const struct test *test, struct link *link)
 {
     static const char name[] = "\ncairn_http_requests_total ";
-    const struct answer answer = http_ask(link, test->process.port, "GET", "/metrics", "");
+    const struct answer answer = http_exchange(link, test->process.port, "GET", "/metrics", "");
     assert_int_equal(answer.status, 200);
     const char *line = strstr(answer.body, name);
     assert_non_null(line);
@@ -236,10 +236,10 @@ static uint64_t requests_total(const struct test *test, struct link *link)
 static void wait_for_requests(const struct test *test, struct link *link, uint64_t wanted)
 {
     const uint64_t start = process_now_ms();
-    uint64_t asked = 1;
-    while (requests_total(test, link) < wanted + asked) {
+    uint64_t polls = 1;
+    while (requests_total(test, link) < wanted + polls) {
         assert_true(process_now_ms() - start < PROCESS_WAIT_MS);
-        asked++;
+        polls++;
     }
 }
 
@@ -265,7 +265,7 @@ TEST(large_bodies_that_wait_at_sigterm_are_read_and_judged)
         assert_int_equal(answer.status, 200);
         json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
         const json_t *result = json_array_get(json_object_get(json, "results"), 0);
-        assert_true(players_take(&test->players, i, claims[i], result));
+        assert_true(players_check_result(&test->players, i, claims[i], result));
         json_decref(json);
         link_fini(&links[i]);
     }
@@ -295,7 +295,7 @@ TEST(a_second_sigterm_under_load_stops_at_once)
     assert_int_equal(process_wait(&test->process, AT_ONCE_MS), 1);
     print_message("stopped after %llu ms\n", (unsigned long long)(process_now_ms() - start));
     link_fini(&link);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     start_and_compare(test);
 }
 
@@ -312,7 +312,7 @@ TEST(the_shutdown_timeout_includes_time_without_cpu)
     assert_true(link_open(&half, test->process.port));
     assert_true(link_send(&half, text, sizeof text - 1));
     assert_int_equal(link_await(&half, "the first request").status, 200);
-    assert_int_equal(http_ask(&idle, test->process.port, "GET", "/healthz", "").status, 200);
+    assert_int_equal(http_exchange(&idle, test->process.port, "GET", "/healthz", "").status, 200);
     process_signal(&test->process, SIGTERM);
     wait_readable(&idle); /* closed, so the stop has begun */
     process_signal(&test->process, SIGSTOP);
@@ -349,7 +349,7 @@ TEST(a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim)
         process_start(&test->process);
         load_run(&test->load, &test->process, PROCESS_WAIT_MS);
         assert_ends_with_74(&test->process);
-        load_take_rest(&test->load);
+        load_drain(&test->load);
         assert_true(test->players.acknowledged > acknowledged);
     }
     assert_says(process_said(&test->process), "the disk refused a write");
@@ -388,7 +388,7 @@ TEST(a_second_node_on_the_same_data_is_refused_and_disturbs_nothing)
     assert_int_equal(test->load.cut, 0);
     assert_int_equal(test->load.refused, 0);
     process_kill(&test->process);
-    load_take_rest(&test->load);
+    load_drain(&test->load);
     start_and_compare(test);
 }
 

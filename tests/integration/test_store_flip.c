@@ -176,7 +176,7 @@ static uint64_t check_store(struct store *store, const struct story *story)
 
 /* --- Files ------------------------------------------------------------------------------------ */
 
-struct place {
+struct fixture {
     char root[PATH_MAX / 2];
     char golden[PATH_MAX]; /* the intact copy, from which damaged ones are made */
     char log[64];          /* its newest write-ahead log */
@@ -257,13 +257,13 @@ static void find_name(char name[64], const char *directory, const char *begin, c
 
 /* --- Children --------------------------------------------------------------------------------- */
 
-static pid_t start_child(void (*fn)(struct place *place, unsigned worker), struct place *place,
-                         unsigned worker)
+static pid_t start_child(void (*fn)(struct fixture *fixture, unsigned worker),
+                         struct fixture *fixture, unsigned worker)
 {
     (void)fflush(NULL);
     const pid_t pid = fork();
     if (pid == 0) {
-        fn(place, worker);
+        fn(fixture, worker);
         (void)fflush(NULL);
         _exit(0);
     }
@@ -271,12 +271,12 @@ static pid_t start_child(void (*fn)(struct place *place, unsigned worker), struc
 }
 
 /* Runs `fn` in `workers` parallel processes, which must all succeed. */
-static void run_children(void (*fn)(struct place *place, unsigned worker), struct place *place,
-                         unsigned workers)
+static void run_children(void (*fn)(struct fixture *fixture, unsigned worker),
+                         struct fixture *fixture, unsigned workers)
 {
     pid_t pids[WORKERS];
     for (unsigned i = 0; i < workers; i++)
-        pids[i] = start_child(fn, place, i);
+        pids[i] = start_child(fn, fixture, i);
     for (unsigned i = 0; i < workers; i++) {
         int how = 0;
         assert_int_equal(waitpid(pids[i], &how, 0), pids[i]);
@@ -328,194 +328,194 @@ static void mark_level(const char *live)
     store_close(store);
 }
 
-static void make_golden(struct place *place, unsigned worker)
+static void make_golden(struct fixture *fixture, unsigned worker)
 {
     (void)worker;
     char live[PATH_MAX];
-    join(live, place->root, "live");
-    if (place->story.filled)
+    join(live, fixture->root, "live");
+    if (fixture->story.filled)
         mark_level(live);
     struct store *store = open_well(live);
-    write_turns(store, &place->story, 1, place->story.first_turns);
+    write_turns(store, &fixture->story, 1, fixture->story.first_turns);
     store_close(store);
     store = open_well(live);
-    write_turns(store, &place->story, place->story.first_turns + 1, place->story.turns);
-    copy_directory(live, place->golden);
+    write_turns(store, &fixture->story, fixture->story.first_turns + 1, fixture->story.turns);
+    copy_directory(live, fixture->golden);
     _exit(0);
 }
 
-static struct place *feed_position_new(struct story story)
+static struct fixture *feed_position_new(struct story story)
 {
     const char *temporary = getenv("TMPDIR");
-    struct place *place = calloc(1, sizeof *place);
-    assert_non_null(place);
-    place->story = story;
-    (void)snprintf(place->root, sizeof place->root, "%s/cairn-flip-XXXXXX",
+    struct fixture *fixture = calloc(1, sizeof *fixture);
+    assert_non_null(fixture);
+    fixture->story = story;
+    (void)snprintf(fixture->root, sizeof fixture->root, "%s/cairn-flip-XXXXXX",
                    temporary != NULL ? temporary : "/tmp");
-    assert_non_null(mkdtemp(place->root));
-    join(place->golden, place->root, "golden");
-    return place;
+    assert_non_null(mkdtemp(fixture->root));
+    join(fixture->golden, fixture->root, "golden");
+    return fixture;
 }
 
-static struct place *place_filled(struct story story)
+static struct fixture *fixture_filled(struct story story)
 {
-    struct place *place = feed_position_new(story);
-    run_children(make_golden, place, 1);
+    struct fixture *fixture = feed_position_new(story);
+    run_children(make_golden, fixture, 1);
     char path[PATH_MAX];
-    find_name(place->log, place->golden, "", ".log");
-    join(path, place->golden, place->log);
-    place->bytes = read_file(path, &place->file_size);
-    place->size = store_fill_begin(place->bytes, place->file_size);
-    assert_int_equal(place->file_size > place->size, place->story.filled);
-    return place;
+    find_name(fixture->log, fixture->golden, "", ".log");
+    join(path, fixture->golden, fixture->log);
+    fixture->bytes = read_file(path, &fixture->file_size);
+    fixture->size = store_fill_begin(fixture->bytes, fixture->file_size);
+    assert_int_equal(fixture->file_size > fixture->size, fixture->story.filled);
+    return fixture;
 }
 
-static void place_free(struct place *place)
+static void fixture_free(struct fixture *fixture)
 {
-    (void)folder_remove(place->root);
-    free(place->bytes);
-    free(place);
+    (void)folder_remove(fixture->root);
+    free(fixture->bytes);
+    free(fixture);
 }
 
 /* --- Damage ----------------------------------------------------------------------------------- */
 
 /* A worker's own copy, damaged in place repeatedly. A failed open leaves the files unchanged. */
-struct patient {
-    struct place *place;
+struct copy {
+    struct fixture *fixture;
     char directory[PATH_MAX];
     char log[PATH_MAX];
     unsigned long refused;
     unsigned long opened;
 };
 
-static void patient_init(struct patient *patient, struct place *place, unsigned worker)
+static void copy_init(struct copy *copy, struct fixture *fixture, unsigned worker)
 {
     char name[32];
     (void)snprintf(name, sizeof name, "patient%u", worker);
-    *patient = (struct patient){.place = place};
-    join(patient->directory, place->root, name);
-    copy_directory(place->golden, patient->directory);
-    join(patient->log, patient->directory, place->log);
+    *copy = (struct copy){.fixture = fixture};
+    join(copy->directory, fixture->root, name);
+    copy_directory(fixture->golden, copy->directory);
+    join(copy->log, copy->directory, fixture->log);
 }
 
-static void put_bytes_at(const struct patient *patient, size_t at, const void *bytes, size_t size)
+static void put_bytes_at(const struct copy *copy, size_t at, const void *bytes, size_t size)
 {
-    const int fd = open(patient->log, O_WRONLY);
+    const int fd = open(copy->log, O_WRONLY);
     EXPECT(fd >= 0);
     EXPECT(pwrite(fd, bytes, size, (off_t)at) == (ssize_t)size);
     (void)close(fd);
 }
 
 /* Checks that the store has all acknowledged turns, or fails to open. */
-static void all_or_refused(struct patient *patient, size_t at, const void *bytes, size_t size)
+static void all_or_refused(struct copy *copy, size_t at, const void *bytes, size_t size)
 {
-    put_bytes_at(patient, at, bytes, size);
+    put_bytes_at(copy, at, bytes, size);
     enum status status = STATUS_OK;
-    struct store *store = open_or_refuse(patient->directory, &status);
+    struct store *store = open_or_refuse(copy->directory, &status);
     if (status == STATUS_OK) {
-        const uint64_t turns = check_store(store, &patient->place->story);
-        if (turns != patient->place->story.turns)
+        const uint64_t turns = check_store(store, &copy->fixture->story);
+        if (turns != copy->fixture->story.turns)
             (void)fprintf(stderr, "byte %zu: only %llu turns\n", at, (unsigned long long)turns);
-        EXPECT(turns == patient->place->story.turns);
+        EXPECT(turns == copy->fixture->story.turns);
         store_close(store);
-        copy_directory(patient->place->golden, patient->directory);
-        patient->opened++;
+        copy_directory(copy->fixture->golden, copy->directory);
+        copy->opened++;
     } else {
         EXPECT(status == STATUS_CORRUPT);
-        put_bytes_at(patient, at, patient->place->bytes + at, size);
-        patient->refused++;
+        put_bytes_at(copy, at, copy->fixture->bytes + at, size);
+        copy->refused++;
     }
 }
 
 /* Checks that nearly all damage was detected, and that the failed opens changed nothing. */
-static void patient_dismiss(struct patient *patient)
+static void copy_check_end(struct copy *copy)
 {
     size_t size = 0;
-    uint8_t *bytes = read_file(patient->log, &size);
-    EXPECT(size == patient->place->file_size);
-    EXPECT(memcmp(bytes, patient->place->bytes, size) == 0);
+    uint8_t *bytes = read_file(copy->log, &size);
+    EXPECT(size == copy->fixture->file_size);
+    EXPECT(memcmp(bytes, copy->fixture->bytes, size) == 0);
     free(bytes);
-    (void)printf("refused %lu, opened %lu with everything\n", patient->refused, patient->opened);
-    EXPECT(patient->refused > 50 * patient->opened);
+    (void)printf("refused %lu, opened %lu with everything\n", copy->refused, copy->opened);
+    EXPECT(copy->refused > 50 * copy->opened);
 }
 
-static size_t first_flipped(const struct place *place)
+static size_t first_flipped(const struct fixture *fixture)
 {
-    EXPECT(place->size > FLIPPED_BYTES);
-    return place->size - FLIPPED_BYTES;
+    EXPECT(fixture->size > FLIPPED_BYTES);
+    return fixture->size - FLIPPED_BYTES;
 }
 
-static void flip_each_byte(struct place *place, unsigned worker)
+static void flip_each_byte(struct fixture *fixture, unsigned worker)
 {
-    struct patient patient;
-    patient_init(&patient, place, worker);
+    struct copy copy;
+    copy_init(&copy, fixture, worker);
     /* Most bytes of a large write are equivalent payload of one fragment, so sample them. */
-    const size_t step = place->story.large_turn != 0 ? 7 * FLIP_STEP : FLIP_STEP;
-    for (size_t at = first_flipped(place) + worker; at < place->size; at += WORKERS * step) {
-        const uint8_t byte = (uint8_t)(place->bytes[at] ^ 1U << (at / WORKERS + at) % 8);
-        all_or_refused(&patient, at, &byte, 1);
+    const size_t step = fixture->story.large_turn != 0 ? 7 * FLIP_STEP : FLIP_STEP;
+    for (size_t at = first_flipped(fixture) + worker; at < fixture->size; at += WORKERS * step) {
+        const uint8_t byte = (uint8_t)(fixture->bytes[at] ^ 1U << (at / WORKERS + at) % 8);
+        all_or_refused(&copy, at, &byte, 1);
     }
-    patient_dismiss(&patient);
+    copy_check_end(&copy);
 }
 
-static void damage_header(struct patient *patient, size_t header)
+static void damage_header(struct copy *copy, size_t header)
 {
     for (size_t at = header; at < header + FRAMING_HEADER_BYTES; at++) {
         for (unsigned bit = 0; bit < 8; bit++) {
-            const uint8_t byte = (uint8_t)(patient->place->bytes[at] ^ 1U << bit);
-            all_or_refused(patient, at, &byte, 1);
+            const uint8_t byte = (uint8_t)(copy->fixture->bytes[at] ^ 1U << bit);
+            all_or_refused(copy, at, &byte, 1);
         }
     }
     /* Lengths that reach just to the end, just past it, and far past it. */
-    const size_t left = patient->place->size - header - FRAMING_HEADER_BYTES;
+    const size_t left = copy->fixture->size - header - FRAMING_HEADER_BYTES;
     const size_t lengths[] = {0, left - 1, left + 1, left + 100, UINT16_MAX};
     for (size_t i = 0; i < sizeof lengths / sizeof lengths[0]; i++) {
         const uint8_t bytes[2] = {(uint8_t)lengths[i], (uint8_t)(lengths[i] >> 8)};
-        all_or_refused(patient, header + 4, bytes, sizeof bytes);
+        all_or_refused(copy, header + 4, bytes, sizeof bytes);
     }
 }
 
-static void damage_each_header(struct place *place, unsigned worker)
+static void damage_each_header(struct fixture *fixture, unsigned worker)
 {
     static struct framing_crc crc;
-    struct patient patient;
-    patient_init(&patient, place, worker);
+    struct copy copy;
+    copy_init(&copy, fixture, worker);
     framing_crc_init(&crc);
     struct framing framing;
-    framing_init(&framing, &crc, place->bytes, place->size);
+    framing_init(&framing, &crc, fixture->bytes, fixture->size);
     struct framing_record record;
     unsigned nth = 0;
     size_t at = 0;
     for (; framing_next(&framing, &record) == FRAMING_MORE; at = framing.at) {
-        if (at >= first_flipped(place) && ++nth % WORKERS == worker)
-            damage_header(&patient, at);
+        if (at >= first_flipped(fixture) && ++nth % WORKERS == worker)
+            damage_header(&copy, at);
     }
-    const size_t first_block = first_flipped(place) / FRAMING_BLOCK_BYTES + 1;
-    for (at = first_block * FRAMING_BLOCK_BYTES; at < place->size; at += FRAMING_BLOCK_BYTES) {
+    const size_t first_block = first_flipped(fixture) / FRAMING_BLOCK_BYTES + 1;
+    for (at = first_block * FRAMING_BLOCK_BYTES; at < fixture->size; at += FRAMING_BLOCK_BYTES) {
         if (++nth % WORKERS == worker)
-            damage_header(&patient, at);
+            damage_header(&copy, at);
     }
-    patient_dismiss(&patient);
+    copy_check_end(&copy);
 }
 
-static void smash_pages(struct place *place, unsigned worker)
+static void overwrite_pages(struct fixture *fixture, unsigned worker)
 {
-    struct patient patient;
-    patient_init(&patient, place, worker);
+    struct copy copy;
+    copy_init(&copy, fixture, worker);
     struct rng rng;
     rng_init(&rng, worker);
     uint8_t page[4096];
-    for (size_t at = worker * 512; at < place->size; at += 1024) {
-        const size_t left = place->size - at;
+    for (size_t at = worker * 512; at < fixture->size; at += 1024) {
+        const size_t left = fixture->size - at;
         const size_t size = left < sizeof page ? left : sizeof page;
         for (size_t i = 0; i < size; i++)
             page[i] = (uint8_t)rng_next(&rng);
-        all_or_refused(&patient, at, page, size);
+        all_or_refused(&copy, at, page, size);
         memset(page, 0, size);
         if (size == sizeof page && left > sizeof page)
-            all_or_refused(&patient, at, page, size);
+            all_or_refused(&copy, at, page, size);
     }
-    patient_dismiss(&patient);
+    copy_check_end(&copy);
 }
 
 static const struct story small_turns = {.first_turns = 20, .turns = 240, .filled = true};
@@ -523,13 +523,13 @@ static const struct story large_end = {.first_turns = 3, .turns = 60, .large_tur
 static const struct story large_middle = {
     .first_turns = 3, .turns = 100, .large_turn = 70, .filled = true};
 
-static void on_each_story(void (*fn)(struct place *place, unsigned worker))
+static void on_each_story(void (*fn)(struct fixture *fixture, unsigned worker))
 {
     const struct story *stories[] = {&small_turns, &large_end, &large_middle};
     for (size_t i = 0; i < sizeof stories / sizeof stories[0]; i++) {
-        struct place *place = place_filled(*stories[i]);
-        run_children(fn, place, WORKERS);
-        place_free(place);
+        struct fixture *fixture = fixture_filled(*stories[i]);
+        run_children(fn, fixture, WORKERS);
+        fixture_free(fixture);
     }
 }
 
@@ -545,89 +545,91 @@ TEST(any_damage_of_a_header_loses_nothing_silently)
 
 TEST(a_smashed_page_loses_nothing_silently)
 {
-    on_each_story(smash_pages);
+    on_each_story(overwrite_pages);
 }
 
 /* --- Torn ends -------------------------------------------------------------------------------- */
 
 /* Returns the number of complete turns in the first `size` bytes of the log. */
-static uint64_t whole_turns(const struct place *place, size_t size)
+static uint64_t whole_turns(const struct fixture *fixture, size_t size)
 {
     static struct framing_crc crc;
     framing_crc_init(&crc);
     struct framing framing;
-    framing_init(&framing, &crc, place->bytes, place->size);
+    framing_init(&framing, &crc, fixture->bytes, fixture->size);
     struct framing_record record;
-    uint64_t turns = place->story.first_turns;
+    uint64_t turns = fixture->story.first_turns;
     while (framing_next(&framing, &record) == FRAMING_MORE && framing.at <= size)
         turns += record.bytes > FRAMING_TAIL_BYTES;
     return turns;
 }
 
-static void tear_at(struct place *place, const char *directory, size_t size, size_t zeros)
+static void tear_at(struct fixture *fixture, const char *directory, size_t size, size_t zeros)
 {
     char log[PATH_MAX];
-    const uint64_t expected = whole_turns(place, size);
+    const uint64_t expected = whole_turns(fixture, size);
     /* A missing last byte that reads as zero is indistinguishable from corruption, so the store
      * fails to open. */
-    if (zeros > 0 && whole_turns(place, size + 1) != expected)
+    if (zeros > 0 && whole_turns(fixture, size + 1) != expected)
         return;
-    copy_directory(place->golden, directory);
-    join(log, directory, place->log);
+    copy_directory(fixture->golden, directory);
+    join(log, directory, fixture->log);
     EXPECT(truncate(log, (off_t)size) == 0);
     EXPECT(truncate(log, (off_t)(size + zeros)) == 0);
     struct store *store = open_well(directory);
-    const uint64_t turns = check_store(store, &place->story);
+    const uint64_t turns = check_store(store, &fixture->story);
     if (turns != expected)
         (void)fprintf(stderr, "cut at %zu of %zu, %zu zeros: %llu turns, not %llu\n", size,
-                      place->size, zeros, (unsigned long long)turns, (unsigned long long)expected);
+                      fixture->size, zeros, (unsigned long long)turns,
+                      (unsigned long long)expected);
     EXPECT(turns == expected);
 
     /* The store accepts further writes. */
-    write_turns(store, &place->story, turns + 1, turns + 2);
+    write_turns(store, &fixture->story, turns + 1, turns + 2);
     store_close(store);
     store = open_well(directory);
-    EXPECT(check_store(store, &place->story) == turns + 2);
+    EXPECT(check_store(store, &fixture->story) == turns + 2);
     store_close(store);
 }
 
-static void tear_ends(struct place *place, unsigned worker)
+static void tear_ends(struct fixture *fixture, unsigned worker)
 {
     char directory[PATH_MAX];
-    join(directory, place->root, worker == 0 ? "torn0" : "torn1");
-    const size_t step = place->story.large_turn != 0 ? 1009 : 5;
-    const size_t reach = place->story.large_turn != 0 ? LARGE_BYTES + 1000 : 600;
+    join(directory, fixture->root, worker == 0 ? "torn0" : "torn1");
+    const size_t step = fixture->story.large_turn != 0 ? 1009 : 5;
+    const size_t reach = fixture->story.large_turn != 0 ? LARGE_BYTES + 1000 : 600;
     for (size_t cut = 2 + worker; cut < reach; cut += step) {
-        tear_at(place, directory, place->size - cut, 0);
-        tear_at(place, directory, place->size - cut, cut);
-        tear_at(place, directory, place->size - cut, 5000);
+        tear_at(fixture, directory, fixture->size - cut, 0);
+        tear_at(fixture, directory, fixture->size - cut, cut);
+        tear_at(fixture, directory, fixture->size - cut, 5000);
     }
-    for (size_t at = place->size - place->size % FRAMING_BLOCK_BYTES; at + reach > place->size;
-         at -= FRAMING_BLOCK_BYTES) {
-        for (size_t size = at - 8; size <= at + 8 && size <= place->size; size++)
-            tear_at(place, directory, size, 0);
+    for (size_t at = fixture->size - fixture->size % FRAMING_BLOCK_BYTES;
+         at + reach > fixture->size; at -= FRAMING_BLOCK_BYTES) {
+        for (size_t size = at - 8; size <= at + 8 && size <= fixture->size; size++)
+            tear_at(fixture, directory, size, 0);
     }
 }
 
 TEST(a_torn_end_leaves_every_whole_turn)
 {
-    struct place *place = place_filled(small_turns);
-    run_children(tear_ends, place, WORKERS);
-    place_free(place);
-    place = place_filled(large_end);
-    run_children(tear_ends, place, WORKERS);
-    place_free(place);
+    struct fixture *fixture = fixture_filled(small_turns);
+    run_children(tear_ends, fixture, WORKERS);
+    fixture_free(fixture);
+    fixture = fixture_filled(large_end);
+    run_children(tear_ends, fixture, WORKERS);
+    fixture_free(fixture);
 }
 
 /* --- Sectors that a write did not reach ------------------------------------------------------- */
 
 /* A power loss may leave any of the last write's sectors as they were. */
-static void lose_sectors(uint8_t *bytes, const struct place *place, size_t from, struct rng *rng)
+static void lose_sectors(uint8_t *bytes, const struct fixture *fixture, size_t from,
+                         struct rng *rng)
 {
     const uint8_t *fill =
-        place->bytes + place->file_size / SECTOR_BYTES * SECTOR_BYTES - SECTOR_BYTES;
+        fixture->bytes + fixture->file_size / SECTOR_BYTES * SECTOR_BYTES - SECTOR_BYTES;
     const size_t first = from / SECTOR_BYTES;
-    const size_t sectors = (place->size - 1) / SECTOR_BYTES + 1 - first;
+    const size_t sectors = (fixture->size - 1) / SECTOR_BYTES + 1 - first;
     const size_t lost = 1 + rng_next(rng) % sectors;
     for (size_t i = 0; i < lost; i++) {
         const size_t sector = (first + (size_t)(rng_next(rng) % sectors)) * SECTOR_BYTES;
@@ -636,41 +638,41 @@ static void lose_sectors(uint8_t *bytes, const struct place *place, size_t from,
     }
 }
 
-static size_t begin_of_last_write(const struct place *place)
+static size_t begin_of_last_write(const struct fixture *fixture)
 {
     static struct framing_crc crc;
     struct framing framing;
     struct framing_record record;
     size_t begin = 0;
     framing_crc_init(&crc);
-    framing_init(&framing, &crc, place->bytes, place->size);
-    while (framing_next(&framing, &record) == FRAMING_MORE && framing.whole < place->size)
+    framing_init(&framing, &crc, fixture->bytes, fixture->size);
+    while (framing_next(&framing, &record) == FRAMING_MORE && framing.whole < fixture->size)
         begin = framing.whole;
     return begin;
 }
 
-static void lose_of_last_write(struct place *place, unsigned worker)
+static void lose_of_last_write(struct fixture *fixture, unsigned worker)
 {
     char directory[PATH_MAX];
     char log[PATH_MAX];
     struct rng rng;
     rng_init(&rng, worker);
-    join(directory, place->root, worker == 0 ? "lost0" : "lost1");
-    join(log, directory, place->log);
-    const size_t begin = begin_of_last_write(place);
-    uint8_t *bytes = malloc(place->file_size);
+    join(directory, fixture->root, worker == 0 ? "lost0" : "lost1");
+    join(log, directory, fixture->log);
+    const size_t begin = begin_of_last_write(fixture);
+    uint8_t *bytes = malloc(fixture->file_size);
     EXPECT(bytes != NULL);
     for (unsigned i = 0; i < LOSSES / WORKERS; i++) {
-        memcpy(bytes, place->bytes, place->file_size);
-        lose_sectors(bytes, place, begin, &rng);
-        copy_directory(place->golden, directory);
-        write_file(log, bytes, place->file_size);
+        memcpy(bytes, fixture->bytes, fixture->file_size);
+        lose_sectors(bytes, fixture, begin, &rng);
+        copy_directory(fixture->golden, directory);
+        write_file(log, bytes, fixture->file_size);
         struct store *store = open_well(directory);
-        EXPECT(check_store(store, &place->story) == place->story.turns - 1);
-        write_turns(store, &place->story, place->story.turns, place->story.turns + 1);
+        EXPECT(check_store(store, &fixture->story) == fixture->story.turns - 1);
+        write_turns(store, &fixture->story, fixture->story.turns, fixture->story.turns + 1);
         store_close(store);
         store = open_well(directory);
-        EXPECT(check_store(store, &place->story) == place->story.turns + 1);
+        EXPECT(check_store(store, &fixture->story) == fixture->story.turns + 1);
         store_close(store);
     }
     free(bytes);
@@ -680,43 +682,43 @@ TEST(a_last_write_with_sectors_missing_leaves_every_whole_turn)
 {
     struct story story = large_end;
     story.filled = true;
-    struct place *place = place_filled(story);
-    run_children(lose_of_last_write, place, WORKERS);
-    place_free(place);
+    struct fixture *fixture = fixture_filled(story);
+    run_children(lose_of_last_write, fixture, WORKERS);
+    fixture_free(fixture);
 }
 
-static void lose_each_sector(struct place *place, unsigned worker)
+static void lose_each_sector(struct fixture *fixture, unsigned worker)
 {
-    struct patient patient;
-    patient_init(&patient, place, worker);
+    struct copy copy;
+    copy_init(&copy, fixture, worker);
     const uint8_t *fill =
-        place->bytes + place->file_size / SECTOR_BYTES * SECTOR_BYTES - SECTOR_BYTES;
-    const size_t end = begin_of_last_write(place) / SECTOR_BYTES * SECTOR_BYTES;
+        fixture->bytes + fixture->file_size / SECTOR_BYTES * SECTOR_BYTES - SECTOR_BYTES;
+    const size_t end = begin_of_last_write(fixture) / SECTOR_BYTES * SECTOR_BYTES;
     for (size_t at = worker * SECTOR_BYTES; at < end; at += WORKERS * SECTOR_BYTES)
-        all_or_refused(&patient, at, fill, SECTOR_BYTES);
-    patient_dismiss(&patient);
+        all_or_refused(&copy, at, fill, SECTOR_BYTES);
+    copy_check_end(&copy);
 }
 
 TEST(a_missing_sector_before_the_last_write_loses_nothing_silently)
 {
-    struct place *place = place_filled(large_middle);
-    run_children(lose_each_sector, place, WORKERS);
-    place_free(place);
+    struct fixture *fixture = fixture_filled(large_middle);
+    run_children(lose_each_sector, fixture, WORKERS);
+    fixture_free(fixture);
 }
 
-static void append_garbage(struct place *place, unsigned worker)
+static void append_garbage(struct fixture *fixture, unsigned worker)
 {
     char directory[PATH_MAX];
     char log[PATH_MAX];
-    join(directory, place->root, "garbage");
-    join(log, directory, place->log);
+    join(directory, fixture->root, "garbage");
+    join(log, directory, fixture->log);
     struct rng rng;
     rng_init(&rng, worker);
     for (size_t size = 1; size < 5000; size = size * 3 / 2 + 1) {
         uint8_t bytes[5000];
         for (size_t i = 0; i < size; i++)
             bytes[i] = (uint8_t)rng_next(&rng);
-        copy_directory(place->golden, directory);
+        copy_directory(fixture->golden, directory);
         const int fd = open(log, O_WRONLY | O_APPEND);
         EXPECT(fd >= 0);
         EXPECT(write(fd, bytes, size) == (ssize_t)size);
@@ -724,40 +726,40 @@ static void append_garbage(struct place *place, unsigned worker)
         enum status status = STATUS_OK;
         struct store *store = open_or_refuse(directory, &status);
         EXPECT(status == STATUS_OK || status == STATUS_CORRUPT);
-        EXPECT(status != STATUS_OK || check_store(store, &place->story) == place->story.turns);
+        EXPECT(status != STATUS_OK || check_store(store, &fixture->story) == fixture->story.turns);
         store_close(store);
     }
 }
 
 TEST(garbage_behind_the_end_costs_no_turn)
 {
-    struct place *place = place_filled(large_end);
-    run_children(append_garbage, place, 1);
-    place_free(place);
+    struct fixture *fixture = fixture_filled(large_end);
+    run_children(append_garbage, fixture, 1);
+    fixture_free(fixture);
 }
 
 /* --- The manifest and CURRENT ----------------------------------------------------------------- */
 
-static void flip_file(struct place *place, const char *name)
+static void flip_file(struct fixture *fixture, const char *name)
 {
     char directory[PATH_MAX];
     char source[PATH_MAX];
     char target[PATH_MAX];
     size_t size = 0;
-    join(directory, place->root, "patient");
-    join(source, place->golden, name);
+    join(directory, fixture->root, "patient");
+    join(source, fixture->golden, name);
     join(target, directory, name);
     uint8_t *bytes = read_file(source, &size);
     unsigned refused = 0;
     for (size_t at = 0; at < size; at++) {
-        copy_directory(place->golden, directory);
+        copy_directory(fixture->golden, directory);
         bytes[at] ^= (uint8_t)(1U << at % 8);
         write_file(target, bytes, size);
         bytes[at] ^= (uint8_t)(1U << at % 8);
         enum status status = STATUS_OK;
         struct store *store = open_or_refuse(directory, &status);
         const bool whole =
-            status == STATUS_OK && check_store(store, &place->story) == place->story.turns;
+            status == STATUS_OK && check_store(store, &fixture->story) == fixture->story.turns;
         if (status == STATUS_OK && !whole)
             (void)fprintf(stderr, "%s: byte %zu of %zu\n", name, at, size);
         EXPECT(status != STATUS_OK || whole);
@@ -768,20 +770,20 @@ static void flip_file(struct place *place, const char *name)
     free(bytes);
 }
 
-static void flip_manifest(struct place *place, unsigned worker)
+static void flip_manifest(struct fixture *fixture, unsigned worker)
 {
     (void)worker;
     char name[64];
-    find_name(name, place->golden, "MANIFEST-", "");
-    flip_file(place, name);
-    flip_file(place, "CURRENT");
+    find_name(name, fixture->golden, "MANIFEST-", "");
+    flip_file(fixture, name);
+    flip_file(fixture, "CURRENT");
 }
 
 TEST(a_flipped_bit_in_the_manifest_loses_nothing_silently)
 {
-    struct place *place = place_filled((struct story){.first_turns = 30, .turns = 60});
-    run_children(flip_manifest, place, 1);
-    place_free(place);
+    struct fixture *fixture = fixture_filled((struct story){.first_turns = 30, .turns = 60});
+    run_children(flip_manifest, fixture, 1);
+    fixture_free(fixture);
 }
 
 /* --- kill -9 ---------------------------------------------------------------------------------- */
@@ -796,11 +798,11 @@ static void report_completed(void *context, uint64_t write_seq, enum status stat
 }
 
 /* Appends turns as fast as possible, until it is killed. */
-static void write_until_killed(struct place *place, unsigned worker)
+static void write_until_killed(struct fixture *fixture, unsigned worker)
 {
     (void)worker;
     char live[PATH_MAX];
-    join(live, place->root, "live");
+    join(live, fixture->root, "live");
     struct store_settings settings = settings_for(live);
     settings.completed = report_completed;
     /* Small limits, so that kills also hit full queues, flushes and log switches. */
@@ -808,12 +810,12 @@ static void write_until_killed(struct place *place, unsigned worker)
     settings.memtable_bytes = 128 << 10;
     struct store *store = NULL;
     EXPECT(store_open(&store, &settings, NULL) == STATUS_OK);
-    uint64_t turn = check_store(store, &place->story) + 1;
+    uint64_t turn = check_store(store, &fixture->story) + 1;
     uint64_t indexes[GROUPS];
     for (uint32_t group = 0; group < GROUPS; group++)
         indexes[group] = last_index(group, turn - 1);
     for (;; turn++) {
-        build_turn(store, &place->story, turn, indexes[group_of(turn)]);
+        build_turn(store, &fixture->story, turn, indexes[group_of(turn)]);
         indexes[group_of(turn)] += entries_of(turn);
         enum status status = store_submit(store, turn);
         while (status == STATUS_FULL) {
@@ -826,22 +828,22 @@ static void write_until_killed(struct place *place, unsigned worker)
 
 static uint64_t acknowledged; /* the minimum that the checking child must find */
 
-static void check_after_kill(struct place *place, unsigned worker)
+static void check_after_kill(struct fixture *fixture, unsigned worker)
 {
     (void)worker;
     char live[PATH_MAX];
-    join(live, place->root, "live");
+    join(live, fixture->root, "live");
     struct store *store = open_well(live);
-    EXPECT(check_store(store, &place->story) >= acknowledged);
+    EXPECT(check_store(store, &fixture->story) >= acknowledged);
     _exit(0); /* exit without closing, as another kind of crash */
 }
 
-static void kill_while_writing(struct place *place, struct rng *rng)
+static void kill_while_writing(struct fixture *fixture, struct rng *rng)
 {
     int ends[2];
     assert_int_equal(pipe(ends), 0);
     acknowledged_to = ends[1];
-    const pid_t pid = start_child(write_until_killed, place, 0);
+    const pid_t pid = start_child(write_until_killed, fixture, 0);
     (void)close(ends[1]);
     uint64_t write_seq = 0;
     for (uint64_t left = 1 + rng_next(rng) % 40; left > 0; left--)
@@ -854,25 +856,25 @@ static void kill_while_writing(struct place *place, struct rng *rng)
         continue;
     (void)close(ends[0]);
     acknowledged = write_seq;
-    run_children(check_after_kill, place, 1);
+    run_children(check_after_kill, fixture, 1);
 }
 
-static void mark_live(struct place *place, unsigned worker)
+static void mark_live(struct fixture *fixture, unsigned worker)
 {
     (void)worker;
     char live[PATH_MAX];
-    join(live, place->root, "live");
+    join(live, fixture->root, "live");
     mark_level(live);
 }
 
 TEST(no_acknowledged_turn_is_lost_by_kill_9)
 {
-    struct place *place = feed_position_new((struct story){0});
-    run_children(mark_live, place, 1);
+    struct fixture *fixture = feed_position_new((struct story){0});
+    run_children(mark_live, fixture, 1);
     struct rng rng;
     rng_init(&rng, 9);
     for (unsigned i = 0; i < KILLS; i++)
-        kill_while_writing(place, &rng);
+        kill_while_writing(fixture, &rng);
     (void)printf("%u kills, %llu turns\n", KILLS, (unsigned long long)acknowledged);
-    place_free(place);
+    fixture_free(fixture);
 }

@@ -196,7 +196,7 @@ TEST_GROUP_FIXTURE(setup, NULL);
 
 /* --- What it must contain --------------------------------------------------------------------- */
 
-/* Asks the decoder, with a body of zeros of each size that the fixed fields can have. */
+/* Probes the decoder, with a body of zeros of each size that the fixed fields can have. */
 static bool kind_exists(unsigned kind, uint32_t level)
 {
     uint8_t data[RECORD_HEADER_BYTES + 64] = {(uint8_t)level, (uint8_t)kind};

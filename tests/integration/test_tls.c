@@ -70,7 +70,7 @@ static void make(const struct test *test, const char *name, const char *issuer, 
 }
 
 /* Replaces the node's certificate and key files, as a renewal does. */
-static void put_in_place(const struct test *test, const char *name, const char *key_name)
+static void install_certificate(const struct test *test, const char *name, const char *key_name)
 {
     const char *folder = test->process.folder;
     char from[PATH_BYTES], to[PATH_BYTES];
@@ -170,7 +170,7 @@ TEST(the_tools_speak_https)
     struct test *test = *state;
     make(test, "ca", NULL, 100);
     make(test, "n1", "ca", 10);
-    put_in_place(test, "n1", "n1");
+    install_certificate(test, "n1", "n1");
     start(test);
     assert_int_equal(run_tool(test, "cairnctl", "https", WORDS("status")), 0);
     assert_int_equal(run_tool(test, "cairnctl", "http", WORDS("status")), 1);
@@ -201,22 +201,22 @@ TEST(a_certificate_is_renewed_while_clients_are_there)
     make(test, "ca", NULL, 100);
     make(test, "other", NULL, 100);
     make(test, "past", NULL, -1);
-    put_in_place(test, "ca", "ca");
+    install_certificate(test, "ca", "ca");
     start(test);
     struct caller *old = call_as(test, 0, "ca.pem");
     expect_answer(old, "/healthz", "ok");
 
     /* A mismatched key and an expired certificate are both ignored. */
-    put_in_place(test, "other", "ca");
+    install_certificate(test, "other", "ca");
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "has a key that does not match the certificate");
-    put_in_place(test, "past", "past");
+    install_certificate(test, "past", "past");
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "the certificate expired on ");
     expect_answer(call_as(test, 1, "ca.pem"), "/healthz", "ok");
     expect_distrust(call_as(test, 1, "other.pem"));
 
-    put_in_place(test, "other", "other");
+    install_certificate(test, "other", "other");
     process_signal(&test->process, SIGHUP);
     process_await_said(&test->process, "reloaded the certificate");
     expect_answer(call_as(test, 1, "other.pem"), "/healthz", "ok");
@@ -232,10 +232,10 @@ TEST(plain_http_and_https_tell_each_other)
     struct test *test = *state;
     struct link link;
     make(test, "ca", NULL, 100);
-    put_in_place(test, "ca", "ca");
+    install_certificate(test, "ca", "ca");
     start(test);
     link_init(&link);
-    const struct answer answer = http_ask(&link, test->process.port, "GET", "/healthz", "");
+    const struct answer answer = http_exchange(&link, test->process.port, "GET", "/healthz", "");
     assert_int_equal(answer.status, 400);
     assert_non_null(strstr(answer.body, "this port serves HTTPS"));
     link_fini(&link);

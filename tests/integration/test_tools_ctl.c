@@ -68,7 +68,7 @@ TEST(the_status_tells_overload_from_having_no_cluster)
 {
     struct fake *fake = *state;
     char expected[256];
-    fake->mood.turns_away = "too_many_connections";
+    fake->faults.get_error_code = "too_many_connections";
     struct run *result = ctl(fake, WORDS("status"));
     (void)snprintf(expected, sizeof expected,
                    "node     (name unknown) at %s, not ready: not now\n"
@@ -76,7 +76,7 @@ TEST(the_status_tells_overload_from_having_no_cluster)
                    fake->url);
     assert_string_equal(result->out.text, expected);
     free(result);
-    fake->mood.turns_away = "not_ready";
+    fake->faults.get_error_code = "not_ready";
     status_says(fake, "node     (not in a cluster) at ");
     status_says(fake, "not ready: not now\nboard    no epoch is complete yet\n");
 }
@@ -277,10 +277,10 @@ TEST(the_token_is_sent)
     struct fake *fake = *state;
     char *path = write_file("", "  s3cret \n");
     ctl_says(fake, WORDS("--token-file", path, "hunts"), "harbour");
-    assert_string_equal(fake->last_request_id, "Bearer s3cret");
+    assert_string_equal(fake->last_authorization, "Bearer s3cret");
 
     /* All of these can come from the environment. */
-    fake->last_request_id[0] = '\0';
+    fake->last_authorization[0] = '\0';
     assert_int_equal(setenv("CAIRN_NODE", fake->url, 1), 0);
     assert_int_equal(setenv("CAIRN_TOKEN_FILE", path, 1), 0);
     assert_int_equal(setenv("CAIRN_CA", "/nowhere/ca", 1), 0); /* for https:// only */
@@ -288,7 +288,7 @@ TEST(the_token_is_sent)
     assert_int_equal(unsetenv("CAIRN_NODE") + unsetenv("CAIRN_TOKEN_FILE") + unsetenv("CAIRN_CA"),
                      0);
     assert_int_equal(result->code, 0);
-    assert_string_equal(fake->last_request_id, "Bearer s3cret");
+    assert_string_equal(fake->last_authorization, "Bearer s3cret");
     free(result);
     remove_file(path);
     ctl_fails(fake, 1, WORDS("--token-file", "/nowhere/token", "hunts"), "No such file");

@@ -72,7 +72,7 @@ TEST(connect_first_opens_even_the_connections_that_no_claim_needs)
 TEST(the_load_generator_tells_how_late_it_was_itself)
 {
     struct fake *fake = *state;
-    fake->mood.halts_ms = 150;
+    fake->faults.halts_ms = 150;
 
     json_t *report = load(fake, WORDS("--rate", "200"));
 
@@ -97,7 +97,7 @@ TEST(batches_are_due_together)
 TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same)
 {
     struct fake *fake = *state;
-    fake->mood.hangs_ms = 1000;
+    fake->faults.hangs_ms = 1000;
 
     json_t *report = load(fake, WORDS("--rate", "100", "--connections", "2"));
 
@@ -109,7 +109,7 @@ TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same)
 TEST(what_could_not_be_sent_is_counted_in_claims)
 {
     struct fake *fake = *state;
-    fake->mood.silent = 8; /* so the only connection is never free again */
+    fake->faults.silent = 8; /* so the only connection is never free again */
 
     json_t *report = load(fake, WORDS("--rate", "1000", "--batch", "10", "--connections", "1"));
 
@@ -176,7 +176,7 @@ TEST(with_once_each_player_claims_one_treasure_and_the_run_ends)
 TEST(what_is_not_answered_is_sent_again_unchanged)
 {
     struct fake *fake = *state;
-    fake->mood = (struct mood){.busy = 5, .unavailable = 7, .silent = 2};
+    fake->faults = (struct fake_faults){.busy = 5, .unavailable = 7, .silent = 2};
 
     json_t *report = load(fake, WORDS("--rate", "200"));
 
@@ -191,7 +191,7 @@ TEST(what_is_not_answered_is_sent_again_unchanged)
 TEST(of_a_batch_only_the_unavailable_are_sent_again)
 {
     struct fake *fake = *state;
-    fake->mood.unavailable = 3;
+    fake->faults.unavailable = 3;
 
     json_t *report = load(fake, WORDS("--rate", "100", "--batch", "10"));
 
@@ -204,7 +204,7 @@ TEST(of_a_batch_only_the_unavailable_are_sent_again)
 TEST(what_is_never_answered_is_unknown)
 {
     struct fake *fake = *state;
-    fake->mood.unavailable = UINT32_MAX;
+    fake->faults.unavailable = UINT32_MAX;
 
     json_t *report = load(fake, WORDS("--rate", "20"));
 
@@ -216,7 +216,7 @@ TEST(what_is_never_answered_is_unknown)
 TEST(a_refusal_is_not_repeated)
 {
     struct fake *fake = *state;
-    fake->mood.refuses = true;
+    fake->faults.refuses = true;
 
     json_t *report = load(fake, WORDS("--rate", "20"));
 
@@ -229,7 +229,7 @@ TEST(a_refusal_is_not_repeated)
 TEST(an_answer_of_somebody_else_does_not_count)
 {
     struct fake *fake = *state;
-    fake->mood.mixes_up = true;
+    fake->faults.mixes_up = true;
 
     json_t *report = load(fake, WORDS("--rate", "5"));
 
@@ -270,7 +270,7 @@ TEST(the_record_has_a_line_for_each_claim)
     const int fd = mkstemp(path);
     assert_true(fd >= 0);
     (void)close(fd);
-    fake->mood.unavailable = 1;
+    fake->faults.unavailable = 1;
     json_decref(load(fake, WORDS("--rate", "50", "--record", path)));
 
     FILE *file = fopen(path, "re");
@@ -341,8 +341,8 @@ TEST(claims_go_to_the_leader_of_the_players_range)
     char targets[200];
     struct fake *other = fake_new(fake->base);
     (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
-    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n2", "n1", "1");
-    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n2", "n1", "1");
+    fake->faults.cluster = "{\"node\":\"n1\"," LED_BY("n2", "n1", "1");
+    other->faults.cluster = "{\"node\":\"n2\"," LED_BY("n2", "n1", "1");
     for (size_t i = 0; i < 2; i++) {
         json_t *report = load(
             fake, WORDS("--target", targets, "--route", "--rate", "400", "--batch", batches[i]));
@@ -363,9 +363,9 @@ TEST(claims_for_a_leader_that_is_down_go_to_another)
     char targets[200];
     struct fake *other = fake_new(fake->base);
     (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
-    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n2", "1");
-    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n2", "1");
-    other->mood.stops = true;
+    fake->faults.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n2", "1");
+    other->faults.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n2", "1");
+    other->faults.stops = true;
 
     json_t *report = load(fake, WORDS("--target", targets, "--route", "--rate", "300"));
 
@@ -382,9 +382,9 @@ TEST(claims_follow_a_new_leader)
     char targets[200];
     struct fake *other = fake_new(fake->base);
     (void)snprintf(targets, sizeof targets, "%s,%s", fake->url, other->url);
-    fake->mood.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n1", "1");
-    fake->mood.later = "{\"node\":\"n1\"," LED_BY("n1", "n2", "2");
-    other->mood.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n1", "1");
+    fake->faults.cluster = "{\"node\":\"n1\"," LED_BY("n1", "n1", "1");
+    fake->faults.later = "{\"node\":\"n1\"," LED_BY("n1", "n2", "2");
+    other->faults.cluster = "{\"node\":\"n2\"," LED_BY("n1", "n1", "1");
 
     json_t *report =
         load(fake, WORDS("--target", targets, "--route", "--rate", "300", "--seconds", "2"));
@@ -410,7 +410,7 @@ TEST(claims_for_a_leader_that_is_no_target_go_to_another)
 TEST(without_the_hunts_page_the_shown_places_must_do)
 {
     struct fake *fake = *state;
-    fake->mood.forbids = true;
+    fake->faults.forbids = true;
 
     json_t *report = load(fake, WORDS("--rate", "100"));
 

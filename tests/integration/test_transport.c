@@ -331,14 +331,14 @@ struct host {
     struct event_base *base;
     struct loop_event *timer;
     struct peer_listener *listener;
-    uint32_t refusals; /* number of times that it reports not ready */
-    char came[64];     /* each message's last byte; later ones are only counted */
+    uint32_t refusals;   /* number of times that it reports not ready */
+    char last_bytes[64]; /* each message's last byte; later ones are only counted */
     uint32_t count;
     int feeds; /* socket on which to send another message after each; 0: none */
 };
 
 /* Simulates the traffic to a replica that is far behind. */
-static void say_much(int fd)
+static void send_flood(int fd)
 {
     static uint8_t message[SP_LENGTH_BYTES + 60000];
     sp_write_length(message, sizeof message - SP_LENGTH_BYTES);
@@ -355,14 +355,14 @@ static bool is_ready(void *context)
     return false;
 }
 
-static bool take(void *context, const struct raw_message *raw_message)
+static bool on_message(void *context, const struct raw_message *raw_message)
 {
     struct host *host = context;
-    if (host->count < sizeof host->came - 1)
-        host->came[host->count] = (char)raw_message->data[raw_message->bytes - 1];
+    if (host->count < sizeof host->last_bytes - 1)
+        host->last_bytes[host->count] = (char)raw_message->data[raw_message->bytes - 1];
     host->count++;
     if (host->feeds != 0)
-        say_much(host->feeds);
+        send_flood(host->feeds);
     return raw_message->data[0] == 'g';
 }
 
@@ -380,7 +380,7 @@ static int open_host(void **state)
                                                     .message_bytes_max = 1 << 20,
                                                     .boot = 7,
                                                     .ready = is_ready,
-                                                    .take = take,
+                                                    .take = on_message,
                                                     .context = &host};
     assert_int_equal(STATUS_OK, peer_listener_open(&host.listener, &settings, host.base));
     host.timer = loop_timer_new(host.base, LOOP_REQUESTS, end_round, &host);
@@ -404,13 +404,13 @@ static void run_host(struct host *host)
     loop_run(host->base);
 }
 
-static void run_until_came(struct host *host, uint32_t count)
+static void run_until_received(struct host *host, uint32_t count)
 {
     while (host->count < count) /* the test's time-out ends it */
         run_host(host);
 }
 
-static int knock(const struct host *host)
+static int open_connection(const struct host *host)
 {
     const struct sockaddr_in address = {.sin_family = AF_INET,
                                         .sin_port = htons(peer_listener_port(host->listener)),
@@ -426,16 +426,16 @@ static void say(int fd, const void *bytes, size_t count)
     assert_int_equal(count, send(fd, bytes, count, MSG_NOSIGNAL));
 }
 
-static int knock_and_greet(const struct host *host)
+static int connect_and_greet(const struct host *host)
 {
     uint8_t greeting[SP_GREETING_BYTES];
-    const int fd = knock(host);
+    const int fd = open_connection(host);
     sp_write_greeting(greeting, SP_PUSH);
     say(fd, greeting, sizeof greeting);
     return fd;
 }
 
-static void say_message(int fd, const char *text)
+static void send_message(int fd, const char *text)
 {
     uint8_t length[SP_LENGTH_BYTES];
     sp_write_length(length, strlen(text));
@@ -464,10 +464,10 @@ TEST_WITH(another_protocol_is_disconnected, open_host, close_host)
 {
     struct host *host = *state;
     uint8_t length[SP_LENGTH_BYTES];
-    int fd = knock(host);
+    int fd = open_connection(host);
     say(fd, "G", 1); /* of GET */
     run_until_over(host, fd);
-    fd = knock_and_greet(host);
+    fd = connect_and_greet(host);
     sp_write_length(length, (1 << 20) + 1);
     say(fd, length, sizeof length);
     run_until_over(host, fd);
@@ -478,13 +478,13 @@ TEST_WITH(stalled_connections_are_closed_and_idle_ones_are_not, open_host, close
 {
     struct host *host = *state;
     const uint64_t now_ms = clock_monotonic_us() / 1000;
-    const int silent = knock_and_greet(host);
-    say_message(silent, "ga");
-    const int stalls = knock_and_greet(host);
-    say_message(stalls, "gb");
+    const int silent = connect_and_greet(host);
+    send_message(silent, "ga");
+    const int stalls = connect_and_greet(host);
+    send_message(stalls, "gb");
     say(stalls, "\0\0", 2);
-    const int says_nothing = knock(host);
-    run_until_came(host, 2);
+    const int says_nothing = open_connection(host);
+    run_until_received(host, 2);
     run_host(host);
     peer_listener_watch(host->listener, now_ms + PEER_LISTENER_STALL_MS / 2);
     assert_false(is_over(stalls));
@@ -500,14 +500,14 @@ TEST_WITH(strangers_are_evicted_and_nodes_are_not, open_host, close_host)
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        guests[i] = knock_and_greet(host);
+        guests[i] = connect_and_greet(host);
         run_host(host);
     }
-    say_message(guests[0], "ga");
-    run_until_came(host, 1);
-    const int one_more = knock_and_greet(host);
-    say_message(one_more, "gb");
-    run_until_came(host, 2);
+    send_message(guests[0], "ga");
+    run_until_received(host, 1);
+    const int one_more = connect_and_greet(host);
+    send_message(one_more, "gb");
+    run_until_received(host, 2);
     assert_false(is_over(guests[0]));
     assert_true(is_over(guests[1]));
     assert_false(is_over(guests[2]));
@@ -522,11 +522,11 @@ TEST_WITH(a_full_listener_sends_no_greeting, open_host, close_host)
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
     for (uint32_t i = 0; i < PEER_LISTENER_CONNS_MAX; i++) {
-        guests[i] = knock_and_greet(host);
-        say_message(guests[i], "ga");
-        run_until_came(host, i + 1);
+        guests[i] = connect_and_greet(host);
+        send_message(guests[i], "ga");
+        run_until_received(host, i + 1);
     }
-    const int one_more = knock(host);
+    const int one_more = open_connection(host);
     uint8_t byte;
     ssize_t heard = -1;
     while (heard < 0) {
@@ -565,11 +565,11 @@ TEST_WITH(the_largest_partial_message_is_evicted, open_host, close_host)
     int large[32], small[8];
     uint32_t count = 0;
     do
-        large[count] = knock_and_greet(host);
+        large[count] = connect_and_greet(host);
     while (begin_long_message(host, large[count++], 1000000) && !is_over(large[0]) && count < 32);
     assert_in_range(count, 2, 31);
     for (uint32_t i = 0; i < 8; i++) {
-        small[i] = knock_and_greet(host);
+        small[i] = connect_and_greet(host);
         assert_true(begin_long_message(host, small[i], 300000));
     }
     for (uint32_t i = 0; i < 8; i++) {
@@ -587,7 +587,7 @@ TEST_WITH(a_flood_does_not_starve_requests, open_host, close_host)
 {
     struct host *host = *state;
     static uint8_t message[SP_LENGTH_BYTES + 8000];
-    const int fd = knock_and_greet(host);
+    const int fd = connect_and_greet(host);
     run_host(host);
     sp_write_length(message, sizeof message - SP_LENGTH_BYTES);
     for (uint32_t i = 0; i < FLOOD; i++)
@@ -595,7 +595,7 @@ TEST_WITH(a_flood_does_not_starve_requests, open_host, close_host)
     loop_timer_now(host->timer); /* simulates an incoming request */
     loop_run(host->base);
     assert_true(host->count < FLOOD);
-    run_until_came(host, FLOOD);
+    run_until_received(host, FLOOD);
     (void)close(fd);
 }
 
@@ -603,9 +603,9 @@ TEST_WITH(a_flood_does_not_starve_requests, open_host, close_host)
 TEST_WITH(catch_up_traffic_does_not_starve_requests, open_host, close_host)
 {
     struct host *host = *state;
-    host->feeds = knock_and_greet(host);
+    host->feeds = connect_and_greet(host);
     for (uint32_t i = 0; i < 4; i++)
-        say_much(host->feeds);
+        send_flood(host->feeds);
     run_host(host);
     run_host(host);
     assert_int_not_equal(0, host->count);
@@ -618,7 +618,7 @@ TEST_WITH(connections_wait_while_there_are_no_descriptors, open_host, close_host
     struct host *host = *state;
     struct rlimit before;
     uint8_t byte;
-    const int fd = knock(host);
+    const int fd = open_connection(host);
     assert_int_equal(0, getrlimit(RLIMIT_NOFILE, &before));
     const struct rlimit none = {.rlim_cur = 0, .rlim_max = before.rlim_max};
     assert_int_equal(0, setrlimit(RLIMIT_NOFILE, &none));
@@ -634,15 +634,15 @@ TEST_WITH(connections_wait_while_there_are_no_descriptors, open_host, close_host
 TEST_WITH(what_cannot_be_taken_yet_waits_in_its_order, open_host, close_host)
 {
     struct host *host = *state;
-    const int fd = knock_and_greet(host);
+    const int fd = connect_and_greet(host);
     run_host(host);
     host->refusals = 3;
-    say_message(fd, "ga");
-    say_message(fd, "gb");
+    send_message(fd, "ga");
+    send_message(fd, "gb");
     run_host(host);
-    say_message(fd, "gc");
-    run_until_came(host, 3);
-    assert_string_equal("abc", host->came);
+    send_message(fd, "gc");
+    run_until_received(host, 3);
+    assert_string_equal("abc", host->last_bytes);
     assert_int_equal(0, host->refusals);
     (void)close(fd);
 }

@@ -88,7 +88,7 @@ static void raise_level(struct trio *trio)
     if (!link_open_in(&link, process->network, process->port))
         fail_msg("%s does not listen; it said: %s", process->name, process_said(process));
     const struct answer answer =
-        http_ask(&link, process->port, "POST", "/v1/cluster/level/raise", "");
+        http_exchange(&link, process->port, "POST", "/v1/cluster/level/raise", "");
     if (answer.status != 200)
         fail_msg("the level is not raised: %d %s", answer.status, answer.body);
     link_fini(&link);
@@ -189,13 +189,13 @@ TEST(three_win_a_treasure_for_three_in_every_mix)
 
 /* --- A player whose seq is exhausted ---------------------------------------------------------- */
 
-static json_t *ask(const struct process *process, const char *method, const char *target,
-                   const char *body)
+static json_t *request_json(const struct process *process, const char *method, const char *target,
+                            const char *body)
 {
     struct link link;
     link_init(&link);
     assert_true(link_open(&link, process->port));
-    const struct answer answer = http_ask(&link, process->port, method, target, body);
+    const struct answer answer = http_exchange(&link, process->port, method, target, body);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     if (answer.status != 200 || json == NULL)
         fail_msg("%s %s is answered with %d %s", method, target, answer.status, answer.body);
@@ -218,7 +218,7 @@ static uint32_t claim(struct single *test, uint32_t seq, uint32_t count, const c
         used += players_write_claim(player, &each, body + used, sizeof body - used);
     }
     (void)snprintf(body + used, sizeof body - used, "]}");
-    json_t *answer = ask(&test->process, "POST", "/hunt", body);
+    json_t *answer = request_json(&test->process, "POST", "/hunt", body);
     uint32_t found = 0;
     size_t i;
     json_t *result;
@@ -234,10 +234,10 @@ static uint32_t claim(struct single *test, uint32_t seq, uint32_t count, const c
 
 static void wait_for_level_2(const struct process *process)
 {
-    json_decref(ask(process, "POST", "/v1/cluster/level/raise", ""));
+    json_decref(request_json(process, "POST", "/v1/cluster/level/raise", ""));
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     for (bool risen = false; !risen;) {
-        json_t *level = ask(process, "GET", "/v1/cluster/level", "");
+        json_t *level = request_json(process, "GET", "/v1/cluster/level", "");
         risen = json_u64(level, "level") >= 2;
         json_decref(level);
         assert_true(process_now_ms() < until);

@@ -127,7 +127,7 @@ static void finish_upgrade(struct fleet *fleet)
     upgrade_down_to(fleet, 0);
     fleet->program = NULL;
     fleet_add(fleet, AGED_SETTINGS);
-    json_decref(fleet_ask(fleet, 0, "POST", "/v1/cluster/level/raise", "", 200));
+    json_decref(fleet_request(fleet, 0, "POST", "/v1/cluster/level/raise", "", 200));
     fleet_await(fleet, "the newest level", all_are_at_the_newest_level);
     publisher_stop(publisher);
     aged_check(fleet, AGED_NODES);

@@ -91,8 +91,8 @@ static const char board_page[] =
     "\"players\":42,\"entries\":[{\"rank\":1,\"player\":\"" PLAYER "\",\"score\":\"300\","
     "\"hlc\":\"1\"}]}";
 
-#define WINNER(place, more)                                                                        \
-    "{\"place\":" place ",\"player\":\"" PLAYER "\",\"hlc\":\"9\",\"range\":5,"                    \
+#define WINNER(rank, more)                                                                         \
+    "{\"place\":" rank ",\"player\":\"" PLAYER "\",\"hlc\":\"9\",\"range\":5,"                     \
     "\"log_index\":\"991\",\"uncertainty_us\":250,\"epoch\":\"176\"" more "}"
 
 #define WINNERS WINNER("1", "") "," WINNER("2", ",\"voided\":true")
@@ -175,13 +175,13 @@ static json_t *judge(struct fake *fake, const json_t *claim)
         outcome = "found";
         set(fake->found, key, json_true());
     }
-    if (fake->mood.unavailable > 0) {
-        fake->mood.unavailable--;
+    if (fake->faults.unavailable > 0) {
+        fake->faults.unavailable--;
         outcome = "unavailable";
     }
     (void)snprintf(seq, sizeof seq, "%lld",
                    (long long)json_integer_value(json_object_get(claim, "seq")));
-    json_t *result = json_pack("{s:s, s:s, s:s}", "player", fake->mood.mixes_up ? PLAYER : player,
+    json_t *result = json_pack("{s:s, s:s, s:s}", "player", fake->faults.mixes_up ? PLAYER : player,
                                "seq", seq, "outcome", outcome);
     if (treasure != NULL)
         set(result, "treasure", json_string(treasure));
@@ -282,12 +282,12 @@ static void handle_protobuf(struct fake *fake, struct http_request *request)
 
 static void halt_tool(struct fake *fake)
 {
-    if (fake->mood.halts_ms == 0)
+    if (fake->faults.halts_ms == 0)
         return;
     assert_int_equal(kill(fake->tool, SIGSTOP), 0);
-    (void)poll(NULL, 0, fake->mood.halts_ms);
+    (void)poll(NULL, 0, fake->faults.halts_ms);
     assert_int_equal(kill(fake->tool, SIGCONT), 0);
-    fake->mood.halts_ms = 0;
+    fake->faults.halts_ms = 0;
 }
 
 static void stop_listening(struct fake *fake)
@@ -302,17 +302,17 @@ static void stop_listening(struct fake *fake)
 
 static void handle_claims(struct fake *fake, struct http_request *request)
 {
-    if (fake->requests++ == 0 && fake->mood.stops)
+    if (fake->requests++ == 0 && fake->faults.stops)
         stop_listening(fake);
     halt_tool(fake);
-    (void)poll(NULL, 0, fake->mood.hangs_ms);
-    fake->mood.hangs_ms = 0;
-    if (fake->mood.refuses) {
+    (void)poll(NULL, 0, fake->faults.hangs_ms);
+    fake->faults.hangs_ms = 0;
+    if (fake->faults.refuses) {
         reply_problem(request, 422, "no claims today");
         return;
     }
-    if (fake->mood.busy > 0) {
-        fake->mood.busy--;
+    if (fake->faults.busy > 0) {
+        fake->faults.busy--;
         reply_problem(request, 503, "busy");
         return;
     }
@@ -329,8 +329,8 @@ static void handle_claims(struct fake *fake, struct http_request *request)
     for (size_t i = 0; i < json_array_size(claims); i++)
         assert_int_equal(json_array_append_new(results, judge(fake, json_array_get(claims, i))), 0);
     json_decref(body);
-    if (fake->mood.silent > 0) {
-        fake->mood.silent--;
+    if (fake->faults.silent > 0) {
+        fake->faults.silent--;
         assert_true(fake->held_count < sizeof fake->held / sizeof fake->held[0]);
         fake->held[fake->held_count++] = request;
         json_decref(results);
@@ -403,9 +403,9 @@ static const char *choose_cluster_page(struct fake *fake)
         fake->behind = false;
         return earlier_page;
     }
-    if (fake->mood.later != NULL && fake->requests > 50)
-        return fake->mood.later;
-    return fake->mood.cluster != NULL ? fake->mood.cluster : cluster_page;
+    if (fake->faults.later != NULL && fake->requests > 50)
+        return fake->faults.later;
+    return fake->faults.cluster != NULL ? fake->faults.cluster : cluster_page;
 }
 
 static void handle_get(struct fake *fake, struct http_request *request)
@@ -413,11 +413,11 @@ static void handle_get(struct fake *fake, struct http_request *request)
     static const char players[] = "/v1/hunts/harbour/players/";
     static const char json[] = "application/json";
     const char *path = http_request_path(request);
-    if (fake->mood.turns_away != NULL)
+    if (fake->faults.get_error_code != NULL)
         http_reply_problem(request, &(struct http_problem){.status = 503,
-                                                           .code = fake->mood.turns_away,
+                                                           .code = fake->faults.get_error_code,
                                                            .detail = "not now"});
-    else if (is_path(request, "/v1/hunts/harbour") && fake->mood.forbids)
+    else if (is_path(request, "/v1/hunts/harbour") && fake->faults.forbids)
         reply_problem(request, 403, "for administrators");
     else if (is_path(request, "/v1/hunts/harbour"))
         reply_text(request, 200, json, hunt_page);
@@ -460,7 +460,7 @@ static void note_request(struct fake *fake, const struct http_request *request)
                    http_request_method(request), http_request_path(request),
                    http_request_query(request));
     (void)snprintf(fake->last_type, sizeof fake->last_type, "%s", type != NULL ? type : "");
-    (void)snprintf(fake->last_request_id, sizeof fake->last_request_id, "%s",
+    (void)snprintf(fake->last_authorization, sizeof fake->last_authorization, "%s",
                    token != NULL ? token : "");
 }
 

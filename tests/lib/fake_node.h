@@ -16,25 +16,25 @@
 #define PLAYER       "4be0643f-1d98-573b-97cd-ca98a65347dd"
 
 /* Faults that the fake node applies to claim requests. */
-struct mood {
-    uint32_t busy;          /* number of requests to answer with 503 */
-    uint32_t unavailable;   /* number of first claims to judge but report as such */
-    uint32_t silent;        /* number of requests to judge and never answer */
-    int hangs_ms;           /* stalls this long before the next request, once */
-    int halts_ms;           /* suspends the tool this long, once */
-    bool stops;             /* stops listening after the first request */
-    bool forbids;           /* the hunt's page is for administrators */
-    bool refuses;           /* 422, always */
-    const char *turns_away; /* the code of a 503 to every GET; may be NULL */
-    bool mixes_up;          /* returns another player's result */
-    const char *cluster;    /* its /v1/cluster body; NULL: the default */
-    const char *later;      /* replaces it after 50 claim requests; may be NULL */
+struct fake_faults {
+    uint32_t busy;              /* number of requests to answer with 503 */
+    uint32_t unavailable;       /* number of first claims to judge but report as such */
+    uint32_t silent;            /* number of requests to judge and never answer */
+    int hangs_ms;               /* stalls this long before the next request, once */
+    int halts_ms;               /* suspends the tool this long, once */
+    bool stops;                 /* stops listening after the first request */
+    bool forbids;               /* the hunt's page is for administrators */
+    bool refuses;               /* 422, always */
+    const char *get_error_code; /* the code of a 503 to every GET; may be NULL */
+    bool mixes_up;              /* returns another player's result */
+    const char *cluster;        /* its /v1/cluster body; NULL: the default */
+    const char *later;          /* replaces it after 50 claim requests; may be NULL */
 };
 
 struct fake {
     struct event_base *base;
     struct http_server *server;
-    struct mood mood;
+    struct fake_faults faults;
     uint32_t protobuf; /* number of protobuf requests */
     json_t *claims;    /* each "player seq" with its content, as first sent */
     json_t *found;     /* each "player treasure" */
@@ -52,7 +52,7 @@ struct fake {
     char closed_url[96];
     char last_target[256];
     char last_type[64];
-    char last_request_id[64];
+    char last_authorization[64];
     pid_t tool;
     int readers;       /* pipes of the tool that are still open */
     const char *input; /* the file that is the tool's standard input; NULL: ours */

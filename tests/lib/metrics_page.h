@@ -30,7 +30,7 @@ static inline const char *page_family(const struct page_reader *reader)
     return reader->families[reader->family_count - 1];
 }
 
-static inline void page_take_help(struct page_reader *reader, const char *line)
+static inline void page_check_help(struct page_reader *reader, const char *line)
 {
     char name[PAGE_NAME_BYTES];
     int end = 0;
@@ -45,7 +45,7 @@ static inline void page_take_help(struct page_reader *reader, const char *line)
     reader->type[0] = '\0';
 }
 
-static inline void page_take_type(struct page_reader *reader, const char *line)
+static inline void page_check_type(struct page_reader *reader, const char *line)
 {
     char name[PAGE_NAME_BYTES];
     assert_string_equal(reader->type, "");
@@ -60,7 +60,7 @@ static inline void page_take_type(struct page_reader *reader, const char *line)
 }
 
 /* Checks one line of a histogram. `rest` is the text after the family name. */
-static inline void page_take_chunk(struct page_reader *reader, const char *rest, double value)
+static inline void page_check_histogram(struct page_reader *reader, const char *rest, double value)
 {
     char bound[32];
     if (sscanf(rest, "_bucket{le=\"%31[^\"]\"}", bound) == 1) {
@@ -80,7 +80,7 @@ static inline void page_take_chunk(struct page_reader *reader, const char *rest,
     }
 }
 
-static inline void page_take_sample(struct page_reader *reader, const char *page, const char *line)
+static inline void page_check_sample(struct page_reader *reader, const char *page, const char *line)
 {
     char key[256] = "\n";
     const char *family = page_family(reader);
@@ -95,7 +95,7 @@ static inline void page_take_sample(struct page_reader *reader, const char *page
     assert_int_equal(strncmp(line, family, strlen(family)), 0);
     const char *rest = line + strlen(family);
     if (strcmp(reader->type, "histogram") == 0)
-        page_take_chunk(reader, rest, value);
+        page_check_histogram(reader, rest, value);
     else
         assert_true(*rest == '{' || *rest == ' ');
     memcpy(key + 1, line, (size_t)(space - line) + 1);
@@ -118,11 +118,11 @@ static inline void page_check(const char *page)
         line[end - at] = '\0';
         at = end + 1;
         if (strncmp(line, "# HELP ", 7) == 0)
-            page_take_help(&reader, line);
+            page_check_help(&reader, line);
         else if (strncmp(line, "# TYPE ", 7) == 0)
-            page_take_type(&reader, line);
+            page_check_type(&reader, line);
         else
-            page_take_sample(&reader, page, line);
+            page_check_sample(&reader, page, line);
     }
     assert_true(reader.family_count > 0);
 }

@@ -69,7 +69,7 @@ static bool all_know_the_field(struct fleet *fleet)
         struct link link;
         link_init(&link);
         const uint16_t port = fleet->list[number].port;
-        all &= http_ask(&link, port, "GET", "/v1/hunts/field", "").status == 200;
+        all &= http_exchange(&link, port, "GET", "/v1/hunts/field", "").status == 200;
         link_fini(&link);
     }
     return all;

@@ -83,7 +83,7 @@ json_t *nodes_get(struct nodes *nodes, uint32_t number, const char *target, int 
     link_init(&link);
     if (!link_open_in(&link, process->network, process->port))
         fail_msg("%s does not listen; it said: %s", process->name, process_said(process));
-    const struct answer answer = http_ask(&link, process->port, "GET", target, "");
+    const struct answer answer = http_exchange(&link, process->port, "GET", target, "");
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     if (json == NULL || (ret_status == NULL && answer.status != 200))
         fail_msg("%s answers GET %s with %d %s", process->name, target, answer.status, answer.body);

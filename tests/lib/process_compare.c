@@ -29,15 +29,16 @@ struct compare {
 };
 
 /* Retries on 503 with Retry-After, since leaders may still be moving. */
-static struct answer ask_until_known(struct compare *compare, const char *method,
-                                     const char *target, const char *body)
+static struct answer request_with_retries(struct compare *compare, const char *method,
+                                          const char *target, const char *body)
 {
     const uint64_t start = process_now_ms();
     for (;;) {
         const struct process *process = compare->process;
         if (compare->link.fd < 0 && !link_open_in(&compare->link, process->network, process->port))
             fail_msg("nobody listens on port %u", process->port);
-        const struct answer answer = http_ask(&compare->link, process->port, method, target, body);
+        const struct answer answer =
+            http_exchange(&compare->link, process->port, method, target, body);
         if (answer.status != 503 || answer.retry_after_s == 0 ||
             process_now_ms() - start > KNOWN_MS)
             return answer;
@@ -46,10 +47,10 @@ static struct answer ask_until_known(struct compare *compare, const char *method
 }
 
 /* Returns the response body, which the caller releases. */
-static json_t *ask(struct compare *compare, const char *method, const char *target,
-                   const char *body)
+static json_t *request_json(struct compare *compare, const char *method, const char *target,
+                            const char *body)
 {
-    const struct answer answer = ask_until_known(compare, method, target, body);
+    const struct answer answer = request_with_retries(compare, method, target, body);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
     if (json == NULL)
         fail_msg("%s is answered with no JSON: %s", target, answer.body);
@@ -87,7 +88,7 @@ static void compare_pages(struct compare *compare)
         const struct player *player = &compare->players->list[i];
         char target[128];
         (void)snprintf(target, sizeof target, "/v1/hunts/field/players/%s", player->id);
-        json_t *page = ask(compare, "GET", target, "");
+        json_t *page = request_json(compare, "GET", target, "");
         if (compare->status != 200)
             players_fail(player, 0, "no page", page);
         compare_found(player, page);
@@ -112,11 +113,11 @@ static void compare_receipt(struct compare *compare, uint32_t number, uint32_t c
     const uint32_t seq = player->claims[claim].seq;
     char target[128];
     (void)snprintf(target, sizeof target, "/v1/hunts/field/players/%s/actions/%u", player->id, seq);
-    json_t *receipt = ask(compare, "GET", target, "");
+    json_t *receipt = request_json(compare, "GET", target, "");
     if (compare->status != (kept(player, claim) ? 200 : 410))
         players_fail(player, seq, "the receipt is lost, or kept too long", receipt);
     if (compare->status == 200)
-        (void)players_take(compare->players, number, claim, receipt);
+        (void)players_check_result(compare->players, number, claim, receipt);
     json_decref(receipt);
 }
 
@@ -145,7 +146,7 @@ static void compare_again(struct compare *compare, uint32_t number, uint32_t fir
                                     FIELD_CLAIM_BYTES - 1);
     }
     (void)snprintf(body + used, sizeof body - used, "]}");
-    json_t *json = ask(compare, "POST", "/hunt", body);
+    json_t *json = request_json(compare, "POST", "/hunt", body);
     const json_t *results = json_object_get(json, "results");
     if (json_array_size(results) != count)
         players_fail(player, player->claims[first].seq, "no results", json);
@@ -156,7 +157,7 @@ static void compare_again(struct compare *compare, uint32_t number, uint32_t fir
         if (!kept(player, first + i)) {
             if (strcmp(outcome, "stale") != 0)
                 players_fail(player, seq, "an old claim sent again is not stale", result);
-        } else if (!players_take(compare->players, number, first + i, result) ||
+        } else if (!players_check_result(compare->players, number, first + i, result) ||
                    json_u64(result, "score") != player->score) {
             players_fail(player, seq, "sent again, it is not the same", result);
         }
@@ -238,7 +239,7 @@ static json_t *wait_board(struct compare *compare)
 {
     const uint64_t start = process_now_ms();
     for (;;) {
-        json_t *board = ask(compare, "GET", "/v1/hunts/field/leaderboard?limit=1000", "");
+        json_t *board = request_json(compare, "GET", "/v1/hunts/field/leaderboard?limit=1000", "");
         if (compare->status == 200 && strcmp(json_text_of(board, "state"), "complete") == 0 &&
             json_u64(board, "epoch") >= compare->players->last_epoch)
             return board;
@@ -267,7 +268,7 @@ static void compare_board(struct compare *compare, char ret_digest[DIGEST_BYTES]
     (void)snprintf(ret_digest, DIGEST_BYTES, "%s", json_text_of(board, "digest"));
     assert_int_equal(strlen(ret_digest), DIGEST_BYTES - 1);
     (void)snprintf(target, sizeof target, "/v1/epochs/%s", json_text_of(board, "epoch"));
-    json_t *epoch = ask(compare, "GET", target, "");
+    json_t *epoch = request_json(compare, "GET", target, "");
     const json_t *hunt = find_field(json_object_get(epoch, "hunts"));
     assert_string_equal(json_text_of(epoch, "state"), "complete");
     assert_string_equal(json_text_of(hunt, "digest"), ret_digest);

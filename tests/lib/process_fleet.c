@@ -196,20 +196,20 @@ void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program)
 /* --- Requests --------------------------------------------------------------------------------- */
 
 /* A change is retried while it has no leader, or an earlier one is under way. */
-json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, const char *target,
-                  const char *body, int status)
+json_t *fleet_request(struct fleet *fleet, uint32_t number, const char *method, const char *target,
+                      const char *body, int status)
 {
     const struct process *process = &fleet->list[number];
     const uint64_t until = process_now_ms() + PROCESS_WAIT_MS;
     struct link link;
     link_init(&link);
-    struct answer answer = http_ask(&link, process->port, method, target, body);
+    struct answer answer = http_exchange(&link, process->port, method, target, body);
     while (answer.status != status &&
            (answer.status == 503 || answer.status == 504 || answer.status == 409) &&
            process_now_ms() < until) {
         (void)poll(NULL, 0, AGAIN_MS);
         link_close(&link);
-        answer = http_ask(&link, process->port, method, target, body);
+        answer = http_exchange(&link, process->port, method, target, body);
     }
     if (answer.status != status && !(status == 200 && answer.status == 201))
         fail_msg("%s answers %s %s with %d %s", process->name, method, target, answer.status,
@@ -221,7 +221,7 @@ json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, cons
 
 json_t *fleet_get(struct fleet *fleet, uint32_t number, const char *target)
 {
-    return fleet_ask(fleet, number, "GET", target, "", 200);
+    return fleet_request(fleet, number, "GET", target, "", 200);
 }
 
 void fleet_await(struct fleet *fleet, const char *what, bool (*condition)(struct fleet *fleet))

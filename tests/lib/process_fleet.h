@@ -57,8 +57,8 @@ void fleet_restart_as(struct fleet *fleet, uint32_t number, const char *program)
 
 /* Returns the JSON body, which the caller owns, or NULL if it is not JSON. The status must be
  * `status`. */
-json_t *fleet_ask(struct fleet *fleet, uint32_t number, const char *method, const char *target,
-                  const char *body, int status);
+json_t *fleet_request(struct fleet *fleet, uint32_t number, const char *method, const char *target,
+                      const char *body, int status);
 /* The same for a GET that must succeed. */
 json_t *fleet_get(struct fleet *fleet, uint32_t number, const char *target);
 

@@ -43,7 +43,8 @@ void gold_put(struct gold *gold, uint32_t number)
     for (;;) {
         if (link.fd < 0 && !link_open_in(&link, process->network, process->port))
             fail_msg("%s does not listen; it said: %s", process->name, process_said(process));
-        const struct answer answer = http_ask(&link, process->port, "PUT", "/v1/hunts/gold", hunt);
+        const struct answer answer =
+            http_exchange(&link, process->port, "PUT", "/v1/hunts/gold", hunt);
         if (answer.status == 200)
             break;
         if ((answer.status != 503 && answer.status != 504) ||
@@ -200,9 +201,9 @@ static uint32_t check_awards(const json_t *awards)
             continue;
         treasures++;
         assert_int_equal(json_array_size(winners), GOLD_SUPPLY);
-        for (uint32_t place = 1; place < GOLD_SUPPLY; place++)
-            assert_true(
-                is_before(json_array_get(winners, place - 1), json_array_get(winners, place)));
+        for (uint32_t position = 1; position < GOLD_SUPPLY; position++)
+            assert_true(is_before(json_array_get(winners, position - 1),
+                                  json_array_get(winners, position)));
     }
     return treasures;
 }

@@ -200,8 +200,8 @@ size_t http_write(char *text, size_t capacity, const char *method, const char *t
     return (size_t)bytes;
 }
 
-struct answer http_ask(struct link *link, uint16_t port, const char *method, const char *target,
-                       const char *body)
+struct answer http_exchange(struct link *link, uint16_t port, const char *method,
+                            const char *target, const char *body)
 {
     const size_t capacity = strlen(target) + strlen(body) + 512;
     char *text = malloc(capacity);

@@ -60,7 +60,7 @@ size_t http_write(char *text, size_t capacity, const char *method, const char *t
                   const char *body);
 
 /* Connects if needed, sends a request and waits for the response. Fails the test if none comes. */
-struct answer http_ask(struct link *link, uint16_t port, const char *method, const char *target,
-                       const char *body);
+struct answer http_exchange(struct link *link, uint16_t port, const char *method,
+                            const char *target, const char *body);
 
 #endif

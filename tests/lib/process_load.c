@@ -41,7 +41,7 @@ void load_fini(struct load *load)
 
 /* --- The hunt --------------------------------------------------------------------------------- */
 
-static json_t *take_json(const struct answer *answer)
+static json_t *parse_json(const struct answer *answer)
 {
     json_t *json = json_loadb(answer->body, answer->bytes, 0, NULL);
     if (json == NULL)
@@ -49,12 +49,12 @@ static json_t *take_json(const struct answer *answer)
     return json;
 }
 
-static struct answer ask_once(struct link *link, const struct process *process, const char *method,
-                              const char *target, const char *body)
+static struct answer request_once(struct link *link, const struct process *process,
+                                  const char *method, const char *target, const char *body)
 {
     if (link->fd < 0)
         (void)link_open_in(link, process->network, process->port);
-    return http_ask(link, process->port, method, target, body);
+    return http_exchange(link, process->port, method, target, body);
 }
 
 void load_put_hunt(struct process *process)
@@ -66,13 +66,13 @@ void load_put_hunt(struct process *process)
     link_init(&link);
     /* In a cluster, leaders may be moving, and an earlier attempt may still be pending. */
     do {
-        answer = ask_once(&link, process, "PUT", "/v1/hunts/field", yaml);
+        answer = request_once(&link, process, "PUT", "/v1/hunts/field", yaml);
     } while ((answer.status == 503 || answer.status == 504 || answer.status == 409) &&
              poll(NULL, 0, AGAIN_MS) == 0 && process_now_ms() - begun < PUT_MS);
     free(yaml);
     if (answer.status != 200)
         fail_msg("the hunt is refused: %s; the node said: %s", answer.body, process_said(process));
-    json_t *put = take_json(&answer);
+    json_t *put = parse_json(&answer);
     const uint64_t active_from = json_u64(put, "active_from_epoch");
     json_decref(put);
     const uint64_t start = process_now_ms();
@@ -80,11 +80,11 @@ void load_put_hunt(struct process *process)
     while (epoch < active_from) {
         if (process_now_ms() - start > PROCESS_WAIT_MS)
             fail_msg("the hunt does not become active: %s", process_said(process));
-        answer = ask_once(&link, process, "GET", "/v1/epochs/latest", "");
+        answer = request_once(&link, process, "GET", "/v1/epochs/latest", "");
         if (answer.status == 404)
             continue; /* none is complete yet */
         assert_int_equal(answer.status, 200);
-        json_t *latest = take_json(&answer);
+        json_t *latest = parse_json(&answer);
         epoch = json_u64(latest, "epoch");
         json_decref(latest);
     }
@@ -139,7 +139,7 @@ static bool connect_anywhere(struct load *load, struct client *client)
     return link_open_in(&client->link, node->network, node->port);
 }
 
-static void ask(struct load *load, struct client *client)
+static void send_request(struct load *load, struct client *client)
 {
     if (client->count == 0) {
         if (load->finishing)
@@ -164,8 +164,8 @@ static void ask(struct load *load, struct client *client)
 /* --- Responses -------------------------------------------------------------------------------- */
 
 /* Returns false if the request must be retried. */
-static bool take_results(struct load *load, const struct client *client,
-                         const struct answer *answer)
+static bool check_results(struct load *load, const struct client *client,
+                          const struct answer *answer)
 {
     if (answer->status == 503) {
         assert_true(answer->retry_after_s > 0);
@@ -173,32 +173,32 @@ static bool take_results(struct load *load, const struct client *client,
     }
     if (answer->status != 200)
         fail_msg("claims are answered with %d: %s", answer->status, answer->body);
-    json_t *json = take_json(answer);
+    json_t *json = parse_json(answer);
     const json_t *results = json_object_get(json, "results");
     bool all = true;
     assert_int_equal(json_array_size(results), client->count);
     for (uint32_t i = 0; i < client->count; i++) {
-        if (!players_take(load->players, client->player[i], client->claim[i],
-                          json_array_get(results, i)))
+        if (!players_check_result(load->players, client->player[i], client->claim[i],
+                                  json_array_get(results, i)))
             all = false;
     }
     json_decref(json);
     return all;
 }
 
-static void take_answer(struct load *load, struct client *client, const struct answer *answer)
+static void handle_answer(struct load *load, struct client *client, const struct answer *answer)
 {
     const bool last = answer->last;
     client->waits = false;
-    if (!take_results(load, client, answer)) {
+    if (!check_results(load, client, answer)) {
         load->refused++;
         client->again_at_ms = process_now_ms() + AGAIN_MS;
     } else {
         const uint64_t now_ms = process_now_ms();
-        const uint64_t took_ms = now_ms - client->sent_at_ms;
+        const uint64_t elapsed_ms = now_ms - client->sent_at_ms;
         if (!client->repeat && now_ms - client->made_at_ms > load->longest_ms)
             load->longest_ms = now_ms - client->made_at_ms;
-        load->slowest_ms = took_ms > load->slowest_ms ? took_ms : load->slowest_ms;
+        load->slowest_ms = elapsed_ms > load->slowest_ms ? elapsed_ms : load->slowest_ms;
         load->answers++;
         const uint64_t pause_ms = load->node_count > 1 ? PAUSE_AT_SEVERAL_MS : PAUSE_MS;
         client->again_at_ms = process_now_ms() + rng_below(load->players->rng, pause_ms + 1);
@@ -220,7 +220,7 @@ static void receive(struct load *load, struct client *client)
     if (state == LINK_ANSWER) {
         if (!client->waits)
             fail_msg("an answer that nobody asked for: %s", answer.body);
-        take_answer(load, client, &answer);
+        handle_answer(load, client, &answer);
         return;
     }
     load->cut += state == LINK_CUT;
@@ -250,7 +250,7 @@ static bool idle(const struct load *load)
     return true;
 }
 
-static void ask_all(struct load *load)
+static void send_requests(struct load *load)
 {
     const uint64_t now_ms = process_now_ms();
     for (uint32_t i = 0; i < LOAD_CLIENTS; i++) {
@@ -259,7 +259,7 @@ static void ask_all(struct load *load)
             now_ms - client->sent_at_ms > load->patience_ms)
             hang_up(load, client);
         if (!client->waits && client->again_at_ms <= now_ms)
-            ask(load, client);
+            send_request(load, client);
     }
 }
 
@@ -271,7 +271,7 @@ void load_run(struct load *load, struct process *process, uint64_t run_ms)
     load->node_count = 1;
     load->patience_ms = 0;
     while (process_now_ms() < end_ms && !process_ended(process)) {
-        ask_all(load);
+        send_requests(load);
         if (load->finishing && idle(load))
             break;
         wait_for_any(load);
@@ -288,12 +288,12 @@ void load_run_at(struct load *load, struct process *const *nodes, uint32_t count
     load->node_count = count;
     load->patience_ms = PATIENCE_MS;
     while (process_now_ms() < end_ms && !(load->finishing && idle(load))) {
-        ask_all(load);
+        send_requests(load);
         wait_for_any(load);
     }
 }
 
-void load_take_rest(struct load *load)
+void load_drain(struct load *load)
 {
     for (uint32_t i = 0; i < LOAD_CLIENTS; i++) {
         struct client *client = &load->clients[i];

@@ -62,7 +62,7 @@ void load_put_hunt(struct process *process);
 void load_run(struct load *load, struct process *process, uint64_t run_ms);
 
 /* After the node has exited, reads the remaining responses until every connection has ended. */
-void load_take_rest(struct load *load);
+void load_drain(struct load *load);
 
 /* Runs until every claim made is acknowledged. */
 void load_finish(struct load *load, struct process *process);

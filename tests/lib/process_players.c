@@ -163,8 +163,8 @@ const char *json_text_of(const json_t *object, const char *name)
 }
 
 /* Compares the result with the model's prediction. */
-static void compare_with_rules(const struct player *player, const struct claim *claim,
-                               const json_t *result)
+static void compare_with_prediction(const struct player *player, const struct claim *claim,
+                                    const json_t *result)
 {
     char treasure[16] = "";
     const bool found = claim->verdict == VERDICT_FOUND;
@@ -196,14 +196,15 @@ static void compare_with_acknowledged(const struct player *player, const struct 
         players_fail(player, claim->seq, "it was acknowledged with another stamp or place", result);
 }
 
-bool players_take(struct players *players, uint32_t number, uint32_t at, const json_t *result)
+bool players_check_result(struct players *players, uint32_t number, uint32_t at,
+                          const json_t *result)
 {
     const struct player *player = &players->list[number];
     struct claim *claim = &player->claims[at];
     if (strcmp(json_text_of(result, "outcome"), "unavailable") == 0)
         return false;
     const bool replayed = json_is_true(json_object_get(result, "replayed"));
-    compare_with_rules(player, claim, result);
+    compare_with_prediction(player, claim, result);
     players->replays += replayed;
     if (claim->acknowledged) {
         compare_with_acknowledged(player, claim, result);

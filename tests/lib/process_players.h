@@ -75,7 +75,8 @@ size_t players_write_claim(const struct player *player, const struct claim *clai
 
 /* Compares a result or receipt with the prediction and any earlier acknowledgement. The first one
  * becomes the acknowledgement. Returns false if it is `unavailable`. */
-bool players_take(struct players *players, uint32_t player, uint32_t claim, const json_t *result);
+bool players_check_result(struct players *players, uint32_t player, uint32_t claim,
+                          const json_t *result);
 
 /* Fails the test and prints `got`. `seq` is 0 if no single claim is at fault. */
 _Noreturn void players_fail(const struct player *player, uint32_t seq, const char *what,

@@ -13,7 +13,7 @@
 /* The answer to a GET, as JSON. */
 static json_t *get(struct link *link, const struct process *process, const char *target)
 {
-    const struct answer answer = http_ask(link, process->port, "GET", target, "");
+    const struct answer answer = http_exchange(link, process->port, "GET", target, "");
     if (answer.status != 200)
         fail_msg("GET %s: %d %s", target, answer.status, answer.body);
     json_t *json = json_loadb(answer.body, answer.bytes, 0, NULL);
@@ -33,7 +33,7 @@ static json_t *page_of(struct link *link, const struct process *process, const c
     return page;
 }
 
-json_t *state_take(struct link *link, const struct process *process, const struct state_of *what)
+json_t *state_capture(struct link *link, const struct process *process, const struct state_of *what)
 {
     static const char *const metrics[] = {"cairn_players", "cairn_receipts", "cairn_claims_pending",
                                           "cairn_actions_total"};
@@ -83,7 +83,7 @@ json_t *state_applied(struct link *link, const struct process *process)
 
 double state_metric(struct link *link, const struct process *process, const char *name)
 {
-    const struct answer answer = http_ask(link, process->port, "GET", "/metrics", "");
+    const struct answer answer = http_exchange(link, process->port, "GET", "/metrics", "");
     const size_t length = strlen(name);
     double sum = 0;
     bool found = false;

@@ -21,7 +21,8 @@ struct state_of {
 /* Captures all hunts, the boards' digests, each player's page in each hunt (with last_seq, without
  * time-dependent members), and the counts of players, receipts and judged actions. The caller owns
  * the result. */
-json_t *state_take(struct link *link, const struct process *process, const struct state_of *what);
+json_t *state_capture(struct link *link, const struct process *process,
+                      const struct state_of *what);
 
 /* Fails, showing both, when they differ. Frees both. */
 void state_compare(json_t *before, json_t *after);

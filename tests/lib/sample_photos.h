@@ -15,10 +15,10 @@ static inline struct photo sample_photo(uint8_t number, uint64_t stored_ms)
 }
 
 /* Makes the treasure at this index one that a photo finds, and lets players join. */
-static inline void sample_photo_treasure(struct definition *definition, uint16_t place)
+static inline void sample_photo_treasure(struct definition *definition, uint16_t treasure_index)
 {
     definition->join.code = (struct code){"JOIN"};
-    definition->treasures[place].photo = true;
+    definition->treasures[treasure_index].photo = true;
 }
 
 /* Returns the claim with a photo for this treasure. */

@@ -367,20 +367,20 @@ TEST(a_request_has_players_of_its_range_only)
 {
     struct world *world = new_world(100, 3);
     struct load_claim claims[100];
-    uint32_t taken = 0;
+    uint32_t claimed = 0;
     assert_int_equal(load_players_begin(&world->players, 4), STATUS_OK);
     for (uint32_t range = 0; range < 4; range++) {
         const uint32_t count = world->players.pools[range].count;
         assert_in_range(count, 1, 99);
-        assert_true(load_players_claim(&world->players, range, &claims[taken], count, 0));
-        assert_false(load_players_claim(&world->players, range, &claims[taken + count], 1, 0));
-        for (uint32_t i = taken; i < taken + count; i++) {
+        assert_true(load_players_claim(&world->players, range, &claims[claimed], count, 0));
+        assert_false(load_players_claim(&world->players, range, &claims[claimed + count], 1, 0));
+        for (uint32_t i = claimed; i < claimed + count; i++) {
             const struct player_id *id = &world->players.list[claims[i].player].id;
             assert_int_equal(hash_range(hash_player(id), 4), range);
         }
-        taken += count;
+        claimed += count;
     }
-    assert_int_equal(taken, 100);
+    assert_int_equal(claimed, 100);
     load_players_release(&world->players, claims, 100);
     assert_true(load_players_react(&world->players, 2, claims, 1, 0));
     assert_int_equal(world->players.list[claims[0].player].range, 2);

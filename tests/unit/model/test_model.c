@@ -305,7 +305,7 @@ TEST(the_token_bucket_refills_evenly_and_rejections_are_free)
     assert_int_equal(outcome_of(game, 5, 5500, 50, 0), OUTCOME_NOTHING);
     assert_int_equal(outcome_of(game, 6, 5999, 50, 0), OUTCOME_RATE_LIMITED);
     assert_int_equal(outcome_of(game, 7, 6000, 50, 0), OUTCOME_NOTHING);
-    /* The burst is two, however long the player waits. A retry costs no token. */
+    /* The burst is two, however long the player waits. A retry does not count against it. */
     assert_int_equal(outcome_of(game, 8, 90000, 50, 0), OUTCOME_NOTHING);
     assert_true(click(game, 8, 90000, 50, 0).replayed);
     assert_int_equal(outcome_of(game, 9, 90000, 50, 0), OUTCOME_NOTHING);

@@ -114,7 +114,7 @@ static void assert_refused(const struct body *body, int status, const char *code
     assert_refused_on(PLANE_FLAT, body, status, code, field);
 }
 
-static void assert_taken_on(enum plane plane, const struct body *body, struct action *ret_first)
+static void assert_accepted_on(enum plane plane, const struct body *body, struct action *ret_first)
 {
     struct request_actions actions = {0};
     struct request_fault fault = {0};
@@ -198,7 +198,7 @@ TEST(numbers_are_taken_at_their_limits_and_refused_beyond)
 {
     struct action action;
     struct body body = with_number(CLAIMS, SEQ, UINT32_MAX);
-    assert_taken_on(PLANE_FLAT, &body, &action);
+    assert_accepted_on(PLANE_FLAT, &body, &action);
     assert_int_equal(action.seq, UINT32_MAX);
     body = with_number(CLAIMS, SEQ, 0);
     assert_refused(&body, 422, "out_of_range", "claims[0].seq");
@@ -207,7 +207,7 @@ TEST(numbers_are_taken_at_their_limits_and_refused_beyond)
     body = with_number(REACTIONS, SEQ, UINT64_MAX);
     assert_refused(&body, 422, "out_of_range", "reactions[0].seq");
     body = with_number(CLAIMS, X, UINT32_MAX - 1); /* 2^31 - 1 */
-    assert_taken_on(PLANE_FLAT, &body, &action);
+    assert_accepted_on(PLANE_FLAT, &body, &action);
     assert_int_equal(action.x, INT32_MAX);
     body = with_number(CLAIMS, X, UINT32_MAX); /* -2^31 */
     assert_refused(&body, 422, "out_of_range", "claims[0].x");
@@ -219,12 +219,12 @@ TEST(places_on_geo_hunts_are_degrees)
 {
     struct action action;
     struct body body = with_number(CLAIMS, Y, 1800000000); /* 90 degrees */
-    assert_taken_on(PLANE_GEO, &body, &action);
+    assert_accepted_on(PLANE_GEO, &body, &action);
     assert_int_equal(action.y, 900000000);
     body = with_number(CLAIMS, Y, 1800000002);
     assert_refused_on(PLANE_GEO, &body, 422, "out_of_range", "claims[0].y");
     body = with_number(CLAIMS, X, 3599999999); /* -180 degrees */
-    assert_taken_on(PLANE_GEO, &body, &action);
+    assert_accepted_on(PLANE_GEO, &body, &action);
     assert_int_equal(action.x, -1800000000);
     body = with_number(CLAIMS, X, 3600000001);
     assert_refused_on(PLANE_GEO, &body, 422, "out_of_range", "claims[0].x");
@@ -247,7 +247,7 @@ TEST(texts_are_whole_utf8)
     struct action action;
     struct body body =
         with_bytes(REACTIONS, EMOJI, "0123456789abcdef0123456789abcdef", EMOJI_BYTES_MAX);
-    assert_taken_on(PLANE_FLAT, &body, &action);
+    assert_accepted_on(PLANE_FLAT, &body, &action);
     assert_int_equal(action.emoji.length, EMOJI_BYTES_MAX);
     body = with_bytes(REACTIONS, EMOJI, "0123456789abcdef0123456789abcdefg", EMOJI_BYTES_MAX + 1);
     assert_refused(&body, 422, "out_of_range", "reactions[0].emoji");
@@ -391,11 +391,11 @@ TEST(actions_are_counted)
 {
     struct action action;
     struct body body = many_claims(1000, 63);
-    assert_taken_on(PLANE_FLAT, &body, &action);
+    assert_accepted_on(PLANE_FLAT, &body, &action);
     body = many_claims(1001, 100);
     assert_refused(&body, 422, "too_many_actions", "claims");
     body = many_claims(32, 2);
-    assert_taken_on(PLANE_FLAT, &body, &action);
+    assert_accepted_on(PLANE_FLAT, &body, &action);
     body = many_claims(33, 2);
     assert_refused(&body, 422, "too_many_actions", "claims[32].player");
     body = (struct body){0};

@@ -97,14 +97,14 @@ static const struct level_command an_order = {.stamp = 5,
                                               .without = {7, UINT64_MAX}};
 
 #define RANGES {.words = {5, [RANGE_SET_WORDS - 1] = UINT64_C(1) << 63}}
-#define PLACE                                                                                      \
+#define BOARD_ENTRY                                                                                \
     {                                                                                              \
         .score = INT64_MAX, .hlc = 2, .range = 3, .player = {.bytes = {4} }                        \
     }
 
 static const struct event_positions positions = {.through = {3, [2] = 4, [RANGES_MAX - 1] = 5}};
 
-static const struct query_message asks[] = {
+static const struct query_message queries[] = {
     {.number = 1, .kind = ASK_SETTLED, .ranges = RANGES, .limit = 1},
     {.number = 2,
      .kind = ASK_AWARDS,
@@ -113,7 +113,7 @@ static const struct query_message asks[] = {
      .after = {.treasure = TREASURE_NUMBERS_MAX - 1, .rank = 6},
      .settled_next = UINT64_MAX},
     {.number = 3, .kind = ASK_BOARD_ENTRY, .limit = 1, .player = {.bytes = {5}}, .before = 7},
-    {.number = 4, .kind = ASK_AROUND, .limit = 2, .centre = PLACE, .before = UINT64_MAX},
+    {.number = 4, .kind = ASK_AROUND, .limit = 2, .centre = BOARD_ENTRY, .before = UINT64_MAX},
     {.number = 5, .kind = ASK_PLAYERS, .limit = 1, .beyond = {.hlc = 2, .range = 3}, .before = 4},
     {.number = 6, .kind = ASK_FINDERS, .limit = 1, .treasure = TREASURE_NUMBERS_MAX - 1},
     {.number = 7,
@@ -145,9 +145,9 @@ static const struct award_winner winners[] = {
 };
 
 static const struct neighbour neighbours[] = {
-    {.entry = PLACE, .counted = true, .score = -1, .name = {"Anna"}},
-    {.entry = PLACE},
-    {.entry = PLACE, .score = 1, .name = {"Bo"}}};
+    {.entry = BOARD_ENTRY, .counted = true, .score = -1, .name = {"Anna"}},
+    {.entry = BOARD_ENTRY},
+    {.entry = BOARD_ENTRY, .score = 1, .name = {"Bo"}}};
 
 static const uint16_t numbers[] = {0, TREASURE_NUMBERS_MAX - 1, 7};
 static const struct list_line players[] = {
@@ -186,7 +186,7 @@ static const struct hunt_event events[] = {
     {.type = HUNT_EVENT_UNBANNED, .hlc = UINT64_MAX, .texts = &texts},
 };
 
-static const struct query_reply_message tolds[] = {
+static const struct query_reply_message query_replies[] = {
     {.number = 1,
      .kind = ASK_SETTLED,
      .ranges = RANGES,
@@ -198,7 +198,10 @@ static const struct query_reply_message tolds[] = {
      .treasure_count = 2,
      .winners = winners,
      .winner_count = 2},
-    {.number = 3, .kind = ASK_BOARD_ENTRY, .known = true, .self = {.entry = PLACE, .score = 2}},
+    {.number = 3,
+     .kind = ASK_BOARD_ENTRY,
+     .known = true,
+     .self = {.entry = BOARD_ENTRY, .score = 2}},
     {.number = 4,
      .kind = ASK_AROUND,
      .above = neighbours,
@@ -331,21 +334,21 @@ static const struct message samples[] = {
                    .votes = true,
                    .replaced = true,
                    .address = ""}},
-    {.kind = MESSAGE_QUERY, .query = &asks[0]},
-    {.kind = MESSAGE_QUERY, .query = &asks[1]},
-    {.kind = MESSAGE_QUERY, .query = &asks[2]},
-    {.kind = MESSAGE_QUERY, .query = &asks[3]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[0]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[1]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[2]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[3]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[4]},
-    {.kind = MESSAGE_QUERY, .query = &asks[4]},
-    {.kind = MESSAGE_QUERY, .query = &asks[5]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[5]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[6]},
-    {.kind = MESSAGE_QUERY, .query = &asks[6]},
-    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &tolds[7]},
+    {.kind = MESSAGE_QUERY, .query = &queries[0]},
+    {.kind = MESSAGE_QUERY, .query = &queries[1]},
+    {.kind = MESSAGE_QUERY, .query = &queries[2]},
+    {.kind = MESSAGE_QUERY, .query = &queries[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[0]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[1]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[2]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[3]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[4]},
+    {.kind = MESSAGE_QUERY, .query = &queries[4]},
+    {.kind = MESSAGE_QUERY, .query = &queries[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[5]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[6]},
+    {.kind = MESSAGE_QUERY, .query = &queries[6]},
+    {.kind = MESSAGE_QUERY_REPLY, .query_reply = &query_replies[7]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[0]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[1]},
     {.kind = MESSAGE_PLAYER_COMMAND, .command = &commands[2]},
@@ -560,7 +563,7 @@ TEST(a_token_goes_with_its_action_and_a_player_command)
     arena_fini(&arena);
 }
 
-/* Without a count of released places, a request has the bytes that every release reads. */
+/* Without a count of released slots, a request has the bytes that every release reads. */
 TEST(a_quota_request_may_report_released_places)
 {
     struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.counts.used = 3}},

@@ -70,24 +70,24 @@ static const struct query_reply_message *const longest_of[] = {&awards,  &around
 #define KINDS (sizeof longest_of / sizeof longest_of[0])
 
 /* The caller owns the bytes. */
-static struct writer write_answer(const struct query_reply_message *told)
+static struct writer write_answer(const struct query_reply_message *reply)
 {
-    const size_t capacity = peer_query_reply_bytes(told);
+    const size_t capacity = peer_query_reply_bytes(reply);
     uint8_t *data = malloc(capacity);
     assert_non_null(data);
     struct writer writer;
     writer_init(&writer, data, capacity);
-    peer_query_reply_write(told, &writer);
+    peer_query_reply_write(reply, &writer);
     assert_true(writer_ok(&writer));
     return writer;
 }
 
-static bool read_answer(const struct writer *written, struct query_reply_message *told,
+static bool read_answer(const struct writer *written, struct query_reply_message *reply,
                         struct arena *arena)
 {
     struct reader reader;
     reader_init(&reader, written->data, written->used);
-    return peer_query_reply_read(told, arena, &reader) && reader_ok(&reader) &&
+    return peer_query_reply_read(reply, arena, &reader) && reader_ok(&reader) &&
            reader_left(&reader) == 0;
 }
 
@@ -113,7 +113,7 @@ TEST(the_longest_answers_are_shorter_than_a_chunk)
 }
 
 /* The first count follows u64 number, u8 kind, 128 bytes of ranges and a timestamp. In lists, a
- * place and a flag precede it too. */
+ * position and a flag precede it too. */
 #define COUNT_AT       145
 #define LINES_COUNT_AT (COUNT_AT + 13)
 /* Events follow a flag and one stamp per range. */
@@ -152,18 +152,18 @@ TEST(lines_that_do_not_rise_are_refused)
 }
 
 /* Replaces the query by what a peer reads. Returns its size, or 0 if the peer rejects it. */
-static size_t pass_query(struct query_message *ask, struct arena *arena)
+static size_t pass_query(struct query_message *query, struct arena *arena)
 {
     static uint8_t data[16384];
     struct writer writer;
     struct reader reader;
-    assert_true(peer_query_bytes(ask) <= sizeof data);
-    writer_init(&writer, data, peer_query_bytes(ask));
-    peer_query_write(ask, &writer);
+    assert_true(peer_query_bytes(query) <= sizeof data);
+    writer_init(&writer, data, peer_query_bytes(query));
+    peer_query_write(query, &writer);
     assert_true(writer_ok(&writer));
-    *ask = (struct query_message){0};
+    *query = (struct query_message){0};
     reader_init(&reader, data, writer.used);
-    return peer_query_read(ask, arena, &reader) && reader_done(&reader) ? writer.used : 0;
+    return peer_query_read(query, arena, &reader) && reader_done(&reader) ? writer.used : 0;
 }
 
 /* Without a cutoff, the query has the bytes that every release reads. */
@@ -171,25 +171,25 @@ TEST(the_cutoff_of_awards_is_optional)
 {
     size_t sizes[2];
     for (uint64_t before = 0; before < 2; before++) {
-        struct query_message ask = {.kind = ASK_AWARDS, .limit = 1, .before = before};
-        sizes[before] = pass_query(&ask, NULL);
-        assert_int_equal(ask.before, before);
+        struct query_message query = {.kind = ASK_AWARDS, .limit = 1, .before = before};
+        sizes[before] = pass_query(&query, NULL);
+        assert_int_equal(query.before, before);
     }
     assert_int_equal(sizes[1], sizes[0] + sizeof(uint64_t));
 }
 
 TEST(the_order_of_players_is_optional)
 {
-    struct query_message ask = {.kind = ASK_PLAYERS, .limit = 1};
-    const size_t plain = pass_query(&ask, NULL);
-    assert_int_equal(ask.order, PLAYERS_PLAIN);
+    struct query_message query = {.kind = ASK_PLAYERS, .limit = 1};
+    const size_t plain = pass_query(&query, NULL);
+    assert_int_equal(query.order, PLAYERS_PLAIN);
     for (enum players_order order = PLAYERS_JOINED; order <= PLAYERS_WRONG_CODES; order++) {
-        ask.order = order;
-        assert_int_equal(pass_query(&ask, NULL), plain + 1);
-        assert_int_equal(ask.order, order);
+        query.order = order;
+        assert_int_equal(pass_query(&query, NULL), plain + 1);
+        assert_int_equal(query.order, order);
     }
-    ask.order++;
-    assert_int_equal(pass_query(&ask, NULL), 0);
+    query.order++;
+    assert_int_equal(pass_query(&query, NULL), 0);
 }
 
 TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
@@ -198,22 +198,22 @@ TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
         pass_query(&(struct query_message){.kind = ASK_WRONG_ANSWERS, .limit = 1}, NULL);
     for (unsigned flags = 0; flags < 4; flags++) {
         const bool late = flags % 2 == 1, one_player = flags >= 2;
-        struct query_message ask = {
+        struct query_message query = {
             .kind = ASK_WRONG_ANSWERS, .limit = 1, .late = late, .one_player = one_player};
-        assert_int_equal(pass_query(&ask, NULL), plain + late + one_player * sizeof ask.player);
-        assert_int_equal(ask.late, late);
-        assert_int_equal(ask.one_player, one_player);
+        assert_int_equal(pass_query(&query, NULL), plain + late + one_player * sizeof query.player);
+        assert_int_equal(query.late, late);
+        assert_int_equal(query.one_player, one_player);
     }
 }
 
 TEST(a_query_for_finders_may_ask_for_the_sold_out_claims)
 {
-    struct query_message ask = {.kind = ASK_FINDERS, .limit = 1};
-    const size_t plain = pass_query(&ask, NULL);
-    assert_false(ask.sold_out);
-    ask.sold_out = true;
-    assert_int_equal(pass_query(&ask, NULL), plain + 1);
-    assert_true(ask.sold_out);
+    struct query_message query = {.kind = ASK_FINDERS, .limit = 1};
+    const size_t plain = pass_query(&query, NULL);
+    assert_false(query.sold_out);
+    query.sold_out = true;
+    assert_int_equal(pass_query(&query, NULL), plain + 1);
+    assert_true(query.sold_out);
 }
 
 TEST(a_player_has_counts_only_if_they_were_requested)
@@ -279,7 +279,7 @@ TEST(events_keep_their_options_marks_and_hashes)
         {.type = HUNT_EVENT_FOUND, .hlc = 1, .how = HOW_GRANTED, .banned = true},
         {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
     const uint32_t types = HUNT_EVENTS_ALL | HUNT_EVENTS_SKIP_BANNED | HUNT_EVENTS_MARK_BANNED;
-    struct query_message ask = {
+    struct query_message query = {
         .kind = ASK_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
     struct query_reply_message reply = {.kind = ASK_EVENTS,
                                         .ranges = {{1}},
@@ -289,8 +289,8 @@ TEST(events_keep_their_options_marks_and_hashes)
     struct writer written = write_answer(&reply);
     struct arena arena;
     arena_init(&arena);
-    assert_true(pass_query(&ask, &arena) > 0);
-    assert_int_equal(ask.types, types);
+    assert_true(pass_query(&query, &arena) > 0);
+    assert_int_equal(query.types, types);
     assert_true(read_answer(&written, &reply, &arena));
     for (size_t i = 0; i < 2; i++) {
         assert_int_equal(reply.events[i].type, sent[i].type);
@@ -365,15 +365,15 @@ TEST(a_query_for_photos_may_name_a_player_or_every_hunt)
 {
     for (unsigned flags = 0; flags < 4; flags++) {
         const struct player_id player = {{flags >= 2}};
-        struct query_message ask = {.kind = ASK_PHOTOS,
-                                    .limit = 1,
-                                    .every_hunt = flags % 2 == 1,
-                                    .one_player = flags >= 2,
-                                    .player = player};
-        assert_int_not_equal(pass_query(&ask, NULL), 0);
-        assert_int_equal(ask.every_hunt, flags % 2 == 1);
-        assert_int_equal(ask.one_player, flags >= 2);
-        assert_memory_equal(&ask.player, &player, sizeof player);
+        struct query_message query = {.kind = ASK_PHOTOS,
+                                      .limit = 1,
+                                      .every_hunt = flags % 2 == 1,
+                                      .one_player = flags >= 2,
+                                      .player = player};
+        assert_int_not_equal(pass_query(&query, NULL), 0);
+        assert_int_equal(query.every_hunt, flags % 2 == 1);
+        assert_int_equal(query.one_player, flags >= 2);
+        assert_memory_equal(&query.player, &player, sizeof player);
     }
 }
 

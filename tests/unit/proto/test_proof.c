@@ -67,16 +67,16 @@ static struct proof_document read_one(const char *text, size_t bytes)
     return document;
 }
 
-static struct proof_line winner(uint32_t place, uint64_t epoch, uint64_t hlc)
+static struct proof_line winner(uint32_t rank, uint64_t epoch, uint64_t hlc)
 {
     return (struct proof_line){.word = PROOF_WON,
                                .treasure = {"bell"},
-                               .rank = place,
+                               .rank = rank,
                                .epoch = epoch,
                                .hlc = hlc,
                                .range = 2,
                                .log_index = hlc,
-                               .tag = {(uint8_t)place},
+                               .tag = {(uint8_t)rank},
                                .seq = 1};
 }
 
@@ -212,9 +212,9 @@ static void play_honestly(void)
 }
 
 /* The verdicts of a claim's first and later receipts on the forged list. */
-static void assert_told(const struct proof_line *forged, size_t count,
-                        const struct proof_line *victim, enum proof_fault at_first,
-                        enum proof_fault later)
+static void assert_detected(const struct proof_line *forged, size_t count,
+                            const struct proof_line *victim, enum proof_fault at_first,
+                            enum proof_fault later)
 {
     static char text[8192], before[8192];
     uint64_t at;
@@ -236,7 +236,7 @@ TEST(test_a_friend_in_a_winners_place_is_noticed)
     struct proof_line forged[4];
     memcpy(forged, honest, sizeof forged);
     forged[0].tag[0] = 99;
-    assert_told(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
+    assert_detected(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
 TEST(test_two_winners_who_changed_places_are_noticed)
@@ -246,8 +246,8 @@ TEST(test_two_winners_who_changed_places_are_noticed)
     memcpy(forged, honest, sizeof forged);
     forged[0].tag[0] = honest[1].tag[0];
     forged[1].tag[0] = honest[0].tag[0];
-    assert_told(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
-    assert_told(forged, 4, &honest[1], PROOF_EXCHANGED, PROOF_EXCHANGED);
+    assert_detected(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
+    assert_detected(forged, 4, &honest[1], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
 TEST(test_a_winner_who_was_taken_out_is_missed)
@@ -256,7 +256,7 @@ TEST(test_a_winner_who_was_taken_out_is_missed)
     struct proof_line forged[3] = {honest[1], honest[2], honest[3]};
     forged[0].rank = 1;
     forged[1].rank = 2;
-    assert_told(forged, 3, &honest[0], PROOF_PASSED_OVER, PROOF_LEFT_OUT);
+    assert_detected(forged, 3, &honest[0], PROOF_PASSED_OVER, PROOF_LEFT_OUT);
 }
 
 TEST(test_a_treasure_that_nobody_won_is_noticed)
@@ -265,7 +265,7 @@ TEST(test_a_treasure_that_nobody_won_is_noticed)
     struct proof_line forged[2] = {honest[3], honest[3]};
     forged[1].rank = 2;
     forged[1].hlc = 500;
-    assert_told(forged, 2, &honest[0], PROOF_NOBODY, PROOF_LEFT_OUT);
+    assert_detected(forged, 2, &honest[0], PROOF_NOBODY, PROOF_LEFT_OUT);
 }
 
 TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
@@ -275,7 +275,7 @@ TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
     forged[0].tag[0] = 99;
     forged[1].rank = 2;
     forged[2].rank = 3;
-    assert_told(forged, 3, &honest[2], PROOF_SOUND, PROOF_LEFT_OUT);
+    assert_detected(forged, 3, &honest[2], PROOF_SOUND, PROOF_LEFT_OUT);
 }
 
 /* --- Receipts --------------------------------------------------------------------------------- */
@@ -324,7 +324,7 @@ TEST(test_a_receipt_is_signed_and_read_again)
 
 /* --- Entries ---------------------------------------------------------------------------------- */
 
-static struct proof_entry taken_back(uint64_t claim_hlc)
+static struct proof_entry void_entry(uint64_t claim_hlc)
 {
     return (struct proof_entry){
         .claim_hlc = claim_hlc,
@@ -337,7 +337,7 @@ TEST(test_what_was_taken_back_is_named_by_its_award)
     const struct proof_entry before = {.line = winner(1, 10, 100)};
     const struct proof_entry won = {.line = winner(2, 12, 800)};
     struct proof_tree tree = {0};
-    struct proof_entry voids[3] = {taken_back(800), taken_back(500), taken_back(100)};
+    struct proof_entry voids[3] = {void_entry(800), void_entry(500), void_entry(100)};
     const size_t bytes = proof_lines_write(text, &tree, &before, 1);
     assert_int_equal(2, proof_find_awards(voids, 3, &won, 1, text, bytes));
     for (uint32_t i = 0; i < 2; i++) {

@@ -27,20 +27,20 @@ TEST(allocations_are_disjoint_and_stable)
     arena_init(&arena);
     struct rng rng;
     rng_init(&rng, 1);
-    static uint8_t *places[CHUNKS];
+    static uint8_t *pointers[CHUNKS];
     static size_t sizes[CHUNKS];
     for (int turn = 0; turn < 4; turn++) {
-        size_t asked = 0;
+        size_t requested = 0;
         for (size_t i = 0; i < CHUNKS; i++) {
             sizes[i] = (size_t)rng_below(&rng, rng_chance(&rng, 1, 100) ? LARGE : 2000);
-            asked += sizes[i];
-            places[i] = arena_alloc(&arena, sizes[i]);
-            memset(places[i], (int)(i % 251), sizes[i]);
+            requested += sizes[i];
+            pointers[i] = arena_alloc(&arena, sizes[i]);
+            memset(pointers[i], (int)(i % 251), sizes[i]);
         }
-        assert_true(arena.used >= asked);
+        assert_true(arena.used >= requested);
         for (size_t i = 0; i < CHUNKS; i++) {
             for (size_t at = 0; at < sizes[i]; at++)
-                assert_int_equal(places[i][at], i % 251);
+                assert_int_equal(pointers[i][at], i % 251);
         }
         arena_reset(&arena, LARGE);
         assert_int_equal(arena.used, 0);
@@ -82,13 +82,13 @@ TEST(a_turn_like_the_last_one_takes_no_new_memory)
     struct arena arena;
     arena_init(&arena);
     enum { CHUNKS = 20 };
-    void *places[CHUNKS];
+    void *pointers[CHUNKS];
     for (int turn = 0; turn < 5; turn++) {
         for (size_t i = 0; i < CHUNKS; i++) {
-            void *place = arena_alloc(&arena, 50000);
+            void *pointer = arena_alloc(&arena, 50000);
             if (turn > 0)
-                assert_ptr_equal(place, places[i]);
-            places[i] = place;
+                assert_ptr_equal(pointer, pointers[i]);
+            pointers[i] = pointer;
         }
         arena_reset(&arena, 8 * LARGE);
     }

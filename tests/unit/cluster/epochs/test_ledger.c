@@ -63,7 +63,7 @@ TEST(a_ledger_comes_back_as_it_was_written)
     }
 }
 
-/* Returns exist from rules 3 on. Without them the encoding is that of older programs. */
+/* Returns exist from level 3 on. Without them the encoding is that of older programs. */
 TEST(voided_awards_come_back_too)
 {
     const struct ledger_return returns[] = {{.number = 3, .count = 1},

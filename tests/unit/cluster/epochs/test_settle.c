@@ -69,14 +69,14 @@ static uint32_t *totals_of(struct totals *totals, uint16_t hunt, uint16_t treasu
            (totals->awarded[at].hunt < hunt ||
             (totals->awarded[at].hunt == hunt && totals->awarded[at].treasure < treasure)))
         at++;
-    struct engine_awarded *place = &totals->awarded[at];
-    if (at == totals->awarded_count || place->hunt != hunt || place->treasure != treasure) {
+    struct engine_awarded *entry = &totals->awarded[at];
+    if (at == totals->awarded_count || entry->hunt != hunt || entry->treasure != treasure) {
         assert_true(totals->awarded_count < AWARDED_MAX);
-        memmove(place + 1, place, (totals->awarded_count - at) * sizeof *place);
-        *place = (struct engine_awarded){.hunt = hunt, .treasure = treasure};
+        memmove(entry + 1, entry, (totals->awarded_count - at) * sizeof *entry);
+        *entry = (struct engine_awarded){.hunt = hunt, .treasure = treasure};
         totals->awarded_count++;
     }
-    return &place->awarded;
+    return &entry->awarded;
 }
 
 static void totals_apply(struct totals *totals, const struct settlement *settlement)
@@ -110,7 +110,7 @@ static struct settlement *settle(const struct story *story, const struct totals 
 /* --- Naive model ------------------------------------------------------------------------------ */
 
 struct naive {
-    struct settle_winner candidates[LIST_MAX]; /* place 0: has not won */
+    struct settle_winner candidates[LIST_MAX]; /* rank 0: has not won */
     uint32_t supplies[LIST_MAX];
     uint32_t candidate_count;
     struct settle_reaction reactions[LIST_MAX];
@@ -1037,8 +1037,8 @@ TEST(a_part_against_the_rules_is_refused)
     assert_int_equal(decode_mutated(75, 0x10), STATUS_INVALID); /* treasure 4096 */
     assert_int_equal(decode_mutated(76, 0), STATUS_INVALID);    /* awarded nothing */
     assert_int_equal(decode_mutated(82, 0), STATUS_INVALID);    /* the same treasure again */
-    assert_int_equal(decode_mutated(100, 0), STATUS_INVALID);   /* place 0 */
-    assert_int_equal(decode_mutated(132, 1), STATUS_INVALID);   /* an earlier place */
+    assert_int_equal(decode_mutated(100, 0), STATUS_INVALID);   /* rank 0 */
+    assert_int_equal(decode_mutated(132, 1), STATUS_INVALID);   /* an earlier rank */
     assert_int_equal(decode_mutated(120, 0), STATUS_INVALID);   /* seq 0 */
     assert_int_equal(decode_mutated(178, 0), STATUS_INVALID);   /* no emoji */
     assert_int_equal(decode_mutated(178, 33), STATUS_INVALID);  /* emoji too long */

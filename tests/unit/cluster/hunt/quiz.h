@@ -23,13 +23,13 @@ static inline struct engine *quiz_engine(void)
     return engine;
 }
 
-static inline void quiz_set_key(struct quiz *quiz, uint16_t place, const char *text)
+static inline void quiz_set_key(struct quiz *quiz, uint16_t index, const char *text)
 {
-    struct treasure *treasure = &quiz->stage.treasures[place];
-    quiz->keys[place].text = text;
-    assert_int_equal(answer_code(&quiz->keys[place].code, &treasure->id, text, strlen(text)),
+    struct treasure *treasure = &quiz->stage.treasures[index];
+    quiz->keys[index].text = text;
+    assert_int_equal(answer_code(&quiz->keys[index].code, &treasure->id, text, strlen(text)),
                      STATUS_OK);
-    treasure->answers = &quiz->keys[place];
+    treasure->answers = &quiz->keys[index];
     treasure->answer_count = 1;
 }
 
@@ -54,43 +54,43 @@ static inline struct treasure *quiz_init(struct quiz *quiz)
     return stage->treasures;
 }
 
-static inline struct action quiz_request(struct quiz *quiz, uint8_t player, uint16_t place,
+static inline struct action quiz_request(struct quiz *quiz, uint8_t player, uint16_t index,
                                          enum claim_request request)
 {
     struct action claim = stage_claim(&quiz->stage, player, ++quiz->seqs[player], 0, 0);
     claim.placeless = true;
     claim.request = (uint8_t)request;
-    claim.treasure = action_name_hash(&quiz->stage.treasures[place].id);
+    claim.treasure = action_name_hash(&quiz->stage.treasures[index].id);
     return claim;
 }
 
-static inline struct action quiz_claim(struct quiz *quiz, uint8_t player, uint16_t place,
+static inline struct action quiz_claim(struct quiz *quiz, uint8_t player, uint16_t index,
                                        const char *text)
 {
-    struct action claim = quiz_request(quiz, player, place, REQUEST_ANSWER);
-    assert_int_equal(answer_code(&claim.code, &quiz->stage.treasures[place].id, text, strlen(text)),
+    struct action claim = quiz_request(quiz, player, index, REQUEST_ANSWER);
+    assert_int_equal(answer_code(&claim.code, &quiz->stage.treasures[index].id, text, strlen(text)),
                      STATUS_OK);
     answer_text_set(&claim.answer, text, strlen(text));
     return claim;
 }
 
-static inline struct result quiz_answer(struct quiz *quiz, uint8_t player, uint16_t place,
+static inline struct result quiz_answer(struct quiz *quiz, uint8_t player, uint16_t index,
                                         const char *text)
 {
-    const struct action claim = quiz_claim(quiz, player, place, text);
+    const struct action claim = quiz_claim(quiz, player, index, text);
     return stage_judge(&quiz->stage, &claim);
 }
 
-static inline struct result quiz_tip(struct quiz *quiz, uint8_t player, uint16_t place, uint8_t tip)
+static inline struct result quiz_tip(struct quiz *quiz, uint8_t player, uint16_t index, uint8_t tip)
 {
-    struct action claim = quiz_request(quiz, player, place, REQUEST_TIP);
+    struct action claim = quiz_request(quiz, player, index, REQUEST_TIP);
     claim.tip = tip;
     return stage_judge(&quiz->stage, &claim);
 }
 
-static inline struct result quiz_skip(struct quiz *quiz, uint8_t player, uint16_t place)
+static inline struct result quiz_skip(struct quiz *quiz, uint8_t player, uint16_t index)
 {
-    const struct action claim = quiz_request(quiz, player, place, REQUEST_SKIP);
+    const struct action claim = quiz_request(quiz, player, index, REQUEST_SKIP);
     return stage_judge(&quiz->stage, &claim);
 }
 
@@ -105,13 +105,13 @@ static inline struct engine_corrected quiz_correct(struct quiz *quiz, uint8_t pl
     return corrected;
 }
 
-static inline struct engine_corrected quiz_grant(struct quiz *quiz, uint8_t player, uint16_t place,
+static inline struct engine_corrected quiz_grant(struct quiz *quiz, uint8_t player, uint16_t index,
                                                  bool skip)
 {
     const struct engine_corrected corrected = quiz_correct(
         quiz, player,
         (struct correction){
-            .kind = CORRECTION_GRANT, .key = quiz->stage.treasures[place].id, .skip = skip});
+            .kind = CORRECTION_GRANT, .key = quiz->stage.treasures[index].id, .skip = skip});
     if (corrected.receipt.seq > quiz->seqs[player])
         quiz->seqs[player] = corrected.receipt.seq;
     return corrected;

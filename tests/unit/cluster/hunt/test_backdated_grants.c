@@ -34,34 +34,34 @@ static struct treasure *prepare(void)
     return treasures;
 }
 
-static struct result answer_at(int64_t second, uint8_t player, uint16_t place, const char *text)
+static struct result answer_at(int64_t second, uint8_t player, uint16_t index, const char *text)
 {
     quiz.stage.us = second * 1000000;
-    return quiz_answer(&quiz, player, place, text);
+    return quiz_answer(&quiz, player, index, text);
 }
 
-static struct correction grant_of(uint16_t place, const struct result *attempt)
+static struct correction grant_of(uint16_t index, const struct result *attempt)
 {
     return (struct correction){.kind = CORRECTION_GRANT,
                                .hunt = STAGE_HUNT,
                                .player = attempt->player,
-                               .key = quiz.stage.treasures[place].id,
+                               .key = quiz.stage.treasures[index].id,
                                .as_of = attempt->hlc};
 }
 
-static struct engine_corrected grant(uint16_t place, const struct result *attempt)
+static struct engine_corrected grant(uint16_t index, const struct result *attempt)
 {
     const uint8_t player = attempt->player.bytes[1];
-    const struct engine_corrected corrected = quiz_correct(&quiz, player, grant_of(place, attempt));
+    const struct engine_corrected corrected = quiz_correct(&quiz, player, grant_of(index, attempt));
     quiz.stage.hlc++;
     if (corrected.receipt.seq > quiz.seqs[player])
         quiz.seqs[player] = corrected.receipt.seq;
     return corrected;
 }
 
-static struct result granted(uint16_t place, const struct result *attempt)
+static struct result granted(uint16_t index, const struct result *attempt)
 {
-    const struct engine_corrected corrected = grant(place, attempt);
+    const struct engine_corrected corrected = grant(index, attempt);
     assert_int_equal(corrected.refusal, GRANT_ALLOWED);
     assert_int_equal(corrected.status, STATUS_OK);
     return corrected.receipt;
@@ -401,10 +401,10 @@ static void prepare_gifts(void)
     (void)engine_raise(quiz.stage.engine, LEVEL_GIFTS, 0, 0);
 }
 
-static struct engine_corrected give(uint8_t player, uint16_t place)
+static struct engine_corrected give(uint8_t player, uint16_t index)
 {
     const struct correction gift = {
-        .kind = CORRECTION_GRANT, .key = quiz.stage.treasures[place].id, .award = true};
+        .kind = CORRECTION_GRANT, .key = quiz.stage.treasures[index].id, .award = true};
     const struct engine_corrected corrected = quiz_correct(&quiz, player, gift);
     if (corrected.receipt.seq > quiz.seqs[player])
         quiz.seqs[player] = corrected.receipt.seq;

@@ -51,34 +51,34 @@ static const char *filler(size_t bytes)
     return definition_text(hunt, text, bytes);
 }
 
-static void give_answers(uint16_t place, uint16_t count)
+static void give_answers(uint16_t index, uint16_t count)
 {
-    struct treasure *treasure = &treasures[place];
+    struct treasure *treasure = &treasures[index];
     treasure->answers = definition_array(hunt, count, sizeof treasure->answers[0]);
     treasure->answer_count = count;
     for (uint16_t i = 0; i < count; i++) {
         treasure->answers[i].text = "éléphant";
         (void)snprintf(treasure->answers[i].code.text, sizeof(struct code), "A%011uB%011u",
-                       (unsigned)place, (unsigned)i);
+                       (unsigned)index, (unsigned)i);
     }
 }
 
 /* The first choice is the text of give_answers(). */
-static void give_choices(uint16_t place, uint16_t count)
+static void give_choices(uint16_t index, uint16_t count)
 {
     static const char *choices[CHOICES_MAX + 1] = {"éléphant", "b", "c", "d", "e", "f", "g"};
-    treasures[place].choices = (const char **)definition_array(hunt, count, sizeof choices[0]);
-    treasures[place].choice_count = count;
+    treasures[index].choices = (const char **)definition_array(hunt, count, sizeof choices[0]);
+    treasures[index].choice_count = count;
     for (uint16_t i = 0; i < count; i++)
-        treasures[place].choices[i] = choices[i];
+        treasures[index].choices[i] = choices[i];
 }
 
-static void give_tips(uint16_t place, uint16_t count)
+static void give_tips(uint16_t index, uint16_t count)
 {
-    treasures[place].tips = definition_array(hunt, count, sizeof(struct treasure_tip));
-    treasures[place].tip_count = count;
+    treasures[index].tips = definition_array(hunt, count, sizeof(struct treasure_tip));
+    treasures[index].tip_count = count;
     for (uint16_t i = 0; i < count; i++)
-        treasures[place].tips[i].text = "Up";
+        treasures[index].tips[i].text = "Up";
 }
 
 static void give_retired(uint16_t count, const char *title)

@@ -48,9 +48,9 @@ static bool apply(struct range_state *range, struct record record)
     record.hunt = HUNT;
     record.stamp = epoch_start(FIRST_EPOCH, EPOCH_MS);
     const struct log_entry entry = sample_entry(&record, 1);
-    const bool taken = range_takes(range, 1, &entry);
+    const bool applied = range_takes(range, 1, &entry);
     sample_entry_free(&entry);
-    return taken;
+    return applied;
 }
 
 static bool learn(struct range_state *range, uint32_t version, const struct definition *hunt)

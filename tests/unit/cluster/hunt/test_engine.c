@@ -768,10 +768,10 @@ TEST(reactions_are_taken_and_wait_too)
     action.kind = ACTION_REACTION;
     action.to = stage_player(2);
     action.emoji = stage.definition.emoji[0];
-    const struct result taken = stage_judge(&stage, &action);
-    assert_int_equal(taken.outcome, OUTCOME_REACTED);
-    assert_false(taken.final);
-    assert_int_equal(taken.treasure, TREASURE_NONE);
+    const struct result accepted = stage_judge(&stage, &action);
+    assert_int_equal(accepted.outcome, OUTCOME_REACTED);
+    assert_false(accepted.final);
+    assert_int_equal(accepted.treasure, TREASURE_NONE);
     const struct result replay = stage_judge(&stage, &action);
     assert_true(replay.replayed);
     assert_false(replay.final);

@@ -6,7 +6,7 @@
 
 #define CAPACITY 64
 
-static struct engine_event_position places[CAPACITY];
+static struct engine_event_position positions[CAPACITY];
 static struct hunt_event decoded[CAPACITY];
 static struct hunt_event_texts texts[CAPACITY];
 
@@ -62,14 +62,14 @@ static struct engine_events request(uint64_t after, uint32_t capacity)
                                   .before = UINT64_MAX,
                                   .looks = 1000,
                                   .capacity = capacity,
-                                  .positions = places};
+                                  .positions = positions};
 }
 
 static void read_all(const struct stage *stage, const struct engine_events *events)
 {
     for (uint32_t i = 0; i < events->count; i++) {
-        engine_read_event(stage->engine, &places[i], &texts[i], &decoded[i]);
-        assert_true(decoded[i].hlc == places[i].hlc);
+        engine_read_event(stage->engine, &positions[i], &texts[i], &decoded[i]);
+        assert_true(decoded[i].hlc == positions[i].hlc);
         assert_int_equal(decoded[i].range, STAGE_RANGE);
     }
 }
@@ -149,7 +149,7 @@ TEST(pages_of_any_size_cover_all_events)
                 engine_first_events(stage.engine, &events);
                 assert_true(events.count <= capacity);
                 for (uint32_t i = 0; i < events.count; i++)
-                    assert_true(places[i].hlc > after && places[i].hlc <= events.through);
+                    assert_true(positions[i].hlc > after && positions[i].hlc <= events.through);
                 assert_true(events.through > after);
                 count += events.count;
                 after = events.through;

@@ -62,14 +62,14 @@ static enum status erase(uint32_t number, uint32_t replacement)
 
 TEST(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it)
 {
-    for (int asked = 0; asked < 2; asked++) {
+    for (int enabled = 0; enabled < 2; enabled++) {
         begin(20, LEVEL_NEWEST);
         stage.definition.max_speed = 3;
-        stage.definition.max_speed_misses = asked;
+        stage.definition.max_speed_misses = enabled;
         stage_activate(&stage);
         assert_int_equal(stage_click(&stage, 1, 1, 14000).outcome, OUTCOME_NOTHING);
         assert_int_equal(stage_click(&stage, 1, 2, 0).outcome,
-                         asked ? OUTCOME_TOO_FAST : OUTCOME_FOUND);
+                         enabled ? OUTCOME_TOO_FAST : OUTCOME_FOUND);
         stage.us += INT64_C(5000) * 1000000;
         assert_int_equal(stage_click(&stage, 1, 3, 1000).outcome, OUTCOME_FOUND);
         stage_fini(&stage);
@@ -131,10 +131,10 @@ TEST(a_ban_by_time_of_joining_goes_on_from_batch_to_batch)
     assert_int_equal(ban_all(ban, &batches), BANNED);
     assert_int_equal(batches, BANNED / BAN_JOINED_BATCH + 1);
     assert_int_equal(ban_all(ban, &batches), 0);
-    struct board_entry place;
+    struct board_entry entry;
     for (uint32_t number = 0; number < PLAYERS; number++) {
         const struct player_id player = numbered(number);
-        assert_int_equal(engine_board_entry(stage.engine, STAGE_HUNT, &player, &place),
+        assert_int_equal(engine_board_entry(stage.engine, STAGE_HUNT, &player, &entry),
                          number == 0 || number == PLAYERS - 1);
     }
     stage_fini(&stage);

@@ -8,7 +8,7 @@
 #define CLOSES_MS (STAGE_START_MS + 60000)
 #define LATE_MS   30000
 
-/* The places of the treasures of begin_park(). */
+/* The indexes of the treasures of begin_park(). */
 enum { GATE, ZOO, POND, OAK, ELM, FINISH, KIOSK, PARK_TREASURES };
 
 static struct stage stage;
@@ -54,16 +54,16 @@ static int end(void **state)
 
 TEST_FIXTURE(NULL, end);
 
-static struct action claim_of(uint16_t place)
+static struct action claim_of(uint16_t index)
 {
-    struct action action = stage_claim(&stage, 0, ++seq, stage.treasures[place].x, 0);
+    struct action action = stage_claim(&stage, 0, ++seq, stage.treasures[index].x, 0);
     action.player = player;
     return action;
 }
 
-static enum outcome claim(uint16_t place)
+static enum outcome claim(uint16_t index)
 {
-    const struct action action = claim_of(place);
+    const struct action action = claim_of(index);
     return stage_judge(&stage, &action).outcome;
 }
 
@@ -228,9 +228,9 @@ TEST(remaining_omits_pending_prizes_and_ended_windows)
 
 /* --- Answers ---------------------------------------------------------------------------------- */
 
-static enum outcome claim_with_code(uint16_t place, const struct code *code)
+static enum outcome claim_with_code(uint16_t index, const struct code *code)
 {
-    struct action action = claim_of(place);
+    struct action action = claim_of(index);
     action.code = *code;
     return stage_judge(&stage, &action).outcome;
 }
@@ -272,9 +272,9 @@ static void begin_closing(uint32_t late_ms)
     stage.us = (CLOSES_MS - STAGE_START_MS) * 1000;
 }
 
-static enum outcome claim_made_at(uint16_t place, int64_t time_ms)
+static enum outcome claim_made_at(uint16_t index, int64_t time_ms)
 {
-    struct action action = claim_of(place);
+    struct action action = claim_of(index);
     action.time_ms = time_ms;
     return stage_judge(&stage, &action).outcome;
 }

@@ -81,16 +81,16 @@ static void query_neighbours(void)
     const uint32_t count = list_all(hunt, all);
     if (count == 0)
         return;
-    struct board_entry place = all[rng_below(&rng, count)];
-    place.range = (uint32_t)(STAGE_RANGE - 1 + rng_below(&rng, 3));
+    struct board_entry centre = all[rng_below(&rng, count)];
+    centre.range = (uint32_t)(STAGE_RANGE - 1 + rng_below(&rng, 3));
     uint32_t before = 0, after = 0;
-    while (before < count && by_board(&all[before], &place) < 0)
+    while (before < count && by_board(&all[before], &centre) < 0)
         before++;
-    after = before + (before < count && by_board(&all[before], &place) == 0);
+    after = before + (before < count && by_board(&all[before], &centre) == 0);
 
     struct board_entry above[LIMIT], below[LIMIT];
     struct engine_neighbours near = {.limit = LIMIT, .above = above, .below = below};
-    engine_neighbours(stage.engine, hunt, &place, &near);
+    engine_neighbours(stage.engine, hunt, &centre, &near);
     const uint32_t least = before < LIMIT ? before : LIMIT;
     assert_side(above, near.above_count, &all[before - least], least);
     assert_side(below, near.below_count, &all[after],

@@ -13,16 +13,16 @@ static void begin(void)
     assert_int_equal(quiz_answer(&quiz, 1, 0, "51").outcome, OUTCOME_NOTHING);
 }
 
-static struct result granted(uint8_t player, uint16_t place, bool skip)
+static struct result granted(uint8_t player, uint16_t index, bool skip)
 {
-    const struct engine_corrected corrected = quiz_grant(&quiz, player, place, skip);
+    const struct engine_corrected corrected = quiz_grant(&quiz, player, index, skip);
     assert_int_equal(corrected.status, STATUS_OK);
     return corrected.receipt;
 }
 
-static void assert_refused(uint16_t place, enum grant_refusal refusal)
+static void assert_refused(uint16_t index, enum grant_refusal refusal)
 {
-    const struct engine_corrected corrected = quiz_grant(&quiz, 1, place, false);
+    const struct engine_corrected corrected = quiz_grant(&quiz, 1, index, false);
     assert_int_equal(corrected.status, STATUS_INVALID);
     assert_int_equal(corrected.refusal, refusal);
 }
@@ -138,18 +138,18 @@ TEST(a_grant_is_one_event_and_one_entry_of_the_audit_trail)
     quiz_init(&quiz);
     begin();
     const struct result find = granted(1, 0, true);
-    struct engine_event_position places[4];
+    struct engine_event_position positions[4];
     struct engine_events events = {.hunt = STAGE_HUNT,
                                    .types = HUNT_EVENTS_ALL,
                                    .before = UINT64_MAX,
                                    .looks = 10,
                                    .capacity = 4,
-                                   .positions = places};
+                                   .positions = positions};
     engine_first_events(quiz.stage.engine, &events);
     assert_int_equal(events.count, 1);
     struct hunt_event_texts texts;
     struct hunt_event event;
-    engine_read_event(quiz.stage.engine, &places[0], &texts, &event);
+    engine_read_event(quiz.stage.engine, &positions[0], &texts, &event);
     assert_int_equal(event.type, HUNT_EVENT_FOUND);
     assert_int_equal(event.how, HOW_SKIPPED);
 

@@ -48,11 +48,11 @@ static void pick(const struct population *population, struct nearest *nearest)
     nearest_finish(nearest);
 }
 
-static void check(struct population *population, const struct board_entry *place, uint32_t limit)
+static void check(struct population *population, const struct board_entry *centre, uint32_t limit)
 {
     struct board_entry above[PLAYERS_MAX], below[PLAYERS_MAX];
     struct nearest nearest = {
-        .centre = *place,
+        .centre = *centre,
         .above = {.entries = above, .limit = limit},
         .below = {.entries = below, .limit = limit},
     };
@@ -60,10 +60,10 @@ static void check(struct population *population, const struct board_entry *place
 
     qsort(population->list, population->count, sizeof population->list[0], compare);
     uint32_t before = 0;
-    while (before < population->count && board_entry_compare(&population->list[before], place) < 0)
+    while (before < population->count && board_entry_compare(&population->list[before], centre) < 0)
         before++;
     uint32_t after = before;
-    while (after < population->count && board_entry_compare(&population->list[after], place) == 0)
+    while (after < population->count && board_entry_compare(&population->list[after], centre) == 0)
         after++;
     const uint32_t left = population->count - after;
     assert_int_equal(nearest.above.count, before < limit ? before : limit);
@@ -79,10 +79,10 @@ TEST(the_nearest_are_those_of_the_sorted_list)
     struct population population;
     for (uint32_t round = 0; round < 3000; round++) {
         gather(&population, &rng, (uint32_t)rng_below(&rng, PLAYERS_MAX + 1));
-        struct board_entry place = {.score = (int64_t)rng_below(&rng, 4), .hlc = 1};
+        struct board_entry centre = {.score = (int64_t)rng_below(&rng, 4), .hlc = 1};
         if (population.count > 0 && rng_chance(&rng, 1, 2))
-            place = population.list[rng_below(&rng, population.count)];
-        check(&population, &place, (uint32_t)rng_below(&rng, 2) * (uint32_t)rng_below(&rng, 201));
+            centre = population.list[rng_below(&rng, population.count)];
+        check(&population, &centre, (uint32_t)rng_below(&rng, 2) * (uint32_t)rng_below(&rng, 201));
     }
 }
 
@@ -93,12 +93,12 @@ TEST(offers_in_order_either_way_bring_the_same)
     struct population population;
     gather(&population, &rng, PLAYERS_MAX);
     qsort(population.list, population.count, sizeof population.list[0], compare);
-    const struct board_entry place = population.list[PLAYERS_MAX / 2];
-    check(&population, &place, 10); /* sorted already */
+    const struct board_entry centre = population.list[PLAYERS_MAX / 2];
+    check(&population, &centre, 10); /* sorted already */
     for (uint32_t i = 0; i < PLAYERS_MAX / 2; i++) {
         const struct board_entry moved = population.list[i];
         population.list[i] = population.list[PLAYERS_MAX - 1 - i];
         population.list[PLAYERS_MAX - 1 - i] = moved;
     }
-    check(&population, &place, 10);
+    check(&population, &centre, 10);
 }

@@ -61,23 +61,23 @@ static uint64_t now_ms(void)
 }
 
 /* A claim at the treasure's place, if it has one, whose photo was just uploaded. */
-static struct action claim_of(uint8_t player, uint16_t place, uint8_t picture)
+static struct action claim_of(uint8_t player, uint16_t index, uint8_t picture)
 {
-    struct action claim = stage_claim(stage, player, ++quiz.seqs[player], treasures[place].x, 0);
-    claim.placeless = treasures[place].placeless;
-    return sample_photo_claim(claim, &treasures[place].id, sample_photo(picture, now_ms()));
+    struct action claim = stage_claim(stage, player, ++quiz.seqs[player], treasures[index].x, 0);
+    claim.placeless = treasures[index].placeless;
+    return sample_photo_claim(claim, &treasures[index].id, sample_photo(picture, now_ms()));
 }
 
-static struct result send(uint8_t player, uint16_t place, uint8_t picture)
+static struct result send(uint8_t player, uint16_t index, uint8_t picture)
 {
-    const struct action claim = claim_of(player, place, picture);
+    const struct action claim = claim_of(player, index, picture);
     return stage_judge(stage, &claim);
 }
 
-static struct engine_offer offer_of(uint8_t player, uint16_t place)
+static struct engine_offer offer_of(uint8_t player, uint16_t index)
 {
     const struct player_id id = stage_player(player);
-    return engine_offer(stage->engine, STAGE_HUNT, &id, place, stage->hlc);
+    return engine_offer(stage->engine, STAGE_HUNT, &id, index, stage->hlc);
 }
 
 static void erase(uint8_t player, uint8_t other)

@@ -14,10 +14,10 @@ static struct quiz quiz;
 static struct treasure_tip tips[] = {{"Half of a hundred", 3, 0}, {"Five tens", 4, 0}, {"L", 9, 0}};
 static const char *choices[] = {"40", "50", "60"};
 
-static struct engine_offer offer(uint8_t player, uint16_t place)
+static struct engine_offer offer(uint8_t player, uint16_t index)
 {
     const struct player_id id = stage_player(player);
-    return engine_offer(quiz.stage.engine, STAGE_HUNT, &id, place, quiz.stage.hlc);
+    return engine_offer(quiz.stage.engine, STAGE_HUNT, &id, index, quiz.stage.hlc);
 }
 
 static uint32_t rows(void)
@@ -78,12 +78,12 @@ TEST(a_question_with_the_new_keys_cannot_be_answered_by_its_code)
     treasures[3].choice_count = 3;
     stage_activate(&quiz.stage);
     assert_miss(quiz_answer(&quiz, 1, 0, "5.0"), false);
-    for (uint16_t place = 0; place < QUIZ_TREASURES; place++) {
-        struct action claim = quiz_claim(&quiz, 1, place, "50");
+    for (uint16_t index = 0; index < QUIZ_TREASURES; index++) {
+        struct action claim = quiz_claim(&quiz, 1, index, "50");
         claim.request = REQUEST_NONE;
         assert_miss(stage_judge(&quiz.stage, &claim), false);
-        assert_find(quiz_answer(&quiz, 1, place, "50"), HOW_CLAIMED, 10);
-        assert_int_equal(quiz_answer(&quiz, 1, place, "40").outcome, OUTCOME_ALREADY);
+        assert_find(quiz_answer(&quiz, 1, index, "50"), HOW_CLAIMED, 10);
+        assert_int_equal(quiz_answer(&quiz, 1, index, "40").outcome, OUTCOME_ALREADY);
     }
     stage_fini(&quiz.stage);
 }
@@ -482,9 +482,9 @@ static void end_quiz(uint32_t level)
     stage_activate(&quiz.stage);
 }
 
-static void answer_late(uint8_t player, uint16_t place, const char *text)
+static void answer_late(uint8_t player, uint16_t index, const char *text)
 {
-    struct action claim = quiz_claim(&quiz, player, place, text);
+    struct action claim = quiz_claim(&quiz, player, index, text);
     claim.time_ms = quiz.stage.definition.closes_at_ms - 1;
     const struct result result = stage_judge(&quiz.stage, &claim);
     assert_int_equal(result.outcome, OUTCOME_ENDED);

@@ -155,10 +155,11 @@ TEST(a_full_bucket_has_as_many_tokens_as_claims)
     for (int i = 0; i < 3; i++)
         assert_int_equal(spend_at(&scene, T_US), OUTCOME_FOUND);
     assert_int_equal(spend_at(&scene, T_US), OUTCOME_RATE_LIMITED);
-    /* A token takes a third of a second: 333 334 us, since 333 333 us add 999 999 of 10^6 units. */
+    /* One claim's refill takes a third of a second: 333 334 us, since 333 333 us add 999 999 of
+     * 10^6 units. */
     assert_int_equal(spend_at(&scene, T_US + 333333), OUTCOME_RATE_LIMITED);
     assert_int_equal(spend_at(&scene, T_US + 333334), OUTCOME_FOUND);
-    /* The surplus of 2 units is kept, so the next token takes a microsecond less. */
+    /* The surplus of 2 units is kept, so the next refill takes a microsecond less. */
     assert_int_equal(spend_at(&scene, T_US + 666666), OUTCOME_RATE_LIMITED);
     assert_int_equal(spend_at(&scene, T_US + 666667), OUTCOME_FOUND);
     scene_fini(&scene);

@@ -58,13 +58,13 @@ static void award(struct play *play, uint16_t treasure, uint32_t awarded)
         (struct engine_awarded){.hunt = STAGE_HUNT, .treasure = treasure, .awarded = awarded};
 }
 
-static struct engine_winner *name(struct play *play, uint16_t treasure, uint32_t place,
+static struct engine_winner *name(struct play *play, uint16_t treasure, uint32_t rank,
                                   uint8_t player, uint32_t seq)
 {
     struct engine_winner *winner = &play->winners[play->settlement.winner_count++];
     *winner = (struct engine_winner){.hunt = STAGE_HUNT,
                                      .treasure = treasure,
-                                     .rank = place,
+                                     .rank = rank,
                                      .player = stage_player(player),
                                      .seq = seq,
                                      .uncertainty_us = 77};
@@ -896,7 +896,7 @@ TEST(awards_are_listed_by_treasure_and_place)
         stamps[player] = click(&play, player, 1, player == 2 ? 2000 : 0).hlc;
     next_epoch(&play);
     name(&play, 2, 4, 2, 1);
-    name(&play, 0, 7, 4, 1); /* unsorted places get sorted */
+    name(&play, 0, 7, 4, 1); /* unsorted ranks get sorted */
     name(&play, 0, 2, 1, 1);
     name(&play, 0, 5, 3, 1);
     settle(&play);
@@ -905,11 +905,11 @@ TEST(awards_are_listed_by_treasure_and_place)
     const struct engine_award_position start = {0};
     assert_int_equal(engine_awards(play.stage.engine, STAGE_HUNT, start, list, 5), 4);
     static const uint8_t players[] = {1, 3, 4, 2};
-    static const uint32_t places[] = {2, 5, 7, 4};
+    static const uint32_t ranks[] = {2, 5, 7, 4};
     for (uint32_t i = 0; i < 4; i++) {
         const struct player_id id = stage_player(players[i]);
         assert_int_equal(list[i].treasure, i < 3 ? 0 : 2);
-        assert_int_equal(list[i].rank, places[i]);
+        assert_int_equal(list[i].rank, ranks[i]);
         assert_true(player_id_equal(&list[i].player, &id));
         assert_int_equal(list[i].seq, 1);
         assert_true(list[i].hlc == stamps[players[i]]);
@@ -968,12 +968,12 @@ TEST(neighbours_are_listed_above_and_below_a_position)
      * position. */
     struct board_entry above[2], below[2];
     const struct player_page *page = stage_page(&play.stage, 1);
-    const struct board_entry place = {.score = page->score,
-                                      .hlc = page->score_hlc,
-                                      .range = STAGE_RANGE,
-                                      .player = stage_player(1)};
+    const struct board_entry centre = {.score = page->score,
+                                       .hlc = page->score_hlc,
+                                       .range = STAGE_RANGE,
+                                       .player = stage_player(1)};
     struct engine_neighbours neighbours = {.limit = 2, .above = above, .below = below};
-    engine_neighbours(play.stage.engine, STAGE_HUNT, &place, &neighbours);
+    engine_neighbours(play.stage.engine, STAGE_HUNT, &centre, &neighbours);
     assert_int_equal(neighbours.above_count, 2);
     assert_true(above[0].score == 103);
     assert_true(above[1].score == 102);
@@ -995,12 +995,12 @@ TEST(a_position_in_another_range_has_neighbours_too)
     const uint64_t hlc = click(&play, 1, 1, 0).hlc;
     struct board_entry above[1], below[1];
     struct engine_neighbours neighbours = {.limit = 1, .above = above, .below = below};
-    struct board_entry place = {.score = 100, .hlc = hlc, .range = STAGE_RANGE + 1};
-    engine_neighbours(play.stage.engine, STAGE_HUNT, &place, &neighbours);
+    struct board_entry centre = {.score = 100, .hlc = hlc, .range = STAGE_RANGE + 1};
+    engine_neighbours(play.stage.engine, STAGE_HUNT, &centre, &neighbours);
     assert_int_equal(neighbours.above_count, 1);
     assert_int_equal(neighbours.below_count, 0);
-    place.range = STAGE_RANGE - 1;
-    engine_neighbours(play.stage.engine, STAGE_HUNT, &place, &neighbours);
+    centre.range = STAGE_RANGE - 1;
+    engine_neighbours(play.stage.engine, STAGE_HUNT, &centre, &neighbours);
     assert_int_equal(neighbours.above_count, 0);
     assert_int_equal(neighbours.below_count, 1);
     play_fini(&play);
@@ -1042,13 +1042,13 @@ TEST(the_digest_covers_the_effects_of_settling)
 }
 
 /* Plays a fixed game and returns its digest. The arguments vary the settlement. */
-static uint64_t digest_of_game(uint32_t place, uint32_t uncertainty_us, const struct emoji *emoji)
+static uint64_t digest_of_game(uint32_t rank, uint32_t uncertainty_us, const struct emoji *emoji)
 {
     struct play play;
     play_limited(&play);
     click(&play, 1, 1, 0);
     next_epoch(&play);
-    name(&play, 0, place, 1, 1)->uncertainty_us = uncertainty_us;
+    name(&play, 0, rank, 1, 1)->uncertainty_us = uncertainty_us;
     bring(&play, 1, emoji, 1);
     settle(&play);
     const uint64_t digest = engine_digest(play.stage.engine);

@@ -69,15 +69,15 @@ static struct rumour rumour_of(uint64_t id, uint64_t boot, uint64_t incarnation,
     return (struct rumour){.id = id, .life = {boot, incarnation, liveness}, .details = details};
 }
 
-static void hear_rumour(uint64_t from, struct rumour rumour)
+static void receive_rumour_from(uint64_t from, struct rumour rumour)
 {
     const struct gossip message = {.kind = GOSSIP_NEWS, .rumours = &rumour, .rumour_count = 1};
     members_receive(members, &now, (struct members_sender){from, 1}, &message, &out);
 }
 
-static void hear(uint64_t id, uint64_t boot, uint64_t incarnation, enum liveness liveness)
+static void receive_rumour(uint64_t id, uint64_t boot, uint64_t incarnation, enum liveness liveness)
 {
-    hear_rumour(STRANGER, rumour_of(id, boot, incarnation, liveness));
+    receive_rumour_from(STRANGER, rumour_of(id, boot, incarnation, liveness));
 }
 
 static void accuse(uint64_t observer, uint64_t id, uint64_t incarnation, bool refused)
@@ -85,7 +85,7 @@ static void accuse(uint64_t observer, uint64_t id, uint64_t incarnation, bool re
     struct rumour rumour = rumour_of(id, 1, incarnation, LIVENESS_SUSPECT);
     rumour.accusations[0] = (struct accusation){observer, refused};
     rumour.accusation_count = 1;
-    hear_rumour(observer, rumour);
+    receive_rumour_from(observer, rumour);
 }
 
 static void receive(uint64_t from, struct gossip message)
@@ -150,7 +150,7 @@ static void live_ms(uint64_t ms, uint64_t but)
 static void know(uint32_t count)
 {
     for (uint32_t i = 0; i < count; i++)
-        hear(ANN + i, 1, 0, LIVENESS_ALIVE);
+        receive_rumour(ANN + i, 1, 0, LIVENESS_ALIVE);
 }
 
 /* --- Convergence ------------------------------------------------------------------------------ */
@@ -166,15 +166,15 @@ TEST(a_new_node_knows_itself)
 TEST(a_members_life_never_decreases)
 {
     begin(8);
-    hear(ANN, 3, 7, LIVENESS_ALIVE);
-    hear(ANN, 3, 6, LIVENESS_FAILED);
+    receive_rumour(ANN, 3, 7, LIVENESS_ALIVE);
+    receive_rumour(ANN, 3, 6, LIVENESS_FAILED);
     assert_life(ANN, 3, 7, LIVENESS_ALIVE);
-    hear(ANN, 2, 9, LIVENESS_FAILED);
+    receive_rumour(ANN, 2, 9, LIVENESS_FAILED);
     assert_life(ANN, 3, 7, LIVENESS_ALIVE);
-    hear(ANN, 3, 7, LIVENESS_FAILED);
+    receive_rumour(ANN, 3, 7, LIVENESS_FAILED);
     assert_life(ANN, 3, 7, LIVENESS_FAILED);
-    hear(ANN, 3, 7, LIVENESS_SUSPECT);
-    hear(ANN, 3, 7, LIVENESS_ALIVE);
+    receive_rumour(ANN, 3, 7, LIVENESS_SUSPECT);
+    receive_rumour(ANN, 3, 7, LIVENESS_ALIVE);
     assert_life(ANN, 3, 7, LIVENESS_FAILED);
 }
 
@@ -182,17 +182,17 @@ TEST(a_members_life_never_decreases)
 TEST(an_accusation_of_the_dead_raises_their_incarnation)
 {
     begin(8);
-    hear(ANN, 1, 5, LIVENESS_FAILED);
-    hear(ANN, 1, 9, LIVENESS_FAILED);
-    hear(ANN, 1, 8, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 5, LIVENESS_FAILED);
+    receive_rumour(ANN, 1, 9, LIVENESS_FAILED);
+    receive_rumour(ANN, 1, 8, LIVENESS_ALIVE);
     assert_life(ANN, 1, 9, LIVENESS_FAILED);
 }
 
 TEST(a_new_boot_clears_everything)
 {
     begin(8);
-    hear(ANN, 1, 9, LIVENESS_LEFT);
-    hear(ANN, 2, 0, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 9, LIVENESS_LEFT);
+    receive_rumour(ANN, 2, 0, LIVENESS_ALIVE);
     assert_life(ANN, 2, 0, LIVENESS_ALIVE);
     assert_int_equal(out.change_count, 1);
     assert_int_equal(out.changes[0].before.liveness, LIVENESS_LEFT);
@@ -203,16 +203,16 @@ TEST(a_node_refutes_rumours_about_itself)
 {
     begin(8);
     know(1);
-    hear(US, 5, 3, LIVENESS_SUSPECT);
+    receive_rumour(US, 5, 3, LIVENESS_SUSPECT);
     assert_life(US, 5, 4, LIVENESS_ALIVE);
-    hear(US, 5, 4, LIVENESS_FAILED);
+    receive_rumour(US, 5, 4, LIVENESS_FAILED);
     assert_life(US, 5, 5, LIVENESS_ALIVE);
-    hear(US, 5, 4, LIVENESS_FAILED);
+    receive_rumour(US, 5, 4, LIVENESS_FAILED);
     assert_life(US, 5, 5, LIVENESS_ALIVE);
-    hear(US, 4, 100, LIVENESS_FAILED);
+    receive_rumour(US, 4, 100, LIVENESS_FAILED);
     assert_life(US, 5, 5, LIVENESS_ALIVE);
     assert_false(members_usurped(members));
-    hear(US, 6, 0, LIVENESS_ALIVE);
+    receive_rumour(US, 6, 0, LIVENESS_ALIVE);
     assert_life(US, 5, 5, LIVENESS_ALIVE);
     assert_true(members_usurped(members));
 }
@@ -220,23 +220,23 @@ TEST(a_node_refutes_rumours_about_itself)
 TEST(the_incarnation_limit_causes_no_abort)
 {
     begin(8);
-    hear(US, 5, INCARNATION_MAX - 1, LIVENESS_SUSPECT);
+    receive_rumour(US, 5, INCARNATION_MAX - 1, LIVENESS_SUSPECT);
     assert_life(US, 5, INCARNATION_MAX, LIVENESS_ALIVE);
-    hear(US, 5, INCARNATION_MAX, LIVENESS_FAILED);
+    receive_rumour(US, 5, INCARNATION_MAX, LIVENESS_FAILED);
     assert_life(US, 5, INCARNATION_MAX, LIVENESS_ALIVE);
-    hear(ANN, 1, INCARNATION_MAX + 1, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, INCARNATION_MAX + 1, LIVENESS_ALIVE);
     assert_life(ANN, 0, 0, LIVENESS_UNHEARD);
 }
 
 TEST(invalid_rumours_are_ignored)
 {
     begin(8);
-    hear(0, 1, 0, LIVENESS_ALIVE);
-    hear(ANN, 0, 0, LIVENESS_ALIVE);
-    hear(ANN, 1, 0, (enum liveness)LIVENESS_COUNT);
+    receive_rumour(0, 1, 0, LIVENESS_ALIVE);
+    receive_rumour(ANN, 0, 0, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 0, (enum liveness)LIVENESS_COUNT);
     struct rumour rumour = rumour_of(ANN, 1, 0, LIVENESS_ALIVE);
     rumour.details = NULL;
-    hear_rumour(STRANGER, rumour);
+    receive_rumour_from(STRANGER, rumour);
     receive(STRANGER, (struct gossip){.kind = (enum gossip_kind)77});
     receive(STRANGER, (struct gossip){.kind = GOSSIP_PULL});
     assert_int_equal(members_count(members), 1);
@@ -245,7 +245,7 @@ TEST(invalid_rumours_are_ignored)
 TEST(messages_of_an_earlier_boot_are_ignored)
 {
     begin(8);
-    hear(ANN, 3, 0, LIVENESS_ALIVE);
+    receive_rumour(ANN, 3, 0, LIVENESS_ALIVE);
     const struct rumour rumour = rumour_of(BOB, 1, 0, LIVENESS_ALIVE);
     const struct gossip message = {.kind = GOSSIP_NEWS, .rumours = &rumour, .rumour_count = 1};
     members_receive(members, &now, (struct members_sender){ANN, 2}, &message, &out);
@@ -296,12 +296,12 @@ TEST(a_silent_member_is_probed_indirectly_and_then_suspected)
 {
     begin(8);
     know(5);
-    uint64_t asked_us = 0;
+    uint64_t requested_us = 0;
     const uint64_t start_us = now.monotonic_us;
     while (life_of(EVE).liveness == LIVENESS_ALIVE) {
         pass(10 * US_PER_MS);
         if (sent(GOSSIP_PING_REQ, 0) != NULL) {
-            asked_us = now.monotonic_us;
+            requested_us = now.monotonic_us;
             assert_non_null(sent(GOSSIP_PING_REQ, 2));
             assert_null(sent(GOSSIP_PING_REQ, 3));
             for (uint32_t n = 0; n < 3; n++) {
@@ -312,8 +312,8 @@ TEST(a_silent_member_is_probed_indirectly_and_then_suspected)
         answer_pings(EVE);
         assert_true(now.monotonic_us - start_us < 3000 * US_PER_MS);
     }
-    assert_true(asked_us > 0);
-    assert_int_equal(now.monotonic_us - asked_us, 120 * US_PER_MS);
+    assert_true(requested_us > 0);
+    assert_int_equal(now.monotonic_us - requested_us, 120 * US_PER_MS);
 }
 
 TEST(an_indirect_ack_is_enough)
@@ -478,7 +478,7 @@ TEST(a_refutation_clears_the_suspicion)
     accuse(BOB, ANN, 0, true);
     accuse(CID, ANN, 0, true);
     live_ms(90, 0);
-    hear(ANN, 1, 1, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 1, LIVENESS_ALIVE);
     live_ms(10000, 0);
     assert_life(ANN, 1, 1, LIVENESS_ALIVE);
 }
@@ -516,7 +516,7 @@ TEST(refuted_refusals_are_ignored_until_the_member_replies)
     begin(8);
     know(5);
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
-    hear(ANN, 1, 1, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 1, LIVENESS_ALIVE);
     members_link(members, &now, ANN, MEMBERS_LINK_REFUSED, &out);
     assert_life(ANN, 1, 1, LIVENESS_ALIVE);
     live_ms(2000, 0); /* the member replies */
@@ -578,9 +578,9 @@ TEST(the_digest_says_who_lives_but_not_who_is_suspect)
     const uint64_t before = members_digest(members);
     accuse(BOB, ANN, 0, false);
     assert_int_equal(members_digest(members), before);
-    hear(ANN, 1, 0, LIVENESS_FAILED);
+    receive_rumour(ANN, 1, 0, LIVENESS_FAILED);
     assert_int_not_equal(members_digest(members), before);
-    hear(ANN, 1, 1, LIVENESS_ALIVE);
+    receive_rumour(ANN, 1, 1, LIVENESS_ALIVE);
     assert_int_not_equal(members_digest(members), before);
 }
 
@@ -644,9 +644,9 @@ TEST(an_unlisted_unheard_member_is_dropped)
 {
     begin(8);
     assert_int_equal(list(2), STATUS_OK);
-    hear(CID, 1, 0, LIVENESS_ALIVE);
+    receive_rumour(CID, 1, 0, LIVENESS_ALIVE);
     assert_int_equal(members_count(members), 4);
-    hear(ANN, 1, 0, LIVENESS_FAILED);
+    receive_rumour(ANN, 1, 0, LIVENESS_FAILED);
     assert_int_equal(list(1), STATUS_OK);
     struct members_view view;
     assert_true(members_find(members, ANN, &view));
@@ -660,7 +660,7 @@ TEST(the_failed_are_pinged_too)
 {
     begin(8);
     know(5);
-    hear(EVE, 1, 0, LIVENESS_FAILED);
+    receive_rumour(EVE, 1, 0, LIVENESS_FAILED);
     uint32_t pings = 0;
     for (uint32_t i = 0; i < 100; i++) {
         pass(20 * US_PER_MS);
@@ -675,14 +675,14 @@ TEST(a_full_table_evicts_unlisted_dead_members)
 {
     begin(4);
     assert_int_equal(list(1), STATUS_OK);
-    hear(ANN, 1, 0, LIVENESS_FAILED);
-    hear(BOB, 1, 0, LIVENESS_ALIVE);
-    hear(CID, 1, 0, LIVENESS_FAILED);
+    receive_rumour(ANN, 1, 0, LIVENESS_FAILED);
+    receive_rumour(BOB, 1, 0, LIVENESS_ALIVE);
+    receive_rumour(CID, 1, 0, LIVENESS_FAILED);
     assert_int_equal(members_count(members), 4);
-    hear(DAN, 1, 0, LIVENESS_ALIVE);
+    receive_rumour(DAN, 1, 0, LIVENESS_ALIVE);
     assert_life(CID, 0, 0, LIVENESS_UNHEARD);
     assert_life(DAN, 1, 0, LIVENESS_ALIVE);
-    hear(EVE, 1, 0, LIVENESS_ALIVE);
+    receive_rumour(EVE, 1, 0, LIVENESS_ALIVE);
     assert_life(EVE, 0, 0, LIVENESS_UNHEARD);
     assert_int_equal(members_count(members), 4);
     assert_int_equal(list(5), STATUS_FULL);
@@ -710,18 +710,18 @@ TEST(hints_are_piggybacked_and_the_newest_win)
 
     struct member_hints hints = {.version = 2, .players = 20};
     const struct rumour said = {.id = ANN, .life = {.boot = 1}, .hints = &hints};
-    hear_rumour(ANN, said);
+    receive_rumour_from(ANN, said);
     hints = (struct member_hints){.version = 1, .players = 10};
-    hear_rumour(ANN, said);
+    receive_rumour_from(ANN, said);
     struct members_view view;
     assert_true(members_find(members, ANN, &view));
     assert_int_equal(view.hints->players, 20);
     /* Hints of another boot are ignored. */
     hints.version = 3;
     const struct rumour late = {.id = ANN, .life = {.boot = 9}, .hints = &hints};
-    hear_rumour(ANN, late);
+    receive_rumour_from(ANN, late);
     assert_int_equal(view.hints->players, 20);
-    hear(ANN, 2, 0, LIVENESS_ALIVE);
+    receive_rumour(ANN, 2, 0, LIVENESS_ALIVE);
     assert_int_equal(view.hints->version, 0);
 }
 
@@ -731,16 +731,16 @@ TEST(the_release_survives_a_relay_that_drops_it)
     know(1);
     struct member_hints hints = {.version = 2};
     const struct rumour said = {.id = ANN, .life = {.boot = 1}, .hints = &hints};
-    hear_rumour(ANN, said);
+    receive_rumour_from(ANN, said);
     hints = (struct member_hints){.version = 2, .release = "0.4.0"};
-    hear_rumour(ANN, said);
+    receive_rumour_from(ANN, said);
     hints = (struct member_hints){.version = 3, .players = 7};
-    hear_rumour(ANN, said);
+    receive_rumour_from(ANN, said);
     struct members_view view;
     assert_true(members_find(members, ANN, &view));
     assert_int_equal(view.hints->players, 7);
     assert_string_equal(view.hints->release, "0.4.0");
-    hear(ANN, 2, 0, LIVENESS_ALIVE); /* a restart, perhaps of another release */
+    receive_rumour(ANN, 2, 0, LIVENESS_ALIVE); /* a restart, perhaps of another release */
     assert_string_equal(view.hints->release, "");
 }
 
@@ -755,7 +755,7 @@ TEST(a_node_that_leaves_says_so_and_does_not_come_back)
     pass(10 * US_PER_MS);
     assert_non_null(sent(GOSSIP_NEWS, 0));
     assert_int_equal(sent(GOSSIP_NEWS, 0)->message.rumours[0].life.liveness, LIVENESS_LEFT);
-    hear(US, 5, 4, LIVENESS_FAILED);
+    receive_rumour(US, 5, 4, LIVENESS_FAILED);
     assert_life(US, 5, 5, LIVENESS_LEFT);
     for (uint32_t i = 0; i < 100; i++) {
         pass(10 * US_PER_MS);
@@ -770,13 +770,13 @@ TEST(clocks_are_measured_at_the_middle_of_a_ping)
     while (sent(GOSSIP_PING, 0) == NULL)
         pass(10 * US_PER_MS);
     const uint32_t probe = sent(GOSSIP_PING, 0)->message.probe;
-    const uint64_t asked_us = now.physical_us;
+    const uint64_t requested_us = now.physical_us;
     now.monotonic_us += 8000;
     now.physical_us += 8000;
     receive(ANN, (struct gossip){.kind = GOSSIP_ACK,
                                  .probe = probe,
                                  .digest = members_digest(members),
-                                 .physical_us = asked_us + 4000 - 700000});
+                                 .physical_us = requested_us + 4000 - 700000});
     struct members_view view;
     assert_true(members_find(members, ANN, &view));
     assert_true(view.measured);

@@ -106,7 +106,7 @@ struct item {
     uint64_t from, through; /* counted from the first epoch */
     uint32_t part, parts;
     uint32_t awarded; /* of treasure 0 */
-    uint32_t winner;  /* player of that treasure's place 1, seq 1 */
+    uint32_t winner;  /* player of that treasure's rank 1, seq 1 */
     uint32_t fires;   /* for player 1 */
 };
 
@@ -160,7 +160,7 @@ static bool settle(struct lab *lab, const struct item *item)
     return !apply(lab, &record)->ignored;
 }
 
-/* Programs with older rules ignore returns, so this one must too under those rules. */
+/* Programs of lower levels ignore returns, so this one must too at those levels. */
 TEST(returned_awards_require_their_level)
 {
     for (uint32_t level = 2; level <= 3; level++) {
@@ -399,7 +399,7 @@ TEST(claims_and_closes_between_the_parts_change_nothing_about_them)
     lab_fini(&lab);
 }
 
-/* From rules 3 on, so that each decision appears once, and in order, in the event feed. */
+/* From level 3 on, so that each decision appears once, and in order, in the event feed. */
 TEST(each_claim_that_is_decided_takes_a_stamp)
 {
     struct lab lab;

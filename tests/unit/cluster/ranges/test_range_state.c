@@ -123,7 +123,7 @@ static struct snapshot snapshot_of(const struct range_fixture *lab)
     };
 }
 
-static void assert_void(const struct range_fixture *lab, const struct snapshot *before)
+static void assert_ignored(const struct range_fixture *lab, const struct snapshot *before)
 {
     const struct snapshot after = snapshot_of(lab);
     assert_true(lab->applied.ignored);
@@ -239,7 +239,7 @@ TEST(stamps_at_the_end_of_time_abort_nothing)
         /* No stamp is left above the last one. */
         const struct snapshot before = snapshot_of(&lab);
         (void)apply_actions(&lab, at_us(5), actions, 3);
-        assert_void(&lab, &before);
+        assert_ignored(&lab, &before);
         assert_int_equal(lab.applied.results[0].outcome, OUTCOME_UNAVAILABLE);
         range_fixture_fini(&lab);
     }
@@ -382,9 +382,9 @@ TEST(a_close_of_what_is_closed_is_void)
     assert_false(apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH)->ignored);
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_close(&lab, at_us(EPOCH_US + 9), FIRST_EPOCH);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)apply_close(&lab, at_us(EPOCH_US + 9), 0);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     range_fixture_fini(&lab);
 }
 
@@ -394,11 +394,11 @@ TEST(a_close_that_leaves_no_epoch_to_open_is_void)
     lab_play(&lab, 30);
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_close(&lab, at_us(9), UINT64_MAX);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)apply_close(&lab, at_us(9), UINT64_MAX - 1);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)apply_close(&lab, at_us(9), epoch_of(UINT64_MAX, EPOCH_MS));
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     range_fixture_fini(&lab);
 }
 
@@ -459,7 +459,7 @@ TEST(actions_past_the_promise_are_void_and_unavailable)
         assert_true(result->hlc == 0);
         assert_true(result->log_index == 0);
     }
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     assert_true(range_state_digest(lab.state) != digest);
 
     /* The old version stays active in the promised epoch. */
@@ -475,7 +475,7 @@ TEST(an_entry_that_would_spill_over_the_promise_is_void)
     const struct action actions[] = {click(1, 1, 0), click(2, 1, 0)};
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_actions(&lab, at_us(EPOCH_US) - 1, actions, 2);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     assert_int_equal(apply_click(&lab, at_us(EPOCH_US) - 1, &actions[0]).outcome, OUTCOME_FOUND);
     range_fixture_fini(&lab);
 }
@@ -488,7 +488,7 @@ TEST(a_close_may_open_the_promised_epoch_and_no_later_one)
     assert_true(promise_of(&lab) == FIRST_EPOCH + 1);
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH + 1);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     assert_false(apply_close(&lab, at_us(EPOCH_US), FIRST_EPOCH)->ignored);
     assert_true(range_state_open_epoch(lab.state) == FIRST_EPOCH + 1);
     range_fixture_fini(&lab);
@@ -537,7 +537,7 @@ TEST(a_cancelled_version_never_judges)
     /* The cancelled version's number cannot be reused; the next one is learned normally. */
     const struct snapshot before = snapshot_of(&lab);
     (void)apply_learn(&lab, at_us(5 * EPOCH_US + 5), 2, 20);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     assert_false(apply_learn(&lab, at_us(5 * EPOCH_US + 6), 3, 30)->ignored);
     assert_int_equal(range_state_learned(lab.state, HUNT), 3);
     range_fixture_fini(&lab);
@@ -550,14 +550,14 @@ TEST(only_one_resolve_of_a_version_counts)
     assert_false(apply_learn(&lab, at_us(50), 2, 20)->ignored);
     struct snapshot before = snapshot_of(&lab);
     (void)apply_resolve(&lab, at_us(55), 3, FIRST_EPOCH + 1);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     assert_false(apply_resolve(&lab, at_us(60), 2, FIRST_EPOCH + 3)->ignored);
     before = snapshot_of(&lab);
     /* Two leaders may log the same RESOLVE, and neither may cancel an active version. */
     (void)apply_resolve(&lab, at_us(61), 2, FIRST_EPOCH + 3);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)apply_resolve(&lab, at_us(62), 2, RECORD_NO_EPOCH);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     const struct action action = click(1, 1, 0);
     assert_int_equal(apply_click(&lab, at_us(3 * EPOCH_US), &action).definition_version, 2);
     range_fixture_fini(&lab);
@@ -600,11 +600,11 @@ TEST(what_is_no_record_of_a_range_is_void)
     const struct snapshot before = snapshot_of(&lab);
     const uint8_t garbage[24] = {1, 2, 3};
     (void)range_fixture_apply_bytes(&lab, garbage, 0);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)range_fixture_apply_bytes(&lab, garbage, 8);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     (void)range_fixture_apply_bytes(&lab, garbage, sizeof garbage);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     const struct record foreign[] = {
         {.kind = RECORD_FOUND, .stamp = at_us(9)},
         {.kind = RECORD_DEFINE, .stamp = at_us(9)},
@@ -614,7 +614,7 @@ TEST(what_is_no_record_of_a_range_is_void)
     };
     for (size_t i = 0; i < sizeof foreign / sizeof foreign[0]; i++) {
         (void)range_fixture_apply(&lab, &foreign[i]);
-        assert_void(&lab, &before);
+        assert_ignored(&lab, &before);
     }
     range_fixture_fini(&lab);
 }
@@ -650,7 +650,7 @@ TEST(actions_that_do_not_decode_are_void_as_a_whole)
         record.count = wrong[i].count;
         record.body_bytes = wrong[i].bytes;
         (void)range_fixture_apply(&lab, &record);
-        assert_void(&lab, &before);
+        assert_ignored(&lab, &before);
         assert_int_equal(lab.applied.count, 0);
     }
     record.count = 2;
@@ -678,7 +678,7 @@ TEST(codes_are_void_before_the_rules_that_have_them)
                             .body_bytes = writer.used};
     const struct snapshot before = snapshot_of(&lab);
     (void)range_fixture_apply(&lab, &record);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     record.level = 3;
     assert_true(range_fixture_apply(&lab, &record)->ignored);
     record.level = 4;
@@ -700,13 +700,13 @@ TEST(a_learn_that_does_not_decode_is_void)
                             .body = text,
                             .body_bytes = sizeof text};
     (void)range_fixture_apply(&lab, &record);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     record.hunt = HUNTS_MAX;
     (void)range_fixture_apply(&lab, &record);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     record.hunt = UINT16_MAX;
     (void)range_fixture_apply(&lab, &record);
-    assert_void(&lab, &before);
+    assert_ignored(&lab, &before);
     range_fixture_fini(&lab);
 }
 

@@ -56,18 +56,18 @@ static struct settle_part *part_of(const struct settle_part *header, uint16_t fi
 }
 
 /* Returns true unless the part was ignored. */
-static bool take(struct settling *settling, const struct settle_part *header, uint64_t term)
+static bool add_part(struct settling *settling, const struct settle_part *header, uint64_t term)
 {
     bool ignored = true;
     assert_int_equal(settling_add(settling, part_of(header, 0), term, NEXT, &ignored), STATUS_OK);
     return !ignored;
 }
 
-static bool take_number(struct settling *settling, uint32_t number)
+static bool add_numbered(struct settling *settling, uint32_t number)
 {
     struct settle_part header = RUN;
     header.part = number;
-    return take(settling, &header, TERM);
+    return add_part(settling, &header, TERM);
 }
 
 static void finish(struct settling *settling)
@@ -87,7 +87,7 @@ TEST(one_part_of_one_is_whole_at_once)
     assert_false(settling_complete(&settling));
     struct settle_part header = RUN;
     header.parts = 1;
-    assert_true(take(&settling, &header, TERM));
+    assert_true(add_part(&settling, &header, TERM));
     assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
@@ -99,7 +99,7 @@ TEST(parts_in_their_order_are_whole_with_the_last)
     struct settle_part header = RUN;
     header.parts = 20;
     for (header.part = 1; header.part <= 20; header.part++) {
-        assert_true(take(&settling, &header, TERM));
+        assert_true(add_part(&settling, &header, TERM));
         assert_int_equal(settling_complete(&settling), header.part == 20);
     }
     settling_fini(&settling);
@@ -114,7 +114,7 @@ TEST(the_first_part_begins_where_the_range_has_settled_to)
         struct settle_part header = RUN;
         header.parts = 1;
         header.from = wrong[i];
-        assert_false(take(&settling, &header, TERM));
+        assert_false(add_part(&settling, &header, TERM));
         assert_false(settling_complete(&settling));
     }
     settling_fini(&settling);
@@ -124,13 +124,13 @@ TEST(a_part_without_those_before_it_is_ignored)
 {
     struct settling settling;
     settling_init(&settling);
-    assert_false(take_number(&settling, 2));
-    assert_false(take_number(&settling, 3));
-    assert_true(take_number(&settling, 1));
-    assert_false(take_number(&settling, 3));
-    assert_true(take_number(&settling, 2));
-    assert_false(take_number(&settling, 2));
-    assert_true(take_number(&settling, 3));
+    assert_false(add_numbered(&settling, 2));
+    assert_false(add_numbered(&settling, 3));
+    assert_true(add_numbered(&settling, 1));
+    assert_false(add_numbered(&settling, 3));
+    assert_true(add_numbered(&settling, 2));
+    assert_false(add_numbered(&settling, 2));
+    assert_true(add_numbered(&settling, 3));
     assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
@@ -139,12 +139,12 @@ TEST(a_part_of_another_term_is_ignored)
 {
     struct settling settling;
     settling_init(&settling);
-    assert_true(take_number(&settling, 1));
+    assert_true(add_numbered(&settling, 1));
     struct settle_part header = RUN;
     header.part = 2;
-    assert_false(take(&settling, &header, TERM + 1));
-    assert_false(take(&settling, &header, TERM - 1));
-    assert_true(take(&settling, &header, TERM));
+    assert_false(add_part(&settling, &header, TERM + 1));
+    assert_false(add_part(&settling, &header, TERM - 1));
+    assert_true(add_part(&settling, &header, TERM));
     settling_fini(&settling);
 }
 
@@ -152,7 +152,7 @@ TEST(a_part_of_another_run_is_ignored)
 {
     struct settling settling;
     settling_init(&settling);
-    assert_true(take_number(&settling, 1));
+    assert_true(add_numbered(&settling, 1));
     struct settle_part others[6];
     for (uint32_t i = 0; i < 6; i++) {
         others[i] = RUN;
@@ -165,9 +165,9 @@ TEST(a_part_of_another_run_is_ignored)
     others[4].settled_digest++;
     others[5].all_settled_next++;
     for (uint32_t i = 0; i < 6; i++)
-        assert_false(take(&settling, &others[i], TERM));
-    assert_true(take_number(&settling, 2));
-    assert_true(take_number(&settling, 3));
+        assert_false(add_part(&settling, &others[i], TERM));
+    assert_true(add_numbered(&settling, 2));
+    assert_true(add_numbered(&settling, 3));
     assert_true(settling_complete(&settling));
     settling_fini(&settling);
 }
@@ -177,17 +177,17 @@ TEST(a_first_part_drops_an_unfinished_run_if_it_counts)
 {
     struct settling settling;
     settling_init(&settling);
-    assert_true(take_number(&settling, 1));
-    assert_true(take_number(&settling, 2));
+    assert_true(add_numbered(&settling, 1));
+    assert_true(add_numbered(&settling, 2));
     struct settle_part header = RUN;
     header.from = NEXT + 1;
-    assert_false(take(&settling, &header, TERM + 1));
+    assert_false(add_part(&settling, &header, TERM + 1));
     header = RUN;
-    assert_true(take(&settling, &header, TERM + 1));
-    assert_false(take_number(&settling, 3)); /* of the run that was dropped */
+    assert_true(add_part(&settling, &header, TERM + 1));
+    assert_false(add_numbered(&settling, 3)); /* of the run that was dropped */
     for (header.part = 2; header.part <= 3; header.part++) {
         assert_false(settling_complete(&settling));
-        assert_true(take(&settling, &header, TERM + 1));
+        assert_true(add_part(&settling, &header, TERM + 1));
     }
     assert_true(settling_complete(&settling));
     assert_int_equal(settling.count, 3);
@@ -199,11 +199,11 @@ TEST(what_is_finished_is_forgotten)
     struct settling settling;
     settling_init(&settling);
     for (uint32_t number = 1; number <= 3; number++)
-        assert_true(take_number(&settling, number));
+        assert_true(add_numbered(&settling, number));
     finish(&settling);
     assert_false(settling_complete(&settling));
-    assert_false(take_number(&settling, 2));
-    assert_false(take_number(&settling, 3));
+    assert_false(add_numbered(&settling, 2));
+    assert_false(add_numbered(&settling, 3));
 
     /* The next run needs the next epoch. */
     bool ignored = true;
@@ -280,7 +280,7 @@ TEST(a_settlement_may_be_empty)
     settling_init(&settling);
     struct settle_part header = RUN;
     header.parts = 1;
-    assert_true(take(&settling, &header, TERM));
+    assert_true(add_part(&settling, &header, TERM));
     struct arena arena;
     arena_init(&arena);
     struct engine_settlement settlement;

@@ -366,10 +366,10 @@ static struct what_if_counts judge_rescue(struct played_log *played, uint32_t ra
     struct definition *text = make_rally(radius);
     struct what_if *what_if = judge(played, 0, text, WHAT_IF_DONE);
     const struct what_if_counts counts = *what_if_counts(what_if);
-    struct board_entry place;
+    struct board_entry entry;
     assert_true(engine_board_entry(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
-                                   &(struct player_id){{1}}, &place));
-    assert_int_equal(place.score, score);
+                                   &(struct player_id){{1}}, &entry));
+    assert_int_equal(entry.score, score);
     assert_int_equal(counts.changed, 1);
     what_if_free(what_if);
     definition_free(text);
@@ -413,9 +413,9 @@ TEST(a_grant_that_changed_nothing_lifts_no_ban)
     text->closes_at_ms += 60000;
     struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
     const struct engine *changed = range_state_engine(what_if_state(what_if, 0, true));
-    struct board_entry place;
+    struct board_entry entry;
     assert_int_equal(engine_players(changed), 1);
-    assert_false(engine_board_entry(changed, HUNT, &(struct player_id){{1}}, &place));
+    assert_false(engine_board_entry(changed, HUNT, &(struct player_id){{1}}, &entry));
     what_if_free(what_if);
     definition_free(text);
     memory_log_fini(&played.log);
@@ -491,7 +491,7 @@ static void write_cups(struct played_log *played, uint64_t through_ms, uint32_t 
                  &(struct engine_awarded){HUNT, 1, awarded, returned}, through_ms + 1200);
 }
 
-/* Player 2 takes the only cup. An epoch later, players 3 and 1 find it sold out. Then the claims of
+/* Player 2 wins the only cup. An epoch later, players 3 and 1 find it sold out. Then the claims of
  * players 2 and 3 are voided, and player 1 is given the cup. Returns the receipt of the grant's seq
  * under another supply. The gate is then no prize, so the claims after its settlement have other
  * stamps. */
@@ -641,14 +641,14 @@ static uint32_t time_across_missed_resume(bool has_timer)
     write_whole(&played, 4, 1, real, 40000);
     write_claim(&played, 1, 2, 1000, 62000);
     struct what_if *what_if = judge(&played, 0, text, WHAT_IF_DONE);
-    struct board_entry place;
+    struct board_entry entry;
     assert_true(engine_board_entry(range_state_engine(what_if_state(what_if, 0, true)), HUNT,
-                                   &(struct player_id){{1}}, &place));
+                                   &(struct player_id){{1}}, &entry));
     what_if_free(what_if);
     definition_free(real);
     definition_free(text);
     memory_log_fini(&played.log);
-    return board_stamp_seconds(place.hlc);
+    return board_stamp_seconds(entry.hlc);
 }
 
 TEST(a_range_that_missed_the_resume_excludes_the_pause_once)

@@ -104,14 +104,14 @@ TEST(no_two_idle_ranges_are_first_due_in_the_same_epoch)
 {
     const uint32_t counts[] = {1, 3, 16, 1000, RANGES_MAX};
     for (uint32_t i = 0; i < COUNT_OF(counts); i++) {
-        bool taken[SNAPSHOT_EPOCHS_MAX + 1] = {false};
+        bool used[SNAPSHOT_EPOCHS_MAX + 1] = {false};
         for (uint32_t range = 0; range < counts[i]; range++) {
             struct snapshot_facts facts = idle_range(range, counts[i]);
             while (facts.epochs <= SNAPSHOT_EPOCHS_MAX && snapshot_policy(&facts) == SNAPSHOT_WAIT)
                 facts.epochs++;
             assert_in_range(facts.epochs, SNAPSHOT_EPOCHS_MAX / 2, SNAPSHOT_EPOCHS_MAX);
-            assert_false(taken[facts.epochs]);
-            taken[facts.epochs] = true;
+            assert_false(used[facts.epochs]);
+            used[facts.epochs] = true;
         }
     }
 }

@@ -206,18 +206,18 @@ TEST(a_node_left_behind_by_a_recovery_stays_out)
 TEST(an_irreplaceable_node_resumes_and_reports_its_loss)
 {
     const struct start_view alone = {.write = WRITE, .irreplaceable = true};
-    struct start_view asks = alone, asked = alone;
-    asks.count = asked.count = 1;
-    asked.waited_ms = START_PATIENCE_MS;
+    struct start_view waiting = alone, timed_out = alone;
+    waiting.count = timed_out.count = 1;
+    timed_out.waited_ms = START_PATIENCE_MS;
     const struct story stories[] = {
         {"it knows nobody", alone, {SILENT}, START_GOES_ON, 0, 0},
-        {"it gives others a moment", asks, {SILENT}, START_WAITS, NOBODY, 0},
-        {"they are away", asked, {SILENT}, START_GOES_ON, 0, 0},
-        {"a learner heard more", asks, {HEARD(1, WRITE + 9)}, START_GOES_ON, 0, WRITE + 9},
-        {"others vote by now", asks, {VOTES(1, WRITE + 9)}, START_IS_OLD, 0, WRITE + 9},
-        {"others vote, and heard no more", asks, {VOTES(1, WRITE)}, START_GOES_ON, 0, 0},
+        {"it gives others a moment", waiting, {SILENT}, START_WAITS, NOBODY, 0},
+        {"they are away", timed_out, {SILENT}, START_GOES_ON, 0, 0},
+        {"a learner heard more", waiting, {HEARD(1, WRITE + 9)}, START_GOES_ON, 0, WRITE + 9},
+        {"others vote by now", waiting, {VOTES(1, WRITE + 9)}, START_IS_OLD, 0, WRITE + 9},
+        {"others vote, and heard no more", waiting, {VOTES(1, WRITE)}, START_GOES_ON, 0, 0},
         {"it is a copy of one that runs",
-         asks,
+         waiting,
          {HEARS_US(1, WRITE + 9)},
          START_IS_OLD,
          0,
@@ -228,7 +228,7 @@ TEST(an_irreplaceable_node_resumes_and_reports_its_loss)
 
 /* --- Groups ----------------------------------------------------------------------------------- */
 
-static bool takes_part(const char *roles, const struct start_peer *peers, uint32_t count)
+static bool participates(const char *roles, const struct start_peer *peers, uint32_t count)
 {
     struct replica replicas[8];
     const uint32_t replica_count = (uint32_t)strlen(roles);
@@ -250,20 +250,20 @@ TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
     const struct start_peer twice[] = {HEARD(1, 0), HEARD(1, 0)};
     const struct start_peer elsewhere[] = {HEARD(7, 0), FORGOT(1)};
     const struct start_peer copied[] = {HEARS_US(1, 0), SILENT};
-    assert_true(takes_part("v", nobody, 2));
-    assert_true(takes_part("vl", nobody, 2));
-    assert_false(takes_part("vv", nobody, 2));
-    assert_true(takes_part("vv", one, 2));
-    assert_false(takes_part("vvv", nobody, 2));
-    assert_true(takes_part("vvv", one, 2));
-    assert_false(takes_part("vvv", elsewhere, 2));
-    assert_false(takes_part("vvv", copied, 2));
-    assert_false(takes_part("vvvvv", one, 2));
-    assert_false(takes_part("vvvvv", twice, 2));
-    assert_true(takes_part("vvvvv", two, 2));
+    assert_true(participates("v", nobody, 2));
+    assert_true(participates("vl", nobody, 2));
+    assert_false(participates("vv", nobody, 2));
+    assert_true(participates("vv", one, 2));
+    assert_false(participates("vvv", nobody, 2));
+    assert_true(participates("vvv", one, 2));
+    assert_false(participates("vvv", elsewhere, 2));
+    assert_false(participates("vvv", copied, 2));
+    assert_false(participates("vvvvv", one, 2));
+    assert_false(participates("vvvvv", twice, 2));
+    assert_true(participates("vvvvv", two, 2));
     /* A learner's acknowledgements count for its leader. */
-    assert_false(takes_part("lv", nobody, 2));
-    assert_true(takes_part("lv", one, 2));
+    assert_false(participates("lv", nobody, 2));
+    assert_true(participates("lv", one, 2));
 }
 
 TEST(a_candidate_counts_as_one_voter_once_it_has_responded)

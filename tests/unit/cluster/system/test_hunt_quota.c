@@ -31,9 +31,9 @@ static enum status apply_to_range(enum record_kind kind, const uint32_t *values,
     return apply((struct record){.kind = kind, .body = body, .body_bytes = writer.used});
 }
 
-static enum status grant(uint32_t places)
+static enum status grant(uint32_t slots)
 {
-    return apply_to_range(RECORD_JOIN_QUOTA, &places, 1);
+    return apply_to_range(RECORD_JOIN_QUOTA, &slots, 1);
 }
 
 static enum status report(uint32_t used, uint32_t released, uint32_t returned)

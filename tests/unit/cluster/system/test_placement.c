@@ -24,8 +24,8 @@ static uint32_t held_by(uint64_t node)
 {
     uint32_t count = 0;
     uint64_t number;
-    for (uint32_t place = 0; place < placement.group_count; place++)
-        count += placement_find(&placement, place, node, &number);
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++)
+        count += placement_find(&placement, group_index, node, &number);
     return count;
 }
 
@@ -33,11 +33,11 @@ TEST(a_founding_numbers_the_replicas_of_a_group_next_to_each_other)
 {
     placement_bootstrap(&placement, 2, nodes, 3);
     assert_int_equal(3, placement.group_count);
-    for (uint32_t place = 0; place < 3; place++) {
-        assert_int_equal(3, placement.groups[place].count);
+    for (uint32_t group_index = 0; group_index < 3; group_index++) {
+        assert_int_equal(3, placement.groups[group_index].count);
         for (uint32_t i = 0; i < 3; i++) {
-            assert_int_equal(place * 3 + i + 1, placement.groups[place].list[i].number);
-            assert_int_equal(nodes[i], placement.groups[place].list[i].node);
+            assert_int_equal(group_index * 3 + i + 1, placement.groups[group_index].list[i].number);
+            assert_int_equal(nodes[i], placement.groups[group_index].list[i].node);
         }
     }
 }
@@ -84,9 +84,9 @@ TEST(numbers_are_never_used_again)
     placement_bootstrap(&placement, 4, nodes, 1);
     (void)fill(5, 5);
     uint8_t seen[64] = {0};
-    for (uint32_t place = 0; place < placement.group_count; place++) {
-        for (uint32_t i = 0; i < placement.groups[place].count; i++) {
-            const uint64_t number = placement.groups[place].list[i].number;
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++) {
+        for (uint32_t i = 0; i < placement.groups[group_index].count; i++) {
+            const uint64_t number = placement.groups[group_index].list[i].number;
             assert_in_range(number, 1, placement.next_number - 1);
             assert_int_equal(0, seen[number]++);
         }

@@ -42,9 +42,9 @@ static bool plan_next(struct plan_step *ret_step)
 static uint32_t count_moving(void)
 {
     uint32_t moving = 0;
-    for (uint32_t place = 0; place < placement.group_count; place++)
-        moving += !nodes.leaderless[place] &&
-                  placement_staying(&placement, place) < placement.groups[place].count;
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++)
+        moving += !nodes.leaderless[group_index] &&
+                  placement_staying(&placement, group_index) < placement.groups[group_index].count;
     return moving;
 }
 
@@ -89,11 +89,11 @@ static uint32_t carry_out(void)
 /* Removes the leaving replicas. */
 static void let_go(void)
 {
-    for (uint32_t place = 0; place < placement.group_count; place++) {
-        const struct placed *placed = &placement.groups[place];
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++) {
+        const struct placed *placed = &placement.groups[group_index];
         for (uint32_t i = placed->count; i-- > 0;) {
             if (placed->list[i].leaving)
-                assert_true(placement_remove(&placement, place, placed->list[i].number));
+                assert_true(placement_remove(&placement, group_index, placed->list[i].number));
         }
     }
 }
@@ -114,16 +114,16 @@ static uint32_t held_by(uint64_t node)
 {
     uint32_t count = 0;
     uint64_t number;
-    for (uint32_t place = 0; place + 1 < placement.group_count; place++)
-        count += placement_find(&placement, place, node, &number);
+    for (uint32_t group_index = 0; group_index + 1 < placement.group_count; group_index++)
+        count += placement_find(&placement, group_index, node, &number);
     return count;
 }
 
 static uint32_t led_by(uint64_t node)
 {
     uint32_t count = 0;
-    for (uint32_t place = 0; place + 1 < placement.group_count; place++) {
-        const struct placed_replica *leader = placement_leader(&placement, place);
+    for (uint32_t group_index = 0; group_index + 1 < placement.group_count; group_index++) {
+        const struct placed_replica *leader = placement_leader(&placement, group_index);
         assert_non_null(leader);
         count += leader->node == node;
     }
@@ -150,9 +150,9 @@ static void assert_even(void)
 
 static void assert_copies(uint32_t copies)
 {
-    for (uint32_t place = 0; place < placement.group_count; place++) {
-        assert_int_equal(copies, placement.groups[place].count);
-        assert_int_equal(copies, placement_staying(&placement, place));
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++) {
+        assert_int_equal(copies, placement.groups[group_index].count);
+        assert_int_equal(copies, placement_staying(&placement, group_index));
     }
 }
 
@@ -241,11 +241,11 @@ TEST(numbers_are_never_used_again)
         assert_true(placement.next_number > before);
         before = placement.next_number;
     }
-    for (uint32_t place = 0; place <= RANGES; place++) {
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
         uint64_t number = 0;
-        for (uint32_t i = 0; i < placement.groups[place].count; i++) {
-            assert_true(placement.groups[place].list[i].number > number);
-            number = placement.groups[place].list[i].number;
+        for (uint32_t i = 0; i < placement.groups[group_index].count; i++) {
+            assert_true(placement.groups[group_index].list[i].number > number);
+            number = placement.groups[group_index].list[i].number;
         }
     }
 }
@@ -294,11 +294,11 @@ TEST(a_node_that_drains_comes_to_hold_nothing)
     assert_int_equal(0, held_by(2));
     assert_copies(3);
     assert_even();
-    /* A draining node keeps the replicas that no other can take. */
+    /* A draining node keeps the replicas that no other can hold. */
     nodes.list[2].drains = nodes.list[3].drains = true;
     (void)settle();
-    for (uint32_t place = 0; place <= RANGES; place++)
-        assert_true(placement_staying(&placement, place) >= 3);
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        assert_true(placement_staying(&placement, group_index) >= 3);
 }
 
 TEST(a_passive_node_keeps_its_replicas_and_leads_nothing)
@@ -318,9 +318,10 @@ TEST(a_passive_node_keeps_its_replicas_and_leads_nothing)
 static void strand(uint32_t groups)
 {
     uint32_t stranded = 0;
-    for (uint32_t place = 0; place < RANGES && stranded < groups; place++) {
-        const bool moves = placement_staying(&placement, place) < placement.groups[place].count;
-        nodes.leaderless[place] = moves;
+    for (uint32_t group_index = 0; group_index < RANGES && stranded < groups; group_index++) {
+        const bool moves =
+            placement_staying(&placement, group_index) < placement.groups[group_index].count;
+        nodes.leaderless[group_index] = moves;
         stranded += moves;
     }
     assert_int_equal(groups, stranded);
@@ -329,11 +330,11 @@ static void strand(uint32_t groups)
 /* Removes the leaving replicas of groups that have a leader. */
 static void let_led_go(void)
 {
-    for (uint32_t place = 0; place < placement.group_count; place++) {
-        const struct placed *placed = &placement.groups[place];
-        for (uint32_t i = placed->count; i-- > 0 && !nodes.leaderless[place];) {
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++) {
+        const struct placed *placed = &placement.groups[group_index];
+        for (uint32_t i = placed->count; i-- > 0 && !nodes.leaderless[group_index];) {
             if (placed->list[i].leaving)
-                assert_true(placement_remove(&placement, place, placed->list[i].number));
+                assert_true(placement_remove(&placement, group_index, placed->list[i].number));
         }
     }
 }
@@ -360,9 +361,10 @@ TEST(ranges_without_a_leader_hold_up_no_other)
         assert_true(round < 100);
         let_led_go();
     }
-    for (uint32_t place = 0; place <= RANGES; place++) {
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
         uint64_t number;
-        assert_int_equal(nodes.leaderless[place], placement_find(&placement, place, 1, &number));
+        assert_int_equal(nodes.leaderless[group_index],
+                         placement_find(&placement, group_index, 1, &number));
     }
     assert_int_equal(PLAN_LEADERLESS, obstacle(&wait));
     assert_true(nodes.leaderless[wait.group_index]);
@@ -380,17 +382,17 @@ TEST(a_full_node_that_can_give_nothing_away_hides_no_other)
     begin(5, 3);
     (void)settle();
     struct placed *groups = placement.groups;
-    for (uint32_t place = 0; place < RANGES; place++) {
-        const uint64_t first = place < 6 ? 1 : 2;
+    for (uint32_t group_index = 0; group_index < RANGES; group_index++) {
+        const uint64_t first = group_index < 6 ? 1 : 2;
         for (uint32_t i = 0; i < 3; i++)
-            groups[place].list[i].node = first + i;
-        nodes.leaderless[place] = place < 6;
+            groups[group_index].list[i].node = first + i;
+        nodes.leaderless[group_index] = group_index < 6;
     }
     /* 1 holds six, 2 and 3 eight, 4 two and 5 none. */
     (void)settle();
     assert_true(held_by(5) >= 1);
-    for (uint32_t place = 0; place < 6; place++)
-        assert_int_equal(1, groups[place].list[0].node);
+    for (uint32_t group_index = 0; group_index < 6; group_index++)
+        assert_int_equal(1, groups[group_index].list[0].node);
 }
 
 TEST(the_plan_reports_its_obstacle)
@@ -416,7 +418,7 @@ TEST(the_plan_reports_its_obstacle)
 
 /* --- Zones ------------------------------------------------------------------------------------ */
 
-static uint32_t most_in_a_zone(uint32_t place)
+static uint32_t most_in_a_zone(uint32_t group_index)
 {
     uint32_t most = 0;
     for (uint32_t zone = 1; zone <= nodes.count; zone++) {
@@ -424,7 +426,7 @@ static uint32_t most_in_a_zone(uint32_t place)
         uint64_t number;
         for (uint32_t i = 0; i < nodes.count; i++)
             in += nodes.list[i].zone == zone &&
-                  placement_find(&placement, place, nodes.list[i].id, &number);
+                  placement_find(&placement, group_index, nodes.list[i].id, &number);
         most = in > most ? in : most;
     }
     return most;
@@ -438,15 +440,15 @@ TEST(no_two_replicas_are_in_one_zone_where_there_are_enough)
     (void)settle();
     assert_copies(3);
     assert_even();
-    for (uint32_t place = 0; place <= RANGES; place++)
-        assert_int_equal(1, most_in_a_zone(place));
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        assert_int_equal(1, most_in_a_zone(group_index));
     /* With two zones, neither has all replicas. */
     begin(6, 3);
     for (uint32_t i = 0; i < 6; i++)
         nodes.list[i].zone = i / 3 + 1;
     (void)settle();
-    for (uint32_t place = 0; place <= RANGES; place++)
-        assert_int_equal(2, most_in_a_zone(place));
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        assert_int_equal(2, most_in_a_zone(group_index));
 }
 
 /* --- The preferred zone ----------------------------------------------------------------------- */
@@ -497,8 +499,8 @@ TEST(every_group_gets_a_replica_in_the_preferred_zone)
     assert_int_equal(RANGES / 2, led_by(10));
     assert_true(placement_find(&placement, RANGES, 5, &number) ||
                 placement_find(&placement, RANGES, 10, &number));
-    for (uint32_t place = 0; place <= RANGES; place++)
-        assert_int_equal(1, most_in_a_zone(place));
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+        assert_int_equal(1, most_in_a_zone(group_index));
     /* A lost replica is replaced in the zone at once, not by way of another. */
     const uint32_t lost = RANGES / 2 + placement_find(&placement, RANGES, 5, &number);
     lose(5, true);
@@ -548,8 +550,8 @@ static void begin_many(uint32_t count, uint32_t bytes)
 {
     begin(count, 3);
     placement_bootstrap(&placement, RANGES_MAX, (const uint64_t[]){1, 2, 3}, 3);
-    for (uint32_t place = 0; place <= RANGES_MAX; place++)
-        nodes.bytes[place] = bytes;
+    for (uint32_t group_index = 0; group_index <= RANGES_MAX; group_index++)
+        nodes.bytes[group_index] = bytes;
 }
 
 TEST(the_bytes_in_flight_limit_the_moves)
@@ -628,8 +630,8 @@ TEST(a_zone_of_the_largest_cluster_is_lost_and_returns)
         lose(node, false);
     assert_in_range(settle(), RANGES_MAX + 1, RANGES_MAX + RANGES_MAX / 8);
     assert_in_range(waves, 1, 2 * RANGES_MAX / PLAN_MOVES_MAX);
-    for (uint32_t place = 0; place <= RANGES_MAX; place++)
-        assert_int_equal(1, most_in_a_zone(place));
+    for (uint32_t group_index = 0; group_index <= RANGES_MAX; group_index++)
+        assert_int_equal(1, most_in_a_zone(group_index));
     for (uint64_t node = 2; node <= NODES_MAX; node += 3)
         assert_in_range(led_by(node), RANGES_MAX / 21, RANGES_MAX / 21 + 1);
 }
@@ -671,8 +673,8 @@ TEST(planning_terminates_after_random_changes)
     for (uint32_t run = 0; run < 400; run++) {
         begin(5, 3);
         replicas = run % 3 == 0 ? 5 : 3;
-        for (uint32_t place = 0; place <= RANGES; place++)
-            nodes.bytes[place] = (uint32_t)rng_below(&rng, PLAN_MOVING_BYTES_MAX / 4);
+        for (uint32_t group_index = 0; group_index <= RANGES; group_index++)
+            nodes.bytes[group_index] = (uint32_t)rng_below(&rng, PLAN_MOVING_BYTES_MAX / 4);
         for (uint32_t i = 0; run % 4 == 0 && i < nodes.count; i++)
             nodes.list[i].zone = i % 2 + 1;
         for (uint32_t round = 0; round < 30; round++) {
@@ -704,11 +706,11 @@ TEST(the_stored_form_has_who_leaves_and_leads_from_level_3_on)
     reader_init(&reader, data, writer.used);
     assert_true(placement_decode(&read, RANGES, 3, &reader));
     assert_true(reader_done(&reader));
-    for (uint32_t place = 0; place <= RANGES; place++) {
-        assert_int_equal(4, read.groups[place].count);
-        assert_int_equal(3, placement_staying(&read, place));
-        assert_true(read.groups[place].list[1].leaving);
-        assert_true(read.groups[place].leader == placement.groups[place].leader);
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        assert_int_equal(4, read.groups[group_index].count);
+        assert_int_equal(3, placement_staying(&read, group_index));
+        assert_true(read.groups[group_index].list[1].leaving);
+        assert_true(read.groups[group_index].leader == placement.groups[group_index].leader);
     }
     /* A leaving replica cannot be the preferred leader. */
     read.groups[0].leader = read.groups[0].list[1].number;
@@ -725,12 +727,12 @@ TEST(groups_do_not_grow_to_five_while_the_fifth_node_is_away)
     replicas = 5;
     nodes.list[4].away = true;
     (void)carry_out();
-    for (uint32_t place = 0; place < placement.group_count; place++)
-        assert_int_equal(placement_staying(&placement, place), 3);
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++)
+        assert_int_equal(placement_staying(&placement, group_index), 3);
     nodes.list[4].away = false;
     (void)carry_out();
-    for (uint32_t place = 0; place < placement.group_count; place++)
-        assert_int_equal(placement_staying(&placement, place), 5);
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++)
+        assert_int_equal(placement_staying(&placement, group_index), 5);
 }
 
 TEST(a_group_of_four_voters_without_a_fifth_node_shrinks_to_three)
