@@ -37,6 +37,12 @@ cairn_library(cairn_proto
         peer_nodes.c
         peer_player_command.c
         peer_query.c
+        peer_query_awards.c
+        peer_query_fields.c
+        peer_query_lists.c
+        peer_query_neighbours.c
+        peer_query_reply.c
+        peer_query_usage.c
         peer_results.c
         peer_snapshot.c
         peer_summary.c

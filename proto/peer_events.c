@@ -4,7 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/values/effects.h"
-#include "proto/peer_query.h"
+#include "proto/peer_query_internal.h"
 
 /* Without name and texts. */
 #define EVENT_BYTES     72

@@ -1,5 +1,5 @@
 /* proto/peer_events.h -- Encoding of event queries and their replies: the part after the common
- * header (peer_query.c).
+ * header (peer_query.c, peer_query_reply.c).
  *
  *  Query: u32 types, u8 newest, u64 exclusive upper stamp, then for each queried range, in
  *  ascending order: u64 stamp up to which its events have been delivered

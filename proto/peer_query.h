@@ -22,9 +22,4 @@ bool peer_query_read(struct query_message *query, struct arena *arena, struct re
 bool peer_query_reply_read(struct query_reply_message *reply, struct arena *arena,
                            struct reader *reader);
 
-/* Shared with peer_events.c. */
-void peer_player_write(const struct player_id *player, struct writer *writer);
-void peer_player_read(struct player_id *player, struct reader *reader);
-bool peer_name_read(struct player_name *name, struct reader *reader);
-
 #endif
