@@ -97,7 +97,7 @@ static const struct argp_option choices[] = {
 
 static const char *const outage_names[OUTAGE_KINDS] = {
     [OUTAGE_NONE] = "none",     [OUTAGE_R] = "range",    [OUTAGE_S] = "system",
-    [OUTAGE_RS] = "both",       [OUTAGE_M] = "minority", [OUTAGE_DEAF] = "system-state",
+    [OUTAGE_RS] = "both",       [OUTAGE_M] = "minority", [OUTAGE_SYSTEM_CUT] = "system-state",
     [OUTAGE_SPLITS] = "splits", [OUTAGE_L] = "links"};
 
 static enum world_outage parse_outage(const char *text, struct argp_state *state)

@@ -123,7 +123,7 @@ void generate_answer(const struct name *id, const char *text, struct action *act
     answer_text_set(&action->answer, text, strlen(text));
 }
 
-static void ask_for_help(const struct treasure *treasure, uint8_t tip, struct action *action)
+static void request_help(const struct treasure *treasure, uint8_t tip, struct action *action)
 {
     action->request = tip > 0 ? REQUEST_TIP : REQUEST_SKIP;
     action->tip = tip;
@@ -140,9 +140,9 @@ void generate_request(const struct definition *definition, const struct treasure
     const uint64_t in_vain = definition->keep_answers ? 2 : 0;
     const char *text = NULL;
     if (dice < (treasure->tip_count > 0 ? 30 : in_vain))
-        ask_for_help(treasure, (uint8_t)rng_between(rng, 1, dice % 2 == 0 ? 1 : TIPS_MAX), action);
+        request_help(treasure, (uint8_t)rng_between(rng, 1, dice % 2 == 0 ? 1 : TIPS_MAX), action);
     else if (dice >= 100 - (treasure->skip ? 10 : in_vain))
-        ask_for_help(treasure, 0, action);
+        request_help(treasure, 0, action);
     else if (rng_chance(rng, treasure->answer_count > 0 ? 19 : 1, 20))
         text = draw_text(treasure, rng);
     if (text != NULL)

@@ -9,18 +9,18 @@
 #include "cluster/base/arena.h"
 #include "cluster/base/check.h"
 
-#define STORY_BYTES 65536
+#define TRACE_BYTES 65536
 
 void group_world_init(struct group_world *world, uint64_t seed)
 {
-    *world = (struct group_world){.seed = seed, .delay_ms_max = 2, .telling = true};
+    *world = (struct group_world){.seed = seed, .delay_ms_max = 2, .tracing = true};
     rng_init(&world->rng, seed);
     group_checker_init(&world->checker, seed);
     arena_init(&world->arena);
     world->effects = calloc(1, sizeof *world->effects);
-    world->story = calloc(1, STORY_BYTES);
+    world->trace_text = calloc(1, TRACE_BYTES);
     CHECK(world->effects != NULL);
-    CHECK(world->story != NULL);
+    CHECK(world->trace_text != NULL);
     for (uint64_t i = 0; i < WORLD_NODES; i++) {
         group_disk_init(&world->nodes[i].disk);
         world->nodes[i].tail_bytes_max = TAIL_BYTES_MAX;
@@ -49,15 +49,15 @@ void group_world_fini(struct group_world *world)
     group_checker_fini(&world->checker);
     arena_fini(&world->arena);
     free(world->effects);
-    free(world->story);
+    free(world->trace_text);
 }
 
 PRINTF_LIKE(2, 3)
 static void trace(struct group_world *world, const char *format, ...)
 {
-    if (!world->telling || world->story_used + 200 > STORY_BYTES)
+    if (!world->tracing || world->trace_used + 200 > TRACE_BYTES)
         return;
-    char *at = world->story + world->story_used;
+    char *at = world->trace_text + world->trace_used;
     int used = snprintf(at, 100, "[%5" PRIu64 "] ", world->now_ms);
     va_list list;
     va_start(list, format);
@@ -65,12 +65,12 @@ static void trace(struct group_world *world, const char *format, ...)
     va_end(list);
     at[used++] = '\n';
     at[used] = 0;
-    world->story_used += (size_t)used;
+    world->trace_used += (size_t)used;
 }
 
 const char *group_world_story(const struct group_world *world)
 {
-    return world->story;
+    return world->trace_text;
 }
 
 /* --- Network -------------------------------------------------------------------------------------

@@ -61,9 +61,9 @@ struct group_world {
 
     uint64_t log_reads, sent_entries; /* counters for tests */
     uint32_t effects_most;            /* most effects from one call */
-    bool telling;
-    char *story;
-    size_t story_used;
+    bool tracing;
+    char *trace_text;
+    size_t trace_used;
 };
 
 void group_world_init(struct group_world *world, uint64_t seed);

@@ -82,13 +82,13 @@ static inline void cut_a_leader_off_from_the_system(void)
             range;
     assert_true(late_range < RANGES && prompt_range < RANGES);
     late_node = sim_leader(sim, late_range);
-    sim->nodes[late_node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[late_node].drops_group = GROUP_SYSTEM;
     sim->fate = sim_lose_system_pulls;
 }
 
 static inline void let_the_leader_hear(void)
 {
-    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->nodes[late_node].drops_group = SIM_NO_GROUP;
     sim->fate = NULL;
     sim_run(sim, 200);
 }

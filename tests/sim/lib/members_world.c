@@ -26,7 +26,7 @@ enum link_state {
 
 enum event_kind {
     EVENT_KIND_TICK,
-    EVENT_KIND_LETTER,
+    EVENT_KIND_MESSAGE,
     EVENT_KIND_NEWS, /* a link changed state */
     EVENT_KIND_DIAL,
 };
@@ -276,7 +276,7 @@ static void post(struct members_world *world, uint32_t from, uint32_t to, struct
     CHECK(copy != NULL);
     memcpy(copy, bytes.data, bytes.bytes);
     add_event(world, (struct world_event){.due_us = due_us,
-                                          .kind = EVENT_KIND_LETTER,
+                                          .kind = EVENT_KIND_MESSAGE,
                                           .node = to,
                                           .peer = from,
                                           .peer_boot = world->nodes[from].boot,
@@ -419,7 +419,7 @@ static void happen(struct members_world *world, struct world_event *event)
     case EVENT_KIND_TICK:
         tick(world, event->node);
         break;
-    case EVENT_KIND_LETTER:
+    case EVENT_KIND_MESSAGE:
         deliver(world, event);
         break;
     case EVENT_KIND_NEWS:

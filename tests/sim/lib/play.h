@@ -253,8 +253,8 @@ static inline const struct play_sent *play_react(struct play *play, uint32_t ran
 }
 
 /* Sends a player command to a node. The reply goes to sim.answer. */
-static inline void play_ask_player_command(struct play *play, uint32_t node,
-                                           const struct player_command *command)
+static inline void play_submit_player_command(struct play *play, uint32_t node,
+                                              const struct player_command *command)
 {
     const struct cluster_event event = {
         .kind = EVENT_PLAYER_COMMAND,

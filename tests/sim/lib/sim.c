@@ -8,7 +8,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/purge.h"
 #include "tests/sim/lib/disk_snapshot.h"
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 #include "tests/sim/lib/worklists_check.h"
 
 #define STEP_US       1000
@@ -28,7 +28,7 @@ struct sim_message {
     uint32_t from, to;
     bool nameless;   /* the sender is not active, so it omits its id */
     bool in_cluster; /* the sender is */
-    struct mail mail;
+    struct wire_message wire;
 };
 
 static struct now now_of(const struct sim *sim, uint32_t node)
@@ -131,12 +131,12 @@ static uint64_t one_way_us(const struct sim *sim, uint32_t from, uint32_t to)
     return UINT64_C(500) * sim->trips_ms[from][to];
 }
 
-static void put_letter(struct sim *sim, uint32_t from, uint32_t to, const struct effect *effect,
-                       enum sim_fate fate)
+static void enqueue(struct sim *sim, uint32_t from, uint32_t to, const struct effect *effect,
+                    enum sim_fate fate)
 {
-    struct sim_message *letter = calloc(1, sizeof *letter);
-    CHECK(letter != NULL);
-    *letter = (struct sim_message){
+    struct sim_message *queued = calloc(1, sizeof *queued);
+    CHECK(queued != NULL);
+    *queued = (struct sim_message){
         .sent_us = sim->now_us + one_way_us(sim, from, to) + (fate == SIM_LATE ? LATE_US : 0),
         .stamp = sim->effects.stamp,
         .boot = sim->nodes[from].boot,
@@ -147,20 +147,20 @@ static void put_letter(struct sim *sim, uint32_t from, uint32_t to, const struct
         .in_cluster =
             !sim->nodes[from].began_empty || cluster_settings(sim->nodes[from].core) != NULL,
     };
-    mail_init(&letter->mail, effect->send.message);
+    wire_message_init(&queued->wire, effect->send.message);
     if (fate == SIM_DAMAGED) {
-        CHECK(letter->mail.message.kind == MESSAGE_SNAPSHOT);
-        const struct snapshot_message *snapshot = &letter->mail.message.snapshot;
+        CHECK(queued->wire.message.kind == MESSAGE_SNAPSHOT);
+        const struct snapshot_message *snapshot = &queued->wire.message.snapshot;
         ((uint8_t *)(uintptr_t)snapshot->data)[snapshot->bytes - 1] ^= 1;
     }
-    const bool appends = sim->letters != NULL && sim->last_letter->sent_us <= letter->sent_us;
-    struct sim_message **link = appends ? &sim->last_letter->next : &sim->letters;
-    while (*link != NULL && (*link)->sent_us <= letter->sent_us)
+    const bool appends = sim->queue != NULL && sim->queue_tail->sent_us <= queued->sent_us;
+    struct sim_message **link = appends ? &sim->queue_tail->next : &sim->queue;
+    while (*link != NULL && (*link)->sent_us <= queued->sent_us)
         link = &(*link)->next;
     if (*link == NULL)
-        sim->last_letter = letter;
-    letter->next = *link;
-    *link = letter;
+        sim->queue_tail = queued;
+    queued->next = *link;
+    *link = queued;
 }
 
 /* Limits chunks per turn, because heartbeats queue behind bulk data. */
@@ -175,10 +175,10 @@ static void count_chunk(struct sim *sim, const struct message *message)
 
 static bool is_cut(const struct sim_node *from, uint32_t to, enum message_kind kind)
 {
-    return from->mute_to[to] || (message_is_bulk(kind) && from->bulk_to[to].blocked);
+    return from->drops_to[to] || (message_is_bulk(kind) && from->bulk_to[to].blocked);
 }
 
-static bool is_muted(const struct sim *sim, uint32_t from, uint32_t to, enum message_kind kind)
+static bool is_route_cut(const struct sim *sim, uint32_t from, uint32_t to, enum message_kind kind)
 {
     const struct sim_node *sender = &sim->nodes[from];
     const uint64_t via =
@@ -200,8 +200,8 @@ static void probe(struct sim *sim, uint32_t from, const struct effect *effect)
     bulk->probes++;
     bulk->redials += effect->probe.redial;
     bulk->blocked &= bulk->stays_blocked || !effect->probe.redial;
-    bulk->progressed |= !bulk->blocked && !sender->mute && !sender->mute_to[to] &&
-                        !sim->nodes[to].deaf && reaches(sim, from, to);
+    bulk->progressed |= !bulk->blocked && !sender->drops_outgoing && !sender->drops_to[to] &&
+                        !sim->nodes[to].drops_incoming && reaches(sim, from, to);
 }
 
 static void post(struct sim *sim, uint32_t from, const struct effect *effect)
@@ -212,25 +212,26 @@ static void post(struct sim *sim, uint32_t from, const struct effect *effect)
     if (message->kind == MESSAGE_LEARNED && message->learned.range == sim->silent_group)
         return;
     count_chunk(sim, message);
-    if (!mail_fits(message)) {
+    if (!wire_message_fits(message)) {
         sim->oversized++;
         return;
     }
     const char *address = address_of(sim, from, effect);
     const uint32_t to =
         address != NULL ? find_address(sim, address) : find_node(sim, effect->send.node);
-    if (to == SIM_NO_NODE || sim->nodes[from].mute || is_muted(sim, from, to, message->kind) ||
-        sim->nodes[to].deaf || (address == NULL && !reaches(sim, from, to)))
+    if (to == SIM_NO_NODE || sim->nodes[from].drops_outgoing ||
+        is_route_cut(sim, from, to, message->kind) || sim->nodes[to].drops_incoming ||
+        (address == NULL && !reaches(sim, from, to)))
         return;
-    if (message->kind == MESSAGE_GROUP && message->group.group == sim->nodes[to].deaf_to)
+    if (message->kind == MESSAGE_GROUP && message->group.group == sim->nodes[to].drops_group)
         return;
     if (is_lost_push(sim, from, to, message))
         return;
     const enum sim_fate fate = sim->fate != NULL ? sim->fate(message) : SIM_ARRIVES;
     if (fate != SIM_LOST)
-        put_letter(sim, from, to, effect, fate);
+        enqueue(sim, from, to, effect, fate);
     if (fate == SIM_TWICE)
-        put_letter(sim, from, to, effect, SIM_LATE);
+        enqueue(sim, from, to, effect, SIM_LATE);
 }
 
 /* Checks durability (P1) at the moment of the acknowledgement. */
@@ -503,7 +504,7 @@ static void lay_out(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t e
         (void)snprintf(member->peer, sizeof member->peer, "tcp://n%u:1", (unsigned)(i + 1));
     }
     for (uint32_t i = 0; i < nodes; i++) {
-        sim->nodes[i].deaf_to = SIM_NO_GROUP;
+        sim->nodes[i].drops_group = SIM_NO_GROUP;
         sim->nodes[i].off = true;
         disk_init(&sim->nodes[i].disk);
     }
@@ -582,16 +583,16 @@ void sim_init_empty(struct sim *sim, uint32_t nodes, uint32_t ranges, uint32_t e
     lay_out(sim, nodes, ranges, epoch_ms, 0);
 }
 
-/* Links to the addresses of the `asked` nodes, and steps EVENT_JOIN with them. The node's own
+/* Links to the addresses of the `is_contact` nodes, and steps EVENT_JOIN with them. The node's own
  * address is included only when it comes from a host name. */
-static void ask_contacts(struct sim *sim, uint32_t node, const bool asked[SIM_NODES_MAX],
-                         struct cluster_event event)
+static void dial_contacts(struct sim *sim, uint32_t node, const bool is_contact[SIM_NODES_MAX],
+                          struct cluster_event event)
 {
     uint64_t contacts[SIM_NODES_MAX];
     const char *addresses[SIM_NODES_MAX];
     for (uint32_t i = 0; i < sim->count; i++) {
         struct sim_contact *contact = &sim->nodes[node].contacts[i];
-        if (!asked[i] || (i == node && !event.join.named)) {
+        if (!is_contact[i] || (i == node && !event.join.named)) {
             *contact = (struct sim_contact){.linked = 0};
             continue;
         }
@@ -617,23 +618,23 @@ static void start_empty(struct sim *sim, uint32_t node)
 
 void sim_start_founder(struct sim *sim, uint32_t node)
 {
-    bool asked[SIM_NODES_MAX] = {false};
+    bool is_contact[SIM_NODES_MAX] = {false};
     for (uint32_t i = 0; i < sim->count; i++)
-        asked[i] = sim->members[i].id != sim->members[node].id;
+        is_contact[i] = sim->members[i].id != sim->members[node].id;
     start_empty(sim, node);
-    ask_contacts(sim, node, asked, (struct cluster_event){.join = {.founds = true}});
+    dial_contacts(sim, node, is_contact, (struct cluster_event){.join = {.founds = true}});
 }
 
 void sim_resolve(struct sim *sim, uint32_t node, uint32_t nodes, uint32_t expect)
 {
-    bool asked[SIM_NODES_MAX] = {false};
+    bool is_contact[SIM_NODES_MAX] = {false};
     for (uint32_t i = 0; i < sim->count; i++)
-        asked[i] = (nodes >> i & 1) != 0;
+        is_contact[i] = (nodes >> i & 1) != 0;
     if (sim->nodes[node].off)
         start_empty(sim, node);
     if (cluster_needs_contacts(sim->nodes[node].core))
-        ask_contacts(
-            sim, node, asked,
+        dial_contacts(
+            sim, node, is_contact,
             (struct cluster_event){.join = {.founds = true, .named = true, .expect = expect}});
 }
 
@@ -641,12 +642,12 @@ void sim_resolve(struct sim *sim, uint32_t node, uint32_t nodes, uint32_t expect
 static void seek(struct sim *sim, uint32_t node)
 {
     const struct sim_node *it = &sim->nodes[node];
-    bool asked[SIM_NODES_MAX] = {false};
+    bool is_contact[SIM_NODES_MAX] = {false};
     if (it->seeks || !cluster_needs_contacts(it->core))
         return;
     for (uint32_t i = 0; i < sim->count; i++)
-        asked[i] = !it->forgot[i];
-    ask_contacts(sim, node, asked, (struct cluster_event){0});
+        is_contact[i] = !it->forgot[i];
+    dial_contacts(sim, node, is_contact, (struct cluster_event){0});
 }
 
 void sim_replace_disk(struct sim *sim, uint32_t node)
@@ -689,24 +690,24 @@ static void found_if_due(struct sim *sim, uint32_t node)
 
 void sim_join(struct sim *sim, uint32_t node, uint32_t contact)
 {
-    bool asked[SIM_NODES_MAX] = {false};
-    asked[contact] = true;
+    bool is_contact[SIM_NODES_MAX] = {false};
+    is_contact[contact] = true;
     start_empty(sim, node);
-    ask_contacts(sim, node, asked, (struct cluster_event){0});
+    dial_contacts(sim, node, is_contact, (struct cluster_event){0});
 }
 
-static void letter_free(struct sim_message *letter)
+static void free_queued(struct sim_message *queued)
 {
-    mail_fini(&letter->mail);
-    free(letter);
+    wire_message_fini(&queued->wire);
+    free(queued);
 }
 
 void sim_fini(struct sim *sim)
 {
-    while (sim->letters != NULL) {
-        struct sim_message *letter = sim->letters;
-        sim->letters = letter->next;
-        letter_free(letter);
+    while (sim->queue != NULL) {
+        struct sim_message *queued = sim->queue;
+        sim->queue = queued->next;
+        free_queued(queued);
     }
     for (uint32_t i = 0; i < sim->count; i++) {
         cluster_free(sim->nodes[i].core);
@@ -716,54 +717,54 @@ void sim_fini(struct sim *sim)
 
 /* Every message names the receiver's boot as the sender last heard it. A message for another boot
  * is dropped, unless it may be a first contact. */
-static bool is_accepted(struct sim *sim, const struct sim_message *letter)
+static bool is_accepted(struct sim *sim, const struct sim_message *queued)
 {
-    struct sim_node *to = &sim->nodes[letter->to];
-    if (to->heard[letter->from] < letter->boot)
-        to->heard[letter->from] = letter->boot;
-    return letter->from == letter->to || letter->to_boot == to->boot ||
-           message_is_first_contact(letter->mail.message.kind);
+    struct sim_node *to = &sim->nodes[queued->to];
+    if (to->heard[queued->from] < queued->boot)
+        to->heard[queued->from] = queued->boot;
+    return queued->from == queued->to || queued->to_boot == to->boot ||
+           message_is_first_contact(queued->wire.message.kind);
 }
 
-/* Tells a node that may found a cluster of a member's message, as the transport does. */
-static void overhear(struct sim *sim, const struct sim_message *letter, uint64_t sender)
+/* Notifies a node that may found a cluster of a member's message, as the transport does. */
+static void overhear(struct sim *sim, const struct sim_message *queued, uint64_t sender)
 {
-    const struct message *message = &letter->mail.message;
-    const struct sim_node *to = &sim->nodes[letter->to];
-    if (!letter->in_cluster || !to->began_empty || !cluster_listens(to->core))
+    const struct message *message = &queued->wire.message;
+    const struct sim_node *to = &sim->nodes[queued->to];
+    if (!queued->in_cluster || !to->began_empty || !cluster_listens(to->core))
         return;
-    const bool tells =
+    const bool has_address =
         message->kind == MESSAGE_WATERMARK && message->watermark.kind != WATERMARK_RESPONSE;
     const struct cluster_event event = {
         .kind = EVENT_OVERHEARD,
         .overheard = {.node = sender,
                       .cluster = sim->settings.cluster_id,
-                      .source = sim->members[letter->from].name.text,
-                      .address = tells ? message->watermark.address : ""},
+                      .source = sim->members[queued->from].name.text,
+                      .address = has_address ? message->watermark.address : ""},
     };
-    sim_event(sim, letter->to, &event);
+    sim_event(sim, queued->to, &event);
 }
 
 static void deliver(struct sim *sim)
 {
-    while (sim->letters != NULL && sim->letters->sent_us < sim->now_us) {
-        struct sim_message *letter = sim->letters;
-        sim->letters = letter->next;
+    while (sim->queue != NULL && sim->queue->sent_us < sim->now_us) {
+        struct sim_message *queued = sim->queue;
+        sim->queue = queued->next;
         const struct cluster_event event = {
             .kind = EVENT_MESSAGE,
-            .received = {.node = letter->nameless ? STRANGER_ID : sim->members[letter->from].id,
-                         .boot = letter->boot,
-                         .stamp = letter->stamp,
-                         .message = &letter->mail.message},
+            .received = {.node = queued->nameless ? STRANGER_ID : sim->members[queued->from].id,
+                         .boot = queued->boot,
+                         .stamp = queued->stamp,
+                         .message = &queued->wire.message},
         };
-        const struct sim_node *to = &sim->nodes[letter->to];
-        const bool arrives =
-            !to->deaf && !to->off && !to->stalled && !sim->nodes[letter->from].mute;
+        const struct sim_node *to = &sim->nodes[queued->to];
+        const bool arrives = !to->drops_incoming && !to->off && !to->stalled &&
+                             !sim->nodes[queued->from].drops_outgoing;
         if (arrives)
-            overhear(sim, letter, event.received.node);
-        if (arrives && is_accepted(sim, letter))
-            sim_event(sim, letter->to, &event);
-        letter_free(letter);
+            overhear(sim, queued, event.received.node);
+        if (arrives && is_accepted(sim, queued))
+            sim_event(sim, queued->to, &event);
+        free_queued(queued);
     }
 }
 
@@ -804,13 +805,14 @@ static void link_event(struct sim *sim, uint32_t from, uint32_t to, enum members
     sim_event(sim, from, &event);
 }
 
-/* Reports what the transport would notice: a lost link, a refused connection or a reconnect. A deaf
- * node gives no signal. */
+/* Reports what the transport would notice: a lost link, a refused connection or a reconnect. A node
+ * that drops incoming messages gives no signal. */
 static void watch_link(struct sim *sim, uint32_t from, uint32_t to)
 {
     struct sim_node *it = &sim->nodes[from];
     const struct sim_node *other = &sim->nodes[to];
-    if (other->deaf || other->mute || it->deaf || it->mute || it->dialled[to][0] == '\0')
+    if (other->drops_incoming || other->drops_outgoing || it->drops_incoming ||
+        it->drops_outgoing || it->dialled[to][0] == '\0')
         return;
     const uint64_t present = other->off || !reaches(sim, from, to) ? 0 : other->boot;
     if (it->linked[to] != 0 && it->linked[to] != present) {
@@ -831,7 +833,7 @@ static void watch_contact(struct sim *sim, uint32_t from, uint32_t number)
 {
     struct sim_contact *contact = &sim->nodes[from].contacts[number];
     const uint32_t to = find_address(sim, contact->address);
-    if (to == SIM_NO_NODE || sim->nodes[to].deaf || sim->nodes[from].mute)
+    if (to == SIM_NO_NODE || sim->nodes[to].drops_incoming || sim->nodes[from].drops_outgoing)
         return;
     const uint64_t present = sim->nodes[to].off ? 0 : sim->nodes[to].boot;
     if (contact->linked == present)
@@ -1006,7 +1008,7 @@ void sim_define(struct sim *sim, uint32_t node, uint64_t request_id,
     sim_event(sim, node, &event);
 }
 
-void sim_ask(struct sim *sim, uint32_t node, const struct query *query)
+void sim_query(struct sim *sim, uint32_t node, const struct query *query)
 {
     const struct cluster_event event = {.kind = EVENT_QUERY, .query = *query};
     sim_event(sim, node, &event);

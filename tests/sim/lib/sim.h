@@ -2,14 +2,12 @@
  * network the test controls.
  *
  * Every message takes a millisecond, plus half of `trips_ms`. Nodes learn at once when a link goes
- * down, and reconnect after one and a half round trips.
- * A node
- * that is off refuses connections, every 100 ms, unless it is deaf. Every write is durable a
- * millisecond later, unless the disk is stuck. As on real nodes, a message needs a link and must
- * fit into an envelope, and a node without the cluster's settings has links only to addresses.
- * Nothing is random. While running, the simulation checks that no accepted claim is acknowledged
- * before its entry is on the disks of a quorum, and that no turn sends more than one snapshot
- * chunk. */
+ * down, and reconnect after one and a half round trips. A node that is off refuses connections,
+ * every 100 ms, unless it drops incoming messages. Every write is durable a millisecond later,
+ * unless the disk is stuck. As on real nodes, a message needs a link and must fit into an envelope,
+ * and a node without the cluster's settings has links only to addresses. Nothing is random. While
+ * running, the simulation checks that no accepted claim is acknowledged before its entry is on the
+ * disks of a quorum, and that no turn sends more than one snapshot chunk. */
 #ifndef CAIRN_TESTS_SIM_LIB_SIM_H
 #define CAIRN_TESTS_SIM_LIB_SIM_H
 
@@ -29,12 +27,12 @@ struct sim_node {
     struct cluster *core;
     struct disk disk;
     uint64_t boot;
-    bool full;                   /* its disk has no space for snapshots */
-    bool off;                    /* powered off until sim_restart */
-    bool stuck;                  /* its disk completes no writes */
-    bool mute, deaf;             /* drops outgoing; drops incoming messages */
-    bool stalled;                /* its core does not run, and misses its messages */
-    bool mute_to[SIM_NODES_MAX]; /* drops its messages to that node */
+    bool full;                           /* its disk has no space for snapshots */
+    bool off;                            /* powered off until sim_restart */
+    bool stuck;                          /* its disk completes no writes */
+    bool drops_outgoing, drops_incoming; /* messages */
+    bool stalled;                        /* its core does not run, and misses its messages */
+    bool drops_to[SIM_NODES_MAX];        /* drops its messages to that node */
     /* Its bulk connections. One that is blocked loses probes and bulk, until it is redialled. */
     struct sim_bulk {
         bool blocked;
@@ -42,7 +40,7 @@ struct sim_node {
         bool progressed;    /* a probe waits to be read */
         uint32_t probes, redials;
     } bulk_to[SIM_NODES_MAX];
-    uint32_t deaf_to;                  /* drops this group's messages; or SIM_NO_GROUP */
+    uint32_t drops_group;              /* drops this group's messages; or SIM_NO_GROUP */
     int64_t offset_us;                 /* of its clock */
     bool unsynchronised;               /* its kernel has no error bound for the clock */
     uint64_t linked[SIM_NODES_MAX];    /* the boot of each peer it is linked to; 0: none */
@@ -110,7 +108,7 @@ struct sim {
     uint32_t level_wait_ms;   /* for later boots */
     uint32_t round_trip_ms;   /* cluster_config, for later boots, and the founding value */
     uint32_t trips_ms[SIM_NODES_MAX][SIM_NODES_MAX]; /* added round trip between two nodes */
-    bool relays; /* messages take the detours that their senders choose, around `mute_to` */
+    bool relays; /* messages take the detours that their senders choose, around `drops_to` */
     uint32_t silent_group; /* all its messages are lost; or SIM_NO_GROUP */
     bool pushes_lost;      /* summaries arrive only when pulled */
     /* Unanswered pulls, by the node that must answer and the node that asked. */
@@ -122,8 +120,8 @@ struct sim {
     enum sim_fate (*fate)(const struct message *message); /* NULL: all arrive */
     uint32_t turn_chunks;                                 /* snapshot chunks sent in this turn */
     uint32_t chunks;                                      /* snapshot chunks sent in total */
-    struct sim_message *letters;
-    struct sim_message *last_letter; /* valid while `letters` is not NULL */
+    struct sim_message *queue;
+    struct sim_message *queue_tail; /* valid while `queue` is not NULL */
     struct effects effects;
 
     struct reply replies[SIM_REPLIES_MAX]; /* in order of arrival */
@@ -217,7 +215,7 @@ void sim_send(struct sim *sim, uint32_t node, uint64_t request_id, const struct 
               uint32_t count);
 void sim_define(struct sim *sim, uint32_t node, uint64_t request_id,
                 const struct definition *definition);
-void sim_ask(struct sim *sim, uint32_t node, const struct query *query);
+void sim_query(struct sim *sim, uint32_t node, const struct query *query);
 
 /* Returns the latest result for this action of this request, or NULL. */
 const struct result *sim_result(const struct sim *sim, uint64_t request_id, uint32_t index);

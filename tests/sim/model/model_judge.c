@@ -46,11 +46,11 @@ static void result_fill(const struct trial *trial, struct result *ret_result)
         .player = trial->action->player,
         .seq = trial->action->seq,
         .outcome = trial->outcome,
-        .why = trial->banned                          ? WHY_BANNED
-               : trial->paused                        ? WHY_PAUSED
-               : trial->upload                        ? WHY_UPLOAD
-               : trial->asked == MODEL_PATH_NO_NUMBER ? WHY_NOT_A_NUMBER
-                                                      : trial->timed_out,
+        .why = trial->banned                               ? WHY_BANNED
+               : trial->paused                             ? WHY_PAUSED
+               : trial->upload                             ? WHY_UPLOAD
+               : trial->named_path == MODEL_PATH_NO_NUMBER ? WHY_NOT_A_NUMBER
+                                                           : trial->timed_out,
         .treasure = has_treasure ? trial->treasure->number : TREASURE_NONE,
         .treasure_id = has_treasure ? trial->treasure->id.text : NULL,
         .final = trial->outcome != OUTCOME_PENDING && trial->outcome != OUTCOME_REACTED,

@@ -404,12 +404,12 @@ static bool comes_to(struct trial *trial, const struct treasure *treasure,
         return false;
     if (treasure->photo) {
         if (!treasure->placeless && is_at(trial, treasure, distance))
-            trial->asked = MODEL_PATH_PHOTO_MISSING;
+            trial->named_path = MODEL_PATH_PHOTO_MISSING;
         return false;
     }
     if (!model_needs_name(treasure))
         return is_at(trial, treasure, distance);
-    trial->asked = MODEL_PATH_BARE_CODE;
+    trial->named_path = MODEL_PATH_BARE_CODE;
     return false;
 }
 
@@ -598,7 +598,7 @@ static void refuse_as_full(struct trial *trial, enum model_path path)
                             .version = trial->version,
                             .line = 1,
                             .outcome = OUTCOME_FULL,
-                            .asked = path};
+                            .named_path = path};
 }
 
 void model_try_action(struct trial *trial)

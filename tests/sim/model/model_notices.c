@@ -1,4 +1,4 @@
-/* What a player is told in the model: the points of their finds, and the corrections to them. */
+/* Notices to a player in the model: the points of their finds, and the corrections to them. */
 #include <string.h>
 
 #include "cluster/hunt/engine_audit.h"
@@ -26,7 +26,7 @@ static bool is_withdrawn(const struct record *record, uint32_t at)
     return false;
 }
 
-static bool is_told(const struct record *record, uint32_t at)
+static bool is_shown(const struct record *record, uint32_t at)
 {
     const struct notice *notice = &record->notices[at];
     if (notice->correction.kind == CORRECTION_ADJUST)
@@ -69,12 +69,12 @@ bool model_same_notices(const struct record *record, const struct engine *engine
     /* At earlier levels, an erasure may leave no mark. */
     if (record->erased_in > 0)
         return count == 0 || !record->key_revoked;
-    uint32_t told = 0;
-    for (uint32_t at = record->notice_count; at-- > 0 && told < 16;) {
-        if (is_told(record, at) && (told == count || !is_same(record, at, &shown[told++])))
+    uint32_t matched = 0;
+    for (uint32_t at = record->notice_count; at-- > 0 && matched < 16;) {
+        if (is_shown(record, at) && (matched == count || !is_same(record, at, &shown[matched++])))
             return false;
     }
-    return told == count;
+    return matched == count;
 }
 
 /* The audit trail also has the voids that are part of a grant or a repair. */

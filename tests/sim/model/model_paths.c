@@ -149,7 +149,7 @@ const struct model_paths *model_path_counts(const struct model *model)
 static void count_questions(uint64_t *counts, const struct trial *trial)
 {
     const struct action *action = trial->action;
-    counts[trial->asked]++;
+    counts[trial->named_path]++;
     counts[trial->sold_out]++;
     counts[MODEL_PATH_LOBBY] +=
         trial->version->definition.lobby && trial->outcome == OUTCOME_NOT_OPEN && !trial->paused;

@@ -16,7 +16,7 @@ enum outcome model_judge_upload(struct trial *trial)
     if (age_ms >= -10 * 1000 && age_ms <= 180 * 1000)
         return OUTCOME_NONE;
     trial->upload = true;
-    trial->asked = age_ms > 0 ? MODEL_PATH_UPLOAD_OLD : MODEL_PATH_UPLOAD_EARLY;
+    trial->named_path = age_ms > 0 ? MODEL_PATH_UPLOAD_OLD : MODEL_PATH_UPLOAD_EARLY;
     return OUTCOME_EXPIRED;
 }
 

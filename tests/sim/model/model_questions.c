@@ -114,7 +114,7 @@ static void add_row(struct trial *trial, const struct treasure *treasure, uint32
 
 static enum outcome decide(struct trial *trial, enum outcome outcome, enum model_path path)
 {
-    trial->asked = path;
+    trial->named_path = path;
     return outcome;
 }
 
@@ -235,7 +235,7 @@ void model_keep_late(struct trial *trial, const struct treasure *treasure)
         return;
     add_row(trial, treasure, 0);
     trial->row.is_late = true;
-    trial->asked = MODEL_PATH_KEPT_LATE;
+    trial->named_path = MODEL_PATH_KEPT_LATE;
 }
 
 static enum outcome judge_photo(struct trial *trial, const struct treasure *treasure)

@@ -42,8 +42,8 @@ struct trial {
     const struct treasure *treasure;
     uint32_t points;
     enum how how;
-    enum model_path asked;    /* what became of a claim that names its treasure */
-    enum model_path sold_out; /* why a `sold_out` claim is kept, or is not */
+    enum model_path named_path; /* what became of a claim that names its treasure */
+    enum model_path sold_out;   /* why a `sold_out` claim is kept, or is not */
     bool adds_row;
     bool reserves_row; /* it needs space for one, even if its answer is right */
     struct tried row;

@@ -143,7 +143,7 @@ static bool is_logged_as(const char *choice, const struct answer_text *answer)
            strncmp(choice, answer->text, answer->length) == 0;
 }
 
-static bool asks_for_number(enum matcher_edition edition, const struct treasure *treasure)
+static bool expects_number(enum matcher_edition edition, const struct treasure *treasure)
 {
     return edition >= MATCHER_SECOND && (LOOSE >> treasure->match & 1) != 0 &&
            treasure->answer_count == 1 &&
@@ -155,7 +155,7 @@ enum model_verdict model_verdict(enum matcher_edition edition, const struct trea
 {
     const bool has_choices = treasure->choice_count > 0;
     const struct model_typed *typed = find_typed(&action->answer);
-    if (asks_for_number(edition, treasure) && (typed == NULL || !typed->number))
+    if (expects_number(edition, treasure) && (typed == NULL || !typed->number))
         return MODEL_NO_NUMBER;
     for (uint32_t i = 0; i < treasure->answer_count; i++) {
         const struct treasure_answer *accepted = &treasure->answers[i];

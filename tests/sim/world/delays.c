@@ -35,7 +35,7 @@
 /* One attempt by a client at one node. */
 struct timed_query {
     struct timed_query *next;
-    uint64_t request_id, asked_us;
+    uint64_t request_id, sent_us;
     uint32_t node, left;
     uint64_t boot;
 };
@@ -289,7 +289,7 @@ static uint64_t note_wait(struct world *world, const struct timed_query *timed)
     const uint32_t nodes = world->options.nodes;
     const uint64_t since_us =
         majority_since(world, (UINT32_C(1) << nodes) - 1, nodes, UINT32_C(1) << timed->node);
-    const uint64_t us = passed(world, later(since_us, timed->asked_us));
+    const uint64_t us = passed(world, later(since_us, timed->sent_us));
     world->report->waited_us = later(world->report->waited_us, us);
     return us;
 }
@@ -305,14 +305,15 @@ static void judge_wait(struct world *world, const struct timed_query *timed)
                     timed->node + 1);
 }
 
-void delays_asked(struct world *world, const struct node *node, uint64_t request_id, uint32_t count)
+void delays_requested(struct world *world, const struct node *node, uint64_t request_id,
+                      uint32_t count)
 {
     struct timed_query **list = list_of(world->delays, request_id);
     struct timed_query *timed = calloc(1, sizeof *timed);
     CHECK(timed != NULL);
     *timed = (struct timed_query){.next = *list,
                                   .request_id = request_id,
-                                  .asked_us = world->now_us,
+                                  .sent_us = world->now_us,
                                   .node = node->number,
                                   .left = count,
                                   .boot = node->boot};
@@ -325,7 +326,7 @@ void delays_answered(struct world *world, const struct node *node, const struct 
     for (; each != NULL; each = each->next) {
         if (each->request_id != reply->request_id || each->node != node->number || each->left == 0)
             continue;
-        if (passed(world, each->asked_us) > world->report->waited_us)
+        if (passed(world, each->sent_us) > world->report->waited_us)
             (void)note_wait(world, each);
         each->left--;
         return;
@@ -351,7 +352,7 @@ static void look_at_queries(struct world *world, struct timed_query **link)
         struct timed_query *timed = *link;
         const struct node *node = &world->nodes[timed->node];
         if (timed->left > 0 && node->core != NULL && node->boot == timed->boot) {
-            if (passed(world, timed->asked_us) > world->delays->wait_us_max)
+            if (passed(world, timed->sent_us) > world->delays->wait_us_max)
                 judge_wait(world, timed);
             link = &timed->next;
             continue;

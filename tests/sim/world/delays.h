@@ -22,8 +22,8 @@ struct delays *delays_new(const struct world *world);
 void delays_free(struct delays *delays);
 
 /* Record a request of `count` actions to a node, and the reply to one of them. */
-void delays_asked(struct world *world, const struct node *node, uint64_t request_id,
-                  uint32_t count);
+void delays_requested(struct world *world, const struct node *node, uint64_t request_id,
+                      uint32_t count);
 void delays_answered(struct world *world, const struct node *node, const struct reply *reply);
 
 /* Fails the world if a node that has stopped gracefully has left an action unanswered. */

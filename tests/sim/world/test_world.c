@@ -329,7 +329,7 @@ TEST(worlds_age_their_clusters)
 /* The placement may not allow an outage of the wanted kind, and the world then holds another. */
 TEST(the_availability_table_holds_in_every_kind_of_outage)
 {
-    for (enum world_outage kind = OUTAGE_R; kind <= OUTAGE_DEAF; kind++) {
+    for (enum world_outage kind = OUTAGE_R; kind <= OUTAGE_SYSTEM_CUT; kind++) {
         struct world_report report = {0};
         for (uint64_t seed = 1; report.lasting[kind] == 0; seed++) {
             assert_true(seed <= 20);

@@ -62,13 +62,13 @@ enum world_mutation {
 /* The lasting outage of a world (world_lasting.c). */
 enum world_outage {
     OUTAGE_NONE,
-    OUTAGE_R,      /* a range has no quorum */
-    OUTAGE_S,      /* the system group has none */
-    OUTAGE_RS,     /* both */
-    OUTAGE_M,      /* nodes are cut off, and every group keeps its quorum */
-    OUTAGE_L,      /* links are broken, and a third node reaches both ends of each */
-    OUTAGE_DEAF,   /* a range's leader hears nothing of the system state */
-    OUTAGE_SPLITS, /* several splits during a contest (world_splits.c) */
+    OUTAGE_R,          /* a range has no quorum */
+    OUTAGE_S,          /* the system group has none */
+    OUTAGE_RS,         /* both */
+    OUTAGE_M,          /* nodes are cut off, and every group keeps its quorum */
+    OUTAGE_L,          /* links are broken, and a third node reaches both ends of each */
+    OUTAGE_SYSTEM_CUT, /* a range's leader hears nothing of the system state */
+    OUTAGE_SPLITS,     /* several splits during a contest (world_splits.c) */
     OUTAGE_KINDS,
     OUTAGE_ANY = OUTAGE_KINDS, /* as an option: drawn from the seed, and most often none */
 };

@@ -111,7 +111,7 @@ static void record(struct world *world)
     if (leader == NULL)
         return;
     backups->request_id = ++world->next_request_id;
-    backups->asked = backups->epoch;
+    backups->requested = backups->epoch;
     node_event(world, leader,
                &(struct cluster_event){.kind = EVENT_BACKED_UP,
                                        .backed_up = {backups->request_id, backups->epoch}});
@@ -149,7 +149,7 @@ void backups_defined(struct world *world, const struct effect *effect)
         return;
     world->report->backups++;
     if (!world->draining)
-        backups->recorded = backups->asked;
+        backups->recorded = backups->requested;
 }
 
 void backups_check(struct world *world)

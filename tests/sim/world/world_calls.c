@@ -44,7 +44,7 @@ const struct call_answer *call_node(struct world *world, struct node *node,
                                     struct cluster_event event)
 {
     struct call_answer *answer = &world->call;
-    const uint64_t asked_us = world->now_us;
+    const uint64_t sent_us = world->now_us;
     *answer =
         (struct call_answer){.request_id = ++world->next_request_id, .status = STATUS_NOT_LEADER};
     if (world->report->failed || !node_responds(world, node))
@@ -54,7 +54,7 @@ const struct call_answer *call_node(struct world *world, struct node *node,
     if (!world_await(world, is_answered, regions_extend_us(world, REPLY_US_MAX, REPLY_TRIPS)))
         world_fail(world, "liveness: n%u has not answered event %d", node->number + 1,
                    (int)event.kind);
-    answer->elapsed_us = world->now_us - asked_us;
+    answer->elapsed_us = world->now_us - sent_us;
     return answer;
 }
 

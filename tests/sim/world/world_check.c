@@ -283,7 +283,7 @@ static void check_page(struct verdict *verdict, uint16_t hunt, const struct play
         return;
     }
     const struct query query = {.kind = QUERY_PLAYER, .hunt = hunt, .player = *player};
-    const struct query_reply *reply = node_ask(world, leader, query);
+    const struct query_reply *reply = node_query(world, leader, query);
     struct model_page page;
     const bool known = model_player(verdict->model, hunt, player, &page);
     if (reply == NULL || reply->status != STATUS_OK || !known) {
@@ -349,7 +349,7 @@ static void check_receipts(struct verdict *verdict, uint16_t hunt, const struct 
         const uint32_t seq = first + n;
         const struct query query = {
             .kind = QUERY_RECEIPT, .hunt = hunt, .player = *player, .seq = seq};
-        const struct query_reply *reply = node_ask(world, leader, query);
+        const struct query_reply *reply = node_query(world, leader, query);
         struct result expected;
         const enum model_receipt kept = model_receipt(verdict->model, hunt, player, seq, &expected);
         char why[200] = "it is missing, or should not exist";

@@ -229,7 +229,7 @@ static void send_request(struct world *world, struct request *request)
         .kind = EVENT_ACTIONS,
         .actions = {.request_id = request->request_id, .list = actions, .count = count},
     };
-    delays_asked(world, node, request->request_id, count);
+    delays_requested(world, node, request->request_id, count);
     node_event(world, node, &event);
 }
 
@@ -485,14 +485,14 @@ void clients_defined(struct world *world, const struct effect *effect)
 }
 
 /* A node forwards an upload to the system group's leader, if it knows one. */
-static struct node *system_leader_of(struct world *world, struct node *asked)
+static struct node *system_leader_of(struct world *world, struct node *entry_node)
 {
-    const uint64_t leader = asked->core != NULL ? cluster_system_leader(asked->core) : 0;
+    const uint64_t leader = entry_node->core != NULL ? cluster_system_leader(entry_node->core) : 0;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
         if (world->nodes[i].id == leader)
             return &world->nodes[i];
     }
-    return asked;
+    return entry_node;
 }
 
 static void put_hunt(struct world *world, struct played_hunt *hunt)

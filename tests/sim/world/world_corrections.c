@@ -124,16 +124,16 @@ static bool is_same(const struct correction *a, const struct correction *b)
 void corrections_check(struct world *world, const struct ordered_correction *played, size_t count)
 {
     for (uint32_t i = 0; i < world->corrections.count; i++) {
-        const struct ordered_correction *asked = &world->corrections.list[i];
-        bool found = !asked->answered;
+        const struct ordered_correction *ordered = &world->corrections.list[i];
+        bool found = !ordered->answered;
         for (size_t j = 0; j < count && !found; j++)
-            found = is_same(&asked->correction, &played[j].correction) &&
-                    asked->status == played[j].status && asked->score == played[j].score &&
-                    asked->seq == played[j].seq;
+            found = is_same(&ordered->correction, &played[j].correction) &&
+                    ordered->status == played[j].status && ordered->score == played[j].score &&
+                    ordered->seq == played[j].seq;
         if (!found)
             world_fail(world,
                        "G1: correction %d of a player was answered %s, but is not in the log",
-                       (int)asked->correction.kind, status_name(asked->status));
+                       (int)ordered->correction.kind, status_name(ordered->status));
     }
 }
 

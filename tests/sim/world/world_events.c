@@ -62,7 +62,7 @@ static bool choose_hunt(struct world *world)
     return false;
 }
 
-static void ask(struct world *world)
+static void send_poll(struct world *world)
 {
     static const uint32_t limits[] = {1, 3, 50, QUERY_LIMIT_MAX};
     struct world_events *events = &world->events;
@@ -73,7 +73,7 @@ static void ask(struct world *world)
     const struct cluster_event event = {
         .kind = EVENT_QUERY,
         .query = {.kind = QUERY_EVENTS,
-                  .request_id = REQUEST_IDS + ++events->asked,
+                  .request_id = REQUEST_IDS + ++events->polls,
                   .hunt = world->hunts[events->hunt].number,
                   .limit = limit,
                   .types = HUNT_EVENTS_ALL,
@@ -88,11 +88,10 @@ void follower_wake(struct world *world)
     if (world->now_us < events->next_us)
         return;
     events->next_us = world->now_us + (events->last ? 1000 : events->every_us);
-    if (events->waits &&
-        world->now_us < events->asked_us + regions_extend_us(world, PATIENCE_US, 2))
+    if (events->waits && world->now_us < events->sent_us + regions_extend_us(world, PATIENCE_US, 2))
         return;
-    events->asked_us = world->now_us;
-    ask(world);
+    events->sent_us = world->now_us;
+    send_poll(world);
 }
 
 /* --- Received events -------------------------------------------------------------------------- */
@@ -221,7 +220,7 @@ bool follower_answered(struct world *world, const struct effect *effect)
     const struct query_reply *reply = effect->queried.reply;
     if (effect->queried.request_id <= REQUEST_IDS)
         return false;
-    if (!events->waits || effect->queried.request_id != REQUEST_IDS + events->asked)
+    if (!events->waits || effect->queried.request_id != REQUEST_IDS + events->polls)
         return true;
     events->waits = false;
     /* Some replicas of a deleted hunt may have purged its events while others have not. */

@@ -41,7 +41,7 @@ struct sight {
     enum sight_kind kind;
     uint32_t node;
     const struct played_hunt *hunt;
-    uint64_t asked_us;
+    uint64_t sent_us;
     uint32_t version;               /* the newest that the node knew to be active */
     struct known_version in_effect; /* by the node's clock */
     uint64_t clock;                 /* the epoch by the node's clock */
@@ -266,7 +266,7 @@ static struct sight *add_sight(struct world *world, const struct node *node,
         .kind = kinds[rng_below(&frozen->rng, sizeof kinds / sizeof kinds[0])],
         .node = node->number,
         .hunt = played,
-        .asked_us = world->now_us,
+        .sent_us = world->now_us,
         .version = newest != NULL ? newest->version : 0,
         .clock = epoch_at(world, node_now(world, node).physical_us),
         .latest = latest_epoch(world, node),
@@ -335,7 +335,7 @@ static bool is_marked(const struct world *world)
 }
 
 /* A node learns of a freeze with the play that it hides: from a local replica or from the
- * summaries. Other ranges' answers do not tell it. A page may have been read before a `late`
+ * summaries. Other ranges' answers do not show it. A page may have been read before a `late`
  * version arrived. */
 static bool must_know(const struct world *world, const struct sight *sight, uint32_t version,
                       bool late)
@@ -374,7 +374,7 @@ static void check_secrecy(struct world *world, const struct model *model, const 
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "
                    "epoch %" PRIu64,
-                   sight->asked_us / 1000, names[sight->kind], sight->hunt->name, sight->node + 1,
+                   sight->sent_us / 1000, names[sight->kind], sight->hunt->name, sight->node + 1,
                    played);
 }
 
@@ -391,7 +391,7 @@ static void check_served(struct world *world, const struct model *model, const s
                                                                 : NULL;
     if (fault != NULL)
         world_fail(world, "at %" PRIu64 " ms, the frozen board of %s at n%u %s",
-                   sight->asked_us / 1000, sight->hunt->name, sight->node + 1, fault);
+                   sight->sent_us / 1000, sight->hunt->name, sight->node + 1, fault);
 }
 
 static void check_board(struct world *world, const struct model *model, const struct sight *sight,
@@ -410,7 +410,7 @@ static void check_board(struct world *world, const struct model *model, const st
         world_fail(world,
                    "at %" PRIu64
                    " ms, the frozen board of %s at n%u was not that of epoch %" PRIu64,
-                   sight->asked_us / 1000, sight->hunt->name, sight->node + 1, sight->last);
+                   sight->sent_us / 1000, sight->hunt->name, sight->node + 1, sight->last);
     world->report->frozen++;
 }
 
@@ -421,7 +421,7 @@ static void check_page(struct world *world, const struct model *model, const str
     if (right >= 0 && right != sight->score)
         world_fail(world,
                    "at %" PRIu64 " ms, a frozen page of %s had score %" PRId64 ", not %" PRId64,
-                   sight->asked_us / 1000, sight->hunt->name, sight->score, right);
+                   sight->sent_us / 1000, sight->hunt->name, sight->score, right);
 }
 
 void frozen_check(struct world *world, const struct model *model)

@@ -167,7 +167,7 @@ bool gifts_answered(struct world *world, const struct effect *effect)
     const struct query_reply *reply = effect->queried.reply;
     if (effect->queried.request_id != REQUEST_ID)
         return false;
-    gifts->asking = false;
+    gifts->awaits_page = false;
     gifts->failures += reply->status != STATUS_OK;
     if (reply->status != STATUS_OK)
         return true;
@@ -195,7 +195,7 @@ bool gifts_answered(struct world *world, const struct effect *effect)
 
 static bool is_answered(struct world *world)
 {
-    return !world->gifts.asking;
+    return !world->gifts.awaits_page;
 }
 
 static void list(struct world *world, struct model_prize prize)
@@ -217,7 +217,7 @@ static void list(struct world *world, struct model_prize prize)
                                                       .sold_out = prize.sold_out,
                                                       .limit = limits[rng_below(&gifts->rng, 3)],
                                                       .beyond = listing->beyond}};
-        gifts->asking = true;
+        gifts->awaits_page = true;
         node_look(world, node, &event);
         if (!world_await(world, is_answered, PATIENCE_US) || gifts->failures == PAGE_TRIES)
             world_fail(world, "liveness: n%u does not list a prize's finders", node->number + 1);

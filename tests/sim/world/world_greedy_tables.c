@@ -222,7 +222,8 @@ static uint32_t kinds_received(struct noisy *noisy, const struct played_hunt *hu
 {
     struct node *leader = world_range_leader(noisy->world, noisy->range);
     const struct query query = {.kind = QUERY_PLAYER, .hunt = hunt->number, .player = *player};
-    const struct query_reply *reply = leader != NULL ? node_ask(noisy->world, leader, query) : NULL;
+    const struct query_reply *reply =
+        leader != NULL ? node_query(noisy->world, leader, query) : NULL;
     return reply != NULL && reply->status == STATUS_OK ? reply->player.received_count : 0;
 }
 

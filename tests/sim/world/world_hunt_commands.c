@@ -24,7 +24,7 @@ void hunt_commands_draw(struct world *world)
 }
 
 /* Returns the leader or, if there is none, any node, which will reject the command. */
-static struct node *asked_node(struct world *world)
+static struct node *entry_node(struct world *world)
 {
     uint64_t term;
     for (uint32_t i = 0; i < world->options.nodes; i++) {
@@ -72,7 +72,7 @@ void hunt_commands_wake(struct world *world)
     if (world->now_us < world->hunt_commands.next_us)
         return;
     schedule(world);
-    struct node *node = asked_node(world);
+    struct node *node = entry_node(world);
     if (node->core != NULL && !faults_paused(world, node))
         command(world, node);
 }

@@ -109,27 +109,27 @@ void hunts_wake(struct world *world)
         hunts->delete_us = world->now_us + rng_below(&hunts->rng, 10 * EVERY_US);
     }
     const int bytes = snprintf(text, sizeof text, "%u", (unsigned)++hunts->last);
-    hunts->asked = (struct asked_hunt){
+    hunts->pending = (struct pending_command){
         .at = at, .number = hunts->last, .request_id = ++world->next_request_id};
     struct cluster_event event = {.kind = EVENT_HUNT,
-                                  .hunt_command = {.request_id = hunts->asked.request_id,
+                                  .hunt_command = {.request_id = hunts->pending.request_id,
                                                    .kind = HUNT_SET_MESSAGE,
                                                    .hunt = hunt->number,
                                                    .text = (const uint8_t *)text,
                                                    .text_bytes = (size_t)bytes}};
     if (hunt->ending)
         event.hunt_command = (struct hunt_command){
-            .request_id = hunts->asked.request_id, .kind = HUNT_DELETE, .hunt = hunt->number};
+            .request_id = hunts->pending.request_id, .kind = HUNT_DELETE, .hunt = hunt->number};
     world_trace(world, "%s: %s", hunt->name, hunt->ending ? "delete" : text);
     node_event(world, leader, &event);
 }
 
 void hunts_defined(struct world *world, const struct effect *effect)
 {
-    const struct asked_hunt *asked = &world->whole.asked;
-    if (effect->defined.request_id == asked->request_id && effect->defined.status == STATUS_OK &&
-        !world->hunts[asked->at].ending)
-        world->whole.acknowledged[asked->at] = asked->number;
+    const struct pending_command *pending = &world->whole.pending;
+    if (effect->defined.request_id == pending->request_id && effect->defined.status == STATUS_OK &&
+        !world->hunts[pending->at].ending)
+        world->whole.acknowledged[pending->at] = pending->number;
 }
 
 /* --- At the end ------------------------------------------------------------------------------- */

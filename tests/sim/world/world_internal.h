@@ -58,7 +58,7 @@
 #include "node/turn/contacts.h"
 #include "tests/sim/lib/disk.h"
 #include "tests/sim/lib/generate.h"
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 #include "tests/sim/world/delays.h"
 #include "tests/sim/world/world.h"
 
@@ -180,9 +180,9 @@ struct envelope {
     uint64_t stamp;
     enum lane_kind lane;
     size_t bytes;  /* still to be carried */
-    bool probe;    /* it has no `mail` */
+    bool probe;    /* it has no `wire` */
     bool followed; /* its parts count as progress */
-    struct mail mail;
+    struct wire_message wire;
 };
 
 /* A client request that is not fully answered yet. */
@@ -358,8 +358,8 @@ struct seen_events {
 
 struct world_events {
     struct rng rng;
-    uint64_t every_us, next_us, asked_us;
-    uint64_t asked; /* number of polls */
+    uint64_t every_us, next_us, sent_us;
+    uint64_t polls; /* number of polls */
     bool waits;
     uint32_t hunt; /* last polled */
     struct reader_of_events {
@@ -378,7 +378,7 @@ struct world_events {
 struct world_photos {
     struct rng rng;
     bool happen;
-    uint64_t next_us, asked;
+    uint64_t next_us, requests;
     uint64_t applied[WORLD_RANGES_MAX]; /* the newest stamp that any node has */
     struct photo_listing *listings;     /* `count` complete ones, and perhaps an open one */
     uint32_t count, capacity;
@@ -398,7 +398,7 @@ struct world_gifts {
     uint64_t next_us;
     struct finder_listing *listings;
     uint32_t count, capacity;
-    bool asking;       /* for the next page of the last one */
+    bool awaits_page;  /* the next one of the last listing */
     uint32_t failures; /* of its pages */
 };
 
@@ -410,10 +410,10 @@ struct world_hunts {
     uint64_t delete_us;                     /* earliest time of a deletion */
     uint32_t last;                          /* the last message sent */
     uint32_t acknowledged[WORLD_HUNTS_MAX]; /* the last message acknowledged */
-    struct asked_hunt {
+    struct pending_command {
         uint32_t at, number;
         uint64_t request_id;
-    } asked;
+    } pending;
 };
 
 #define WORLD_FILES 4 /* per hunt */
@@ -499,10 +499,10 @@ struct world_backups {
     struct rng rng;
     bool endless; /* they continue after the faults */
     uint64_t next_us;
-    uint64_t epoch, until_us;   /* of the backup in progress; 0: none */
-    uint64_t read;              /* its groups so far */
-    uint64_t request_id, asked; /* the last request to record one, and its epoch */
-    uint64_t recorded;          /* the last acknowledged epoch */
+    uint64_t epoch, until_us;       /* of the backup in progress; 0: none */
+    uint64_t read;                  /* its groups so far */
+    uint64_t request_id, requested; /* the last request to record one, and its epoch */
+    uint64_t recorded;              /* the last acknowledged epoch */
 };
 
 /* The request id of every join that world_quotas.c sends at random. */
@@ -647,7 +647,7 @@ struct world {
     struct member members[WORLD_NODES_MAX];
     struct node nodes[WORLD_NODES_MAX];
     struct effects effects;
-    struct envelope *mail;
+    struct envelope *in_flight;
     struct lane lanes[WORLD_NODES_MAX][WORLD_NODES_MAX][LANES]; /* from, to */
     uint64_t sent_window;
     uint32_t sent; /* messages in that window */
@@ -737,7 +737,7 @@ void node_wake(struct world *world, struct node *node);
 struct now node_now(const struct world *world, const struct node *node);
 /* Queries a core synchronously. Returns NULL if it does not reply within the step. Of an error,
  * only the status is valid. */
-const struct query_reply *node_ask(struct world *world, struct node *node, struct query query);
+const struct query_reply *node_query(struct world *world, struct node *node, struct query query);
 
 /* world_net.c */
 void net_send(struct world *world, const struct node *from, const struct effect *effect);
@@ -746,7 +746,7 @@ bool net_reaches(const struct world *world, const struct node *from, const struc
 void net_probe(struct world *world, const struct node *from, const struct effect *effect);
 /* Schedules an envelope for its `at_us`, and takes ownership of it. */
 void net_put(struct world *world, struct envelope *envelope);
-/* Tells the receiver that some of the envelope's bytes have arrived. */
+/* Notifies the receiver that some of the envelope's bytes have arrived. */
 void net_report_progress(struct world *world, const struct envelope *envelope);
 uint64_t net_next_us(const struct world *world);
 void net_deliver(struct world *world);
@@ -999,8 +999,8 @@ bool organiser_answered(struct world *world, const struct node *node, uint64_t r
                         const struct query_reply *reply);
 void organiser_check(struct world *world, const struct model *model);
 
-/* Tells the thief that a player's token was replaced by one of this generation. With 0, the thief
- * forgets its token. */
+/* Notifies the thief that a player's token was replaced by one of this generation. With 0, the
+ * thief forgets its token. */
 void thief_learns(struct world *world, const struct player_command *renewed, uint16_t generation);
 void thief_strikes(struct world *world);
 /* Returns true if the reply was for the thief. */

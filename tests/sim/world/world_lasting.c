@@ -23,9 +23,9 @@
 
 static const struct probe {
     const char *operation;
-    probe_fn *run;    /* NULL: the core cannot show it */
-    bool every_node;  /* it takes no time */
-    enum column deaf; /* applies while a node hears nothing of the system state */
+    probe_fn *run;          /* NULL: the core cannot show it */
+    bool every_node;        /* it takes no time */
+    enum column system_cut; /* applies while a node hears nothing of the system state */
 } probes[] = {
     {"claim", probe_claim, false, COLUMN_S},
     {"write_lost", probe_write_lost, true, NO_COLUMN},
@@ -57,8 +57,8 @@ void lasting_draw(struct world *world)
     const bool large = world->options.nodes >= 5;
     const bool happens = rng_chance(rng, 1, large ? 2 : 5);
     static const enum world_outage kinds[] = {
-        OUTAGE_M, OUTAGE_DEAF, OUTAGE_L, OUTAGE_L, OUTAGE_L,  OUTAGE_DEAF, OUTAGE_R,
-        OUTAGE_R, OUTAGE_R,    OUTAGE_S, OUTAGE_S, OUTAGE_RS, OUTAGE_RS};
+        OUTAGE_M, OUTAGE_SYSTEM_CUT, OUTAGE_L, OUTAGE_L, OUTAGE_L,  OUTAGE_SYSTEM_CUT, OUTAGE_R,
+        OUTAGE_R, OUTAGE_R,          OUTAGE_S, OUTAGE_S, OUTAGE_RS, OUTAGE_RS};
     const enum world_outage drawn =
         kinds[rng_below(rng, large ? sizeof kinds / sizeof kinds[0] : 6)];
     const bool splits = rng_chance(rng, 1, large ? 2 : 8) && world->options.level == 0;
@@ -81,7 +81,8 @@ void lasting_draw(struct world *world)
     climate->ranges = climate->ranges < RANGES_MOST ? climate->ranges : RANGES_MOST;
     /* Few ranges leave some pair of nodes without a quorum of any, and some leader without a
      * follower's replica, from which it would learn of new versions. */
-    if ((lasting->kind == OUTAGE_S || lasting->kind == OUTAGE_DEAF) && world->options.nodes == 5)
+    if ((lasting->kind == OUTAGE_S || lasting->kind == OUTAGE_SYSTEM_CUT) &&
+        world->options.nodes == 5)
         climate->ranges = 2;
 }
 
@@ -156,7 +157,7 @@ static void aim(struct outage *outage, uint32_t victims)
 
 static enum world_outage kind_of(const struct outage *outage)
 {
-    if (outage->deaf != NULL || outage->world->lasting.kind == OUTAGE_L)
+    if (outage->system_cut != NULL || outage->world->lasting.kind == OUTAGE_L)
         return outage->world->lasting.kind;
     if (outage->lost != 0)
         return outage->system_lost ? OUTAGE_RS : OUTAGE_R;
@@ -186,8 +187,8 @@ static void choose_victims(struct outage *outage)
 static void choose(struct outage *outage)
 {
     struct world *world = outage->world;
-    if (world->lasting.kind == OUTAGE_DEAF)
-        outage->deaf = world_range_leader(
+    if (world->lasting.kind == OUTAGE_SYSTEM_CUT)
+        outage->system_cut = world_range_leader(
             world, (uint32_t)rng_below(&world->lasting.rng, world->settings.ranges));
     else if (world->lasting.kind != OUTAGE_L)
         choose_victims(outage);
@@ -210,13 +211,14 @@ static void strike(struct outage *outage)
     struct world *world = outage->world;
     world_trace(world, "lasting outage: nodes %#x, ranges %#x, system group %s, deaf n%u",
                 outage->victims, outage->lost, outage->system_lost ? "lost" : "kept",
-                outage->deaf != NULL ? outage->deaf->number + 1 : 0);
+                outage->system_cut != NULL ? outage->system_cut->number + 1 : 0);
     world->report->lasting[kind_of(outage)]++;
     world->lasting.under_way = true;
     if (kind_of(outage) == OUTAGE_L)
         broken_links_begin(world);
     for (uint32_t i = 0; i < world->options.nodes; i++) {
-        world->nodes[i].system_cut_until_us = &world->nodes[i] == outage->deaf ? UINT64_MAX : 0;
+        world->nodes[i].system_cut_until_us =
+            &world->nodes[i] == outage->system_cut ? UINT64_MAX : 0;
         if (!set_has(outage->victims, i))
             continue;
         if (kind_of(outage) == OUTAGE_M || rng_chance(&world->lasting.rng, 1, 2)) {
@@ -286,7 +288,7 @@ static void restart_survivors(struct outage *outage)
     const uint32_t first = draw_node(outage)->number;
     const uint64_t count =
         outage->system_lost ? rng_between(&world->lasting.rng, 1, world->options.nodes) : 1;
-    for (uint32_t i = 0; i < count && outage->deaf == NULL && !world->report->failed; i++) {
+    for (uint32_t i = 0; i < count && outage->system_cut == NULL && !world->report->failed; i++) {
         struct node *node = &world->nodes[(first + i) % world->options.nodes];
         if (set_has(outage->victims, node->number))
             continue;
@@ -313,8 +315,9 @@ static enum column column_at(const struct outage *outage, const struct probe *pr
                                                       [OUTAGE_RS] = COLUMN_RS,
                                                       [OUTAGE_M] = NO_COLUMN,
                                                       [OUTAGE_L] = COLUMN_L};
-    if (outage->deaf != NULL)
-        return node == outage->deaf && probe->deaf == COLUMN_R ? NO_COLUMN : probe->deaf;
+    if (outage->system_cut != NULL)
+        return node == outage->system_cut && probe->system_cut == COLUMN_R ? NO_COLUMN
+                                                                           : probe->system_cut;
     if (!set_has(outage->victims, node->number))
         return columns[kind_of(outage)];
     return node->core != NULL ? COLUMN_M : NO_COLUMN;

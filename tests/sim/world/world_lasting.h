@@ -13,13 +13,13 @@ enum role { ROLE_RENAMED, ROLE_BANNED, ROLE_ERASED, ROLES };
 /* Sets of nodes and of ranges have one bit each. */
 struct outage {
     struct world *world;
-    uint32_t victims;      /* the nodes that are down or isolated */
-    uint32_t lost;         /* the ranges that have no quorum among the other nodes */
-    bool system_lost;      /* likewise */
-    struct node *deaf;     /* the node that hears nothing of the system state, or NULL */
-    uint32_t behind;       /* the ranges that have had a replica there */
-    uint32_t restarted;    /* the nodes that have restarted meanwhile */
-    uint64_t system_index; /* in S, of the state that the nodes have agreed on */
+    uint32_t victims;        /* the nodes that are down or isolated */
+    uint32_t lost;           /* the ranges that have no quorum among the other nodes */
+    bool system_lost;        /* likewise */
+    struct node *system_cut; /* the node that hears nothing of the system state, or NULL */
+    uint32_t behind;         /* the ranges that have had a replica there */
+    uint32_t restarted;      /* the nodes that have restarted meanwhile */
+    uint64_t system_index;   /* in S, of the state that the nodes have agreed on */
 
     /* Treasure 0 of each is unlimited. */
     struct played_hunt *steady; /* never changes; treasure 1 is limited */

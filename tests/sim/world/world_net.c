@@ -18,13 +18,13 @@
 static void envelope_free(struct envelope *envelope)
 {
     if (!envelope->probe)
-        mail_fini(&envelope->mail);
+        wire_message_fini(&envelope->wire);
     free(envelope);
 }
 
 void net_put(struct world *world, struct envelope *envelope)
 {
-    struct envelope **link = &world->mail;
+    struct envelope **link = &world->in_flight;
     while (*link != NULL && (*link)->at_us <= envelope->at_us)
         link = &(*link)->next;
     envelope->next = *link;
@@ -49,8 +49,8 @@ static void post(struct world *world, const struct envelope *addressed,
     *envelope = *addressed;
     envelope->probe = message == NULL;
     if (message != NULL) {
-        mail_init(&envelope->mail, message);
-        envelope->bytes = envelope->mail.size;
+        wire_message_init(&envelope->wire, message);
+        envelope->bytes = envelope->wire.size;
     }
     if (!lanes_admit(world, envelope)) {
         envelope_free(envelope);
@@ -141,10 +141,10 @@ static void relay(struct world *world, const struct node *middle, const struct e
     };
     if (!address_over_link(middle, arrived->onward, &envelope) || envelope.to == WORLD_NO_NODE ||
         faults_cut(world, middle->number, envelope.to) ||
-        faults_system_cut(world, envelope.to, envelope.to, &arrived->mail.message))
+        faults_system_cut(world, envelope.to, envelope.to, &arrived->wire.message))
         return;
     world->report->relayed++;
-    post(world, &envelope, &arrived->mail.message);
+    post(world, &envelope, &arrived->wire.message);
 }
 
 bool net_reaches(const struct world *world, const struct node *from, const struct node *to)
@@ -167,7 +167,7 @@ void net_send(struct world *world, const struct node *from, const struct effect 
         .sender = from->number,
         .stamp = world->effects.stamp,
     };
-    CHECK(mail_fits(effect->send.message));
+    CHECK(wire_message_fits(effect->send.message));
     if (!address_to(world, from, effect, &envelope)) {
         world->report->undialled++;
         return;
@@ -234,7 +234,7 @@ static void receive(struct world *world, struct node *node, const struct envelop
     }
     const bool detoured = envelope->final_boot != 0;
     if (envelope->to_boot == 0 &&
-        (detoured || !message_is_first_contact(envelope->mail.message.kind)))
+        (detoured || !message_is_first_contact(envelope->wire.message.kind)))
         return;
     if (envelope->onward != 0)
         relay(world, node, envelope);
@@ -245,21 +245,22 @@ static void receive(struct world *world, struct node *node, const struct envelop
         .received = {.node = detoured ? envelope->origin : envelope->from,
                      .boot = detoured ? envelope->origin_boot : envelope->boot,
                      .stamp = envelope->stamp,
-                     .message = &envelope->mail.message},
+                     .message = &envelope->wire.message},
     };
     node_event(world, node, &event);
 }
 
 uint64_t net_next_us(const struct world *world)
 {
-    return world->mail != NULL ? world->mail->at_us : UINT64_MAX;
+    return world->in_flight != NULL ? world->in_flight->at_us : UINT64_MAX;
 }
 
 void net_deliver(struct world *world)
 {
-    while (world->mail != NULL && world->mail->at_us <= world->now_us && !world->report->failed) {
-        struct envelope *envelope = world->mail;
-        world->mail = envelope->next;
+    while (world->in_flight != NULL && world->in_flight->at_us <= world->now_us &&
+           !world->report->failed) {
+        struct envelope *envelope = world->in_flight;
+        world->in_flight = envelope->next;
         struct node *node = &world->nodes[envelope->to];
         const bool paused = node->core != NULL && faults_paused(world, node);
         if (paused && !node->pause_loses) {
@@ -275,9 +276,9 @@ void net_deliver(struct world *world)
 
 void net_clear(struct world *world)
 {
-    while (world->mail != NULL) {
-        struct envelope *envelope = world->mail;
-        world->mail = envelope->next;
+    while (world->in_flight != NULL) {
+        struct envelope *envelope = world->in_flight;
+        world->in_flight = envelope->next;
         envelope_free(envelope);
     }
 }

@@ -484,7 +484,7 @@ void node_wake(struct world *world, struct node *node)
         stops_follow(world, node);
 }
 
-const struct query_reply *node_ask(struct world *world, struct node *node, struct query query)
+const struct query_reply *node_query(struct world *world, struct node *node, struct query query)
 {
     world->answer = NULL;
     const struct cluster_event event = {.kind = EVENT_QUERY, .query = query};

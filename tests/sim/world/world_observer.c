@@ -479,7 +479,7 @@ void observer_check(struct world *world, uint64_t epoch)
 {
     for (uint32_t i = 0; i < world->options.nodes; i++)
         read_board(world, &world->nodes[i], final_complete_board(world->nodes[i].core), true);
-    /* Without the event feed, nobody is told how all claims were decided. */
+    /* Without the event feed, no response shows how all claims were decided. */
     for (uint32_t i = 0; i < world->hunt_count && world->events.last; i++) {
         const struct played_hunt *played = &world->hunts[i];
         if (!played->known || played->ending)

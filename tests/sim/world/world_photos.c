@@ -124,7 +124,7 @@ void photos_wake(struct world *world)
     photos->next_us = world->now_us + PATIENCE_US;
     const struct cluster_event event = {.kind = EVENT_QUERY,
                                         .query = {.kind = QUERY_PHOTOS,
-                                                  .request_id = REQUEST_IDS + ++photos->asked,
+                                                  .request_id = REQUEST_IDS + ++photos->requests,
                                                   .hunt = HUNTS_MAX,
                                                   .limit = limits[rng_below(&photos->rng, 4)],
                                                   .beyond = photos->beyond}};
@@ -154,7 +154,7 @@ bool photos_answered(struct world *world, const struct effect *effect)
 {
     struct world_photos *photos = &world->photos;
     const struct query_reply *reply = effect->queried.reply;
-    if (effect->queried.request_id != REQUEST_IDS + photos->asked)
+    if (effect->queried.request_id != REQUEST_IDS + photos->requests)
         return effect->queried.request_id > REQUEST_IDS;
     photos->next_us = world->now_us + (reply->status != STATUS_OK ? EVERY_US
                                        : world->quiet             ? 1
@@ -180,7 +180,7 @@ bool photos_listed(struct world *world, uint64_t epoch)
     if (photos->open && photos->listings[photos->count].bound < wanted) {
         free(photos->listings[photos->count].rows);
         photos->open = false;
-        photos->asked++;
+        photos->requests++;
         photos->next_us = world->now_us + PAGE_US;
     }
     return !photos->happen ||

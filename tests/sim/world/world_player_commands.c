@@ -129,7 +129,7 @@ static bool begin(struct world *world)
     return true;
 }
 
-static void ask(struct world *world)
+static void send_command(struct world *world)
 {
     struct world_player_commands *commands = &world->player_commands;
     struct node *node = &world->nodes[rng_below(&commands->rng, world->options.nodes)];
@@ -154,7 +154,7 @@ void organiser_wake(struct world *world)
         return;
     thief_strikes(world);
     if (commands->open || begin(world))
-        ask(world);
+        send_command(world);
 }
 
 static void remember(struct world_player_commands *commands)

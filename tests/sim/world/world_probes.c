@@ -84,19 +84,19 @@ static enum service classify(const struct world *world, const struct call_answer
 }
 
 /* Sends a read or a correction to the node that holds the player's range. */
-static struct call_answer ask_holder(struct outage *outage, struct node *node,
-                                     const struct player_id *player, struct cluster_event event)
+static struct call_answer query_holder(struct outage *outage, struct node *node,
+                                       const struct player_id *player, struct cluster_event event)
 {
     struct world *world = outage->world;
     const uint32_t range = range_of(world, player);
-    const uint64_t asked_us = world->now_us;
+    const uint64_t sent_us = world->now_us;
     struct call_answer answer = {.status = STATUS_NOT_LEADER};
     for (uint32_t declined = 0;;) {
         struct node *holder = probes_node(world, cluster_range_holder(node->core, range, declined));
         const bool lost = cluster_range_lost(node->core, range);
         if (probes_reach(outage, node, holder) && (!lost || event.kind == EVENT_QUERY))
             answer = *call_node(world, holder, event);
-        answer.elapsed_us = world->now_us - asked_us;
+        answer.elapsed_us = world->now_us - sent_us;
         if (answer.status == STATUS_NOT_LEADER && lost && event.kind == EVENT_QUERY &&
             holder != NULL && holder != node) {
             declined++;
@@ -151,7 +151,7 @@ static enum service ban(struct outage *outage, struct node *node, const struct p
 {
     const struct correction correction = {
         .kind = CORRECTION_BAN, .hunt = hunt->number, .player = *player};
-    const struct call_answer answer = ask_holder(
+    const struct call_answer answer = query_holder(
         outage, node, player,
         (struct cluster_event){.kind = EVENT_CORRECT, .correct.correction = &correction});
     return classify(outage->world, &answer, answer.reply.corrected.status);
@@ -267,7 +267,7 @@ enum service probe_prize(struct outage *outage, struct node *node)
     world_wait(world, probes_lag_us(world));
     const struct query query = {
         .kind = QUERY_RECEIPT, .hunt = outage->steady->number, .player = player, .seq = 1};
-    const struct call_answer read = ask_holder(
+    const struct call_answer read = query_holder(
         outage, node, &player, (struct cluster_event){.kind = EVENT_QUERY, .query = query});
     if (read.status != STATUS_OK || read.reply.receipt.outcome != OUTCOME_PENDING)
         return read.status == STATUS_OK && read.reply.receipt.outcome == OUTCOME_WON
@@ -300,7 +300,7 @@ static enum service read_page(struct outage *outage, struct node *node, uint32_t
                                 .hunt = outage->frozen->number,
                                 .player = outage->scorers[range][ROLE_RENAMED],
                                 .consistent = consistent};
-    const struct call_answer answer = ask_holder(
+    const struct call_answer answer = query_holder(
         outage, node, &query.player, (struct cluster_event){.kind = EVENT_QUERY, .query = query});
     if (answer.status != STATUS_OK)
         return consistent || !reaches_replica(outage, node, range)

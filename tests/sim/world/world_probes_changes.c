@@ -11,7 +11,7 @@
  * follower that hears nothing of its group could not forward it, which is outside the table. */
 static struct node *system_leader_from(struct outage *outage, struct node *node)
 {
-    if (outage->deaf != NULL && world_system_leader(outage->world) != NULL)
+    if (outage->system_cut != NULL && world_system_leader(outage->world) != NULL)
         return world_system_leader(outage->world);
     for (uint32_t hop = 0; hop < 2; hop++) {
         const uint64_t id =
@@ -53,25 +53,25 @@ static struct cluster_event command_for(const struct played_hunt *hunt, enum hun
 }
 
 /* Returns the ranges with a replica on the node that hears nothing of the system state. */
-static uint32_t deaf_ranges(const struct outage *outage)
+static uint32_t system_cut_ranges(const struct outage *outage)
 {
     uint32_t ranges = 0;
-    for (uint32_t range = 0; outage->deaf != NULL && range < outage->world->settings.ranges;
+    for (uint32_t range = 0; outage->system_cut != NULL && range < outage->world->settings.ranges;
          range++)
-        ranges |= (uint32_t)(cluster_voters(outage->deaf->core, range) > 0) << range;
+        ranges |= (uint32_t)(cluster_voters(outage->system_cut->core, range) > 0) << range;
     return ranges;
 }
 
 static enum service classify(struct outage *outage, const struct call_answer *answer)
 {
-    outage->behind |= deaf_ranges(outage);
+    outage->behind |= system_cut_ranges(outage);
     if (answer->status == STATUS_NOT_LEADER || answer->status == STATUS_UNKNOWN)
         return SERVICE_NO_LEADER;
     if (answer->status == STATUS_NOT_FOUND)
         return SERVICE_REFUSED;
     if (answer->status != STATUS_OK || (answer->missing & ~outage->behind) != outage->lost)
         return SERVICE_WRONG;
-    return outage->lost == 0 && outage->deaf == NULL ? SERVICE_WORKS : SERVICE_MISSING_RANGES;
+    return outage->lost == 0 && outage->system_cut == NULL ? SERVICE_WORKS : SERVICE_MISSING_RANGES;
 }
 
 static bool is_paused(const struct hunt *hunt)
@@ -122,7 +122,7 @@ static enum service change_and_check(struct outage *outage, struct node *node,
                                      const struct played_hunt *hunt, struct cluster_event event,
                                      enum in_force expected)
 {
-    outage->behind |= deaf_ranges(outage);
+    outage->behind |= system_cut_ranges(outage);
     const struct call_answer answer = change(outage, node, event);
     const enum service service = classify(outage, &answer);
     return answer.status != STATUS_OK || is_in_force(outage, node, hunt, &answer, expected)
@@ -217,13 +217,13 @@ static void end_and_freeze(struct outage *outage, struct node *node, const struc
                (struct cluster_event){.kind = EVENT_DEFINE,
                                       .define = {.definition = definition, .allow_missing = true}});
     definition_free(definition);
-    /* One range that has the version is enough to tell every node. */
+    /* One range that has the version is enough to notify every node. */
     if (answer.status != STATUS_OK || answer.missing == (UINT32_C(1) << world->settings.ranges) - 1)
         return;
     wait_for_epoch(world, answer.active_from_epoch);
     world_wait(world, probes_lag_us(world));
     watch_freeze(outage, hunt);
-    if (outage->lost == 0 && outage->deaf == NULL)
+    if (outage->lost == 0 && outage->system_cut == NULL)
         check_final(world, hunt);
 }
 

@@ -18,7 +18,7 @@ void rush_draw(struct world *world)
     rush->happens = rng_chance(&rush->rng, 1, 4) && !world->options.what_if;
 }
 
-/* Points decay from a treasure's first epoch, which a range that skips versions must be told. */
+/* Points decay from a treasure's first epoch, which a range that skips versions must be sent. */
 struct definition *rush_definition(struct world *world, const char *name)
 {
     struct rng *rng = &world->rush.rng;

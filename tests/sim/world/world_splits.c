@@ -1,6 +1,6 @@
 /* Lasting splits during a contest, after the random faults. Each leaves some nodes with an old
  * system state while the organiser changes the hunt, and lasts until well after the response. The
- * checker then judges what the players and the readers of boards were told on both sides. */
+ * checker then judges the responses to the players and the readers of boards on both sides. */
 #include "tests/sim/world/world_contest.h"
 #include "tests/sim/world/world_lasting.h"
 
@@ -56,7 +56,7 @@ static uint32_t choose_side(struct world *world)
 }
 
 /* Prefers a node that does not lead the system group, whose election would delay the story. */
-static struct node *choose_deaf(struct world *world, bool leads_range)
+static struct node *choose_system_cut(struct world *world, bool leads_range)
 {
     const uint64_t first = rng_below(&world->lasting.rng, world->options.nodes);
     struct node *node = NULL;
@@ -76,12 +76,13 @@ static void strike(struct world *world, enum split split)
     struct world_lasting *lasting = &world->lasting;
     lasting->under_way = true;
     lasting->side = split == SPLIT_SIDES ? choose_side(world) : 0;
-    struct node *deaf = lasting->side == 0 ? choose_deaf(world, split != SPLIT_READER) : NULL;
-    if (deaf != NULL)
-        deaf->system_cut_until_us = UINT64_MAX;
-    world->report->sides += deaf == NULL;
+    struct node *system_cut =
+        lasting->side == 0 ? choose_system_cut(world, split != SPLIT_READER) : NULL;
+    if (system_cut != NULL)
+        system_cut->system_cut_until_us = UINT64_MAX;
+    world->report->sides += system_cut == NULL;
     world_trace(world, "split: nodes %#x, deaf n%u", lasting->side,
-                deaf != NULL ? deaf->number + 1 : 0);
+                system_cut != NULL ? system_cut->number + 1 : 0);
 }
 
 /* --- The stories ------------------------------------------------------------------------------ */
@@ -127,7 +128,7 @@ static void elect_again(struct world *world, const struct node *leader)
     }
 }
 
-static void tell(struct world *world, const struct story *story)
+static void run_story(struct world *world, const struct story *story)
 {
     struct world_contest *contest = &world->contest;
     move(world, MOVE_RESUME);
@@ -167,6 +168,6 @@ void splits_run(struct world *world)
     contest->scripted = true;
     const uint64_t first = rng_below(&world->lasting.rng, STORY_COUNT);
     for (uint64_t i = 0; i < STORIES && !world->report->failed; i++)
-        tell(world, &stories[(first + 5 * i) % STORY_COUNT]);
+        run_story(world, &stories[(first + 5 * i) % STORY_COUNT]);
     contest->scripted = false;
 }

@@ -172,7 +172,7 @@ TEST(the_change_that_ends_a_sole_voter_waits_for_its_disk)
  * no index and term may be reused for a different one. */
 TEST(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term)
 {
-    world.telling = false;
+    world.tracing = false;
     group_world_found(&world, 1);
     group_world_join(&world, 2);
     change(1, one_and_learner, 2);

@@ -111,7 +111,7 @@ static void repair(const struct troop *troop)
 static void run_seed(uint64_t seed)
 {
     group_world_init(&world, seed);
-    world.telling = false;
+    world.tracing = false;
     struct troop troop = {.voters = (uint32_t)rng_between(&world.rng, 1, 5)};
     troop.nodes = troop.voters;
     world.loss_percent = (uint32_t)rng_below(&world.rng, 20);

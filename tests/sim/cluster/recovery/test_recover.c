@@ -67,7 +67,8 @@ static uint64_t was_left(uint32_t range)
 
 /* --- Before ----------------------------------------------------------------------------------- */
 
-static const struct query_reply *ask_about(uint32_t node, enum query_kind kind, uint32_t seq)
+static const struct query_reply *run_query_for_seq(uint32_t node, enum query_kind kind,
+                                                   uint32_t seq)
 {
     const struct query query = {
         .kind = kind,
@@ -77,14 +78,14 @@ static const struct query_reply *ask_about(uint32_t node, enum query_kind kind, 
         .seq = seq,
         .limit = 10,
     };
-    sim_ask(sim, node, &query);
+    sim_query(sim, node, &query);
     assert_true(sim->answer_request_id == query.request_id);
     return &sim->answer;
 }
 
-static const struct query_reply *ask(uint32_t node, enum query_kind kind)
+static const struct query_reply *run_query(uint32_t node, enum query_kind kind)
 {
-    return ask_about(node, kind, 1);
+    return run_query_for_seq(node, kind, 1);
 }
 
 TEST(survivors_serve_stale_reads)
@@ -93,27 +94,27 @@ TEST(survivors_serve_stale_reads)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
     sim_run(sim, 5000);
-    const struct query_reply *reply = ask(sim_leader(sim, 0), QUERY_PLAYER);
+    const struct query_reply *reply = run_query(sim_leader(sim, 0), QUERY_PLAYER);
     assert_int_equal(STATUS_OK, reply->status);
     assert_true(reply->behind_since_ms == 0);
     const uint64_t lost_ms = (SIM_START_US + sim->now_us) / 1000;
     lose(3);
     sim_run(sim, 1500);
-    assert_int_equal(STATUS_NOT_LEADER, ask(FIRST, QUERY_PLAYER)->status);
+    assert_int_equal(STATUS_NOT_LEADER, run_query(FIRST, QUERY_PLAYER)->status);
     sim_run(sim, 3500);
     for (uint32_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         for (uint32_t node = FIRST; node <= SECOND; node++) {
-            reply = ask(node, kinds[i]);
+            reply = run_query(node, kinds[i]);
             assert_int_equal(STATUS_OK, reply->status);
             assert_true(reply->behind_since_ms <= lost_ms);
             assert_true(reply->behind_since_ms + 1500 > lost_ms);
         }
     }
     /* The action may have been judged without this node knowing. */
-    assert_int_equal(STATUS_NOT_LEADER, ask_about(SECOND, QUERY_RECEIPT, 2)->status);
+    assert_int_equal(STATUS_NOT_LEADER, run_query_for_seq(SECOND, QUERY_RECEIPT, 2)->status);
     sim_restart(sim, 0);
     sim_run(sim, 3000);
-    assert_true(ask(sim_leader(sim, 0), QUERY_PLAYER)->behind_since_ms == 0);
+    assert_true(run_query(sim_leader(sim, 0), QUERY_PLAYER)->behind_since_ms == 0);
     play_fini(&play);
 }
 
@@ -242,7 +243,7 @@ TEST(final_awards_survive_recovery)
     lose(3);
     recover_and_start();
     /* Also before the new cluster has settled anything. */
-    const struct query_reply *reply = ask(FIRST, QUERY_AWARDS);
+    const struct query_reply *reply = run_query(FIRST, QUERY_AWARDS);
     assert_int_equal(STATUS_OK, reply->status);
     assert_false(reply->awards.settled);
     assert_int_equal(SUPPLY, reply->awards.winner_count);
@@ -404,7 +405,7 @@ TEST(old_nodes_are_notified_and_stay_out)
     sim_run(sim, 3000);
     assert_true(cluster_may_use_id(core(0)));
     sim->nodes[FIRST].off = false;
-    sim->nodes[FIRST].deaf = true; /* their messages belong to another cluster */
+    sim->nodes[FIRST].drops_incoming = true; /* their messages belong to another cluster */
     struct cluster_event again = speaks;
     again.former.boot = sim->nodes[0].boot;
     /* Without the others there is no leader, so a query waits for one. */
@@ -413,7 +414,7 @@ TEST(old_nodes_are_notified_and_stay_out)
     sim_run(sim, 1500);
     const struct query waits = {
         .kind = QUERY_AWARDS, .request_id = ++play.request_id, .hunt = PLAY_HUNT, .limit = 10};
-    sim_ask(sim, 0, &waits);
+    sim_query(sim, 0, &waits);
     assert_true(sim->answer_request_id != waits.request_id);
     /* Notifications are limited, but one for another node in the same instant is no obstacle. */
     const struct cluster_event other = {
@@ -436,8 +437,8 @@ TEST(old_nodes_are_notified_and_stay_out)
     assert_non_null(strstr(reason, "was recovered from it without this node"));
     /* Its state is permanently out of date. */
     sim_run(sim, 4000);
-    assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_PLAYER)->status);
-    assert_int_equal(STATUS_NOT_LEADER, ask(0, QUERY_AWARDS)->status);
+    assert_int_equal(STATUS_NOT_LEADER, run_query(0, QUERY_PLAYER)->status);
+    assert_int_equal(STATUS_NOT_LEADER, run_query(0, QUERY_AWARDS)->status);
     sim_restart(sim, 0);
     sim_run(sim, 1000);
     assert_false(cluster_may_use_id(core(0)));

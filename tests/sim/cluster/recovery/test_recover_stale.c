@@ -298,10 +298,10 @@ static uint32_t enter_some(uint32_t range, uint32_t count)
 {
     uint32_t entered = 0;
     for (uint32_t i = 0; i < count; i++) {
-        play_ask_player_command(&play, LEFT,
-                                &(struct player_command){.kind = RECORD_ENTER,
-                                                         .player = play.players[range][i],
-                                                         .bytes = ENTER_NAME_AT});
+        play_submit_player_command(&play, LEFT,
+                                   &(struct player_command){.kind = RECORD_ENTER,
+                                                            .player = play.players[range][i],
+                                                            .bytes = ENTER_NAME_AT});
         sim_run(sim, 150);
         assert_int_equal(sim->answer_request_id, play.request_id);
         entered += sim->answer.done.status == STATUS_OK;

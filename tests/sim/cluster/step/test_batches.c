@@ -186,12 +186,12 @@ TEST(a_query_beyond_the_cap_is_rejected_and_can_be_retried)
     const uint32_t follower = (sim_leader(sim, 0) + 1) % 3;
     sim->answered = count_ok;
     for (uint32_t i = 0; i <= QUERIES_MAX; i++)
-        sim_ask(sim, follower, &query);
+        sim_query(sim, follower, &query);
     assert_int_equal(sim->answer_count, 1);
     assert_int_equal(sim->answer.status, STATUS_FULL);
     sim_run(sim, 50);
     assert_int_equal(answers_ok, QUERIES_MAX);
-    sim_ask(sim, follower, &query);
+    sim_query(sim, follower, &query);
     sim_run(sim, 50);
     assert_int_equal(answers_ok, QUERIES_MAX + 1);
     play_fini(&play);
@@ -253,12 +253,12 @@ static void list_all(struct query query)
     listing = (struct listing){.query = query, .more = true};
     listing.query.limit = QUERY_LIMIT_MAX;
     sim->answered = collect_page;
-    for (uint32_t asked = 1; listing.more; asked++) {
-        assert_true(asked < 10);
+    for (uint32_t queries = 1; listing.more; queries++) {
+        assert_true(queries < 10);
         const struct query next = listing.query;
-        sim_ask(sim, 0, &next);
+        sim_query(sim, 0, &next);
         sim_run(sim, 10);
-        assert_int_equal(listing.pages, asked);
+        assert_int_equal(listing.pages, queries);
     }
 }
 

@@ -181,8 +181,8 @@ TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = sim_leader(&sim, 1);
-    sim.nodes[old].mute = true;
-    sim.nodes[old].deaf = true;
+    sim.nodes[old].drops_outgoing = true;
+    sim.nodes[old].drops_incoming = true;
     sim_send(&sim, old, 100, &action, 1);
     sim_run(&sim, 100);
     assert_null(sim_result(&sim, 100, 0));
@@ -198,8 +198,8 @@ TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
     assert_false(first.replayed);
 
     /* The old leader comes back; its entry does not. */
-    sim.nodes[old].mute = false;
-    sim.nodes[old].deaf = false;
+    sim.nodes[old].drops_outgoing = false;
+    sim.nodes[old].drops_incoming = false;
     sim_run(&sim, 2000);
     const struct result again = answer_to(102, &action);
     assert_true(again.replayed);
@@ -215,10 +215,10 @@ TEST(a_claim_that_was_committed_unseen_counts_once)
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = sim_leader(&sim, 1);
     /* The followers have the entry, but their acknowledgements never reach the leader. */
-    sim.nodes[old].deaf = true;
+    sim.nodes[old].drops_incoming = true;
     sim_send(&sim, old, 100, &action, 1);
     sim_run(&sim, 20);
-    sim.nodes[old].mute = true;
+    sim.nodes[old].drops_outgoing = true;
     sim_run(&sim, 3000);
     assert_int_equal(sim_result(&sim, 100, 0)->outcome, OUTCOME_UNAVAILABLE);
     const struct result again = answer_to(101, &action);
@@ -289,11 +289,11 @@ TEST(a_consistent_read_waits_for_its_barrier)
 
     sim.nodes[0].stuck = true;
     const struct query consistent = page_query(7, &action.player, true);
-    sim_ask(&sim, 0, &consistent);
+    sim_query(&sim, 0, &consistent);
     assert_int_equal(sim.answer_count, 0);
     /* Another read does not wait. */
     const struct query plain = page_query(8, &action.player, false);
-    sim_ask(&sim, 0, &plain);
+    sim_query(&sim, 0, &plain);
     assert_int_equal(sim.answer_count, 1);
     assert_true(sim.answer_request_id == 8);
     assert_true(sim.answer.player.page.score == 10);
@@ -333,7 +333,7 @@ TEST(a_page_keeps_its_definition_though_the_next_version_is_in_the_same_write)
     const struct player_id player = player_in(0, 0);
     const struct query consistent = page_query(7, &player, true);
     sim.nodes[0].stuck = true;
-    sim_ask(&sim, 0, &consistent);
+    sim_query(&sim, 0, &consistent);
     sim_run(&sim, 1000); /* the epoch ends while the disk is stalled */
     assert_int_equal(sim.answer_count, 0);
 
@@ -365,10 +365,10 @@ TEST(a_leader_that_is_cut_off_answers_no_consistent_read)
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
     const uint32_t old = sim_leader(&sim, 1);
-    sim.nodes[old].mute = true;
-    sim.nodes[old].deaf = true;
+    sim.nodes[old].drops_outgoing = true;
+    sim.nodes[old].drops_incoming = true;
     const struct query consistent = page_query(7, &action.player, true);
-    sim_ask(&sim, old, &consistent);
+    sim_query(&sim, old, &consistent);
     sim_run(&sim, 3000);
     assert_int_equal(sim.answer_count, 1);
     assert_int_equal(sim.answer.status, STATUS_NOT_LEADER);
@@ -382,11 +382,11 @@ TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
     const struct result original = answer_to(100, &action);
     struct query query = {
         .kind = QUERY_RECEIPT, .request_id = 9, .hunt = HUNT, .player = action.player, .seq = 4};
-    sim_ask(&sim, 0, &query);
+    sim_query(&sim, 0, &query);
     assert_int_equal(sim.answer.status, STATUS_OK);
     assert_true(sim.answer.receipt.log_index == original.log_index);
     query.seq = 5;
-    sim_ask(&sim, 0, &query);
+    sim_query(&sim, 0, &query);
     assert_int_equal(sim.answer.status, STATUS_NOT_FOUND);
     sim_fini(&sim);
 }
@@ -407,7 +407,7 @@ TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
 {
     enum { RANGES = 8, ROUNDS = 30 };
     play(3, RANGES, 1000);
-    const uint64_t asked = sim.now_us;
+    const uint64_t queried_us = sim.now_us;
     uint64_t answered = 0;
     define(2, 20);
     for (uint32_t round = 0; round < ROUNDS; round++) {
@@ -420,7 +420,7 @@ TEST(a_version_becomes_active_at_the_same_epoch_in_every_range)
             answered = sim_epoch(&sim);
     }
     sim_run(&sim, 1000);
-    assert_true(asked < sim.now_us);
+    assert_true(queried_us < sim.now_us);
     assert_int_equal(sim.defined.status, STATUS_OK);
     assert_int_equal(sim.defined.version, 2);
     const uint64_t from = sim.defined.active_from_epoch;
@@ -603,7 +603,7 @@ TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
 
     const uint32_t behind = node_that_leads_nothing();
     assert_true(behind != SIM_NO_NODE);
-    sim.nodes[behind].deaf_to = GROUP_SYSTEM;
+    sim.nodes[behind].drops_group = GROUP_SYSTEM;
     sim.fate = sim_lose_system_pulls; /* or it would pull the state from others */
     share_ties(2);
     (void)run_until_defined(2);
@@ -614,7 +614,7 @@ TEST(a_node_that_has_not_heard_of_a_version_makes_the_same_boards)
     assert_int_equal(hunt->newest, 1);
     assert_same_boards(from - 1, from + 2, from);
 
-    sim.nodes[behind].deaf_to = SIM_NO_GROUP;
+    sim.nodes[behind].drops_group = SIM_NO_GROUP;
     sim.fate = NULL;
     sim_run(&sim, 1000);
     assert_int_equal(hunt->newest, 2);
@@ -680,8 +680,8 @@ TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
 {
     play(3, 4, 10000);
     const uint32_t old = sim_leader(&sim, GROUP_SYSTEM);
-    sim.nodes[old].mute = true;
-    sim.nodes[old].deaf = true;
+    sim.nodes[old].drops_outgoing = true;
+    sim.nodes[old].drops_incoming = true;
     define(2, 20);
     sim_run(&sim, 3000);
     assert_int_equal(sim.defined_count, 2);
@@ -792,7 +792,7 @@ TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
 /* ---- Clocks. */
 
 /* A vote request of a far later term, stamped so far ahead of the receiver's clock. */
-static void ask_for_vote(uint32_t node, uint64_t term, uint64_t ahead_us)
+static void request_vote(uint32_t node, uint64_t term, uint64_t ahead_us)
 {
     const uint32_t from = (node + 1) % 3;
     const struct message message = {
@@ -822,7 +822,7 @@ TEST(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock)
     uint64_t term;
     assert_true(cluster_leads(sim.nodes[leader].core, 1, &term));
 
-    ask_for_vote(leader, term + 10, HLC_MAX_OFFSET_US + 1);
+    request_vote(leader, term + 10, HLC_MAX_OFFSET_US + 1);
     uint64_t after = 0;
     assert_true(cluster_leads(sim.nodes[leader].core, 1, &after));
     assert_true(after == term);
@@ -830,7 +830,7 @@ TEST(a_message_from_too_far_ahead_is_dropped_and_moves_no_clock)
     assert_true(sim.effects.stamp < now + hlc_from_us(1000));
 
     /* At the bound it is accepted: the clock advances, and Raft sees the later term. */
-    ask_for_vote(leader, term + 10, HLC_MAX_OFFSET_US);
+    request_vote(leader, term + 10, HLC_MAX_OFFSET_US);
     assert_false(cluster_leads(sim.nodes[leader].core, 1, &after));
     assert_true(sim.effects.stamp > now + hlc_from_us(HLC_MAX_OFFSET_US) - 1);
     sim_fini(&sim);

@@ -3,7 +3,7 @@
 #include "cluster/members/ping_times.h"
 #include "node/turn/alarms.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -233,10 +233,10 @@ static uint32_t longest_failover_ms(bool silent)
         struct sim_node *victim = &sim->nodes[node];
         load.node = (node + 1) % 3;
         sim_off(sim, node);
-        victim->deaf = silent;
+        victim->drops_incoming = silent;
         const uint32_t ms = ms_until_all_answer();
         longest_ms = ms > longest_ms ? ms : longest_ms;
-        victim->deaf = false;
+        victim->drops_incoming = false;
         sim_restart(sim, node);
         run_loaded(5000);
         await(leaders_are_as_planned);
@@ -422,10 +422,10 @@ TEST(a_node_without_replicas_reads_the_events_of_distant_ranges)
                                 .limit = 10,
                                 .types = HUNT_EVENTS_ALL,
                                 .cursor = &start};
-    asking_begin(sim);
-    (void)asking_ask(sim, 3, &query);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_true(range_set_empty(&heard.reply.events.silent));
+    scatter_client_begin(sim);
+    (void)scatter_client_query(sim, 3, &query);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_true(range_set_empty(&last_reply.reply.events.silent));
 }
 
 /* --- The warning ------------------------------------------------------------------------------ */

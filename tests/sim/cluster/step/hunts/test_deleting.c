@@ -192,11 +192,11 @@ static void assert_old_number_is_rejected(void)
     };
     const uint32_t follower = (sim_leader(sim, 0) + 1) % 3;
     for (uint32_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
-        play_ask_player_command(&play, follower, &commands[i]);
+        play_submit_player_command(&play, follower, &commands[i]);
         assert_int_equal(await_answer()->done.status, STATUS_NOT_LEADER);
     }
-    sim_ask(sim, follower,
-            &(struct query){.kind = QUERY_AWARDS, .request_id = ++play.request_id, .limit = 10});
+    sim_query(sim, follower,
+              &(struct query){.kind = QUERY_AWARDS, .request_id = ++play.request_id, .limit = 10});
     assert_int_equal(await_answer()->status, STATUS_NOT_LEADER);
 }
 
@@ -239,7 +239,7 @@ TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     const uint32_t node = make_follower();
-    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].drops_group = GROUP_SYSTEM;
     play_define(&play, play_hunt(3));
     sim_run(sim, 100);
     assert_false(is_outdated(node));
@@ -247,7 +247,7 @@ TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
     play_define(&play, play_hunt(2));
     sim_run(sim, 100);
     assert_true(is_outdated(node));
-    sim->nodes[node].deaf_to = SIM_NO_GROUP;
+    sim->nodes[node].drops_group = SIM_NO_GROUP;
     sim_settle(sim);
     sim_run(sim, 500);
     assert_false(is_outdated(node));
@@ -256,8 +256,8 @@ TEST(a_node_whose_replicas_saw_the_deletion_does_not_resolve_the_id)
 
 static void cut_off(uint32_t node, bool cut)
 {
-    sim->nodes[node].deaf = cut;
-    sim->nodes[node].mute = cut;
+    sim->nodes[node].drops_incoming = cut;
+    sim->nodes[node].drops_outgoing = cut;
 }
 
 /* In time for the earliest moment at which another hunt could get the number. */

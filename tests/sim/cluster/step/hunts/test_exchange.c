@@ -281,16 +281,16 @@ TEST(summaries_are_pulled_from_others_when_the_leader_is_dead)
 TEST(a_node_that_was_deaf_completes_what_it_missed)
 {
     begin_with(1, EPOCH_MS);
-    const uint32_t deaf = stranger_to(0);
+    const uint32_t lagging = stranger_to(0);
     const uint64_t first = sim_epoch(sim);
-    sim->nodes[deaf].deaf = true;
+    sim->nodes[lagging].drops_incoming = true;
     for (uint32_t i = 0; i < 5; i++) {
         play_claim_everywhere(&play, i, 1, PLAY_OWN);
         play_run_to_epoch(&play, first + i + 1);
         sim_run(sim, 50);
     }
-    assert_int_equal(0, board_digest(deaf, first + 2));
-    sim->nodes[deaf].deaf = false;
+    assert_int_equal(0, board_digest(lagging, first + 2));
+    sim->nodes[lagging].drops_incoming = false;
     sim_run(sim, 3000);
     for (uint32_t i = 0; i < 5; i++)
         assert_same_board(first + i);

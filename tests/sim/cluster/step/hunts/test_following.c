@@ -154,7 +154,7 @@ TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
     assert_int_not_equal(0, system_state_hunt(core(leader)->system, OTHER)->ended_from);
     struct player_command naming = play_naming(&play.players[late_range][0], "late");
     naming.hunt = OTHER;
-    play_ask_player_command(&play, leader, &naming);
+    play_submit_player_command(&play, leader, &naming);
     assert_int_equal(play.request_id, sim->answer_request_id);
     assert_int_equal(STATUS_NOT_LEADER, sim->answer.done.status);
 }
@@ -296,19 +296,19 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
     hunt->join.max = 1;
     assert_int_equal(STATUS_OK, code_set(&hunt->join.code, "HAFEN", 5));
     start_publishing(hunt, true);
-    const uint32_t deaf = (sim_leader(sim, GROUP_SYSTEM) + 1) % 3;
-    while (system_state_hunt(core(deaf)->system, OTHER) == NULL)
+    const uint32_t lagging = (sim_leader(sim, GROUP_SYSTEM) + 1) % 3;
+    while (system_state_hunt(core(lagging)->system, OTHER) == NULL)
         sim_run(sim, 1);
-    sim->nodes[deaf].deaf_to = GROUP_SYSTEM;
+    sim->nodes[lagging].drops_group = GROUP_SYSTEM;
     sim->fate = sim_lose_system_pulls;
     sim_run(sim, 2 * EPOCH_MS);
-    assert_null(hunt_newest_active(system_state_hunt(core(deaf)->system, OTHER)));
+    assert_null(hunt_newest_active(system_state_hunt(core(lagging)->system, OTHER)));
 
     /* It takes over a range whose former leader has logged the hunt. */
     uint32_t range = 0;
-    while (sim_leader(sim, range) == deaf)
+    while (sim_leader(sim, range) == lagging)
         assert_true(++range < RANGES);
-    for (uint32_t tries = 0; sim_leader(sim, range) != deaf; tries++) {
+    for (uint32_t tries = 0; sim_leader(sim, range) != lagging; tries++) {
         assert_true(tries < 20);
         const uint32_t leader = sim_leader(sim, range);
         sim_off(sim, leader);
@@ -319,15 +319,15 @@ TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
     }
     assert_int_equal(1, range_state_learned(leading(range), OTHER));
     for (uint32_t i = 0; i < 2; i++)
-        play_ask_player_command(&play, deaf,
-                                &(struct player_command){.kind = RECORD_ENTER,
-                                                         .hunt = OTHER,
-                                                         .player = play.players[range][i],
-                                                         .bytes = ENTER_NAME_AT});
-    late_node = deaf;
+        play_submit_player_command(&play, lagging,
+                                   &(struct player_command){.kind = RECORD_ENTER,
+                                                            .hunt = OTHER,
+                                                            .player = play.players[range][i],
+                                                            .bytes = ENTER_NAME_AT});
+    late_node = lagging;
     let_the_leader_hear();
     sim_run(sim, EPOCH_MS);
-    assert_int_equal(1, engine_join_counts(play_engine(&play, deaf, range), OTHER).entered);
+    assert_int_equal(1, engine_join_counts(play_engine(&play, lagging, range), OTHER).entered);
 }
 
 TEST(a_repeated_pause_names_exactly_the_ranges_that_lack_it)
@@ -365,11 +365,11 @@ TEST(below_supply_tables_a_late_removal_of_a_prize_waits_for_its_pending_claims)
     assert_int_equal(1, play_assert_earliest_won(&play, PLAY_RARE, 1));
 }
 
-static void set_followers_deaf_to(uint32_t group)
+static void make_followers_drop(uint32_t group)
 {
     for (uint32_t node = 0; node < 3; node++) {
         if (node != late_node)
-            sim->nodes[node].deaf_to = group;
+            sim->nodes[node].drops_group = group;
     }
 }
 
@@ -388,11 +388,11 @@ TEST(below_supply_tables_a_late_version_may_be_deferred_by_entries_in_flight)
         sim_run(sim, 1);
     assert_int_equal(epoch, hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch);
 
-    set_followers_deaf_to(late_range);
+    make_followers_drop(late_range);
     sim_run(sim, 30);
     struct play_sent *early = play_next_claim(&play, late_range, 0, PLAY_RARE);
     (void)play_send(&play, early);
-    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->nodes[late_node].drops_group = SIM_NO_GROUP;
     sim->fate = NULL;
     const struct range_replica *leader = cluster_range_replica(core(late_node), late_range);
     SIM_AWAIT(sim, leader->logged.learning.versions[PLAY_HUNT] == 3, 200);
@@ -400,7 +400,7 @@ TEST(below_supply_tables_a_late_version_may_be_deferred_by_entries_in_flight)
     struct play_sent *late = play_next_claim(&play, late_range, 1, PLAY_OWN);
     (void)play_send(&play, late);
 
-    set_followers_deaf_to(SIM_NO_GROUP);
+    make_followers_drop(SIM_NO_GROUP);
     SIM_AWAIT(sim, range_state_defers_version(leader->state, PLAY_HUNT), 300);
     sim_run(sim, 100);
     assert_int_equal(2, play_answer(&play, early)->definition_version);

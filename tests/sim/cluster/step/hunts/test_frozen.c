@@ -80,7 +80,7 @@ TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
 {
     begin(1, LEVEL_FROZEN_FIXED - 1);
     const uint32_t node = find_follower();
-    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].drops_group = GROUP_SYSTEM;
     play_through_freeze();
     assert_int_equal(hunt_on(node)->newest, 1);
     assert_frozen_on(node);
@@ -120,7 +120,7 @@ TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
     const uint32_t leader = sim_leader(sim, late);
     assert_int_not_equal(leader, sim_leader(sim, GROUP_SYSTEM));
     assert_int_not_equal(leader, sim_leader(sim, 1 - late));
-    sim->nodes[leader].deaf_to = GROUP_SYSTEM;
+    sim->nodes[leader].drops_group = GROUP_SYSTEM;
     sim->nodes[leader].offset_us = 20000;
     sim->fate = sim_lose_system_pulls;
     play_through_freeze();
@@ -232,7 +232,7 @@ TEST(bans_and_erasures_reach_the_board_while_a_range_is_lost)
         sim, sim_leader(sim, 0),
         &(struct cluster_event){.kind = EVENT_CORRECT,
                                 .correct = {.request_id = ++play.request_id, .correction = &ban}});
-    play_ask_player_command(&play, 0, &erasure);
+    play_submit_player_command(&play, 0, &erasure);
     pass_epochs(3);
     sim_off(sim, 2);
     sim_restart(sim, 2);
@@ -260,12 +260,12 @@ TEST(a_freeze_that_begins_while_a_range_is_lost_has_a_board_but_no_ranks)
     for (uint32_t epochs = 6; epochs <= 2 * BOARDS_KEPT; epochs += BOARDS_KEPT) {
         pass_epochs(epochs);
         assert_partial_on(0, 2 * PLAYERS);
-        sim_ask(sim, sim_leader(sim, 0),
-                &(struct query){.kind = QUERY_PLAYER,
-                                .request_id = ++play.request_id,
-                                .hunt = PLAY_HUNT,
-                                .player = play.players[0][0],
-                                .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
+        sim_query(sim, sim_leader(sim, 0),
+                  &(struct query){.kind = QUERY_PLAYER,
+                                  .request_id = ++play.request_id,
+                                  .hunt = PLAY_HUNT,
+                                  .player = play.players[0][0],
+                                  .before = epoch_start(at_ms / EPOCH_MS, EPOCH_MS)});
         assert_int_equal(sim->answer.player.page.score, PLAY_OWN_POINTS);
         assert_false(sim->answer.player.ranked);
     }
@@ -286,7 +286,7 @@ TEST(a_node_that_is_cut_off_does_not_show_a_withdrawn_reveal)
     play_define(&play, play_hunt(2));
     const uint64_t reveals = sim->defined.active_from_epoch;
     sim_run(sim, 100);
-    sim->nodes[node].deaf = sim->nodes[node].mute = true;
+    sim->nodes[node].drops_incoming = sim->nodes[node].drops_outgoing = true;
     play_define(&play, frozen);
     assert_int_equal(sim->defined.active_from_epoch, reveals);
     assert_int_equal(hunt_on(node)->newest, 2);

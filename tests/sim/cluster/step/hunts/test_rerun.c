@@ -462,7 +462,7 @@ TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
         const uint32_t failing = leader();
         const struct hunt_command rerun = rerun_of(harbour(), true);
         if (ms == 0)
-            sim->nodes[failing].mute = true;
+            sim->nodes[failing].drops_outgoing = true;
         submit(rerun);
         sim_run(sim, ms);
         sim_off(sim, failing);

@@ -343,7 +343,7 @@ TEST(a_claim_in_added_time_waits_for_the_version_and_keeps_its_seq)
 
 static struct player_command_result execute(struct player_command command)
 {
-    play_ask_player_command(&play, 0, &command);
+    play_submit_player_command(&play, 0, &command);
     SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(STATUS_OK, sim->answer.status);
     return sim->answer.done;
@@ -439,7 +439,7 @@ static void commit_a_pause_after_the_end(uint32_t level)
     run_until_ms(end_ms);
     await_final();
     sim->silent_group = SIM_NO_GROUP;
-    sim->nodes[(leader + 1) % 3].deaf_to = GROUP_SYSTEM;
+    sim->nodes[(leader + 1) % 3].drops_group = GROUP_SYSTEM;
 }
 
 static enum status rename_first_player(void)
@@ -566,7 +566,7 @@ TEST(a_later_end_pauses_the_range_that_had_the_pause_too_late)
 
 static void recover_from_first_node(void)
 {
-    sim->nodes[late_node].deaf_to = SIM_NO_GROUP;
+    sim->nodes[late_node].drops_group = SIM_NO_GROUP;
     sim->fate = NULL;
     play_power_off(&play);
     sim_run(sim, EPOCH_MS);

@@ -47,7 +47,7 @@ static enum sim_fate count(const struct message *message)
 
 static bool runs(uint32_t node)
 {
-    return !sim->nodes[node].off && !sim->nodes[node].deaf;
+    return !sim->nodes[node].off && !sim->nodes[node].drops_incoming;
 }
 
 /* --- Playing ---------------------------------------------------------------------------------- */
@@ -103,7 +103,7 @@ static void claim(uint16_t hunt, uint32_t first, uint32_t players, uint16_t trea
 static void command(uint16_t hunt, struct player_command what)
 {
     what.hunt = hunt;
-    play_ask_player_command(&play, sim_leader(sim, 0), &what);
+    play_submit_player_command(&play, sim_leader(sim, 0), &what);
     sim_run(sim, 20);
 }
 
@@ -621,7 +621,7 @@ TEST(a_lagging_replica_pulls_an_announced_summary_only_after_a_second)
     const uint32_t follower = begin_announcing();
     play_run_before_end(&play, 1);
     const uint64_t epoch = sim_epoch(sim), digest = digest_afresh();
-    sim->nodes[follower].deaf_to = 0;
+    sim->nodes[follower].drops_group = 0;
     traffic = (struct traffic){0};
     sim_run(sim, 950);
     assert_int_equal(traffic.pulls, 0);
@@ -638,11 +638,11 @@ static void diverge(bool announced_first)
     const uint32_t follower = begin_announcing();
     board_join(engine_board(play_engine(&play, follower, 0), 0));
     play_run_before_end(&play, 1);
-    sim->nodes[follower].deaf_to = announced_first ? 0 : SIM_NO_GROUP;
+    sim->nodes[follower].drops_group = announced_first ? 0 : SIM_NO_GROUP;
     sim->pushes_lost = !announced_first;
     sim_run(sim, 100);
     assert_int_equal(sim->error_count, 0);
-    sim->nodes[follower].deaf_to = SIM_NO_GROUP;
+    sim->nodes[follower].drops_group = SIM_NO_GROUP;
     sim->pushes_lost = false;
     sim_run(sim, announced_first ? 150 : EPOCH_MS);
     assert_non_null(strstr(sim->error, "range 0 has diverged"));

@@ -128,7 +128,7 @@ TEST(a_stored_table_full_of_removed_members_is_pruned)
     play_fini(&play);
 }
 
-static void ask_to_join(uint32_t node, const struct member *member)
+static void request_join(uint32_t node, const struct member *member)
 {
     uint8_t body[MEMBER_BYTES_MAX];
     struct writer writer;
@@ -150,7 +150,7 @@ TEST(updates_of_members_are_proposed_many_at_a_time_up_to_a_limit)
     struct member moved = sim->members[(leader + 1) % 3];
     moved.http[0] = 'h';
     for (uint32_t i = 0; i < 2 * NODES_MAX; i++)
-        ask_to_join(leader, &moved);
+        request_join(leader, &moved);
     sim_run(sim, 2);
     assert_int_equal(before + NODES_MAX, play_log_end(&play, leader, GROUP_SYSTEM));
     play_fini(&play);
@@ -162,7 +162,7 @@ TEST(rejected_joiners_do_not_displace_links_to_members)
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     struct member joiner = sim->members[1]; /* its name is taken */
     for (joiner.id = 9000; joiner.id < 9000 + 2 * LINKS_MAX; joiner.id++)
-        ask_to_join(leader, &joiner);
+        request_join(leader, &joiner);
     assert_int_equal(LINKS_MAX, sim->nodes[leader].link_count);
     for (uint32_t node = 0; node < 3; node++) {
         if (node != leader)

@@ -41,7 +41,7 @@ static void assert_detours(uint64_t middle)
 
 static void set_cut(uint32_t a, uint32_t b, bool cut)
 {
-    sim.nodes[a].mute_to[b] = sim.nodes[b].mute_to[a] = cut;
+    sim.nodes[a].drops_to[b] = sim.nodes[b].drops_to[a] = cut;
 }
 
 /* Returns the set of members whose link to the first one the node names. */
@@ -198,7 +198,7 @@ TEST(a_node_names_a_broken_link_although_it_has_no_link_to_either_end)
     sim_init(&sim, nodes, 1, 10000);
     settle();
     for (uint32_t i = 0; i < apart * apart; i++)
-        sim.nodes[i / apart].mute_to[i % apart] = true;
+        sim.nodes[i / apart].drops_to[i % apart] = true;
     sim_run(&sim, 3 * CALM_MS);
     for (uint32_t ms = 0; ms < 3 * REACH_MS; ms += PHASE_MS) {
         for (uint32_t node = 0; node < nodes; node++) {
@@ -272,7 +272,7 @@ TEST(a_dead_node_is_sent_no_reach)
 TEST(a_fault_in_one_direction_gives_both_ends_a_detour)
 {
     begin();
-    sim.nodes[0].mute_to[1] = true;
+    sim.nodes[0].drops_to[1] = true;
     sim_run(&sim, 2 * REACH_MS);
     assert_detours(sim.members[2].id);
     sim_fini(&sim);
@@ -508,7 +508,7 @@ TEST(a_nodes_own_stall_is_not_the_silence_of_its_peer)
 TEST(a_new_boot_is_not_probed_before_it_has_advertised_its_level)
 {
     begin();
-    sim.nodes[1].mute = true;
+    sim.nodes[1].drops_outgoing = true;
     sim_restart(&sim, 1);
     sim.nodes[0].bulk_to[1].probes = 0;
     deliver_reach(sim.nodes[1].boot, true);

@@ -246,12 +246,12 @@ TEST(starts_do_not_make_a_directory_newer)
     sim_off(sim, 1);
     sim_put_back(sim, 1, &backup);
     disk_fini(&backup);
-    sim->nodes[1].deaf = true;
+    sim->nodes[1].drops_incoming = true;
     for (uint64_t i = 0; i <= written; i++) {
         sim_restart(sim, 1);
         sim_run(sim, 1);
     }
-    sim->nodes[1].deaf = false;
+    sim->nodes[1].drops_incoming = false;
     sim_run(sim, 1500);
     assert_says(1, "this directory is older");
     play_fini(&play);

@@ -189,13 +189,13 @@ TEST(one_voter_stays_alone_while_one_of_two_new_replicas_is_away)
     sim_join(sim, 1, 0);
     sim_join(sim, 2, 0);
     SIM_AWAIT(sim, members_of(0) >= 3 && members_of(2) >= 3, GROWN_MS);
-    sim->nodes[2].mute = sim->nodes[2].deaf = true;
+    sim->nodes[2].drops_outgoing = sim->nodes[2].drops_incoming = true;
     for (uint32_t ms = 0; ms < 5000; ms += 10) {
         sim_run(sim, 10);
         for (uint32_t range = 0; range < RANGES; range++)
             assert_int_equal(1, cluster_voters(core(0), range));
     }
-    sim->nodes[2].mute = sim->nodes[2].deaf = false;
+    sim->nodes[2].drops_outgoing = sim->nodes[2].drops_incoming = false;
     run_until(three_voters, "three voters in every group");
     play_fini(&play);
 }
@@ -302,7 +302,7 @@ TEST(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs)
     sim_send(sim, router, first->request_id, &first->action, 1);
     sim_run(sim, 100);
     const uint32_t leader = sim_leader(sim, 0);
-    sim->nodes[leader].mute = sim->nodes[leader].deaf = true;
+    sim->nodes[leader].drops_outgoing = sim->nodes[leader].drops_incoming = true;
     struct play_sent *sent = play_next_claim(&play, 0, 21, PLAY_OWN);
     sent->request_id = ++play.request_id;
     sim_send(sim, router, sent->request_id, &sent->action, 1);
@@ -550,7 +550,7 @@ TEST(at_level_1_a_node_reaches_a_leader_whose_join_it_missed)
     sim_run(sim, 1000);
     assert_int_equal(2, members_of(1));
 
-    sim->nodes[1].deaf = true;
+    sim->nodes[1].drops_incoming = true;
     for (uint32_t node = 2; node < 5; node++)
         sim_join(sim, node, 0);
     sim_run(sim, GROWN_MS);
@@ -561,7 +561,7 @@ TEST(at_level_1_a_node_reaches_a_leader_whose_join_it_missed)
     assert_true(newcomer_leads_system());
     assert_int_equal(2, members_of(1));
 
-    sim->nodes[1].deaf = false;
+    sim->nodes[1].drops_incoming = false;
     run_until(second_knows_all, "the second node catches up");
     assert_int_equal(1, cluster_level(core(1)));
     play_fini(&play);

@@ -147,10 +147,10 @@ TEST(a_founder_that_lost_its_disk_waits_out_a_partition_and_a_restart)
     sim_resolve(sim, 0, N0, 1);
     sim_restart(sim, 1);
     sim_run(sim, 1000);
-    sim->nodes[1].mute = sim->nodes[1].deaf = true;
+    sim->nodes[1].drops_outgoing = sim->nodes[1].drops_incoming = true;
     assert_no_founding();
     sim_off(sim, 1);
-    sim->nodes[1].mute = sim->nodes[1].deaf = false;
+    sim->nodes[1].drops_outgoing = sim->nodes[1].drops_incoming = false;
     assert_no_founding();
     for (uint32_t node = 1; node < sim->count; node++)
         sim_restart(sim, node);

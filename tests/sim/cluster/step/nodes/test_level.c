@@ -133,7 +133,7 @@ TEST(the_level_rises_when_the_last_node_has_been_upgraded_for_a_while)
 enum { SUBJECT = 7, FRIEND, BYSTANDER };
 
 /* The same action once more. */
-static struct result ask_again(struct play *play, const struct play_sent *sent)
+static struct result resend(struct play *play, const struct play_sent *sent)
 {
     const uint64_t request_id = ++play->request_id;
     sim_send(&play->sim, sim_leader(&play->sim, sent->range), request_id, &sent->action, 1);
@@ -189,8 +189,8 @@ TEST(a_player_without_seqs_can_continue_once_the_level_has_risen)
     play.seqs[0][SUBJECT] = stale.remark.last_seq;
     assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 1).outcome, OUTCOME_FOUND);
     for (uint32_t starts = 0; starts < 2; starts++) {
-        assert_true(ask_again(&play, find).replayed);
-        assert_int_equal(ask_again(&play, fire).outcome, OUTCOME_STALE);
+        assert_true(resend(&play, find).replayed);
+        assert_int_equal(resend(&play, fire).outcome, OUTCOME_STALE);
         restart_from_snapshots(&play);
     }
     assert_int_equal(play_now(&play, 0, SUBJECT, PLAY_OWN + 2).outcome, OUTCOME_FOUND);
@@ -350,7 +350,7 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
     const uint32_t leader = propose_exclusion(&play), behind = 1 - leader;
     const uint64_t index = play.sim.nodes[leader].core->levels.index;
     SIM_AWAIT(&play.sim, system_entries(&play, behind) >= index, 100);
-    play.sim.nodes[behind].deaf_to = GROUP_SYSTEM;
+    play.sim.nodes[behind].drops_group = GROUP_SYSTEM;
     uint32_t range = 0;
     while (sim_leader(&play.sim, range) != leader)
         assert_true(++range < RANGES);
@@ -730,10 +730,10 @@ TEST(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program)
     sim.fate = lose_levels;
     sim_join(&sim, 1, 0);
     sim_run(&sim, 700);
-    sim.nodes[1].mute = true;
+    sim.nodes[1].drops_outgoing = true;
     sim_run(&sim, 3000);
     /* Its first JOIN after the pause arrives before it has announced its level. */
-    sim.nodes[1].mute = false;
+    sim.nodes[1].drops_outgoing = false;
     sim_run(&sim, 300);
     sim.fate = NULL;
     sim_run(&sim, 2000);

@@ -104,9 +104,9 @@ TEST(a_kill_is_known_to_all_in_half_a_second)
 TEST(silence_is_detected_in_bounded_time_and_can_be_refuted)
 {
     begin(NODES);
-    sim->nodes[1].deaf = sim->nodes[1].mute = true;
+    sim->nodes[1].drops_incoming = sim->nodes[1].drops_outgoing = true;
     (void)run_until_all_say(1, LIVENESS_FAILED, SILENT_MS);
-    sim->nodes[1].deaf = sim->nodes[1].mute = false;
+    sim->nodes[1].drops_incoming = sim->nodes[1].drops_outgoing = false;
     (void)run_until_all_say(1, LIVENESS_ALIVE, KNOWN_MS);
     assert_int_equal(1, member_of(0, 1).boot);
     play_fini(&play);
@@ -191,12 +191,12 @@ TEST(claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer
     const uint32_t leader = sim_leader(sim, 0);
     const uint32_t other = (leader + 1) % NODES;
     /* It goes to the leader, whose answer never comes. */
-    sim->nodes[leader].mute = true;
+    sim->nodes[leader].drops_outgoing = true;
     struct play_sent *sent = play_next_claim(&play, 0, 1, PLAY_OWN);
     sent->request_id = ++play.request_id;
     sim_send(sim, other, sent->request_id, &sent->action, 1);
     sim_run(sim, 2);
-    sim->nodes[leader].mute = false;
+    sim->nodes[leader].drops_outgoing = false;
     sim_off(sim, leader);
     uint32_t ms = 0;
     for (; sim_result(sim, sent->request_id, 0) == NULL; ms++) {

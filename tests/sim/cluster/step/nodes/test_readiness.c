@@ -153,7 +153,7 @@ TEST(a_node_is_not_ready_if_a_group_stays_without_a_leader)
 
 TEST(a_node_that_is_cut_off_is_not_ready)
 {
-    sim.nodes[LAST].deaf = sim.nodes[LAST].mute = true;
+    sim.nodes[LAST].drops_incoming = sim.nodes[LAST].drops_outgoing = true;
     sim_run(&sim, GROUP_LAGGING_MS + 5 * GROUP_ELECTION_MS);
     assert_false(stays_ready(LAST));
     assert_true(stays_ready(0));
@@ -174,7 +174,7 @@ TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads)
     const char *reason;
     set_state(LAST, MEMBER_STATE_DRAINING);
     sim_run(&sim, MOVES_MS);
-    sim.nodes[LAST].deaf = sim.nodes[LAST].mute = true;
+    sim.nodes[LAST].drops_incoming = sim.nodes[LAST].drops_outgoing = true;
     sim_run(&sim, NOTICED_MS);
     assert_false(cluster_accepts_traffic(sim.nodes[LAST].core, &reason));
     for (uint32_t range = 0; range < RANGES; range++)
@@ -186,11 +186,11 @@ TEST_WITH(stale_reads_go_to_the_replica_that_has_the_data, begin_replacing_soon,
     uint32_t outside = 0, empty_replicas = 0;
     while (cluster_voters(sim.nodes[outside].core, GROUP_SYSTEM) > 0)
         outside++;
-    const uint32_t asked = (outside + 2) % NODES, other = (outside + 3) % NODES;
+    const uint32_t queried = (outside + 2) % NODES, other = (outside + 3) % NODES;
     sim_off(&sim, outside);
     sim_off(&sim, (outside + 1) % NODES);
     sim_run(&sim, MOVES_MS);
-    const struct cluster *core = sim.nodes[asked].core;
+    const struct cluster *core = sim.nodes[queried].core;
     for (uint32_t range = 0; range < RANGES; range++) {
         if (cluster_range_state(core, range) == NULL || cluster_applied(core, range) > 0)
             continue;
@@ -204,7 +204,7 @@ TEST_WITH(stale_reads_go_to_the_replica_that_has_the_data, begin_replacing_soon,
 TEST_WITH(a_founder_that_never_hears_the_system_group_gets_the_settings, NULL, NULL)
 {
     sim_init_empty(&sim, 3, 2, 1000);
-    sim.nodes[2].deaf_to = GROUP_SYSTEM;
+    sim.nodes[2].drops_group = GROUP_SYSTEM;
     sim_found(&sim, 3);
     SIM_AWAIT(&sim, cluster_settings(sim.nodes[2].core) != NULL, 5000);
     sim_fini(&sim);

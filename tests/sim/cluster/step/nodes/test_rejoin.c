@@ -89,7 +89,7 @@ TEST(a_node_restarts_through_a_contact_that_cannot_reach_the_leader)
     while (contact == leader || !roster_holds(&play, contact, GROUP_SYSTEM))
         contact++;
     forget_all_but(node, contact);
-    sim->nodes[contact].mute_to[leader] = true;
+    sim->nodes[contact].drops_to[leader] = true;
     sim_restart(sim, node);
     SIM_AWAIT(sim, join_lists_this_boot(core(node)), 3000);
     play_fini(&play);
@@ -171,8 +171,8 @@ TEST(a_replica_starts_although_its_fellow_voters_were_replaced)
 
 static void cut_off(uint32_t node, bool cut)
 {
-    sim->nodes[node].deaf = cut;
-    sim->nodes[node].mute = cut;
+    sim->nodes[node].drops_incoming = cut;
+    sim->nodes[node].drops_outgoing = cut;
 }
 
 /* Node 0 is cut off while the system group moves to nodes that joined later. */

@@ -331,13 +331,13 @@ TEST(placed_replicas_that_do_not_vote_yet_do_not_start_a_group)
 {
     begin_with_founders(3, 5);
     for (uint32_t node = 3; node < 5; node++) {
-        sim->nodes[node].deaf_to = RANGE;
+        sim->nodes[node].drops_group = RANGE;
         sim_join(sim, node, 0);
     }
     SIM_AWAIT(sim, cluster_voters(core(0), GROUP_SYSTEM) == 5, 10000);
     SIM_AWAIT(sim, system_state_placement(system_of(0))->groups[RANGE].count == 5, 10000);
     sim_run(sim, WATERMARK_MS);
-    sim->nodes[3].deaf_to = sim->nodes[4].deaf_to = SIM_NO_GROUP;
+    sim->nodes[3].drops_group = sim->nodes[4].drops_group = SIM_NO_GROUP;
     sim_off(sim, 1);
     sim_off(sim, 2);
     sim_restart(sim, 0);
@@ -379,7 +379,7 @@ TEST(a_node_introduces_itself_on_the_links_that_opened_before_it_started)
 static void restart_with_an_empty_learner(void)
 {
     begin_with_founders(1, 3);
-    sim->nodes[1].deaf_to = RANGE;
+    sim->nodes[1].drops_group = RANGE;
     sim_join(sim, 1, 0);
     sim_run(sim, 3000);
     assert_non_null(cluster_range_state(core(1), RANGE));
@@ -391,7 +391,7 @@ static void restart_with_an_empty_learner(void)
 TEST(a_replica_that_had_stored_nothing_is_created_again)
 {
     restart_with_an_empty_learner();
-    sim->nodes[1].deaf_to = SIM_NO_GROUP;
+    sim->nodes[1].drops_group = SIM_NO_GROUP;
     SIM_AWAIT(sim, cluster_range_readable(core(1), RANGE), 5000);
 }
 
@@ -401,10 +401,10 @@ TEST(a_learner_that_lags_is_overlooked_only_once_its_node_has_been_ready)
     restart_with_an_empty_learner();
     sim_run(sim, 2000);
     assert_false(cluster_stays_ready(core(1), &reason));
-    sim->nodes[1].deaf_to = SIM_NO_GROUP;
+    sim->nodes[1].drops_group = SIM_NO_GROUP;
     roster_await_ready(&play, 1);
     sim_run(sim, 100);
-    sim->nodes[1].deaf_to = RANGE;
+    sim->nodes[1].drops_group = RANGE;
     SIM_AWAIT(sim, !cluster_ready(core(1), &reason), 5000);
     assert_true(cluster_stays_ready(core(1), &reason));
 }
@@ -548,10 +548,10 @@ static bool rejoins_after_a_late_response(bool moved)
     if (moved)
         sim_move(sim, node);
     report(late, node, 1, HIGH_WRITE);
-    sim->nodes[late].mute_to[node] = true;
+    sim->nodes[late].drops_to[node] = true;
     sim_restart(sim, node);
     SIM_AWAIT(sim, cluster_system_caught_up(core(node)), 5000);
-    sim->nodes[late].mute_to[node] = false;
+    sim->nodes[late].drops_to[node] = false;
     SIM_AWAIT(sim, cluster_stays_out(core(node)), 5000);
     sim_run(sim, 4000);
     return cluster_rejoins(core(node));
@@ -588,8 +588,8 @@ TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
     play_begin(&play, play_hunt(1));
     const uint32_t node = sim_leader(sim, RANGE);
     uint64_t term;
-    sim->nodes[node].mute = true;
-    sim_ask(
+    sim->nodes[node].drops_outgoing = true;
+    sim_query(
         sim, node,
         &(struct query){.kind = QUERY_PLAYER, .request_id = ++play.request_id, .consistent = true});
     assert_int_not_equal(sim->answer_request_id, play.request_id);
@@ -600,7 +600,7 @@ TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
     set_contacts_again(node);
     assert_false(cluster_may_use_id(core(node)));
     sim_run(sim, 20);
-    sim->nodes[node].mute = false;
+    sim->nodes[node].drops_outgoing = false;
     sim_restart(sim, node);
     sim_run(sim, 1000);
     assert_true(cluster_stays_out(core(node)));
@@ -780,7 +780,7 @@ TEST(the_member_list_overrules_gossip_about_an_earlier_boot)
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);
     const uint32_t moved = (leader + 1) % 3, node = (leader + 2) % 3;
     sim->fate = lose_gossip;
-    sim->nodes[moved].mute_to[node] = true;
+    sim->nodes[moved].drops_to[node] = true;
     sim_off(sim, moved);
     sim_move(sim, moved);
     sim_restart(sim, moved);
@@ -923,13 +923,13 @@ TEST(a_range_takes_no_snapshot_before_the_settings_are_known)
     sim_off(sim, node);
     claim_until_compacted();
     sim->fate = lose_system_state;
-    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].drops_group = GROUP_SYSTEM;
     sim_restart(sim, node);
     sim_run(sim, 3000);
     assert_null(cluster_settings(core(node)));
     assert_int_equal(sim->nodes[node].disk.adopted, 0);
     sim->fate = NULL;
-    sim->nodes[node].deaf_to = SIM_NO_GROUP;
+    sim->nodes[node].drops_group = SIM_NO_GROUP;
     SIM_AWAIT(sim, cluster_range_readable(core(node), RANGE), 20000);
     assert_int_equal(engine_players(play_engine(&play, node, RANGE)), 40);
 }
@@ -969,7 +969,7 @@ TEST(stamps_do_not_fall_below_a_restored_snapshot)
     claim_until_compacted();
     const uint32_t node = find_follower();
     sim->nodes[node].offset_us = -60000000;
-    sim->nodes[node].deaf_to = RANGE;
+    sim->nodes[node].drops_group = RANGE;
     sim_restart(sim, node);
     SIM_AWAIT(sim, cluster_range_state(core(node), RANGE) != NULL, 5000);
     const uint64_t restored = range_state_last_hlc(cluster_range_state(core(node), RANGE));
@@ -994,8 +994,8 @@ TEST(request_ids_differ_between_boots)
         sim_send(sim, node, ++play.request_id,
                  &play_next_claim(&play, RANGE, boot, PLAY_OWN)->action, 1);
         const struct player_command naming = play_naming(&play.players[RANGE][boot], "Anna");
-        play_ask_player_command(&play, node, &naming);
-        sim_ask(sim, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});
+        play_submit_player_command(&play, node, &naming);
+        sim_query(sim, node, &(struct query){.kind = QUERY_AWARDS, .limit = 1});
         sim_run(sim, 100);
         for (uint32_t i = 0; i < 3; i++) {
             assert_int_not_equal(seen.request_ids[i], earlier[i]);

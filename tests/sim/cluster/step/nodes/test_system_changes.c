@@ -5,7 +5,7 @@
 #include "cluster/step/snapshots/snapshots.h"
 #include "proto/peer_message.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 #include "tests/sim/lib/scenario.h"
 #include "tests/sim/lib/wide_hunt.h"
 
@@ -340,14 +340,14 @@ TEST(a_replica_that_waits_to_start_ignores_a_copy_older_than_its_snapshot)
 
 /* The response to the latest pull_copy(). */
 static struct {
-    struct mail chunks[CHUNKS_MAX];
+    struct wire_message chunks[CHUNKS_MAX];
     uint32_t count;
 } copy;
 
 static void forget_copy(void)
 {
     while (copy.count > 0)
-        mail_fini(&copy.chunks[--copy.count]);
+        wire_message_fini(&copy.chunks[--copy.count]);
 }
 
 static enum sim_fate intercept_copy(const struct message *message)
@@ -355,7 +355,7 @@ static enum sim_fate intercept_copy(const struct message *message)
     if (message->kind != MESSAGE_SNAPSHOT)
         return SIM_ARRIVES;
     assert_in_range(copy.count, 0, CHUNKS_MAX - 1);
-    mail_init(&copy.chunks[copy.count++], message);
+    wire_message_init(&copy.chunks[copy.count++], message);
     return SIM_LOST;
 }
 
@@ -409,7 +409,7 @@ TEST(a_replica_ignores_copies_until_it_has_lost_its_leader)
     found(0);
     const uint32_t node = (leader() + 1) % 3;
     const uint64_t known = cluster_system_index(core(node));
-    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].drops_group = GROUP_SYSTEM;
     change_a_setting();
     sim_run(sim, 20);
     const uint64_t index = pull_copy();
@@ -428,7 +428,7 @@ TEST(a_copy_does_not_replace_a_state_that_a_snapshot_is_reading)
     sim_restart_with_snapshots(sim, node, 1 << 20);
     SIM_AWAIT(sim, snapshots_is_reading(core(node), GROUP_SYSTEM), PATIENCE_MS);
     sim->nodes[node].stuck = true;
-    sim->nodes[node].deaf_to = GROUP_SYSTEM;
+    sim->nodes[node].drops_group = GROUP_SYSTEM;
     const uint64_t known = cluster_system_index(core(node));
     change_a_setting();
     count_afresh();

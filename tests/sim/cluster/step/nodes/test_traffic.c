@@ -70,10 +70,10 @@ static void lose_quorum(uint32_t group)
     assert_false(stays_ready(voters.survivor));
 }
 
-static void cut(uint32_t node, bool deaf, bool mute)
+static void cut(uint32_t node, bool drops_incoming, bool drops_outgoing)
 {
-    sim.nodes[node].deaf = deaf;
-    sim.nodes[node].mute = mute;
+    sim.nodes[node].drops_incoming = drops_incoming;
+    sim.nodes[node].drops_outgoing = drops_outgoing;
 }
 
 static int begin(void **state)
@@ -225,11 +225,11 @@ TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
 }
 
 /* The two nodes spend the disruption budget, so that no survivor is evicted. */
-static void check_partition(bool deaf, bool mute)
+static void check_partition(bool drops_incoming, bool drops_outgoing)
 {
     choose_voters(0);
-    cut(voters.lost[0], deaf, mute);
-    cut(voters.lost[1], deaf, mute);
+    cut(voters.lost[0], drops_incoming, drops_outgoing);
+    cut(voters.lost[1], drops_incoming, drops_outgoing);
     sim_run(&sim, DETECT_MS);
     for (uint32_t ms = 0; ms < 30000; ms += LOOK_MS) {
         run_while_the_others_accept_traffic(LOOK_MS);

@@ -3,7 +3,7 @@
  */
 #include "cluster/step/state.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    6
@@ -18,7 +18,7 @@ static void begin_with(uint32_t ranges)
 {
     memset(&play, 0, sizeof play);
     sim_init_alone(sim, NODES, 3, ranges, EPOCH_MS);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, NODES);
@@ -52,9 +52,9 @@ static void settle(uint64_t epoch)
 /* ---- Queries. */
 
 /* Returns how long it took. */
-static uint32_t ask(uint32_t node, const struct query *query)
+static uint32_t run_query(uint32_t node, const struct query *query)
 {
-    return asking_ask(sim, node, query);
+    return scatter_client_query(sim, node, query);
 }
 
 static struct query awards_query(uint32_t limit)
@@ -80,16 +80,16 @@ static int by_treasure_and_rank(const void *left, const void *right)
 }
 
 /* All winners with claims up to an epoch. */
-static uint32_t list_winners(uint64_t through, struct award_winner list[ASKING_WINNERS_MAX])
+static uint32_t list_winners(uint64_t through, struct award_winner list[SCATTER_WINNERS_MAX])
 {
     uint32_t count = 0;
     for (uint32_t range = 0; range < RANGES; range++) {
-        struct engine_award own[ASKING_WINNERS_MAX];
+        struct engine_award own[SCATTER_WINNERS_MAX];
         const uint32_t all =
             engine_awards(play_leading(&play, range), PLAY_HUNT, (struct engine_award_position){0},
-                          own, ASKING_WINNERS_MAX);
+                          own, SCATTER_WINNERS_MAX);
         for (uint32_t i = 0; i < all; i++) {
-            assert_true(count < ASKING_WINNERS_MAX);
+            assert_true(count < SCATTER_WINNERS_MAX);
             if (own[i].epoch <= through)
                 list[count++] = (struct award_winner){.range = range, .award = own[i]};
         }
@@ -113,19 +113,19 @@ static void assert_same_winner(const struct award_winner *a, const struct award_
 /* Asserts that the reply lists exactly the winners settled by the epoch that it names. */
 static void assert_awards_are_right(void)
 {
-    const struct awards_answer *awards = &heard.reply.awards;
-    struct award_winner list[ASKING_WINNERS_MAX];
-    assert_int_equal(heard.reply.status, STATUS_OK);
+    const struct awards_answer *awards = &last_reply.reply.awards;
+    struct award_winner list[SCATTER_WINNERS_MAX];
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
     assert_true(awards->settled);
     const uint32_t count = list_winners(awards->settled_through, list);
     assert_int_equal(awards->winner_count, count);
     for (uint32_t i = 0; i < count; i++)
-        assert_same_winner(&heard.winners[i], &list[i]);
+        assert_same_winner(&last_reply.winners[i], &list[i]);
     assert_int_equal(awards->treasure_count, 2);
     for (uint32_t i = 0; i < 2; i++) {
-        assert_int_equal(heard.treasures[i].treasure, i);
-        assert_int_equal(heard.treasures[i].supply, i == PLAY_RARE ? 5 : 2);
-        assert_int_equal(heard.treasures[i].awarded, heard.treasures[i].winners);
+        assert_int_equal(last_reply.treasures[i].treasure, i);
+        assert_int_equal(last_reply.treasures[i].supply, i == PLAY_RARE ? 5 : 2);
+        assert_int_equal(last_reply.treasures[i].awarded, last_reply.treasures[i].winners);
     }
 }
 
@@ -152,26 +152,26 @@ static uint32_t list_players(struct board_entry list[RANGES * PLAY_EACH])
 static void assert_around_is_right(const struct global_board *board, const struct query *query)
 {
     static struct board_entry all[RANGES * PLAY_EACH];
-    const struct around_answer *around = &heard.reply.around;
+    const struct around_answer *around = &last_reply.reply.around;
     const uint32_t count = list_players(all);
     uint32_t at = 0;
-    assert_int_equal(heard.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
     assert_int_equal(around->epoch, board->through);
     assert_int_equal(around->count, query->limit);
-    while (at < count && !player_id_equal(&all[at].player, &heard.entries[0].entry.player))
+    while (at < count && !player_id_equal(&all[at].player, &last_reply.entries[0].entry.player))
         at++;
     bool includes_player = false;
     for (uint32_t i = 0; i < around->count; i++) {
-        const struct board_entry *entry = &heard.entries[i].entry;
+        const struct board_entry *entry = &last_reply.entries[i].entry;
         assert_true(at + i < count);
         assert_int_equal(by_board(entry, &all[at + i]), 0);
         assert_true(entry->score == all[at + i].score);
-        assert_int_equal(heard.entries[i].rank,
+        assert_int_equal(last_reply.entries[i].rank,
                          global_board_rank(board, PLAY_HUNT, entry->score, &entry->player));
         if (!player_id_equal(&entry->player, &query->player))
             continue;
         includes_player = true;
-        assert_int_equal(around->rank, heard.entries[i].rank);
+        assert_int_equal(around->rank, last_reply.entries[i].rank);
     }
     assert_true(includes_player);
 }
@@ -195,10 +195,10 @@ TEST(every_node_names_all_winners)
     const struct query query = awards_query(50);
     bool lacks = false;
     for (uint32_t node = 0; node < NODES; node++) {
-        ask(node, &query);
+        run_query(node, &query);
         assert_awards_are_right();
-        assert_int_equal(heard.reply.awards.winner_count, 7);
-        assert_false(heard.reply.awards.more);
+        assert_int_equal(last_reply.reply.awards.winner_count, 7);
+        assert_false(last_reply.reply.awards.more);
         for (uint32_t range = 0; range < RANGES; range++)
             lacks |= cluster_range_state(core(node), range) == NULL;
     }
@@ -217,17 +217,17 @@ TEST(awards_of_an_earlier_epoch_leave_out_what_came_later)
     query.pinned = true;
     for (uint32_t node = 0; node < NODES; node++) {
         query.epoch = first;
-        ask(node, &query);
+        run_query(node, &query);
         assert_awards_are_right();
-        assert_int_equal(heard.reply.awards.winner_count, 2);
-        assert_true(heard.reply.awards.settled_through == first);
+        assert_int_equal(last_reply.reply.awards.winner_count, 2);
+        assert_true(last_reply.reply.awards.settled_through == first);
         query.epoch = second;
-        ask(node, &query);
-        assert_int_equal(heard.reply.awards.winner_count, 7);
+        run_query(node, &query);
+        assert_int_equal(last_reply.reply.awards.winner_count, 7);
         /* The query does not wait for unsettled epochs. */
         query.epoch = UINT64_MAX;
-        assert_true(ask(node, &query) < 100);
-        assert_int_equal(heard.reply.status, STATUS_NOT_FOUND);
+        assert_true(run_query(node, &query) < 100);
+        assert_int_equal(last_reply.reply.status, STATUS_NOT_FOUND);
     }
     play_fini(&play);
 }
@@ -238,23 +238,23 @@ TEST(pages_put_together_are_the_whole_list)
     settle(claim_rare(0, PLAY_RARE));
     settle(claim_rare(2, PLAY_BELL));
     for (uint32_t limit = 1; limit <= 7; limit++) {
-        struct award_winner list[ASKING_WINNERS_MAX];
+        struct award_winner list[SCATTER_WINNERS_MAX];
         struct query query = awards_query(limit);
         uint32_t count = 0;
-        ask(NODES - 1, &query);
-        const uint64_t through = heard.reply.awards.settled_through;
+        run_query(NODES - 1, &query);
+        const uint64_t through = last_reply.reply.awards.settled_through;
         const uint32_t all = list_winners(through, list);
         for (;;) {
-            for (uint32_t i = 0; i < heard.reply.awards.winner_count; i++)
-                assert_same_winner(&heard.winners[i], &list[count++]);
-            if (!heard.reply.awards.more)
+            for (uint32_t i = 0; i < last_reply.reply.awards.winner_count; i++)
+                assert_same_winner(&last_reply.winners[i], &list[count++]);
+            if (!last_reply.reply.awards.more)
                 break;
-            assert_int_equal(heard.reply.awards.winner_count, limit);
-            const struct engine_award *last = &heard.winners[limit - 1].award;
+            assert_int_equal(last_reply.reply.awards.winner_count, limit);
+            const struct engine_award *last = &last_reply.winners[limit - 1].award;
             query.after = (struct engine_award_position){last->treasure, last->rank};
             query.pinned = true;
             query.epoch = through;
-            ask(count % NODES, &query);
+            run_query(count % NODES, &query);
         }
         assert_int_equal(count, all);
     }
@@ -286,15 +286,15 @@ TEST(every_node_shows_the_same_neighbours)
             const struct query query = around_query(node, 1 + node, limit);
             struct global_board *board = cluster_newest_board(core(node));
             assert_true(board->complete);
-            ask(node, &query);
+            run_query(node, &query);
             assert_around_is_right(board, &query);
             global_board_release(board);
         }
     }
     const struct query unknown_player = around_query(0, PLAY_EACH - 1, 10);
-    ask(NODES - 1, &unknown_player);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_equal(heard.reply.around.count, 0);
+    run_query(NODES - 1, &unknown_player);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.reply.around.count, 0);
     play_fini(&play);
 }
 
@@ -307,22 +307,22 @@ TEST(a_range_without_a_leader_is_named_or_answers_late)
     begin();
     settle(claim_rare(0, PLAY_RARE));
     const struct query query = awards_query(10);
-    ask(0, &query);
-    const uint32_t winners = heard.reply.awards.winner_count;
+    run_query(0, &query);
+    const uint32_t winners = last_reply.reply.awards.winner_count;
     sim->silent_group = 3;
     for (uint32_t node = 0; node < NODES; node++) {
-        ask(node, &query);
-        if (heard.reply.status == STATUS_OK) {
-            assert_int_equal(heard.reply.awards.winner_count, winners);
+        run_query(node, &query);
+        if (last_reply.reply.status == STATUS_OK) {
+            assert_int_equal(last_reply.reply.awards.winner_count, winners);
             continue;
         }
-        assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
-        assert_int_equal(heard.reply.missing.count, 1);
-        assert_int_equal(heard.missing[0], 3);
+        assert_int_equal(last_reply.reply.status, STATUS_NOT_LEADER);
+        assert_int_equal(last_reply.reply.missing.count, 1);
+        assert_int_equal(last_reply.missing[0], 3);
     }
     sim->silent_group = SIM_NO_GROUP;
     sim_settle(sim);
-    ask(NODES - 1, &query);
+    run_query(NODES - 1, &query);
     assert_awards_are_right();
     play_fini(&play);
 }
@@ -345,19 +345,19 @@ TEST(replicas_without_a_leader_report_their_staleness)
     uint32_t requester = 0;
     while (disk_find(&sim->nodes[requester].disk, 3) != NULL)
         requester++;
-    struct cluster *asker = core(requester);
-    router_learn(&asker->router, 3, sim->members[sim_leader(sim, 3)].id,
-                 router_term(&asker->router, 3) + 1);
-    assert_true(cluster_all_behind_since_ms(asker) == 0);
+    struct cluster *requester_core = core(requester);
+    router_learn(&requester_core->router, 3, sim->members[sim_leader(sim, 3)].id,
+                 router_term(&requester_core->router, 3) + 1);
+    assert_true(cluster_all_behind_since_ms(requester_core) == 0);
     sim->silent_group = 3;
-    sim_run(sim, 2 * ASKING_MS);
-    assert_true(cluster_all_behind_since_ms(asker) != 0);
+    sim_run(sim, 2 * SCATTER_WAIT_MS);
+    assert_true(cluster_all_behind_since_ms(requester_core) != 0);
     const struct query query = awards_query(10);
     sim->fate = note_since;
-    ask(requester, &query);
-    assert_int_equal(heard.reply.status, STATUS_OK);
+    run_query(requester, &query);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
     assert_true(reported_since_ms != 0);
-    assert_true(heard.reply.behind_since_ms == reported_since_ms);
+    assert_true(last_reply.reply.behind_since_ms == reported_since_ms);
     play_fini(&play);
 }
 
@@ -382,7 +382,7 @@ TEST(ranges_without_a_live_replica_are_named)
             left = node;
     }
     assert_false(is_held(3));
-    sim_run(sim, 2 * ASKING_MS);
+    sim_run(sim, 2 * SCATTER_WAIT_MS);
     const struct query queries[] = {
         awards_query(10),
         around_query(3, 0, 10),
@@ -391,14 +391,14 @@ TEST(ranges_without_a_live_replica_are_named)
         {.kind = QUERY_WRONG_ANSWERS, .hunt = PLAY_HUNT, .limit = 10},
     };
     for (uint32_t i = 0; i < sizeof queries / sizeof queries[0]; i++) {
-        const uint32_t ms = ask(left, &queries[i]);
+        const uint32_t ms = run_query(left, &queries[i]);
         assert_in_range(ms, 0, 50);
-        assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
-        assert_true(heard.reply.missing.count > 0);
+        assert_int_equal(last_reply.reply.status, STATUS_NOT_LEADER);
+        assert_true(last_reply.reply.missing.count > 0);
         bool named = false;
-        for (uint32_t k = 0; k < heard.reply.missing.count; k++) {
-            assert_false(is_held(heard.missing[k]));
-            named |= heard.missing[k] == 3;
+        for (uint32_t k = 0; k < last_reply.reply.missing.count; k++) {
+            assert_false(is_held(last_reply.missing[k]));
+            named |= last_reply.missing[k] == 3;
         }
         assert_true(named);
     }
@@ -414,12 +414,12 @@ TEST(a_query_survives_the_death_of_a_leader)
         const uint32_t node = (dead + 1) % NODES;
         const struct query query = awards_query(10);
         sim_off(sim, dead);
-        ask(node, &query);
+        run_query(node, &query);
         assert_awards_are_right();
         const struct query around = around_query(dead, 1, 5);
-        ask(node, &around);
-        assert_int_equal(heard.reply.status, STATUS_OK);
-        assert_int_equal(heard.reply.around.count, 5);
+        run_query(node, &around);
+        assert_int_equal(last_reply.reply.status, STATUS_OK);
+        assert_int_equal(last_reply.reply.around.count, 5);
         sim_restart(sim, dead);
         sim_settle(sim);
         sim_run(sim, QUIET_MS);
@@ -446,7 +446,7 @@ TEST(lost_query_messages_are_retried)
     for (uint32_t lost = 1; lost < 8; lost++) {
         const struct query query = awards_query(10);
         left_to_lose = lost;
-        ask(NODES - 1, &query);
+        run_query(NODES - 1, &query);
         assert_awards_are_right();
     }
     play_fini(&play);
@@ -459,9 +459,9 @@ static const struct query usage_query = {.kind = QUERY_USAGE, .hunt = HUNTS_MAX,
 /* After score(4), each range has three players with six finds. */
 static void assert_usage_of(uint32_t ranges)
 {
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_equal(heard.usage.players, 3 * ranges);
-    assert_int_equal(heard.usage.finds, 6 * ranges);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.usage.players, 3 * ranges);
+    assert_int_equal(last_reply.usage.finds, 6 * ranges);
 }
 
 TEST(every_node_counts_each_range_once)
@@ -471,9 +471,9 @@ TEST(every_node_counts_each_range_once)
     sim->fate = lose_some;
     for (uint32_t node = 0; node < NODES; node++) {
         left_to_lose = node;
-        ask(node, &usage_query);
+        run_query(node, &usage_query);
         assert_usage_of(RANGES);
-        assert_true(range_set_empty(&heard.reply.usage.missing));
+        assert_true(range_set_empty(&last_reply.reply.usage.missing));
     }
     play_fini(&play);
 }
@@ -489,10 +489,10 @@ TEST(the_usage_leaves_out_and_names_ranges_without_a_live_replica)
         else
             left = node;
     }
-    sim_run(sim, 2 * ASKING_MS);
-    ask(left, &usage_query);
+    sim_run(sim, 2 * SCATTER_WAIT_MS);
+    run_query(left, &usage_query);
     for (uint32_t range = 0; range < RANGES; range++) {
-        assert_true(range_set_has(&heard.reply.usage.missing, range) == !is_held(range));
+        assert_true(range_set_has(&last_reply.reply.usage.missing, range) == !is_held(range));
         held += is_held(range);
     }
     assert_in_range(held, 1, RANGES - 1);
@@ -508,15 +508,15 @@ TEST(a_system_leader_without_a_range_reports_throttled_changes)
         assert_true(tries < 20);
         const uint32_t both = sim_leader(sim, 0);
         sim_off(sim, both);
-        sim_run(sim, ASKING_MS);
+        sim_run(sim, SCATTER_WAIT_MS);
         sim_restart(sim, both);
         sim_run(sim, QUIET_MS);
         sim_settle(sim);
     }
     for (uint32_t node = 0; node < NODES; node++) {
-        ask(node, &usage_query);
+        run_query(node, &usage_query);
         assert_usage_of(1);
-        assert_true(heard.reply.usage.has_throttled);
+        assert_true(last_reply.reply.usage.has_throttled);
     }
     play_fini(&play);
 }

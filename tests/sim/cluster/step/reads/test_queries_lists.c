@@ -3,14 +3,14 @@
  * the players received. */
 #include "cluster/step/state.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    5
 #define RANGES   8
 #define EPOCH_MS 1000
 
-#define LISTS_MAX ASKING_LINES_MAX
+#define LISTS_MAX SCATTER_LINES_MAX
 
 /* All tests share one cluster, and each builds on the previous one. */
 static int begin(void **state)
@@ -18,7 +18,7 @@ static int begin(void **state)
     (void)state;
     memset(&play, 0, sizeof play);
     sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, NODES);
@@ -77,7 +77,7 @@ static void assert_same_finder(const struct list_line *actual, const struct list
 /* Computes a player's entry on an epoch's board from the receipts of all their actions. */
 static void assert_player_is_right(uint32_t at, uint64_t epoch)
 {
-    const struct list_line *line = &heard.lines[at];
+    const struct list_line *line = &last_reply.lines[at];
     uint32_t found = 0, won = 0;
     int64_t score = 0;
     uint64_t first = UINT64_MAX;
@@ -94,7 +94,7 @@ static void assert_player_is_right(uint32_t at, uint64_t epoch)
         score += is_found || is_won ? receipt.points : 0;
         bool named = false;
         for (uint32_t k = 0; k < line->found + (uint32_t)line->won; k++)
-            named |= heard.named[at][k] == sent->treasure && (k < line->found) == is_found;
+            named |= last_reply.named[at][k] == sent->treasure && (k < line->found) == is_found;
         assert_int_equal(named, is_found || is_won);
     }
     assert_true(line->position.hlc == first);
@@ -125,27 +125,27 @@ TEST(every_node_lists_what_was_answered)
         for (uint32_t node = 0; node < NODES; node++) {
             const struct query query = {
                 .kind = QUERY_FINDERS, .hunt = PLAY_HUNT, .limit = 100, .treasure = PLAY_RARE};
-            (void)asking_ask(sim, node, &query);
-            assert_int_equal(heard.reply.status, STATUS_OK);
-            assert_int_equal(heard.reply.list.count, expect_finders(PLAY_RARE, expected));
-            assert_int_equal(heard.reply.list.count, 2 * RANGES);
-            assert_false(heard.reply.list.more);
+            (void)scatter_client_query(sim, node, &query);
+            assert_int_equal(last_reply.reply.status, STATUS_OK);
+            assert_int_equal(last_reply.reply.list.count, expect_finders(PLAY_RARE, expected));
+            assert_int_equal(last_reply.reply.list.count, 2 * RANGES);
+            assert_false(last_reply.reply.list.more);
             for (uint32_t i = 0; i < 2 * RANGES; i++)
-                assert_same_finder(&heard.lines[i], &expected[i]);
+                assert_same_finder(&last_reply.lines[i], &expected[i]);
             const enum outcome first = round == 0 ? OUTCOME_PENDING : OUTCOME_WON;
-            assert_int_equal(heard.lines[0].outcome, first);
+            assert_int_equal(last_reply.lines[0].outcome, first);
         }
         play_run_to_epoch(&play, sim_epoch(sim) + 5);
     }
     for (uint32_t node = 0; node < NODES; node++) {
         const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = 100};
         struct global_board *board = cluster_newest_board(core(node));
-        (void)asking_ask(sim, node, &query);
-        assert_int_equal(heard.reply.status, STATUS_OK);
-        assert_int_equal(heard.reply.list.count, 7 * RANGES);
-        assert_true(heard.reply.list.epoch == board->through);
-        for (uint32_t i = 0; i < heard.reply.list.count; i++) {
-            const struct list_line *line = &heard.lines[i];
+        (void)scatter_client_query(sim, node, &query);
+        assert_int_equal(last_reply.reply.status, STATUS_OK);
+        assert_int_equal(last_reply.reply.list.count, 7 * RANGES);
+        assert_true(last_reply.reply.list.epoch == board->through);
+        for (uint32_t i = 0; i < last_reply.reply.list.count; i++) {
+            const struct list_line *line = &last_reply.lines[i];
             assert_true(i == 0 || by_position(line - 1, line) < 0);
             assert_player_is_right(i, board->through);
             assert_int_equal(line->rank,
@@ -163,19 +163,19 @@ static uint32_t read_pages(struct query query, void (*meanwhile)(void),
 {
     uint32_t count = 0;
     for (uint32_t page = 0;; page++) {
-        (void)asking_ask(sim, page % NODES, &query);
-        assert_int_equal(heard.reply.status, STATUS_OK);
-        assert_true(heard.reply.list.count <= query.limit);
-        for (uint32_t i = 0; i < heard.reply.list.count; i++) {
+        (void)scatter_client_query(sim, page % NODES, &query);
+        assert_int_equal(last_reply.reply.status, STATUS_OK);
+        assert_true(last_reply.reply.list.count <= query.limit);
+        for (uint32_t i = 0; i < last_reply.reply.list.count; i++) {
             assert_true(count < LISTS_MAX);
-            list[count++] = heard.lines[i];
+            list[count++] = last_reply.lines[i];
         }
-        if (!heard.reply.list.more)
+        if (!last_reply.reply.list.more)
             return count;
-        assert_true(list_position_before(&query.beyond, &heard.reply.list.next));
-        query.beyond = heard.reply.list.next;
+        assert_true(list_position_before(&query.beyond, &last_reply.reply.list.next));
+        query.beyond = last_reply.reply.list.next;
         query.pinned = true;
-        query.epoch = heard.reply.list.epoch;
+        query.epoch = last_reply.reply.list.epoch;
         if (meanwhile != NULL)
             meanwhile();
     }
@@ -222,11 +222,11 @@ TEST(a_flood_of_requests_is_served_over_many_ticks_and_the_smallest_first)
     caps->apply_work = 1;
     sim->fate = count_served;
     for (uint32_t i = 0; i < FLOOD; i++) {
-        struct query_message ask = {
+        struct query_message request = {
             .kind = ASK_FINDERS, .hunt = PLAY_HUNT, .treasure = PLAY_OWN, .limit = 100};
-        ask.limit = i == SERVING_WAITING_MAX ? 1 : ask.limit;
-        range_set_add(&ask.ranges, 0);
-        const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
+        request.limit = i == SERVING_WAITING_MAX ? 1 : request.limit;
+        range_set_add(&request.ranges, 0);
+        const struct message message = {.kind = MESSAGE_QUERY, .query = &request};
         sim_event(sim, leader,
                   &(struct cluster_event){
                       .kind = EVENT_MESSAGE,
@@ -291,20 +291,20 @@ TEST(paging_skips_and_repeats_no_player_while_others_join)
 /* ---- Events. */
 
 /* Reads the events after the given positions, and returns their number. */
-static uint32_t ask_events(uint32_t node, const struct event_positions *cursor)
+static uint32_t query_events(uint32_t node, const struct event_positions *cursor)
 {
     const struct query query = {.kind = QUERY_EVENTS,
                                 .hunt = PLAY_HUNT,
                                 .limit = QUERY_LIMIT_MAX,
                                 .types = HUNT_EVENTS_ALL,
                                 .cursor = cursor};
-    const uint32_t ms = asking_ask(sim, node, &query);
+    const uint32_t ms = scatter_client_query(sim, node, &query);
     assert_true(ms < 400);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_false(heard.reply.events.more);
-    for (uint32_t i = 0; i < heard.reply.events.count; i++)
-        assert_true(heard.events[i].hlc > cursor->through[heard.events[i].range]);
-    return heard.reply.events.count;
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_false(last_reply.reply.events.more);
+    for (uint32_t i = 0; i < last_reply.reply.events.count; i++)
+        assert_true(last_reply.events[i].hlc > cursor->through[last_reply.events[i].range]);
+    return last_reply.reply.events.count;
 }
 
 TEST(events_wait_for_no_range)
@@ -312,31 +312,31 @@ TEST(events_wait_for_no_range)
     static struct event_positions cursor;
     bool holds[NODES];
     play_run_to_epoch(&play, sim_epoch(sim) + 3);
-    const uint32_t all = ask_events(0, &cursor);
-    assert_true(range_set_empty(&heard.reply.events.silent));
+    const uint32_t all = query_events(0, &cursor);
+    assert_true(range_set_empty(&last_reply.reply.events.silent));
     assert_true(all > 2 * 7 * RANGES);
     for (uint32_t node = 0; node < NODES; node++)
         holds[node] = cluster_range_state(core(node), 0) != NULL;
-    uint32_t asked = 0;
+    uint32_t queried = 0;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
             sim_off(sim, node);
         else
-            asked = node;
+            queried = node;
     }
-    const uint32_t some = ask_events(asked, &cursor);
-    assert_true(range_set_has(&heard.reply.events.silent, 0));
-    assert_true(heard.reply.events.complete == 0);
+    const uint32_t some = query_events(queried, &cursor);
+    assert_true(range_set_has(&last_reply.reply.events.silent, 0));
+    assert_true(last_reply.reply.events.complete == 0);
     assert_in_range(some, 1, all - 1);
-    cursor = heard.cursor;
+    cursor = last_reply.cursor;
     for (uint32_t node = 0; node < NODES; node++) {
         if (holds[node])
             sim_restart(sim, node);
     }
     sim_settle(sim);
     play_run_to_epoch(&play, sim_epoch(sim) + 3);
-    assert_int_equal(ask_events(asked, &cursor), all - some);
-    assert_true(heard.reply.events.complete > 0);
+    assert_int_equal(query_events(queried, &cursor), all - some);
+    assert_true(last_reply.reply.events.complete > 0);
 }
 
 /* ---- Final lists. */
@@ -344,9 +344,9 @@ TEST(events_wait_for_no_range)
 static bool is_final(uint32_t node)
 {
     const struct query query = {.kind = QUERY_PLAYERS, .hunt = PLAY_HUNT, .limit = LISTS_MAX};
-    (void)asking_ask(sim, node, &query);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    return heard.reply.list.final;
+    (void)scatter_client_query(sim, node, &query);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    return last_reply.reply.list.final;
 }
 
 TEST(a_list_is_final_when_all_is_counted)
@@ -359,14 +359,14 @@ TEST(a_list_is_final_when_all_is_counted)
     play_define(&play, definition);
     play_run_to_epoch(&play, last - 1);
     play_claim_everywhere(&play, 0, 1, PLAY_BELL);
-    for (uint32_t asked = 0; !is_final(asked % NODES); asked++) {
-        assert_true(asked < 1000);
+    for (uint32_t queries = 0; !is_final(queries % NODES); queries++) {
+        assert_true(queries < 1000);
         sim_run(sim, 50);
     }
     assert_true(sim_epoch(sim) > last);
     int64_t scores = 0, points = 0;
-    for (uint32_t i = 0; i < heard.reply.list.count; i++)
-        scores += heard.lines[i].score;
+    for (uint32_t i = 0; i < last_reply.reply.list.count; i++)
+        scores += last_reply.lines[i].score;
     for (uint32_t treasure = 0; treasure < PLAY_TREASURES; treasure++) {
         static struct list_line claims[LISTS_MAX];
         for (uint32_t i = expect_finders((uint16_t)treasure, claims); i-- > 0;) {

@@ -4,7 +4,7 @@
 #include "cluster/base/hlc.h"
 #include "cluster/query_message.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    6
@@ -16,10 +16,10 @@
 #define REPLACED_MS 8000 /* until a dead node's replicas have moved */
 #define PAUSE_MS    60
 
-#define ASKED_FOR 3 /* players */
+#define QUERIED_PLAYERS 3 /* players */
 
 /* The replies from before any move. */
-static struct asking awards, arounds[ASKED_FOR], lists[2];
+static struct scatter_reply awards, arounds[QUERIED_PLAYERS], lists[2];
 
 /* ---- The cluster. */
 
@@ -35,7 +35,7 @@ static struct query around_query(uint32_t number)
 {
     return (struct query){.kind = QUERY_AROUND,
                           .hunt = PLAY_HUNT,
-                          .player = play.players[number * RANGES / ASKED_FOR][number],
+                          .player = play.players[number * RANGES / QUERIED_PLAYERS][number],
                           .limit = 9};
 }
 
@@ -44,7 +44,7 @@ static void begin(void)
 {
     memset(&play, 0, sizeof play);
     sim_init_alone(sim, NODES, 3, RANGES, EPOCH_MS);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     sim_settle(sim);
     play_find_players(&play);
     play_grow(&play, FIRST);
@@ -57,21 +57,21 @@ static void begin(void)
         sim_run(sim, 50);
     }
     play_run_to_epoch(&play, sim_epoch(sim) + 5);
-    (void)asking_ask(sim, 0, &awards_query);
-    awards = heard;
+    (void)scatter_client_query(sim, 0, &awards_query);
+    awards = last_reply;
     assert_int_equal(awards.reply.status, STATUS_OK);
     assert_int_equal(awards.reply.awards.winner_count, 5);
     for (uint32_t i = 0; i < 2; i++) {
-        (void)asking_ask(sim, 0, &list_queries[i]);
-        lists[i] = heard;
+        (void)scatter_client_query(sim, 0, &list_queries[i]);
+        lists[i] = last_reply;
         assert_int_equal(lists[i].reply.status, STATUS_OK);
         /* In each range seven players have a find, and two of them claimed the rare treasure. */
         assert_int_equal(lists[i].reply.list.count, RANGES * (i == 0 ? 7 : 2));
     }
-    for (uint32_t i = 0; i < ASKED_FOR; i++) {
+    for (uint32_t i = 0; i < QUERIED_PLAYERS; i++) {
         const struct query query = around_query(i);
-        (void)asking_ask(sim, 0, &query);
-        arounds[i] = heard;
+        (void)scatter_client_query(sim, 0, &query);
+        arounds[i] = last_reply;
         assert_int_equal(arounds[i].reply.status, STATUS_OK);
         assert_int_equal(arounds[i].reply.around.count, query.limit);
         assert_true(arounds[i].reply.around.rank > 0);
@@ -82,13 +82,13 @@ static void begin(void)
 
 static void assert_same_awards(void)
 {
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_equal(heard.reply.awards.winner_count, awards.reply.awards.winner_count);
-    assert_int_equal(heard.reply.awards.treasure_count, awards.reply.awards.treasure_count);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.reply.awards.winner_count, awards.reply.awards.winner_count);
+    assert_int_equal(last_reply.reply.awards.treasure_count, awards.reply.awards.treasure_count);
     for (uint32_t i = 0; i < awards.reply.awards.treasure_count; i++)
-        assert_int_equal(heard.treasures[i].awarded, awards.treasures[i].awarded);
+        assert_int_equal(last_reply.treasures[i].awarded, awards.treasures[i].awarded);
     for (uint32_t i = 0; i < awards.reply.awards.winner_count; i++) {
-        const struct engine_award *actual = &heard.winners[i].award;
+        const struct engine_award *actual = &last_reply.winners[i].award;
         const struct engine_award *before = &awards.winners[i].award;
         assert_int_equal(actual->rank, before->rank);
         assert_true(actual->hlc == before->hlc);
@@ -96,28 +96,28 @@ static void assert_same_awards(void)
     }
 }
 
-static void assert_same_around(const struct asking *before)
+static void assert_same_around(const struct scatter_reply *before)
 {
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_equal(heard.reply.around.count, before->reply.around.count);
-    assert_int_equal(heard.reply.around.rank, before->reply.around.rank);
-    assert_int_equal(heard.reply.around.players, before->reply.around.players);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.reply.around.count, before->reply.around.count);
+    assert_int_equal(last_reply.reply.around.rank, before->reply.around.rank);
+    assert_int_equal(last_reply.reply.around.players, before->reply.around.players);
     for (uint32_t i = 0; i < before->reply.around.count; i++) {
-        assert_int_equal(heard.entries[i].rank, before->entries[i].rank);
-        assert_true(heard.entries[i].entry.score == before->entries[i].entry.score);
+        assert_int_equal(last_reply.entries[i].rank, before->entries[i].rank);
+        assert_true(last_reply.entries[i].entry.score == before->entries[i].entry.score);
         assert_true(
-            player_id_equal(&heard.entries[i].entry.player, &before->entries[i].entry.player));
+            player_id_equal(&last_reply.entries[i].entry.player, &before->entries[i].entry.player));
     }
 }
 
-static void assert_same_list(const struct asking *before)
+static void assert_same_list(const struct scatter_reply *before)
 {
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_equal(heard.reply.list.count, before->reply.list.count);
-    assert_false(heard.reply.list.more);
-    assert_memory_equal(heard.named, before->named, sizeof heard.named);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_equal(last_reply.reply.list.count, before->reply.list.count);
+    assert_false(last_reply.reply.list.more);
+    assert_memory_equal(last_reply.named, before->named, sizeof last_reply.named);
     for (uint32_t i = 0; i < before->reply.list.count; i++) {
-        const struct list_line *actual = &heard.lines[i], *line = &before->lines[i];
+        const struct list_line *actual = &last_reply.lines[i], *line = &before->lines[i];
         assert_true(actual->position.hlc == line->position.hlc &&
                     actual->position.range == line->position.range);
         assert_true(player_id_equal(&actual->player, &line->player));
@@ -144,31 +144,31 @@ static bool is_ready(uint32_t node)
 }
 
 /* Repeatedly queries every ready node. */
-static void keep_asking(uint32_t ms)
+static void keep_querying(uint32_t ms)
 {
     const uint64_t until_us = sim->now_us + UINT64_C(1000) * ms;
     for (uint32_t round = 0; sim->now_us < until_us; round++) {
-        const struct query around = around_query(round % ASKED_FOR);
+        const struct query around = around_query(round % QUERIED_PLAYERS);
         for (uint32_t node = 0; node < NODES; node++) {
             if (!is_ready(node))
                 continue;
-            (void)asking_ask(sim, node, &awards_query);
+            (void)scatter_client_query(sim, node, &awards_query);
             assert_same_awards();
-            (void)asking_ask(sim, node, &around);
-            assert_same_around(&arounds[round % ASKED_FOR]);
-            (void)asking_ask(sim, node, &list_queries[round % 2]);
+            (void)scatter_client_query(sim, node, &around);
+            assert_same_around(&arounds[round % QUERIED_PLAYERS]);
+            (void)scatter_client_query(sim, node, &list_queries[round % 2]);
             assert_same_list(&lists[round % 2]);
         }
         sim_run(sim, PAUSE_MS);
     }
 }
 
-static void ask_until_all_are_ready(void)
+static void query_until_all_are_ready(void)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         for (uint32_t ms = 0; !is_ready(node); ms += PAUSE_MS) {
             assert_true(ms < PLAY_GROWN_MS);
-            keep_asking(PAUSE_MS);
+            keep_querying(PAUSE_MS);
         }
     }
 }
@@ -178,9 +178,9 @@ TEST(replies_are_stable_while_nodes_join)
     begin();
     for (uint32_t node = FIRST; node < NODES; node++) {
         sim_join(sim, node, 0);
-        keep_asking(JOINED_MS);
+        keep_querying(JOINED_MS);
     }
-    ask_until_all_are_ready();
+    query_until_all_are_ready();
     play_fini(&play);
 }
 
@@ -189,39 +189,39 @@ TEST(replies_are_stable_while_dead_nodes_are_replaced)
     begin();
     for (uint32_t node = FIRST; node < NODES; node++)
         sim_join(sim, node, 0);
-    keep_asking(JOINED_MS);
+    keep_querying(JOINED_MS);
     for (uint32_t dead = 0; dead < NODES; dead += 3) {
         sim_off(sim, dead);
-        keep_asking(REPLACED_MS);
+        keep_querying(REPLACED_MS);
         sim_restart(sim, dead);
-        ask_until_all_are_ready();
+        query_until_all_are_ready();
     }
     play_fini(&play);
 }
 
 /* ---- One range's part of a query. */
 
-static struct range_set told;
+static struct range_set answered_ranges;
 static uint32_t reply_count;
 
 static enum sim_fate note_reply(const struct message *message)
 {
     if (message->kind == MESSAGE_QUERY_REPLY) {
-        told = message->query_reply->ranges;
+        answered_ranges = message->query_reply->ranges;
         reply_count++;
     }
     return SIM_ARRIVES;
 }
 
 /* Returns true if the range's leader answers this query from another node. */
-static bool speaks(uint32_t range, struct query_message ask)
+static bool range_answers(uint32_t range, struct query_message request)
 {
     const uint32_t leader = sim_leader(sim, range);
     const uint32_t requester = (leader + 1) % FIRST;
     const uint32_t before = reply_count;
-    ask.limit = 1;
-    range_set_add(&ask.ranges, range);
-    const struct message message = {.kind = MESSAGE_QUERY, .query = &ask};
+    request.limit = 1;
+    range_set_add(&request.ranges, range);
+    const struct message message = {.kind = MESSAGE_QUERY, .query = &request};
     const struct cluster_event event = {
         .kind = EVENT_MESSAGE,
         .received = {.node = sim->members[requester].id,
@@ -231,7 +231,7 @@ static bool speaks(uint32_t range, struct query_message ask)
     };
     sim_event(sim, leader, &event);
     assert_int_equal(reply_count, before + 1);
-    return range_set_has(&told, range);
+    return range_set_has(&answered_ranges, range);
 }
 
 /* Like a deposed leader that is cut off from its group but not from the querying node. */
@@ -241,15 +241,16 @@ TEST(a_lagging_range_does_not_answer)
     sim->fate = note_reply;
     const struct range_state *range = cluster_range_state(core(sim_leader(sim, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
-    assert_true(speaks(0, (struct query_message){.kind = ASK_SETTLED}));
-    assert_true(speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
+    assert_true(range_answers(0, (struct query_message){.kind = ASK_SETTLED}));
+    assert_true(
+        range_answers(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
     assert_false(
-        speaks(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
+        range_answers(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
     for (enum ask_kind kind = ASK_BOARD_ENTRY; kind <= ASK_FINDERS; kind++) {
-        struct query_message ask = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
-        assert_true(speaks(0, ask));
-        ask.before = epoch_start(open + 1, EPOCH_MS);
-        assert_false(speaks(0, ask));
+        struct query_message request = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
+        assert_true(range_answers(0, request));
+        request.before = epoch_start(open + 1, EPOCH_MS);
+        assert_false(range_answers(0, request));
     }
     play_fini(&play);
 }

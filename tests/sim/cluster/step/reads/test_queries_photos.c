@@ -1,7 +1,7 @@
 /* tests/sim/cluster/step/reads/test_queries_photos.c -- Listings of photos: their pages, the bound
  * up to which they are complete, and what a rerun, a recovery and level 12 do to them. */
 #include "tests/lib/sample_photos.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -37,7 +37,7 @@ static int begin(void **state)
 {
     (void)state;
     play_init_with(&play, NODES, RANGES, EPOCH_MS, photo_hunt());
-    asking_begin(sim);
+    scatter_client_begin(sim);
     for (uint8_t picture = 0; picture < ALL; picture++)
         assert_int_equal(send_photo(picture).outcome, OUTCOME_FOUND);
     return 0;
@@ -45,17 +45,17 @@ static int begin(void **state)
 
 TEST_FIXTURE(begin, scenario_end);
 
-static const struct list_answer *ask(uint32_t node, struct query query)
+static const struct list_answer *list_photos(uint32_t node, struct query query)
 {
     query.kind = QUERY_PHOTOS;
-    (void)asking_ask(sim, node, &query);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    return &heard.reply.list;
+    (void)scatter_client_query(sim, node, &query);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    return &last_reply.reply.list;
 }
 
-static const struct list_answer *ask_all(uint32_t node)
+static const struct list_answer *list_all_photos(uint32_t node)
 {
-    return ask(node, (struct query){.hunt = HUNTS_MAX, .limit = 2 * ALL});
+    return list_photos(node, (struct query){.hunt = HUNTS_MAX, .limit = 2 * ALL});
 }
 
 static const struct hunt_version *active_version(uint32_t node)
@@ -82,37 +82,38 @@ TEST(pages_from_different_nodes_list_each_photo_once)
     for (uint16_t hunt = PLAY_HUNT; hunt <= HUNTS_MAX; hunt += HUNTS_MAX) {
         struct query query = {.hunt = hunt, .limit = 3};
         uint32_t count = 0;
-        for (bool more = true; more; more = heard.reply.list.more) {
-            const struct list_answer *page = ask(count / 3 % NODES, query);
+        for (bool more = true; more; more = last_reply.reply.list.more) {
+            const struct list_answer *page = list_photos(count / 3 % NODES, query);
             assert_in_range(page->count, 1, 3);
             assert_in_range(page->applied, play_answer(&play, &play.sent[ALL - 1])->hlc,
                             hlc_from_us(SIM_START_US + sim->now_us + 1));
             for (uint32_t i = 0; i < page->count; i++)
-                assert_row(&heard.lines[i], count++, instance);
+                assert_row(&last_reply.lines[i], count++, instance);
             query.beyond = page->next;
         }
         assert_int_equal(count, ALL);
     }
     const struct query own = {.limit = 3, .one_player = true, .player = play.players[2][1]};
-    assert_int_equal(ask(0, own)->count, 1);
-    assert_row(&heard.lines[0], RANGES + 2, instance);
-    (void)asking_ask(sim, 1, &(struct query){.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1});
-    assert_int_equal(heard.usage.photos.count, ALL);
-    assert_int_equal(heard.usage.photos.bytes, 1000 * ALL + ALL * (ALL - 1) / 2);
+    assert_int_equal(list_photos(0, own)->count, 1);
+    assert_row(&last_reply.lines[0], RANGES + 2, instance);
+    (void)scatter_client_query(sim, 1,
+                               &(struct query){.kind = QUERY_USAGE, .hunt = HUNTS_MAX, .limit = 1});
+    assert_int_equal(last_reply.usage.photos.count, ALL);
+    assert_int_equal(last_reply.usage.photos.bytes, 1000 * ALL + ALL * (ALL - 1) / 2);
 }
 
 TEST(a_node_that_is_cut_off_reports_a_bound_before_the_photos_that_it_lacks)
 {
     sim_run(sim, 100);
-    sim->nodes[2].mute = sim->nodes[2].deaf = true;
+    sim->nodes[2].drops_outgoing = sim->nodes[2].drops_incoming = true;
     sim_run(sim, 6000);
     const struct result later = send_photo(ALL);
     assert_int_equal(later.outcome, OUTCOME_FOUND);
     play_run_to_epoch(&play, sim_epoch(sim) + 2);
-    assert_int_equal(ask_all(2)->count, ALL);
-    assert_in_range(heard.reply.list.applied, 1, later.hlc - 1);
-    assert_int_equal(ask_all(0)->count, ALL + 1);
-    assert_in_range(heard.reply.list.applied, later.hlc, UINT64_MAX - 1);
+    assert_int_equal(list_all_photos(2)->count, ALL);
+    assert_in_range(last_reply.reply.list.applied, 1, later.hlc - 1);
+    assert_int_equal(list_all_photos(0)->count, ALL + 1);
+    assert_in_range(last_reply.reply.list.applied, later.hlc, UINT64_MAX - 1);
 }
 
 TEST(one_range_that_stands_still_holds_the_bound_back)
@@ -123,8 +124,8 @@ TEST(one_range_that_stands_still_holds_the_bound_back)
         sim_run(sim, 6000);
         for (uint32_t node = 0; node < NODES; node++) {
             const uint64_t applied = range_state_last_hlc(cluster_range_state(core(node), range));
-            assert_int_equal(ask_all(node)->count, ALL);
-            assert_int_equal(heard.reply.list.applied, applied);
+            assert_int_equal(list_all_photos(node)->count, ALL);
+            assert_int_equal(last_reply.reply.list.applied, applied);
         }
         sim->silent_group = SIM_NO_GROUP;
         sim_settle(sim);
@@ -147,7 +148,7 @@ TEST(a_rerun_keeps_the_quota_and_drops_the_photos)
     assert_true(definition_has_photos(next));
     assert_int_equal(next->photo_days, 7);
     assert_int_not_equal(next->instance, instance);
-    assert_int_equal(ask_all(0)->count, 0);
+    assert_int_equal(list_all_photos(0)->count, 0);
 }
 
 TEST(a_recovery_keeps_the_photos_under_their_instance)
@@ -157,9 +158,9 @@ TEST(a_recovery_keeps_the_photos_under_their_instance)
     sim_run(sim, 100);
     play_power_off(&play);
     recover_alone(0, sim->settings.cluster_id, sim->settings.cluster_id + 2);
-    assert_int_equal(ask_all(0)->count, ALL);
+    assert_int_equal(list_all_photos(0)->count, ALL);
     for (uint32_t i = 0; i < ALL; i++)
-        assert_row(&heard.lines[i], i, instance);
+        assert_row(&last_reply.lines[i], i, instance);
     assert_int_equal(active_version(0)->definition->instance, instance);
 }
 
@@ -170,11 +171,12 @@ TEST_WITH(level_12_neither_logs_nor_lists_photos, NULL, scenario_end)
     definition->treasures[PLAY_OWN].photo = false;
     definition->photo_days = 0;
     play_begin(&play, definition);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     assert_int_equal(send_photo(0).outcome, OUTCOME_UNAVAILABLE);
     assert_int_equal(play_count_records(&play, sim_leader(sim, 0), 0, 1, RECORD_ACTIONS), 0);
-    (void)asking_ask(sim, 0, &(struct query){.kind = QUERY_PHOTOS, .hunt = HUNTS_MAX, .limit = 1});
-    assert_int_equal(heard.reply.status, STATUS_UNSUPPORTED);
+    (void)scatter_client_query(
+        sim, 0, &(struct query){.kind = QUERY_PHOTOS, .hunt = HUNTS_MAX, .limit = 1});
+    assert_int_equal(last_reply.reply.status, STATUS_UNSUPPORTED);
     const struct hunt_command appoint = {.kind = HUNT_SET_ORGANISER,
                                          .organiser = {.players_max = 100, .photos_mib = 1024}};
     assert_int_equal(play_ordered(&play, &appoint)->status, STATUS_OK);

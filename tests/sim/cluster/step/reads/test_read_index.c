@@ -42,7 +42,7 @@ static enum sim_fate watch(const struct message *message)
     return network.loses_echoes ? SIM_LOST : SIM_ARRIVES;
 }
 
-/* Delivers a message that was held up, even to a node that is deaf. */
+/* Delivers a message that was held up, even to a node that drops incoming messages. */
 static void deliver(uint32_t from, uint32_t to, struct message message)
 {
     const struct cluster_event event = {.kind = EVENT_MESSAGE,
@@ -93,8 +93,8 @@ static void depose(void)
     const struct message reply = network.heartbeat_reply;
     uint32_t successor = leader;
     uint64_t term;
-    sim.nodes[leader].deaf_to = GROUP_SYSTEM;
-    sim.nodes[leader].mute = true;
+    sim.nodes[leader].drops_group = GROUP_SYSTEM;
+    sim.nodes[leader].drops_outgoing = true;
     for (uint32_t ms = 0; sim.defined_count == 0; ms++) {
         assert_true(ms < 10 * GROUP_ELECTION_MS);
         deliver(follower, leader, reply);
@@ -196,12 +196,12 @@ static void assert_one_of_two_voters_is_no_quorum(uint32_t level)
 {
     struct system_read read = {0};
     start(2, level);
-    sim.nodes[follower].mute = true;
+    sim.nodes[follower].drops_outgoing = true;
     sim_run(&sim, TRIP_MS);
     (void)poll_read(leader, &read);
     sim_run(&sim, GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
     assert_int_equal(SYSTEM_READ_PENDING, poll_read(leader, &read));
-    sim.nodes[follower].mute = false;
+    sim.nodes[follower].drops_outgoing = false;
     sim_run(&sim, 2 * GROUP_HEARTBEAT_MS + 2 * TRIP_MS);
     assert_int_equal(SYSTEM_READ_CONFIRMED, poll_read(leader, &read));
 }

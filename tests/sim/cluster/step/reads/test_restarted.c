@@ -2,7 +2,7 @@
  * still have an erased player, a removed name and a revoked token. */
 #include "cluster/epochs/summary_codec.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/disk_snapshot.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
@@ -43,8 +43,8 @@ static uint32_t node_of(uint64_t id)
 
 static void command(struct player_command what)
 {
-    play_ask_player_command(&play, sim_leader(sim, RANGE), &what);
-    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, ASKING_MS);
+    play_submit_player_command(&play, sim_leader(sim, RANGE), &what);
+    SIM_AWAIT(sim, sim->answer_request_id == play.request_id, SCATTER_WAIT_MS);
     assert_int_equal(sim->answer.status, STATUS_OK);
     assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
@@ -121,7 +121,7 @@ static void remove_names_and_tokens(void)
     command(play_naming(player(UNNAMED), ""));
     command(renewal(REVOKED, 0));
     play_run_to_epoch(&play, sim_epoch(sim) + BOARDS_KEPT + 2);
-    asking_begin(sim);
+    scatter_client_begin(sim);
 }
 
 static void lose_range(uint32_t survivors)
@@ -148,7 +148,8 @@ static void restart(uint32_t node)
 
 /* --- Reads ------------------------------------------------------------------------------------ */
 
-static enum status ask(uint32_t node, enum query_kind kind, uint32_t number, uint16_t generation)
+static enum status run_query(uint32_t node, enum query_kind kind, uint32_t number,
+                             uint16_t generation)
 {
     const struct query query = {.kind = kind,
                                 .hunt = PLAY_HUNT,
@@ -158,11 +159,11 @@ static enum status ask(uint32_t node, enum query_kind kind, uint32_t number, uin
                                 .limit = 10,
                                 .treasure = PLAY_OWN,
                                 .types = HUNT_EVENTS_ALL};
-    sim->answered = kind >= QUERY_AWARDS ? asking_hear : NULL;
+    sim->answered = kind >= QUERY_AWARDS ? scatter_client_keep : NULL;
     if (kind >= QUERY_AWARDS)
-        (void)asking_ask(sim, node, &query);
+        (void)scatter_client_query(sim, node, &query);
     else
-        sim_ask(sim, node, &query);
+        sim_query(sim, node, &query);
     return sim->answer.status;
 }
 
@@ -173,7 +174,7 @@ static enum status read_page(uint32_t node, uint32_t number, uint16_t generation
     for (uint32_t declined = 0; status == STATUS_NOT_LEADER && declined < REPLICAS; declined++) {
         const uint32_t holder = node_of(cluster_range_holder(core(node), RANGE, declined));
         if (holder < NODES)
-            status = ask(holder, QUERY_PLAYER, number, generation);
+            status = run_query(holder, QUERY_PLAYER, number, generation);
     }
     return status;
 }
@@ -181,10 +182,10 @@ static enum status read_page(uint32_t node, uint32_t number, uint16_t generation
 /* Returns the number of events. */
 static uint32_t read_events(uint32_t node)
 {
-    assert_int_equal(ask(node, QUERY_EVENTS, ERASED, 0), STATUS_OK);
-    for (uint32_t i = 0; i < heard.reply.events.count; i++)
-        assert_string_not_equal(heard.events[i].name.text, OLD_NAME);
-    return heard.reply.events.count;
+    assert_int_equal(run_query(node, QUERY_EVENTS, ERASED, 0), STATUS_OK);
+    for (uint32_t i = 0; i < last_reply.reply.events.count; i++)
+        assert_string_not_equal(last_reply.events[i].name.text, OLD_NAME);
+    return last_reply.reply.events.count;
 }
 
 static void assert_no_old_board(uint32_t node)
@@ -240,17 +241,17 @@ TEST(the_restarted_survivor_of_a_lost_range_serves_nothing)
     restart(survivor);
     for (uint32_t number = ERASED; number <= REVOKED; number++) {
         for (enum query_kind kind = QUERY_PLAYER; kind <= QUERY_AUDIT; kind++) {
-            assert_int_equal(ask(survivor, kind, number, 0), STATUS_NOT_LEADER);
-            assert_int_equal(ask(survivor, kind, number, OLD_TOKEN), STATUS_NOT_LEADER);
+            assert_int_equal(run_query(survivor, kind, number, 0), STATUS_NOT_LEADER);
+            assert_int_equal(run_query(survivor, kind, number, OLD_TOKEN), STATUS_NOT_LEADER);
         }
     }
     const uint32_t nodes[] = {survivor, stranger};
     for (uint32_t i = 0; i < 2; i++) {
         const uint64_t began_us = sim->now_us;
         for (size_t list = 0; list < sizeof LISTS / sizeof LISTS[0]; list++)
-            assert_int_not_equal(ask(nodes[i], LISTS[list], UNNAMED, 0), STATUS_OK);
+            assert_int_not_equal(run_query(nodes[i], LISTS[list], UNNAMED, 0), STATUS_OK);
         assert_int_equal(read_events(nodes[i]), 0);
-        assert_true(range_set_has(&heard.reply.events.silent, RANGE));
+        assert_true(range_set_has(&last_reply.reply.events.silent, RANGE));
         assert_in_range((sim->now_us - began_us) / 1000, 0, 7 * SOON_MS);
         assert_no_old_board(nodes[i]);
     }
@@ -272,9 +273,9 @@ TEST(reads_find_the_survivor_that_has_not_restarted)
         }
         assert_int_equal(read_page(nodes[i], ERASED, OLD_TOKEN), STATUS_CONFLICT);
         assert_int_equal(read_page(nodes[i], REVOKED, OLD_TOKEN), STATUS_CONFLICT);
-        assert_int_equal(ask(nodes[i], QUERY_AWARDS, ERASED, 0), STATUS_OK); /* two rounds */
-        assert_int_equal(ask(nodes[i], QUERY_FINDERS, ERASED, 0), STATUS_OK);
-        assert_int_equal(heard.reply.list.count, PLAYERS);
+        assert_int_equal(run_query(nodes[i], QUERY_AWARDS, ERASED, 0), STATUS_OK); /* two rounds */
+        assert_int_equal(run_query(nodes[i], QUERY_FINDERS, ERASED, 0), STATUS_OK);
+        assert_int_equal(last_reply.reply.list.count, PLAYERS);
         assert_in_range(read_events(nodes[i]), PLAYERS, 10);
     }
 }
@@ -309,7 +310,7 @@ TEST(hearing_a_leader_does_not_make_a_replica_readable)
     assert_false(cluster_stays_ready(core(node), &reason));
     assert_false(cluster_accepts_traffic(core(node), &reason));
     lose_range(2);
-    assert_int_equal(ask(node, QUERY_PLAYER, ERASED, 0), STATUS_NOT_LEADER);
+    assert_int_equal(run_query(node, QUERY_PLAYER, ERASED, 0), STATUS_NOT_LEADER);
     assert_int_equal(read_page(node, ERASED, 0), STATUS_OK);
     assert_string_equal(sim->answer.name.text, "");
 }

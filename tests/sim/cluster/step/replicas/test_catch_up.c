@@ -2,7 +2,7 @@
  * link: flow control, readiness, and what the other nodes report. */
 #include "cluster/stalls.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -25,7 +25,7 @@ static struct {
     struct queued {
         struct queued *next;
         uint64_t due_us;
-        struct mail mail;
+        struct wire_message wire;
     } *first, *last;
 } slow;
 
@@ -63,7 +63,7 @@ static enum sim_fate queue_for_link(const struct message *message)
     struct queued *queued = calloc(1, sizeof *queued);
     assert_non_null(queued);
     queued->due_us = slow.free_us;
-    mail_init(&queued->mail, message);
+    wire_message_init(&queued->wire, message);
     *(slow.first == NULL ? &slow.first : &slow.last->next) = queued;
     slow.last = queued;
     return SIM_LOST;
@@ -73,7 +73,7 @@ static void drop_first(void)
 {
     struct queued *queued = slow.first;
     slow.first = queued->next;
-    mail_fini(&queued->mail);
+    wire_message_fini(&queued->wire);
     free(queued);
 }
 
@@ -82,7 +82,7 @@ static void run(uint32_t ms)
     for (uint32_t i = 0; i < ms; i++) {
         sim_run(sim, 1);
         while (slow.first != NULL && slow.first->due_us < sim->now_us) {
-            const struct message *message = &slow.first->mail.message;
+            const struct message *message = &slow.first->wire.message;
             const struct cluster_event event = {
                 .kind = EVENT_MESSAGE,
                 .received = {.node = message->kind == MESSAGE_GROUP ? message->group.from_node
@@ -242,11 +242,11 @@ TEST(a_node_is_not_ready_until_it_has_caught_up_and_the_others_warn)
 
 TEST(a_node_that_was_cut_off_is_not_ready_until_it_has_caught_up)
 {
-    sim->nodes[SLOW].deaf = sim->nodes[SLOW].mute = true;
+    sim->nodes[SLOW].drops_incoming = sim->nodes[SLOW].drops_outgoing = true;
     sim_run(sim, 1500);
     miss_claims(ROUNDS / 2);
     open_link(500);
-    sim->nodes[SLOW].deaf = sim->nodes[SLOW].mute = false;
+    sim->nodes[SLOW].drops_incoming = sim->nodes[SLOW].drops_outgoing = false;
     for (uint32_t ms = 0; !is_ready(SLOW); ms++) {
         assert_true(ms < CAUGHT_UP_MS);
         run(1);

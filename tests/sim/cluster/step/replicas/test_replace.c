@@ -301,18 +301,18 @@ TEST(a_truncated_plan_is_made_again)
     sim_run(sim, sim->settings.replace_after_ms + 2000);
     assert_int_equal(leader, sim_leader(sim, GROUP_SYSTEM));
     assert_true(numbers() == before);
-    sim->nodes[leader].mute = sim->nodes[leader].deaf = true;
+    sim->nodes[leader].drops_outgoing = sim->nodes[leader].drops_incoming = true;
     sim_restart(sim, away);
     sim->fate = NULL;
     run_until_leads(leader, false);
     sim_run(sim, 2000);
-    sim->nodes[leader].mute = sim->nodes[leader].deaf = false;
+    sim->nodes[leader].drops_outgoing = sim->nodes[leader].drops_incoming = false;
     sim_run(sim, 2000);
     while (sim_leader(sim, GROUP_SYSTEM) != leader) {
         const uint32_t other = sim_leader(sim, GROUP_SYSTEM);
-        sim->nodes[other].mute = true;
+        sim->nodes[other].drops_outgoing = true;
         run_until_leads(other, false);
-        sim->nodes[other].mute = false;
+        sim->nodes[other].drops_outgoing = false;
         sim_run(sim, 1000);
     }
     sim_off(sim, away);

@@ -175,7 +175,7 @@ TEST(a_silent_leader_is_replaced_on_time_after_a_stall)
     begin(FEW_RANGES);
     stall(1500);
     const uint32_t old = sim_leader(&sim, 0);
-    sim.nodes[old].mute = true;
+    sim.nodes[old].drops_outgoing = true;
     sim_run(&sim, 1000);
     assert_int_not_equal(sim_leader(&sim, 0), SIM_NO_NODE);
     assert_int_not_equal(sim_leader(&sim, 0), old);

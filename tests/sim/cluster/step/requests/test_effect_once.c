@@ -3,7 +3,7 @@
  * could contradict. */
 #include "cluster/step/requests/leaders.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -24,7 +24,7 @@ static struct {
     enum message_kind kind;
     uint32_t count;
     bool withholds, loses_second;
-    struct mail withheld;
+    struct wire_message withheld;
     struct group_message ack; /* the last acknowledgement that the range's leader was sent */
 } net;
 
@@ -37,7 +37,7 @@ static enum sim_fate intercept(const struct message *message)
         return SIM_ARRIVES;
     if (++net.count > 1 || !net.withholds)
         return net.count == 2 && net.loses_second ? SIM_LOST : SIM_ARRIVES;
-    mail_init(&net.withheld, message);
+    wire_message_init(&net.withheld, message);
     return SIM_LOST;
 }
 
@@ -106,7 +106,7 @@ static enum outcome await_outcome(const struct play_sent *sent)
 
 static uint64_t send_command(uint32_t node, const struct player_command *command)
 {
-    play_ask_player_command(&play, node, command);
+    play_submit_player_command(&play, node, command);
     return play.request_id;
 }
 
@@ -184,7 +184,7 @@ static int tear_down(void **state)
 {
     (void)state;
     if (net.withholds && net.count > 0)
-        mail_fini(&net.withheld);
+        wire_message_fini(&net.withheld);
     play_fini(&play);
     return 0;
 }
@@ -249,15 +249,15 @@ static void await_successor(uint32_t deposed)
 /* A leader that nobody hears proposes that many claims, and then a name. */
 static void assert_unreplicated_name_is_retried(uint32_t claims)
 {
-    const uint32_t deposed = leader(), asked = follower();
-    sim->nodes[deposed].mute = true;
+    const uint32_t deposed = leader(), entry_node = follower();
+    sim->nodes[deposed].drops_outgoing = true;
     for (uint32_t i = 0; i < claims; i++) {
         (void)send_claim(deposed, i);
         sim_run(sim, 5);
     }
-    const uint64_t request_id = send_name(asked, "Anna");
+    const uint64_t request_id = send_name(entry_node, "Anna");
     await_successor(deposed);
-    sim->nodes[deposed].mute = false;
+    sim->nodes[deposed].drops_outgoing = false;
     assert_int_equal(await_status(request_id), STATUS_OK);
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
@@ -277,7 +277,7 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
 {
     const uint32_t deposed = leader();
     const uint64_t first = send_name(deposed, "Rude");
-    sim->nodes[deposed].deaf_to = RANGE;
+    sim->nodes[deposed].drops_group = RANGE;
     sim_run(sim, SOON_MS);
     assert_int_equal(play_count_records(&play, (deposed + 1) % REPLICAS, RANGE, 1, RECORD_NAME), 1);
     await_successor(deposed);
@@ -288,7 +288,7 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
         sim_run(sim, 2);
     }
     const uint32_t chunks = sim->chunks;
-    sim->nodes[deposed].deaf_to = SIM_NO_GROUP;
+    sim->nodes[deposed].drops_group = SIM_NO_GROUP;
     for (uint32_t ms = 0; sim->answer_request_id != first; ms += SOON_MS) {
         assert_true(ms < HELD_MS);
         (void)play_now(&play, RANGE, 1, PLAY_OWN);
@@ -301,9 +301,9 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
 TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
 {
     count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
-    const uint32_t asked = follower();
+    const uint32_t entry_node = follower();
     sim->silent_group = RANGE;
-    assert_int_equal(await_status(send_name(asked, "Anna")), STATUS_NOT_LEADER);
+    assert_int_equal(await_status(send_name(entry_node, "Anna")), STATUS_NOT_LEADER);
     sim_run(sim, SOON_MS);
     assert_int_equal(net.count, 0);
 }

@@ -184,10 +184,10 @@ TEST(a_message_that_is_lost_is_sent_again)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
-    sim->nodes[node].mute = true;
+    sim->nodes[node].drops_outgoing = true;
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
     sim_run(sim, 10);
-    sim->nodes[node].mute = false;
+    sim->nodes[node].drops_outgoing = false;
     (void)run_until_answered(sent, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
@@ -268,7 +268,7 @@ TEST(a_node_that_stops_answers_what_it_forwarded)
 }
 
 /* The client may use any node, whether or not it leads the range. */
-static uint32_t asked(uint32_t turn)
+static uint32_t entry_node(uint32_t turn)
 {
     return turn == 0 ? sim_leader(sim, 1) : another(1);
 }
@@ -293,20 +293,21 @@ TEST(no_seq_from_a_client_locks_its_player_out)
     for (uint32_t turn = 0; turn < 2; turn++) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
         for (uint32_t seq = SEQ_MAX - 15; seq != 0; seq++) {
-            const struct result result = claim_result(asked(turn), 0, seq, PLAY_OWN);
+            const struct result result = claim_result(entry_node(turn), 0, seq, PLAY_OWN);
             assert_stale(&result, 0);
         }
-        assert_int_equal(OUTCOME_FOUND, claim_result(asked(turn), 0, 1, PLAY_OWN).outcome);
+        assert_int_equal(OUTCOME_FOUND, claim_result(entry_node(turn), 0, 1, PLAY_OWN).outcome);
 
         /* The highest seq that can be reached in one step. A million remain. */
         const uint32_t high = SEQ_MAX - SEQS_GUARDED;
-        const struct result refused = claim_result(asked(turn), 0, high + 1, PLAY_OWN + 1);
+        const struct result refused = claim_result(entry_node(turn), 0, high + 1, PLAY_OWN + 1);
         assert_stale(&refused, 1);
         assert_int_equal(PLAY_OWN_POINTS, refused.score);
-        assert_int_equal(OUTCOME_FOUND, claim_result(asked(turn), 0, high, PLAY_OWN + 1).outcome);
         assert_int_equal(OUTCOME_FOUND,
-                         claim_result(asked(turn), 0, high + 1, PLAY_OWN + 2).outcome);
-        const struct result far = claim_result(asked(turn), 0, SEQ_MAX, PLAY_OWN + 3);
+                         claim_result(entry_node(turn), 0, high, PLAY_OWN + 1).outcome);
+        assert_int_equal(OUTCOME_FOUND,
+                         claim_result(entry_node(turn), 0, high + 1, PLAY_OWN + 2).outcome);
+        const struct result far = claim_result(entry_node(turn), 0, SEQ_MAX, PLAY_OWN + 3);
         assert_stale(&far, high + 1);
         play_fini(&play);
     }
@@ -315,9 +316,9 @@ TEST(no_seq_from_a_client_locks_its_player_out)
 TEST(a_conflict_returns_the_first_result_at_every_node)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    assert_int_equal(OUTCOME_FOUND, claim_result(asked(0), 0, 1, PLAY_OWN).outcome);
+    assert_int_equal(OUTCOME_FOUND, claim_result(entry_node(0), 0, 1, PLAY_OWN).outcome);
     for (uint32_t turn = 0; turn < 2; turn++) {
-        const struct result result = claim_result(asked(turn), 0, 1, PLAY_OWN + 1);
+        const struct result result = claim_result(entry_node(turn), 0, 1, PLAY_OWN + 1);
         assert_int_equal(OUTCOME_CONFLICT, result.outcome);
         assert_int_equal(TREASURE_NONE, result.treasure);
         assert_int_equal(1, result.remark.last_seq);
@@ -356,15 +357,15 @@ TEST(an_emoji_is_taken_with_and_without_its_variation_selector)
     for (uint32_t turn = 0; turn < 2; turn++) {
         for (uint32_t i = 0; i < 2; i++) {
             const uint32_t seq = 2 * turn + i + 1;
-            const struct result first = reaction(asked(turn), seq, &bare[i]);
+            const struct result first = reaction(entry_node(turn), seq, &bare[i]);
             assert_int_equal(OUTCOME_REACTED, first.outcome);
             /* It is the same action, however the client writes it. */
-            const struct result again = reaction(asked(turn), seq, &sent[i]);
+            const struct result again = reaction(entry_node(turn), seq, &sent[i]);
             assert_int_equal(OUTCOME_REACTED, again.outcome);
             assert_true(again.replayed);
         }
     }
-    assert_int_equal(OUTCOME_INVALID, reaction(asked(0), 5, &PLAY_FIRE).outcome);
+    assert_int_equal(OUTCOME_INVALID, reaction(entry_node(0), 5, &PLAY_FIRE).outcome);
     play_fini(&play);
 }
 
@@ -374,7 +375,7 @@ TEST(an_unsolicited_result_is_dropped)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t leader = sim_leader(sim, 1);
     const uint32_t node = another(1);
-    sim->nodes[leader].mute = true; /* suppress the real result */
+    sim->nodes[leader].drops_outgoing = true; /* suppress the real result */
     const struct play_sent *sent = claim_at(node, 1, 0, PLAY_OWN);
     sim_run(sim, 2);
     struct forwarded_result forged[3] = {
@@ -394,7 +395,7 @@ TEST(an_unsolicited_result_is_dropped)
     const uint32_t before = sim->reply_count;
     sim_event(sim, node, &event);
     assert_int_equal(before, sim->reply_count);
-    sim->nodes[leader].mute = false;
+    sim->nodes[leader].drops_outgoing = false;
     (void)run_until_answered(sent, HELD_MS);
     assert_int_equal(OUTCOME_FOUND, answer(sent)->outcome);
     play_fini(&play);
@@ -406,8 +407,8 @@ TEST(forwards_in_flight_are_bounded)
     enum { CAPACITY = 65536, REQUEST = ACTIONS_PER_REQUEST_MAX };
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t node = another(1);
-    sim->nodes[node].mute = true; /* drop everything it sends */
-    sim->nodes[node].deaf = true;
+    sim->nodes[node].drops_outgoing = true; /* drop everything it sends */
+    sim->nodes[node].drops_incoming = true;
     static struct action actions[REQUEST];
     for (uint32_t i = 0; i < REQUEST; i++) {
         actions[i] = play_next_claim(&play, 1, 0, PLAY_OWN)->action;
@@ -479,22 +480,22 @@ TEST(a_claim_is_not_resent_in_every_turn_while_its_leader_is_dead)
 TEST(a_repeatedly_redirected_claim_backs_off)
 {
     begin_with_outsider();
-    uint32_t asked = sim_leader(sim, 0);
+    uint32_t target = sim_leader(sim, 0);
     forwarded = 0;
     sim->fate = count_forwarded;
     const struct play_sent *sent = claim_at(OUTSIDER, 0, 0, PLAY_OWN);
     for (uint64_t term = 100; term < 200; term++) {
-        const uint32_t named = (asked + 1) % NODES;
+        const uint32_t named = (target + 1) % NODES;
         const struct forwarded_result redirect = {
             .number = forwarded_number, .leader = {.node = sim->members[named].id, .term = term}};
         const struct message message = {.kind = MESSAGE_RESULTS,
                                         .results = {.list = &redirect, .count = 1}};
         const struct cluster_event event = {.kind = EVENT_MESSAGE,
-                                            .received = {.node = sim->members[asked].id,
-                                                         .boot = sim->nodes[asked].boot,
+                                            .received = {.node = sim->members[target].id,
+                                                         .boot = sim->nodes[target].boot,
                                                          .message = &message}};
         sim_event(sim, OUTSIDER, &event);
-        asked = named;
+        target = named;
     }
     assert_int_equal(3, forwarded);
     (void)run_until_answered(sent, HELD_MS);

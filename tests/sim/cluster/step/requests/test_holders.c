@@ -112,7 +112,7 @@ TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
     SIM_AWAIT(sim, first_held() < RANGES, GROWN_MS);
     const uint32_t range = first_held();
-    sim->nodes[STRANGER].deaf_to = range;
+    sim->nodes[STRANGER].drops_group = range;
     for (uint32_t ms = 0; ms < AWAY_MS; ms += 10) {
         assert_int_equal(cluster_range_holder(stranger(), range, 0), id_of(sim_leader(sim, range)));
         sim_run(sim, 10);
@@ -138,7 +138,7 @@ TEST(a_removed_or_empty_system_replica_passes_requests_to_the_leader)
 
     const uint32_t follower = (sim_leader(sim, GROUP_SYSTEM) + 1) % STRANGER;
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);
-    sim->nodes[STRANGER].deaf_to = GROUP_SYSTEM;
+    sim->nodes[STRANGER].drops_group = GROUP_SYSTEM;
     assert_int_equal(roster_order(&play, follower, MEMBER_STATE_DRAINING, false), STATUS_OK);
     SIM_AWAIT(sim, replicas_group(stranger(), GROUP_SYSTEM) != NULL, GROWN_MS);
     assert_second_hop_reaches_the_leader();
@@ -151,20 +151,20 @@ TEST(queries_go_to_a_live_node_that_holds_every_range)
 {
     begin(2);
     for (uint32_t round = 0; round < STRANGER; round++) {
-        const uint64_t asked = cluster_scatter_node(stranger(), 0);
+        const uint64_t queried = cluster_scatter_node(stranger(), 0);
         uint32_t node = 0;
-        while (node < STRANGER && id_of(node) != asked)
+        while (node < STRANGER && id_of(node) != queried)
             node++;
         assert_true(node < STRANGER);
         /* A node that has just failed to answer a query is tried last. */
-        const uint64_t another = cluster_scatter_node(stranger(), asked);
+        const uint64_t another = cluster_scatter_node(stranger(), queried);
         assert_int_not_equal(another, 0);
-        assert_int_not_equal(another, asked);
+        assert_int_not_equal(another, queried);
         sim_off(sim, node);
         sim_run(sim, HEARD_MS);
         const uint64_t next = cluster_scatter_node(stranger(), 0);
         assert_int_not_equal(next, 0);
-        assert_int_not_equal(next, asked);
+        assert_int_not_equal(next, queried);
         assert_int_not_equal(next, id_of(STRANGER));
         sim_restart(sim, node);
         sim_settle(sim);

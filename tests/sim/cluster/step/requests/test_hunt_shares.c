@@ -226,7 +226,7 @@ static enum status await_correction(struct correction correction)
 static void send_command(uint16_t hunt, struct player_command command)
 {
     command.hunt = hunt;
-    play_ask_player_command(&play, sim_leader(sim, 0), &command);
+    play_submit_player_command(&play, sim_leader(sim, 0), &command);
 }
 
 static enum status await_command(uint16_t hunt, struct player_command command)
@@ -733,7 +733,7 @@ static void send_query(uint16_t hunt)
 {
     const struct query query = {
         .kind = QUERY_FINDERS, .request_id = ++play.request_id, .hunt = hunt, .limit = 1};
-    sim_ask(sim, sim_leader(sim, 0), &query);
+    sim_query(sim, sim_leader(sim, 0), &query);
 }
 
 /* No time passes, so nothing leaves the queue, and only rejections are answered. */

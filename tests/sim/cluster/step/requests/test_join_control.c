@@ -2,7 +2,7 @@
  * hunts and locked names, with several ranges and under failures. */
 #include "cluster/base/rng.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -41,7 +41,7 @@ static const struct query_reply *answered(void)
 
 static enum status command(uint32_t node, struct player_command what)
 {
-    play_ask_player_command(&play, node, &what);
+    play_submit_player_command(&play, node, &what);
     assert_int_equal(answered()->status, STATUS_OK);
     return sim->answer.done.status;
 }
@@ -117,7 +117,7 @@ TEST(at_most_32_joins_wait_for_a_place_to_be_released)
     sim->answered = expect_hunt_full;
     for (uint32_t number = 0; number < JOINS; number++) {
         const struct player_command joining = entry(1, number);
-        play_ask_player_command(&play, sim_leader(sim, 1), &joining);
+        play_submit_player_command(&play, sim_leader(sim, 1), &joining);
     }
     sim_run(sim, 100);
     assert_int_equal(sim->answer_count - before, JOINS - WAITING);
@@ -200,7 +200,7 @@ static void send_at_random(struct rng *rng)
     const uint32_t range = (uint32_t)rng_below(rng, RANGES), number = (uint32_t)rng_below(rng, 8);
     const struct player_command joining = entry(range, number);
     if (rng_chance(rng, 1, 2))
-        play_ask_player_command(&play, (uint32_t)rng_below(rng, NODES), &joining);
+        play_submit_player_command(&play, (uint32_t)rng_below(rng, NODES), &joining);
     else
         send_correction(rng_chance(rng, 1, 2) ? CORRECTION_BAN : CORRECTION_UNBAN, range, number);
 }
@@ -274,7 +274,7 @@ TEST(a_rename_in_flight_does_not_undo_the_removal_of_a_name)
     assert_int_equal(join(0, 0), STATUS_OK);
     assert_int_equal(command(0, rename), STATUS_OK);
     const uint32_t leader = sim_leader(sim, 0);
-    play_ask_player_command(&play, leader, &removal);
+    play_submit_player_command(&play, leader, &removal);
     assert_int_equal(command(leader, rename), STATUS_LOCKED);
     assert_int_equal(command((leader + 1) % NODES, rename), STATUS_LOCKED);
     assert_false(engine_name(play_leading(&play, 0), PLAY_HUNT, player, &name));

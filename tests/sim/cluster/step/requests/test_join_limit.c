@@ -55,7 +55,7 @@ static void send_join(uint32_t node, uint16_t hunt, uint32_t range)
         memcpy(command.player.bytes, &players_made, sizeof players_made);
     } while (range != ANY_RANGE &&
              hash_range(hash_player(&command.player), sim->settings.ranges) != range);
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 /* Returns STATUS_TOO_LARGE if the hunt is full, and STATUS_NOT_LEADER for a 503. */

@@ -2,7 +2,7 @@
  * none goes to a dead node, and those for a range without a quorum fail at once. */
 #include "cluster/step/requests/leaders.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/roster.h"
 #include "tests/sim/lib/scenario.h"
 
@@ -53,7 +53,7 @@ static int set_up(void **state)
     sim->settings.founding_replicas = 3;
     sim->settings.replace_after_ms = 3600 * 1000;
     sim_found(sim, 1);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     sim_settle(sim);
     play_grow(&play, NODES);
     roster_await_stable(&play);
@@ -81,7 +81,7 @@ static void silence(uint32_t nodes, bool silent)
 {
     for (uint32_t node = 0; node < NODES; node++) {
         if (has(nodes, node))
-            sim->nodes[node].mute = sim->nodes[node].deaf = silent;
+            sim->nodes[node].drops_outgoing = sim->nodes[node].drops_incoming = silent;
     }
 }
 
@@ -103,7 +103,7 @@ static const struct play_sent *send_claim(uint32_t node, uint32_t range)
 static void send_name(uint32_t node, uint32_t range)
 {
     const struct player_command command = play_naming(&play.players[range][node], "Anna");
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 static void assert_fails_at_once(uint32_t node, uint32_t range)
@@ -191,17 +191,17 @@ TEST(a_query_of_all_ranges_fails_at_once_without_a_replica_of_one)
     const uint32_t node = lowest(~holders[0]);
     switch_off(two_of(holders[0]));
     sim_run(sim, NOTICED_MS);
-    assert_true(asking_ask(sim, node, &awards) < SOON_MS);
-    assert_int_equal(heard.reply.status, STATUS_OK);
-    assert_int_not_equal(heard.reply.behind_since_ms, 0);
+    assert_true(scatter_client_query(sim, node, &awards) < SOON_MS);
+    assert_int_equal(last_reply.reply.status, STATUS_OK);
+    assert_int_not_equal(last_reply.reply.behind_since_ms, 0);
     switch_off(1U << lowest(holders[0]));
     sim_run(sim, NOTICED_MS);
-    assert_true(asking_ask(sim, node, &awards) < SOON_MS);
-    assert_int_equal(heard.reply.status, STATUS_NOT_LEADER);
+    assert_true(scatter_client_query(sim, node, &awards) < SOON_MS);
+    assert_int_equal(last_reply.reply.status, STATUS_NOT_LEADER);
     uint32_t without_replica = 0;
     for (uint32_t range = 0; range < RANGES; range++)
         without_replica += holders[range] == holders[0];
-    assert_int_equal(heard.reply.missing.count, without_replica);
+    assert_int_equal(last_reply.reply.missing.count, without_replica);
 }
 
 TEST(a_failover_never_makes_a_range_lost)

@@ -403,7 +403,7 @@ TEST(a_leader_without_a_quorum_confirms_no_repeat)
     sim_init(sim, 3, 1, 1000);
     create_hunts(1);
     assert_ok(request(GREEDY, message(1)));
-    sim->nodes[leader()].deaf = true;
+    sim->nodes[leader()].drops_incoming = true;
     assert_int_equal(request(GREEDY, message(1))->status, STATUS_NOT_LEADER);
 }
 

@@ -2,7 +2,7 @@
  * player's range from any node, despite leader changes and lost messages, and show on boards from
  * their epoch on. */
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -23,7 +23,7 @@ static uint32_t another(uint32_t range)
 static void send_name(uint32_t node, uint32_t range, uint32_t number, const char *name)
 {
     const struct player_command command = play_naming(&play.players[range][number], name);
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 /* Returns another player id that hashes to the same range. */
@@ -59,7 +59,7 @@ static void assert_called(uint32_t range, uint32_t number, const char *expected)
 {
     const struct query query = {
         .kind = QUERY_PLAYER, .hunt = PLAY_HUNT, .player = play.players[range][number]};
-    sim_ask(sim, sim_leader(sim, range), &query);
+    sim_query(sim, sim_leader(sim, range), &query);
     assert_int_equal(sim->answer.status, STATUS_OK);
     assert_string_equal(sim->answer.name.text, expected);
 }
@@ -134,23 +134,23 @@ TEST(setting_a_name_creates_the_player)
 TEST(winners_and_receipts_have_names)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
-    asking_begin(sim);
+    scatter_client_begin(sim);
     const struct play_sent *sent = play_claim(&play, 3, 0, PLAY_RARE);
     const uint64_t epoch = sim_epoch(sim);
     sim_run(sim, SOON_MS);
     name(another(3), 3, 0, "Anna");
     play_settle(&play, epoch);
     const struct query awards = {.kind = QUERY_AWARDS, .hunt = PLAY_HUNT, .limit = 10};
-    (void)asking_ask(sim, another(3), &awards);
-    assert_int_equal(heard.reply.awards.winner_count, 1);
-    assert_string_equal(heard.winners[0].name.text, "Anna");
+    (void)scatter_client_query(sim, another(3), &awards);
+    assert_int_equal(last_reply.reply.awards.winner_count, 1);
+    assert_string_equal(last_reply.winners[0].name.text, "Anna");
     const struct query receipt = {.kind = QUERY_RECEIPT,
                                   .hunt = PLAY_HUNT,
                                   .player = sent->action.player,
                                   .seq = sent->action.seq};
-    (void)asking_ask(sim, sim_leader(sim, 3), &receipt);
-    assert_int_equal(heard.reply.receipt.outcome, OUTCOME_WON);
-    assert_string_equal(heard.reply.name.text, "Anna");
+    (void)scatter_client_query(sim, sim_leader(sim, 3), &receipt);
+    assert_int_equal(last_reply.reply.receipt.outcome, OUTCOME_WON);
+    assert_string_equal(last_reply.reply.name.text, "Anna");
     play_fini(&play);
 }
 
@@ -176,7 +176,7 @@ static void send_join(uint32_t node, uint32_t range, const char *name)
                                      .player = play.players[range][0],
                                      .bytes = ENTER_NAME_AT + (uint32_t)strlen(name)};
     memcpy(command.body + ENTER_NAME_AT, name, command.bytes - ENTER_NAME_AT);
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 TEST(a_join_lost_with_its_leader_is_applied_by_the_next)
@@ -230,7 +230,7 @@ TEST(without_a_quorum_the_result_of_a_command_is_unknown)
 static enum status erase(const struct player_id *player, const struct player_id *other)
 {
     const struct player_command command = play_erasure(player, other);
-    play_ask_player_command(&play, another(0), &command);
+    play_submit_player_command(&play, another(0), &command);
     (void)answered(SOON_MS);
     assert_int_equal(sim->answer.status, STATUS_OK);
     return sim->answer.done.status;

@@ -2,7 +2,7 @@
  * beyond the limit, and a replaced token is rejected under any leader. */
 #include "cluster/raft/group_internal.h"
 #include "tests/lib/test.h"
-#include "tests/sim/lib/asking.h"
+#include "tests/sim/lib/scatter_client.h"
 #include "tests/sim/lib/scenario.h"
 
 #define NODES    3
@@ -40,7 +40,7 @@ static void send_entry(uint32_t node, const struct player_id *player, const char
     struct player_command command = {.kind = RECORD_ENTER, .hunt = PLAY_HUNT, .player = *player};
     command.bytes = ENTER_NAME_AT + (uint32_t)strlen(name);
     memcpy(command.body + ENTER_NAME_AT, name, strlen(name));
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 static struct player_command_result enter(uint32_t node, uint32_t range, uint32_t number,
@@ -57,7 +57,7 @@ static void send_renewal(uint32_t node, uint32_t range, uint32_t number)
                                            .hunt = PLAY_HUNT,
                                            .player = play.players[range][number],
                                            .bytes = RENEW_BYTES};
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
 }
 
 static uint16_t renew(uint32_t node, uint32_t range, uint32_t number)
@@ -143,7 +143,7 @@ TEST(replacing_a_token_revokes_the_key_and_always_gives_a_new_token)
     assert_int_equal(enter(2, 3, 0, "").status, STATUS_CONFLICT);
     /* A player created by a back end gets a token that no key yields. */
     const struct player_command named = play_naming(&play.players[3][1], "Bo");
-    play_ask_player_command(&play, 0, &named);
+    play_submit_player_command(&play, 0, &named);
     assert_int_equal(answered(SOON_MS)->done.status, STATUS_OK);
     assert_int_equal(renew(2, 3, 1), 2);
     play_fini(&play);
@@ -197,12 +197,12 @@ static uint32_t begin_with_deposed_leader(uint16_t generation)
 
 static void send_read(uint32_t node, uint16_t generation)
 {
-    sim_ask(sim, node,
-            &(struct query){.kind = QUERY_PLAYER,
-                            .request_id = ++play.request_id,
-                            .hunt = PLAY_HUNT,
-                            .player = play.players[1][0],
-                            .generation = generation});
+    sim_query(sim, node,
+              &(struct query){.kind = QUERY_PLAYER,
+                              .request_id = ++play.request_id,
+                              .hunt = PLAY_HUNT,
+                              .player = play.players[1][0],
+                              .generation = generation});
 }
 
 static enum status read_page(uint32_t node, uint16_t generation)
@@ -215,7 +215,7 @@ static enum status rename_self(uint32_t node, uint16_t generation)
 {
     struct player_command command = play_naming(&play.players[1][0], "Bo");
     command.generation = generation;
-    play_ask_player_command(&play, node, &command);
+    play_submit_player_command(&play, node, &command);
     assert_int_equal(answered(HELD_MS)->status, STATUS_OK);
     return sim->answer.done.status;
 }

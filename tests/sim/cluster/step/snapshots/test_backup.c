@@ -114,14 +114,14 @@ TEST(a_restore_keeps_names_and_erasures)
         play_erasure(&play.players[1][1], &play.players[1][50]),
     };
     for (size_t i = 0; i < sizeof commands / sizeof commands[0]; i++) {
-        play_ask_player_command(&play, 0, &commands[i]);
+        play_submit_player_command(&play, 0, &commands[i]);
         sim_run(sim, 50);
         assert_int_equal(sim->answer_request_id, play.request_id);
         assert_int_equal(sim->answer.done.status, STATUS_OK);
     }
     const uint64_t epoch = sim_epoch(sim);
     play_run_to_epoch(&play, epoch + 1);
-    play_ask_player_command(
+    play_submit_player_command(
         &play, 0, &(struct player_command){.kind = RECORD_NAME, .player = play.players[1][0]});
     sim_run(sim, 100);
     play_settle(&play, epoch);
@@ -142,7 +142,7 @@ TEST(tokens_stay_valid_after_a_restore)
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct player_command entry = {
         .kind = RECORD_ENTER, .player = play.players[1][0], .bytes = ENTER_NAME_AT};
-    play_ask_player_command(&play, 0, &entry);
+    play_submit_player_command(&play, 0, &entry);
     sim_run(sim, 50);
     assert_int_equal(sim->answer.done.generation, 1);
     memcpy(secret, system_state_secret(cluster_system(core(0))), sizeof secret);

@@ -84,7 +84,7 @@ static void assert_all_purged(void)
 
 static void command(const struct player_command *what)
 {
-    play_ask_player_command(&play, sim_leader(sim, 0), what);
+    play_submit_player_command(&play, sim_leader(sim, 0), what);
     SIM_AWAIT(sim, sim->answer_request_id == play.request_id, 1000);
     assert_int_equal(STATUS_OK, sim->answer.done.status);
 }
@@ -233,7 +233,7 @@ TEST(an_erasure_that_finds_no_player_purges_their_refused_claim)
     assert_true(holds_id(0, stranger));
     const struct player_command erasure =
         play_erasure(&play.players[0][stranger], &play.players[0][PLAY_EACH - 1]);
-    play_ask_player_command(&play, sim_leader(sim, 0), &erasure);
+    play_submit_player_command(&play, sim_leader(sim, 0), &erasure);
     sim_run(sim, WORK_MS);
     assert_int_equal(STATUS_NOT_FOUND, sim->answer.done.status);
     for (uint32_t node = 0; node < NODES; node++)
@@ -249,7 +249,7 @@ TEST(an_erased_players_join_is_refused_without_logging_their_name)
     join.player = play.players[0][0];
     erase(0);
     sim_run(sim, RETAINED_MS + PERIOD_MS);
-    play_ask_player_command(&play, sim_leader(sim, 0), &join);
+    play_submit_player_command(&play, sim_leader(sim, 0), &join);
     sim_run(sim, WORK_MS);
     assert_int_equal(STATUS_CONFLICT, sim->answer.done.status);
     assert_all_purged();
@@ -333,7 +333,7 @@ TEST(the_log_waits_one_period_for_a_replica_that_is_down)
     sim_run(sim, RETAINED_MS + WORK_MS);
     assert_true(stored(other, 0)->snapshot_index > 0);
     assert_true(holds_player(other));
-    sim_restart(sim, other); /* only the directory's mark tells it to trim */
+    sim_restart(sim, other); /* only the directory's mark makes it trim */
     sim_run(sim, PERIOD_MS + 3 * WORK_MS);
     assert_purged(other);
     assert_purged((away + 2) % NODES);
@@ -463,9 +463,9 @@ TEST(a_deleted_hunt_leaves_the_ranges_and_the_system_group)
 {
     static const char message[] = "Meet at the crypt";
     begin(ONLY_PURGES);
-    const struct hunt_command tell = {
+    const struct hunt_command set_message = {
         .kind = HUNT_SET_MESSAGE, .text = (const uint8_t *)message, .text_bytes = strlen(message)};
-    assert_int_equal(STATUS_OK, play_ordered(&play, &tell)->status);
+    assert_int_equal(STATUS_OK, play_ordered(&play, &set_message)->status);
     assert_int_equal(STATUS_OK,
                      play_ordered(&play, &(struct hunt_command){.kind = HUNT_DELETE})->status);
     assert_true(purge_epoch(sim_leader(sim, GROUP_SYSTEM), GROUP_SYSTEM) != 0);

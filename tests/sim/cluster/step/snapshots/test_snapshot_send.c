@@ -607,14 +607,14 @@ TEST(a_voter_that_its_group_needs_does_not_wait_for_the_transfers_of_other_group
 {
     leave_last_behind_one_leader();
     sim->fate = lose_chunks_of_range_1;
-    sim->nodes[2].deaf_to = 0;
+    sim->nodes[2].drops_group = 0;
     sim_restart(sim, 2);
     assert_int_equal(sim_leader(sim, 0), 0);
     assert_int_equal(sim_leader(sim, 1), 0);
     SIM_POLL(sim, snapshot_send_is_active(core(0), 1), CAUGHT_UP_MS, 10);
 
-    sim->nodes[2].deaf_to = SIM_NO_GROUP;
-    sim->nodes[1].deaf_to = 0;
+    sim->nodes[2].drops_group = SIM_NO_GROUP;
+    sim->nodes[1].drops_group = 0;
     const uint64_t applied = cluster_applied(core(0), 0);
     SIM_POLL(sim, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     assert_true(snapshot_send_is_active(core(0), 1));
@@ -641,7 +641,7 @@ TEST(a_receiver_puts_a_voters_snapshot_before_a_learners)
     sim_join(sim, 1, 0);
     sim_join(sim, 2, 0);
     SIM_POLL(sim, cluster_voters(core(2), 0) == 3, AWAY_MS, 10);
-    sim->nodes[2].deaf_to = 0;
+    sim->nodes[2].drops_group = 0;
     SIM_POLL(sim, stored(0, 0)->compacted > stored(2, 0)->count, AWAY_MS, 100);
     sim->fate = stall_range_1;
     const struct snapshot_file *file = &core(2)->snapshot_file;
@@ -649,8 +649,8 @@ TEST(a_receiver_puts_a_voters_snapshot_before_a_learners)
              10);
     assert_int_equal(file->group, 1);
 
-    sim->nodes[2].deaf_to = SIM_NO_GROUP;
-    sim->nodes[1].deaf_to = 0;
+    sim->nodes[2].drops_group = SIM_NO_GROUP;
+    sim->nodes[1].drops_group = 0;
     const uint64_t applied = cluster_applied(core(0), 0);
     SIM_POLL(sim, cluster_applied(core(2), 0) > applied + 2, 3000, 10);
     play_fini(&play);

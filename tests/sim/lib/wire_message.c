@@ -1,4 +1,4 @@
-#include "tests/sim/lib/mail.h"
+#include "tests/sim/lib/wire_message.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -15,41 +15,41 @@
 static struct arena spare[SPARE_MAX];
 static uint32_t spare_count;
 
-bool mail_fits(const struct message *message)
+bool wire_message_fits(const struct message *message)
 {
     return peer_message_bytes_max(message) <= ENVELOPE_BODY_MAX - PEER_RELAYED_HEAD;
 }
 
-void mail_init(struct mail *mail, const struct message *message)
+void wire_message_init(struct wire_message *wire, const struct message *message)
 {
     const size_t capacity = peer_message_bytes_max(message);
-    mail->bytes = malloc(capacity);
-    CHECK(mail->bytes != NULL);
+    wire->bytes = malloc(capacity);
+    CHECK(wire->bytes != NULL);
     if (spare_count > 0)
-        mail->arena = spare[--spare_count];
+        wire->arena = spare[--spare_count];
     else
-        arena_init(&mail->arena);
+        arena_init(&wire->arena);
     struct writer writer;
-    writer_init(&writer, mail->bytes, capacity);
+    writer_init(&writer, wire->bytes, capacity);
     peer_message_write(message, &writer);
-    mail->size = writer.used;
+    wire->size = writer.used;
 
     struct reader body;
     struct peer_frame frame;
-    reader_init(&body, mail->bytes, writer.used);
+    reader_init(&body, wire->bytes, writer.used);
     const bool found = peer_frame_next(&body, &frame);
     CHECK(found);
     CHECK(reader_done(&body));
-    const enum status read = peer_message_read(&mail->message, &mail->arena, &frame);
+    const enum status read = peer_message_read(&wire->message, &wire->arena, &frame);
     CHECK(read == STATUS_OK);
 }
 
-void mail_fini(struct mail *mail)
+void wire_message_fini(struct wire_message *wire)
 {
-    arena_reset(&mail->arena, SPARE_KEPT);
+    arena_reset(&wire->arena, SPARE_KEPT);
     if (spare_count < SPARE_MAX)
-        spare[spare_count++] = mail->arena;
+        spare[spare_count++] = wire->arena;
     else
-        arena_fini(&mail->arena);
-    free(mail->bytes);
+        arena_fini(&wire->arena);
+    free(wire->bytes);
 }
