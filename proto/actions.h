@@ -35,8 +35,8 @@ struct actions_request {
     struct name hunt;                             /* when it names one */
 };
 
-/* Unpacks the body. It must name a hunt if and only if `names_hunt`. STATUS_INVALID: see
- * *ret_fault. */
+/* Unpacks the body. It must name a hunt if and only if `names_hunt`. STATUS_INVALID:
+ * see *ret_fault. */
 MUST_USE enum status actions_request_read(struct actions_request *ret_request, struct arena *arena,
                                           struct actions_bytes body, bool names_hunt,
                                           struct request_fault *ret_fault);

@@ -17,8 +17,8 @@
 /* Unknown fields per request: sixteen per action. */
 #define ACTIONS_UNKNOWN_MAX (16 * ACTIONS_PER_REQUEST_MAX)
 
-/* Returns false if the request is rejected. The field `hunt` must be present if and only if
- * `names_hunt`. */
+/* Returns false if the request is rejected. The field `hunt` must be present if and only
+ * if `names_hunt`. */
 bool actions_scan(struct request_reading *reading, const void *body, size_t bytes, bool names_hunt);
 
 #endif

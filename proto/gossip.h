@@ -1,8 +1,8 @@
 /* proto/gossip.h -- The protobuf codec of membership messages (Gossip in proto/peer.proto).
  *
  * Before allocating, decoding rejects oversized messages or strings, too many rumours, and fields
- * that are repeated or of the wrong type. Unknown fields are ignored. cluster/members validates the
- * meaning. */
+ * that are repeated or of the wrong type. Unknown fields are ignored. cluster/members validates
+ * the meaning. */
 #ifndef CAIRN_PROTO_GOSSIP_H
 #define CAIRN_PROTO_GOSSIP_H
 

@@ -73,8 +73,8 @@ void peer_frame_write(const struct peer_frame *frame, struct writer *writer)
     put_bytes(writer, frame->data, frame->bytes);
 }
 
-/* u32 count, each: u64 number, u16 token generation (FORWARD_TOKENS only), the action
- * (action_encode) */
+/* u32 count, each: u64 number, u16 token generation (FORWARD_TOKENS only), the
+ * action (action_encode) */
 static void write_forward(const struct forward_message *forward, bool tokens, struct writer *writer)
 {
     put_u32(writer, forward->count);

@@ -7,8 +7,8 @@
  *     5       content: a fixed little-endian layout, documented at each kind's writer
  *
  * The envelope's version covers these formats too. Decoding checks every length before allocating,
- * and everything else that needs no state; the core validates the meaning. Unknown kinds are
- * skipped. */
+ * and everything else that needs no state; the core validates the meaning. Unknown kinds
+ * are skipped. */
 #ifndef CAIRN_PROTO_PEER_MESSAGE_H
 #define CAIRN_PROTO_PEER_MESSAGE_H
 

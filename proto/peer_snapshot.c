@@ -3,8 +3,8 @@
 #include "cluster/base/check.h"
 #include "cluster/values/effects.h"
 
-/* u32 group, u64 to, u64 from node, u64 leader's term, u64 index, u64 term, u32 chunk, u8 last, the
- * chunk */
+/* u32 group, u64 to, u64 from node, u64 leader's term, u64 index, u64 term, u32 chunk, u8 last,
+ * the chunk */
 static void write_snapshot(const struct snapshot_message *snapshot, struct writer *writer)
 {
     put_u32(writer, snapshot->group);

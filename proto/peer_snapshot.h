@@ -1,5 +1,5 @@
-/* proto/peer_snapshot.h -- Encoding of a snapshot transfer: SNAPSHOT and SNAPSHOT_ACK. Part of
- * proto/peer_message. */
+/* proto/peer_snapshot.h -- Encoding of a snapshot transfer: SNAPSHOT and SNAPSHOT_ACK. Part
+ * of proto/peer_message. */
 #ifndef CAIRN_PROTO_PEER_SNAPSHOT_H
 #define CAIRN_PROTO_PEER_SNAPSHOT_H
 

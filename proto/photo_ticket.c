@@ -10,8 +10,8 @@
 #define RAW_BYTES (PHOTO_ENCODED_BYTES + MAC_BYTES)
 #define VARIANT   sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
-/* Until it is verified, the MAC follows the photo, in the space of an answer. The log has no MAC.
- */
+/* Until it is verified, the MAC follows the photo, in the space of an answer. The log has
+ * no MAC. */
 #define MAC_OFFSET (offsetof(struct action, photo) + sizeof(struct photo))
 
 _Static_assert(sizeof(struct photo) + MAC_BYTES <= sizeof(struct answer_text), "the MAC fits");

@@ -114,8 +114,8 @@ struct group_turn {
     struct range_set *called; /* if not NULL, a range's group adds its number */
 };
 
-/* Maximum effects per call. Excess messages are sent by the next call, and group_next_tick() is due
- * immediately. */
+/* Maximum effects per call. Excess messages are sent by the next call, and group_next_tick() is
+ * due immediately. */
 #define GROUP_EFFECTS_MAX 64
 
 /* Limits of one AppendEntries. A single entry may exceed the byte limit. */
@@ -332,8 +332,8 @@ bool group_keeps_up(const struct group *group);
 /* Returns true if this replica is a voter in its own configuration. */
 bool group_votes(const struct group *group);
 
-/* Returns true if we lead and the replica has lacked committed entries, or not replied, for
- * GROUP_LAGGING_MS. */
+/* Returns true if we lead and the replica has lacked committed entries, or not replied,
+ * for GROUP_LAGGING_MS. */
 bool group_lags(const struct group *group, uint64_t replica);
 
 uint64_t group_tail_bytes(const struct group *group);

@@ -52,8 +52,8 @@ bool group_enter(struct group *group, const struct group_turn *turn)
     CHECK(turn->write_seq >= group->turn_write_seq);
     if (turn->called != NULL)
         range_set_add(turn->called, group->config.group);
-    /* A new `write_seq` means a new turn, so the previous turn's effects are no longer referenced.
-     */
+    /* A new `write_seq` means a new turn, so the previous turn's effects are no
+     * longer referenced. */
     if (turn->write_seq > group->turn_write_seq) {
         group->turn_write_seq = turn->write_seq;
         tail_release(&group->tail);

@@ -8,7 +8,7 @@
  *   u8 version = 1 | u64 count | count x { u64 number | address | 0 | u8 role } | zeros to 8 bytes
  *   | u64 the highest number ever used, only if that replica has been removed
  *
- * libraft ignores the last field. It tells each node which numbers cannot be new, whatever else the
+ * libraft ignores the last field. It shows each node which numbers cannot be new, whatever else the
  * node has seen (system/reshape.h). */
 #ifndef CAIRN_CLUSTER_RAFT_REPLICA_SET_H
 #define CAIRN_CLUSTER_RAFT_REPLICA_SET_H

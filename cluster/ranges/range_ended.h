@@ -44,8 +44,8 @@ uint64_t range_ended_due(const struct range_ended *ended, uint64_t settled_next)
 /* Begins to purge these hunts. Returns false if out of memory. */
 bool range_ended_begin(struct range_ended *ended, uint64_t gone, struct engine *engine);
 
-/* Does about `work` units of that purge. Returns true if it is complete, and has replaced *engine.
- */
+/* Does about `work` units of that purge. Returns true if it is complete, and has
+ * replaced *engine. */
 bool range_ended_continue(struct range_ended *ended, uint64_t work, struct engine **engine,
                           bool snapshot_open);
 

@@ -7,8 +7,8 @@
 #include "cluster/values/record.h"
 
 /* Applies the command at `moment`. `ranges` is the cluster's range count. A malformed command
- * yields STATUS_INVALID and changes nothing. Returns the number of stamps that it took, from 1 to
- * player_command_stamps(). */
+ * yields STATUS_INVALID and changes nothing. Returns the number of stamps that it took, from 1
+ * to player_command_stamps(). */
 uint32_t range_player_command(struct engine *engine, const struct record *record,
                               const struct moment *moment, uint32_t ranges,
                               struct player_command_result *ret_done);

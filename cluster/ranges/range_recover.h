@@ -12,8 +12,8 @@
 #include "cluster/hunt/engine.h"
 #include "cluster/ranges/range_state.h"
 
-/* Returns the hunt's first active epoch in this range, or UINT64_MAX if no version is active or
- * scheduled. */
+/* Returns the hunt's first active epoch in this range, or UINT64_MAX if no version is active
+ * or scheduled. */
 uint64_t range_recover_began(const struct range_state *state, uint16_t hunt);
 
 /* Drops all data of the hunts in the bitmap, as if the range had never learned them. Their ledgers

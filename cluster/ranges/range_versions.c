@@ -92,8 +92,8 @@ enum status range_versions_activate(struct range_state *state, uint16_t hunt)
 }
 
 /* A run stops before a version becomes active, although only its first epoch has actions: other
- * ranges end their runs elsewhere, so the summary's tie rule must hold for every epoch that it
- * covers. */
+ * ranges end their runs elsewhere, so the summary's tie rule must hold for every epoch that
+ * it covers. */
 uint64_t range_versions_run_end(const struct range_state *state, uint64_t epoch)
 {
     uint64_t end = epoch;
@@ -155,8 +155,8 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 }
 
 /* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes,
- * so a change of supply waits for the next epoch if this one has pending claims.
- */
+ * so a change of supply waits for the next epoch if this one has
+ * pending claims. */
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
 {

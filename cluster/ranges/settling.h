@@ -25,8 +25,8 @@ void settling_init(struct settling *settling);
 void settling_fini(struct settling *settling);
 
 /* Takes ownership of a part, and sets *ret_ignored if it does not fit. `next` is the range's first
- * unsettled epoch. Check settling_complete() afterwards. STATUS_NO_MEMORY is fatal to the replica.
- */
+ * unsettled epoch. Check settling_complete() afterwards. STATUS_NO_MEMORY is fatal to
+ * the replica. */
 MUST_USE enum status settling_add(struct settling *settling, struct settle_part *part,
                                   uint64_t term, uint64_t next, bool *ret_ignored);
 

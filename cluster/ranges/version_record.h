@@ -34,8 +34,8 @@ void version_body_encode_amended(uint32_t resumed, const struct amendment *amend
                                  uint8_t body[VERSION_AMENDED_BYTES]);
 
 /* Sets the body of a record whose epoch is set. `first_epochs` is indexed by treasure number; 0
- * stands for the record's epoch. Returns the body, which the caller must free, or NULL if out of
- * memory. */
+ * stands for the record's epoch. Returns the body, which the caller must free, or NULL if out
+ * of memory. */
 uint8_t *version_body_encode_whole(struct record *record, uint32_t resumed,
                                    const struct definition *definition,
                                    const uint64_t first_epochs[TREASURE_NUMBERS_MAX]);

@@ -24,8 +24,8 @@ struct waiting_claim {
     uint32_t seq, changed_seq;
 };
 
-/* An accepted claim of the real history that has another seq in the changed state, or SEQ_ABSENT.
- */
+/* An accepted claim of the real history that has another seq in the changed state,
+ * or SEQ_ABSENT. */
 #define SEQ_ABSENT UINT32_MAX
 struct moved_seq {
     struct player_id player;

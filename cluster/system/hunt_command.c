@@ -12,8 +12,8 @@
  * version, whose rollout could withdraw `final`, so the ranges drop the pause with the next one.
  *
  * DELETE adds a final version, a tombstone. Once it is decided, the hunt's id can be reused. Its
- * number can be reused once FREE records that every range has purged the hunt
- * (ranges/range_ended.h). */
+ * number can be reused once FREE records that every range has purged the
+ * hunt (ranges/range_ended.h). */
 #include <string.h>
 
 #include "cluster/values/levels.h"

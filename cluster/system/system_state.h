@@ -159,8 +159,8 @@ bool hunt_paused(const struct hunt *hunt, uint64_t epoch);
 /* Returns the `join` settings of the newest active or scheduled version, or NULL if players cannot
  * join by themselves and the back end is trusted. */
 const struct join_settings *hunt_join_settings(const struct hunt *hunt);
-/* The same for the undecided version, which the system group's leader may have activated already.
- */
+/* The same for the undecided version, which the system group's leader may have
+ * activated already. */
 const struct join_settings *hunt_undecided_join_settings(const struct hunt *hunt);
 /* Returns true if the hunt has `join`, also while its first version is undecided. */
 bool hunt_requires_tokens(const struct hunt *hunt);
