@@ -1,6 +1,7 @@
 /* node/base/clock.h -- The physical clock behind stamps: CLOCK_BOOTTIME plus an offset. The offset
  * is taken from the wall clock at start and then slewed towards it by at most 1 %, so a wall-clock
  * step never reaches a stamp. The clock includes time suspended, and never runs backwards.
+ * Timeouts use monotonic time instead.
  *
  * Readings are arguments, so tests can supply their own. Event-loop thread only. */
 #ifndef CAIRN_NODE_BASE_CLOCK_H

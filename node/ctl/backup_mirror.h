@@ -2,7 +2,8 @@
  * keeps in DIRECTORY/photos/CLUSTER, in the layout of a photo store.
  *
  * The backup's rows decide what stays, not the cluster's store. So erasure reaches the mirror, but
- * a loss in the store does not. Other clusters' folders are never touched. */
+ * a loss in the store does not. Other clusters' folders are never touched. Rows and objects are
+ * compared as by the collector (photos/collector_pass.h). */
 #ifndef CAIRN_NODE_CTL_BACKUP_MIRROR_H
 #define CAIRN_NODE_CTL_BACKUP_MIRROR_H
 

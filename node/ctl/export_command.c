@@ -2,7 +2,8 @@
  * all are complete, and never overwrite existing ones.
  *
  * Players are in rank order, and within a rank in the order of joining. Finds and awards are
- * grouped by treasure, the earliest first. */
+ * grouped by treasure, the earliest first. node/pages/admin/day/csv.js writes the same files, and a
+ * browser test compares the two. */
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,6 @@
 /* The commands `teams list`, `teams add` and `teams cards`. Each step returns a ctl_answer, which
- * has no `json` on success. */
+ * has no `json` on success. node/pages/admin/teams.js mirrors them; a browser test compares both.
+ */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

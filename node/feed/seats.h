@@ -1,4 +1,4 @@
-/* node/feed/seats.h -- Accounting of readers per client, to choose which one to evict.
+/* node/feed/seats.h -- Accounting of readers per client, so that the largest holder is evicted.
  *
  * Each stream and long poll occupies one seat. Those of the public are listed under their client's
  * slot (http_caller.h), oldest first. Privileged ones are only counted. Event loop only. */

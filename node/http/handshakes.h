@@ -1,5 +1,6 @@
-/* node/http/handshakes.h -- TLS handshakes on a background thread. One takes the CPU time of twenty
- * claims or more, and when a node dies all its players reconnect to the others at once.
+/* node/http/handshakes.h -- TLS handshakes on a background thread, of which each HTTP worker has
+ * its own. A handshake takes the CPU time of twenty claims or more, and when a node dies all its
+ * players reconnect to the others at once, so handshakes would otherwise stall the event loop.
  *
  *    handshakes_begin -> (thread) first bytes -> handshake -> (event loop) done
  *

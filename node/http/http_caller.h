@@ -3,7 +3,10 @@
  * A client is an IPv4 address or an IPv6 /64. As in fq_codel (RFC 8290), clients hash into a fixed
  * number of slots and usage is counted per slot, so memory does not grow with their number. The
  * hash is keyed, so nobody can choose to collide with someone else. Addresses of one /24 never
- * collide. Any thread. */
+ * collide. Any thread.
+ *
+ * Four modules share the node by slot: http_slots.h, feed/seats.h, and shares.h and join_budget.h
+ * in routes/request/. */
 #ifndef CAIRN_NODE_HTTP_HTTP_CALLER_H
 #define CAIRN_NODE_HTTP_HTTP_CALLER_H
 

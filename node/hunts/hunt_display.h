@@ -1,7 +1,7 @@
 /* node/hunts/hunt_display.h -- Display content: the hunt keys that only pages use. A definition
- * holds them as compact JSON with sorted keys, called `display`, which the core does not interpret.
- * Replicas do not validate it, so these functions accept any text, and omit what is malformed. Any
- * thread. */
+ * holds them as compact JSON with sorted keys, called `display`, of which the core reads only
+ * `solutions`. Replicas do not validate it, so these functions accept any text, and omit what is
+ * malformed. Any thread. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_DISPLAY_H
 #define CAIRN_NODE_HUNTS_HUNT_DISPLAY_H
 

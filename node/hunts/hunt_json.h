@@ -1,6 +1,7 @@
 /* node/hunts/hunt_json.h -- JSON encoding of one version of a hunt (a definition), in the shape of
  * a hunt file: the response to GET /v1/hunts/{hunt}. Parsing it gives the same definition. It
- * includes treasure codes and answers, so it is for administrators only. */
+ * includes treasure codes and answers, so it is for administrators only. Keys are printed by the
+ * table of hunt_key.h. */
 #ifndef CAIRN_NODE_HUNTS_HUNT_JSON_H
 #define CAIRN_NODE_HUNTS_HUNT_JSON_H
 

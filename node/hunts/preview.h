@@ -3,7 +3,8 @@
  * It differs from a real hunt in four ways. The caller sets the clock. `rate` and `max_speed` are
  * off, because an organiser at a desk is faster than any player. An epoch lasts a millisecond and
  * is settled at once, so a prize is won before the next action. Every photo counts as just
- * uploaded. It touches no other state, and may run on any thread. */
+ * uploaded. It touches no other state, and may run on any thread. Nothing is stored, so each
+ * request replays the whole game. */
 #ifndef CAIRN_NODE_HUNTS_PREVIEW_H
 #define CAIRN_NODE_HUNTS_PREVIEW_H
 

@@ -1,6 +1,9 @@
 /* node/import/plan.h -- The plan of a table: one role for each column, and a key that says how the
- * right choice is given. proposal.h proposes it, the organiser's request overrides any part of it,
- * and applying it to the rows guesses nothing. A role is an enum place_field. No I/O. */
+ * right choice is given. A role is an enum place_field. No I/O.
+ *
+ * A table is read in three steps: cells, plan, rows. The heuristics of proposal.h only propose the
+ * plan, the organiser's request overrides any part of it, and applying it to the rows guesses
+ * nothing. A new template therefore needs no new heuristic, and gets none. */
 #ifndef CAIRN_NODE_IMPORT_PLAN_H
 #define CAIRN_NODE_IMPORT_PLAN_H
 

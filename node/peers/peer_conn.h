@@ -1,6 +1,6 @@
 /* node/peers/peer_conn.h -- The main outgoing connection to a peer (peers.h): plain TCP on the
  * event loop, so a message costs one system call and wakes no other thread. It uses nng's wire
- * format (sp.h), like the bulk connections, so that one listener serves both.
+ * format (sp.h), which every release speaks, like the bulk connections, so one listener serves all.
  *
  *    PEER_CONN_CONNECTING --accepted--> PEER_CONN_GREETING --greeted back--> PEER_CONN_UP
  *          \______________________________\______________________/

@@ -1,4 +1,5 @@
-/* node/photos/job_pool.h -- The threads that run the photo store's blocking operations.
+/* node/photos/job_pool.h -- The low-priority threads that hash photos and run the photo store's
+ * blocking operations.
  *
  * They start on demand. The queue belongs to the event loop, which hands each idle thread one job,
  * so a thread that hangs holds nothing else. Event loop only. */

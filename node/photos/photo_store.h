@@ -1,5 +1,6 @@
 /* node/photos/photo_store.h -- One cluster's folder in a photo store: a directory, or a bucket of
- * an S3-compatible service.
+ * an S3-compatible service. The nodes share the store and the log holds only a photo's id, so no
+ * node replicates a photo, and none decodes one.
  *
  * Keys are relative to that folder, so a cluster cannot touch another's objects. A key is
  * FOLDER/NAME, of letters, digits and `. _ -`, and neither part begins with a dot:

@@ -1,5 +1,6 @@
 /* node/recover/rebuild_photos.h -- The photos of a recovered or restored cluster, whose new id
- * gives it an empty folder in the photo store. */
+ * gives it an empty folder in the photo store. The collector's comparison of rows and objects
+ * (photos/collector_pass.h) fills it. */
 #ifndef CAIRN_NODE_RECOVER_REBUILD_PHOTOS_H
 #define CAIRN_NODE_RECOVER_REBUILD_PHOTOS_H
 

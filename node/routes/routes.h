@@ -1,6 +1,9 @@
 /* node/routes/routes.h -- The public HTTP API: maps requests to calls into the node, and its
- * replies to responses. openapi.yaml is the specification. These functions run on the event
- * loop. */
+ * replies to responses. openapi.yaml is the specification. Event loop only.
+ *
+ * dispatch.h matches a request to its row in table.c, and runs a handler from handlers/ or
+ * metrics/. Handlers share views/ (common JSON), proof/ and request/ (access, admission, parsing,
+ * forwarding, replies), which rest on codec/ and cache/. */
 #ifndef CAIRN_NODE_ROUTES_ROUTES_H
 #define CAIRN_NODE_ROUTES_ROUTES_H
 

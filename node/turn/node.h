@@ -6,7 +6,9 @@
  * callback must not submit another request. A request that is not answered within NODE_REQUEST_MS
  * has an unknown result: actions return `unavailable`, others STATUS_NOT_LEADER.
  *
- * Event-loop thread only. */
+ * Event-loop thread only. That thread runs the routes, timers, peer I/O and the core, and with
+ * `http.threads: 0` also the clients' connections. It never blocks on a disk or on DNS: other
+ * threads do that, and return their results through inbox.h or an eventfd. */
 #ifndef CAIRN_NODE_TURN_NODE_H
 #define CAIRN_NODE_TURN_NODE_H
 

@@ -1,4 +1,6 @@
-/* Glue between the core's messages and the peer transport. */
+/* Glue between the core's messages and the peer transport. Where a direct link is broken, every
+ * frame is relayed through the third node that the core picks (cluster_detour()), so Raft, gossip
+ * and RPC need no case of their own. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

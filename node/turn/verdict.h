@@ -1,5 +1,6 @@
 /* node/turn/verdict.h -- The verdict: whether the cluster is healthy, degraded or down as far as
- * this node knows, and the operator's next step. The Cluster page and `cairnctl status` show it. */
+ * this node knows, and the operator's next step. It is decided here, from a survey and the node's
+ * alarms; the Cluster page and `cairnctl status` only display it. */
 #ifndef CAIRN_NODE_TURN_VERDICT_H
 #define CAIRN_NODE_TURN_VERDICT_H
 

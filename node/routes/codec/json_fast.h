@@ -1,4 +1,4 @@
-/* node/routes/codec/json_fast.h -- The fast path for JSON requests (json_actions.h).
+/* node/routes/codec/json_fast.h -- The simdjson fast path for JSON requests (json_actions.h).
  *
  * It accepts only requests that are valid on at least one plane, and decodes their actions at once.
  * The result refers neither to the body nor to the thread that read it, and may be copied. */

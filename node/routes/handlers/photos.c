@@ -3,7 +3,8 @@
  * An upload is handled twice (http.h). Whatever its head decides is rejected before the body is
  * read. Only the leader of the player's range knows whether the player is banned or their token
  * revoked, so the head alone is forwarded there, and a 200 means that the body may follow. With the
- * body, the local checks are repeated, and it goes to this node's store. */
+ * body, the local checks are repeated, and it goes to this node's store. The response has a ticket
+ * (proto/photo_ticket.h), with which the phone then sends an ordinary claim to any node. */
 #include <stdio.h>
 #include <string.h>
 

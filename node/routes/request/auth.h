@@ -1,6 +1,8 @@
 /* node/routes/request/auth.h -- Enforcement of the access rules (method.h).
  *
- * A function that checks access replies 401 or 403 and returns false if it denies the call. */
+ * A function that checks access replies 401 or 403 and returns false if it denies the call. An
+ * organiser token that this node does not know goes to the system group's leader, before any body
+ * does (forward.h). */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_AUTH_H
 #define CAIRN_NODE_ROUTES_REQUEST_AUTH_H
 

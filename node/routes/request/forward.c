@@ -1,25 +1,4 @@
-/* The sending end of HTTP request forwarding between nodes; forwarder.c is the other.
- *
- * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
- * exception is a second hop to the system group's leader (may_forward()).
- * Requests travel as RPCs over the peer connections (rpc.h).
- *
- * A read is retried once if the RPC or its response is lost. A write is not, even if it is
- * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
- * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
- *
- * The response to a write to the system group waits until this node has applied the write too
- * (held_responses.h).
- *
- * The body of a request with an organiser token that this node does not know is forwarded only
- * after the system group's leader has accepted the token. The check is an ordinary read.
- *
- * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
- * The node that has the client's connection retries it with a backoff until RETRY_MS after the
- * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. So does a
- * correction that a node has declined, because that has certainly had no effect. A request for a
- * lost range (cluster_range_lost()) does not wait, and only a read of it is forwarded: to each node
- * with a replica in turn, until one serves it. */
+/* The sending end of HTTP request forwarding between nodes; forwarder.c is the other. */
 #include "node/routes/request/forward.h"
 
 #include <stdio.h>

@@ -1,4 +1,25 @@
-/* node/routes/request/forward.h -- Forwarding of HTTP requests to the node that can answer them. */
+/* node/routes/request/forward.h -- Forwarding of HTTP requests to the node that can answer them.
+ *
+ * A request is forwarded once: a node that receives it because of a wrong hint replies 503. The
+ * exception is a second hop to the system group's leader, by way of one of its followers. Requests
+ * travel as RPCs over the peer connections (rpc.h). A route's `.owner` says which leader it needs.
+ *
+ * A read is retried once if the RPC or its response is lost. A write is not, even if it is
+ * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
+ * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
+ *
+ * The response to a write to the system group waits until this node has applied the write too, so
+ * the client's next read here reflects it (held_responses.h).
+ *
+ * The body of a request with an organiser token that this node does not know is forwarded only
+ * after the system group's leader has accepted the token. The check is an ordinary read.
+ *
+ * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
+ * The node that has the client's connection retries it with a backoff until a second after the
+ * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. So does a
+ * correction that a node has declined, because that has certainly had no effect. A request for a
+ * lost range (cluster_range_lost()) does not wait, and only a read of it is forwarded: to each node
+ * with a replica in turn, until one serves it. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 #define CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 
@@ -21,8 +42,8 @@ bool routes_forward_to_player(const struct call *call, const struct player_id *p
 uint64_t routes_system_node(const struct call *call);
 /* Returns true if the system state is recent enough for a final answer that is not logged, such as
  * the rejection of a token. A leader first confirms that it has not been deposed
- * (cluster_system_read()). If false, the call has been answered with 503, or will be dispatched
- * again. */
+ * (cluster_system_read()), by ReadIndex, because anyone can send such requests and they must not
+ * grow its log. If false, the call has been answered with 503, or will be dispatched again. */
 bool routes_confirm_system(const struct call *call);
 /* Returns how far that wait has come. A handler that continues in a later call passes it on. */
 struct confirmation routes_confirmation(const struct call *call);

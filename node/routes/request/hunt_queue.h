@@ -4,8 +4,9 @@
  * None of it runs on the thread that parses large claims. A queue runs one job at a time, which
  * bounds its memory. Hunts take turns, so a job waits for at most one job of each other hunt.
  *
- * A node has two. An import can take seconds, and must not delay the other queue's hunt files,
- * previews and pictures, whose sizes bound their work. Event loop only, except for `stopping`. */
+ * A node has two. One imports, and saves and opens hunts. That can take seconds, and must not delay
+ * the other, which parses hunt files, judges previews and wrong answers, and hashes pictures: work
+ * of bounded size. Event loop only, except for `stopping`. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_HUNT_QUEUE_H
 #define CAIRN_NODE_ROUTES_REQUEST_HUNT_QUEUE_H
 

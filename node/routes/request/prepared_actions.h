@@ -2,9 +2,11 @@
  * actions: decoding the body and verifying a player token before the handler runs, and encoding the
  * results afterwards.
  *
- * A worker knows nothing of the cluster's state and decides nothing. The handler makes every check
- * as it does without workers, and uses what was prepared only if it fits the hunt. Any other
- * request, and so every invalid one, is decoded by the handler. */
+ * A worker knows nothing of the cluster's state and decides nothing, so it has no copy that could
+ * go stale. The handler makes the same checks in the same order as without workers, and uses what
+ * was prepared only if it fits the hunt. Any other request, and so every invalid one, is decoded by
+ * the handler. Workers share only the tokens, the player keys, the members' origins for CORS and
+ * the accounts of the limits per client. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_PREPARED_ACTIONS_H
 #define CAIRN_NODE_ROUTES_REQUEST_PREPARED_ACTIONS_H
 

@@ -1,5 +1,5 @@
 /* node/routes/request/reading.h -- Parsing of large bodies on a worker thread, so that they do not
- * block the event loop. */
+ * block the event loop. The same thread reads the chunks of backups. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_READING_H
 #define CAIRN_NODE_ROUTES_REQUEST_READING_H
 
