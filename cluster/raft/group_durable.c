@@ -132,8 +132,7 @@ bool durable_has_capacity(const struct group *group, uint64_t bytes, uint64_t en
     if (waiting == 0)
         return true;
     /* An entry counts as at most one tail, or a stream of small ones would keep a larger one out
-     * for good. Only tests have
-     * such entries. */
+     * for good. Only tests have such entries. */
     const uint64_t tail_max = group->config.tail_bytes_max;
     return waiting + entries <= GROUP_PENDING_ENTRIES_MAX &&
            tail_bytes_after(&group->tail, settled) + smaller(bytes, entries * tail_max) <=

@@ -148,8 +148,7 @@ void range_ledger(const struct engine *engine, struct range_supplies *supplies, 
                   struct arena *arena, struct ledger *ret_ledger)
 {
     /* The engine's list of claims is several times the ledger's, and many ranges close in a turn,
-     * so it is freed here instead of staying in the
-     * turn's arena. */
+     * so it is freed here instead of staying in the turn's arena. */
     struct arena scratch;
     arena_init(&scratch);
     struct range_ledger_lists lists = {.complete = supplies != NULL};

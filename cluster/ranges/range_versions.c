@@ -155,8 +155,7 @@ bool range_state_may_defer(const struct range_state *state, uint16_t hunt,
 }
 
 /* Below LEVEL_SUPPLY_TABLES, the open epoch's ledger is cut at the supplies with which it closes,
- * so a change of supply waits for the next epoch if this one has
- * pending claims. */
+ * so a change of supply waits for the next epoch if this one has pending claims. */
 static bool must_defer(const struct range_state *state, uint16_t hunt,
                        const struct definition *definition)
 {

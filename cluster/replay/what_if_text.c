@@ -179,8 +179,7 @@ bool text_resolve(struct what_if *what_if, struct what_if_lane *lane)
 
 /* Gives the lane's text the pauses that the record's version has ended. `since_ms` is the start of
  * the range's own pause, if the version ends that. It is needed because a version records the start
- * only if the hunt has a timer or its
- * times shift. */
+ * only if the hunt has a timer or its times shift. */
 static bool end_pauses(struct what_if *what_if, struct what_if_lane *lane,
                        const struct amendment *amendment, const struct definition *logged,
                        int64_t since_ms)
