@@ -120,7 +120,7 @@ static enum status read_all(int fd, struct backup_reader *reader, uint32_t *seen
     return status;
 }
 
-TEST(what_is_written_is_read)
+TEST(a_backup_reads_back_with_its_head_and_all_entries)
 {
     struct backup_reader reader;
     uint64_t bytes;

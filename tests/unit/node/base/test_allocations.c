@@ -32,7 +32,7 @@ static bool with_libc(void)
     return !with_jemalloc();
 }
 
-TEST_IF(each_way_to_ask_counts_once, with_libc)
+TEST_IF(each_allocation_function_counts_once, with_libc)
 {
     uint64_t before = allocations_count();
     char *block = keep(malloc(100));
@@ -52,14 +52,14 @@ TEST_IF(each_way_to_ask_counts_once, with_libc)
     assert_int_equal(allocations_count() - before, 6);
 }
 
-TEST(a_library_that_asks_is_counted)
+TEST(an_allocation_inside_libc_is_counted)
 {
     const uint64_t before = allocations_count();
     free(keep(strdup("a copy that libc makes")));
     assert_int_equal(allocations_count() - before, 1);
 }
 
-TEST(blocks_are_what_was_asked_for)
+TEST(blocks_have_the_requested_contents_and_alignment)
 {
     unsigned char *zeros = calloc(1000, 7);
     assert_non_null(zeros);
@@ -81,7 +81,7 @@ TEST(blocks_are_what_was_asked_for)
     }
 }
 
-TEST_IF(an_alignment_that_is_none_is_refused, with_libc)
+TEST_IF(an_invalid_alignment_fails_with_einval, with_libc)
 {
     static const volatile size_t wrong[] = {0, 4, 24, 100};
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
@@ -93,7 +93,7 @@ TEST_IF(an_alignment_that_is_none_is_refused, with_libc)
     }
 }
 
-TEST_IF(more_than_there_is_is_refused, with_libc)
+TEST_IF(an_impossibly_large_allocation_fails, with_libc)
 {
     static const volatile size_t too_much = SIZE_MAX / 2;
     void *block = NULL;
@@ -112,7 +112,7 @@ static void *allocate_often(void *context)
     return NULL;
 }
 
-TEST_IF(other_threads_are_counted_nearly_to_the_last, with_libc)
+TEST_IF(another_threads_allocations_are_counted_except_those_not_flushed, with_libc)
 {
     pthread_t thread;
     const uint64_t before = allocations_count();
@@ -123,11 +123,11 @@ TEST_IF(other_threads_are_counted_nearly_to_the_last, with_libc)
     assert_true(counted <= OF_A_THREAD + ALLOCATIONS_UNFLUSHED);
 }
 
-TEST_IF(jemalloc_serves_what_is_counted, with_jemalloc)
+TEST_IF(counted_allocations_are_served_by_jemalloc, with_jemalloc)
 {
     size_t (*size_of)(const void *block, int flags);
     *(void **)&size_of = dlsym(RTLD_DEFAULT, "sallocx");
-    each_way_to_ask_counts_once(state);
+    each_allocation_function_counts_once(state);
     void *block = keep(malloc(100));
     assert_int_equal(size_of(block, 0), 112); /* its size class; glibc's is 104 */
     free(block);

@@ -152,7 +152,7 @@ static size_t in_utf16_the_other_way(char *to, const char *from, size_t bytes)
     return 2 * bytes + 2;
 }
 
-TEST(files_are_taken_as_people_save_them)
+TEST(pem_files_may_have_any_line_ending_a_bom_indentation_or_utf16)
 {
     static save_fn *const ways[] = {with_crlf, with_cr,  with_mark,
                                     indented,  in_utf16, in_utf16_the_other_way};
@@ -168,7 +168,7 @@ TEST(files_are_taken_as_people_save_them)
     }
 }
 
-TEST(one_file_may_have_both)
+TEST(one_file_may_hold_both_key_and_certificate)
 {
     char text[FILE_BYTES];
     const size_t bytes = load("n1.key", text);
@@ -177,7 +177,7 @@ TEST(one_file_may_have_both)
     expect_good("both.pem", "both.pem");
 }
 
-TEST(files_that_are_something_else_are_named)
+TEST(a_missing_swapped_or_unusable_file_is_reported_with_its_cause)
 {
     expect_fault("missing.pem", "n1.key", false, "No such file");
     expect_fault("n1.pem", "missing.key", true, "No such file");
@@ -208,7 +208,7 @@ TEST(files_that_are_something_else_are_named)
     expect_fault("n1.pem", "prose", true, "has no key");
 }
 
-TEST(a_pair_that_is_none_is_refused)
+TEST(a_mismatched_key_a_reversed_chain_or_a_world_readable_key_is_rejected)
 {
     char text[FILE_BYTES];
     char path[PATH_BYTES];
@@ -224,7 +224,7 @@ TEST(a_pair_that_is_none_is_refused)
 }
 
 /* Also one that is not the first. */
-TEST(damage_is_noticed)
+TEST(a_damaged_certificate_or_key_is_rejected)
 {
     char text[FILE_BYTES];
     const size_t bytes = load("n1.pem", text);
@@ -247,7 +247,7 @@ TEST(short_keys_are_refused)
 }
 
 /* It loads, and its validity period is reported. */
-TEST(one_that_has_ended_is_taken_and_tells)
+TEST(an_expired_certificate_loads_and_reports_its_expiry)
 {
     char path[PATH_BYTES], key_path[PATH_BYTES];
     struct certificate certificate;
@@ -262,7 +262,7 @@ TEST(one_that_has_ended_is_taken_and_tells)
     certificate_fini(&certificate);
 }
 
-TEST(a_day_is_written_as_one)
+TEST(a_day_is_formatted_as_an_iso_date)
 {
     char day[CERTIFICATE_DAY_BYTES];
     certificate_day(day, 1798761599);

@@ -48,7 +48,7 @@ static int64_t ahead_of_wall(const struct machine *machine)
     return (int64_t)machine->now.physical_us - machine->reading.wall_us;
 }
 
-TEST(it_starts_at_the_wall_clock)
+TEST(the_clock_starts_at_the_wall_clock)
 {
     struct machine machine;
     start(&machine);
@@ -57,7 +57,7 @@ TEST(it_starts_at_the_wall_clock)
     assert_int_equal(machine.now.uncertainty_us, 500);
 }
 
-TEST(it_follows_a_steady_wall_clock_exactly)
+TEST(the_clock_follows_a_steady_wall_clock_exactly)
 {
     struct machine machine;
     start(&machine);
@@ -65,7 +65,7 @@ TEST(it_follows_a_steady_wall_clock_exactly)
     assert_int_equal(ahead_of_wall(&machine), 0);
 }
 
-TEST(a_step_forth_is_taken_over_at_one_percent)
+TEST(a_forward_clock_step_is_slewed_in_at_one_percent)
 {
     struct machine machine;
     start(&machine);
@@ -78,7 +78,7 @@ TEST(a_step_forth_is_taken_over_at_one_percent)
     assert_int_equal(ahead_of_wall(&machine), 0);
 }
 
-TEST(a_step_back_never_makes_it_run_backwards)
+TEST(a_backward_step_never_makes_the_clock_run_backwards)
 {
     struct machine machine;
     start(&machine);
@@ -97,7 +97,7 @@ TEST(many_short_steps_slew_as_much_as_a_long_one)
     assert_in_range(slewed, 9999, 10001);
 }
 
-TEST(a_night_asleep_is_not_slewed_at_once)
+TEST(time_spent_suspended_counts_but_allows_no_large_slew)
 {
     struct machine machine;
     start(&machine);
@@ -132,7 +132,7 @@ TEST(the_distance_from_the_wall_clock_is_part_of_the_uncertainty)
     assert_int_equal(machine.now.uncertainty_us, CLOCK_UNCERTAINTY_MAX_US);
 }
 
-TEST(a_reading_that_repeats_or_falls_changes_nothing)
+TEST(an_earlier_reading_does_not_move_the_clock)
 {
     struct machine machine;
     start(&machine);
@@ -157,7 +157,7 @@ TEST(impossible_wall_clocks_saturate)
     }
 }
 
-TEST(what_a_time_daemon_still_slews_is_part_of_the_error)
+TEST(the_time_daemons_remaining_offset_is_part_of_the_error)
 {
     struct timex timex = {.maxerror = 0, .offset = -400000};
     assert_int_equal(clock_error(TIME_OK, &timex).error_us, 400000);
@@ -170,7 +170,7 @@ TEST(what_a_time_daemon_still_slews_is_part_of_the_error)
     assert_int_equal(clock_error(TIME_OK, &timex).error_us, CLOCK_UNCERTAINTY_MAX_US);
 }
 
-TEST(a_clock_that_nothing_sets_may_be_off_by_anything)
+TEST(an_unsynchronised_clock_has_the_maximum_error)
 {
     const struct timex well = {.maxerror = 500};
     const struct timex unset = {.maxerror = 500, .status = STA_UNSYNC};

@@ -60,7 +60,7 @@ TEST(a_burst_of_requests_delays_no_heartbeat)
     loop_free(burst.base);
 }
 
-TEST(what_is_put_off_comes_behind_what_is_there)
+TEST(a_deferred_callback_runs_after_those_already_queued)
 {
     struct burst burst = {.base = loop_new()};
     assert_non_null(burst.base);
@@ -109,7 +109,7 @@ static void on_work(void *context)
 }
 
 /* Another timer wakes the loop first. */
-TEST(a_moment_is_never_before_its_time)
+TEST(a_timer_never_fires_before_its_deadline)
 {
     struct moment moment = {.base = loop_new()};
     assert_non_null(moment.base);

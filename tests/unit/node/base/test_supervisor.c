@@ -55,21 +55,21 @@ static void assert_notified(const char *name)
     (void)close(fd);
 }
 
-TEST(the_lines_come_as_one_datagram)
+TEST(a_notification_is_sent_as_one_datagram)
 {
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "%s/notify", folder);
     assert_notified(name);
 }
 
-TEST(a_name_with_an_at_sign_is_an_abstract_one)
+TEST(a_leading_at_sign_names_an_abstract_socket)
 {
     char name[FOLDER_BYTES + 16];
     (void)snprintf(name, sizeof name, "@%s", folder);
     assert_notified(name);
 }
 
-TEST(without_a_manager_the_process_goes_on)
+TEST(a_missing_or_unusable_notify_socket_is_ignored)
 {
     char name[200];
     assert_int_equal(unsetenv("NOTIFY_SOCKET"), 0);

@@ -218,7 +218,7 @@ TEST(more_faults_than_are_kept_are_counted)
     assert_string_equal(faults.list[0].text, "n1.yaml:1:1: a0: unknown section `a0`");
 }
 
-TEST(a_list_is_set_member_by_member)
+TEST(repeated_settings_build_a_list_that_replaces_the_files)
 {
     static const char *const settings[] = {"cluster.join=tcp://a:1", "cluster.join=tcp://b:2",
                                            "http.cors=*", "http.cors=[]"};
@@ -251,7 +251,7 @@ TEST(empty_sections_count_as_absent)
     config_fini(&config);
 }
 
-TEST(a_section_may_have_a_mapping)
+TEST(the_nested_tls_mapping_is_validated_and_may_be_empty)
 {
     assert_fault(
         MINIMAL "http: { tls: { cert: a.pem } }\n",
@@ -273,7 +273,7 @@ TEST(a_section_may_have_a_mapping)
     config_fini(&config);
 }
 
-TEST(what_is_given_is_known)
+TEST(keys_that_were_set_are_distinguished_from_defaults)
 {
     const char *setting = "cluster.epoch_ms=5000";
     struct config config;
@@ -286,7 +286,7 @@ TEST(what_is_given_is_known)
     config_fini(&config);
 }
 
-TEST(origins_are_as_browsers_write_them)
+TEST(cors_origins_must_be_in_the_form_that_browsers_send)
 {
     static const char *const right[] = {"*",
                                         "https://play.example",
@@ -353,7 +353,7 @@ TEST(clients_get_only_the_descriptors_that_the_node_can_spare)
                   (struct descriptor_shares){480, 0, 32});
 }
 
-TEST(faults_of_syntax_have_their_place)
+TEST(syntax_faults_have_their_line_and_column)
 {
     assert_fault("node:\n\tname: n1\n",
                  "n1.yaml:2:1: the line begins with a tab: YAML is indented with spaces");
@@ -449,7 +449,7 @@ TEST(a_list_can_be_emptied_by_a_setting)
     config_fini(&config);
 }
 
-TEST(wrong_settings_are_named)
+TEST(a_malformed_set_option_is_quoted_in_its_fault)
 {
     assert_setting_fault("cluster.rangs=4",
                          "--set cluster.rangs=4: unknown key `rangs`; did you mean `ranges`?");
@@ -497,7 +497,7 @@ TEST(peers_beyond_loopback_need_keys)
     remove_file(key);
 }
 
-TEST(files_that_are_named_must_be_there_and_keep_their_secret)
+TEST(secret_files_must_exist_and_not_be_world_readable)
 {
     char *key = secret_file(0640);
     char text[256], message[256];
@@ -562,7 +562,7 @@ TEST(expect_implies_found_and_needs_join_for_several_nodes)
                          "--set cluster.expect=2: is 2, so cluster.join must list the other nodes");
 }
 
-TEST(addresses_must_be_addresses)
+TEST(malformed_addresses_are_rejected)
 {
     static const char *const wrong[] = {
         "http.listen=127.0.0.1",          "http.listen=:7801",
@@ -615,7 +615,7 @@ static char *print(const struct config *config)
     return text;
 }
 
-TEST(what_is_printed_loads_to_the_same)
+TEST(a_printed_configuration_loads_back_unchanged)
 {
     static const char *const settings[] = {
         "node.zone=a \"quoted\" \\ zone: [1] # é",
@@ -644,7 +644,7 @@ TEST(what_is_printed_loads_to_the_same)
     config_fini(&second);
 }
 
-TEST(a_file_that_is_not_there_is_named)
+TEST(an_unreadable_configuration_file_is_an_io_error_with_its_path)
 {
     struct config config;
     struct config_faults faults;

@@ -103,7 +103,7 @@ TEST(only_lines_that_differ_are_written)
     screen_invalidate(&terminal.screen);
 }
 
-TEST(what_the_terminal_has_no_room_for_is_left_out)
+TEST(long_lines_wrap_and_rows_beyond_the_terminal_are_omitted)
 {
     struct terminal terminal = {0};
     (void)show(&terminal, "a line that is too long\n3\n4\n5\n6\n7\n");
@@ -115,7 +115,7 @@ TEST(what_the_terminal_has_no_room_for_is_left_out)
 }
 
 /* A two-byte character takes one column. */
-TEST(rows_end_between_characters)
+TEST(a_line_wraps_only_between_utf8_characters)
 {
     struct screen screen = {0};
     char *bytes = NULL;
@@ -130,7 +130,7 @@ TEST(rows_end_between_characters)
 }
 
 /* The screen always shows the newest text, whatever came before. */
-TEST(any_text_may_follow_any_other)
+TEST(the_screen_shows_the_newest_text_whatever_preceded_it)
 {
     static const char *const lines[] = {"", "a", "bb", "exactly  12.", "a longer one"};
     struct terminal terminal = {0};
@@ -183,7 +183,7 @@ static void assert_near(double value, double expected)
         fail_msg("%f is not %f", value, expected);
 }
 
-TEST(rates_are_of_the_time_between_two_pages)
+TEST(rates_cover_the_interval_between_two_scrapes)
 {
     struct traffic traffic;
     assert_true(traffic_read(&traffic, PAGE("10.5", "1000", "7", "50", "90")));
@@ -229,7 +229,7 @@ TEST(a_scrape_is_compared_with_the_last_of_the_same_node)
     }
 }
 
-TEST(other_pages_are_refused)
+TEST(an_incomplete_or_foreign_metrics_page_is_rejected)
 {
     static const char cut[] =
         "cairn_uptime_seconds 4\ncairn_epoch_lag_seconds 1\ncairn_settle_lag_epochs 1\n"

@@ -714,7 +714,7 @@ TEST(a_slow_consumer_is_disconnected_and_resumes_from_its_id)
     listener_free(&listener);
 }
 
-TEST(a_screen_begins_with_the_newest)
+TEST(a_reader_can_begin_with_the_newest_n_events)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};
@@ -802,7 +802,7 @@ TEST(events_are_filtered_by_type)
     listener_free(&lost);
 }
 
-TEST(silence_is_broken_by_a_comment_and_moves_the_id)
+TEST(an_idle_stream_sends_keepalive_comments_and_advances_its_id)
 {
     struct scene *scene = *state;
     struct listener listener = {.fd = -1};
@@ -915,7 +915,7 @@ TEST(a_waiter_behind_the_feed_wakes_at_once)
     listener_free(&listener);
 }
 
-TEST(a_feed_without_readers_asks_nothing)
+TEST(a_feed_without_readers_sends_no_queries)
 {
     struct scene *scene = begin(state);
     struct listener listener = {.fd = -1};

@@ -155,7 +155,7 @@ TEST(a_post_is_answered_and_the_connection_stays_open)
 }
 
 /* The cached head must not be applied to a different one. */
-TEST(each_request_is_what_its_own_head_says)
+TEST(a_cached_head_is_not_applied_to_a_different_request)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -268,7 +268,7 @@ TEST(a_request_on_a_busy_connection_has_its_own_arrival_time)
     assert_in_range(strtoull(reply.body, NULL, 10), sent_us, clock_monotonic_us());
 }
 
-TEST(what_a_client_sends_ahead_stays_in_the_kernel)
+TEST(input_behind_a_pending_request_stays_in_the_socket_buffer)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -332,7 +332,7 @@ TEST(a_half_closed_client_sees_why_it_is_refused)
     assert_int_equal(counters(world)->connections_open, 0);
 }
 
-TEST(half_a_request_and_an_end_is_400)
+TEST(a_request_truncated_by_eof_is_400)
 {
     struct world *world = *state;
     static const char *const requests[] = {
@@ -418,7 +418,7 @@ TEST(head_is_answered_like_get_without_a_body)
     expect_body(client, "GET /next  []");
 }
 
-TEST(a_request_tells_its_headers_and_origin)
+TEST(a_request_exposes_its_headers_and_whether_it_is_from_loopback)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "GET /facts HTTP/1.1\r\nHost: x\r\nX-Trace: \t one two \t \r\nX-Empty:\r\n"
@@ -479,7 +479,7 @@ TEST(a_header_value_cannot_start_another_header)
 
 /* Bodies. */
 
-TEST(chunks_are_put_together)
+TEST(a_chunked_body_is_reassembled)
 {
     struct client *client = start_and_connect(*state);
     client_send(client, "POST /echo HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: Chunked\r\n\r\n"
@@ -555,7 +555,7 @@ TEST(a_longer_body_is_413_and_the_client_sees_it)
     assert_int_equal(world->handled, 0);
 }
 
-TEST(dropping_the_rest_ends_after_8_mib)
+TEST(at_most_8_mib_of_a_rejected_body_are_discarded)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -564,7 +564,7 @@ TEST(dropping_the_rest_ends_after_8_mib)
     assert_in_range(counters(world)->bytes_in, (8 << 20), (8 << 20) + 65536);
 }
 
-TEST(a_413_needs_no_body_to_be_sent)
+TEST(an_oversized_length_is_413_before_the_body_arrives)
 {
     struct world *world = *state;
     start(world);
@@ -740,7 +740,7 @@ TEST(connect_is_400)
 }
 
 /* java.net.http and curl --http2 send this offer with each request. */
-TEST(an_offer_of_another_protocol_is_passed_over)
+TEST(an_upgrade_header_is_ignored)
 {
     static const char offer[] = "Host: x\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
                                 "HTTP2-Settings: AAEAAEAAAAIAAAABAAMAAABkAAQBAAAAAAUAAEAA\r\n";
@@ -888,7 +888,7 @@ static void send_headers(struct client *client, int count)
     client_send(client, "\r\n");
 }
 
-TEST(a_hundred_headers_are_taken_and_one_more_is_431)
+TEST(a_hundred_headers_are_accepted_and_one_more_is_431)
 {
     struct client *client = start_and_connect(*state);
     send_headers(client, 100);
@@ -969,7 +969,7 @@ TEST(handling_has_no_deadline)
     expect_body(client, "done");
 }
 
-TEST(a_client_that_does_not_take_its_answer_is_cut_off)
+TEST(a_client_that_does_not_read_its_response_is_disconnected)
 {
     struct world *world = *state;
     world->settings.write_ms = 100;
@@ -995,7 +995,7 @@ static void expire_write_timeout(struct http_server *server, void *context)
     *extended += !TAILQ_EMPTY(&waits->list);
 }
 
-TEST(a_client_has_more_time_as_long_as_it_takes_a_big_answer)
+TEST(the_write_timeout_is_extended_while_the_client_keeps_reading)
 {
     struct world *world = *state;
     const int window = 65536;
@@ -1057,7 +1057,7 @@ TEST(a_client_that_half_closes_during_a_big_answer_gets_all_of_it)
     expect_end(client);
 }
 
-TEST(a_shared_answer_is_let_go_when_it_was_taken)
+TEST(a_shared_body_is_released_once_sent_or_on_disconnect)
 {
     struct world *world = *state;
     struct reply reply;
@@ -1105,7 +1105,7 @@ TEST(a_burst_of_requests_does_not_delay_urgent_events)
 }
 
 /* With TLS, a client has to be accepted before it can do anything. */
-TEST_IF(accepting_goes_on_when_descriptors_are_free_again, without_tls)
+TEST_IF(accepting_resumes_when_descriptors_are_free_again, without_tls)
 {
     struct world *world = *state;
     struct client client;
@@ -1129,7 +1129,7 @@ TEST_IF(accepting_goes_on_when_descriptors_are_free_again, without_tls)
 
 /* Asynchronous replies and the end. */
 
-TEST(a_reply_after_the_client_left_only_frees)
+TEST(a_reply_after_a_disconnect_only_releases_the_request)
 {
     struct world *world = *state;
     const struct linger reset = {.l_onoff = 1, .l_linger = 0};
@@ -1260,7 +1260,7 @@ static void stream_send(struct world *world, const char *text, size_t bytes)
     }
 }
 
-TEST(an_endless_answer_leaves_with_its_connection)
+TEST(a_stream_detaches_its_connection_from_the_server)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1288,7 +1288,7 @@ TEST(an_endless_answer_leaves_with_its_connection)
 }
 
 /* The stream includes the responses that were still unsent. */
-TEST(an_endless_answer_follows_those_before_it)
+TEST(a_stream_begins_after_the_earlier_pipelined_responses)
 {
     struct world *world = *state;
     struct client *client = start_and_connect(world);
@@ -1311,7 +1311,7 @@ TEST(an_endless_answer_follows_those_before_it)
     expect_end(client);
 }
 
-TEST(a_taken_port_is_a_conflict)
+TEST(a_port_in_use_is_a_conflict)
 {
     struct world *world = *state;
     struct http_server *second = NULL;
@@ -1339,7 +1339,7 @@ TEST(a_malformed_address_is_invalid)
     }
 }
 
-TEST(it_listens_on_ipv6)
+TEST(the_server_listens_on_ipv6)
 {
     struct world *world = *state;
     world->settings.listen = "[::1]:0";

@@ -211,7 +211,7 @@ static struct http_response get(struct world *world)
 
 #define OK_HELLO "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 5\r\n\r\nhello"
 
-TEST(an_answer_has_its_parts)
+TEST(a_response_exposes_its_status_retry_after_type_and_body)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 503 Busy\r\nX: y\r\nRetry-After: 12\r\ncontent-type: a/b\r\n"
@@ -227,7 +227,7 @@ TEST(an_answer_has_its_parts)
     assert_int_equal(response.body_bytes, 3);
 }
 
-TEST(a_request_has_its_parts)
+TEST(a_request_is_sent_with_its_target_token_type_and_body)
 {
     struct world *world = *state;
     char expected[2 * HTTP_URL_BYTES];
@@ -259,7 +259,7 @@ TEST(a_connection_is_used_again)
     assert_int_equal(world->accepted, 1);
 }
 
-TEST(each_answer_is_what_its_own_head_says)
+TEST(a_cached_head_is_not_applied_to_a_different_response)
 {
     struct world *world = *state;
     new_client(world, ANSWER_MS, 6);
@@ -306,7 +306,7 @@ TEST(an_answer_may_come_byte_by_byte)
     assert_true(event_base_loop(world->base, EVLOOP_ONCE) >= 0);
 }
 
-TEST(chunks_are_put_together)
+TEST(a_chunked_body_is_reassembled)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -316,7 +316,7 @@ TEST(chunks_are_put_together)
     assert_int_equal(world->accepted, 1);
 }
 
-TEST(a_length_behind_the_chunks_says_nothing)
+TEST(a_content_length_in_a_trailer_is_ignored)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -335,7 +335,7 @@ TEST(an_answer_may_end_with_its_connection)
     assert_int_equal(world->accepted, 2);
 }
 
-TEST(announcements_are_passed_over)
+TEST(an_interim_100_response_is_skipped)
 {
     struct world *world = *state;
     world->script.reply = "HTTP/1.1 100 Continue\r\n\r\n" OK_HELLO;
@@ -355,7 +355,7 @@ TEST(a_connection_that_is_announced_to_close_is_not_used_again)
     assert_int_equal(world->accepted, 2);
 }
 
-TEST(a_connection_closed_in_between_is_opened_again)
+TEST(the_client_reconnects_after_the_server_closes_an_idle_connection)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;
@@ -369,7 +369,7 @@ TEST(a_connection_closed_in_between_is_opened_again)
     assert_int_equal(world->accepted, 2);
 }
 
-TEST(a_cut_answer_is_a_broken_connection)
+TEST(a_truncated_response_is_a_broken_connection)
 {
     struct world *world = *state;
     static const char *const cuts[] = {"", "HTTP/1.1 200 O",
@@ -396,7 +396,7 @@ TEST(a_close_during_the_tls_handshake_fails_the_call)
     http_trust_free(trust);
 }
 
-TEST(what_is_no_http_is_malformed)
+TEST(a_response_that_is_not_http_is_malformed)
 {
     struct world *world = *state;
     world->script.reply = "SSH-2.0-OpenSSH_9.2\r\n";
@@ -405,7 +405,7 @@ TEST(what_is_no_http_is_malformed)
     assert_string_equal(get(world).body, "hello");
 }
 
-TEST(bytes_behind_an_answer_belong_to_nobody)
+TEST(extra_bytes_after_a_response_are_discarded_with_the_connection)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nevil";
@@ -426,7 +426,7 @@ TEST(a_body_over_the_limit_is_refused)
     assert_string_equal(response.problem, "the response is larger than the limit of 4 bytes");
 }
 
-TEST(silence_has_its_limit)
+TEST(a_call_to_a_silent_server_times_out)
 {
     struct world *world = *state;
     new_client(world, 50, 1000);
@@ -449,7 +449,7 @@ TEST(an_answer_that_keeps_arriving_may_outlast_the_deadline)
     assert_string_equal(response.body, "hello");
 }
 
-TEST(a_request_that_keeps_leaving_may_outlast_the_deadline)
+TEST(an_upload_that_makes_progress_may_outlast_the_deadline)
 {
     struct world *world = *state;
     static char body[(42 << 20) + 4096]; /* the sockets' buffers hold far less */
@@ -471,7 +471,7 @@ TEST(a_request_that_keeps_leaving_may_outlast_the_deadline)
     assert_int_equal(response.failure, HTTP_FAILURE_NONE);
 }
 
-TEST(a_deadline_is_that_of_its_own_call)
+TEST(an_earlier_calls_timer_does_not_end_a_later_call)
 {
     struct world *world = *state;
     const struct timeval pause = {.tv_usec = 150000};
@@ -512,7 +512,7 @@ TEST(a_refused_connection_is_reported_from_the_loop)
     assert_int_equal(world->answers, 1);
 }
 
-TEST(a_freed_client_tells_nothing)
+TEST(a_freed_client_runs_no_callback)
 {
     struct world *world = *state;
     world->script.reply = OK_HELLO;

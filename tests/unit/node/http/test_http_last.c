@@ -21,7 +21,7 @@ static bool matches(const struct http_last *last, const char *data)
     return http_last_matches(last, data, strlen(data));
 }
 
-TEST(only_the_digits_of_the_length_may_differ)
+TEST(a_head_matches_the_cached_one_if_only_the_digits_of_its_length_differ)
 {
     const struct http_last last = last_of("POST / HTTP/1.1\r\n" LENGTH "57\r\nHost: h\r\n\r\n");
 
@@ -36,7 +36,7 @@ TEST(only_the_digits_of_the_length_may_differ)
 }
 
 /* A client would mistake such an answer for an empty one. */
-TEST(none_is_known_whose_length_is_no_plain_number)
+TEST(a_head_whose_length_is_not_a_plain_number_is_not_cached)
 {
     static const char *const heads[] = {
         "HTTP/1.1 200 OK\r\n" LENGTH "5 \r\n\r\n",
@@ -48,13 +48,13 @@ TEST(none_is_known_whose_length_is_no_plain_number)
     }
 }
 
-TEST(it_says_the_new_length)
+TEST(a_matching_head_gives_its_own_content_length)
 {
     const struct http_last last = last_of("HTTP/1.1 200 OK\r\n" LENGTH "57\r\n\r\n");
     assert_int_equal(http_last_length(&last, "HTTP/1.1 200 OK\r\n" LENGTH "08\r\n\r\n"), 8);
 }
 
-TEST(without_a_length_all_is_the_same)
+TEST(a_head_without_a_length_must_match_exactly)
 {
     const struct http_last last = last_of("GET /1 HTTP/1.1\r\n\r\n");
     assert_true(matches(&last, "GET /1 HTTP/1.1\r\n\r\n"));
@@ -62,7 +62,7 @@ TEST(without_a_length_all_is_the_same)
     assert_int_equal(http_last_length(&last, "GET /1 HTTP/1.1\r\n\r\n"), 0);
 }
 
-TEST(none_is_known_at_first_and_a_long_one_never)
+TEST(the_cache_starts_empty_and_keeps_no_oversized_head)
 {
     char head[HTTP_LAST_BYTES + 1];
     struct http_last last = {0};

@@ -784,7 +784,7 @@ static struct client *post(struct client *client, const char *path, size_t bytes
     return client;
 }
 
-TEST(a_request_has_the_body_limit_of_its_terms)
+TEST(each_request_has_its_own_body_limit_also_when_chunked)
 {
     static const char chunks[] = "POST /small" HOST "Transfer-Encoding: chunked\r\n\r\n64\r\n";
     static const char data[SMALL_BYTES];
@@ -806,7 +806,7 @@ TEST(a_request_has_the_body_limit_of_its_terms)
     expect_refusal(client, 413);
 }
 
-TEST(a_reply_to_the_head_comes_instead_of_100_continue)
+TEST(a_request_rejected_at_its_head_gets_no_100_continue)
 {
     struct world *world = *state;
     serve(world, 8);
@@ -1205,7 +1205,7 @@ static void send_at_once(struct world *world, char *senders)
         expect_body(&clients[i], "ok");
 }
 
-TEST(clients_take_turns_and_the_privileged_get_every_second)
+TEST(clients_take_turns_and_the_privileged_get_every_other_turn)
 {
     enum { ROUNDS_MAX = 20 };
     static char senders[] = "xxxxxxyyzzppp";
@@ -1371,7 +1371,7 @@ TEST_IF(clients_take_turns_at_handshakes, with_tls)
 
 /* --- Ends ------------------------------------------------------------------------------------- */
 
-TEST(a_watcher_is_told_once_whatever_the_handler_holds)
+TEST(a_watcher_is_notified_once_when_its_request_is_released)
 {
     struct world *world = *state;
     struct world watcher = {0};

@@ -10,7 +10,7 @@
         assert_memory_equal((received).data + (received).from, (text), strlen(text));              \
     } while (0)
 
-TEST(what_comes_later_is_behind_what_was_there)
+TEST(new_input_is_appended_to_the_unconsumed_input)
 {
     struct http_received received = {0};
     assert_true(http_received_add(&received, "one", 3));
@@ -23,7 +23,7 @@ TEST(what_comes_later_is_behind_what_was_there)
 }
 
 /* For any split of the input, whether the buffer has to compact or grow. */
-TEST(nothing_is_lost_on_the_way)
+TEST(no_byte_is_lost_when_the_buffer_compacts_or_grows)
 {
     struct http_received received = {0};
     uint8_t chunk[700];
@@ -42,7 +42,7 @@ TEST(nothing_is_lost_on_the_way)
     http_received_fini(&received);
 }
 
-TEST(only_little_memory_is_kept_for_nothing)
+TEST(an_emptied_buffer_is_kept_only_if_it_is_small)
 {
     static const char many[100000];
     struct http_received received = {0};

@@ -70,7 +70,7 @@ TEST(an_accepted_upload_keeps_its_connection)
     assert_int_equal(counters(world)->requests, 3);
 }
 
-TEST(the_body_is_asked_for_only_once_the_handler_agrees)
+TEST(a_100_continue_is_sent_only_once_the_handler_agrees)
 {
     struct world *world = *state;
     struct client *client = connect_to_new(world);
@@ -86,7 +86,7 @@ TEST(the_body_is_asked_for_only_once_the_handler_agrees)
     expect_body(client, "100000");
 }
 
-TEST(the_body_of_a_rejected_upload_is_not_taken_for_a_request)
+TEST(the_body_of_a_rejected_upload_is_not_parsed_as_a_request)
 {
     struct world *world = *state;
     struct client *client = connect_to_new(world);

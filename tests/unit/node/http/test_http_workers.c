@@ -210,7 +210,7 @@ static size_t count_ended(struct client *const *list, size_t count)
 
 /* --- Threads and sockets ---------------------------------------------------------------------- */
 
-TEST_WITH(auto_leaves_two_cpus_and_starts_at_four, NULL, NULL)
+TEST_WITH(the_automatic_thread_count_spares_two_cpus_and_needs_at_least_four, NULL, NULL)
 {
     static const uint32_t expected[] = {0, 0, 0, 0, 2, 3, 4, 5, 6, 7, 8, 8};
     for (uint32_t cpus = 1; cpus < sizeof expected / sizeof expected[0]; cpus++)
@@ -218,7 +218,7 @@ TEST_WITH(auto_leaves_two_cpus_and_starts_at_four, NULL, NULL)
     assert_int_equal(http_threads_for(256), 8);
 }
 
-TEST(the_most_threads_serve_and_one_more_is_invalid)
+TEST(the_maximum_number_of_threads_serves_and_one_more_is_invalid)
 {
     struct world *world = *state;
     world->settings.threads = HTTP_THREADS_MAX + 1;

@@ -33,7 +33,7 @@ static void assert_no_code(const char *text, const char *why)
     assert_string_equal(code.text, "BEFORE");
 }
 
-TEST(people_type_codes_as_they_like)
+TEST(a_typed_code_ignores_case_spaces_and_separators)
 {
     static const char *const typed[] = {
         "K7QXM2PLRA",
@@ -80,7 +80,7 @@ TEST(the_length_limit_applies_after_folding)
 
 #define ONLY "must have only letters A-Z and digits, not "
 
-TEST(a_text_that_is_no_code_is_told_why)
+TEST(an_invalid_code_is_rejected_with_its_reason)
 {
     assert_no_code("", "must have at least one letter or digit");
     assert_no_code(" -?\u200b", "must have at least one letter or digit");
@@ -190,7 +190,7 @@ TEST(replicas_decode_only_capitals_and_digits)
         assert_int_equal(decodes(bytes), bytes[0] >= 1 && bytes[0] <= CODE_LENGTH_MAX);
 }
 
-TEST(another_code_is_another_content)
+TEST(claims_with_different_codes_have_different_content_hashes)
 {
     const struct action plain = {.kind = ACTION_CLAIM, .seq = 1, .time_ms = 5};
     struct action coded = plain, other = plain, placeless = plain;

@@ -38,7 +38,7 @@ TEST(stored_cursors_keep_their_meaning)
                  "IKlOFaqhYrkFqzC5bQvXSDBfhiwoZMZBmyw0Z0NWkg2a4btqHDeQcuMOnNDt1IPHeHryh89kH77EB_Q");
 }
 
-TEST(a_cursor_comes_back_as_it_was)
+TEST(a_cursor_survives_formatting_and_parsing)
 {
     struct event_cursor cursor = {.cluster = CLUSTER, .complete = STAMP};
     assert_comes_back(&cursor, "6f3c0a1e9d2b7710.7362692726475874304");

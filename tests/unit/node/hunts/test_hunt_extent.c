@@ -19,7 +19,7 @@ static const struct definition *hunt_at(const int32_t *longitudes, uint16_t coun
     return &definition;
 }
 
-TEST(the_box_is_the_narrowest)
+TEST(the_bounding_box_is_the_narrowest_even_across_the_date_line)
 {
     struct hunt_extent extent = hunt_extent_measure(hunt_at((int32_t[]){20000, -10000}, 2));
     assert_int_equal(extent.placed, 2);

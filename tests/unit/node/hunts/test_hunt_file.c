@@ -193,7 +193,7 @@ TEST(a_json_file_becomes_the_same_definition)
     definition_free(definition);
 }
 
-TEST(what_is_left_out_has_its_default)
+TEST(omitted_keys_have_their_defaults)
 {
     struct definition *definition =
         read_good("hunt: h\nplane: geo\ntitle: ''\nreactions: []\ntreasures:\n"
@@ -214,7 +214,7 @@ TEST(what_is_left_out_has_its_default)
     definition_free(definition);
 }
 
-TEST(required_keys_are_missed_where_they_should_be)
+TEST(a_missing_required_key_is_reported_at_its_mappings_line)
 {
     ASSERT_BAD_YAML("title: x\n", "1 hunt: missing", "1 plane: missing", "1 treasures: missing");
     ASSERT_BAD_JSON("\n{}", "2 hunt: missing", "2 plane: missing", "2 treasures: missing");
@@ -235,7 +235,7 @@ TEST(required_keys_are_missed_where_they_should_be)
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures: []\n", "3 treasures: at least one");
 }
 
-TEST(unknown_and_double_keys_are_named)
+TEST(unknown_and_duplicate_keys_are_reported)
 {
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ncolour: red\nplane: geo\ntreasures:\n"
                     "- id: a\n  at: {x: 1, y: 2, z: 3}\n  radius: 5\n  points: 1\n  radius: 6\n"
@@ -312,7 +312,7 @@ TEST(whole_numbers_are_plain_and_decimal)
         assert_radius(bad[i], false);
 }
 
-TEST(json_numbers_are_numbers)
+TEST(a_json_radius_must_be_a_whole_number_in_range)
 {
     static const char *const bad[] = {"\"fifty\"",
                                       "1.5",
@@ -445,7 +445,7 @@ TEST(wrong_types_are_faults_of_their_field)
     ASSERT_BAD_JSON("\"text\"", "1 : must be a mapping");
 }
 
-TEST(names_keep_to_their_alphabet)
+TEST(ids_are_limited_in_length_and_alphabet)
 {
     char long_name[80];
     char text[256];
@@ -469,7 +469,7 @@ TEST(names_keep_to_their_alphabet)
                     "5 treasures[1].id: a-z 0-9 -");
 }
 
-TEST(texts_that_are_too_long_or_unfit_are_faults)
+TEST(overlong_texts_and_control_characters_are_faults)
 {
     char text[1024];
     char filler[512];
@@ -506,7 +506,7 @@ TEST(reactions_are_few_short_and_distinct)
 #undef REST
 }
 
-TEST(requirements_are_faults_where_they_stand)
+TEST(a_bad_requirement_is_reported_at_its_own_line)
 {
     ASSERT_BAD_YAML("hunt: h\nplane: flat\ntreasures:\n"
                     "- id: a\n  at: {x: 0, y: 0}\n  radius: 1\n  points: 1\n"
@@ -540,7 +540,7 @@ TEST(times_must_be_in_order)
                     "10 treasures[0].window.to: must be a time");
 }
 
-TEST(a_fault_does_not_bring_others_with_it)
+TEST(a_fault_causes_no_follow_on_faults)
 {
     /* No follow-on errors for a floor above invalid points, half of `taps` or half a window. */
     ASSERT_BAD_YAML("hunt: h\nplane: flat\nopens_at: x\ncloses_at: 2026-12-01T18:00:00Z\n"
@@ -552,7 +552,7 @@ TEST(a_fault_does_not_bring_others_with_it)
                     "12 treasures[0].taps.count: from 2", "13 treasures[0].window.from: a time");
 }
 
-TEST(places_belong_to_the_plane)
+TEST(a_places_coordinates_must_fit_the_plane)
 {
     ASSERT_BAD_YAML(
         "hunt: h\nplane: geo\ntreasures:\n"
@@ -571,7 +571,7 @@ TEST(places_belong_to_the_plane)
                     "5 treasures[1].at.x: whole number");
 }
 
-TEST(the_hunt_must_be_the_one_of_the_address)
+TEST(the_hunt_id_must_match_the_url)
 {
     struct name name;
     struct hunt_faults faults = {0};
@@ -589,7 +589,7 @@ TEST(the_hunt_must_be_the_one_of_the_address)
     hunt_faults_fini(&faults);
 }
 
-TEST(faults_found_elsewhere_get_their_lines)
+TEST(faults_found_after_parsing_get_their_lines)
 {
     struct hunt_fault list[8];
     struct definition_faults found = {.list = list, .capacity = 8};
@@ -612,7 +612,7 @@ TEST(faults_found_elsewhere_get_their_lines)
     definition_free(definition);
 }
 
-TEST(a_file_with_nothing_to_add_is_not_read_again)
+TEST(a_file_is_not_parsed_again_without_a_fault_to_locate)
 {
     const struct hunt_file unreadable = {.text = NULL, .size = 1 << 10};
     struct hunt_fault list[1];
@@ -686,7 +686,7 @@ TEST(directives_are_rejected_before_the_parser_compares_them)
 }
 
 /* Each further error would be looked up among all the keys. */
-TEST(the_rules_are_not_checked_once_the_list_of_errors_is_full)
+TEST(validation_is_skipped_once_the_list_of_errors_is_full)
 {
     static char text[16 * HUNT_FAULTS_MAX];
     char *at = stpcpy(text, "hunt: h\nplane: flat\ntreasures: []\n");
@@ -827,7 +827,7 @@ TEST(the_largest_hunt_is_read_and_one_more_treasure_is_a_fault)
     free(text);
 }
 
-TEST(more_values_than_a_hunt_has_end_the_reading)
+TEST(parsing_stops_at_too_many_values)
 {
     const size_t size = 200000;
     char *text = malloc(size);

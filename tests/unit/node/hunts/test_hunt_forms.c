@@ -126,7 +126,7 @@ TEST(an_unknown_key_suggests_the_nearest)
     assert_line_rejected(2, "titel: Nice", "2 titel: unknown key `titel`; did you mean `title`?");
 }
 
-TEST(a_decimal_comma_is_named)
+TEST(a_decimal_comma_is_rejected_with_advice)
 {
     assert_line_rejected(7, "    at: { lat: 43,6942, lon: 7.2712 }",
                          "7 treasures[0].at.lat: needs a decimal point, not a comma: 43.6942");
@@ -188,7 +188,7 @@ TEST(a_comma_in_an_unquoted_text_is_one_error_whatever_follows)
                     "1 title: ends at the comma before `message`: put the text in quotes");
 }
 
-TEST(any_punctuation_that_breaks_an_unquoted_text_asks_for_quotes)
+TEST(any_punctuation_that_breaks_an_unquoted_text_gets_advice_to_quote)
 {
     static const char *const hints[] = {
         "Note: look up",
@@ -255,7 +255,7 @@ TEST(a_comma_in_a_number_suggests_a_point_only_for_degrees)
 #undef PLACE
 }
 
-TEST(times_are_taken_as_they_are_written_and_need_a_zone)
+TEST(times_are_accepted_in_common_spellings_but_need_a_zone)
 {
     static const char *const good[] = {"2026-06-01 08:00:00Z",     "2026-06-01 08:00 UTC",
                                        "2026-06-01T08:00:00+0000", "2026-06-01 10:00:00 +0200",
@@ -271,7 +271,7 @@ TEST(times_are_taken_as_they_are_written_and_need_a_zone)
         "'2026-06-01 08:00:00'");
 }
 
-TEST(invisible_characters_are_taken_around_values_and_named_elsewhere)
+TEST(invisible_characters_are_trimmed_around_values_and_reported_elsewhere)
 {
 #define NBSP "\xc2\xa0"
 #define ZWSP "\xe2\x80\x8b"
@@ -292,7 +292,7 @@ TEST(invisible_characters_are_taken_around_values_and_named_elsewhere)
     assert_rejected(json, sizeof json - 1, HUNT_FILE_JSON, "2 : found a no-break space: delete it");
 }
 
-TEST(texts_for_people_stay_as_they_are)
+TEST(a_title_keeps_its_spaces)
 {
     char text[2048];
     struct hunt_faults faults = {0};
@@ -325,7 +325,7 @@ static size_t widen(char out[4096], const char *text, bool big)
     return used;
 }
 
-TEST(encodings_that_a_file_names_are_read)
+TEST(utf8_and_utf16_with_a_byte_order_mark_are_read)
 {
     char text[2048], wide[4096];
     text[0] = '\0';
@@ -345,7 +345,7 @@ TEST(encodings_that_a_file_names_are_read)
     hunt_faults_fini(&faults);
 }
 
-TEST(encodings_that_a_file_does_not_name_are_not_guessed)
+TEST(an_encoding_without_a_byte_order_mark_is_not_guessed)
 {
     char text[2048], wide[4096];
     size_t size = make(text, 2, "title: \xc9t\xe9", "\r\n");
@@ -360,7 +360,7 @@ TEST(encodings_that_a_file_does_not_name_are_not_guessed)
     assert_rejected(half, sizeof half - 2, HUNT_FILE_YAML, "2 : the file's UTF-16 is damaged here");
 }
 
-TEST(line_ends_are_those_of_any_system)
+TEST(lf_crlf_and_cr_line_endings_are_accepted)
 {
     static const char *const ends[] = {"\n", "\r\n", "\r", "  \n", "\t\r\n", "\n\n"};
     char text[2048];
@@ -370,7 +370,7 @@ TEST(line_ends_are_those_of_any_system)
     }
 }
 
-TEST(what_get_answers_may_be_put_again)
+TEST(the_response_to_get_is_a_valid_hunt_file)
 {
     static const char json[] =
         "{\"hunt\":\"walk\",\"title\":\"Été à Nice\",\"plane\":\"geo\",\"opens_at\":"
@@ -381,7 +381,7 @@ TEST(what_get_answers_may_be_put_again)
     assert_accepted(json, sizeof json - 1, HUNT_FILE_YAML);
 }
 
-TEST(null_is_no_value_for_what_is_required)
+TEST(a_required_key_may_not_be_null)
 {
     assert_line_rejected(8, "    radius: null", "8 treasures[0].radius: is missing");
     assert_line_rejected(
@@ -390,7 +390,7 @@ TEST(null_is_no_value_for_what_is_required)
                          "11 treasures[0].supply: must be a whole number from 1 to 1000000");
 }
 
-TEST(what_was_copied_from_a_page_is_named)
+TEST(common_copy_and_paste_mistakes_are_explained)
 {
     assert_line_rejected(1, "```yaml\nhunt: walk", "1 : ``` is a Markdown code fence: delete it");
     assert_line_rejected(8, "\tradius: 80",

@@ -88,7 +88,7 @@ TEST(rate_is_noted_if_joiners_have_something_to_guess)
     assert_notes(HEAD RATE ONE, "");
 }
 
-TEST(closed_joining_has_none_of_these_risks)
+TEST(closed_joining_gets_no_note_on_its_code_or_maximum)
 {
     assert_notes(HEAD "join: {code: HAFEN, closed: true}\n" RATE ONE, "");
 }
@@ -102,7 +102,7 @@ TEST(one_note_covers_all_ids_that_name_hidden_places)
                            "`the-old-mill-by-the-river-bank-2` may give the place away (as may 1"));
 }
 
-TEST(ids_that_tell_nothing_new_are_not_noted)
+TEST(ids_that_reveal_nothing_new_are_not_noted)
 {
     assert_notes(HEAD JOIN("") LIST AT("place-1", "") AT("k7qxm2", "") AT("gate", ", shown: true")
                      AT("old-oak", ", hint: Under the Old Oak"),
@@ -151,7 +151,7 @@ TEST(a_ttl_shorter_than_an_outing_or_the_hunt_is_noted)
     assert_notes(HEAD "claim_ttl_ms: 60000\n" OPEN, "");
 }
 
-TEST(the_note_that_asks_for_a_rate_names_what_follows_from_it)
+TEST(the_note_that_recommends_a_rate_names_its_consequences)
 {
 #define SAFE LIST CARD("a", "K7QXM2PLRA")
     assert_notes(HEAD JOIN("") SAFE, "1 rate;");

@@ -143,7 +143,7 @@ TEST(each_member_of_a_treasure_counts_as_a_change)
 
 #define ONE "- {id: a, code: K7QXM2PLRA, points: 1}\n"
 
-TEST(the_summary_has_the_rules_for_joining_but_not_the_code)
+TEST(the_summary_has_the_join_settings_but_not_the_code)
 {
     assert_summary("join: {code: HAFEN}\n" FLAT ONE, "{\"join\":{},\"treasures\":1}");
     assert_summary("join: {code: HAFEN, max: 5, reuse: true, closed: true}\n"

@@ -98,7 +98,7 @@ static void play_company(void)
     assert_string_equal(game_board(), "1 A 30 sales 1, 2 B 20 depot 1, 3 C 10 sales 2");
 }
 
-TEST(in_a_company_an_erased_team_keeps_its_place_in_its_division)
+TEST(in_a_company_an_erased_team_keeps_its_rank_in_its_division)
 {
     play_company();
     game_erase('A', 'Y');
@@ -106,7 +106,7 @@ TEST(in_a_company_an_erased_team_keeps_its_place_in_its_division)
     game_end();
 }
 
-TEST(in_a_company_a_banned_team_loses_its_place_in_its_division)
+TEST(in_a_company_a_banned_team_loses_its_rank_in_its_division)
 {
     play_company();
     assert_int_equal(game_correct('A', (struct correction){.kind = CORRECTION_BAN}).status,

@@ -23,7 +23,7 @@ static void assert_refused(const char *text, const char *why)
     assert_string_equal(name.text, "as before");
 }
 
-TEST(people_are_called_as_they_like)
+TEST(names_in_any_script_or_with_symbols_are_kept_unchanged)
 {
     static const char *const names[] = {"Anna",
                                         "X",
@@ -41,7 +41,7 @@ TEST(people_are_called_as_they_like)
     assert_read("", "");
 }
 
-TEST(a_name_is_kept_in_one_spelling)
+TEST(a_name_is_normalised_to_composed_characters)
 {
     assert_read("Zoe\xcc\x88", "Zo\xc3\xab");
     /* Forty characters, each decomposed into two. */

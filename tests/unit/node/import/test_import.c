@@ -14,7 +14,7 @@
     "hauptbuehne 52.5163 13.3777\n"                                                                \
     "alte-schmiede 52.5170 13.3800\n"
 
-TEST(tables_have_any_separator_and_point)
+TEST(tables_may_use_any_field_separator_and_decimal_mark)
 {
     assert_read("name,lat,lon\nHauptbühne,52.5163,13.3777\nAlte Schmiede,52.5170,13.38\n",
                 TWO "(commas)\n");
@@ -31,7 +31,7 @@ TEST(tables_have_any_separator_and_point)
                 TWO "(semicolons)\n");
 }
 
-TEST(a_title_blanks_and_other_columns_do_no_harm)
+TEST(a_title_row_blank_rows_and_unknown_columns_are_skipped)
 {
     assert_read(
         "\n;Sommerfest 2026;;;;\n;;;;;\nPunkte;Foto; Länge [°] ;Name *;Breite (WGS84);\n"
@@ -41,7 +41,7 @@ TEST(a_title_blanks_and_other_columns_do_no_harm)
         "(semicolons, decimal commas)\nignored: the column Foto\n");
 }
 
-TEST(all_that_a_treasure_may_have_is_taken)
+TEST(radius_points_supply_hint_and_note_are_imported)
 {
     assert_read(
         "Name;Lat;Lon;Radius (m);Punkte;Supply;Hinweis;Bemerkung\n"
@@ -101,7 +101,7 @@ TEST(each_line_that_cannot_be_read_is_named_with_its_cause)
                 "14? is far from the other places (62 km): check its digits and signs\n");
 }
 
-TEST(quotes_without_an_end_swallow_no_other_line)
+TEST(an_unclosed_quote_affects_only_its_own_line)
 {
     static const char quotes[] =
         ": a quoted field is not closed, or text follows its closing quote\n";
@@ -155,7 +155,7 @@ TEST(encodings_that_would_change_names_are_refused)
     assert_read_bytes("a\0b\0\0c\0", 7, "()\n0 : this is not a text file\n");
 }
 
-TEST(other_formats_are_named)
+TEST(an_empty_file_or_an_unsupported_format_is_explained)
 {
     assert_read("", "()\n0 : the file is empty\n");
     assert_read(" \n\n", "()\n0 : the file is empty\n");
@@ -207,7 +207,7 @@ TEST(kml_gives_its_placemarks)
     assert_rejected("<k:kml xmlns:k='x'><k:NetworkLink/></k:kml>", "(a NetworkLink)");
 }
 
-TEST(xml_cannot_reach_outside_or_grow)
+TEST(xml_doctypes_and_custom_entities_are_rejected)
 {
     assert_read("<!DOCTYPE gpx [<!ENTITY x SYSTEM \"/etc/hostname\">]>\n"
                 "<gpx><wpt lat='1.5' lon='1.5'><name>&x;</name></wpt></gpx>",
@@ -251,7 +251,7 @@ TEST(geojson_gives_its_points)
                 "a 52.5163 13.3777\n(GeoJSON)\n");
 }
 
-TEST(a_feature_may_lack_everything)
+TEST(a_geojson_feature_without_coordinates_is_reported)
 {
     assert_says("{\"type\":\"Feature\"}", "ignored: 1 entry without a position");
     assert_rejected(

@@ -10,7 +10,7 @@
 #define COUNT(list) (sizeof(list) / sizeof((list)[0]))
 #define REFUSED     "(refused)"
 
-TEST(a_code_shows_its_number)
+TEST(a_number_is_formatted_by_its_format_code)
 {
     static const struct {
         const char *code;
@@ -50,7 +50,7 @@ TEST(a_code_shows_its_number)
     }
 }
 
-TEST(codes_and_their_results_have_limits)
+TEST(format_codes_and_their_results_have_limits)
 {
     char shown[NUMBER_SHOWN_BYTES];
     for (size_t more = 0; more < 2; more++) {

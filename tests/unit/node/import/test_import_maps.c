@@ -28,7 +28,7 @@ TEST(a_geocache_has_its_name_and_hint)
     assert_says(WAYPOINT("<name>Mill</name><urlname>Website</urlname>"), "mill ");
 }
 
-TEST(a_long_hint_does_not_cost_a_geocache)
+TEST(a_geocache_with_an_overlong_hint_is_imported_without_it)
 {
     char text[1024];
     (void)snprintf(text, sizeof text,
@@ -63,7 +63,7 @@ TEST(a_tuple_may_have_spaces_but_no_decimal_commas)
     assert_rejected(PLACEMARK(POINT("13.37,52.51 13.38,52.52")), "several points");
 }
 
-TEST(everything_else_in_kml_is_named)
+TEST(unused_kml_content_is_listed_as_ignored)
 {
     assert_says(PLACEMARK("<address>A</address><styleUrl>#a</styleUrl><ExtendedData><Data "
                           "name='Score'><value>5</value></Data>"
@@ -187,7 +187,7 @@ static const char *feature(const char *coordinates, const char *members)
 
 #define HERE "13.3777,52.5163"
 
-TEST(properties_are_used_or_named)
+TEST(geojson_properties_are_used_or_listed_as_ignored)
 {
     assert_read(
         feature(HERE, "'properties':{'radius':42.718,'points':'1,500','Score':5,'tags':[]}"),

@@ -43,7 +43,7 @@ TEST(wkt_has_the_longitude_first)
     assert_notation("Point (north)", "is not a position");
 }
 
-TEST(a_pin_beats_the_view)
+TEST(a_map_links_pin_has_priority_over_its_view)
 {
     assert_notation(GOOGLE
                     "/place/Tor/@52.5,13.3,17z/data=!4m6!3m5!1s0x4:0x2!8m2!3d52.5163!4d13.3777!16z",

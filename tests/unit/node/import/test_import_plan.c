@@ -131,7 +131,7 @@ TEST(a_heading_with_two_meanings_is_settled_for_the_whole_table)
                 "(semicolons)\n");
 }
 
-TEST(two_columns_that_claim_one_role_are_asked_about_if_they_differ)
+TEST(two_columns_that_claim_one_role_raise_a_question_if_they_differ)
 {
     static const char text[] = "Frage;Frage;Antwort\nWer?;Wer?;Kafka\nWo?;Where?;Prag";
     assert_plan(text, PROPOSED,
@@ -272,7 +272,7 @@ TEST(the_other_rows_decide_between_text_and_label)
                 ROLES "(number1)\n2 [3] [6] [9] <9>\n3 [sí] [no] <no>\n");
 }
 
-TEST(a_key_that_fits_several_styles_or_none_is_asked_about)
+TEST(a_key_that_fits_several_styles_or_none_raises_a_question)
 {
     assert_plan(NUMBERED "3;6;9;3", PROPOSED,
                 ROLES "(any)\nunclear_choice\ntext 2 [3] [6] [9] <3>\nnumber1 2 [3] [6] [9] <9>\n");
@@ -283,7 +283,7 @@ TEST(a_key_that_fits_several_styles_or_none_is_asked_about)
                 ROLES "(number1)\n2 [3] [6] [9] <9>\n3!\nnot_a_choice\n");
 }
 
-TEST(a_key_of_zero_is_asked_about_unless_it_is_a_choice)
+TEST(a_key_of_zero_raises_a_question_unless_it_is_a_choice)
 {
     static const char text[] = NUMBERED "oak;elm;ash;1\noak;elm;ash;0,2";
     assert_plan(text, PROPOSED,
@@ -396,7 +396,7 @@ TEST(a_mark_that_does_not_fit_is_the_error_of_its_row)
                 "choice choice mark (marks)\nmark_count\n");
 }
 
-TEST(unused_columns_of_marks_beside_answers_are_asked_about)
+TEST(unused_columns_of_marks_beside_answers_raise_a_question)
 {
     static const char text[] = "Antwort 1;Stimmt;Antwort 2;Stimmt\nEiche;;Ulme;ja";
     assert_plan(text, PROPOSED,
@@ -590,7 +590,7 @@ static void assert_all_read(const char *text, struct plan_request request, size_
     json_decref(report);
 }
 
-TEST(no_row_of_a_quiz_is_taken_for_headings)
+TEST(no_row_of_a_quiz_is_mistaken_for_headings)
 {
     static const char *const rows[] = {"Floor?,1st,2nd,3rd,C\n",
                                        "Flag?,Danish,Swiss,Irish,B\n",
@@ -622,7 +622,7 @@ TEST(a_table_after_a_quiz_starts_with_a_heading_or_after_an_empty_line)
 
 /* --- A key beside a list of answers ----------------------------------------------------------- */
 
-TEST(a_column_that_names_one_of_the_answers_is_asked_about)
+TEST(a_column_that_names_one_of_the_answers_raises_a_question)
 {
     static const char *const headings[] = {"answers,correct", "answers,solution",
                                            "answers,right",   "answers,key",
@@ -675,7 +675,7 @@ static void assert_questions(const char *text, struct plan_request request, cons
     json_decref(report);
 }
 
-TEST(a_filled_column_that_is_not_used_is_asked_about_until_it_has_a_role)
+TEST(a_filled_column_that_is_not_used_raises_a_question_until_it_has_a_role)
 {
     static const char text[] = "#,Question,Answer,Room,Done,,Solution\n"
                                "1,Who?,Kafka,A1,-,x,See the sign\n2,When?,,B2,,,1850";
@@ -705,7 +705,7 @@ TEST(the_questions_about_columns_have_a_limit)
     free(head);
 }
 
-TEST(the_first_unplayable_station_of_each_kind_is_asked_about)
+TEST(the_first_unplayable_station_of_each_kind_raises_a_question)
 {
     assert_questions("Name,Clue,Answer\nMill,Look up,oak\nGate,,elm\nBarn,,ash", PROPOSED,
                      "answer_without_question 3;");

@@ -76,7 +76,7 @@ TEST(several_columns_of_answers_are_merged)
     assert_rejected("Answer 1,Answer 2\na;b;c;d;e,f;g;h;i", "more than 8 answers");
 }
 
-TEST(a_table_without_positions_is_told_about_answers)
+TEST(the_error_for_a_table_without_positions_mentions_answers_and_codes)
 {
     assert_rejected("Station;Frage;Ergebnis\nBücherei;Wer?;Kafka", "coordinates, answer, or code");
 }
@@ -172,13 +172,13 @@ TEST(an_answer_names_its_choice_by_text_letter_or_number)
     assert_row(NUMBERED, "-5\t5\t1,3\t1,3", "[-5] [5] [1,3] <1,3>");
 }
 
-TEST(an_answer_that_fits_two_choices_is_asked_about)
+TEST(an_answer_that_fits_two_choices_is_rejected)
 {
     assert_rejected("Question\t" NUMBERED "\nWhat?\t2\t3\t4\t3", "'3' is the text of one choice");
     assert_row("Option A\tOption B\tOption C\tAnswer", "2\t3\t4\t3", "[2] [3] [4] <3>");
 }
 
-TEST(wrong_answers_become_choices_in_an_order_that_tells_nothing)
+TEST(wrong_answers_become_choices_in_an_order_that_reveals_nothing)
 {
     assert_row("Correct answer\tIncorrect answer 1\tIncorrect answer 2", "elm\toak\tash",
                "[ash] [elm] [oak] <elm>");

@@ -25,7 +25,7 @@ TEST(a_heading_gives_unsigned_numbers_their_hemisphere)
     assert_at("Name;Coordinate(s)\nA;52.5163, 13.3777", BERLIN);
 }
 
-TEST(an_o_is_read_only_if_its_language_is_known)
+TEST(the_compass_letter_o_is_read_only_if_its_language_is_known)
 {
     assert_at("Breite (N);Länge (O)\n52,5163;13,3777", BERLIN);
     assert_at("Breite;Länge\n52,5163 N;13,3777 O", BERLIN);

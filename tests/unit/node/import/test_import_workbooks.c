@@ -627,7 +627,7 @@ TEST(ods_has_limits)
 
 /* --- Either ----------------------------------------------------------------------------------- */
 
-TEST(a_password_is_named)
+TEST(a_password_protected_workbook_is_reported_as_such)
 {
     static const char password[] = "0 : the workbook has a password";
     static const char compound[] =

@@ -21,7 +21,7 @@ static void close_thing(void *context)
     (void)atomic_fetch_add(thing->closed, 1);
 }
 
-TEST(all_that_was_given_up_is_closed_before_the_end)
+TEST(freeing_the_closer_completes_every_queued_close)
 {
     atomic_uint closed = 0;
     struct thing thing = {.closed = &closed};
@@ -33,7 +33,7 @@ TEST(all_that_was_given_up_is_closed_before_the_end)
     assert_int_equal(THINGS, atomic_load(&closed));
 }
 
-TEST(a_closing_that_blocks_is_left_to_its_thread)
+TEST(a_close_that_blocks_is_abandoned_and_the_next_still_runs)
 {
     /* They outlive the test, as the closer does. */
     static sem_t never;

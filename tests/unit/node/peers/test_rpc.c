@@ -246,7 +246,7 @@ static void assert_nothing_is_held(const struct world *world)
 
 /* --- HELLO ------------------------------------------------------------------------------------ */
 
-TEST_WITH(who_has_said_nothing_is_not_asked, open_strangers, close_world)
+TEST_WITH(a_peer_supports_rpc_only_once_its_hello_has_arrived, open_strangers, close_world)
 {
     struct world *world = *state;
     assert_false(rpc_supported(world->one.rpc, TWO));
@@ -261,7 +261,7 @@ TEST_WITH(who_has_said_nothing_is_not_asked, open_strangers, close_world)
     assert_true(rpc_supported(world->one.rpc, TWO));
 }
 
-TEST_WITH(a_greeting_is_repeated_until_it_was_heard, open_strangers, close_world)
+TEST_WITH(a_hello_is_resent_until_it_is_acknowledged, open_strangers, close_world)
 {
     struct world *world = *state;
     rpc_greet(world->one.rpc, TWO);
@@ -290,7 +290,7 @@ TEST(a_restarted_node_must_repeat_its_hello)
 
 /* --- Requests and responses ------------------------------------------------------------------- */
 
-TEST(a_rpc_is_answered)
+TEST(an_rpc_is_answered)
 {
     struct world *world = *state;
     assert_true(start_call(&world->one, 20, &world->endings[0]) != 0);
@@ -304,7 +304,7 @@ TEST(a_rpc_is_answered)
 }
 
 /* Sizes at frame boundaries, and the maximum. */
-TEST(texts_of_all_lengths_arrive)
+TEST(payloads_arrive_at_frame_boundaries_and_at_the_maximum_size)
 {
     static const size_t lengths[] = {1, FRAME - 1, FRAME, FRAME + 1, 9 * FRAME, RPC_BYTES_MAX};
     struct world *world = *state;
@@ -355,7 +355,7 @@ TEST(only_four_frames_are_in_flight)
     assert_nothing_is_held(world);
 }
 
-TEST(both_ask_at_once)
+TEST(two_nodes_can_call_each_other_concurrently)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 10; i++) {
@@ -429,7 +429,7 @@ TEST(a_lost_frame_loses_the_call_without_a_leak)
 }
 
 /* As when a link is replaced while messages are on the old one. */
-TEST(pieces_may_come_in_any_order)
+TEST(frames_may_arrive_in_any_order)
 {
     struct world *world = *state;
     assert_true(start_call(&world->one, 9 * FRAME + 5, &world->endings[0]) != 0);
@@ -453,7 +453,7 @@ static void deliver_twice(struct world *world)
     }
 }
 
-TEST(what_comes_twice_is_done_once)
+TEST(a_call_with_duplicated_frames_is_executed_once)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++) {
@@ -517,7 +517,7 @@ TEST(frames_blocked_by_a_full_link_are_sent_later)
 
 /* --- Node faults ------------------------------------------------------------------------------ */
 
-TEST(questions_to_a_start_that_is_over_are_lost_at_once)
+TEST(calls_to_an_earlier_boot_of_a_node_are_lost_at_once)
 {
     struct world *world = *state;
     assert_true(start_call(&world->one, 10, &world->endings[0]) != 0);
@@ -606,7 +606,7 @@ TEST(incomplete_requests_are_bounded)
 }
 
 /* Requests beyond the total memory limit are rejected. */
-TEST(memory_for_texts_is_bounded)
+TEST(requests_beyond_the_memory_limit_are_rejected)
 {
     struct world *world = *state;
     uint32_t refused = 0;
@@ -653,7 +653,7 @@ static void receive_text(struct world *world, uint8_t kind, const struct written
     rpc_received(world->two.rpc, (struct rpc_peer){ONE, 7}, &frame, world->now_ms);
 }
 
-TEST(lengths_are_checked_before_memory_is_taken)
+TEST(lengths_are_checked_before_memory_is_allocated)
 {
     static const struct written bad[] = {
         {0, 10, 0, 10},                        /* no number */
@@ -680,7 +680,7 @@ TEST(lengths_are_checked_before_memory_is_taken)
 }
 
 /* No client counts this far, but a peer may send it. A duplicate is still executed once. */
-TEST(the_highest_number_is_one_as_others)
+TEST(the_highest_call_number_is_deduplicated_like_any_other)
 {
     struct world *world = *state;
     for (uint32_t i = 0; i < 2; i++)

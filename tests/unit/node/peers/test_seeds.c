@@ -76,7 +76,7 @@ static bool resolve(struct seeds *seeds)
     return changed;
 }
 
-TEST(a_name_stands_for_all_its_addresses_as_they_change)
+TEST(a_host_name_resolves_to_all_its_addresses_as_they_change)
 {
     struct seeds *seeds = seeds_new(entries, 2, "tcp://127.0.0.1:1");
     const struct seed_list *list = seeds_list(seeds);
@@ -100,7 +100,7 @@ TEST(a_name_stands_for_all_its_addresses_as_they_change)
     seeds_free(seeds);
 }
 
-TEST(an_unknown_name_stands_for_itself)
+TEST(an_unresolved_host_name_stays_in_the_list)
 {
     struct seeds *seeds = seeds_new(entries, 1, "tcp://127.0.0.1:1");
     PUBLISH(NULL);

@@ -285,7 +285,7 @@ static void begin_quiet_hunt(void)
     run_s(6 * MINUTE_S);
 }
 
-TEST(a_rejected_photo_goes_within_minutes_although_another_has_taken_its_place)
+TEST(a_rejected_photo_is_deleted_within_minutes_although_another_was_added)
 {
     begin_quiet_hunt();
     const struct caller team = claim_with_photo(1);

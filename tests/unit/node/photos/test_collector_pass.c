@@ -231,7 +231,7 @@ TEST(a_row_that_came_or_went_during_the_pass_is_not_missing_and_nor_is_a_new_one
     assert_int_equal(pass.missing, 1);
 }
 
-TEST(a_copy_passes_over_absent_and_damaged_objects)
+TEST(a_copy_skips_absent_and_damaged_objects)
 {
     const struct list_line rows[] = {row_at(START_MS), row_at(START_MS + 1), row_at(START_MS + 2)};
     const struct list_answer page = page_of(rows, 3, START_MS);

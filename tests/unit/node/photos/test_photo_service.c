@@ -251,7 +251,7 @@ TEST(a_missing_directory_refuses_uploads_with_its_cause_until_it_returns)
     assert_true(exists(OWN));
 }
 
-TEST(other_boots_are_deleted_once_and_then_stop_the_collector)
+TEST(another_boots_marker_is_deleted_once_and_stops_the_collector_if_it_returns)
 {
     touch(OTHER_BOOT);
     touch("nodes/notes.txt");
@@ -278,7 +278,7 @@ TEST(the_marker_of_an_unknown_node_stops_the_collector)
     AWAIT(status.markers.collects);
 }
 
-TEST(too_many_markers_are_no_listing)
+TEST(too_many_markers_put_the_service_in_the_down_state)
 {
     char key[PHOTO_KEY_BYTES];
     for (int i = 1; i <= MARKERS_MAX + 1; i++) {

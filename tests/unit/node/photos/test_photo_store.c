@@ -300,7 +300,7 @@ TEST_IF(a_put_needs_every_fsync_and_leaves_no_temporary_file, on_directory)
     }
 }
 
-TEST_IF(a_nearly_full_directory_takes_only_markers, on_directory)
+TEST_IF(a_nearly_full_directory_accepts_only_markers, on_directory)
 {
     photo_store_set_reserve(store, 2 * photo_store_free_bytes(store));
     assert_fails(put_photo(), STATUS_FULL, "its disk is nearly full");
@@ -521,7 +521,7 @@ TEST_IF(a_delete_marker_shows_that_the_bucket_keeps_versions, on_directory)
     server_close(&server);
 }
 
-TEST_IF(a_doubtful_listing_is_a_failure, on_directory)
+TEST_IF(an_invalid_s3_listing_is_an_io_error, on_directory)
 {
     static char oversized[5 << 20], long_key[4096];
     size_t length =

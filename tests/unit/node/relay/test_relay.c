@@ -40,7 +40,7 @@ static void assert_events(const char *stream, const char *expected)
     }
 }
 
-TEST(a_stream_may_come_in_any_portions)
+TEST(an_event_stream_is_parsed_however_it_is_split)
 {
     assert_events("retry: 2000\n\ndata: {\"a\":1}\n\nid: c.7\ndata: b\n\n: still here\n\n",
                   "{\"a\":1}@;b@c.7;");
@@ -57,7 +57,7 @@ TEST(a_truncated_event_and_its_id_are_discarded)
     assert_events("data: {\"a\":", "");
 }
 
-TEST(a_server_says_how_long_to_wait)
+TEST(the_retry_field_sets_a_bounded_reconnection_delay)
 {
     static struct sse sse;
     struct sse_bytes data, read = {"retry: 2000\nretry: soon\n", 24};
@@ -99,7 +99,7 @@ static enum status read_text(struct relay_event *event, const char *text)
     return event_read(event, text, strlen(text));
 }
 
-TEST(an_event_is_known_by_range_and_stamp)
+TEST(an_event_is_identified_by_range_and_stamp)
 {
     struct relay_event event;
     assert_int_equal(read_text(&event,
@@ -223,7 +223,7 @@ TEST(an_event_is_new_above_the_last_of_its_range)
     assert_true(position_advance(&position, &(struct relay_event){.range = 3, .hlc = 8}));
 }
 
-TEST(a_cursor_has_a_stamp)
+TEST(a_cursor_is_validated_and_gives_its_stamp)
 {
     assert_true(cursor_stamp("6f3c0a1e9d2b7710.7362692357835874303") ==
                 UINT64_C(7362692357835874303));
@@ -275,7 +275,7 @@ TEST(a_batch_is_full_by_count_or_by_bytes)
     assert_int_equal(fill_batch(&batch, SSE_BYTES_MAX), BATCH_BYTES_MAX / SSE_BYTES_MAX - 1);
 }
 
-TEST(more_ranges_than_a_round_takes_all_get_their_turn_in_order)
+TEST(more_ranges_than_fit_a_round_all_get_their_turn_in_order)
 {
     static struct relay_batch batch;
     struct relay_round round = {.count = 0};
@@ -292,7 +292,7 @@ TEST(more_ranges_than_a_round_takes_all_get_their_turn_in_order)
 
 /* --- Webhooks --------------------------------------------------------------------------------- */
 
-TEST(a_receiver_knows_the_signature)
+TEST(a_webhook_signature_matches_its_test_vector)
 {
     struct webhook_secret secret;
     char signature[WEBHOOK_SIGNATURE_BYTES];

@@ -201,7 +201,7 @@ static void assert_over(struct against_claims *claims)
     assert_int_equal(against_claims_next(claims, &claim, &range), STATUS_NOT_FOUND);
 }
 
-TEST(claims_of_all_ranges_come_by_rising_stamp)
+TEST(claims_of_all_ranges_are_merged_in_stamp_order)
 {
     struct lab lab;
     lab_init(&lab);
@@ -378,7 +378,7 @@ TEST(a_claim_is_a_line_of_nine_fields)
 }
 
 /* One of two players wins, which is known only an epoch later. */
-TEST(pending_claims_count_as_what_became_of_them)
+TEST(pending_claims_are_compared_by_their_settled_outcome)
 {
     struct lab lab;
     lab_init(&lab);
@@ -402,7 +402,7 @@ TEST(pending_claims_count_as_what_became_of_them)
     lab_fini(&lab);
 }
 
-TEST(a_claim_that_is_not_settled_yet_says_nothing)
+TEST(an_unsettled_claim_is_counted_as_pending_and_not_compared)
 {
     struct lab lab;
     lab_init(&lab);
@@ -634,7 +634,7 @@ static void assert_names_what_overflows(const char *command)
     lab_fini(&lab);
 }
 
-TEST(a_lua_engine_whose_deadlines_overflow_is_found_out)
+TEST(overflowing_deadlines_are_found_in_a_lua_engine)
 {
     if (!is_installed("lua5.1"))
         skip();

@@ -324,7 +324,7 @@ static enum status read_log(const struct joined_log *log)
 
 /* --- The tests -------------------------------------------------------------------------------- */
 
-TEST(without_archives_the_backup_is_all)
+TEST(without_archives_the_log_begins_at_the_backups_snapshot)
 {
     for (uint64_t snapshot = 0; snapshot <= ENTRIES; snapshot += 20) {
         empty_archives();
@@ -340,7 +340,7 @@ TEST(without_archives_the_backup_is_all)
 }
 
 /* Random archives of three nodes, checked against a simple model of which entries exist. */
-TEST(any_files_are_joined_as_far_as_they_reach)
+TEST(random_archives_are_joined_as_far_back_as_they_are_contiguous)
 {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         char path[PATH_BYTES];
@@ -455,7 +455,7 @@ static void flip_in_the_middle(const char *path)
     assert_int_equal(0, close(fd));
 }
 
-TEST(a_damaged_file_is_missed_only_where_nobody_else_has_it)
+TEST(a_damaged_file_is_an_error_only_if_no_other_archive_has_its_entries)
 {
     char one[PATH_BYTES], other[PATH_BYTES], logged[4096];
     struct capture capture;
@@ -484,7 +484,7 @@ TEST(a_damaged_file_is_missed_only_where_nobody_else_has_it)
 }
 
 /* A claim was tampered with, and the checksums recomputed. */
-TEST(files_that_do_not_agree_are_named)
+TEST(archives_that_differ_in_an_entry_are_both_reported)
 {
     char one[PATH_BYTES], other[PATH_BYTES];
     empty_archives();
@@ -505,7 +505,7 @@ TEST(files_that_do_not_agree_are_named)
 }
 
 /* A file directly in the directory may belong to any cluster. */
-TEST(files_of_other_clusters_are_passed_over)
+TEST(files_of_other_clusters_are_skipped)
 {
     char path[PATH_BYTES], moved[PATH_BYTES + 64], logged[4096];
     struct capture capture;

@@ -112,7 +112,7 @@ static void assert_dropped(struct scene *scene, unsigned jobs)
         assert_true(scene->tasks[i].dropped <= 1);
 }
 
-TEST(jobs_are_worked_on_elsewhere_and_done_here_in_order)
+TEST(jobs_run_on_a_worker_and_complete_on_the_loop_in_order)
 {
     struct scene *scene = *state;
     for (size_t i = 0; i < JOBS; i++)

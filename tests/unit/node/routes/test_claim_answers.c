@@ -166,7 +166,7 @@ TEST(an_integer_counts_as_its_digits_and_other_types_are_rejected)
     assert_rejected(from_json("\"treasure\":7,\"answer\":\"a\""), 400, "wrong_type", "treasure");
 }
 
-TEST(half_of_the_pair_is_a_missing_field)
+TEST(an_answer_or_a_treasure_without_the_other_is_a_missing_field)
 {
     assert_rejected(from_json("\"answer\":\"a\""), 400, "missing_field", "treasure");
     assert_rejected(from_json("\"treasure\":\"a\",\"x\":0,\"y\":0"), 400, "missing_field",
@@ -211,7 +211,7 @@ TEST(the_protobuf_scanner_rejects_text_that_is_not_utf8)
     assert_rejected(from_protobuf(claim_with("\xff", "a")), 400, "malformed", "treasure");
 }
 
-TEST(the_largest_request_of_placed_answers_takes_the_fast_path)
+TEST(the_largest_request_of_answers_with_positions_takes_the_fast_path)
 {
     static char body[ACTIONS_PER_REQUEST_MAX * 140];
     int used = snprintf(body, sizeof body, "{\"claims\":[");

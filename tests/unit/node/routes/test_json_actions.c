@@ -156,7 +156,7 @@ static void assert_member_refused(const struct member *members, const struct mem
 
 /* Valid input. */
 
-TEST(a_claim_is_taken_as_it_was_sent)
+TEST(a_claim_is_decoded_as_it_was_sent)
 {
     struct reading reading =
         read_text("{ \"hunt\": \"harbour\", \"claims\": [ { \"player\": \"" PLAYER "\", \"seq\": 7,"
@@ -178,7 +178,7 @@ TEST(a_claim_is_taken_as_it_was_sent)
     free(reading.actions.list);
 }
 
-TEST(a_reaction_is_taken_as_it_was_sent)
+TEST(a_reaction_is_decoded_as_it_was_sent)
 {
     struct reading reading =
         read_text("{\"hunt\":\"harbour\",\"reactions\":[{\"player\":\"" PLAYER "\",\"seq\":\"8\","
@@ -222,7 +222,7 @@ TEST(a_request_whose_path_names_the_hunt_must_not_name_it_again)
     assert_fault(&reading, 422, "no_actions", "");
 }
 
-TEST(degrees_are_taken_exactly_to_seven_places)
+TEST(degrees_are_decoded_exactly_to_seven_decimals)
 {
     static const struct {
         const char *text;
@@ -242,7 +242,7 @@ TEST(degrees_are_taken_exactly_to_seven_places)
 }
 
 /* Testing every multiple would take hours. A stride coprime to ten covers all last digits. */
-TEST(no_multiple_of_the_seventh_place_drifts)
+TEST(longitudes_with_seven_decimals_are_decoded_without_rounding_error)
 {
     for (int64_t value = -LONGITUDE_MAX; value <= LONGITUDE_MAX; value += 179999) {
         char text[32];
@@ -258,7 +258,7 @@ TEST(no_multiple_of_the_seventh_place_drifts)
 
 /* Limits: at, below and above. */
 
-TEST(limits_are_taken_at_their_ends)
+TEST(values_at_their_limits_are_accepted)
 {
     static const struct {
         const struct member *members;
@@ -400,7 +400,7 @@ TEST(the_wrong_type_is_malformed)
     }
 }
 
-TEST(whole_numbers_are_whole)
+TEST(fractions_and_malformed_integer_strings_are_the_wrong_type)
 {
     static const char *const names[] = {"seq", "x", "y", "time_ms"};
     static const char *const wrong[] = {"0.5", "1.5", "1e-3", "-7.25"};
@@ -461,7 +461,7 @@ TEST(a_member_that_is_there_twice_is_refused)
     assert_non_null(strstr(reading.fault.detail, "line 3"));
 }
 
-TEST(what_is_no_json_object_is_malformed)
+TEST(a_body_that_is_not_a_json_object_is_malformed)
 {
     static const char *const wrong[] = {
         "",
@@ -592,7 +592,7 @@ static void assert_size_accepted(unsigned claims, unsigned reactions, unsigned e
     free(reading.actions.list);
 }
 
-TEST(a_thousand_actions_are_taken_and_no_more)
+TEST(a_thousand_actions_are_accepted_and_no_more)
 {
     assert_size_accepted(999, 0, 1);
     assert_size_accepted(1000, 0, 1);
@@ -606,7 +606,7 @@ TEST(a_thousand_actions_are_taken_and_no_more)
     assert_fault(&reading, 422, "too_many_actions", "reactions");
 }
 
-TEST(sixteen_actions_of_a_player_are_taken_and_no_more)
+TEST(sixteen_actions_of_a_player_are_accepted_and_no_more)
 {
     assert_size_accepted(15, 0, 16);
     assert_size_accepted(16, 0, 16);
@@ -678,7 +678,7 @@ TEST(a_find_reads_as_in_the_contract)
                            "\"score\":\"300\",\"state\":\"final\"," REST);
 }
 
-TEST(each_outcome_tells_what_belongs_to_it)
+TEST(a_result_names_its_treasure_only_for_outcomes_that_have_one)
 {
     for (enum outcome outcome = OUTCOME_TAP; outcome <= OUTCOME_CONFLICT; outcome++) {
         char expected[512];
@@ -718,7 +718,7 @@ TEST(a_rejected_seq_includes_recovery_members)
                            "\"points\":0,\"state\":\"final\"},\"replayed\":false");
 }
 
-TEST(what_waits_for_settling_is_pending)
+TEST(a_result_that_awaits_settlement_is_pending)
 {
     struct result result = result_of(OUTCOME_PENDING);
     result.final = false;
@@ -748,7 +748,7 @@ TEST(a_settled_result_has_its_final_epoch)
     }
 }
 
-TEST(what_was_not_judged_has_no_origin_and_is_final)
+TEST(an_unjudged_result_is_final_and_has_no_epoch_stamp_or_range)
 {
     struct result result = result_of(OUTCOME_FULL);
     assert_writes(&result,
@@ -758,7 +758,7 @@ TEST(what_was_not_judged_has_no_origin_and_is_final)
         &result, "\"outcome\":\"unavailable\",\"points\":0,\"state\":\"final\",\"replayed\":false");
 }
 
-TEST(a_replay_of_what_was_not_accepted_has_no_place_in_the_log)
+TEST(a_replayed_result_of_an_unaccepted_claim_has_no_log_index)
 {
     struct result result = result_of(OUTCOME_NOTHING);
     result.treasure_id = NULL;
@@ -799,7 +799,7 @@ static void assert_text(struct json_text *text, const char *expected)
     json_text_fini(text);
 }
 
-TEST(numbers_are_written_to_their_ends)
+TEST(extreme_64_bit_numbers_are_written_exactly)
 {
     struct json_text text = {0};
     json_text_array(&text);
@@ -819,7 +819,7 @@ TEST(numbers_are_written_to_their_ends)
                        "\"fedcba9876543210\",true,false]");
 }
 
-TEST(degrees_are_written_without_loss_or_idle_zeros)
+TEST(degrees_are_written_without_loss_or_trailing_zeros)
 {
     struct json_text text = {0};
     json_text_array(&text);
@@ -848,7 +848,7 @@ TEST(strings_are_escaped_where_they_must_be)
                        "\"b\":\"\",\"c\":{}}");
 }
 
-TEST(a_long_text_grows)
+TEST(the_json_buffer_grows_for_a_long_text)
 {
     struct json_text text = {0};
     json_text_array(&text);

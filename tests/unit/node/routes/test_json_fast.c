@@ -158,7 +158,7 @@ TEST(ordinary_requests_take_the_fast_path)
     assert_int_equal(path_of("{\"claims\":[" FLAT "],\"hunt\":\"harbour\"}", true), PATH_FAST);
 }
 
-TEST(what_only_simdjson_accepts_is_rejected)
+TEST(json_that_only_simdjson_accepts_is_rejected)
 {
     static const char *const texts[] = {
         AT_TIME("9223372036854775808"),

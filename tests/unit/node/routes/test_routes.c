@@ -84,7 +84,7 @@ TEST(monitoring_routes_ignore_the_query)
         get(*state, paths[i]);
 }
 
-TEST(unknown_and_double_parameters_are_named)
+TEST(unknown_and_duplicate_parameters_are_reported)
 {
     assert_get_refused(*state, "/v1/cluster/level?verbose=1", 400, "unknown_field", "verbose");
     assert_non_null(strstr(reply.body, "takes no query parameters"));
@@ -208,7 +208,7 @@ TEST(an_upload_reports_its_changes)
 }
 
 /* For clients that draw the treasures or show a diff. */
-TEST(a_dry_run_tells_the_whole_hunt_where_that_is_asked_for)
+TEST(a_dry_run_returns_the_parsed_hunt_on_request)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail?dry_run=true&understood=true", TRAIL STOP("a", "2"));
@@ -241,7 +241,7 @@ TEST(opening_and_closing_times_are_public)
 }
 
 /* The response to GET is a valid hunt file. */
-TEST(what_was_got_can_be_put_again)
+TEST(the_response_to_get_can_be_uploaded_unchanged)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/trail", TRAIL STOP("a", "1"));
@@ -294,14 +294,14 @@ TEST(a_forbidden_change_has_its_line)
     json_decref(root);
 }
 
-TEST(a_hunt_must_be_the_one_of_its_path)
+TEST(a_hunts_id_must_match_the_path)
 {
     put_hunt(*state, "/v1/hunts/other", HARBOUR);
     assert_problem(422, "invalid_hunt", "");
     assert_non_null(strstr(reply.body, "\"line\":1"));
 }
 
-TEST(other_types_of_a_hunt_are_refused)
+TEST(a_hunt_with_an_unsupported_type_or_coding_is_415)
 {
     struct client_request request = {
         .method = "PUT", .path = "/v1/hunts/harbour", .type = "text/plain", .body = HARBOUR};
@@ -314,7 +314,7 @@ TEST(other_types_of_a_hunt_are_refused)
     assert_non_null(strstr(reply.head, "Accept-Encoding: identity"));
 }
 
-TEST_WITH(a_token_guards_what_shows_or_changes_hunts, NULL, NULL)
+TEST_WITH(reading_or_changing_a_hunt_requires_the_admin_token, NULL, NULL)
 {
     static struct stage stage;
     char path[] = "/tmp/cairn-test-token-XXXXXX";
@@ -508,7 +508,7 @@ TEST(a_bad_claim_is_refused_and_named)
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
 
-TEST(other_types_of_actions_are_refused)
+TEST(actions_with_an_unsupported_type_or_coding_are_415)
 {
     struct client_request request = {
         .method = "POST", .path = "/hunt", .type = "text/plain", .body = "{}"};
@@ -560,7 +560,7 @@ TEST(overload_sheds_queries_but_not_cheap_requests)
     assert_status(200);
 }
 
-TEST(a_node_whose_disk_is_nearly_full_takes_nothing_new)
+TEST(a_node_whose_disk_is_nearly_full_rejects_writes_but_serves_reads)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -594,7 +594,7 @@ TEST(a_node_whose_disk_is_nearly_full_takes_nothing_new)
     assert_status(200);
 }
 
-TEST(a_request_of_which_nothing_is_known_is_unavailable)
+TEST(a_request_without_any_judged_action_is_a_retryable_503)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -609,7 +609,7 @@ TEST(a_request_of_which_nothing_is_known_is_unavailable)
 
 /* --- Players and boards ----------------------------------------------------------------------- */
 
-TEST(a_page_tells_what_a_player_has_and_what_is_open)
+TEST(a_page_lists_a_players_finds_and_open_treasures)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);
@@ -763,7 +763,7 @@ TEST(old_and_future_epochs_have_no_board)
     assert_get_refused(stage, "/v1/epochs/99999999999999999999999", 404, "unknown_epoch", "epoch");
 }
 
-TEST(a_cursor_of_our_own_making_is_refused)
+TEST(a_forged_or_mismatched_cursor_is_rejected)
 {
     struct stage *stage = *state;
     char path[128];
@@ -805,7 +805,7 @@ TEST_WITH(a_cursor_reads_back_as_it_was_written, NULL, NULL)
 
 /* --- Cluster ---------------------------------------------------------------------------------- */
 
-TEST(the_ranges_share_all_hashes)
+TEST(the_listed_ranges_cover_the_whole_hash_space)
 {
     get(*state, "/v1/cluster");
     json_t *root = parsed();
@@ -884,7 +884,7 @@ TEST(an_epoch_is_open_then_complete)
 
 /* --- Shutdown */
 
-TEST(an_answer_after_the_server_has_closed_goes_nowhere)
+TEST(a_query_reply_after_the_server_has_closed_is_dropped)
 {
     struct stage *stage = *state;
     play_harbour(stage, HARBOUR);

@@ -124,7 +124,7 @@ TEST(a_node_that_may_have_missed_a_freeze_shows_results_only_to_trusted_callers)
     get(&stage, PATH "/awards");
 }
 
-TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_takes_no_players)
+TEST(a_node_that_may_be_behind_does_not_say_that_a_hunt_cannot_be_joined)
 {
     play_harbour(&stage, WITHOUT_JOIN);
     call_api("POST", PATH "/join", NULL, NEW_KEY);
@@ -377,7 +377,7 @@ TEST(a_forwarded_list_needs_no_token)
 }
 
 /* The forwarding nodes have charged each client's share, and here all have the same address. */
-TEST(forwarded_requests_of_the_public_take_no_share)
+TEST(forwarded_requests_of_the_public_are_not_charged_to_a_share)
 {
     struct query queries[SHARE_RECENT_QUERIES_MAX + 1];
     stage.node.withholds = true;
@@ -417,7 +417,7 @@ TEST(a_kept_team_has_neither_a_key_nor_a_code)
     assert_problem(400, "malformed", "token");
 }
 
-TEST(only_the_admin_or_organiser_token_takes_a_code_past_a_closed_entrance)
+TEST(only_the_admin_or_organiser_token_may_join_with_a_code_once_joining_is_closed)
 {
     static const char body[] = "{\"key\":\"0000000000000000000002\",\"code\":\"HAFEN\"}";
     play_harbour(&stage, HUNT(", closed: true"));
@@ -443,7 +443,7 @@ TEST(an_admin_token_may_begin_like_an_organisers_or_a_desks)
     }
 }
 
-TEST(a_hunt_without_join_takes_a_back_ends_claims_and_no_made_up_player_token)
+TEST(a_hunt_without_join_accepts_a_back_ends_claims_and_no_made_up_player_token)
 {
     play_harbour(&stage, WITHOUT_JOIN);
     stage.routes->backend = stage_token("poppy");
@@ -639,7 +639,7 @@ TEST(a_token_that_is_replaced_during_a_read_gets_no_events_or_wrong_answers)
 }
 
 /* This node may not have heard of it yet, so only the system group's leader rejects it. */
-TEST(an_unknown_organiser_token_is_not_taken_for_a_missing_one)
+TEST(an_unknown_organiser_token_is_not_treated_as_a_missing_one)
 {
     const struct caller revoked = issue_organiser_token();
     (void)issue_organiser_token();

@@ -134,7 +134,7 @@ static int open_third_level(void **state)
     return status;
 }
 
-TEST_WITH(codes_wait_for_the_level, open_third_level, close_stage)
+TEST_WITH(codes_require_their_level, open_third_level, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);

@@ -62,7 +62,7 @@ static void play(struct stage *stage, unsigned players)
 
 TEST_FIXTURE(open_stage, close_stage);
 
-TEST(gzip_is_sent_to_those_who_take_it)
+TEST(gzip_is_sent_only_to_clients_that_accept_it)
 {
     static const struct {
         const char *accept;
@@ -111,7 +111,7 @@ TEST(gzip_is_sent_to_those_who_take_it)
     assert_true(has("\r\nVary: Accept-Encoding"));
 }
 
-TEST(what_was_gzipped_reads_as_it_was)
+TEST(a_gzipped_body_decompresses_to_the_plain_one)
 {
     struct stage *stage = *state;
     play(stage, 30);
@@ -129,7 +129,7 @@ TEST(what_was_gzipped_reads_as_it_was)
     free(plain);
 }
 
-TEST(head_tells_of_the_gzipped_body)
+TEST(head_reports_the_length_and_coding_of_the_gzipped_body)
 {
     char length[64];
     struct stage *stage = *state;
@@ -164,7 +164,7 @@ static void fill_page(struct stage *stage, const char *path, size_t bytes)
     } while (reply.body_bytes < bytes);
 }
 
-TEST(small_bodies_stay_as_they_are)
+TEST(small_bodies_are_not_gzipped)
 {
     static const char gzip[] = "Accept-Encoding: gzip\r\n";
     static const char path[] = "/v1/hunts/wide/players/" PLAYER;
@@ -180,7 +180,7 @@ TEST(small_bodies_stay_as_they_are)
     assert_int_equal(strlen(unzipped()), 1024);
 }
 
-TEST(answers_of_other_methods_and_problems_stay_as_they_are)
+TEST(problems_and_responses_to_writes_are_not_gzipped)
 {
     struct stage *stage = *state;
     play(stage, 1);
@@ -326,7 +326,7 @@ TEST_WITH(the_least_recently_used_page_is_evicted, NULL, NULL)
     page_cache_fini(&cache);
 }
 
-TEST_WITH(gzip_grows_what_cannot_shrink_only_little, NULL, NULL)
+TEST_WITH(gzip_adds_little_to_incompressible_data, NULL, NULL)
 {
     static unsigned char noise[100000];
     uint32_t seed = 1;

@@ -66,7 +66,7 @@ TEST(a_ban_lasts_until_it_is_lifted)
     assert_says("\"players\":1");
 }
 
-TEST(points_are_given_and_taken_back_under_a_key)
+TEST(an_adjustment_is_set_and_withdrawn_under_its_key)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);

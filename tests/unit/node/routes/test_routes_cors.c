@@ -93,7 +93,7 @@ TEST(a_listed_origin_may_read)
     assert_true(allows(LOCAL "\r\n"));
 }
 
-TEST(other_origins_may_not)
+TEST(an_unlisted_origin_may_not_read)
 {
     static const char *const others[] = {"https://evil.example",
                                          "http://play.example",
@@ -118,7 +118,7 @@ TEST(other_origins_may_not)
     assert_true(has("\r\nVary: Origin"));
 }
 
-TEST_WITH(nothing_is_said_where_nothing_is_configured, open_stage, close_stage)
+TEST_WITH(no_cors_headers_are_sent_unless_origins_are_configured, open_stage, close_stage)
 {
     call_bodiless(*state, "GET", "/healthz", FROM(PLAY));
     assert_status(200);
@@ -139,7 +139,7 @@ TEST_WITH(a_star_lets_everybody_read, open_to_all, close_stage)
 }
 
 /* A page must be able to read why its request was rejected. */
-TEST(problems_may_be_read_too)
+TEST(error_responses_have_the_cors_headers)
 {
     struct stage *stage = *state;
     call_bodiless(stage, "GET", "/nothing", FROM(PLAY));
@@ -162,7 +162,7 @@ TEST(problems_may_be_read_too)
 }
 
 /* A malformed head has no trustworthy origin. */
-TEST(what_cannot_be_read_has_no_origin)
+TEST(a_malformed_request_is_allowed_no_origin)
 {
     call_bodiless(*state, "GET", "/healthz", FROM(PLAY) "Bad Header: x\r\n");
     assert_problem(400, "malformed_request", "");
@@ -170,7 +170,7 @@ TEST(what_cannot_be_read_has_no_origin)
     assert_true(has("\r\nVary: Origin"));
 }
 
-TEST(an_unchanged_answer_may_be_used)
+TEST(a_304_has_the_cors_headers)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -203,7 +203,7 @@ static void assert_preflight(struct stage *stage, const char *path, const char *
     assert_true(has("\r\nAccess-Control-Max-Age: "));
 }
 
-TEST(each_path_tells_a_browser_what_it_allows)
+TEST(a_preflight_lists_the_methods_of_its_path)
 {
     static const char read_only[] = "GET, HEAD, OPTIONS";
     static const char receipt[] = "/v1/hunts/h/players/" PLAYER "/actions/1";
@@ -230,7 +230,7 @@ TEST(each_path_tells_a_browser_what_it_allows)
         assert_preflight(*state, paths[i], read_only);
 }
 
-TEST(others_learn_the_methods_only)
+TEST(a_preflight_from_an_unlisted_origin_gets_only_the_allow_header)
 {
     call_bodiless(*state, "OPTIONS", "/v1/hunts", PREFLIGHT("https://evil.example", "GET"));
     assert_status(204);

@@ -265,7 +265,7 @@ TEST(the_audit_trail_and_the_events_repeat_the_flag)
     }
 }
 
-TEST(only_a_correction_that_the_player_sees_takes_the_flag)
+TEST(only_a_correction_that_the_player_sees_accepts_show_reason)
 {
     send_correction("PUT", "ban", SHOWN("x"));
     assert_problem(400, "unknown_field", "show_reason");

@@ -358,7 +358,7 @@ TEST_WITH(the_methods_allowed_are_those_that_are_described, open_stage, close_st
 
 /* --- The document ----------------------------------------------------------------------------- */
 
-TEST(it_is_of_this_version)
+TEST(the_description_has_this_releases_version)
 {
     assert_string_equal(text(child(root(), "info"), "version"), CAIRN_VERSION);
     assert_int_equal(strncmp(text(root(), "openapi"), "3.1.", 4), 0);
@@ -381,14 +381,14 @@ static const char *read_source(const char *name)
     return data;
 }
 
-TEST(it_holds_the_protobuf_schema)
+TEST(the_description_holds_the_protobuf_schema)
 {
     assert_string_equal(text(root(), "x-protobuf"), read_source("proto/cairn.proto"));
 }
 
 /* --- Serving it ------------------------------------------------------------------------------- */
 
-TEST_WITH(it_is_served_as_it_is_written, open_stage, close_stage)
+TEST_WITH(the_description_is_served_verbatim, open_stage, close_stage)
 {
     char tag[64];
     const struct client_request request = {

@@ -125,7 +125,7 @@ TEST(each_page_goes_on_where_the_last_one_ended)
 }
 
 /* No epoch ends during this test, so idle ranges do not advance the cursor. */
-TEST(only_what_is_new_comes_behind_a_page)
+TEST(the_next_cursor_returns_only_new_events)
 {
     struct stage *stage = *state;
     char path[1200] = PATH "/events?cursor=latest&limit=2";
@@ -146,7 +146,7 @@ TEST(only_what_is_new_comes_behind_a_page)
     json_decref(page);
 }
 
-TEST(types_can_be_chosen)
+TEST(events_can_be_filtered_by_type)
 {
     struct stage *stage = *state;
     json_t *page = get_json(stage, PATH "/events?types=won,voided");
@@ -156,7 +156,7 @@ TEST(types_can_be_chosen)
     json_decref(page);
 }
 
-TEST(what_is_wrong_is_refused)
+TEST(invalid_or_unauthorised_event_requests_are_rejected)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, PATH "/events?types=", 400, "malformed", "types");

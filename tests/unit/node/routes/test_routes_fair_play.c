@@ -330,7 +330,7 @@ TEST(a_claim_that_is_retried_after_an_erasure_is_a_new_players)
     assert_true(body_has("\"outcome\":\"found\"") && !body_has("\"replayed\":true"));
 }
 
-TEST(level_6_rejects_what_is_new_and_keeps_its_own_rules)
+TEST(level_6_rejects_newer_features_and_keeps_its_own_behaviour)
 {
     stage_level = stage_level_known = 6;
     begin(HARBOUR(""));

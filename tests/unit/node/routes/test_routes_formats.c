@@ -114,7 +114,7 @@ static struct actions_bytes request_in(bool protobuf)
     return (struct actions_bytes){json_request, sizeof json_request - 1};
 }
 
-TEST(all_types_and_codings_say_the_same)
+TEST(all_content_types_and_codings_give_the_same_results)
 {
     static const char *const headers[] = {NULL, CODED, ACCEPTED, CODED ACCEPTED};
     struct stage *stage = *state;
@@ -172,7 +172,7 @@ TEST(errors_are_json_in_every_format)
     assert_problem(422, "no_actions", "");
 }
 
-TEST(what_is_no_lz4_frame_is_malformed)
+TEST(a_body_that_is_not_an_lz4_frame_is_malformed)
 {
     struct client_request request = {.method = "POST",
                                      .path = "/hunt",

@@ -245,7 +245,7 @@ TEST(a_request_and_its_answer_go_over_the_link_as_they_are)
 }
 
 /* The other node checks a player token too. */
-TEST(a_players_token_goes_along_however_it_is_written)
+TEST(a_players_token_is_forwarded_however_its_scheme_is_spelled)
 {
     struct stage *stage = *state;
     const int fd =
@@ -259,7 +259,7 @@ TEST(a_players_token_goes_along_however_it_is_written)
     assert_status(200);
 }
 
-TEST(a_body_goes_along)
+TEST(a_body_is_forwarded_with_its_request)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct client_request){.method = "PUT",
@@ -345,7 +345,7 @@ TEST(a_body_beyond_the_limit_of_a_link_is_413)
     assert_int_equal(frame_count, 0);
 }
 
-TEST(head_is_asked_as_get_and_has_no_body)
+TEST(head_is_forwarded_as_get_and_has_no_body)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct client_request){.method = "HEAD", .path = "/v1/hunts/a"});
@@ -548,7 +548,7 @@ TEST(a_lost_correction_is_not_resent)
     assert_int_equal(frame_count, 1);
 }
 
-TEST(an_answer_that_cannot_be_read_is_none)
+TEST(a_malformed_response_from_a_peer_gives_503)
 {
     static const char *const bad[] = {"x",
                                       "HTTP/1.1 200 OK\r\n",
@@ -619,7 +619,7 @@ TEST(pending_rpcs_per_node_are_bounded)
 }
 
 /* Closing the server releases pending requests, including those queued for a retry. */
-TEST(what_still_waits_at_the_end_is_forgotten)
+TEST(closing_the_server_releases_pending_forwards)
 {
     struct stage *stage = *state;
     const int fd = begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts"});
@@ -688,7 +688,7 @@ TEST(forwarded_event_requests_are_authorised_here)
 }
 
 /* Another node forwards a stream request only while it does not know the hunt. */
-TEST(a_forwarded_stream_request_tells_whether_the_hunt_exists)
+TEST(a_forwarded_stream_request_reports_whether_the_hunt_exists)
 {
     struct stage *stage = *state;
     play_harbour(stage, "public: [finds]\n" HARBOUR);
@@ -889,7 +889,7 @@ TEST(a_malformed_frame_is_counted_as_dropped)
     assert_int_equal(stage->node.metrics.messages_dropped, 1);
 }
 
-TEST(what_is_no_request_is_refused)
+TEST(a_malformed_forwarded_request_is_rejected)
 {
     static const char *const bad[] = {
         "x",

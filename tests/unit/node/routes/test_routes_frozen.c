@@ -76,7 +76,7 @@ static int open_frozen_at_level_6(void **state)
 
 TEST_FIXTURE(open_frozen, close_stage);
 
-TEST(the_board_stays_as_it_was)
+TEST(the_public_board_stays_as_of_the_freeze)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/leaderboard");
@@ -93,7 +93,7 @@ TEST(the_board_stays_as_it_was)
     assert_shows("\"score\":\"1\"");
 }
 
-TEST_AGAIN(the_board_stays_as_it_was, open_frozen_at_level_6, close_stage);
+TEST_AGAIN(the_public_board_stays_as_of_the_freeze, open_frozen_at_level_6, close_stage);
 
 TEST(later_epochs_are_forbidden_and_uncacheable)
 {
@@ -137,7 +137,7 @@ TEST(names_around_a_player_follow_the_frozen_board)
     assert_hides("name");
 }
 
-TEST(the_part_around_a_player_is_final_when_the_board_is)
+TEST(a_players_neighbours_are_final_when_the_board_is)
 {
     struct stage *stage = *state;
     get(stage, PATH "/leaderboard/around/" PLAYER);
@@ -153,7 +153,7 @@ TEST(the_part_around_a_player_is_final_when_the_board_is)
     assert_shows("\"final\":true");
 }
 
-TEST(players_are_as_they_were)
+TEST(public_player_pages_stay_as_of_the_freeze)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER);
@@ -174,7 +174,7 @@ TEST(players_are_as_they_were)
     assert_shows("\"score\":\"111\"");
 }
 
-TEST(receipts_and_awards_are_those_of_then)
+TEST(public_receipts_and_awards_stay_as_of_the_freeze)
 {
     struct stage *stage = *state;
     get_publicly(stage, PATH "/players/" PLAYER "/actions/1");
@@ -189,7 +189,7 @@ TEST(receipts_and_awards_are_those_of_then)
     assert_shows(PLAYER);
 }
 
-TEST(a_version_without_it_reveals_all)
+TEST(a_version_without_frozen_at_reveals_everything)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, HARBOUR);
@@ -203,7 +203,7 @@ TEST(a_version_without_it_reveals_all)
     assert_shows("\"score\":\"111\"");
 }
 
-TEST_WITH(before_that_nothing_is_hidden, open_early, close_stage)
+TEST_WITH(nothing_is_hidden_before_the_freeze, open_early, close_stage)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -512,7 +512,7 @@ TEST(a_ban_soon_after_the_freeze_also_leaves_the_pinned_board)
 
 /* --- What responses say ----------------------------------------------------------------------- */
 
-TEST(every_caller_is_told_of_the_freeze)
+TEST(every_caller_sees_the_frozen_epoch)
 {
     static const char *const paths[] = {PATH "/leaderboard", PATH "/leaderboard/around/" PLAYER,
                                         PATH "/awards"};
@@ -552,7 +552,7 @@ static void finish_read(struct stage *stage, int fd)
     (void)close(fd);
 }
 
-TEST(awards_that_were_asked_for_before_the_reveal_are_marked_as_frozen)
+TEST(awards_that_were_requested_before_the_reveal_are_marked_as_frozen)
 {
     struct stage *stage = *state;
     const int fd = start_read(stage, PATH "/awards");

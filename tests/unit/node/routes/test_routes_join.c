@@ -90,7 +90,7 @@ TEST(the_same_key_is_the_same_player_and_token)
     assert_string_not_equal(other.player, first.player);
 }
 
-TEST(only_the_code_opens)
+TEST(joining_needs_the_right_code_and_a_valid_key_and_name)
 {
     struct stage *stage = *state;
     join(stage, KEY, "Anna", "HAFEM");
@@ -111,7 +111,7 @@ TEST(only_the_code_opens)
     assert_status(200);
 }
 
-TEST(an_id_alone_can_do_nothing)
+TEST(a_player_id_without_its_token_authorises_nothing)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -139,7 +139,7 @@ TEST(an_id_alone_can_do_nothing)
     assert_problem(401, "unauthorized", "");
 }
 
-TEST(others_see_what_the_board_shows)
+TEST(strangers_see_of_a_player_only_what_the_board_shows)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -235,7 +235,7 @@ TEST(joins_stop_at_the_limit)
     assert_status(200); /* an existing player can rejoin */
 }
 
-TEST(a_limit_that_comes_later_counts_who_is_in)
+TEST(a_join_limit_that_is_added_later_counts_the_existing_players)
 {
     struct stage *stage = *state;
     char key[23];
@@ -250,7 +250,7 @@ TEST(a_limit_that_comes_later_counts_who_is_in)
     assert_problem(422, "full", "");
 }
 
-TEST(the_code_is_the_organisers)
+TEST(the_join_code_is_hidden_from_the_public)
 {
     struct stage *stage = *state;
     call_with(stage, "GET", "/v1/hunts", PUBLICLY, NULL);
@@ -273,7 +273,7 @@ static int open_trusted(void **state)
     return open_harbour_as(state, HARBOUR);
 }
 
-TEST_WITH(without_an_entrance_a_back_end_is_trusted_as_ever, open_trusted, close_stage)
+TEST_WITH(without_join_settings_claims_and_pages_need_no_player_token, open_trusted, close_stage)
 {
     struct stage *stage = *state;
     join(stage, KEY, "Anna", "HAFEN");
@@ -430,7 +430,7 @@ static void order(struct stage *stage, const char *method, const struct phone *p
     assert_status(200);
 }
 
-TEST(a_rejected_token_is_told_why)
+TEST(a_token_is_rejected_with_its_reason)
 {
     struct stage *stage = *state;
     const struct phone anna = enter(stage, KEY), bo = enter(stage, KEY2);
@@ -462,7 +462,7 @@ static int open_joined_at_level_11(void **state)
     return 0;
 }
 
-TEST_AGAIN(a_rejected_token_is_told_why, open_joined_at_level_11, close_stage);
+TEST_AGAIN(a_token_is_rejected_with_its_reason, open_joined_at_level_11, close_stage);
 
 /* A node of that release could not verify a bound token. */
 TEST_WITH(below_level_12_a_token_is_not_bound_to_an_instance, open_joined_at_level_11, close_stage)

@@ -66,7 +66,7 @@ static void assert_outcome(const char *outcome)
     json_decref(root);
 }
 
-TEST(a_large_body_says_what_a_small_one_says)
+TEST(a_large_body_is_judged_like_a_small_one)
 {
     struct stage *stage = *state;
     static const size_t sizes[] = {ROUTES_LARGE_BYTES - 1, ROUTES_LARGE_BYTES, LARGE_BYTES};
@@ -99,7 +99,7 @@ static void send_coded(struct stage *stage, const char *body)
     send_frame(stage, bytes);
 }
 
-TEST(a_body_that_is_large_without_its_coding_is_too)
+TEST(a_body_that_is_large_only_after_decompression_is_accepted)
 {
     struct stage *stage = *state;
     static const size_t sizes[] = {ROUTES_LARGE_BYTES, LARGE_BYTES};
@@ -128,7 +128,7 @@ TEST(a_large_compressed_body_is_accepted)
     assert_problem(400, "malformed", "");
 }
 
-TEST(one_that_is_too_large_without_it_is_refused)
+TEST(a_body_that_is_too_large_after_decompression_is_413)
 {
     struct stage *stage = *state;
     send_coded(stage, padded(claim(1, ""), MEBIBYTE));
@@ -138,7 +138,7 @@ TEST(one_that_is_too_large_without_it_is_refused)
 }
 
 /* For any limit, the same size is accepted plain and compressed. */
-TEST_WITH(the_limit_may_be_near_to_what_is_large, NULL, NULL)
+TEST_WITH(a_body_limit_near_the_large_threshold_applies_to_plain_and_compressed_bodies, NULL, NULL)
 {
     static const size_t limits[] = {ROUTES_LARGE_BYTES - 1, ROUTES_LARGE_BYTES, LARGE_BYTES};
     for (size_t i = 0; i < 3; i++) {
@@ -277,7 +277,7 @@ static const char *scrape_meanwhile(struct stage *stage)
     return receive_meanwhile(stage, fd);
 }
 
-TEST(small_ones_do_not_wait_for_it)
+TEST(a_small_body_does_not_wait_for_a_large_one)
 {
     struct stage *stage = *state;
     busy(stage, 1);
@@ -316,7 +316,7 @@ TEST(the_queue_is_bounded)
 }
 
 /* The stage's clock advances during the wait, but parsing is timed by the real clock. */
-TEST(the_wait_is_no_part_of_the_time_it_takes_to_read)
+TEST(the_parse_time_excludes_the_wait_in_the_queue)
 {
     struct stage *stage = *state;
     const struct histogram *parse = &stage->node.metrics.parse;
@@ -331,7 +331,7 @@ TEST(the_wait_is_no_part_of_the_time_it_takes_to_read)
     (void)close(fd);
 }
 
-TEST(a_client_may_vanish_meanwhile)
+TEST(a_client_may_disconnect_while_its_body_is_queued)
 {
     struct stage *stage = *state;
     busy(stage, 1);
@@ -347,7 +347,7 @@ TEST(a_client_may_vanish_meanwhile)
     assert_non_null(strstr(reply.body, "\"replayed\":true"));
 }
 
-TEST(the_server_may_close_meanwhile)
+TEST(the_server_may_close_while_a_body_is_queued)
 {
     struct stage *stage = *state;
     busy(stage, 1);

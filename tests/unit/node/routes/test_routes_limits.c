@@ -218,7 +218,7 @@ static void announce(struct stage *stage, const char *method, const char *path, 
              &(struct client_request){.method = method, .path = path, .headers = headers});
 }
 
-TEST(only_claims_hunts_files_and_photos_take_large_bodies)
+TEST(only_claims_hunts_files_and_photos_accept_large_bodies)
 {
     static const char *const methods[] = {[HTTP_VERB_GET] = "GET",
                                           [HTTP_VERB_HEAD] = "HEAD",
@@ -796,7 +796,7 @@ TEST(other_failures_and_guesses_at_a_long_code_are_free)
     assert_status(200);
 }
 
-TEST(a_busy_second_is_kept_for_clients_with_few_joins)
+TEST(a_busy_node_reserves_joins_for_clients_that_have_sent_few)
 {
     struct stage *stage = *state;
     for (unsigned i = 0; i < JOIN_ACCEPTED_NODE_PER_S + JOIN_ACCEPTED_SLOT_PER_S; i++) {

@@ -39,7 +39,7 @@ TEST(other_methods_are_refused)
     assert_non_null(strstr(reply.head, "\r\nAllow: GET, HEAD, OPTIONS\r\n"));
 }
 
-TEST(the_page_says_who_and_since_when)
+TEST(the_page_has_the_version_readiness_and_uptime)
 {
     struct stage *stage = *state;
     stage->node.metrics.started = stage->node.now;
@@ -158,7 +158,7 @@ TEST(epoch_lag_is_reported)
     assert_true(page_value(page, "cairn_settle_lag_epochs") >= 60);
 }
 
-TEST(what_the_store_measures_is_on_the_page)
+TEST(the_stores_metrics_are_on_the_page)
 {
     const char *page = scrape(*state);
     page_assert(page, "cairn_log_turns_total", 102);
@@ -207,7 +207,7 @@ TEST(links_to_other_nodes_are_on_the_page)
     page_assert(page, "cairn_ranges_without_leader", 0);
 }
 
-TEST(snapshots_and_room_are_on_the_page)
+TEST(snapshot_and_disk_space_metrics_are_on_the_page)
 {
     struct stage *stage = *state;
     struct metrics *metrics = &stage->node.metrics;

@@ -178,7 +178,7 @@ TEST(a_limited_claim_is_pending_until_its_epoch_is_settled)
     json_decref(result);
 }
 
-TEST(the_earliest_win_and_the_others_have_lost)
+TEST(the_earliest_claims_win_a_limited_treasure_and_the_others_lose)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -202,7 +202,7 @@ TEST(the_earliest_win_and_the_others_have_lost)
     assert_claim(stage, 6, 1, CHEST, "sold_out");
 }
 
-TEST(a_page_tells_how_much_is_left)
+TEST(a_page_shows_the_remaining_supply)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -265,7 +265,7 @@ TEST(reactions_arrive_with_the_settling_of_their_epoch)
     json_decref(result);
 }
 
-TEST(a_locked_treasure_tells_what_is_missing_but_not_where_it_is)
+TEST(a_locked_treasure_shows_its_missing_reactions_but_not_its_place)
 {
     struct stage *stage = *state;
     play(stage, HALLS);
@@ -388,7 +388,7 @@ static void assert_changed(struct stage *stage, unsigned player, struct seen *be
     *before = after;
 }
 
-TEST(a_page_has_another_tag_whenever_it_reads_otherwise)
+TEST(a_pages_etag_changes_whenever_its_content_does)
 {
     struct stage *stage = *state;
     char path[128];
@@ -423,7 +423,7 @@ static json_t *awards(struct stage *stage, const char *query)
     return get_json(stage, path);
 }
 
-TEST(awards_tell_who_won_what_and_when)
+TEST(awards_list_who_won_what_and_when)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);
@@ -457,7 +457,7 @@ TEST(awards_tell_who_won_what_and_when)
     json_decref(result);
 }
 
-TEST(what_is_not_settled_is_not_awarded)
+TEST(an_unsettled_claim_is_not_among_the_awards)
 {
     struct stage *stage = *state;
     put_hunt(stage, "/v1/hunts/harbour", HARBOUR);
@@ -805,7 +805,7 @@ TEST(neighbours_are_found_everywhere_on_the_board)
 }
 
 /* Players without points share the last rank, sorted by range and then by id. */
-TEST(those_without_points_have_neighbours_too)
+TEST(players_without_points_have_neighbours_too)
 {
     struct stage *stage = *state;
     climb(stage);
@@ -901,7 +901,7 @@ TEST(invalid_neighbour_queries_are_rejected)
 
 /* --- Settled epochs --------------------------------------------------------------------------- */
 
-TEST(an_epoch_tells_how_far_all_ranges_have_settled)
+TEST(an_epoch_reports_how_far_all_ranges_have_settled)
 {
     struct stage *stage = *state;
     play(stage, HARBOUR);

@@ -38,7 +38,7 @@ static void assert_member(const char *key, const char *expected)
     json_decref(root);
 }
 
-TEST(a_hunt_is_paused_and_goes_on)
+TEST(a_hunt_is_paused_and_resumed)
 {
     struct stage *stage = *state;
     get(stage, PATH);
@@ -135,7 +135,7 @@ TEST(a_message_is_set_and_deleted)
     assert_problem(400, "missing_field", "text");
 }
 
-TEST(a_deleted_hunt_is_unknown_and_may_come_again)
+TEST(a_deleted_hunt_is_unknown_and_can_be_recreated)
 {
     struct stage *stage = *state;
     claim_at(stage, PLAYER, 1, 0, 0);
@@ -262,7 +262,7 @@ TEST(a_command_that_a_new_run_overtakes_can_be_retried)
     assert_status(200);
 }
 
-TEST_WITH(the_level_says_whom_it_waits_for, open_first_level_stage, close_stage)
+TEST_WITH(pause_and_resume_require_their_level, open_first_level_stage, close_stage)
 {
     struct stage *stage = *state;
     put_json(stage, PAUSE, "{}");

@@ -179,7 +179,7 @@ TEST(concurrent_requests_share_one_update)
     free(text);
 }
 
-TEST(a_list_grows_to_what_it_is_when_it_is_written_at_once)
+TEST(an_incrementally_updated_list_equals_one_written_from_scratch)
 {
     struct stage *stage = *state;
     get_kept(stage);

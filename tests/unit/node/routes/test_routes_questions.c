@@ -91,7 +91,7 @@ static void win(struct stage *stage, struct phone *phone, char ret_code[VOUCHER_
 
 TEST_FIXTURE(open_stage, close_stage);
 
-TEST(a_page_shows_a_tip_once_it_is_taken_and_after_once_the_treasure_is_held)
+TEST(a_page_shows_a_tip_once_revealed_and_the_after_text_once_the_treasure_is_held)
 {
     struct stage *stage = *state;
     play_harbour(stage, QUIZ);
@@ -134,7 +134,7 @@ TEST(a_backdated_grant_for_an_unknown_player_is_not_found)
     assert_body_has("unknown_player");
 }
 
-TEST(a_page_as_of_a_freeze_has_no_after_and_no_later_skip)
+TEST(a_page_as_of_a_freeze_has_no_after_text_and_no_later_skip)
 {
     struct stage *stage = *state;
     struct phone anna = {.page = PATH "/players/" PLAYER, .player = PLAYER};

@@ -66,7 +66,7 @@ TEST(without_a_token_only_loopback_is_trusted)
     assert_problem(403, "loopback_only", "");
 }
 
-TEST(all_else_is_for_everybody)
+TEST(public_routes_are_open_to_remote_clients)
 {
     get(*state, "/v1/hunts");
     get(*state, "/v1/cluster");
@@ -76,7 +76,7 @@ TEST(all_else_is_for_everybody)
     assert_problem(400, "missing_field", "hunt");
 }
 
-TEST(with_a_token_it_does_not_matter_from_where)
+TEST(the_admin_token_is_accepted_from_a_remote_address)
 {
     struct stage *stage = *state;
     char path[] = "/tmp/cairn-test-token-XXXXXX";

@@ -63,7 +63,7 @@ TEST(a_malformed_member_refuses_all_of_the_request)
     assert_non_null(strstr(reply.body, "\"last_seq\":\"0\""));
 }
 
-TEST(the_hunt_is_named_in_one_place)
+TEST(the_hunt_is_named_in_either_the_path_or_the_body)
 {
     struct stage *stage = *state;
     play(stage);
@@ -138,7 +138,7 @@ TEST(the_default_limit_is_fifty)
     json_decref(root);
 }
 
-TEST(the_limits_of_lists_are_kept)
+TEST(the_limit_parameter_of_every_list_is_validated)
 {
     static const char around[] = BOARD "/around/00000001-0000-4000-8000-000000000000";
     static const char *const lists[] = {BOARD, around, AWARDS};
@@ -216,7 +216,7 @@ TEST(a_backup_ends_with_an_epoch_that_a_range_has_begun)
     json_decref(root);
 }
 
-TEST(a_cursor_goes_with_its_epoch)
+TEST(a_cursor_expires_with_its_epoch)
 {
     struct stage *stage = *state;
     char path[128];
@@ -254,7 +254,7 @@ TEST(a_hunt_is_active_at_most_two_epochs_after_the_answer)
     }
 }
 
-TEST(a_cluster_has_sixty_four_hunts)
+TEST(a_cluster_has_at_most_sixty_four_hunts)
 {
     struct stage *stage = *state;
     char path[64];

@@ -97,7 +97,7 @@ TEST(types_are_those_that_browsers_insist_on)
     assert_false(has("Content-Encoding"));
 }
 
-TEST(what_is_no_page_is_not_found)
+TEST(a_path_that_names_no_page_is_not_found)
 {
     static const char *const paths[] = {
         "/play",
@@ -130,7 +130,7 @@ TEST(a_manifest_opens_its_hunt_even_if_the_node_does_not_know_it)
     assert_non_null(strstr(reply.body, "\"name\":\"unheard-of\",\"start_url\":\"../unheard-of\","));
 }
 
-TEST(links_may_carry_what_others_append)
+TEST(a_page_ignores_unknown_query_parameters)
 {
     get(*state, "/play/harbour?utm_source=poster");
 }
@@ -189,7 +189,7 @@ TEST(a_page_is_gzipped_once_and_small)
     assert_true(has("\r\nContent-Encoding: gzip"));
 }
 
-TEST(only_the_worker_may_look_after_pages)
+TEST(only_the_service_worker_has_the_service_worker_allowed_header)
 {
     get(*state, "/pages/play-worker.js");
     assert_true(has("\r\nService-Worker-Allowed: ../play/"));
@@ -197,7 +197,7 @@ TEST(only_the_worker_may_look_after_pages)
     assert_false(has("Service-Worker-Allowed"));
 }
 
-TEST_WITH(pages_may_ask_the_nodes_that_say_where_they_are, open_public, close_stage)
+TEST_WITH(the_policy_lets_pages_connect_to_the_members_public_urls, open_public, close_stage)
 {
     get(*state, "/play/harbour");
     assert_true(has("; connect-src 'self' " HOME "\r\n"));
@@ -207,7 +207,7 @@ TEST_WITH(pages_may_ask_the_nodes_that_say_where_they_are, open_public, close_st
     json_decref(cluster);
 }
 
-TEST_WITH(pages_of_members_may_read_answers_and_others_not, open_public, close_stage)
+TEST_WITH(cors_allows_the_members_origins_and_no_others, open_public, close_stage)
 {
     get_with(*state, "/healthz", "Origin: " HOME "\r\n");
     assert_true(has("\r\nAccess-Control-Allow-Origin: " HOME "\r\n"));
@@ -219,7 +219,7 @@ TEST_WITH(pages_of_members_may_read_answers_and_others_not, open_public, close_s
 }
 
 /* Permission to read responses does not imply admin access, even where loopback is trusted. */
-TEST_WITH(pages_of_members_are_trusted_no_more, open_public, close_stage)
+TEST_WITH(a_members_origin_gets_no_admin_access, open_public, close_stage)
 {
     get_with(*state, "/v1/hunts/harbour", "Origin: " HOME "\r\n");
     assert_problem(403, "foreign_origin", "");

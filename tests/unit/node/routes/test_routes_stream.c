@@ -85,7 +85,7 @@ static int open_harbour(void **state)
 
 TEST_FIXTURE(open_harbour, close_stage);
 
-TEST(a_stream_tells_how_the_hunt_stands_and_what_happens)
+TEST(a_stream_sends_the_hunts_state_and_then_its_events)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -135,7 +135,7 @@ TEST(the_last_id_wins_over_the_cursor)
     hear_end(&listener);
 }
 
-TEST(a_page_is_waited_for)
+TEST(a_long_poll_waits_for_an_event_or_its_timeout)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -158,7 +158,7 @@ TEST(a_page_is_waited_for)
     hear_end(&listener);
 }
 
-TEST(a_node_that_stops_answers_who_waits)
+TEST(a_stopping_node_answers_its_long_polls)
 {
     struct stage *stage = *state;
     struct listener listener;
@@ -393,7 +393,7 @@ TEST(readers_are_limited)
     hear_end(&listeners[1]);
 }
 
-TEST(what_is_wrong_is_refused)
+TEST(invalid_or_unauthorised_event_requests_are_rejected)
 {
     struct stage *stage = *state;
     assert_get_refused(stage, EVENTS "?wait_ms=60001", 422, "out_of_range", "wait_ms");
@@ -410,7 +410,7 @@ TEST(what_is_wrong_is_refused)
     assert_problem(403, "loopback_only", "");
 }
 
-TEST(a_stream_has_a_head)
+TEST(head_on_a_stream_returns_its_content_type)
 {
     struct stage *stage = *state;
     const struct client_request request = {.method = "HEAD", .path = EVENTS, .headers = STREAM};

@@ -133,7 +133,7 @@ TEST(a_card_is_not_replaced_if_the_players_cannot_be_counted)
     assert_string_equal(issued_caller().token, team.token);
 }
 
-TEST(a_page_after_the_deadline_is_the_requests_last)
+TEST(a_request_past_its_deadline_reads_no_further_page)
 {
     const int fd = begin_slow_list(team.code);
     run_ms(TEAM_CODES_PAUSE_MS + cluster_timeouts(stage.node.cluster)->request_ms);

@@ -34,7 +34,7 @@ static json_int_t number_of(const char *key)
 
 TEST_FIXTURE(open_stage, close_stage);
 
-TEST(the_other_editors_version_is_not_lost)
+TEST(if_match_prevents_a_lost_update)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -80,7 +80,7 @@ TEST(two_hundred_forbidden_changes_are_listed_and_all_are_counted)
     json_decref(root);
 }
 
-TEST(the_tag_of_a_gzipped_answer_is_as_good)
+TEST(if_match_accepts_the_etag_of_a_gzipped_response)
 {
     struct stage *stage = *state;
     char tag[64];
@@ -150,7 +150,7 @@ TEST(the_answer_says_when_a_version_starts)
     assert_non_null(strstr(reply.body, "\"outcome\":\"found\""));
 }
 
-TEST(yaml_has_many_names)
+TEST(every_common_yaml_media_type_is_accepted)
 {
     static const char *const types[] = {"application/yaml", "application/x-yaml",
                                         "text/yaml; charset=utf-8", "text/x-yaml", "text/vnd.yaml"};
@@ -238,7 +238,7 @@ TEST(a_hunt_that_reuses_id_and_number_is_another_instance)
     assert_int_equal(number_now(stage), number);
 }
 
-TEST_WITH(what_older_nodes_do_not_know_waits_for_the_level, open_first_level_stage, close_stage)
+TEST_WITH(a_key_of_a_newer_level_is_not_supported_yet, open_first_level_stage, close_stage)
 {
     struct stage *stage = *state;
     put_hunt(stage, PATH, "timing: player\nclaim_ttl_ms: 60000\n" HUNT(1));

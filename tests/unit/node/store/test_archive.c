@@ -228,7 +228,7 @@ static void assert_mode(const char *path, mode_t mode)
     assert_int_equal(about.st_mode & 0777, mode);
 }
 
-TEST(every_entry_is_there_as_it_was)
+TEST(every_archived_entry_reads_back_unchanged)
 {
     struct fixture *fixture = *state;
     struct archive_reader reader;
@@ -330,7 +330,7 @@ TEST(an_archive_that_begins_late_begins_with_a_snapshot)
     assert_measures(fixture, 1, 0, false);
 }
 
-TEST(a_run_is_as_long_as_a_day)
+TEST(a_new_run_of_segments_begins_with_a_snapshot_after_a_day)
 {
     struct fixture *fixture = *state;
     assert_true(archive_run_us(KEEP_DAYS) == ARCHIVE_DAY_US);
@@ -443,7 +443,7 @@ TEST(the_disk_reserve_is_left_to_the_log)
 }
 
 /* Not even root can create a folder there. */
-TEST(a_directory_without_rights_is_a_gap)
+TEST(an_unwritable_directory_makes_a_gap)
 {
     struct fixture *fixture = *state;
     fixture->settings.directory = "/sys";
@@ -511,7 +511,7 @@ TEST(a_copied_snapshot_gets_its_name_only_once_it_is_durable)
 }
 
 /* Opening a FIFO that has no reader blocks. */
-TEST(a_disk_that_blocks_holds_nobody_up)
+TEST(a_blocked_archive_disk_does_not_block_the_caller)
 {
     struct fixture *fixture = *state;
     char path[300];
@@ -623,7 +623,7 @@ static uint32_t remove_at(const struct fixture *fixture, uint64_t after_us)
     return remove_by(fixture, BEGIN_US + after_us);
 }
 
-TEST(a_run_goes_when_its_oldest_claim_is_old)
+TEST(a_run_of_segments_expires_with_its_oldest_claim)
 {
     struct fixture *fixture = *state;
     add(fixture, 10, 0);
@@ -666,7 +666,7 @@ TEST(own_files_expire_by_the_current_retention)
 }
 
 /* A newer release may have written it, with another retention. */
-TEST(what_others_wrote_and_we_cannot_read_stays)
+TEST(an_unreadable_file_of_another_node_never_expires)
 {
     struct fixture *fixture = *state;
     char others[300];
@@ -683,7 +683,7 @@ TEST(what_others_wrote_and_we_cannot_read_stays)
 }
 
 /* A node's clock may be a month ahead when it starts. */
-TEST(the_time_is_that_of_the_logs)
+TEST(the_archive_derives_its_time_from_the_logs)
 {
     struct fixture *fixture = *state;
     fixture->settings.newest_us = 0;
@@ -719,7 +719,7 @@ TEST(a_segment_does_not_wait_for_the_expiry_scan)
     release(path[2], O_WRONLY);
 }
 
-TEST(what_was_left_unfinished_goes_after_a_day)
+TEST(a_partial_file_is_deleted_after_a_day)
 {
     struct fixture *fixture = *state;
     struct stat about;

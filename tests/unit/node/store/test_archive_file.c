@@ -146,7 +146,7 @@ TEST(a_log_may_begin_with_its_first_entry)
 }
 
 /* The buffer for a maximum-size entry is released afterwards. */
-TEST(a_reader_takes_little_memory_behind_a_long_entry)
+TEST(a_reader_shrinks_its_buffer_after_a_long_entry)
 {
     struct fixture *fixture = *state;
     struct archive_reader *reader = &fixture->reader;
@@ -220,7 +220,7 @@ TEST(a_file_that_is_cut_off_is_refused_before_it_is_read)
     }
 }
 
-TEST(other_files_are_named_as_such)
+TEST(a_file_of_another_format_is_rejected_as_not_an_archive)
 {
     struct fixture *fixture = *state;
     const struct snapshot_id id = {.cluster = 1, .node = 2, .group = 3, .index = 4, .term = 5};
@@ -235,7 +235,7 @@ TEST(other_files_are_named_as_such)
     assert_int_equal(close(fd), 0);
 }
 
-TEST(a_snapshot_says_whose_it_is)
+TEST(a_snapshot_file_identifies_its_cluster_node_and_group)
 {
     struct fixture *fixture = *state;
     const struct snapshot_id id = {.cluster = 1, .node = 2, .group = 3, .index = 4, .term = 5};
@@ -259,7 +259,7 @@ TEST(a_snapshot_says_whose_it_is)
 
 /* --- Names ------------------------------------------------------------------------------------ */
 
-TEST(names_say_what_a_file_holds)
+TEST(a_file_name_encodes_kind_group_and_indexes)
 {
     const struct {
         const char *text;
@@ -282,7 +282,7 @@ TEST(names_say_what_a_file_holds)
     }
 }
 
-TEST(other_names_are_none_of_ours)
+TEST(malformed_or_partial_file_names_are_not_recognised)
 {
     static const char *const others[] = {
         "",

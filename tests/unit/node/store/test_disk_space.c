@@ -14,7 +14,7 @@ TEST(a_disk_is_full_below_the_reserve)
     assert_true(disk_space_is_full(false, 0, 1000));
 }
 
-TEST(a_full_one_stays_so_until_a_quarter_more_is_free)
+TEST(a_full_disk_stays_full_until_a_quarter_more_than_the_reserve_is_free)
 {
     assert_true(disk_space_is_full(true, 999, 1000));
     assert_true(disk_space_is_full(true, 1249, 1000));
@@ -35,7 +35,7 @@ TEST(the_largest_numbers_do_not_overflow)
     assert_true(disk_space_is_full(false, 0, UINT64_MAX));
 }
 
-TEST(the_file_system_is_asked)
+TEST(free_space_is_read_from_the_file_system)
 {
     struct scratch scratch;
     struct disk_space *space = NULL;

@@ -337,7 +337,7 @@ static enum status refuse_second(void *context, uint32_t chunk, bool last, const
     return chunk == 1 ? STATUS_NO_MEMORY : STATUS_OK;
 }
 
-TEST(a_readers_own_status_ends_the_reading)
+TEST(a_callbacks_error_ends_the_read_and_is_returned)
 {
     struct fixture *fixture = *state;
     const struct snapshot_sum sum = store_texts(fixture, some.group, some.index, three);
@@ -465,7 +465,7 @@ TEST(an_abort_before_the_commit_leaves_nothing)
     assert_int_equal(fixture->observer.stored_calls, 1);
 }
 
-TEST(an_abort_behind_the_commit_leaves_nothing)
+TEST(an_abort_after_the_commit_leaves_nothing)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -474,7 +474,7 @@ TEST(an_abort_behind_the_commit_leaves_nothing)
     assert_files(fixture, "00000002-0000000000000001.snapshot");
 }
 
-TEST(an_aborted_writing_is_not_current_even_where_the_next_has_its_place)
+TEST(an_aborted_write_is_not_current_even_if_the_next_has_the_same_index)
 {
     struct fixture *fixture = *state;
     begin(fixture, 1, 10);
@@ -510,7 +510,7 @@ TEST(repeated_aborts_and_keeps_do_not_fill_the_queue)
     assert_files(fixture, "00000001-0000000000001388.snapshot");
 }
 
-TEST(a_keep_removes_what_is_older_of_its_group_only)
+TEST(keeping_a_snapshot_removes_only_the_older_ones_of_its_group)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -533,7 +533,7 @@ static bool wants_the_fifth(void *context, uint32_t group, uint64_t index)
     return group == 2 && index == 5;
 }
 
-TEST(what_nothing_refers_to_is_removed_at_the_start)
+TEST(unreferenced_snapshots_are_removed_at_startup)
 {
     struct fixture *fixture = *state;
     (void)store_texts(fixture, 1, 10, three);
@@ -569,7 +569,7 @@ TEST(closing_drops_what_is_not_committed)
 }
 
 /* A file size limit simulates a disk error (EFBIG, not ENOSPC). */
-TEST(what_the_disk_refuses_is_reported_once_and_removed)
+TEST(a_failed_write_is_reported_once_and_its_file_removed)
 {
     struct fixture *fixture = *state;
     struct rlimit before;

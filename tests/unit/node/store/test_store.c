@@ -224,7 +224,7 @@ TEST(a_new_store_is_empty)
     assert_holds(*state, "");
 }
 
-TEST(what_was_submitted_is_there_after_reopening)
+TEST(submitted_writes_survive_reopening)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 7, 3, 2, 11);
@@ -253,7 +253,7 @@ TEST(closing_writes_what_was_submitted_and_drops_what_was_not)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0:\n");
 }
 
-TEST(an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry)
+TEST(an_append_after_a_truncation_in_one_turn_leaves_the_new_entry)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -270,7 +270,7 @@ TEST(an_append_behind_a_truncation_in_one_turn_leaves_the_new_entry)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 0: 1:1=a 2:2=new\n");
 }
 
-TEST(a_truncation_behind_an_append_in_one_turn_drops_it)
+TEST(a_truncation_after_an_append_in_one_turn_drops_it)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -330,7 +330,7 @@ TEST(appends_and_deletions_of_many_groups_share_a_memtable)
     }
 }
 
-TEST(a_compaction_drops_what_is_before_it)
+TEST(a_compaction_drops_the_entries_up_to_its_index)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -345,7 +345,7 @@ TEST(a_compaction_drops_what_is_before_it)
     assert_holds(fixture, "1: term 1 vote 1 replica 11 after 2: 3:1=c\n");
 }
 
-TEST(a_compaction_may_lie_behind_the_last_entry)
+TEST(a_compaction_index_may_lie_beyond_the_last_entry)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 1, 1, 1, 11);
@@ -426,7 +426,7 @@ TEST(a_dropped_group_can_be_recreated)
                           "2: term 1 vote 1 replica 11 after 0: 1:1=a 2:1=b\n");
 }
 
-TEST(what_is_submitted_counts_as_taken)
+TEST(bytes_are_counted_once_they_are_submitted)
 {
     struct fixture *fixture = *state;
     const uint64_t before = store_submitted_bytes(fixture->store);
@@ -438,7 +438,7 @@ TEST(what_is_submitted_counts_as_taken)
 }
 
 /* Only compacted entries are reclaimed. */
-TEST(reclaiming_leaves_everything_else)
+TEST(reclaiming_removes_only_compacted_entries)
 {
     struct fixture *fixture = *state;
     for (uint32_t group = 0; group <= 2; group++) {
@@ -669,7 +669,7 @@ TEST(an_empty_turn_is_reported_without_a_write)
     assert_int_equal(fixture->observer.write_seq, 12);
 }
 
-TEST(what_rocksdb_says_of_stalls_is_understood)
+TEST(the_stall_time_is_parsed_from_rocksdbs_statistics)
 {
     const struct fixture *fixture = *state;
     uint64_t stalled_us = 7;
@@ -688,7 +688,7 @@ TEST(what_rocksdb_says_of_stalls_is_understood)
     rocksdb_free(text);
 }
 
-TEST(the_callers_memory_is_free_after_the_call)
+TEST(an_append_copies_the_callers_data)
 {
     struct fixture *fixture = *state;
     char text[] = "before";
@@ -754,7 +754,7 @@ TEST(a_turn_over_the_bound_is_never_written_in_part)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-TEST(a_read_gives_what_fits_and_aligns_it)
+TEST(a_read_returns_aligned_entries_up_to_its_byte_limit)
 {
     struct fixture *fixture = *state;
     append_text(fixture->store, 1, 1, 1, "");
@@ -893,7 +893,7 @@ static enum status refuse_group(void *context, const struct store_group *group)
     return STATUS_CONFLICT;
 }
 
-TEST(a_readers_own_status_ends_the_reading)
+TEST(a_callbacks_error_ends_the_read_and_is_returned)
 {
     struct fixture *fixture = *state;
     store_hard_state(fixture->store, 4, 1, 1, 11);
@@ -975,7 +975,7 @@ static void damage_table(const struct fixture *fixture, const char *text)
 
 /* Each entry fills a block of its own. Otherwise a replica would start without the entries that it
  * has acknowledged. */
-TEST(an_unreadable_table_is_not_taken_for_the_end_of_a_log)
+TEST(an_unreadable_table_is_not_mistaken_for_the_end_of_a_log)
 {
     static const char *const names[] = {"first entry", "second entry", "third entry", "last entry"};
     static char data[16 << 10];
@@ -1001,7 +1001,7 @@ TEST(an_unreadable_table_is_not_taken_for_the_end_of_a_log)
 }
 
 /* Otherwise a node would start without its replicas, and so without their votes. */
-TEST(an_unreadable_table_is_not_taken_for_the_end_of_the_groups)
+TEST(an_unreadable_table_is_not_mistaken_for_the_end_of_the_groups)
 {
     struct fixture *fixture = *state;
     uint64_t vote = 0;

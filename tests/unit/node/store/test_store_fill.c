@@ -145,7 +145,7 @@ static int teardown(void **state)
 }
 
 /* After a downgrade, an older program would mistake the fill for corruption. */
-TEST_WITH(older_directories_have_none, setup, teardown)
+TEST_WITH(logs_are_not_filled_below_the_preallocation_level, setup, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];
@@ -156,7 +156,7 @@ TEST_WITH(older_directories_have_none, setup, teardown)
     assert_int_equal(logs[count - 1].written, logs[count - 1].size);
 }
 
-TEST_WITH(each_new_log_is_filled_and_ends_without, setup, teardown)
+TEST_WITH(each_new_log_is_filled_and_has_no_fill_left_once_closed, setup, teardown)
 {
     struct scratch *scratch = *state;
     struct log_file logs[16];

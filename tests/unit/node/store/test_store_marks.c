@@ -37,7 +37,7 @@ static void write_times(struct scratch *scratch, uint32_t times)
 
 /* --- Watermark -------------------------------------------------------------------------------- */
 
-TEST(each_durable_write_counts_one_over_restarts)
+TEST(the_watermark_counts_durable_writes_across_restarts)
 {
     struct scratch *scratch = *state;
     assert_int_equal(store_durable_write(scratch->store), 0);
@@ -82,7 +82,7 @@ static void copy_folder(const char *from, const char *to)
     (void)closedir(directory);
 }
 
-TEST(a_copy_that_is_put_back_is_behind)
+TEST(a_restored_copy_of_a_directory_has_an_older_watermark)
 {
     struct scratch *scratch = *state;
     char copy[96];
@@ -118,7 +118,7 @@ TEST(a_directory_needs_level_1_until_it_is_marked)
     assert_int_equal(store_durable_write(scratch->store), 1); /* the identity's write */
 }
 
-TEST(a_mark_counts_when_it_is_durable_and_stays)
+TEST(a_level_mark_applies_once_durable_and_never_decreases)
 {
     struct scratch *scratch = *state;
     struct identity first, second;
@@ -159,7 +159,7 @@ TEST(an_older_program_reports_the_required_level)
 }
 
 /* Programs that predate levels read the boot number first, and reject any version but 1. */
-TEST_WITH(the_level_is_the_start_numbers_version, NULL, NULL)
+TEST_WITH(the_level_is_stored_as_the_boot_numbers_version, NULL, NULL)
 {
     uint8_t value[STORE_SMALL_BYTES_MAX];
     const struct store_key start = store_key_meta("boot");

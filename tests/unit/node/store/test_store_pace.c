@@ -17,7 +17,7 @@ TEST(turns_that_come_one_by_one_never_wait)
     assert_int_equal(0, wait_us(1, 1, 0));
 }
 
-TEST(behind_several_the_next_write_waits_in_proportion)
+TEST(after_a_write_of_several_turns_the_next_waits_in_proportion_to_its_duration)
 {
     assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(2, 100, 100));
     assert_int_equal(100 * STORE_PACE_FACTOR - 100, wait_us(1000, 100, 100));

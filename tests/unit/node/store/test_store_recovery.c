@@ -161,7 +161,7 @@ static void assert_holds(const struct fixture *fixture, uint64_t turns)
     store_close(store);
 }
 
-TEST(whole_logs_in_their_order_are_one)
+TEST(consecutive_complete_logs_are_recovered_as_one)
 {
     const struct fixture *fixture = *state;
     put_writes(fixture, 0, 1, 2, 0);
@@ -186,7 +186,7 @@ TEST(whole_writes_behind_a_torn_log_are_damage)
 }
 
 /* An empty log does not excuse the torn one before it. */
-TEST(a_log_of_zeros_between_them_changes_nothing)
+TEST(a_log_of_zeros_does_not_excuse_the_torn_log_before_it)
 {
     const struct fixture *fixture = *state;
     static const uint8_t zeros[4096];
@@ -255,7 +255,7 @@ TEST(lost_sectors_that_held_whole_writes_are_damage)
     }
 }
 
-TEST(the_tables_tell_whether_the_first_write_of_a_log_is_the_torn_one)
+TEST(the_tables_decide_whether_the_first_write_of_a_log_is_the_torn_one)
 {
     const struct fixture *fixture = *state;
     const unsigned nth = flush_writes(fixture, 2);

@@ -94,7 +94,7 @@ TEST(a_volume_that_is_upgraded_is_used)
     assert_true(run(&volume, 30) >= 150 * MIB);
 }
 
-TEST(an_idle_log_needs_no_caution)
+TEST(an_idle_log_allows_the_maximum_rate)
 {
     struct volume volume = volume_of(16 * MIB);
     (void)run(&volume, 60);

@@ -32,7 +32,7 @@ static void put_and_load(struct scratch *scratch, struct contacts *contacts)
     assert_false(contacts->changed);
 }
 
-TEST(an_empty_directory_remembers_nobody)
+TEST(an_empty_directory_has_no_contacts)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 7};
@@ -40,7 +40,7 @@ TEST(an_empty_directory_remembers_nobody)
     assert_int_equal(contacts.count, 0);
 }
 
-TEST(whoever_moved_last_comes_first_after_a_restart)
+TEST(the_most_recently_changed_contact_is_first_after_a_restart)
 {
     struct scratch *scratch = *state;
     struct contacts contacts = {.count = 0};
@@ -97,7 +97,7 @@ TEST(all_of_the_longest_addresses_are_kept)
     assert_string_equal(contacts.list[CONTACTS_REMEMBERED - 1].address, address);
 }
 
-TEST(what_is_malformed_is_corruption)
+TEST(a_malformed_contact_is_corruption)
 {
     struct scratch *scratch = *state;
     static const uint8_t lengths[][10] = {

@@ -15,7 +15,7 @@
 
 /* --- Numbers ---------------------------------------------------------------------------------- */
 
-TEST(a_start_has_a_number_above_the_time_and_the_last_one)
+TEST(a_boot_number_exceeds_both_the_time_and_the_previous_one)
 {
     const uint64_t first = identity_next_boot(0, NOW_US, 5);
     assert_int_equal(((NOW_US / 1000) << 20) + 6, first);
@@ -27,7 +27,7 @@ TEST(a_start_has_a_number_above_the_time_and_the_last_one)
 }
 
 /* A rolled-back directory has the number of an earlier boot. */
-TEST(starts_from_one_directory_differ)
+TEST(boots_from_a_rolled_back_directory_get_different_numbers)
 {
     const uint64_t old = identity_next_boot(0, NOW_US, 0);
     const uint64_t once = identity_next_boot(old, NOW_US - 1000000, 1234);
@@ -95,7 +95,7 @@ TEST_WITH(unchecked_boots_keep_the_first_watermark, begin, end)
     assert_true(last > first.directory.write);
 }
 
-TEST_WITH(what_was_heard_and_found_old_is_there_at_the_next_start, begin, end)
+TEST_WITH(peers_watermarks_and_a_detected_rollback_survive_a_restart, begin, end)
 {
     struct scratch *scratch = *state;
     struct identity identity;
@@ -116,7 +116,7 @@ TEST_WITH(what_was_heard_and_found_old_is_there_at_the_next_start, begin, end)
 }
 
 /* State about the old cluster does not carry over to the new one. */
-TEST_WITH(a_recovered_directory_is_another_clusters, begin, end)
+TEST_WITH(a_recovered_directory_forgets_the_old_clusters_state, begin, end)
 {
     struct scratch *scratch = *state;
     struct identity before, after;

@@ -28,7 +28,7 @@ static const char *written(void)
     return page;
 }
 
-TEST_WITH(a_family_says_what_it_is_and_then_its_samples, begin, NULL)
+TEST_WITH(a_family_has_help_and_type_lines_before_its_samples, begin, NULL)
 {
     metrics_text_family(&text, "cairn_epoch", METRICS_GAUGE, "The open epoch.");
     metrics_text_number(&text, NULL, UINT64_MAX);
@@ -125,7 +125,7 @@ TEST_WITH(every_bound_counts_exactly, begin, NULL)
     }
 }
 
-TEST_WITH(a_page_that_is_too_long_is_known_to_be, begin, NULL)
+TEST_WITH(an_overflowing_page_is_flagged_and_stops_growing, begin, NULL)
 {
     metrics_text_family(&text, "cairn_x", METRICS_GAUGE, "X.");
     while (!text.overflowed) {

@@ -160,7 +160,7 @@ static bool has_dropped_stale(void)
     return measure(stage.theirs).dropped_stale > 0;
 }
 
-TEST(what_overflows_expires_or_loses_its_link_is_logged)
+TEST(frames_dropped_by_overflow_expiry_or_unlinking_are_logged)
 {
     static uint8_t frame[ENVELOPE_BODY_MAX];
     peers_close(stage.node.peers);

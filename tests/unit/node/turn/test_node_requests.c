@@ -83,7 +83,7 @@ static uint32_t give_up_all(struct fixture *fixture)
     return requests_expire(fixture->requests, UINT64_MAX);
 }
 
-TEST(results_are_given_in_their_places_when_all_are_in)
+TEST(results_are_delivered_in_request_order_once_all_have_arrived)
 {
     struct fixture *fixture = *state;
     const uint64_t request_id = add_request(fixture, 0, 3);
@@ -130,7 +130,7 @@ TEST(a_treasures_name_outlives_the_definition_it_came_from)
     assert_string_equal(fixture->story, expected);
 }
 
-TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
+TEST(an_expired_action_is_unavailable_and_its_late_result_is_ignored)
 {
     struct fixture *fixture = *state;
     const uint64_t request_id = add_request(fixture, 100, 2);
@@ -143,7 +143,7 @@ TEST(what_is_late_is_unavailable_and_what_comes_later_is_ignored)
     assert_string_equal(fixture->story, "results unavailable found ");
 }
 
-TEST(a_token_is_not_used_again)
+TEST(a_request_id_is_not_reused)
 {
     struct fixture *fixture = *state;
     const uint64_t first = add_request(fixture, 0, 1);
@@ -180,7 +180,7 @@ TEST(a_full_table_rejects_requests)
     }
 }
 
-TEST(only_the_old_ones_expire)
+TEST(only_overdue_requests_expire)
 {
     struct fixture *fixture = *state;
     (void)add_request(fixture, 10, 1);
@@ -224,7 +224,7 @@ TEST(a_proposal_that_expires_has_an_unknown_outcome)
     assert_string_equal(fixture->story, "defined unknown outcome ");
 }
 
-TEST(strange_tokens_are_ignored)
+TEST(unknown_request_ids_are_ignored)
 {
     struct fixture *fixture = *state;
     const uint64_t request_id = add_request(fixture, 0, 1);
@@ -235,7 +235,7 @@ TEST(strange_tokens_are_ignored)
     assert_string_equal(fixture->story, "");
 }
 
-TEST(what_is_answered_is_counted_with_the_time_it_took)
+TEST(delivered_results_are_counted_with_their_latency)
 {
     struct fixture *fixture = *state;
     const struct metrics *metrics = &fixture->metrics;

@@ -68,7 +68,7 @@ TEST(enough_actions_are_forwarded_at_once)
     assert_int_equal(pace_plan(&pace, &light, NOW_US).forward_us, 0);
 }
 
-TEST(another_leader_ends_the_interval_in_its_second_half)
+TEST(another_leaders_append_ends_the_interval_only_in_its_second_half)
 {
     struct pace pace = after_requests(300, PACE_CROWD);
     const uint64_t half_us = NOW_US + PACE_INTERVAL_US / 2;

@@ -100,7 +100,7 @@ static void assert_verdict(const char *text, const char *next)
 
 /* --- The history ------------------------------------------------------------------------------ */
 
-TEST(a_failover_leaves_a_trace)
+TEST(a_failover_is_recorded_as_events)
 {
     begin(3);
     pass(2);
@@ -277,7 +277,7 @@ TEST(a_failure_before_the_start_counts_from_the_start)
     assert_verdict("Degraded: n2 is down; survives no further failure", "Moving 6 ranges");
 }
 
-TEST(an_outage_asks_for_the_missing_nodes)
+TEST(the_advice_in_an_outage_is_to_start_the_missing_nodes)
 {
     begin(24);
     pass(1);
@@ -395,7 +395,7 @@ TEST(many_broken_links_make_one_sentence_and_one_event)
     assert_events("0 link_broken n2 n3 1953");
 }
 
-TEST(a_broken_link_is_no_news_when_its_ends_change_position)
+TEST(a_broken_link_is_not_reported_again_when_its_ends_change_position)
 {
     begin(4);
     (void)toggle_link(3, 4);
