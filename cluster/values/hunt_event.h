@@ -1,4 +1,4 @@
-/* cluster/values/hunt_event.h -- An item of a hunt's event feed (docs/back-ends.md#events).
+/* cluster/values/hunt_event.h -- An item of a hunt's event feed (docs/events.md).
  *
  * (range, stamp) identifies an event permanently and on every node, across failovers, restarts and
  * moves. Events are immutable, except for the player's name, and the player's id after an erasure.

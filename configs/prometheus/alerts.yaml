@@ -385,7 +385,7 @@ groups:
         annotations:
           summary: The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}
           description: Clients will refuse to connect once it has expired. Renew it and reload the node.
-          runbook: docs/deploy.md#https
+          runbook: docs/network.md#https
 
       - alert: CairnShedding
         expr: rate(cairn_requests_shed_total[1m]) > 0

@@ -25,7 +25,7 @@ target_link_libraries(cairn_description PRIVATE cairn_flags)
 set_target_properties(cairn_description PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
 
 file(GLOB_RECURSE site CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/node/pages/*" "${PROJECT_SOURCE_DIR}/docs/*.png")
-set(guide event-day.md editor.md import.md answers.md player-page.md)
+set(guide event-day.md special-cases.md editor.md import.md answers.md player-page.md)
 list(TRANSFORM guide PREPEND "${PROJECT_SOURCE_DIR}/docs/")
 set(operator_help "${PROJECT_SOURCE_DIR}/docs/troubleshoot.md")
 find_program(CAIRN_CMARK cmark-gfm REQUIRED)

@@ -203,7 +203,7 @@ def test_a_role_without_update_relays_on_and_erases_once_granted(table: Table, s
 
 
 def test_the_manuals_statement_gives_the_same_rows(table: Table, script: Script) -> None:
-    manual = (SOURCE / "docs/back-ends.md").read_text()
+    manual = (SOURCE / "docs/events.md").read_text()
     statement = next(block for block in manual.split("```sql")[1:] if "was_hash" in block.split("```")[0])
     script.play(30)
     events = script.feed.all()

@@ -33,8 +33,8 @@ RALLY = """{ hunt: rally, plane: geo, join: { code: TENT },
 
 _, _, SET_UP = blocks("deploy.md", "One server")
 INSTALL_COPY, ACCEPT_PEERS, JOIN = blocks("deploy.md", "Three machines")
-SECRETS, = blocks("deploy.md", "By hand")
-LOAD, = blocks("deploy.md", "Load testing")
+SECRETS, = blocks("install.md", "By hand")
+LOAD, = blocks("sizing.md", "Load testing")
 ARCHIVE, = blocks("maintain.md", "The archive")
 
 
@@ -154,7 +154,7 @@ def test_a_configuration_by_hand_is_kept_until_it_is_moved_aside(site: Site, sta
     server = site.boot("by-hand", "10.0.0.1", stack)
     site.internet.point("old.example.org", server.address)
     server.type(SECRETS)
-    [configuration] = blocks("deploy.md", "By hand", "yaml")
+    [configuration] = blocks("install.md", "By hand", "yaml")
     (server.root / CONFIGURATION).write_text(configuration)
     server.type("systemctl enable --now cairnd")
     secrets = server.type("cat /etc/cairn/*.{key,token}")

@@ -121,7 +121,7 @@ def check_unit(machine: Machine) -> None:
 def check_wait_services(machine: Machine) -> None:
     """The services that the manual tells the operator to enable exist, and delay the unit. Needs the network."""
     assert "time-sync.target" in confined.settings((machine.root / UNIT).read_text(), "After")[0].split()
-    manual = (machine.root / "usr/share/doc/cairn/docs/deploy.md").read_text()
+    manual = (machine.root / "usr/share/doc/cairn/docs/install.md").read_text()
     services = re.findall(r"`systemctl enable (\S*wait\S*)`", manual)
     assert len(services) == 2, services
     machine.run("sh", "-c", "cd /tmp && apt-get download chrony systemd && for one in *.deb; do dpkg -x $one .; done")

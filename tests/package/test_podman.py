@@ -20,9 +20,10 @@ from harness.cases import ARGUMENTS, fixture, main, needs, skip
 from harness.manual import blocks, filled, typed
 from machine import enter_network, leave_network
 
-README, = blocks("../README.md", "Cairn")
+FIRST_COMMANDS, FIRST_CLAIM = blocks("../README.md", "Cairn")
+BREAK_IT, = blocks("../README.md", "The cluster")
 PACKAGE, _, _ = blocks("deploy.md", "One server")
-FROM_SOURCE, = blocks("deploy.md", "From source")
+FROM_SOURCE, = blocks("install.md", "From source")
 ONE_NODE, = blocks("docker.md", "One node")
 OWN_FOLDER, RESTORE = blocks("docker.md", "Volumes")
 DEFAULTS, = blocks("docker.md", "Defaults")
@@ -106,15 +107,15 @@ def assert_administers() -> None:
 
 def test_the_readme_works_in_a_container_and_leaves_files_to_their_owner(laptop: Laptop) -> None:
     assert "Creating the container" in laptop.type("./dev install; podman stop --all")
-    up, kill, down, *tests = README.splitlines()
+    (up, test), (kill, start, add, down) = FIRST_COMMANDS.splitlines(), BREAK_IT.splitlines()
     with own_network():
         assert "none of those was lost" in (shown := laptop.type(up)), shown
         assert_administers()
+        assert '"outcome":"found"' in (shown := laptop.type(FIRST_CLAIM)), shown
         assert "Killed n1" in laptop.type(kill) and Endpoint(7802).get("/v1/hunts/island/leaderboard")[0] == 200
         assert "n2" in laptop.type("./dev shell cairnctl --node 127.0.0.1:7802 members")
-        assert "Stopped n2, n3" in laptop.type(down)
-        for command in tests:
-            print(*laptop.type(command).splitlines()[-40:], sep="\n")
+        assert "Stopped n1, n2, n3, n4" in (shown := laptop.type(f"{start}\n{add}\n{down}")), shown
+        print(*laptop.type(test).splitlines()[-40:], sep="\n")
     assert not (foreign := laptop.type(f"find . ! -uid {USER}").strip()), foreign
 
 

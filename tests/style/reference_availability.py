@@ -1,5 +1,5 @@
 #!/usr/bin/env tests/python
-"""Generator of the availability table in docs/guarantees.md, from chaos/availability.tsv.
+"""Generator of the availability table in docs/availability.md, from chaos/availability.tsv.
 
     reference_availability.py ROOT             fail with a diff if the table is stale
     reference_availability.py ROOT --update    rewrite the table
@@ -12,7 +12,7 @@ from pathlib import Path
 import availability_table
 from reference_api import check_or_update, table
 
-PAGE = "docs/guarantees.md"
+PAGE = "docs/availability.md"
 UPDATE = "tests/style/reference_availability.py . --update"
 COLUMNS = {"title": "operation", "R": "R", "S": "S", "RS": "R and S", "M": "M", "L": "L"}
 HEAD = "| operation | R |"

@@ -1,8 +1,7 @@
-"""docs/getting-started.md, typed from top to bottom. It runs in network and pid namespaces of its own."""
+"""docs/getting-started.md, typed from top to bottom, and the README's claim, in network and pid namespaces."""
 
 import os
 import re
-import shlex
 import subprocess
 from contextlib import ExitStack
 from pathlib import Path
@@ -11,9 +10,12 @@ from harness import BIN, SOURCE, Endpoint
 from harness.cases import main
 from harness.manual import blocks, typed
 
-PLAY, = blocks("getting-started.md", "Play")
+START, = blocks("getting-started.md", "Start")
+PUBLISH, = blocks("getting-started.md", "Publish a hunt")
+CLAIM, = blocks("getting-started.md", "Claim a treasure")
+WIN, = blocks("getting-started.md", "Win the prize")
 KILL, GROW = blocks("getting-started.md", "Break it")
-PUBLISH, CLAIM, RESULT = blocks("getting-started.md", "Publish a hunt")
+_, README_CLAIM = blocks("../README.md", "Cairn")
 AT_HOME, = blocks("getting-started.md", "Play at home")
 STOP, = blocks("getting-started.md", "Stop")
 LAN = "192.168.100.100"
@@ -28,13 +30,15 @@ def test_the_guide_does_what_it_says(stack: ExitStack, folder: str) -> None:
         return typed(commands, folder=folder, CAIRN_BIN=BIN, PATH=os.environ["PATH"], no_proxy="*")
 
     stack.callback(enter, STOP)
-    assert "none of those was lost" in (shown := enter(PLAY)), shown
+    assert "none of those was lost" in (shown := enter(START)), shown
+    shown = enter(PUBLISH + CLAIM + WIN)
+    assert re.search(r'(?s)"outcome":"found".*"score":"10".*"replayed":true.*"outcome":"pending"', shown), shown
+    assert re.search(r"(?m)^ *1 .*4be0643f.*110|^ *1 .*110.*4be0643f", shown), shown
+    assert README_CLAIM.rstrip().rpartition("# ... ")[2].removesuffix(" ...") in (shown := enter(README_CLAIM)), shown
+
     enter(KILL)
     assert Endpoint(7802).get("/v1/hunts/island/leaderboard")[0] == 200
-    before, inside = re.split(r"(?m)^\./dev shell.*\n", GROW)
-    shown = enter(before + "./dev shell bash -ec " + shlex.quote(inside + PUBLISH + CLAIM + RESULT))
-    assert "n4" in shown and re.search(r'(?s)"outcome":"pending".*"replayed":true', shown), shown
-    assert re.search(r"(?m)^ *1 .*4be0643f.*100|^ *1 .*100.*4be0643f", shown), shown
+    assert "n4" in (shown := enter(GROW)), shown
 
     subprocess.run(["ip", "-batch", "-"], check=True, text=True, input=(
         f"link add wifi type veth peer name air\naddress add {LAN}/24 dev wifi\nlink set wifi up\nlink set air up\n"))

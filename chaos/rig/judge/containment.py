@@ -37,7 +37,7 @@ ROUNDS = 6  # of each, once all bounds have been reached
 PROMPT = ("health check", "claim", "batch", "preview")
 WAIT_CPU_MS = 100
 
-# From docs/sizing.md and docs/deploy.md: the node itself, pictures, and unfinished requests and unread responses. The
+# From docs/sizing.md and docs/limits.md: the node itself, pictures, and unfinished requests and unread responses. The
 # players and finds of a run, and each range's ledgers, are small beside them.
 NODE_MIB = 64 + 64 + 66
 RANGE_MIB = 4

@@ -17,7 +17,7 @@ config:
   http:
     # `auto` would count the machine's CPUs, since the pod has no CPU limit. Raise it with the CPU request.
     threads: 0
-    # A street map, whose provider sees roughly where players are: see "Map tiles" in docs/deploy.md.
+    # A street map, whose provider sees roughly where players are: see "Map tiles" in docs/network.md.
     # map_tiles: https://tile.openstreetmap.org/{z}/{x}/{y}.png
     # map_attribution: © OpenStreetMap contributors https://www.openstreetmap.org/copyright
 
