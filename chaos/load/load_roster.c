@@ -2,7 +2,7 @@
 
 #include "chaos/load/load_setup.h"
 
-/* A token goes into a header. */
+/* A token goes into a header, so only visible ASCII is accepted. */
 static bool is_token(const json_t *token)
 {
     const char *text = json_string_value(token);

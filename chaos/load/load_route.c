@@ -6,7 +6,8 @@
 #include "chaos/load/load_setup.h"
 #include "node/http/http_client.h"
 
-/* An election takes about 0.5 s, and each poll costs a node about 0.1 ms. */
+/* An election takes about 0.5 s, and each poll costs a node about 0.1 ms, so this interval finds a
+ * new leader soon and adds little load. */
 #define LOOK_US        200000
 #define PAGE_BYTES_MAX ((size_t)1 << 20)
 

@@ -37,7 +37,7 @@ struct loop {
     LIST_ENTRY(loop) all;
 };
 
-/* An event_base has no member for our data. */
+/* An event_base has no member for our data, so its loop is looked up in this list. */
 static LIST_HEAD(, loop) loops = LIST_HEAD_INITIALIZER(loops);
 static pthread_mutex_t loops_mutex = PTHREAD_MUTEX_INITIALIZER;
 

@@ -9,7 +9,7 @@
 #include "node/ctl/print.h"
 #include "node/hunts/hunt_json.h"
 
-/* Publishing a competing version can take five seconds. */
+/* Publishing a competing version can take five seconds, so the tries span about six. */
 #define TRIES    20
 #define RETRY_NS 300000000L
 

@@ -13,7 +13,7 @@
 #include "node/http/http_trust.h"
 #include "node/hunts/hunt_json.h"
 
-/* Publishing a hunt version alone can take five seconds. */
+/* Publishing a hunt version alone can take five seconds, so the timeout is well above that. */
 #define ANSWER_MS 15000
 #define PROBE_MS  2000
 

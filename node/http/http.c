@@ -54,7 +54,7 @@ void http_server_update_time(struct http_server *server)
     server->now_us = clock_monotonic_us();
 }
 
-/* strftime would take the names of days and months from the locale. */
+/* strftime would take the names of days and months from the locale, so they are listed here. */
 const char *http_server_date(struct http_server *server)
 {
     static const char days[7][4] = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};

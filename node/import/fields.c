@@ -111,7 +111,7 @@ static void add_single(struct place_fields *fields, const struct field_text *tex
     const struct heading *heading = &text->heading;
     struct field_text *kept = &fields->texts[heading->field];
     const bool filled = kept->text[0] != '\0';
-    /* A note is not worth its place. */
+    /* An unreadable cell rejects its place, so an unreadable note is ignored instead. */
     const bool usable = heading->field != PLACE_FIELD_NONE &&
                         (heading->field != PLACE_FIELD_NOTE || cell_is_readable(text->kind));
     const bool wins = usable && (!filled || heading->rank < kept->heading.rank);

@@ -8,7 +8,7 @@
 #include "cluster/base/status.h"
 #include "node/base/clock.h"
 
-/* A close normally takes milliseconds. */
+/* A close normally takes milliseconds, so one that lasts this long counts as stuck. */
 #define CLOSE_US UINT64_C(2000000)
 
 struct closer {

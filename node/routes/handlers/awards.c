@@ -208,7 +208,7 @@ static bool apply_freeze(const struct call *call, const struct hunt *hunt, struc
     return true;
 }
 
-/* A treasure's id can give away its place. */
+/* A treasure's id can give away its place, so the public sees none before the hunt opens. */
 static bool hides_treasures(const struct call *call, const struct hunt *hunt)
 {
     const struct settings *settings = cluster_settings(node_cluster(call->routes->node));

@@ -454,7 +454,8 @@ static void free_file(struct reading *reading)
     free(hunt);
 }
 
-/* Even a hostile file of this size takes the event loop only about a time slice. */
+/* Even a hostile file of this size takes the event loop only about a time slice, so it is parsed
+ * there without queueing. */
 #define SMALL_FILE_BYTES ((size_t)4 << 10)
 
 /* Parses the file, on the thread for drafts unless it is small. */

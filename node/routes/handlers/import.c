@@ -12,7 +12,7 @@
 #include "node/routes/request/hunt_queue.h"
 #include "node/routes/request/reading.h"
 
-/* Far more than a real file takes. CPU time does not depend on the node's load. */
+/* Far more than a real file takes. It is CPU time, so the node's load fails no import. */
 #define CPU_MS_MAX 3000
 
 struct import_job {

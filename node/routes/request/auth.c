@@ -160,7 +160,8 @@ static void challenge_desk(struct http_request *request)
                          "revoked");
 }
 
-/* A node of an earlier release would take a forwarded request as authorised. */
+/* A node of an earlier release would treat a forwarded request as authorised, so desk tokens are
+ * rejected below LEVEL_DESK. */
 static bool admit_desk_level(const struct call *call)
 {
     const struct cluster *cluster = node_cluster(call->routes->node);

@@ -241,7 +241,7 @@ const struct http_answer routes_stream_head = {.status = 200,
                                                .headers_count = sizeof stream_headers /
                                                                 sizeof stream_headers[0]};
 
-/* An EventSource cannot send a token. */
+/* An EventSource cannot send a token, so a request that has one comes from another client. */
 static bool may_be_event_source(const struct http_request *request)
 {
     const char *last = strrchr(http_request_path(request), '/');

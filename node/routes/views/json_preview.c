@@ -12,7 +12,7 @@
 #include "node/routes/views/hunt_info.h"
 #include "node/routes/views/player_page.h"
 
-/* About half a second. */
+/* About half a second. Other hunts wait for the thread, so a costlier preview is rejected. */
 #define PREVIEW_WORK_MAX (100 * WORK_MAX)
 
 /* --- The request */

@@ -12,7 +12,8 @@
 #include "node/routes/request/reply.h"
 #include "proto/answer_code.h"
 
-/* Other hunts' uploads wait for the thread. */
+/* Other hunts' files, previews and pictures wait for the same thread, so a page ends with the row
+ * that reaches this much work, about 80 ms, and its cursor continues from there. */
 #define PAGE_WORK_MAX (16 * (uint64_t)WORK_MAX)
 
 struct wrong_answer_row {
