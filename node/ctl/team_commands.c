@@ -1,6 +1,6 @@
-/* The commands `teams list`, `teams add` and `teams cards`. Each step returns a ctl_answer, which
- * has no `json` on success. node/pages/admin/teams.js mirrors them; a browser test compares both.
- */
+/* The commands `teams list`, `teams add` and `teams cards`. node/pages/admin/teams.js mirrors them,
+ * and a browser test compares the two. Each step returns a ctl_answer, which has no `json`
+ * on success. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
