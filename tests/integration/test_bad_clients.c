@@ -165,7 +165,7 @@ TEST(a_request_that_is_sent_byte_by_byte_is_408)
 }
 
 /* A client that sends nothing is disconnected without a response. */
-TEST(a_client_that_says_nothing_is_let_go)
+TEST(a_silent_client_is_disconnected_without_a_response)
 {
     struct test *test = *state;
     start(test, "limits.request_ms=1000");
@@ -193,7 +193,7 @@ static bool vanish(struct link *link)
     return true;
 }
 
-TEST(a_client_that_vanished_is_let_go)
+TEST(the_connection_of_a_vanished_client_is_closed)
 {
     struct test *test = *state;
     start(test, "limits.request_ms=1000");
@@ -267,7 +267,7 @@ static uint64_t go_on(struct test *test, uint64_t for_ms)
     return process_cpu_ms(&test->process) - cpu;
 }
 
-TEST(without_descriptors_old_clients_go_on_and_new_ones_wait)
+TEST(without_descriptors_open_connections_are_served_and_new_ones_wait)
 {
     struct test *test = *state;
     struct answer answer;
@@ -345,7 +345,7 @@ TEST(a_store_without_descriptors_does_not_blame_the_disk)
 /* --- All at once ------------------------------------------------------------------------------ */
 
 /* Runs cairn-attack at full speed: every request must be rejected correctly. */
-TEST(an_attack_is_refused_altogether)
+TEST(every_request_of_cairn_attack_is_rejected_as_expected)
 {
     struct test *test = *state;
     char command[512];

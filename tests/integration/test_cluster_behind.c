@@ -54,7 +54,7 @@ static void run_until_dropped(struct trio *trio, uint32_t away)
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(a_node_that_was_away_for_too_long_goes_on_from_its_leaders_snapshots)
+TEST(a_node_behind_the_compacted_log_catches_up_from_its_leaders_snapshots)
 {
     struct trio *trio = *state;
     const uint32_t away = (uint32_t)rng_below(&trio->rng, CLUSTER_NODES);

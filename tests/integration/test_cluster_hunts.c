@@ -113,7 +113,7 @@ static void wait_until_all_say_the_same_of_hunts(struct trio *trio)
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(a_version_put_at_any_node_judges_from_one_epoch_on_everywhere)
+TEST(a_version_uploaded_at_any_node_becomes_active_in_the_same_epoch_everywhere)
 {
     struct trio *trio = *state;
     struct versions versions = {.count = 0};
@@ -130,7 +130,7 @@ TEST(a_version_put_at_any_node_judges_from_one_epoch_on_everywhere)
 }
 
 /* Checks pages, receipts, boards and retries at each node, without faults. */
-TEST(every_node_tells_of_every_claim)
+TEST(every_node_reports_every_acknowledged_claim)
 {
     struct trio *trio = *state;
     trio_begin(trio);

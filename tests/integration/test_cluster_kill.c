@@ -97,7 +97,7 @@ TEST(kill_9_of_any_nodes_loses_no_acknowledged_claim_and_counts_none_twice)
 }
 
 /* The node is killed while all players are claiming the treasure. */
-TEST(three_win_a_treasure_for_three_though_a_node_is_killed)
+TEST(a_supply_of_three_has_three_winners_though_a_node_is_killed)
 {
     struct trio *trio = *state;
     struct gold gold;
@@ -183,7 +183,7 @@ static void wait_for_clock_offset(struct trio *trio, uint32_t at, uint32_t numbe
     }
 }
 
-TEST(a_killed_node_has_failed_for_the_others_until_it_is_back)
+TEST(a_killed_node_is_reported_as_failed_until_it_restarts)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -211,7 +211,7 @@ static void await_leaderless(const struct process *process, double ranges)
 }
 
 /* The warning appears in /readyz, the log and the metrics. */
-TEST(a_node_that_is_left_alone_says_whom_its_ranges_wait_for)
+TEST(a_node_without_a_quorum_names_the_nodes_that_its_ranges_wait_for)
 {
     static const char text[] = "ranges 0-7 have no majority: their claims are refused until n2 or "
                                "n3 is back";

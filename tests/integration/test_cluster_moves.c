@@ -144,7 +144,7 @@ static void drain_and_remove(struct scenario *scenario, uint32_t number)
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(three_nodes_become_six_and_four)
+TEST(a_cluster_grows_from_three_nodes_to_six_and_shrinks_to_four_under_load)
 {
     static struct scenario scenario;
     struct trio *trio = *state;

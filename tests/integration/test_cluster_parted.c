@@ -78,7 +78,7 @@ static void configure_nodes(struct trio *trio, char *keys, size_t keys_bytes)
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(an_old_leader_that_its_clients_still_reach_loses_and_doubles_nothing)
+TEST(a_partitioned_leader_that_clients_still_reach_loses_and_duplicates_no_claim)
 {
     struct trio *trio = *state;
     struct gold gold;

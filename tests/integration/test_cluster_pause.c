@@ -20,7 +20,7 @@
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled)
+TEST(a_suspended_node_resumes_and_no_claim_is_lost_or_duplicated)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -38,7 +38,7 @@ TEST(a_node_that_stood_still_comes_back_and_nothing_is_lost_or_doubled)
     trio_compare(trio);
 }
 
-TEST(a_node_that_is_stopped_under_load_hands_over_first)
+TEST(a_node_that_is_stopped_under_load_transfers_leadership_first)
 {
     struct trio *trio = *state;
     trio_begin(trio);
@@ -74,7 +74,7 @@ TEST(a_node_that_is_stopped_under_load_hands_over_first)
 
 /* --- A limited treasure ----------------------------------------------------------------------- */
 
-TEST(three_win_a_treasure_for_three_though_a_node_stands_still)
+TEST(a_supply_of_three_has_three_winners_though_a_node_is_suspended)
 {
     struct trio *trio = *state;
     struct gold gold;

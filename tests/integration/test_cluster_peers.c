@@ -113,7 +113,7 @@ TEST(a_node_with_another_key_stays_out_and_disturbs_nobody)
 
 /* Rolling key rotation: all nodes accept the new key, then all encrypt with it, then the old one is
  * removed. */
-TEST(keys_are_exchanged_node_by_node)
+TEST(the_cluster_key_is_rotated_node_by_node)
 {
     struct trio *trio = *state;
     static const char *const steps[] = {"B", "BC", "CB", "C"};
@@ -174,7 +174,7 @@ TEST(a_peer_port_for_other_machines_needs_keys)
 /* --- Strangers -------------------------------------------------------------------------------- */
 
 /* Another cluster has two nodes. The first dies, and one of ours takes its address. */
-TEST(a_node_of_another_cluster_that_calls_is_refused)
+TEST(a_node_of_another_cluster_that_connects_is_rejected)
 {
     struct trio *trio = *state;
     struct process others[2];

@@ -416,7 +416,7 @@ static void lose_a_majority(struct stage *stage, uint32_t observer)
     check_all(stage);
 }
 
-TEST(every_node_says_the_same_whatever_moves)
+TEST(every_node_answers_scatter_queries_alike_while_replicas_move)
 {
     struct stage *stage = *state;
     put_hunt(stage);

@@ -47,7 +47,7 @@ static const char *const older[] = {"--set=cluster.level=2", NULL};
 
 static const char *const nobody_named[] = {"--set=cluster.join=[]", NULL};
 
-TEST(a_fourth_node_comes_back)
+TEST(a_fourth_node_without_replicas_rejoins_after_each_restart)
 {
     struct nodes nodes;
     struct process fourth;
@@ -72,7 +72,7 @@ TEST(a_fourth_node_comes_back)
     nodes_fini(&nodes);
 }
 
-TEST(the_second_of_two_comes_back)
+TEST(the_second_of_two_nodes_rejoins_after_a_restart)
 {
     struct process first, second;
     char joins[PROCESS_PATH_BYTES + 16];
@@ -88,7 +88,7 @@ TEST(the_second_of_two_comes_back)
 }
 
 /* The others may have created hunts that it does not know. */
-TEST(one_that_hears_from_nobody_denies_no_hunt)
+TEST(an_isolated_node_answers_503_for_an_unknown_hunt)
 {
     struct nodes nodes;
     struct link link;
@@ -151,7 +151,7 @@ static uint16_t port_said(const struct process *process)
 }
 
 /* Its snapshot was taken when the hunt was proposed, and no peer is there to report the result. */
-TEST(one_that_has_not_read_all_takes_no_hunt_for_a_new_one)
+TEST(a_node_that_has_not_caught_up_answers_503_for_a_hunt_that_it_saw_proposed)
 {
     struct nodes nodes;
     struct link link;
@@ -216,7 +216,7 @@ static void wait_until_said(const struct process *process, const char *what, uin
     }
 }
 
-TEST(one_that_was_replaced_deletes_what_it_held_and_gets_its_share)
+TEST(a_replaced_node_that_returns_drops_its_old_replicas_and_gets_new_ones)
 {
     struct nodes nodes;
     struct process fourth;

@@ -157,12 +157,12 @@ static void miss_recreation(struct trio *trio, const char *epoch, bool beyond_le
 
 TEST_FIXTURE(trio_setup, trio_teardown);
 
-TEST(a_partition_within_the_lease_misleads_no_request)
+TEST(no_request_reaches_a_deleted_hunt_after_a_partition_within_the_lease)
 {
     miss_recreation(*state, "--set=cluster.epoch_ms=1500", false);
 }
 
-TEST(a_partition_beyond_the_lease_misleads_no_request)
+TEST(no_request_reaches_a_deleted_hunt_after_a_partition_beyond_the_lease)
 {
     miss_recreation(*state, "--set=cluster.epoch_ms=200", true);
 }

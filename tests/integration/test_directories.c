@@ -75,7 +75,7 @@ TEST(a_founder_without_its_directory_founds_no_second_cluster)
 
 /* The node rejoins by itself, as a new member under its old name, and catches up from the
  * others. */
-TEST(a_directory_that_is_put_back_is_moved_aside)
+TEST(a_rolled_back_directory_is_moved_aside_and_the_node_rejoins)
 {
     struct process *node = &nodes.list[1];
     stop(node);

@@ -203,7 +203,7 @@ TEST(a_snapshot_on_a_full_disk_leaves_nothing)
 
 /* A writeback error is reported only once, so the final fsync would succeed. Each call waits for
  * one portion and starts the next. */
-TEST(a_portion_that_was_not_written_out_fails_the_snapshot)
+TEST(a_writeback_error_fails_the_snapshot)
 {
     for (int call = 1; call <= 5; call++) {
         char inject[64];
@@ -215,7 +215,7 @@ TEST(a_portion_that_was_not_written_out_fails_the_snapshot)
     assert_stores_large("sync_file_range:error=EROFS:when=3", STATUS_IO, 0);
 }
 
-TEST(a_file_system_that_writes_out_no_portions_is_no_failure)
+TEST(a_snapshot_succeeds_where_sync_file_range_is_unsupported)
 {
     assert_stores_large("sync_file_range:error=ENOSYS", STATUS_OK, 1);
     assert_stores_large("sync_file_range:error=EINVAL", STATUS_OK, 1);
@@ -249,7 +249,7 @@ TEST(a_table_is_not_synced_for_each_portion_where_portions_are_unsupported)
 }
 
 /* The first few calls are RocksDB's probes for support. */
-TEST(a_portion_that_was_not_written_out_fails_the_flush_and_keeps_the_log)
+TEST(a_writeback_error_fails_the_flush_and_keeps_the_log)
 {
     struct scratch scratch;
     struct store_entries read;
@@ -300,7 +300,7 @@ static void find_log(char *path, size_t bytes, const char *folder)
 
 /* A truncated tail could reappear after a power loss, in front of later acknowledged writes. So
  * nothing is written until the truncation is durable, however often the node restarts. */
-TEST(a_torn_end_is_gone_for_good_before_the_store_opens)
+TEST(a_torn_log_tail_is_durably_truncated_before_the_store_opens)
 {
     char folder[FOLDER_BYTES];
     char path[FOLDER_BYTES + 16], log[512];

@@ -171,7 +171,7 @@ static void check_that_reading_goes_on(struct test *test)
     assert_true(metric(test, "cairn_epoch_lag_seconds") < lag + 2);
 }
 
-TEST(claims_are_refused_before_the_disk_is_full_and_taken_again)
+TEST(claims_are_rejected_before_the_disk_is_full_and_accepted_once_space_is_free)
 {
     struct test *test = *state;
     char digest[DIGEST_BYTES];

@@ -53,7 +53,7 @@ static json_int_t all_outcomes(const json_t *page)
     return sum;
 }
 
-TEST(every_figure_of_the_contract_is_there)
+TEST(the_json_report_has_every_documented_figure)
 {
     static const char *const keys[] = {
         "claims_per_s", "ns_per_claim", "allocations",      "close_ms",          "merge_ms",
@@ -83,7 +83,7 @@ TEST(judging_allocates_only_to_double_arrays_and_memory_is_what_the_budget_says)
     json_decref(page);
 }
 
-TEST(the_claims_are_in_the_mix_of_the_contract)
+TEST(the_claims_are_60_percent_misses_30_repeats_and_10_finds)
 {
     json_t *page = measure("--players 5000 --claims 100000 --json");
     assert_int_equal(count_of(page, "claims"), 100000);
@@ -133,7 +133,7 @@ TEST(the_smallest_and_the_largest_hunts_are_measured)
     json_decref(page);
 }
 
-TEST(people_get_a_table)
+TEST(the_default_output_is_a_table)
 {
     static char output[65536];
     assert_int_equal(run("--players 100 --claims 1000", output, sizeof output), 0);

@@ -200,7 +200,7 @@ TEST(the_version_has_the_commit_and_the_level)
     "cmake -DROOT=\"$PWD/" root "\" -DOUTPUT=commit.c -P "                                         \
     "\"$CAIRN_SOURCE/node/base/version.cmake\""
 
-TEST(the_commit_is_that_of_the_tree_itself)
+TEST(the_version_has_the_commit_of_its_own_tree_and_not_of_an_enclosing_one)
 {
     char folder[FOLDER_BYTES];
     folder_make(folder, "version");

@@ -122,7 +122,7 @@ static char *many_claims(size_t players, size_t each)
     return text;
 }
 
-TEST(values_at_their_limits_are_taken)
+TEST(values_at_their_limits_are_accepted)
 {
     struct test *test = *state;
     static const char *const bodies[] = {
@@ -145,7 +145,7 @@ TEST(values_at_their_limits_are_taken)
         expect_accepted(test, bodies[i], 1);
 }
 
-TEST(requests_at_their_limits_are_taken)
+TEST(requests_at_their_limits_are_accepted)
 {
     static const char one[] = "{\"hunt\":\"" BAD_FLAT_HUNT "\",\"claims\":[{" PLAYER
                               ",\"seq\":1,\"x\":0,\"y\":0,\"time_ms\":1}]";

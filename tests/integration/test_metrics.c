@@ -134,7 +134,7 @@ TEST(the_counters_add_up_to_what_was_sent)
 }
 
 /* What is durable was written and synced, and what was applied was durable. */
-TEST(the_disk_and_the_process_are_seen)
+TEST(the_metrics_report_disk_writes_and_the_process)
 {
     struct test *test = *state;
     process_start(&test->process);

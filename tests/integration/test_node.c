@@ -210,7 +210,7 @@ static void wait_until_open(struct node *node)
 
 /* --- Tests ------------------------------------------------------------------------------------ */
 
-TEST(what_was_acknowledged_is_there_after_kill_9)
+TEST(acknowledged_writes_survive_kill_9)
 {
     struct node *node = *state;
     char log_index[32];
@@ -269,7 +269,7 @@ TEST(a_second_sigterm_stops_at_once)
     link_fini(&half);
 }
 
-TEST(without_founding_it_waits_and_says_so)
+TEST(an_empty_node_that_may_not_found_waits_and_logs_why)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.found=false", "--set=log.format=json",
@@ -287,7 +287,7 @@ TEST(without_founding_it_waits_and_says_so)
     assert_int_equal(wait_end(node), 0);
 }
 
-TEST(whoever_joins_says_by_which_address_and_that_nobody_answers)
+TEST(a_joining_node_logs_the_join_address_and_that_it_is_unreachable)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.found=false",
@@ -297,7 +297,7 @@ TEST(whoever_joins_says_by_which_address_and_that_nobody_answers)
     process_await_said(&node->process, "nobody answers at tcp://127.0.0.1:9: Connection refused");
 }
 
-TEST(a_wrong_configuration_ends_with_78_and_its_place)
+TEST(an_invalid_configuration_exits_with_78_and_says_where_the_fault_is)
 {
     struct node *node = *state;
     static const char *const wrong[] = {"--set=cluster.ranges=1025", NULL};
@@ -318,7 +318,7 @@ TEST(a_wrong_configuration_ends_with_78_and_its_place)
     assert_int_equal(run_to_end(node, NULL), 78);
 }
 
-TEST(settings_that_only_found_are_noted_when_they_change)
+TEST(a_changed_bootstrap_setting_is_ignored_and_logged)
 {
     struct node *node = *state;
     static const char *const settings[] = {"--set=cluster.epoch_ms=5000", NULL};
@@ -331,7 +331,7 @@ TEST(settings_that_only_found_are_noted_when_they_change)
                 "key=cluster.epoch_ms configured=5000 valid=100");
 }
 
-TEST(check_and_print_start_nothing)
+TEST(checking_or_printing_the_configuration_creates_no_data_directory)
 {
     struct node *node = *state;
     static const char *const check[] = {"--check", NULL};
@@ -377,7 +377,7 @@ TEST(a_data_directory_has_one_process)
     assert_int_equal(get(node, "/readyz"), 200);
 }
 
-TEST(a_taken_address_is_named)
+TEST(a_listen_address_in_use_exits_with_1_and_logs_why)
 {
     struct node *node = *state;
     char setting[128];
@@ -408,7 +408,7 @@ TEST(a_failed_write_ends_with_74_and_answers_nothing)
     assert_says(node->body, "\"outcome\":\"found\",\"treasure\":\"oak\"");
 }
 
-TEST(sighup_reads_the_level_again)
+TEST(sighup_reloads_the_log_settings_and_ignores_an_invalid_file)
 {
     struct node *node = *state;
     start(node, NULL);

@@ -54,7 +54,7 @@ static void overload(struct single *test, struct link *link)
 
 TEST_FIXTURE(single_setup, single_teardown);
 
-TEST(too_much_is_turned_away_and_nothing_accepted_is_lost)
+TEST(excess_load_is_rejected_and_no_accepted_claim_is_lost)
 {
     struct single *test = *state;
     static const char *const arguments[] = {"--set", WAITING_ACTIONS, NULL};

@@ -314,7 +314,7 @@ TEST(a_refused_connection_is_reported_at_once)
 }
 
 /* Messages from a node with no key or a wrong key are not delivered. */
-TEST(a_stranger_is_counted_and_not_heard)
+TEST(messages_of_a_peer_without_the_key_are_counted_and_not_delivered)
 {
     struct side side;
     open_side(&side, true, 200);
@@ -359,7 +359,7 @@ TEST(a_link_on_which_nothing_is_confirmed_is_replaced)
     close_side(&side);
 }
 
-TEST(what_waits_for_a_peer_is_bounded_and_grows_stale)
+TEST(a_peers_send_queue_is_bounded_and_drops_stale_frames)
 {
     static uint8_t frame[ENVELOPE_BODY_MAX];
     struct side side;

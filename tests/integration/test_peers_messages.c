@@ -241,7 +241,7 @@ static void run_until_received(struct side *side, uint64_t count)
     }
 }
 
-TEST(a_message_that_had_to_wait_is_taken_without_another)
+TEST(a_message_delayed_by_backpressure_is_delivered_without_further_traffic)
 {
     struct side *side = *state;
     side->refusals = 1;
@@ -256,7 +256,7 @@ TEST(a_message_that_had_to_wait_is_taken_without_another)
     assert_int_equal(0, side->refusals);
 }
 
-TEST(a_message_that_names_no_start_of_this_node_is_not_to_us)
+TEST(a_message_is_marked_to_us_only_if_it_names_this_nodes_boot)
 {
     struct side *side = *state;
     struct envelope envelope = {
@@ -273,7 +273,7 @@ TEST(a_message_that_names_no_start_of_this_node_is_not_to_us)
     assert_int_equal(1, side->delivered_to_us);
 }
 
-TEST(a_message_is_taken_once_and_never_one_of_an_older_boot)
+TEST(duplicates_and_messages_of_an_older_boot_are_not_delivered)
 {
     struct side *side = *state;
     static const struct {
@@ -296,7 +296,7 @@ TEST(a_message_is_taken_once_and_never_one_of_an_older_boot)
 }
 
 /* Bulk traffic has its own connection and its own sequence numbers. */
-TEST(bulk_may_overtake_the_rest_and_is_taken_once_too)
+TEST(bulk_messages_may_overtake_others_and_are_deduplicated_separately)
 {
     struct side *side = *state;
     static const uint64_t sent[] = {5, NUMBER_BULK | 6, NUMBER_BULK | 6, NUMBER_BULK | 3, 4, 7};
@@ -376,7 +376,7 @@ static uint32_t count_kept_alive(uint16_t port)
     return count;
 }
 
-TEST(a_connection_whose_other_end_is_gone_does_not_stay)
+TEST(an_accepted_connection_has_tcp_keepalive)
 {
     struct side *side = *state;
     send_as(side, &(struct envelope){.cluster = CLUSTER, .node = THEM, .boot = 2, .number = 1});
@@ -384,7 +384,7 @@ TEST(a_connection_whose_other_end_is_gone_does_not_stay)
     assert_int_equal(1, count_kept_alive(peers_port(side->peers)));
 }
 
-TEST(a_port_that_is_taken_is_said_to_be)
+TEST(listening_on_a_port_in_use_is_a_conflict)
 {
     struct side *side = *state;
     char address[64];
@@ -472,7 +472,7 @@ static void confirm(struct side *side, uint64_t number)
                                      .heard = number});
 }
 
-TEST(bulk_leaves_in_order_and_in_portions)
+TEST(bulk_frames_are_sent_in_order_in_messages_of_bounded_size)
 {
     struct side *side = *state;
     link_other(side);
@@ -526,7 +526,7 @@ TEST(a_heartbeat_does_not_wait_behind_bulk)
 }
 
 /* No tick comes, and nothing else is sent. */
-TEST(a_confirmation_lets_the_next_bulk_go)
+TEST(an_ack_releases_the_next_bulk_message_without_a_tick)
 {
     struct side *side = *state;
     static const uint8_t heartbeat = 0xbe;
@@ -681,7 +681,7 @@ static uint32_t write_message(struct side *side, int fd, uint64_t number)
     return trickle(side, fd, message, SP_LENGTH_BYTES + bytes);
 }
 
-TEST(probes_are_progress_and_so_are_parts_of_messages_after_the_first_probe)
+TEST(probes_and_partial_messages_after_the_first_probe_are_reported_as_progress)
 {
     struct side *side = *state;
     uint8_t head[SP_LENGTH_BYTES];
@@ -704,7 +704,7 @@ TEST(probes_are_progress_and_so_are_parts_of_messages_after_the_first_probe)
 /* --- Another node at the address -------------------------------------------------------------- */
 
 /* As when a new node has a dead one's address: connections succeed, but nothing is acknowledged. */
-TEST(a_link_that_nobody_confirms_never_works)
+TEST(a_link_without_acks_is_never_reported_as_working)
 {
     struct side *side = *state;
     struct peers_measures measures = {0};
@@ -722,7 +722,7 @@ TEST(a_link_that_nobody_confirms_never_works)
 }
 
 /* No greeting comes from the first address, and handling that takes a while. */
-TEST(a_link_made_while_another_is_given_up_has_its_time)
+TEST(a_link_created_while_another_times_out_gets_its_full_timeout)
 {
     struct side *side = *state;
     struct sockaddr_in silent = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};

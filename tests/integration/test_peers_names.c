@@ -191,7 +191,7 @@ TEST(each_address_of_a_name_is_tried)
     assert_int_equal(0, side->refused);
 }
 
-TEST(a_name_that_nobody_knows_yet_is_looked_up_again)
+TEST(a_name_that_does_not_resolve_yet_is_looked_up_again)
 {
     struct side *side = *state;
     link_by_name(side);
@@ -260,7 +260,7 @@ static void open_older(struct side *side)
     assert_int_equal(STATUS_OK, peer_listener_open(&side->older, &settings, side->base));
 }
 
-TEST(a_different_node_at_the_address_is_a_miss)
+TEST(a_link_does_not_come_up_while_a_different_node_has_the_address)
 {
     struct side *side = *state;
     side->third = open_peers(side, THIRD, beside_theirs(side));
@@ -318,7 +318,7 @@ TEST(a_link_to_an_address_follows_its_name)
 }
 
 /* Many nodes may be looking for the same dead peer, which would load the resolver. */
-TEST(a_name_where_nobody_is_is_looked_up_once_a_second)
+TEST(the_name_of_an_unreachable_peer_is_looked_up_at_most_once_a_second)
 {
     struct side *side = *state;
     const uint64_t begin_ms = peers_now_ms();

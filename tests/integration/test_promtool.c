@@ -27,7 +27,7 @@ static bool find_tool(void)
     return system("command -v promtool >/dev/null") == 0;
 }
 
-TEST(promtool_has_nothing_to_say_against_the_page)
+TEST(promtool_accepts_the_metrics_page)
 {
     static struct process process;
     struct link link;

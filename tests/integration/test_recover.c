@@ -303,7 +303,7 @@ static void the_other_joins(void)
     process_wait_ready(other);
 }
 
-TEST(two_of_five_go_on_as_a_new_cluster)
+TEST(two_survivors_of_five_nodes_are_recovered_as_a_new_cluster)
 {
     struct players *before = calloc(2, sizeof *before), *during = before + 1;
     struct load *load = calloc(1, sizeof *load);

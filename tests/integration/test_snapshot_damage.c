@@ -167,7 +167,7 @@ static const char *any_name(struct test *test)
 
 /* --- The tests -------------------------------------------------------------------------------- */
 
-TEST(a_damaged_snapshot_refuses_to_start_and_stays_as_it_is)
+TEST(a_damaged_snapshot_prevents_the_start_and_is_left_unchanged)
 {
     struct test *test = *state;
     static struct file right;
@@ -189,7 +189,7 @@ TEST(a_damaged_snapshot_refuses_to_start_and_stays_as_it_is)
     start_and_compare(test);
 }
 
-TEST(a_missing_snapshot_refuses_to_start)
+TEST(a_missing_snapshot_prevents_the_start)
 {
     struct test *test = *state;
     static struct file right;
@@ -202,7 +202,7 @@ TEST(a_missing_snapshot_refuses_to_start)
     start_and_compare(test);
 }
 
-TEST(two_groups_snapshots_do_not_stand_for_each_other)
+TEST(swapped_snapshots_of_two_groups_prevent_the_start)
 {
     struct test *test = *state;
     static struct file first;
@@ -220,7 +220,7 @@ TEST(two_groups_snapshots_do_not_stand_for_each_other)
 
 /* As from an old backup: intact, and of this node and group, but the log continues from a later
  * index. */
-TEST(an_older_snapshot_does_not_stand_for_the_one_referred_to)
+TEST(an_older_snapshot_is_not_used_instead_of_the_referenced_one)
 {
     struct test *test = *state;
     static struct file old;
@@ -256,7 +256,7 @@ TEST(an_older_snapshot_does_not_stand_for_the_one_referred_to)
     assert_false(has_file(test, older));
 }
 
-TEST(what_nothing_refers_to_is_ignored_and_removed)
+TEST(unreferenced_snapshot_files_are_ignored_and_removed)
 {
     struct test *test = *state;
     static struct file file;

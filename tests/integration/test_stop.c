@@ -120,7 +120,7 @@ static uint64_t run_and_stop(struct test *test)
     return test->load.answers - answers;
 }
 
-TEST(sigterm_under_load_finishes_what_was_accepted)
+TEST(sigterm_under_load_finishes_the_accepted_requests)
 {
     struct test *test = *state;
     uint64_t finished = 0;
@@ -335,7 +335,7 @@ static void assert_ends_with_74(struct process *process)
 
 /* A file size limit simulates a full disk. The limit rises, because each start flushes the last log
  * into a table file, which must fit. */
-TEST(a_full_disk_ends_it_with_74_and_loses_no_acknowledged_claim)
+TEST(a_full_disk_stops_the_node_with_74_and_loses_no_acknowledged_claim)
 {
     struct test *test = *state;
     process_start(&test->process);
@@ -413,7 +413,7 @@ static const struct {
     {"node: { name: n1, data: x\n", "n.yaml:"},
 };
 
-TEST(check_names_the_line_and_the_field)
+TEST(the_configuration_check_names_the_line_and_field_of_a_fault)
 {
     struct test *test = *state;
     static const char *const check[] = {"--check", NULL};

@@ -543,7 +543,7 @@ TEST(any_damage_of_a_header_loses_nothing_silently)
     on_each_story(damage_each_header);
 }
 
-TEST(a_smashed_page_loses_nothing_silently)
+TEST(an_overwritten_page_loses_nothing_silently)
 {
     on_each_story(overwrite_pages);
 }
@@ -731,7 +731,7 @@ static void append_garbage(struct fixture *fixture, unsigned worker)
     }
 }
 
-TEST(garbage_behind_the_end_costs_no_turn)
+TEST(garbage_after_the_end_of_the_log_loses_no_turn)
 {
     struct fixture *fixture = fixture_filled(large_end);
     run_children(append_garbage, fixture, 1);

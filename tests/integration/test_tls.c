@@ -227,7 +227,7 @@ TEST(a_certificate_is_renewed_while_clients_are_there)
 }
 
 /* A wrong scheme, in either direction, gets a clear error. */
-TEST(plain_http_and_https_tell_each_other)
+TEST(a_wrong_scheme_gets_a_clear_error_in_either_direction)
 {
     struct test *test = *state;
     struct link link;

@@ -64,7 +64,7 @@ TEST(the_status_says_why_a_node_is_not_ready)
     status_says(fake, "backup   as of 1970-01-01 00:16 UTC, 0 hours ago\n");
 }
 
-TEST(the_status_tells_overload_from_having_no_cluster)
+TEST(the_status_distinguishes_overload_from_having_no_cluster)
 {
     struct fake *fake = *state;
     char expected[256];
@@ -136,13 +136,13 @@ TEST(players_and_awards_are_shown_whole)
              "   -  " PLAYER "      0\n");
 }
 
-TEST(nothing_of_a_server_reaches_the_terminal_raw)
+TEST(control_characters_from_the_server_are_escaped)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("hunts"), "H\\u001bx");
 }
 
-TEST(options_and_words_reach_the_server)
+TEST(options_and_arguments_become_the_requests_target)
 {
     struct fake *fake = *state;
     ctl_says(fake, WORDS("board", "harbour", "--limit", "7"), "harbour");
@@ -334,7 +334,7 @@ TEST(watching_shows_one_status_after_another)
     free(result);
 }
 
-TEST(a_node_that_is_down_is_said_to_be)
+TEST(an_unreachable_node_is_reported_with_exit_code_1)
 {
     struct fake *fake = *state;
     struct run *result = tool_run(fake, "cairnctl", WORDS("--node", fake->closed_url, "status"));
@@ -345,7 +345,7 @@ TEST(a_node_that_is_down_is_said_to_be)
     free(result);
 }
 
-TEST(wrong_words_exit_with_2)
+TEST(invalid_arguments_exit_with_2)
 {
     struct fake *fake = *state;
     static const char *const words[][6] = {
@@ -368,7 +368,7 @@ TEST(wrong_words_exit_with_2)
     ctl_fails(fake, 2, WORDS("--ca", "ca.pem", "status"), "--ca is for https://");
 }
 
-TEST(all_tell_their_version_and_help)
+TEST(every_tool_prints_its_version_and_help)
 {
     struct fake *fake = *state;
     static const char *const programs[] = {"cairnctl", "cairn-load", "cairn-attack"};

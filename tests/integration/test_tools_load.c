@@ -38,7 +38,7 @@ static json_t *load(struct fake *fake, const char *const *more)
 
 TEST_FIXTURE(fake_set_up, fake_tear_down);
 
-TEST(claims_come_at_the_rate_asked_for)
+TEST(claims_are_sent_at_the_requested_rate)
 {
     struct fake *fake = *state;
 
@@ -69,7 +69,7 @@ TEST(connect_first_opens_even_the_connections_that_no_claim_needs)
 }
 
 /* Otherwise a busy client machine's delays would be blamed on the servers. */
-TEST(the_load_generator_tells_how_late_it_was_itself)
+TEST(the_load_generator_reports_its_own_scheduling_delay)
 {
     struct fake *fake = *state;
     fake->faults.halts_ms = 150;
@@ -82,7 +82,7 @@ TEST(the_load_generator_tells_how_late_it_was_itself)
     json_decref(report);
 }
 
-TEST(batches_are_due_together)
+TEST(the_claims_of_a_batch_are_sent_in_one_request)
 {
     struct fake *fake = *state;
 
@@ -94,7 +94,7 @@ TEST(batches_are_due_together)
 }
 
 /* Avoids coordinated omission, by which a server looks better the longer it hangs. */
-TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same)
+TEST(latency_includes_the_time_that_a_claim_waits_to_be_sent)
 {
     struct fake *fake = *state;
     fake->faults.hangs_ms = 1000;
@@ -106,7 +106,7 @@ TEST(a_claim_that_waits_to_be_sent_is_late_all_the_same)
     json_decref(report);
 }
 
-TEST(what_could_not_be_sent_is_counted_in_claims)
+TEST(unsent_batches_are_counted_in_claims)
 {
     struct fake *fake = *state;
     fake->faults.silent = 8; /* so the only connection is never free again */
@@ -173,7 +173,7 @@ TEST(with_once_each_player_claims_one_treasure_and_the_run_ends)
     json_decref(report);
 }
 
-TEST(what_is_not_answered_is_sent_again_unchanged)
+TEST(unanswered_claims_are_retried_unchanged)
 {
     struct fake *fake = *state;
     fake->faults = (struct fake_faults){.busy = 5, .unavailable = 7, .silent = 2};
@@ -201,7 +201,7 @@ TEST(of_a_batch_only_the_unavailable_are_sent_again)
     json_decref(report);
 }
 
-TEST(what_is_never_answered_is_unknown)
+TEST(a_claim_that_never_gets_a_result_is_counted_as_unknown)
 {
     struct fake *fake = *state;
     fake->faults.unavailable = UINT32_MAX;
@@ -213,7 +213,7 @@ TEST(what_is_never_answered_is_unknown)
     json_decref(report);
 }
 
-TEST(a_refusal_is_not_repeated)
+TEST(a_rejected_request_is_not_retried)
 {
     struct fake *fake = *state;
     fake->faults.refuses = true;
@@ -226,7 +226,7 @@ TEST(a_refusal_is_not_repeated)
     json_decref(report);
 }
 
-TEST(an_answer_of_somebody_else_does_not_count)
+TEST(another_players_result_does_not_acknowledge_a_claim)
 {
     struct fake *fake = *state;
     fake->faults.mixes_up = true;
@@ -238,7 +238,7 @@ TEST(an_answer_of_somebody_else_does_not_count)
     json_decref(report);
 }
 
-TEST(a_seed_goes_on_where_it_stopped)
+TEST(a_second_run_with_the_same_seed_continues_the_players_seqs)
 {
     struct fake *fake = *state;
     json_decref(load(fake, WORDS("--rate", "100", "--players", "4", "--seed", "5")));
@@ -407,7 +407,7 @@ TEST(claims_for_a_leader_that_is_no_target_go_to_another)
     json_decref(report);
 }
 
-TEST(without_the_hunts_page_the_shown_places_must_do)
+TEST(a_run_without_access_to_the_definition_works_and_suggests_a_token)
 {
     struct fake *fake = *state;
     fake->faults.forbids = true;
@@ -419,7 +419,7 @@ TEST(without_the_hunts_page_the_shown_places_must_do)
     json_decref(report);
 }
 
-TEST(people_get_a_table)
+TEST(the_default_output_is_a_table)
 {
     struct fake *fake = *state;
     struct run *result = tool_run(
@@ -433,7 +433,7 @@ TEST(people_get_a_table)
     free(result);
 }
 
-TEST(a_run_that_cannot_take_place_exits_with_1)
+TEST(an_unknown_hunt_or_an_unreachable_target_exits_with_1)
 {
     struct fake *fake = *state;
     struct run *result =

@@ -158,7 +158,7 @@ TEST(dials_are_rejected_until_unanswered_ones_are_closed)
     (void)close(peer.listener);
 }
 
-TEST(connections_for_bulk_may_end_while_messages_leave)
+TEST(a_sender_survives_bulk_connections_that_close_during_a_send)
 {
     struct peer peer;
     struct bulk *bulk;
@@ -306,7 +306,7 @@ static void on_timer(void *context)
     go_on(caller);
 }
 
-TEST(connections_may_end_while_messages_leave)
+TEST(a_sender_survives_connections_that_close_during_a_send)
 {
     struct peer peer;
     struct caller caller = {.base = loop_new(), .peer = &peer};
@@ -495,7 +495,7 @@ TEST_WITH(stalled_connections_are_closed_and_idle_ones_are_not, open_host, close
     (void)close(silent);
 }
 
-TEST_WITH(strangers_are_evicted_and_nodes_are_not, open_host, close_host)
+TEST_WITH(a_full_listener_evicts_an_unauthenticated_connection, open_host, close_host)
 {
     struct host *host = *state;
     int guests[PEER_LISTENER_CONNS_MAX];
@@ -631,7 +631,7 @@ TEST_WITH(connections_wait_while_there_are_no_descriptors, open_host, close_host
     (void)close(fd);
 }
 
-TEST_WITH(what_cannot_be_taken_yet_waits_in_its_order, open_host, close_host)
+TEST_WITH(messages_delayed_by_backpressure_are_delivered_in_order, open_host, close_host)
 {
     struct host *host = *state;
     const int fd = connect_and_greet(host);

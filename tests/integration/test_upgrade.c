@@ -102,7 +102,7 @@ static void raise_level(struct trio *trio)
     }
 }
 
-TEST(once_the_level_has_risen_the_first_release_is_refused_its_directory)
+TEST(the_first_release_cannot_open_its_directory_once_the_level_has_risen)
 {
     struct trio *trio = *state;
     use_program(trio, first_release());
@@ -144,7 +144,7 @@ TEST(an_upgraded_node_goes_back_to_the_previous_release)
 }
 
 /* Two of three nodes are permanently lost before any upgrade. */
-TEST(what_is_left_of_the_first_release_becomes_a_new_cluster)
+TEST(a_survivor_of_the_first_release_is_recovered_as_a_new_cluster)
 {
     struct trio *trio = *state;
     struct process *left = &trio->nodes.list[2];
@@ -167,7 +167,7 @@ TEST(what_is_left_of_the_first_release_becomes_a_new_cluster)
 }
 
 /* The node is replaced while many players are claiming the treasure. */
-TEST(three_win_a_treasure_for_three_in_every_mix)
+TEST(a_supply_of_three_has_three_winners_in_every_mix_of_releases)
 {
     struct trio *trio = *state;
     struct gold gold;

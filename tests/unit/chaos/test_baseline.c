@@ -80,7 +80,7 @@ TEST(the_reply_to_a_read_is_one_string)
 }
 
 /* The check value of CRC-16/XMODEM is 0x31c3. */
-TEST(slots_are_those_of_the_specification)
+TEST(redis_hash_slots_use_the_specified_crc16)
 {
     assert_int_equal(baseline_redis_slot("123456789"), 0x31c3);
 }

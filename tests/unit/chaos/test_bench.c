@@ -54,7 +54,7 @@ TEST(finds_are_recorded_and_seqs_increase)
 }
 
 /* A count of zero allocations is meaningful only if the counter works. */
-TEST(allocations_of_a_turn_are_seen)
+TEST(the_allocations_of_a_turn_are_counted)
 {
     static struct bench_hunt hunt;
     static struct bench_ranges ranges;

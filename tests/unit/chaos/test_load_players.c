@@ -122,7 +122,7 @@ static void play(struct world *world, uint32_t claims, bool *held, struct tally 
     }
 }
 
-TEST(the_mix_is_sixty_thirty_ten)
+TEST(the_claims_are_60_percent_misses_30_repeats_and_10_finds)
 {
     struct world *world = begin_world(10000, 1);
     bool *held = calloc(20000, sizeof *held);

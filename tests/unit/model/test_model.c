@@ -227,7 +227,7 @@ TEST(the_window_holds_the_sixteen_highest_seqs)
     assert_int_equal(model_receipt(game->model, HUNT, &BOB, 5, &receipt), MODEL_RECEIPT_NEVER);
 }
 
-TEST(without_a_version_nothing_is_remembered)
+TEST(a_claim_before_the_first_version_is_not_open_and_not_recorded)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -243,7 +243,7 @@ TEST(without_a_version_nothing_is_remembered)
     assert_int_equal(outcome_of(game, 1, 20000, 0, 0), OUTCOME_FOUND);
 }
 
-TEST(a_full_range_takes_no_new_player)
+TEST(a_full_range_admits_no_new_player)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);
@@ -290,7 +290,7 @@ TEST(a_hunt_opens_and_ends_to_the_microsecond)
     assert_true(again.replayed);
 }
 
-TEST(the_token_bucket_refills_evenly_and_rejections_are_free)
+TEST(the_rate_limit_refills_evenly_and_rejections_are_free)
 {
     struct game *game = *state;
     put(game, "anchor", 0, 0);

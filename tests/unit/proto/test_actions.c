@@ -160,7 +160,7 @@ static struct body with_bytes(uint32_t list, uint32_t tag, const void *data, siz
     return request_of(list, &action);
 }
 
-TEST(a_request_is_read_claims_first)
+TEST(claims_are_decoded_before_reactions)
 {
     struct body claim = {0};
     struct body reaction = {0};
@@ -194,7 +194,7 @@ TEST(a_request_is_read_claims_first)
     free(actions.list);
 }
 
-TEST(numbers_are_taken_at_their_limits_and_refused_beyond)
+TEST(numbers_are_accepted_at_their_limits_and_rejected_beyond)
 {
     struct action action;
     struct body body = with_number(CLAIMS, SEQ, UINT32_MAX);
@@ -242,7 +242,7 @@ TEST(players_have_sixteen_bytes)
     assert_refused(&body, 400, "wrong_type", "reactions[0].to");
 }
 
-TEST(texts_are_whole_utf8)
+TEST(an_emoji_must_be_short_valid_utf8)
 {
     struct action action;
     struct body body =
@@ -259,7 +259,7 @@ TEST(texts_are_whole_utf8)
     assert_refused(&body, 400, "malformed", "reactions[0].emoji");
 }
 
-TEST(a_hunt_is_named_once_and_well)
+TEST(a_request_needs_exactly_one_valid_hunt_name)
 {
     struct body claim = {0};
     struct body body = {0};
@@ -292,7 +292,7 @@ TEST(a_hunt_in_the_path_is_not_in_the_body)
     assert_string_equal(fault.field, "hunt");
 }
 
-TEST(fields_of_later_versions_are_passed_over)
+TEST(fields_of_later_versions_are_skipped)
 {
     struct body claim = {0};
     put_claim(&claim, 0);
@@ -315,7 +315,7 @@ TEST(fields_of_later_versions_are_passed_over)
 }
 
 /* Unknown fields must still be well-formed: no groups, invalid wire types or truncation. */
-TEST(what_is_no_field_is_refused_whatever_its_number)
+TEST(a_malformed_unknown_field_is_rejected)
 {
     static const struct {
         uint8_t bytes[3];
@@ -331,7 +331,7 @@ TEST(what_is_no_field_is_refused_whatever_its_number)
     }
 }
 
-TEST(fields_that_are_not_known_are_bounded)
+TEST(the_number_of_unknown_fields_is_limited)
 {
     enum { MOST = 16000 };
     static uint8_t bytes[2 * (MOST + 1) + 64];
@@ -350,7 +350,7 @@ TEST(fields_that_are_not_known_are_bounded)
     assert_int_equal(fault.status, 422);
 }
 
-TEST(double_fields_are_named)
+TEST(a_duplicate_field_is_rejected_by_name)
 {
     struct body claim = {0};
     put_claim(&claim, 0);
@@ -387,7 +387,7 @@ static struct body many_claims(unsigned count, unsigned players)
     return body;
 }
 
-TEST(actions_are_counted)
+TEST(actions_are_limited_per_request_and_per_player)
 {
     struct action action;
     struct body body = many_claims(1000, 63);
@@ -435,7 +435,7 @@ static struct body both(void)
     return body;
 }
 
-TEST(a_body_cut_short_is_refused_or_whole_without_its_end)
+TEST(a_truncated_body_is_rejected_or_decodes_as_a_prefix)
 {
     const struct body body = both();
     for (size_t cut = 0; cut < body.used; cut++)
@@ -447,7 +447,7 @@ TEST(a_body_cut_short_is_refused_or_whole_without_its_end)
     assert_refused(&request, 400, "malformed", "");
 }
 
-TEST(no_damage_does_harm)
+TEST(corrupt_input_is_handled_safely)
 {
     const struct body good = both();
     struct rng rng;
@@ -467,7 +467,7 @@ TEST(no_damage_does_harm)
     }
 }
 
-TEST(what_a_client_writes_is_read)
+TEST(a_clients_encoded_request_is_decoded)
 {
     struct action list[2] = {{.kind = ACTION_CLAIM, .seq = 5, .x = -7, .y = 9, .time_ms = -1},
                              {.kind = ACTION_REACTION, .seq = 6, .emoji = {2, "\xc3\xa9"}}};
@@ -503,7 +503,7 @@ static const struct result pending = {
     .treasure_id = "anchor",
 };
 
-TEST(an_answer_has_these_bytes)
+TEST(a_response_matches_its_golden_bytes)
 {
     static const uint8_t golden[] =
         "\x0a\x36\x0a\x10\xaa\x01\x02\x03\x04\x05\x06\x07\x08\x09\x0a\x0b\x0c\x0d\x0e\x0f"
@@ -517,7 +517,7 @@ TEST(an_answer_has_these_bytes)
     arena_reset(&arena, CAPACITY);
 }
 
-TEST(what_does_not_apply_is_absent_and_the_rest_reads_back)
+TEST(a_result_omits_inapplicable_fields_and_the_rest_round_trips)
 {
     struct result results[3] = {pending, pending, pending};
     results[1].outcome = OUTCOME_TOO_FAST;
@@ -560,7 +560,7 @@ TEST(how_has_the_numbers_of_the_schema_and_reads_back)
     }
 }
 
-TEST(a_seq_that_was_not_taken_tells_how_to_go_on)
+TEST(a_stale_or_conflicting_seq_is_answered_with_the_last_seq)
 {
     struct result results[3] = {pending, pending, pending};
     results[0].outcome = OUTCOME_STALE;

@@ -64,7 +64,7 @@ static void comes_through(const struct envelope_keys *ring, size_t body_bytes)
     assert_memory_equal(capacity, plain, body_bytes);
 }
 
-TEST(a_body_of_any_length_comes_through)
+TEST(a_body_of_any_length_round_trips)
 {
     static const size_t lengths[] = {
         0, 1, ENVELOPE_LZ4_BYTES - 1, ENVELOPE_LZ4_BYTES, 100000, ENVELOPE_BODY_MAX};
@@ -82,13 +82,13 @@ TEST(a_body_of_any_length_comes_through)
     }
 }
 
-TEST(a_long_body_of_the_same_is_sent_in_less)
+TEST(a_long_repetitive_body_is_compressed)
 {
     memset(plain, 'a', 100000);
     assert_true(envelope_close(&sent, &no_keys, plain, 100000, message) < 2000);
 }
 
-TEST(whoever_it_is_not_for_does_not_open_it)
+TEST(an_envelope_opens_only_for_its_cluster_node_and_boot)
 {
     const struct envelope_keys ring = keys(1, 1);
     const size_t bytes = envelope_close(&sent, &ring, "hello", 5, message);

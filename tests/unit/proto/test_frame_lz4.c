@@ -45,7 +45,7 @@ static size_t zeros(size_t count, bool declares)
     return bytes;
 }
 
-TEST(what_was_encoded_is_decoded)
+TEST(a_frame_round_trips)
 {
     static const size_t sizes[] = {0, 1, 57, 5000, CAPACITY - 1, CAPACITY};
     static uint8_t data[CAPACITY];
@@ -107,7 +107,7 @@ TEST(bytes_or_a_second_frame_after_the_first_are_refused)
     assert_refused(doubled, 2 * bytes, STATUS_INVALID);
 }
 
-TEST(what_is_no_frame_is_refused)
+TEST(input_that_is_not_an_lz4_frame_is_rejected)
 {
     static const uint8_t skippable[] = {0x50, 0x2a, 0x4d, 0x18, 4, 0, 0, 0, 1, 2, 3, 4};
     static const uint8_t legacy[] = {0x02, 0x21, 0x4c, 0x18, 4, 0, 0, 0, 1, 2, 3, 4};
@@ -125,7 +125,7 @@ TEST(a_dictionary_is_refused)
     assert_refused(frame, bytes, STATUS_INVALID);
 }
 
-TEST(no_damage_does_harm)
+TEST(corrupt_input_is_handled_safely)
 {
     static uint8_t data[600];
     static uint8_t damaged[1024];

@@ -426,7 +426,7 @@ static enum status read_message(const struct message *message)
 }
 
 /* Equal bytes are equal messages: the layouts leave nothing out, as the next test shows. */
-TEST(every_kind_comes_back_as_it_was)
+TEST(every_kind_of_message_round_trips)
 {
     for (size_t i = 0; i < SAMPLES; i++) {
         struct body body = written(&samples[i]);
@@ -444,7 +444,7 @@ TEST(every_kind_comes_back_as_it_was)
     }
 }
 
-TEST(nothing_of_an_append_is_left_out)
+TEST(every_field_of_an_append_round_trips)
 {
     struct body body = written(&samples[0]);
     struct arena arena;
@@ -472,7 +472,7 @@ TEST(nothing_of_an_append_is_left_out)
     free(body.data);
 }
 
-TEST(nothing_of_a_result_is_left_out)
+TEST(every_field_of_a_result_round_trips)
 {
     const struct message message = {.kind = MESSAGE_RESULTS,
                                     .results = {.list = results, .count = 3}};
@@ -505,7 +505,7 @@ TEST(nothing_of_a_result_is_left_out)
     free(body.data);
 }
 
-TEST(only_a_stranger_a_missing_number_and_an_upload_mark_an_outcome)
+TEST(only_ended_nothing_and_expired_results_may_carry_a_stranger_flag_or_a_why)
 {
     for (enum outcome outcome = OUTCOME_NONE + 1; outcome < OUTCOME_COUNT; outcome++) {
         const enum why why = outcome == OUTCOME_NOTHING   ? WHY_NOT_A_NUMBER
@@ -534,7 +534,7 @@ TEST(only_a_stranger_a_missing_number_and_an_upload_mark_an_outcome)
     }
 }
 
-TEST(a_token_goes_with_its_action_and_a_player_command)
+TEST(the_token_generation_of_actions_and_player_commands_round_trips)
 {
     const struct message forward = {.kind = MESSAGE_FORWARD_TOKENS,
                                     .forward = {.list = with_tokens, .count = 2}};
@@ -564,7 +564,7 @@ TEST(a_token_goes_with_its_action_and_a_player_command)
 }
 
 /* Without a count of released slots, a request has the bytes that every release reads. */
-TEST(a_quota_request_may_report_released_places)
+TEST(a_quota_request_may_report_released_slots)
 {
     struct message message = {.kind = MESSAGE_QUOTA_REQUEST, .quota_request = {.counts.used = 3}},
                    read;
@@ -616,7 +616,7 @@ TEST(the_commands_and_results_of_level_7_are_read)
     assert_int_equal(STATUS_INVALID, read_message(&done));
 }
 
-TEST(nothing_of_a_remark_is_left_out)
+TEST(every_field_of_a_remark_round_trips)
 {
     const struct message message = {.kind = MESSAGE_REMARKS,
                                     .remarks = {.list = remarks, .count = 3}};
@@ -649,7 +649,7 @@ static bool may_be_shorter(enum message_kind kind)
            kind == MESSAGE_PLAYER_COMMAND || kind == MESSAGE_PLAYER_COMMAND_RESULT;
 }
 
-TEST(what_is_cut_is_refused)
+TEST(a_truncated_message_is_rejected)
 {
     for (size_t i = 0; i < SAMPLES; i++) {
         struct body body = written(&samples[i]);
@@ -676,7 +676,7 @@ TEST(what_is_cut_is_refused)
     }
 }
 
-TEST(what_goes_on_after_its_end_is_refused)
+TEST(a_message_with_trailing_bytes_is_rejected)
 {
     for (size_t i = 0; i < SAMPLES; i++) {
         if (may_be_shorter(samples[i].kind))
@@ -775,7 +775,7 @@ static void assert_harmless(const struct body *body)
     free(copy.data);
 }
 
-TEST(a_changed_byte_never_does_harm)
+TEST(a_message_with_any_changed_byte_is_handled_safely)
 {
     static const uint8_t others[] = {0x00, 0x01, 0x7f, 0x80, 0xff};
     for (size_t i = 0; i < SAMPLES; i++) {
@@ -905,7 +905,7 @@ TEST(chunks_are_bounded)
     assert_int_equal(STATUS_INVALID, read_chunk(SNAPSHOT_CHUNK_BYTES_MAX + 1));
 }
 
-TEST(an_action_of_a_hunt_that_cannot_be_is_refused)
+TEST(an_action_with_a_hunt_number_out_of_range_is_rejected)
 {
     struct forwarded_action one = actions[0];
     const struct message message = {.kind = MESSAGE_FORWARD, .forward = {.list = &one, .count = 1}};
@@ -976,7 +976,7 @@ TEST(the_longest_gossip_fits)
 
 /* ---- Bodies of several frames. */
 
-TEST(kinds_that_are_not_known_are_passed_over)
+TEST(unknown_kinds_of_message_are_skipped)
 {
     uint8_t data[200];
     struct writer writer;

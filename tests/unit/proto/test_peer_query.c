@@ -138,7 +138,7 @@ TEST(a_count_beyond_the_bounds_is_refused)
 }
 
 /* Paging from the last row must make progress. */
-TEST(lines_that_do_not_rise_are_refused)
+TEST(rows_whose_positions_do_not_ascend_are_rejected)
 {
     struct query_reply_message read;
     struct arena arena;
@@ -192,7 +192,7 @@ TEST(the_order_of_players_is_optional)
     assert_int_equal(pass_query(&query, NULL), 0);
 }
 
-TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
+TEST(a_query_for_wrong_answers_may_name_a_player_and_select_late_ones)
 {
     const size_t plain =
         pass_query(&(struct query_message){.kind = ASK_WRONG_ANSWERS, .limit = 1}, NULL);
@@ -206,7 +206,7 @@ TEST(a_query_for_wrong_answers_may_name_a_player_and_ask_for_late_ones)
     }
 }
 
-TEST(a_query_for_finders_may_ask_for_the_sold_out_claims)
+TEST(a_query_for_finders_may_select_the_sold_out_claims)
 {
     struct query_message query = {.kind = ASK_FINDERS, .limit = 1};
     const size_t plain = pass_query(&query, NULL);
@@ -343,7 +343,7 @@ TEST(usage_is_bounded_by_the_number_of_hunts)
     free(written.data);
 }
 
-TEST(usage_has_attempts_and_wrong_answers_say_that_they_are_full)
+TEST(the_attempts_of_usage_and_the_full_flag_of_wrong_answers_round_trip)
 {
     const struct hunt_usage usage = {.players = 1, .attempts = 5};
     struct query_reply_message reply = {

@@ -50,7 +50,7 @@ TEST(a_ticket_is_for_one_player_treasure_run_and_cluster)
     assert_false(accepts(ticket, scope, claim));
 }
 
-TEST(every_character_counts)
+TEST(a_ticket_with_any_character_changed_or_missing_is_rejected)
 {
     (void)state;
     for (size_t i = 0; i < PHOTO_TICKET_BYTES; i++) {

@@ -32,7 +32,7 @@ static struct player_id player_of(uint8_t secret, const struct name *hunt, const
     return player_of_key(&keys, hunt, key);
 }
 
-TEST(a_key_is_one_player_of_one_hunt_and_cluster)
+TEST(a_key_derives_one_player_id_for_each_hunt_and_cluster)
 {
     const struct player_id anna = player_of(0, &PARK, KEY);
     const struct player_id again = player_of(0, &PARK, KEY);
@@ -61,7 +61,7 @@ TEST(a_key_is_long_enough_and_of_base64url)
 }
 
 /* Devices store tokens, so the format must not change between releases. */
-TEST(a_token_stays_as_it_is)
+TEST(the_format_of_a_token_never_changes)
 {
     const struct player_keys keys = keys_of(0);
     const struct player_token token = {
@@ -88,7 +88,7 @@ TEST(a_token_of_generation_zero_is_invalid)
     assert_int_equal(player_token_read(&token, text), STATUS_INVALID);
 }
 
-TEST(a_bound_token_stays_as_it_is)
+TEST(the_format_of_a_bound_token_never_changes)
 {
     const struct player_keys keys = keys_of(0);
     struct player_token token = {
@@ -132,7 +132,7 @@ static void assert_no_other_text_verifies(uint64_t instance)
     assert_int_equal(player_token_read(&read, longer), STATUS_INVALID);
 }
 
-TEST(a_token_is_of_its_hunt_its_cluster_and_no_other_text)
+TEST(a_token_verifies_only_unchanged_and_for_its_own_hunt_and_cluster)
 {
     assert_no_other_text_verifies(0);
     assert_no_other_text_verifies(UINT64_MAX);

@@ -82,7 +82,7 @@ static struct proof_line winner(uint32_t rank, uint64_t epoch, uint64_t hlc)
 
 /* --- The published example -------------------------------------------------------------------- */
 
-TEST(test_the_published_example_is_signed_by_the_published_key)
+TEST(the_published_example_is_signed_by_the_published_key)
 {
     struct proof_key key;
     uint64_t at;
@@ -95,7 +95,7 @@ TEST(test_the_published_example_is_signed_by_the_published_key)
     assert_int_equal(3, list.count);
 }
 
-TEST(test_the_same_lines_give_the_same_bytes)
+TEST(the_same_lines_give_the_same_bytes)
 {
     char text[2048];
     uint64_t at;
@@ -105,7 +105,7 @@ TEST(test_the_same_lines_give_the_same_bytes)
     assert_memory_equal(example, text, strlen(example));
 }
 
-TEST(test_a_players_tag_is_that_of_the_example)
+TEST(a_players_tag_is_that_of_the_example)
 {
     struct player_id player;
     uint8_t tag[PROOF_TAG_BYTES];
@@ -117,7 +117,7 @@ TEST(test_a_players_tag_is_that_of_the_example)
     assert_string_equal("3650cb71c4b8a737b4fbcb41ffe61268", text);
 }
 
-TEST(test_a_key_with_one_wrong_letter_is_none)
+TEST(a_key_with_one_wrong_character_is_rejected)
 {
     char text[PROOF_KEY_TEXT_BYTES] = KEY_TEXT;
     struct proof_key key;
@@ -132,7 +132,7 @@ TEST(test_a_key_with_one_wrong_letter_is_none)
 
 /* --- Tampering -------------------------------------------------------------------------------- */
 
-TEST(test_no_byte_of_a_list_can_be_changed)
+TEST(no_byte_of_a_list_can_be_changed)
 {
     char text[sizeof example];
     for (size_t i = 0; i + 1 < strlen(example); i++) {
@@ -148,7 +148,7 @@ TEST(test_no_byte_of_a_list_can_be_changed)
     }
 }
 
-TEST(test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoint)
+TEST(an_older_checkpoint_detects_a_list_that_was_rewritten_and_signed_again)
 {
     static char before[8192], after[8192];
     const struct proof_line honest[3] = {winner(1, 10, 100), winner(2, 10, 200),
@@ -169,7 +169,7 @@ TEST(test_a_list_that_is_signed_again_is_given_away_by_an_older_checkpoint)
     assert_int_equal(PROOF_REWRITTEN, proof_check_older(lines, 3, &older));
 }
 
-TEST(test_places_follow_each_other_in_the_order_of_claims)
+TEST(ranks_must_be_consecutive_and_in_the_order_of_the_claims)
 {
     static char text[8192];
     uint64_t at;
@@ -182,7 +182,7 @@ TEST(test_places_follow_each_other_in_the_order_of_claims)
     assert_int_equal(PROOF_BAD_RANK, proof_check_list(&exchanged, lines, &at));
 }
 
-TEST(test_only_what_was_won_is_taken_back_and_once)
+TEST(only_an_existing_award_can_be_voided_and_only_once)
 {
     static char text[8192];
     uint64_t at;
@@ -230,7 +230,7 @@ static void assert_detected(const struct proof_line *forged, size_t count,
     assert_int_equal(at_first, proof_check_receipt(lines, count, &receipt, &at));
 }
 
-TEST(test_a_friend_in_a_winners_place_is_noticed)
+TEST(a_receipt_detects_a_replaced_winner)
 {
     play_honestly();
     struct proof_line forged[4];
@@ -239,7 +239,7 @@ TEST(test_a_friend_in_a_winners_place_is_noticed)
     assert_detected(forged, 4, &honest[0], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
-TEST(test_two_winners_who_changed_places_are_noticed)
+TEST(receipts_detect_two_swapped_winners)
 {
     play_honestly();
     struct proof_line forged[4];
@@ -250,7 +250,7 @@ TEST(test_two_winners_who_changed_places_are_noticed)
     assert_detected(forged, 4, &honest[1], PROOF_EXCHANGED, PROOF_EXCHANGED);
 }
 
-TEST(test_a_winner_who_was_taken_out_is_missed)
+TEST(a_receipt_detects_a_removed_winner)
 {
     play_honestly();
     struct proof_line forged[3] = {honest[1], honest[2], honest[3]};
@@ -259,7 +259,7 @@ TEST(test_a_winner_who_was_taken_out_is_missed)
     assert_detected(forged, 3, &honest[0], PROOF_PASSED_OVER, PROOF_LEFT_OUT);
 }
 
-TEST(test_a_treasure_that_nobody_won_is_noticed)
+TEST(a_receipt_detects_that_all_winners_of_a_treasure_were_removed)
 {
     play_honestly();
     struct proof_line forged[2] = {honest[3], honest[3]};
@@ -268,7 +268,7 @@ TEST(test_a_treasure_that_nobody_won_is_noticed)
     assert_detected(forged, 2, &honest[0], PROOF_NOBODY, PROOF_LEFT_OUT);
 }
 
-TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
+TEST(the_displaced_winners_receipt_detects_an_inserted_winner)
 {
     play_honestly();
     struct proof_line forged[3] = {winner(1, 10, 50), honest[0], honest[1]};
@@ -280,7 +280,7 @@ TEST(test_a_friend_who_was_put_in_leaves_somebody_out)
 
 /* --- Receipts --------------------------------------------------------------------------------- */
 
-TEST(test_a_receipt_shows_who_was_left_out)
+TEST(a_receipt_shows_who_was_left_out)
 {
     const struct proof_line list[2] = {winner(1, 10, 100), winner(2, 10, 300)};
     uint64_t at;
@@ -296,7 +296,7 @@ TEST(test_a_receipt_shows_who_was_left_out)
     assert_int_equal(PROOF_SOUND, proof_check_receipt(list, 2, &receipt, &at));
 }
 
-TEST(test_a_place_that_came_back_beats_nobody)
+TEST(a_later_winner_of_a_voided_unit_does_not_pass_over_a_lost_claim)
 {
     struct proof_line list[3] = {winner(1, 10, 100), winner(1, 12, 900), winner(2, 13, 1000)};
     list[1].word = PROOF_VOID;
@@ -308,7 +308,7 @@ TEST(test_a_place_that_came_back_beats_nobody)
     assert_int_equal(PROOF_PASSED_OVER, proof_check_receipt(list, 3, &receipt, &at));
 }
 
-TEST(test_a_receipt_is_signed_and_read_again)
+TEST(a_receipt_is_signed_and_read_again)
 {
     char text[PROOF_RECEIPT_BYTES];
     struct proof_line line = winner(0, 10, 100);
@@ -331,7 +331,7 @@ static struct proof_entry void_entry(uint64_t claim_hlc)
         .line = {.word = PROOF_VOID, .epoch = 12, .hlc = 900, .range = 2, .log_index = 7}};
 }
 
-TEST(test_what_was_taken_back_is_named_by_its_award)
+TEST(a_void_gets_the_treasure_rank_and_tag_of_its_award)
 {
     char text[PROOF_LINE_BYTES];
     const struct proof_entry before = {.line = winner(1, 10, 100)};
@@ -348,7 +348,7 @@ TEST(test_what_was_taken_back_is_named_by_its_award)
     }
 }
 
-TEST(test_a_file_has_any_number_of_them)
+TEST(a_file_may_hold_several_documents)
 {
     static char text[8192];
     const struct proof_line won = winner(1, 10, 100);

@@ -48,7 +48,7 @@ TEST(allocations_are_disjoint_and_stable)
     arena_fini(&arena);
 }
 
-TEST(a_reset_keeps_what_it_may_keep)
+TEST(a_reset_keeps_blocks_within_its_limit)
 {
     struct arena arena;
     arena_init(&arena);
@@ -60,7 +60,7 @@ TEST(a_reset_keeps_what_it_may_keep)
     arena_fini(&arena);
 }
 
-TEST(a_reset_frees_what_is_beyond)
+TEST(a_reset_frees_blocks_beyond_its_limit)
 {
     struct arena arena;
     arena_init(&arena);
@@ -77,7 +77,7 @@ TEST(a_reset_frees_what_is_beyond)
     arena_fini(&arena);
 }
 
-TEST(a_turn_like_the_last_one_takes_no_new_memory)
+TEST(a_turn_like_the_last_one_allocates_no_new_memory)
 {
     struct arena arena;
     arena_init(&arena);

@@ -18,7 +18,7 @@ static const struct player_id player = {{0x4b, 0xe0, 0x64, 0x3f, 0x1d, 0x98, 0x5
 
 /* ---- Ids. */
 
-TEST(a_player_is_read_and_written)
+TEST(a_player_id_is_parsed_and_formatted)
 {
     struct player_id read;
     assert_int_equal(player_id_parse(&read, text, PLAYER_TEXT_LENGTH), STATUS_OK);
@@ -28,7 +28,7 @@ TEST(a_player_is_read_and_written)
     assert_string_equal(written, text);
 }
 
-TEST(a_player_may_be_written_in_capitals)
+TEST(a_player_id_may_be_written_in_capitals)
 {
     char capitals[sizeof text];
     for (size_t i = 0; i < sizeof text; i++)
@@ -38,7 +38,7 @@ TEST(a_player_may_be_written_in_capitals)
     assert_true(player_id_equal(&read, &player));
 }
 
-TEST(every_other_character_in_a_player_is_refused)
+TEST(any_other_character_in_a_player_id_is_rejected)
 {
     for (size_t at = 0; at < PLAYER_TEXT_LENGTH; at++) {
         for (int c = 0; c < 256; c++) {
@@ -55,7 +55,7 @@ TEST(every_other_character_in_a_player_is_refused)
     }
 }
 
-TEST(a_player_of_another_length_is_refused)
+TEST(a_player_id_of_another_length_is_rejected)
 {
     struct player_id read;
     for (size_t length = 0; length < PLAYER_TEXT_LENGTH; length++)
@@ -66,7 +66,7 @@ TEST(a_player_of_another_length_is_refused)
                      STATUS_INVALID);
 }
 
-TEST(players_are_ordered_by_their_bytes)
+TEST(player_ids_are_ordered_by_their_bytes)
 {
     struct player_id other = player;
     assert_int_equal(player_id_compare(&player, &other), 0);
@@ -169,7 +169,7 @@ TEST(a_reader_past_the_end_fails_and_gives_zeros)
     assert_true(take_varint(&reader) == 0);
 }
 
-TEST(bytes_of_any_size_up_to_the_end_are_taken)
+TEST(take_bytes_accepts_any_size_up_to_the_end_of_the_input)
 {
     const uint8_t data[4] = {1, 2, 3, 4};
     struct reader reader;
@@ -230,7 +230,7 @@ static const struct {
     {UINT64_MAX, 10},
 };
 
-TEST(a_varint_has_its_shortest_form_and_no_shorter_one_reads)
+TEST(a_varint_is_written_in_its_shortest_form_and_rejected_if_truncated)
 {
     for (size_t i = 0; i < sizeof varints / sizeof varints[0]; i++) {
         uint8_t data[10];
@@ -287,7 +287,7 @@ TEST(longer_forms_of_a_varint_are_refused)
     assert_no_varint(too_long, sizeof too_long);
 }
 
-TEST(what_reads_as_a_varint_is_written_the_same_way)
+TEST(every_accepted_varint_is_canonical)
 {
     struct rng rng;
     rng_init(&rng, 3);
@@ -384,7 +384,7 @@ TEST(a_seed_gives_the_same_numbers_everywhere)
     }
 }
 
-TEST(numbers_stay_below_their_bound_and_reach_it)
+TEST(random_numbers_cover_the_interval_below_their_bound)
 {
     struct rng rng;
     rng_init(&rng, 5);
@@ -402,7 +402,7 @@ TEST(numbers_stay_below_their_bound_and_reach_it)
     }
 }
 
-TEST(both_ends_of_a_span_are_drawn)
+TEST(rng_between_includes_both_bounds)
 {
     struct rng rng;
     rng_init(&rng, 6);

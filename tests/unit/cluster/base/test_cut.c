@@ -44,7 +44,7 @@ TEST(an_inactive_cut_copies_nothing)
     cut_end(&cut);
 }
 
-TEST(only_the_elements_of_the_moment_are_kept)
+TEST(only_elements_within_the_cut_are_copied)
 {
     struct cut cut = {0};
     fill();
@@ -60,7 +60,7 @@ TEST(only_the_elements_of_the_moment_are_kept)
     cut_end(&cut);
 }
 
-TEST(what_is_read_is_not_copied_any_more)
+TEST(blocks_that_were_read_are_freed_and_not_copied_again)
 {
     struct cut cut = {0};
     fill();
@@ -82,7 +82,7 @@ TEST(what_is_read_is_not_copied_any_more)
 }
 
 /* Elements as large as a block, and as small as a byte. */
-TEST(every_size_of_element_has_its_blocks)
+TEST(a_cut_preserves_elements_of_any_size)
 {
     static uint8_t bytes[3 * 5000];
     for (uint32_t size = 1; size <= 5000; size = size * 3 + 1) {
@@ -105,7 +105,7 @@ TEST(every_size_of_element_has_its_blocks)
     }
 }
 
-TEST(random_changes_never_show)
+TEST(random_writes_are_invisible_to_a_cut)
 {
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct rng rng;

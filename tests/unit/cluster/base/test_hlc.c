@@ -69,7 +69,7 @@ TEST(stamps_strictly_increase_over_restarts)
     }
 }
 
-TEST(an_accepted_stamp_is_exceeded)
+TEST(the_next_stamp_exceeds_an_observed_one)
 {
     struct hlc clock;
     hlc_init(&clock);
@@ -137,7 +137,7 @@ TEST(stamps_order_as_numbers)
     assert_int_equal(hlc_us(hlc_from_us(123456789)), 123456789);
 }
 
-TEST(the_end_of_time_saturates)
+TEST(stamps_saturate_at_their_maximum)
 {
     struct hlc clock;
     hlc_init(&clock);

@@ -21,7 +21,7 @@ static bool offers(const struct table *table, uint64_t hash, uint32_t number, ui
     }
 }
 
-TEST(an_empty_table_offers_nothing)
+TEST(an_empty_table_returns_no_candidate)
 {
     struct table table;
     assert_int_equal(table_init(&table, 1), STATUS_OK);
@@ -55,7 +55,7 @@ TEST(every_number_is_found_in_a_table_filled_to_its_capacity)
     table_fini(&table);
 }
 
-TEST(equal_hashes_are_all_offered)
+TEST(a_probe_returns_every_entry_with_an_equal_hash)
 {
     struct table table;
     assert_int_equal(table_init(&table, 300), STATUS_OK);
@@ -87,7 +87,7 @@ TEST(hashes_of_one_cell_are_distinguished_by_their_tags)
     table_fini(&table);
 }
 
-TEST(a_run_of_cells_goes_round_the_end)
+TEST(probing_wraps_around_the_end_of_the_table)
 {
     struct table table;
     assert_int_equal(table_init(&table, 8), STATUS_OK);
@@ -102,7 +102,7 @@ TEST(a_run_of_cells_goes_round_the_end)
     table_fini(&table);
 }
 
-TEST(a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made)
+TEST(the_load_factor_stays_between_one_and_two_thirds_above_the_initial_size)
 {
     for (uint32_t capacity = 1; capacity < 3000; capacity += 7) {
         struct table table;
@@ -119,7 +119,7 @@ TEST(a_third_of_the_cells_stays_free_and_few_more_than_needed_are_made)
     }
 }
 
-TEST(a_table_for_many_is_small_while_there_are_few)
+TEST(memory_grows_with_the_entries_and_not_with_the_capacity)
 {
     struct table table;
     assert_int_equal(table_init(&table, UINT32_C(1) << 30), STATUS_OK);
@@ -148,7 +148,7 @@ TEST(prefetching_changes_nothing)
 }
 
 /* Few distinct hashes, so that the probe sequences overlap. */
-TEST(what_is_taken_out_is_gone_and_all_else_is_found)
+TEST(removing_an_entry_leaves_all_others_findable)
 {
     enum { NUMBERS = 300 };
     struct table table;

@@ -43,7 +43,7 @@ static void assert_same(const struct ledger *a, const struct ledger *b)
     }
 }
 
-TEST(a_ledger_comes_back_as_it_was_written)
+TEST(a_ledger_round_trips)
 {
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct rng rng;
@@ -64,7 +64,7 @@ TEST(a_ledger_comes_back_as_it_was_written)
 }
 
 /* Returns exist from level 3 on. Without them the encoding is that of older programs. */
-TEST(voided_awards_come_back_too)
+TEST(voided_awards_round_trip)
 {
     const struct ledger_return returns[] = {{.number = 3, .count = 1},
                                             {.number = 90, .count = 300}};
@@ -175,7 +175,7 @@ static void assert_emojis_are_text(const struct ledger *ledger)
 }
 
 /* Any changed byte is either rejected or gives the canonical encoding of another ledger. */
-TEST(what_is_read_is_written_in_the_same_bytes)
+TEST(a_changed_ledger_is_rejected_or_canonical)
 {
     uint32_t refused = 0, accepted = 0;
     for (uint64_t seed = 1; seed <= 2; seed++) {
@@ -320,7 +320,7 @@ static void assert_refused(const struct forged *forged)
     assert_int_equal(decode_forged(forged), STATUS_INVALID);
 }
 
-TEST(what_is_written_by_the_rules_is_read)
+TEST(a_well_formed_ledger_is_accepted)
 {
     struct forged forged = sound();
     assert_int_equal(decode_forged(&forged), STATUS_OK);
@@ -334,7 +334,7 @@ TEST(what_is_written_by_the_rules_is_read)
     assert_int_equal(decode_forged(&forged), STATUS_OK);
 }
 
-TEST(a_header_against_the_rules_is_refused)
+TEST(an_invalid_header_is_rejected)
 {
     struct forged forged = sound();
     forged.version++;
@@ -357,7 +357,7 @@ TEST(a_header_against_the_rules_is_refused)
     assert_refused(&forged);
 }
 
-TEST(hunts_and_treasures_that_do_not_rise_are_refused)
+TEST(hunts_and_treasures_out_of_order_are_rejected)
 {
     struct forged forged = sound();
     forged.hunts = 2;
@@ -382,7 +382,7 @@ TEST(a_hunt_without_claims_and_reactions_is_refused)
     assert_refused(&forged);
 }
 
-TEST(claims_against_the_rules_are_refused)
+TEST(invalid_claims_are_rejected)
 {
     struct forged forged = sound();
     forged.supply = 0;
@@ -406,7 +406,7 @@ TEST(claims_against_the_rules_are_refused)
     assert_refused(&forged);
 }
 
-TEST(reactions_against_the_rules_are_refused)
+TEST(invalid_reactions_are_rejected)
 {
     struct forged forged = sound();
     forged.count = 0;
@@ -435,7 +435,7 @@ TEST(reactions_against_the_rules_are_refused)
     assert_refused(&forged);
 }
 
-TEST(counts_beyond_what_is_there_are_refused)
+TEST(counts_that_do_not_match_the_data_are_rejected)
 {
     struct forged forged = sound();
     forged.treasures = UINT64_MAX;

@@ -171,7 +171,7 @@ TEST(a_run_of_60_hours_costs_what_one_epoch_costs)
     ledgers_free(ledgers);
 }
 
-TEST(what_was_dropped_is_not_taken_again)
+TEST(dropped_epochs_are_not_stored_again)
 {
     struct small small;
     struct ledgers *ledgers = ledgers_new(1, 0, PLENTY);
@@ -195,7 +195,7 @@ TEST(what_was_dropped_is_not_taken_again)
     ledgers_free(ledgers);
 }
 
-TEST(a_second_copy_is_nothing_new_and_another_one_a_conflict)
+TEST(a_duplicate_ledger_is_ignored_and_a_different_one_is_a_conflict)
 {
     struct small small;
     struct ledgers *ledgers = ledgers_new(2, 0, PLENTY);
@@ -272,7 +272,7 @@ TEST(a_ledger_that_cannot_fit_evicts_nothing)
     ledgers_free(ledgers);
 }
 
-TEST(all_have_settled_what_the_last_of_them_has)
+TEST(the_settled_epoch_is_that_of_the_slowest_range)
 {
     struct ledgers_settled settled;
     struct ledgers *ledgers = ledgers_new(3, 0, PLENTY);
@@ -419,7 +419,7 @@ static void assert_gathers(const struct ledgers *ledgers, const struct story *st
     free(list);
 }
 
-TEST(any_order_of_summaries_comes_to_the_same)
+TEST(the_ledgers_do_not_depend_on_the_arrival_order_of_summaries)
 {
     for (uint64_t seed = 1; seed <= 40; seed++) {
         struct rng rng;
@@ -577,7 +577,7 @@ static void try_ledgers(struct report known, struct report filled)
     }
 }
 
-TEST(what_is_filled_in_agrees_in_every_arrangement)
+TEST(a_filled_run_is_checked_against_a_known_one_for_every_overlap)
 {
     const uint64_t ends = 6;
     for (uint64_t i = 0; i < ends * ends * ends * ends; i++) {
@@ -616,7 +616,7 @@ static void make_history(struct history *history, struct rng *rng)
     }
 }
 
-TEST(runs_and_what_is_kept_of_them_come_to_the_same_in_any_order)
+TEST(reported_and_filled_runs_give_the_same_ledgers_in_any_order)
 {
     for (uint64_t seed = 1; seed <= 500; seed++) {
         struct rng rng;

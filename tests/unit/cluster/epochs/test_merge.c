@@ -426,7 +426,7 @@ TEST(a_partial_board_names_the_missing_ranges)
 }
 
 /* Range 1 has closed nothing since epoch 5, so it stays missing in epoch 6. */
-TEST(a_silent_range_is_not_taken_for_idle)
+TEST(a_silent_range_counts_as_missing_and_not_as_idle)
 {
     struct merge *merge = new_merge(2, 5);
     add_ok(merge, plain(0, 5, 5, 1));
@@ -496,7 +496,7 @@ TEST(the_newest_boards_are_kept_and_older_ones_go)
 }
 
 /* A partial board of such an epoch would report a range as missing that was once included. */
-TEST(an_epoch_whose_summaries_were_pushed_out_has_no_board)
+TEST(an_epoch_whose_summaries_were_evicted_has_no_board)
 {
     struct merge *merge = new_merge(2, 1);
     for (uint64_t epoch = 1; epoch <= BOARDS_KEPT + 1; epoch++)
@@ -533,7 +533,7 @@ TEST(a_build_outlasts_the_eviction_of_its_summaries)
     merge_free(merge);
 }
 
-TEST(a_board_that_was_made_stays_while_others_run_ahead)
+TEST(a_built_board_is_kept_while_one_range_runs_ahead)
 {
     struct merge *merge = new_merge(2, 1);
     add_ok(merge, plain(0, 1, 1, 1));

@@ -257,7 +257,7 @@ static void naive_settle(struct naive *naive, const struct story *story, struct 
     }
 }
 
-TEST(winners_are_those_of_the_plain_definition)
+TEST(winners_match_a_naive_model)
 {
     struct naive *naive = malloc(sizeof *naive);
     assert_non_null(naive);
@@ -312,7 +312,7 @@ static struct totals settle_in_runs(const struct story *story, uint32_t length,
     return totals;
 }
 
-TEST(runs_of_any_length_come_to_the_same)
+TEST(winners_do_not_depend_on_how_many_epochs_are_settled_at_once)
 {
     struct winners *single = malloc(sizeof *single), *runs = malloc(sizeof *runs);
     assert_non_null(single);
@@ -400,7 +400,7 @@ TEST(of_equal_stamps_the_lower_range_stands_first)
     settlement_free(settlement);
 }
 
-TEST(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised)
+TEST(a_supply_lowered_below_the_awarded_count_awards_nothing_until_it_is_raised)
 {
     struct claim_set first, lowered, raised;
     make_claim_set(&first, 3, 3, (const uint64_t[]){1, 2, 3});
@@ -420,7 +420,7 @@ TEST(a_supply_lowered_below_what_was_given_leaves_none_until_it_is_raised)
     settlement_free(settlement);
 }
 
-TEST(what_was_given_before_counts)
+TEST(earlier_awards_count_against_the_supply)
 {
     struct claim_set claim_set;
     make_claim_set(&claim_set, 3, 3, (const uint64_t[]){1, 2, 3});
@@ -852,7 +852,7 @@ TEST(a_part_is_filled_to_its_last_byte_and_not_beyond)
     }
 }
 
-TEST(one_return_makes_every_award_take_12_bytes_of_a_part)
+TEST(one_returned_unit_widens_every_award_of_a_part_to_12_bytes)
 {
     const uint32_t fit = ((256 << 10) - 72) / 12;
     size_t size = 0;
@@ -865,7 +865,7 @@ TEST(one_return_makes_every_award_take_12_bytes_of_a_part)
     }
 }
 
-TEST(a_reaction_takes_all_bytes_of_its_emoji_in_a_part)
+TEST(the_size_of_a_part_includes_every_byte_of_a_reactions_emoji)
 {
     const struct emoji fire = made_emoji("\xf0\x9f\x94\xa5");
     const uint32_t bytes = 23 + 4, fit = ((256 << 10) - 72) / bytes;
@@ -900,7 +900,7 @@ TEST(parts_cover_a_share_exactly_once)
     }
 }
 
-TEST(a_computed_settlement_goes_through_parts)
+TEST(a_computed_settlement_round_trips_through_parts)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct story *story = story_new(seed);
@@ -983,7 +983,7 @@ static uint32_t put_again(const struct settle_part *part, struct writer *writer)
 }
 
 /* Any changed byte is either rejected or gives the canonical encoding of another part. */
-TEST(what_is_read_of_a_part_is_written_in_the_same_bytes)
+TEST(a_changed_part_is_rejected_or_canonical)
 {
     uint8_t bytes[1024] = {0}, again[1024] = {0};
     const size_t size = small_part(bytes);
@@ -1023,7 +1023,7 @@ static enum status decode_mutated(size_t at, uint8_t value)
 }
 
 /* The offsets follow the layout: three awards at 72, two winners at 96, two reactions at 160. */
-TEST(a_part_against_the_rules_is_refused)
+TEST(an_invalid_part_is_rejected)
 {
     assert_int_equal(decode_mutated(0, 2), STATUS_INVALID);     /* version */
     assert_int_equal(decode_mutated(7, 1), STATUS_INVALID);     /* zeros */

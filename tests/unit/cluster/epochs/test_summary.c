@@ -92,7 +92,7 @@ static void assert_says_what_the_board_says(const struct summary *summary, uint1
     assert_false(summary_next_entry(&cursor, &entry));
 }
 
-TEST(a_summary_comes_back_as_it_was_made)
+TEST(a_summary_round_trips)
 {
     static const uint32_t sizes[] = {0, 1, 10, 999, 1500, 2500};
     static const uint64_t points[] = {1, 50, POINTS_MAX};
@@ -168,7 +168,7 @@ static struct ledger *ledger_in(const struct summary *summary)
     return ledger;
 }
 
-TEST(a_ledger_comes_back_beside_the_boards)
+TEST(a_ledger_round_trips_beside_the_boards)
 {
     struct rng rng;
     rng_init(&rng, 12);
@@ -197,7 +197,7 @@ TEST(a_ledger_comes_back_beside_the_boards)
     board_free(board);
 }
 
-TEST(a_ledger_that_says_nothing_takes_no_bytes)
+TEST(an_empty_ledger_without_a_settled_epoch_adds_no_bytes)
 {
     const struct ledger nothing = {.settled_any = false};
     struct summary *without = build(NULL, 0), *with = build_with(NULL, 0, &nothing);
@@ -211,7 +211,7 @@ TEST(a_ledger_that_says_nothing_takes_no_bytes)
     summary_release(without);
 }
 
-TEST(an_empty_ledger_says_what_was_settled)
+TEST(an_empty_ledger_still_carries_the_settled_epoch_and_digest)
 {
     const struct ledger settled = {.settled_any = true, .settled_digest = 8};
     struct summary *summary = build_with(NULL, 0, &settled);
@@ -307,7 +307,7 @@ static struct summary *frozen_summary(struct board *frozen, const uint32_t *awar
     return summary;
 }
 
-TEST(freezes_come_back_with_their_boards_and_awards)
+TEST(freezes_round_trip_with_their_boards_and_awards)
 {
     static uint32_t awards[TREASURE_NUMBERS_MAX], added[TREASURE_NUMBERS_MAX];
     struct rng rng;
@@ -329,7 +329,7 @@ TEST(freezes_come_back_with_their_boards_and_awards)
     board_free(board);
 }
 
-TEST(freezes_against_the_rules_are_refused)
+TEST(invalid_freezes_are_rejected)
 {
     static const uint32_t awards[TREASURE_NUMBERS_MAX] = {[1] = 1, [2] = 1};
     struct board *board = board_new(RANGE);
@@ -388,7 +388,7 @@ static void assert_is_consistent(const struct summary *summary)
 }
 
 /* Any changed byte is either rejected or gives another consistent summary. */
-TEST(a_changed_byte_never_gets_past_the_rules)
+TEST(a_changed_summary_is_rejected_or_consistent)
 {
     struct summary *whole = small_summary();
     uint8_t *bytes = summary_bytes(whole, NULL);
@@ -503,7 +503,7 @@ static void assert_refused(const struct forged *forged)
     assert_int_equal(decode_forged(forged), STATUS_INVALID);
 }
 
-TEST(what_is_written_by_the_rules_is_read)
+TEST(a_well_formed_summary_is_accepted)
 {
     struct forged forged = sound();
     assert_int_equal(decode_forged(&forged), STATUS_OK);
@@ -533,7 +533,7 @@ TEST(players_may_have_names)
     assert_refused(&forged);
 }
 
-TEST(a_header_against_the_rules_is_refused)
+TEST(an_invalid_header_is_rejected)
 {
     struct forged forged = sound();
     forged.version = SUMMARY_NAMED + 1;
@@ -560,7 +560,7 @@ TEST(a_header_against_the_rules_is_refused)
     assert_refused(&forged);
 }
 
-TEST(a_ledger_against_the_rules_is_refused)
+TEST(an_invalid_ledger_is_rejected)
 {
     struct ledger ledger = {.settled_any = true, .settled_through = 2};
     struct forged forged = sound();
@@ -580,7 +580,7 @@ TEST(a_ledger_against_the_rules_is_refused)
     assert_refused(&forged);
 }
 
-TEST(hunts_that_do_not_rise_are_refused)
+TEST(hunts_out_of_order_are_rejected)
 {
     struct forged forged = sound();
     forged.hunts = 2;
@@ -590,7 +590,7 @@ TEST(hunts_that_do_not_rise_are_refused)
     assert_refused(&forged);
 }
 
-TEST(how_ties_are_broken_comes_back_for_each_hunt)
+TEST(the_tie_rule_of_each_hunt_round_trips)
 {
     struct board *board = board_new(RANGE);
     const struct summary_source sources[] = {
@@ -612,7 +612,7 @@ TEST(how_ties_are_broken_comes_back_for_each_hunt)
     board_free(board);
 }
 
-TEST(ties_that_no_hunt_has_are_refused)
+TEST(an_unknown_tie_rule_is_rejected)
 {
     struct forged forged = sound();
     forged.ties = TIES_SHARED;
@@ -623,7 +623,7 @@ TEST(ties_that_no_hunt_has_are_refused)
     assert_refused(&forged);
 }
 
-TEST(counts_beyond_what_is_there_are_refused)
+TEST(counts_that_do_not_match_the_data_are_rejected)
 {
     struct forged forged = sound();
     forged.players = UINT64_C(1) << 32;
@@ -647,7 +647,7 @@ TEST(counts_beyond_what_is_there_are_refused)
     assert_refused(&forged);
 }
 
-TEST(a_top_list_that_the_histogram_does_not_bear_out_is_refused)
+TEST(a_top_list_that_contradicts_the_histogram_is_rejected)
 {
     struct forged forged = sound();
     forged.scores[0] = 31;
@@ -688,7 +688,7 @@ TEST(a_player_listed_twice_is_refused)
     assert_refused(&forged);
 }
 
-TEST(buckets_against_the_rules_are_refused)
+TEST(invalid_buckets_are_rejected)
 {
     struct forged forged = sound();
     forged.counts[1] = 0;

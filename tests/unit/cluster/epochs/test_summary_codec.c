@@ -94,7 +94,7 @@ static struct summary *close_epoch(struct story *story)
     return summary;
 }
 
-TEST(an_unchanged_range_takes_the_same_few_bytes_with_any_number_of_hunts)
+TEST(an_unchanged_range_encodes_to_the_same_few_bytes_with_any_number_of_hunts)
 {
     struct story story;
     story_init(&story, 0, HUNTS_MAX);

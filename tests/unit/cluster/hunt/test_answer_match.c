@@ -145,7 +145,7 @@ TEST(the_longest_texts_fit)
     }
 }
 
-TEST(a_key_is_read_as_the_dry_run_reports_it)
+TEST(a_key_is_parsed_into_its_number_unit_and_ambiguity)
 {
     static const struct {
         const char *text;

@@ -191,17 +191,17 @@ static void play_with(uint32_t players, uint64_t seed)
     }
 }
 
-TEST(one_player_is_ranked_as_by_hand)
+TEST(one_player_is_ranked_as_by_a_naive_model)
 {
     play_with(1, 100);
 }
 
-TEST(ten_players_are_ranked_as_by_hand)
+TEST(ten_players_are_ranked_as_by_a_naive_model)
 {
     play_with(10, 200);
 }
 
-TEST(players_beyond_the_top_list_are_ranked_as_by_hand)
+TEST(players_beyond_the_top_list_are_ranked_as_by_a_naive_model)
 {
     play_with(2500, 300);
 }
@@ -267,7 +267,7 @@ TEST(entries_order_by_score_then_hlc_then_range_then_player)
 
 /* Runs of equal scores: the longest that insertion sort handles, one longer, and all players. The
  * players score in a different order than they joined. */
-TEST(runs_of_equal_scores_are_ranked_as_by_hand)
+TEST(runs_of_equal_scores_are_ranked_as_by_a_naive_model)
 {
     static const uint32_t runs[] = {1, 2, 31, 32, 33, 700, 2000};
     struct rng rng;
@@ -451,7 +451,7 @@ static void fill(const struct world *world)
 }
 
 /* Most corrections must not force a rebuild, or the top list would be pointless. */
-TEST(scores_that_fall_leave_the_best_players_known)
+TEST(falling_scores_rarely_force_a_rebuild_of_the_top_list)
 {
     struct rng rng;
     struct world world;

@@ -70,7 +70,7 @@ static const char *board_of(const struct stage *stage)
 
 /* --- Score ------------------------------------------------------------------------------------ */
 
-TEST(a_score_is_cut_at_zero_and_the_sum_is_not)
+TEST(a_score_is_clamped_at_zero_and_the_underlying_sum_is_not)
 {
     struct stage stage;
     begin(&stage, 2);
@@ -204,7 +204,7 @@ TEST(a_corrected_player_ranks_as_if_always_corrected)
 
 /* --- Void ------------------------------------------------------------------------------------- */
 
-TEST(a_voided_find_brings_nothing_and_can_be_found_again)
+TEST(a_voided_find_scores_nothing_and_can_be_found_again)
 {
     struct stage stage;
     begin(&stage, 70);
@@ -234,7 +234,7 @@ TEST(a_voided_find_brings_nothing_and_can_be_found_again)
     stage_fini(&stage);
 }
 
-TEST(what_brought_nothing_cannot_be_voided)
+TEST(a_miss_or_a_pending_claim_cannot_be_voided)
 {
     struct stage stage;
     begin(&stage, 2);
@@ -287,7 +287,7 @@ TEST(the_hunt_is_over_for_a_banned_player)
     stage_fini(&stage);
 }
 
-TEST(boards_of_closed_epochs_keep_what_was_corrected_since)
+TEST(later_corrections_do_not_change_the_boards_of_closed_epochs)
 {
     struct stage stage;
     begin(&stage, 2);

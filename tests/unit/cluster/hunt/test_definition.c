@@ -370,7 +370,7 @@ TEST(a_chain_through_the_largest_hunt_is_not_a_cycle)
     definition_free(definition);
 }
 
-TEST(ids_and_numbers_are_each_treasures_own)
+TEST(treasure_ids_and_numbers_must_be_unique)
 {
     struct definition *definition = plain_hunt(4);
     definition->treasures[3].id = definition->treasures[1].id;
@@ -386,7 +386,7 @@ TEST(ids_and_numbers_are_each_treasures_own)
     definition_free(definition);
 }
 
-TEST(half_a_group_is_a_fault)
+TEST(an_incomplete_rate_taps_or_decay_is_a_fault)
 {
     struct definition *definition = plain_hunt(1);
     struct treasure *treasure = &definition->treasures[0];
@@ -526,7 +526,7 @@ TEST(the_id_of_a_version_that_never_was_active_may_come_again)
     free(names);
 }
 
-TEST(numbers_run_out_without_a_trace)
+TEST(running_out_of_treasure_numbers_changes_nothing)
 {
     struct definition_names *names = calloc(1, sizeof *names);
     struct definition *last = NULL;
@@ -739,7 +739,7 @@ static void assert_same(const struct definition *a, const struct definition *b)
         assert_same_treasure(&a->treasures[i], &b->treasures[i]);
 }
 
-TEST(what_is_encoded_is_decoded)
+TEST(a_definition_round_trips)
 {
     for (uint64_t seed = 0; seed < 500; seed++) {
         struct definition *definition = draw_definition(seed);
@@ -881,7 +881,7 @@ static void assert_refused_or_canonical(const uint8_t *bytes, size_t size, unsig
     (*accepted)++;
 }
 
-TEST(a_changed_byte_is_refused_or_says_something_else)
+TEST(a_definition_with_a_flipped_bit_is_rejected_or_canonical)
 {
     unsigned accepted = 0, tried = 0;
     for (uint64_t seed = 0; seed < 6; seed++) {
@@ -959,7 +959,7 @@ TEST(another_format_is_refused)
     definition_free(definition);
 }
 
-TEST(what_the_check_finds_is_not_decoded)
+TEST(decoding_rejects_a_definition_that_fails_validation)
 {
     struct definition *definition = plain_hunt(3);
     struct definition *decoded = NULL;
@@ -973,7 +973,7 @@ TEST(what_the_check_finds_is_not_decoded)
     definition_free(definition);
 }
 
-TEST(texts_stay_where_they_are)
+TEST(texts_keep_their_addresses_while_more_are_added)
 {
     struct definition *definition = plain_hunt(1);
     const char *first = definition_text(definition, "first", 5);

@@ -117,7 +117,7 @@ static int pool_is_empty(void **state)
 
 TEST_FIXTURE(NULL, pool_is_empty);
 
-TEST(a_second_range_adds_nothing_whether_from_the_log_or_a_snapshot)
+TEST(a_second_range_shares_the_definition_whether_from_the_log_or_a_snapshot)
 {
     struct definition *hunt = hunt_new(TREASURES_MAX);
     struct range_state *first = range_new(&pool), *second = range_new(&pool);

@@ -215,7 +215,7 @@ static bool guarded(const struct stage *stage, uint8_t player, uint32_t seq,
     return engine_guards_seq(stage->engine, &action, &moment, ret_result);
 }
 
-TEST(the_highest_seqs_are_for_those_who_come_near_them)
+TEST(the_highest_seqs_can_be_reached_only_in_bounded_steps)
 {
     struct stage stage;
     stage_init(&stage, 2);
@@ -267,7 +267,7 @@ static void use_the_last_seqs(struct stage *stage)
         assert_int_equal(stage_click(stage, 1, SEQ_MAX - i, NOWHERE).outcome, OUTCOME_NOTHING);
 }
 
-TEST(with_the_first_rules_no_seq_is_left_behind_the_last_one)
+TEST(at_level_1_an_exhausted_window_does_not_wrap)
 {
     struct stage stage;
     stage_init(&stage, 5);
@@ -306,7 +306,7 @@ TEST(from_level_2_an_exhausted_window_wraps)
     stage_fini(&stage);
 }
 
-TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
+TEST(actions_from_before_a_seq_wrap_are_not_judged_again)
 {
     struct stage stage;
     struct result result;
@@ -335,7 +335,7 @@ TEST(what_was_judged_before_seqs_began_again_is_not_judged_a_second_time)
 }
 
 /* The player climbed in steps before the wrap, so old receipts occupy some of the new seqs. */
-TEST(receipts_from_before_do_not_stop_a_player)
+TEST(receipts_from_before_a_seq_wrap_do_not_block_a_player)
 {
     struct stage stage;
     stage_init(&stage, 20);
@@ -355,7 +355,7 @@ TEST(receipts_from_before_do_not_stop_a_player)
     stage_fini(&stage);
 }
 
-TEST(gaps_and_disorder_are_judged_as_they_come)
+TEST(seqs_with_gaps_or_out_of_order_are_judged_as_they_arrive)
 {
     struct stage stage;
     stage_init(&stage, 5);
@@ -450,7 +450,7 @@ TEST(a_gap_inside_a_full_window_is_new)
     stage_fini(&stage);
 }
 
-TEST(what_was_stale_or_a_conflict_takes_no_place)
+TEST(stale_and_conflicting_actions_use_no_slot_of_the_window)
 {
     struct stage stage;
     stage_init(&stage, 8);
@@ -465,7 +465,7 @@ TEST(what_was_stale_or_a_conflict_takes_no_place)
 }
 
 /* Compares the window and the receipts with a complete history, using random seqs. */
-TEST(any_order_of_seqs_gives_what_a_complete_list_gives)
+TEST(the_window_matches_a_complete_history_for_any_order_of_seqs)
 {
     struct rng rng;
     rng_init(&rng, 5);
@@ -515,7 +515,7 @@ TEST(without_a_version_nothing_is_open_and_nothing_is_kept)
     stage_fini(&stage);
 }
 
-TEST(before_its_opening_a_hunt_keeps_what_it_answered)
+TEST(a_not_open_result_is_replayed_after_the_hunt_opens)
 {
     struct stage stage;
     stage_init(&stage, 1);
@@ -556,7 +556,7 @@ TEST(hunts_and_players_do_not_mix)
     stage_fini(&stage);
 }
 
-TEST(numbers_that_cannot_be_are_refused)
+TEST(invalid_hunt_and_treasure_numbers_are_rejected)
 {
     struct stage stage;
     stage_init(&stage, 2);
@@ -706,7 +706,7 @@ TEST(click_patterns_are_kept_and_forgotten)
 }
 
 /* Four unfinished patterns fit; a finished one does not count. */
-TEST(a_finished_click_pattern_gives_its_place_back)
+TEST(a_finished_click_pattern_frees_its_slot)
 {
     struct stage stage;
     uint32_t seq = 0;
@@ -757,7 +757,7 @@ TEST(limited_treasures_wait_for_their_epoch)
     stage_fini(&stage);
 }
 
-TEST(reactions_are_taken_and_wait_too)
+TEST(a_reaction_is_accepted_but_not_yet_final)
 {
     struct stage stage;
     stage_init(&stage, 1);
@@ -781,7 +781,7 @@ TEST(reactions_are_taken_and_wait_too)
     stage_fini(&stage);
 }
 
-TEST(the_place_of_a_find_bounds_the_way_to_the_next)
+TEST(the_speed_limit_is_measured_from_the_place_of_the_last_find)
 {
     struct stage stage;
     stage_init(&stage, 3);
@@ -1013,7 +1013,7 @@ TEST(a_player_and_a_receipt_cost_what_the_budget_says)
     assert_true(engine_bytes_per_receipt() <= 48);
 }
 
-TEST(moments_at_the_end_of_time_are_judged)
+TEST(extreme_stamps_and_client_times_are_judged_without_overflow)
 {
     struct stage stage;
     stage_init(&stage, 1);

@@ -120,7 +120,7 @@ static struct engine *delete_in_slices(struct engine *old, uint64_t work)
     return left;
 }
 
-TEST(what_is_left_is_as_if_it_had_never_been_there)
+TEST(deleting_a_hunt_leaves_the_state_of_an_engine_that_never_had_it)
 {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct stage with, never;
@@ -150,7 +150,7 @@ TEST(what_is_left_is_as_if_it_had_never_been_there)
 }
 
 /* This turn's results and pages still point to its treasure names; the rest can be freed. */
-TEST(what_a_stripped_engine_named_can_still_be_read)
+TEST(a_stripped_engine_keeps_its_treasure_names_readable)
 {
     struct stage stage;
     open_hunts(&stage, true);

@@ -178,7 +178,7 @@ TEST(filters_select_the_events)
     stage_fini(&stage);
 }
 
-TEST(the_last_ones_come_in_the_same_order)
+TEST(the_newest_events_are_returned_oldest_first)
 {
     struct stage stage;
     begin(&stage, 3);

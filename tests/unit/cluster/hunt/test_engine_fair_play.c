@@ -60,7 +60,7 @@ static enum status erase(uint32_t number, uint32_t replacement)
     return engine_erase_player(stage.engine, STAGE_HUNT, &player, &other, &moment);
 }
 
-TEST(a_miss_counts_for_the_speed_only_where_the_hunt_asks_for_it)
+TEST(a_miss_counts_for_the_speed_limit_only_with_max_speed_misses)
 {
     for (int enabled = 0; enabled < 2; enabled++) {
         begin(20, LEVEL_NEWEST);
@@ -115,7 +115,7 @@ static uint32_t ban_all(struct ban_joined ban, uint32_t *ret_batches)
     return total;
 }
 
-TEST(a_ban_by_time_of_joining_goes_on_from_batch_to_batch)
+TEST(a_ban_by_time_of_joining_continues_from_batch_to_batch)
 {
     enum { PLAYERS = 20000, BANNED = PLAYERS - 2 };
     begin(PLAYERS, LEVEL_NEWEST);
@@ -149,7 +149,7 @@ static uint32_t fill_corrections(uint32_t number)
     return count;
 }
 
-TEST(a_full_range_takes_only_one_erasure_per_player_below_level_12)
+TEST(a_full_range_accepts_only_one_erasure_per_player_below_level_12)
 {
     enum { PLAYERS = 20, CORRECTIONS = 2 * PLAYERS + 1024 };
     begin(PLAYERS, LEVEL_HUNT_SHARES - 1);

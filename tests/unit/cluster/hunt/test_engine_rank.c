@@ -112,7 +112,7 @@ TEST(neighbours_are_right_while_players_come_and_score)
 }
 
 /* Between the queries most players move, so the index is full of outdated keys. */
-TEST(neighbours_are_right_after_a_long_silence)
+TEST(neighbours_are_right_after_many_score_changes_without_a_query)
 {
     begin(5);
     for (uint32_t i = 0; i < 20000; i++)

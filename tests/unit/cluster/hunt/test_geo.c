@@ -229,7 +229,7 @@ TEST(opposite_corners_of_a_flat_hunt_are_far_apart)
     assert_false(geo_too_fast(PLANE_FLAT, &low, &low, 1, 0));
 }
 
-TEST(a_flat_way_may_take_exactly_its_time)
+TEST(a_flat_move_at_exactly_the_speed_limit_is_allowed)
 {
     const struct spot from = geo_spot(PLANE_FLAT, 100, 200);
     const struct spot to = geo_spot(PLANE_FLAT, 103, 196); /* 5 units */
@@ -239,7 +239,7 @@ TEST(a_flat_way_may_take_exactly_its_time)
     assert_true(geo_too_fast(PLANE_FLAT, &to, &from, 1, 4999999));
 }
 
-TEST(a_way_round_the_earth_takes_its_time)
+TEST(the_speed_limit_on_the_earth_is_accurate_to_one_percent)
 {
     struct rng rng;
     rng_init(&rng, 14);

@@ -51,7 +51,7 @@ TEST(everybody_may_have_the_longest_name_and_change_it_for_ever)
     names_fini(&names);
 }
 
-TEST(a_short_name_takes_one_cell_and_no_name_none)
+TEST(a_short_name_uses_one_cell_and_an_empty_name_none)
 {
     struct names names = {0};
     names_set(&names, 3, &(struct player_name){""});

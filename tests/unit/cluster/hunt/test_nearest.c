@@ -72,7 +72,7 @@ static void check(struct population *population, const struct board_entry *centr
     assert_same(below, &population->list[after], nearest.below.count);
 }
 
-TEST(the_nearest_are_those_of_the_sorted_list)
+TEST(the_nearest_entries_match_a_sorted_list)
 {
     struct rng rng;
     rng_init(&rng, 7);
@@ -86,7 +86,7 @@ TEST(the_nearest_are_those_of_the_sorted_list)
     }
 }
 
-TEST(offers_in_order_either_way_bring_the_same)
+TEST(ascending_and_descending_input_give_the_same_neighbours)
 {
     struct rng rng;
     rng_init(&rng, 8);

@@ -203,7 +203,7 @@ TEST(only_a_photo_finds_a_photo_treasure_and_it_finds_no_other)
     assert_usage(stage->engine, (struct photo_usage){.count = 2, .bytes = 2007});
 }
 
-TEST(place_requires_and_window_apply)
+TEST(a_photo_claim_is_subject_to_the_place_requirements_and_window)
 {
     treasures[ANYWHERE].requires[treasures[ANYWHERE].requires_count++] = POND;
     treasures[ANYWHERE].has_window = true;
@@ -267,7 +267,7 @@ TEST(a_photo_is_never_too_fast_and_does_not_move_the_player)
     assert_int_equal(stage_click(stage, 1, ++quiz.seqs[1], 1000).outcome, OUTCOME_TOO_FAST);
 }
 
-TEST(each_rejected_photo_takes_a_try_and_allows_a_skip)
+TEST(each_rejected_photo_costs_a_try_and_allows_a_skip)
 {
     treasures[POND].tries = 1;
     stage_activate(stage);

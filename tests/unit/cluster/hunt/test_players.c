@@ -93,7 +93,7 @@ TEST(ids_that_collide_under_one_secret_are_spread_by_another)
     assert_true(runs[1] < COUNT / 4);
 }
 
-TEST(click_patterns_are_taken_when_begun_and_given_back_when_finished)
+TEST(click_patterns_are_allocated_when_begun_and_released_when_finished)
 {
     struct players players;
     assert_int_equal(players_init(&players, 2, SECRET), STATUS_OK);

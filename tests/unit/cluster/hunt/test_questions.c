@@ -135,7 +135,7 @@ TEST(a_text_that_is_no_choice_costs_nothing)
     stage_fini(&quiz.stage);
 }
 
-TEST(long_choices_are_told_apart_and_cost_once)
+TEST(long_choices_are_distinguished_and_cost_once)
 {
     static const char *long_choices[] = {"a" DOTS "1", "b" DOTS "2"};
     struct treasure *treasures = quiz_init(&quiz);
@@ -168,7 +168,7 @@ TEST(a_text_that_only_begins_with_a_choice_is_no_choice)
     stage_fini(&quiz.stage);
 }
 
-TEST(the_beginning_of_a_wrong_answer_is_another_guess)
+TEST(a_prefix_of_a_wrong_answer_counts_as_a_new_guess)
 {
     quiz_init(&quiz)[0].tries = 3;
     stage_activate(&quiz.stage);
@@ -192,7 +192,7 @@ TEST(a_full_stop_makes_no_new_guess_for_the_second_matcher)
     stage_fini(&quiz.stage);
 }
 
-TEST(padding_neither_hides_guesses_nor_blurs_a_number)
+TEST(answers_after_long_padding_are_still_distinguished_and_matched)
 {
     struct treasure *treasures = quiz_init(&quiz);
     treasures[0].match = treasures[1].match = MATCH_AUTO;
@@ -278,7 +278,7 @@ TEST(a_skip_holds_the_station_for_no_points)
     stage_fini(&quiz.stage);
 }
 
-TEST(a_lobby_takes_no_claims_until_it_is_started_or_has_ended)
+TEST(a_lobby_answers_not_open_until_it_is_started_or_has_ended)
 {
     quiz_init(&quiz);
     quiz.stage.definition.lobby = true;
@@ -379,7 +379,7 @@ TEST(the_attempts_of_a_hunt_are_bounded_by_its_players)
     stage_fini(&quiz.stage);
 }
 
-TEST(kept_answers_leave_space_for_those_that_the_rules_need)
+TEST(optional_answers_leave_space_for_the_attempts_that_the_rules_need)
 {
     quiz_init(&quiz);
     raise_to_attempt_limits();
@@ -547,7 +547,7 @@ TEST(late_answers_need_their_level_and_keep_answers_and_space)
     stage_fini(&quiz.stage);
 }
 
-TEST(being_seen_changes_no_digest_and_ends_with_an_erasure)
+TEST(the_last_seen_time_is_not_in_the_digest_and_is_cleared_by_an_erasure)
 {
     static struct engine_holder holder;
     const struct player_id first = stage_player(1);
@@ -657,7 +657,7 @@ TEST(deleting_a_hunt_frees_its_attempts_and_keeps_the_others)
     stage_fini(&quiz.stage);
 }
 
-TEST(a_key_of_more_than_32_bytes_does_not_ask_for_a_number)
+TEST(a_key_of_more_than_32_bytes_does_not_require_a_numeric_answer)
 {
     char key[40];
     struct treasure_answer answer = {.text = key};

@@ -100,7 +100,7 @@ static int treasure_at(struct scene *scene, int32_t x)
 
 /* Rule 2. */
 
-TEST(a_hunt_opens_at_its_moment)
+TEST(a_hunt_opens_exactly_at_opens_at)
 {
     struct scene scene;
     scene_init(&scene);
@@ -116,7 +116,7 @@ TEST(a_hunt_opens_at_its_moment)
     scene_fini(&scene);
 }
 
-TEST(a_hunt_ends_at_its_moment)
+TEST(a_hunt_ends_exactly_at_closes_at)
 {
     struct scene scene;
     scene_init(&scene);
@@ -146,7 +146,7 @@ static enum outcome spend_at(struct scene *scene, uint64_t t_us)
     return verdict.outcome;
 }
 
-TEST(a_full_bucket_has_as_many_tokens_as_claims)
+TEST(a_full_bucket_allows_a_burst_of_rate_claims_and_refills_exactly)
 {
     struct scene scene;
     scene_init(&scene);
@@ -165,7 +165,7 @@ TEST(a_full_bucket_has_as_many_tokens_as_claims)
     scene_fini(&scene);
 }
 
-TEST(a_bucket_holds_no_more_than_it_does_when_full)
+TEST(a_bucket_never_refills_beyond_its_capacity)
 {
     struct scene scene;
     scene_init(&scene);
@@ -200,7 +200,7 @@ TEST(the_largest_rate_is_counted_exactly)
     scene_fini(&scene);
 }
 
-TEST(another_rate_goes_on_with_the_units_there_are)
+TEST(a_changed_rate_keeps_the_buckets_units_up_to_the_new_capacity)
 {
     struct scene scene;
     scene_init(&scene);
@@ -217,7 +217,7 @@ TEST(another_rate_goes_on_with_the_units_there_are)
     scene_fini(&scene);
 }
 
-TEST(reactions_and_refused_clocks_take_tokens_and_early_actions_do_not)
+TEST(invalid_and_expired_actions_count_against_the_rate_and_early_ones_do_not)
 {
     struct scene scene;
     scene_init(&scene);
@@ -252,7 +252,7 @@ TEST(a_client_may_be_ahead_by_the_tolerance)
     scene_fini(&scene);
 }
 
-TEST(a_claim_may_be_as_old_as_it_lives)
+TEST(a_claim_expires_only_when_it_is_older_than_claim_ttl_ms)
 {
     struct scene scene;
     scene_init(&scene);
@@ -380,7 +380,7 @@ TEST(a_queue_that_was_offline_is_judged_by_when_its_claims_were_made)
     scene_fini(&scene);
 }
 
-TEST(a_rate_goes_by_when_claims_were_made_and_never_back)
+TEST(with_player_timing_the_rate_uses_client_time_and_never_runs_backwards)
 {
     struct scene scene;
     scene_init(&scene);
@@ -419,7 +419,7 @@ TEST(a_radius_reaches_exactly_so_far)
     scene_fini(&scene);
 }
 
-TEST(the_nearest_of_a_class_decides_and_then_the_first)
+TEST(within_a_class_the_nearest_treasure_is_matched_and_ties_go_to_the_first)
 {
     struct scene scene;
     scene_init(&scene);
@@ -430,7 +430,7 @@ TEST(the_nearest_of_a_class_decides_and_then_the_first)
     scene_fini(&scene);
 }
 
-TEST(classes_come_before_distance)
+TEST(a_treasures_class_of_outcome_has_priority_over_its_distance)
 {
     struct scene scene;
     scene_init(&scene);
@@ -551,7 +551,7 @@ TEST(reactions_unlock_when_there_are_enough)
     scene_fini(&scene);
 }
 
-TEST(high_numbers_are_known_from_the_receipts)
+TEST(finds_of_treasure_numbers_from_64_on_are_read_from_the_receipts)
 {
     struct scene scene;
     scene_init(&scene);
@@ -580,7 +580,7 @@ TEST(high_numbers_are_known_from_the_receipts)
 
 /* Rule 8. */
 
-TEST(a_pattern_takes_its_clicks_within_its_time)
+TEST(a_pattern_needs_all_its_clicks_within_its_time)
 {
     struct scene scene;
     scene_init(&scene);
@@ -615,7 +615,7 @@ TEST(clicks_count_for_their_treasure_only)
     scene_fini(&scene);
 }
 
-TEST(the_longest_pattern_takes_sixteen_clicks)
+TEST(the_longest_pattern_needs_sixteen_clicks)
 {
     struct scene scene;
     scene_init(&scene);
@@ -636,7 +636,7 @@ TEST(the_longest_pattern_takes_sixteen_clicks)
     scene_fini(&scene);
 }
 
-TEST(a_fifth_pattern_replaces_the_one_left_alone_longest)
+TEST(a_fifth_pattern_evicts_the_least_recently_used)
 {
     struct tap_set set = {.patterns = {{.clicks = 0}}};
     for (uint16_t treasure = 0; treasure < 4; treasure++)
@@ -654,7 +654,7 @@ TEST(a_fifth_pattern_replaces_the_one_left_alone_longest)
     assert_int_equal(taps_count(&set, 9, T_US + 6, 1000), 1);
 }
 
-TEST(clicks_long_ago_are_forgotten_exactly_at_the_longest_time)
+TEST(a_click_expires_exactly_after_the_largest_time_limit)
 {
     const uint64_t hour_us = UINT64_C(1000) * TAPS_WITHIN_MS_MAX;
     struct tap_set set = {.patterns = {{.clicks = 0}}};
@@ -746,7 +746,7 @@ TEST(the_first_activation_is_that_of_the_treasure_and_not_of_the_version)
     scene_fini(&scene);
 }
 
-TEST(limited_treasures_stay_pending_with_what_they_would_bring)
+TEST(a_claim_on_a_limited_treasure_is_pending_with_its_points)
 {
     struct scene scene;
     scene_init(&scene);

@@ -496,7 +496,7 @@ TEST(boards_count_an_award_from_the_epoch_that_settled_it)
 
 /* Candidates. */
 
-TEST(candidates_are_the_first_that_may_win)
+TEST(candidates_are_the_earliest_claims_within_the_remaining_supply)
 {
     struct play play;
     play_init(&play, 3);
@@ -555,7 +555,7 @@ static uint32_t count_candidates_at(uint32_t level)
 }
 
 /* Another range may have voided awards that this one has not heard of. */
-TEST(the_whole_supply_are_candidates_from_the_level_of_corrections_on)
+TEST(candidates_cover_the_whole_supply_from_the_level_of_corrections_on)
 {
     assert_int_equal(count_candidates_at(LEVEL_CORRECTIONS - 1), 1);
     assert_int_equal(count_candidates_at(LEVEL_CORRECTIONS), 3);
@@ -884,7 +884,7 @@ TEST(a_reaction_creates_no_player_when_the_ledger_is_full)
 
 /* Awards. */
 
-TEST(awards_are_listed_by_treasure_and_place)
+TEST(awards_are_listed_by_treasure_and_rank)
 {
     struct play play;
     play_init(&play, 3);
@@ -1056,7 +1056,7 @@ static uint64_t digest_of_game(uint32_t rank, uint32_t uncertainty_us, const str
     return digest;
 }
 
-TEST(the_digest_covers_places_uncertainty_and_emoji)
+TEST(the_digest_covers_ranks_uncertainty_and_emoji)
 {
     const uint64_t digest = digest_of_game(1, 5, &FIRE);
     assert_true(digest_of_game(1, 5, &FIRE) == digest);

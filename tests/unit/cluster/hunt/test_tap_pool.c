@@ -19,7 +19,7 @@ static bool is_empty(const struct tap_pool *pool, uint32_t reference)
     return is_zero;
 }
 
-TEST(sets_are_empty_when_taken_and_all_differ)
+TEST(allocated_sets_are_empty_and_distinct)
 {
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++) {
@@ -32,7 +32,7 @@ TEST(sets_are_empty_when_taken_and_all_differ)
     tap_pool_fini(&pool);
 }
 
-TEST(sets_given_back_are_taken_again_the_newest_first_and_empty)
+TEST(released_sets_are_reused_newest_first_and_empty)
 {
     struct tap_pool pool = {0};
     for (uint32_t i = 1; i <= SETS; i++)
@@ -50,7 +50,7 @@ TEST(sets_given_back_are_taken_again_the_newest_first_and_empty)
     tap_pool_fini(&pool);
 }
 
-TEST(a_set_that_serves_again_knows_nothing_of_its_last_player)
+TEST(a_reused_set_has_no_clicks_of_its_last_player)
 {
     struct tap_pool pool = {0};
     const uint32_t first = tap_pool_alloc(&pool);

@@ -163,7 +163,7 @@ TEST(a_new_node_knows_itself)
     assert_int_equal(members_live(members), 1);
 }
 
-TEST(a_members_life_never_decreases)
+TEST(an_outdated_rumour_does_not_change_a_members_state)
 {
     begin(8);
     receive_rumour(ANN, 3, 7, LIVENESS_ALIVE);
@@ -179,7 +179,7 @@ TEST(a_members_life_never_decreases)
 }
 
 /* Otherwise a delayed "alive" of incarnation 8 would revive a dead member. */
-TEST(an_accusation_of_the_dead_raises_their_incarnation)
+TEST(a_newer_failure_rumour_raises_a_failed_members_incarnation)
 {
     begin(8);
     receive_rumour(ANN, 1, 5, LIVENESS_FAILED);
@@ -524,7 +524,7 @@ TEST(refuted_refusals_are_ignored_until_the_member_replies)
     assert_life(ANN, 1, 1, LIVENESS_SUSPECT);
 }
 
-TEST(the_accused_hears_it_with_every_message)
+TEST(every_message_to_a_suspect_carries_the_suspicion)
 {
     begin(8);
     know(5);
@@ -571,7 +571,7 @@ TEST(a_pause_cancels_the_outstanding_probe)
 
 /* --- Views ------------------------------------------------------------------------------------ */
 
-TEST(the_digest_says_who_lives_but_not_who_is_suspect)
+TEST(the_digest_covers_failures_but_not_suspicions)
 {
     begin(8);
     know(2);
@@ -584,7 +584,7 @@ TEST(the_digest_says_who_lives_but_not_who_is_suspect)
     assert_int_not_equal(members_digest(members), before);
 }
 
-TEST(another_digest_is_followed_by_a_pull)
+TEST(a_different_digest_triggers_a_rate_limited_pull)
 {
     begin(8);
     know(2);
@@ -656,7 +656,7 @@ TEST(an_unlisted_unheard_member_is_dropped)
     assert_false(members_find(members, BOB, &view));
 }
 
-TEST(the_failed_are_pinged_too)
+TEST(failed_members_are_still_pinged)
 {
     begin(8);
     know(5);

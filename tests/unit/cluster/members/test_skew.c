@@ -41,7 +41,7 @@ TEST(half_or_fewer_give_no_verdict)
     assert_int_equal(skew_apart(&both), 4);
 }
 
-TEST(the_bound_is_exclusive_and_errors_are_granted)
+TEST(skew_needs_an_offset_above_the_bound_plus_the_measurement_error)
 {
     assert_int_equal(judge(view_of(3, 2, 255 * MS)), SKEW_NONE);
     assert_int_equal(judge(view_of(3, 2, 255 * MS + 1)), SKEW_BEHIND);
@@ -63,7 +63,7 @@ TEST(the_largest_offsets_do_not_overflow)
     assert_int_equal(judge(view), SKEW_NONE);
 }
 
-TEST(many_fresh_samples_stand_for_all)
+TEST(in_a_large_cluster_a_fixed_number_of_samples_gives_a_verdict)
 {
     assert_int_equal(judge(view_of(1000, SKEW_SAMPLES - 1, 300 * MS)), SKEW_NONE);
     assert_int_equal(judge(view_of(1000, SKEW_SAMPLES, 300 * MS)), SKEW_BEHIND);
@@ -119,7 +119,7 @@ TEST(skew_does_not_clear_without_measurements)
     assert_int_equal(skew_step(&skew, 70 * SECOND, &view), SKEW_NONE);
 }
 
-TEST(the_median_is_a_measurement)
+TEST(the_median_is_one_of_the_samples_with_its_error)
 {
     struct skew_view view = view_of(6, 0, 0);
     struct skew_sample median;

@@ -28,7 +28,7 @@ static void assert_same(const struct replica_set *a, const struct replica_set *b
     }
 }
 
-TEST(what_is_encoded_is_decoded)
+TEST(a_replica_set_round_trips)
 {
     struct replica many[REPLICA_SET_MAX];
     for (uint32_t i = 0; i < REPLICA_SET_MAX; i++)
@@ -66,7 +66,7 @@ TEST(the_encoding_is_that_of_libraft)
     raft_configuration_close(&configuration);
 }
 
-TEST(cut_short_or_lengthened_it_is_invalid)
+TEST(a_truncated_or_extended_encoding_is_rejected)
 {
     const struct replica_set set = set_of(four, 4);
     uint8_t data[REPLICA_SET_BYTES_MAX] = {0};
@@ -78,7 +78,7 @@ TEST(cut_short_or_lengthened_it_is_invalid)
 }
 
 /* libraft reads the same configuration from it. */
-TEST(the_highest_number_is_remembered_when_it_is_out)
+TEST(the_highest_replica_number_is_kept_when_it_is_not_in_the_set)
 {
     struct replica_set set = set_of(four, 3);
     uint8_t data[REPLICA_SET_BYTES_MAX] = {0};
@@ -109,7 +109,7 @@ TEST(the_highest_number_is_remembered_when_it_is_out)
 }
 
 /* Only canonical encodings are accepted, so nothing else reaches libraft. */
-TEST(damaged_it_is_invalid_or_another_set)
+TEST(a_changed_encoding_is_rejected_or_canonical)
 {
     const struct replica_set set = set_of(four, 4);
     uint8_t data[REPLICA_SET_BYTES_MAX];
@@ -180,7 +180,7 @@ static enum status change(const struct replica *present, uint32_t present_count,
     return replica_set_change(&from, &to, next);
 }
 
-TEST(one_difference_is_a_change_and_the_others_keep_their_places)
+TEST(a_change_of_one_replica_keeps_the_order_of_the_others)
 {
     struct replica_set next;
     /* Removed, though the wanted list is in another order. */
@@ -199,7 +199,7 @@ TEST(one_difference_is_a_change_and_the_others_keep_their_places)
     assert_int_equal(replica_set_voters(&next), 4);
 }
 
-TEST(anything_else_is_no_change)
+TEST(only_a_single_addition_removal_or_promotion_is_a_valid_change)
 {
     struct replica_set next;
     assert_int_equal(change(four, 4, four, 4, &next), STATUS_INVALID);

@@ -37,7 +37,7 @@ static void assert_holds(const struct tail *tail, uint64_t first, uint64_t last)
     assert_int_equal(tail_bytes(tail), 8 * (last + 1 - first));
 }
 
-TEST(entries_leave_at_both_ends)
+TEST(entries_are_evicted_from_the_front_and_truncated_from_the_back)
 {
     struct tail tail;
     tail_init(&tail, 5);
@@ -88,7 +88,7 @@ TEST(bytes_are_counted_from_any_index)
 }
 
 /* The turn's effects may still point to the entry. */
-TEST(what_left_stays_readable_until_it_is_released)
+TEST(a_removed_entry_stays_readable_until_it_is_released)
 {
     struct tail tail;
     tail_init(&tail, 1);
@@ -105,7 +105,7 @@ TEST(what_left_stays_readable_until_it_is_released)
     tail_fini(&tail);
 }
 
-TEST(it_behaves_like_a_list_of_indexes)
+TEST(the_tail_matches_a_model_under_random_operations)
 {
     struct rng rng;
     rng_init(&rng, 1);

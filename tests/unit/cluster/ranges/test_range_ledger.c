@@ -68,7 +68,7 @@ static void close_epoch(struct lab *lab)
     engine_close_epoch(lab->stage.engine);
 }
 
-TEST(a_quiet_epoch_leaves_nothing)
+TEST(an_epoch_without_pending_claims_or_reactions_has_an_empty_ledger)
 {
     struct lab lab;
     lab_init(&lab, 3);
@@ -82,7 +82,7 @@ TEST(a_quiet_epoch_leaves_nothing)
     lab_fini(&lab);
 }
 
-TEST(pending_claims_stand_by_treasure_in_the_order_of_the_log)
+TEST(pending_claims_are_grouped_by_treasure_in_log_order)
 {
     struct lab lab;
     lab_init(&lab, 3);
@@ -132,7 +132,7 @@ TEST(a_claim_carries_the_uncertainty_of_its_clock)
     lab_fini(&lab);
 }
 
-TEST(no_more_claims_are_named_than_are_left)
+TEST(a_ledger_lists_no_more_claims_than_the_remaining_supply)
 {
     struct lab lab;
     lab_init(&lab, 2);
@@ -148,7 +148,7 @@ TEST(no_more_claims_are_named_than_are_left)
 }
 
 /* An earlier epoch's claims are still pending, but belong to that epoch's ledger. */
-TEST(only_claims_of_the_epoch_are_named)
+TEST(a_ledger_lists_only_the_claims_of_its_epoch)
 {
     struct lab lab;
     lab_init(&lab, 9);
@@ -189,7 +189,7 @@ TEST(reactions_are_added_up_by_receiver_and_emoji)
     lab_fini(&lab);
 }
 
-TEST(hunts_stand_by_number_and_those_that_leave_nothing_are_left_out)
+TEST(hunts_are_ordered_by_number_and_omitted_if_they_have_nothing_to_settle)
 {
     struct lab lab;
     lab_init(&lab, 3);
@@ -221,7 +221,7 @@ TEST(hunts_stand_by_number_and_those_that_leave_nothing_are_left_out)
     lab_fini(&lab);
 }
 
-TEST(a_ledger_tells_how_far_the_range_has_settled)
+TEST(a_ledger_reports_how_far_the_range_has_settled)
 {
     struct lab lab;
     lab_init(&lab, 3);

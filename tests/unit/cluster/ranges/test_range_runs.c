@@ -192,7 +192,7 @@ TEST(hunts_that_change_in_the_same_epoch_cut_once)
     lab_fini(&lab);
 }
 
-TEST(what_is_left_to_settle_is_in_the_first_run_only)
+TEST(pending_claims_are_only_in_the_ledger_of_the_first_run)
 {
     struct lab lab;
     lab_init(&lab);
@@ -274,7 +274,7 @@ static void check_boards(struct lab *lab, const struct plan *plan, uint64_t seed
     }
 }
 
-TEST(ranges_with_other_runs_make_one_board_of_each_epoch)
+TEST(ranges_that_split_their_runs_differently_give_one_board_per_epoch)
 {
     for (uint64_t seed = 1; seed <= 60; seed++) {
         struct rng rng;

@@ -267,7 +267,7 @@ TEST(a_settlement_that_is_logged_twice_applies_once)
 }
 
 /* For each number of parts that the earlier leader got into the log. */
-TEST(a_run_that_was_cut_off_gives_way_to_the_next_leaders)
+TEST(an_unfinished_run_of_parts_is_replaced_by_that_of_the_next_leader)
 {
     for (uint32_t cut = 1; cut <= 2; cut++) {
         struct lab lab;
@@ -364,7 +364,7 @@ TEST(an_epoch_that_is_open_is_not_settled)
 }
 
 /* An ignored record does not start another run, so the current one continues. */
-TEST(what_is_void_does_not_disturb_an_unfinished_run)
+TEST(an_ignored_record_does_not_disturb_an_unfinished_run)
 {
     struct lab lab;
     lab_play(&lab);
@@ -400,7 +400,7 @@ TEST(claims_and_closes_between_the_parts_change_nothing_about_them)
 }
 
 /* From level 3 on, so that each decision appears once, and in order, in the event feed. */
-TEST(each_claim_that_is_decided_takes_a_stamp)
+TEST(each_decided_claim_gets_its_own_stamp)
 {
     struct lab lab;
     lab_init(&lab);

@@ -177,7 +177,7 @@ TEST(a_leader_with_a_slow_clock_goes_on_after_the_last_stamp)
     range_fixture_fini(&lab);
 }
 
-TEST(every_record_that_counts_moves_the_last_stamp)
+TEST(every_applied_record_advances_the_last_stamp)
 {
     struct range_fixture lab;
     lab_init(&lab, 30);
@@ -331,7 +331,7 @@ TEST(a_correction_counts_from_the_board_of_its_epoch_on)
     range_fixture_fini(&lab);
 }
 
-TEST(a_correction_past_the_promise_is_void)
+TEST(a_correction_past_the_promise_is_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -347,7 +347,7 @@ TEST(a_correction_past_the_promise_is_void)
     range_fixture_fini(&lab);
 }
 
-TEST(sixty_silent_hours_are_one_close)
+TEST(one_record_closes_sixty_idle_hours)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -375,7 +375,7 @@ TEST(nothing_is_added_to_a_closed_epoch)
     range_fixture_fini(&lab);
 }
 
-TEST(a_close_of_what_is_closed_is_void)
+TEST(closing_a_closed_epoch_is_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -388,7 +388,7 @@ TEST(a_close_of_what_is_closed_is_void)
     range_fixture_fini(&lab);
 }
 
-TEST(a_close_that_leaves_no_epoch_to_open_is_void)
+TEST(a_close_that_leaves_no_epoch_to_open_is_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -438,7 +438,7 @@ TEST(a_slow_leaders_promise_counts_from_the_last_stamp)
     range_fixture_fini(&lab);
 }
 
-TEST(actions_past_the_promise_are_void_and_unavailable)
+TEST(actions_past_the_promise_are_ignored_and_unavailable)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -467,7 +467,7 @@ TEST(actions_past_the_promise_are_void_and_unavailable)
     range_fixture_fini(&lab);
 }
 
-TEST(an_entry_that_would_spill_over_the_promise_is_void)
+TEST(an_entry_that_would_spill_over_the_promise_is_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -593,7 +593,7 @@ TEST(a_version_that_is_resolved_late_judges_from_the_open_epoch)
 
 /* ---- Ignored records. */
 
-TEST(what_is_no_record_of_a_range_is_void)
+TEST(garbage_and_records_of_the_system_group_are_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -619,7 +619,7 @@ TEST(what_is_no_record_of_a_range_is_void)
     range_fixture_fini(&lab);
 }
 
-TEST(actions_that_do_not_decode_are_void_as_a_whole)
+TEST(actions_that_do_not_decode_are_ignored_as_a_whole)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -661,7 +661,7 @@ TEST(actions_that_do_not_decode_are_void_as_a_whole)
 }
 
 /* This matches programs that predate codes. */
-TEST(codes_are_void_before_the_rules_that_have_them)
+TEST(claims_with_codes_are_ignored_below_level_4)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);
@@ -687,7 +687,7 @@ TEST(codes_are_void_before_the_rules_that_have_them)
     range_fixture_fini(&lab);
 }
 
-TEST(a_learn_that_does_not_decode_is_void)
+TEST(a_learn_that_does_not_decode_is_ignored)
 {
     struct range_fixture lab;
     lab_play(&lab, 30);

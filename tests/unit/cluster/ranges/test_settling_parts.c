@@ -80,7 +80,7 @@ static void finish(struct settling *settling)
     arena_fini(&arena);
 }
 
-TEST(one_part_of_one_is_whole_at_once)
+TEST(a_settlement_of_one_part_is_complete_at_once)
 {
     struct settling settling;
     settling_init(&settling);
@@ -92,7 +92,7 @@ TEST(one_part_of_one_is_whole_at_once)
     settling_fini(&settling);
 }
 
-TEST(parts_in_their_order_are_whole_with_the_last)
+TEST(a_settlement_is_complete_with_its_last_part)
 {
     struct settling settling;
     settling_init(&settling);
@@ -105,7 +105,7 @@ TEST(parts_in_their_order_are_whole_with_the_last)
     settling_fini(&settling);
 }
 
-TEST(the_first_part_begins_where_the_range_has_settled_to)
+TEST(a_first_part_must_begin_at_the_next_unsettled_epoch)
 {
     struct settling settling;
     settling_init(&settling);
@@ -173,7 +173,7 @@ TEST(a_part_of_another_run_is_ignored)
 }
 
 /* An ignored first part leaves the unfinished run intact. */
-TEST(a_first_part_drops_an_unfinished_run_if_it_counts)
+TEST(only_an_accepted_first_part_drops_an_unfinished_run)
 {
     struct settling settling;
     settling_init(&settling);
@@ -194,7 +194,7 @@ TEST(a_first_part_drops_an_unfinished_run_if_it_counts)
     settling_fini(&settling);
 }
 
-TEST(what_is_finished_is_forgotten)
+TEST(the_parts_of_a_finished_settlement_are_forgotten)
 {
     struct settling settling;
     settling_init(&settling);

@@ -29,7 +29,7 @@ static const struct recovery_directory second = {
     .logs = {{.term = 4, .index = 80, .last_term = 4}, {.term = 5, .index = 51, .last_term = 3}},
 };
 
-TEST(the_newest_log_has_the_last_term_and_then_the_last_entry)
+TEST(the_newest_log_is_chosen_by_term_and_then_by_index)
 {
     const struct recovery_choice choice = choose(&first, &second);
     assert_int_equal(RECOVERY_POSSIBLE, choice.verdict);
@@ -39,14 +39,14 @@ TEST(the_newest_log_has_the_last_term_and_then_the_last_entry)
     assert_int_equal(2, choice.newest[3]);
 }
 
-TEST(terms_and_indexes_go_on_above_all_that_were_seen)
+TEST(new_terms_and_indexes_start_above_those_of_every_directory)
 {
     const struct recovery_choice choice = choose(&first, &second);
     assert_true(choice.above[0].term == 4 && choice.above[0].index == 90);
     assert_true(choice.above[1].term == 9 && choice.above[1].index == 51);
 }
 
-TEST(directories_that_do_not_belong_together_are_named)
+TEST(empty_foreign_and_duplicate_directories_are_rejected)
 {
     struct recovery_directory other = second;
     other.cluster = 0;
@@ -64,7 +64,7 @@ TEST(directories_that_do_not_belong_together_are_named)
 }
 
 /* The operator reruns a recovery that has, or may have, completed. */
-TEST(what_was_recovered_is_not_recovered_again)
+TEST(a_completed_recovery_is_recognised_and_not_repeated)
 {
     struct recovery_directory done = first;
     done.cluster = NEW;

@@ -155,7 +155,7 @@ static void write_hunt(struct played_log *played)
     write_claim(played, 2, 3, 5000, 2300);
 }
 
-TEST(it_reports_the_new_winners_and_the_later_claims)
+TEST(a_replay_reports_the_new_winners_and_the_later_claims)
 {
     struct played_log played;
     write_hunt(&played);
@@ -188,7 +188,7 @@ TEST(it_reports_the_new_winners_and_the_later_claims)
     memory_log_fini(&played.log);
 }
 
-TEST(it_can_start_anywhere_before_the_first_claim)
+TEST(a_replay_can_start_before_the_first_claim_unless_a_version_is_pending)
 {
     struct played_log played;
     write_hunt(&played);
@@ -207,7 +207,7 @@ TEST(it_can_start_anywhere_before_the_first_claim)
 }
 
 /* No player of this range has played: the cup was won in another range. */
-TEST(it_does_not_begin_behind_a_prize_that_was_won_elsewhere)
+TEST(a_replay_cannot_start_after_a_prize_was_won_in_another_range)
 {
     struct played_log played = {.level = 3};
     struct definition *text = make_hunt(30);
@@ -225,7 +225,7 @@ TEST(it_does_not_begin_behind_a_prize_that_was_won_elsewhere)
 
 /* The epochs before the start of the second range's log had no winner, but have one in the first
  * range under the new definition. */
-TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
+TEST(a_replay_cannot_start_after_a_prize_is_won_under_the_new_definition)
 {
     struct settings two = settings;
     two.ranges = 2;
@@ -263,7 +263,7 @@ TEST(it_does_not_begin_behind_a_prize_that_is_won_by_the_new_text)
 /* The first record of the third epoch decides the first player's claim, which finds nothing under
  * the new definition. The changed state then has nothing that opens the epoch before the second
  * player's claim is settled. */
-TEST(what_is_settled_at_once_is_settled_by_the_new_text_too)
+TEST(an_immediate_settlement_also_happens_under_the_new_definition)
 {
     struct played_log played = {.level = 3};
     struct definition *text = make_hunt(30);
@@ -378,7 +378,7 @@ static struct what_if_counts judge_rescue(struct played_log *played, uint32_t ra
 }
 
 /* Otherwise the phone's first copy would find the cup, and the void would take it away. */
-TEST(a_grant_that_is_no_longer_needed_still_takes_its_seq)
+TEST(a_grant_that_is_no_longer_needed_still_uses_its_seq)
 {
     struct played_log played;
     write_rescue(&played, 20);
@@ -390,7 +390,7 @@ TEST(a_grant_that_is_no_longer_needed_still_takes_its_seq)
 }
 
 /* Otherwise the claim on the cup would be a conflict, which its phone never had to renumber. */
-TEST(a_grant_that_changed_nothing_takes_no_seq)
+TEST(a_grant_that_changed_nothing_uses_no_seq)
 {
     struct played_log played;
     write_rescue(&played, 30);
@@ -547,7 +547,7 @@ TEST(a_gift_is_repeated_if_a_unit_is_free_or_the_treasure_is_unlimited)
     assert_int_equal(judge_giving(true, 0).how, HOW_GRANTED);
 }
 
-TEST(what_cannot_be_judged_is_refused)
+TEST(an_incompatible_definition_or_an_unusable_log_is_rejected)
 {
     struct played_log played;
     write_hunt(&played);

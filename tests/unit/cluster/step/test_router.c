@@ -4,7 +4,7 @@
 
 static struct router router;
 
-TEST(nothing_is_known_at_first)
+TEST(a_new_router_knows_no_leader)
 {
     router = (struct router){0};
     assert_int_equal(0, router_leader(&router, 0));

@@ -52,7 +52,7 @@ static void run_cases(const struct story *stories, size_t count)
 
 /* --- An empty directory ----------------------------------------------------------------------- */
 
-TEST(an_empty_node_founds_only_where_nobody_knows_better)
+TEST(an_empty_node_founds_only_if_it_hears_of_no_existing_cluster)
 {
     static const struct story stories[] = {
         {"nothing is configured", {.count = 0}, {SILENT}, START_WAITS, NOBODY, 0},
@@ -113,7 +113,7 @@ TEST(of_several_empty_nodes_one_founds)
     RUN_CASES(stories);
 }
 
-TEST(a_name_founds_only_with_the_expected_nodes)
+TEST(a_node_that_joins_by_host_name_founds_only_with_the_expected_nodes)
 {
     const struct start_view named = {
         .founds = true, .joins = true, .named = true, .waited_ms = START_LISTEN_MS, .count = 3};
@@ -156,7 +156,7 @@ TEST(a_name_founds_only_with_the_expected_nodes)
 
 /* --- A used directory ------------------------------------------------------------------------- */
 
-TEST(a_used_directory_is_compared_with_what_others_heard)
+TEST(a_used_directory_is_compared_with_the_watermarks_that_peers_saw)
 {
     const struct start_view member = {.write = WRITE, .count = 2, .waited_ms = 60000};
     struct start_view known_old = member;
@@ -242,7 +242,7 @@ static bool participates(const char *roles, const struct start_peer *peers, uint
     return start_participates(&view, replicas, replica_count, 0);
 }
 
-TEST(a_replica_takes_part_when_it_makes_a_majority_with_those_who_answered)
+TEST(a_replica_participates_once_it_forms_a_quorum_with_the_peers_that_answered)
 {
     const struct start_peer nobody[] = {SILENT, SILENT};
     const struct start_peer one[] = {HEARD(1, 0), SILENT};

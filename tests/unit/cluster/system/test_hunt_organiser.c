@@ -338,7 +338,7 @@ static void raise_to(uint32_t higher)
     assert_int_equal(system_state_level(replica), level);
 }
 
-TEST(desks_end_with_each_change_of_the_token_from_their_level_on)
+TEST(each_change_of_the_organisers_token_ends_desk_tokens_from_their_level_on)
 {
     raise_to(LEVEL_DESK_ENDS - 1);
     assert_int_equal(set(0, 2, QUOTA), STATUS_OK);

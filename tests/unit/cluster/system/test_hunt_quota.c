@@ -79,7 +79,7 @@ TEST(a_grant_may_empty_the_pool_but_not_overdraw_it)
     assert_int_equal(pool(), 0);
 }
 
-TEST(a_stale_grant_takes_no_places_back)
+TEST(a_stale_grant_does_not_lower_a_quota)
 {
     assert_int_equal(grant(GRANTED + 2), STATUS_OK);
     assert_int_equal(grant(GRANTED + 2), STATUS_INVALID);
@@ -87,7 +87,7 @@ TEST(a_stale_grant_takes_no_places_back)
     assert_int_equal(pool(), JOIN_MAX - GRANTED - 2);
 }
 
-TEST(released_and_returned_places_enter_the_pool_once)
+TEST(released_and_returned_slots_enter_the_pool_once)
 {
     assert_int_equal(report(GRANTED, 2, 3), STATUS_OK);
     assert_int_equal(report(GRANTED, 2, 3), STATUS_INVALID);
@@ -95,7 +95,7 @@ TEST(released_and_returned_places_enter_the_pool_once)
     assert_int_equal(pool(), JOIN_MAX - GRANTED + 2 + 3);
 }
 
-TEST(a_range_gives_back_no_more_places_than_it_has_used)
+TEST(a_range_releases_or_returns_no_more_slots_than_it_has_used)
 {
     assert_int_equal(report(4, 5, 0), STATUS_INVALID);
     assert_int_equal(report(4, 0, 5), STATUS_INVALID);

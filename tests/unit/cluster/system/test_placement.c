@@ -63,7 +63,7 @@ TEST(two_nodes_that_join_get_a_replica_of_everything)
     assert_int_equal(0, fill(3, 3));
 }
 
-TEST(the_system_group_comes_first)
+TEST(the_system_group_gets_new_replicas_first)
 {
     placement_bootstrap(&placement, 16, nodes, 1);
     struct placement_step step;
@@ -93,7 +93,7 @@ TEST(numbers_are_never_used_again)
     }
 }
 
-TEST(what_cannot_be_added_is_refused)
+TEST(an_invalid_duplicate_or_excess_replica_is_rejected)
 {
     placement_bootstrap(&placement, 1, nodes, 1);
     uint64_t number = 77;

@@ -165,7 +165,7 @@ TEST(a_complete_placement_is_unchanged)
     assert_even();
 }
 
-TEST(another_node_comes_first_and_the_absent_one_leaves_then)
+TEST(a_replacement_is_added_before_the_absent_replica_leaves)
 {
     begin(4, 3);
     lose(2, true);
@@ -181,7 +181,7 @@ TEST(another_node_comes_first_and_the_absent_one_leaves_then)
     assert_even();
 }
 
-TEST(nobody_leaves_where_no_node_is_free)
+TEST(an_absent_replica_stays_if_no_node_can_replace_it)
 {
     begin(3, 3);
     lose(2, true);
@@ -203,7 +203,7 @@ TEST(a_group_with_all_replicas_down_gets_no_empty_replica)
 }
 
 /* The replica already has the data. */
-TEST(one_that_is_to_leave_stays_when_its_node_is_back_and_needed)
+TEST(a_leaving_replica_stays_if_its_node_returns_and_is_needed)
 {
     begin(4, 3);
     lose(2, true);
@@ -252,7 +252,7 @@ TEST(numbers_are_never_used_again)
 
 /* --- Growing and shrinking -------------------------------------------------------------------- */
 
-TEST(nodes_that_come_take_their_share_and_no_more_moves)
+TEST(new_nodes_get_their_share_of_replicas_with_the_fewest_moves)
 {
     begin(6, 3);
     /* Each of the three new nodes gets half of an old node's replicas. */
@@ -284,7 +284,7 @@ TEST(few_groups_of_unknown_size_move_at_a_time)
     assert_int_equal(0, carry_out());
 }
 
-TEST(a_node_that_drains_comes_to_hold_nothing)
+TEST(a_draining_node_ends_up_without_replicas)
 {
     begin(5, 3);
     (void)settle();
@@ -377,7 +377,7 @@ TEST(ranges_without_a_leader_hold_up_no_other)
 }
 
 /* All replicas on the fullest node are stuck, but the other nodes are still balanced. */
-TEST(a_full_node_that_can_give_nothing_away_hides_no_other)
+TEST(stuck_replicas_on_the_fullest_node_do_not_block_other_moves)
 {
     begin(5, 3);
     (void)settle();
@@ -691,7 +691,7 @@ TEST(planning_terminates_after_random_changes)
     }
 }
 
-TEST(the_stored_form_has_who_leaves_and_leads_from_level_3_on)
+TEST(the_encoding_has_leaving_replicas_and_leaders_from_level_3_on)
 {
     static uint8_t data[PLACEMENT_BYTES_MAX];
     static struct placement read;

@@ -91,7 +91,7 @@ TEST(a_leaving_leader_hands_over_to_the_preferred_one_if_it_can)
     assert_next("V-*VVV^~", "hand to 2");
 }
 
-TEST(one_voter_becomes_three_when_two_can_follow)
+TEST(one_voter_grows_to_three_once_both_learners_have_caught_up)
 {
     assert_next("V*+LL", "add 2");
     assert_next("V*L+L", "add 3");
@@ -109,7 +109,7 @@ TEST(a_planned_move_never_has_fewer_voters)
     assert_next("V*VV-V", "remove 3");
 }
 
-TEST(a_dead_voter_goes_before_another_one_comes)
+TEST(a_dead_voter_is_removed_before_its_replacement_is_promoted)
 {
     assert_next("V*VV-!+L", "add 4");
     assert_next("V*VV-!L~", "done");
@@ -118,7 +118,7 @@ TEST(a_dead_voter_goes_before_another_one_comes)
 }
 
 /* Otherwise the change could not commit, or would leave the group without a quorum. */
-TEST(voters_change_only_where_a_majority_is_there_afterwards)
+TEST(voters_change_only_if_a_quorum_remains_afterwards)
 {
     assert_next("V*V~V-!L", "done");
     assert_next("V*V!V-!V", "remove 3");

@@ -216,7 +216,7 @@ TEST(a_member_updates_its_address)
     system_state_free(system);
 }
 
-TEST(an_older_start_of_a_member_does_not_count)
+TEST(a_member_record_of_an_older_boot_is_ignored)
 {
     struct system_state *system = founded();
     struct member member = member_of(101, 4);
@@ -453,7 +453,7 @@ TEST(the_active_version_outlives_any_number_of_cancelled_ones)
     system_state_free(system);
 }
 
-TEST(a_definition_that_does_not_decode_is_void)
+TEST(a_definition_that_does_not_decode_is_ignored)
 {
     struct system_state *system = founded();
     const uint64_t digest = system_state_digest(system);
@@ -640,7 +640,7 @@ static enum status apply_level(struct system_state *state, uint32_t level,
     return apply(state, &record).status;
 }
 
-TEST(a_level_rises_once_and_says_who_does_not_count)
+TEST(a_level_rises_once_and_records_the_members_left_out)
 {
     struct system_state *system = founded();
     const struct left_out nobody = {0}, one = {.count = 1, .list = {101}};
@@ -659,7 +659,7 @@ TEST(a_level_rises_once_and_says_who_does_not_count)
     system_state_free(system);
 }
 
-TEST(a_malformed_list_of_those_left_out_is_void)
+TEST(a_malformed_list_of_members_left_out_is_ignored)
 {
     static const struct left_out lists[] = {
         {.count = 2, .list = {101, 101}},
@@ -783,7 +783,7 @@ TEST(a_removed_member_can_begin_a_new_cluster)
     system_state_free(system);
 }
 
-TEST(where_browsers_find_a_member_is_known_and_in_the_snapshot)
+TEST(a_members_public_address_survives_a_snapshot)
 {
     struct system_state *system = founded(), *again;
     const struct left_out nobody = {0};
@@ -1067,7 +1067,7 @@ TEST(initial_settings_follow_the_founding_only_from_their_level)
 }
 
 /* A truncated hunt file is uploaded, and then the complete one. */
-TEST(a_removed_treasure_comes_back_as_what_it_was)
+TEST(from_level_2_a_removed_treasure_may_return_with_its_number_and_kind)
 {
     struct system_state *system = founded();
     const struct left_out nobody = {0};
@@ -1083,7 +1083,7 @@ TEST(a_removed_treasure_comes_back_as_what_it_was)
     system_state_free(system);
 }
 
-TEST(the_level_is_in_the_snapshot_and_the_first_one_takes_no_byte)
+TEST(the_level_is_in_the_snapshot_and_level_1_adds_no_bytes)
 {
     struct system_state *system = founded(), *again;
     const struct left_out one = {.count = 1, .list = {102}};

@@ -172,7 +172,7 @@ TEST(a_code_with_separators_is_refused)
     }
 }
 
-TEST(every_shorter_form_is_refused)
+TEST(every_truncated_action_is_rejected)
 {
     const struct action actions[] = {a_claim(), a_reaction()};
     for (size_t i = 0; i < 2; i++) {
@@ -186,7 +186,7 @@ TEST(every_shorter_form_is_refused)
 }
 
 /* Each action has one encoding, so anything that still decodes must encode to the same bytes. */
-TEST(damaged_forms_are_refused_or_are_another_action)
+TEST(a_changed_action_is_rejected_or_canonical)
 {
     struct rng rng;
     rng_init(&rng, 20);
@@ -220,7 +220,7 @@ TEST(encoding_into_a_short_buffer_fails)
     }
 }
 
-TEST(the_content_is_what_was_done_and_when)
+TEST(the_content_hash_covers_payload_and_time_but_not_seq_hunt_or_player)
 {
     const struct action claim = a_claim(), reaction = a_reaction();
     struct action same = claim;
@@ -243,7 +243,7 @@ TEST(the_content_is_what_was_done_and_when)
     }
 }
 
-TEST(contents_do_not_change_from_one_build_to_the_next)
+TEST(content_hashes_do_not_change_from_one_build_to_the_next)
 {
     const struct action claim = a_claim(), reaction = a_reaction();
     assert_true(action_content(&claim) == UINT64_C(0x528d2633bbdeb5ed));

@@ -136,7 +136,7 @@ TEST(a_truncated_or_extended_record_is_rejected)
 }
 
 /* After any byte is changed, a record that still decodes must encode to the same bytes. */
-TEST(a_changed_record_is_canonical_or_none)
+TEST(a_changed_record_is_rejected_or_canonical)
 {
     struct rng rng;
     rng_init(&rng, 11);
@@ -157,7 +157,7 @@ TEST(a_changed_record_is_canonical_or_none)
 }
 
 /* Programs that support only version 1 read and write these bytes. */
-TEST(a_record_of_version_1_has_the_bytes_it_always_had)
+TEST(a_record_of_level_1_has_the_bytes_it_always_had)
 {
     static const uint8_t expected[40] = {1, 4, 0, 0, 0,  0, 0,  0, 5, 0, 0, 0, 0, 0,
                                          0, 0, 9, 0, 0,  0, 16, 0, 0, 0, 3, 0, 0, 0,
@@ -174,7 +174,7 @@ TEST(a_record_of_version_1_has_the_bytes_it_always_had)
     assert_memory_equal(data, expected, sizeof data);
 }
 
-TEST(only_a_version_that_is_known_is_read)
+TEST(a_record_is_decoded_only_at_a_known_level_that_has_its_kind)
 {
     const struct record level = {.kind = RECORD_LEVEL, .level = 2, .body = body, .body_bytes = 2};
     uint8_t data[32];
