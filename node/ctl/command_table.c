@@ -86,8 +86,8 @@ const struct argp_option ctl_options[] = {
     {0},
 };
 
-#define TAKES(option) CTL_BIT(CTL_##option)
-#define LOGGED        (TAKES(REASON) | TAKES(BY))
+#define OPTION(option) CTL_BIT(CTL_##option)
+#define LOGGED         (OPTION(REASON) | OPTION(BY))
 
 const struct ctl_command_info ctl_commands[] = {
     {"status", "", ctl_status, 0, 0, .summary = "Show the cluster's health and an overview",
@@ -97,7 +97,7 @@ const struct ctl_command_info ctl_commands[] = {
          "limit. Exits with 1 if the node is not ready.",
      .heading = "Cluster"},
     {"watch", "", ctl_watch, 0, 0, "Show the status live, with claim rate and latency",
-     .options = TAKES(COUNT)},
+     .options = OPTION(COUNT)},
     {"members", "", ctl_members, 0, 0, "List the cluster's nodes",
      .details = "CLOCK US is the offset of a node's clock, in microseconds. Other nodes show "
                 "their VERSION from release 0.4.0 on. ZONE is shown if any node has one."},
@@ -105,33 +105,33 @@ const struct ctl_command_info ctl_commands[] = {
      .alias = "shards"},
     {"epoch", "[N]", ctl_epoch, 0, 1, .summary = "Show the latest complete epoch, or epoch N"},
     {"drain", "NODE", ctl_drain, 1, 1, "Move all leaders and replicas off a node",
-     .options = TAKES(WAIT) | TAKES(FORCE)},
+     .options = OPTION(WAIT) | OPTION(FORCE)},
     {"undrain", "NODE", ctl_undrain, 1, 1,
      .summary = "Cancel a drain, and rebalance onto the node"},
     {"remove", "NODE", ctl_remove, 1, 1, "Remove a dead node permanently",
      .details = "Drain and stop a running node first. Its replicas are rebuilt on other nodes, and "
                 "it can rejoin only as a new member."},
     {"scale prepare", "SET COUNT", ctl_prepare_scale, 2, 2,
-     "Drain the surplus nodes of a numbered set", .options = TAKES(WAIT),
+     "Drain the surplus nodes of a numbered set", .options = OPTION(WAIT),
      .details =
          "The nodes are named SET-0, SET-1 and so on, like the pods of a StatefulSet. Drains "
          "those from SET-COUNT upwards, one at a time, and cancels the drains of the others. "
          "COUNT is at least 3."},
     {"scale finish", "SET COUNT", ctl_finish_scale, 2, 2,
-     "Remove the stopped surplus nodes of a set", .options = TAKES(WAIT),
+     "Remove the stopped surplus nodes of a set", .options = OPTION(WAIT),
      .details = "Removes the nodes from SET-COUNT upwards, and cancels the drains of the others."},
     {"backup", "FILE", ctl_backup, 1, 1, "Back up the running cluster to a new file",
-     .options = TAKES(RATE) | TAKES(VERIFY) | TAKES(NOW) | TAKES(KEEP) | TAKES(WITH_PHOTOS),
+     .options = OPTION(RATE) | OPTION(VERIFY) | OPTION(NOW) | OPTION(KEEP) | OPTION(WITH_PHOTOS),
      .details = "A FILE of - is standard output, or standard input with --verify."},
     {"settings", "", ctl_settings, 0, 0, .summary = "Show the cluster's settings"},
     {"settings set", "KEY VALUE", ctl_set_setting, 2, 2, "Change a setting of the running cluster",
-     .options = TAKES(YES),
+     .options = OPTION(YES),
      .details = "KEY is players_max, replicas, round_trip_ms or preferred_zone. The first two can "
                 "only be raised. An empty VALUE clears the preferred zone."},
     {"level", "", ctl_level, 0, 0, "Show the feature level and what delays the next",
      .details = "The level determines which record types nodes may write."},
     {"level raise", "", ctl_raise_level, 0, 0, "Raise the level without waiting",
-     .options = TAKES(WITHOUT)},
+     .options = OPTION(WITHOUT)},
     {"level hold", "[MINUTES]", ctl_hold_level, 0, 1,
      "Hold the level, so that nodes can be rolled back",
      .details = "The hold ends after MINUTES, if given, with level release, or when all nodes are "
@@ -148,12 +148,12 @@ const struct ctl_command_info ctl_commands[] = {
          "counts the organiser's changes that were rejected for exceeding a rate."},
     {"hunts get", "HUNT", ctl_get_hunt, 1, 1, .summary = "Print a hunt's definition as JSON"},
     {"hunts put", "FILE", ctl_put_hunt, 1, 1, "Publish a new version of a hunt",
-     TAKES(DRY_RUN) | TAKES(ALLOW_MISSING),
+     OPTION(DRY_RUN) | OPTION(ALLOW_MISSING),
      .details = "FILE is read as JSON if its name ends in .json, and as YAML otherwise. If FILE "
                 "is -, standard input is read, in either format."},
     {"hunts import", "FILE", ctl_import_hunt, 1, 1, "Convert a list of places to a hunt file",
-     TAKES(HUNT) | TAKES(RADIUS) | TAKES(POINTS) | TAKES(NEUTRAL_IDS) | TAKES(NO_TITLES) |
-         TAKES(LEVEL) | TAKES(COLUMNS) | TAKES(KEY) | TAKES(HEADER) | TAKES(SHEET),
+     OPTION(HUNT) | OPTION(RADIUS) | OPTION(POINTS) | OPTION(NEUTRAL_IDS) | OPTION(NO_TITLES) |
+         OPTION(LEVEL) | OPTION(COLUMNS) | OPTION(KEY) | OPTION(HEADER) | OPTION(SHEET),
      .details =
          "Reads a table (XLSX, ODS, CSV) or a map (GPX, KML, KMZ, GeoJSON, uMap, IOF XML), and "
          "prints the hunt for review. Works "
@@ -168,7 +168,7 @@ const struct ctl_command_info ctl_commands[] = {
          "Neutral ids follow the order of the file, with each place's name in a comment. "
          "To keep them when you import again, add new places at the end and delete none."},
     {"hunts rerun", "HUNT", ctl_rerun_hunt, 1, 1, "Run a hunt again, without its players",
-     TAKES(YES),
+     OPTION(YES),
      .details = "Deletes the players, finds, pause and message, so export the results first. The "
                 "definition with its times and codes, the pictures and the organiser's link stay."},
     {"hunts duplicate", "HUNT NEW", ctl_duplicate_hunt, 2, 2,
@@ -179,15 +179,16 @@ const struct ctl_command_info ctl_commands[] = {
      "Save a hunt and its pictures to a new zip file",
      .details = "The file has every code and answer, but no players or results: see `export`. A "
                 "FILE of - is standard output."},
-    {"hunts load", "FILE", ctl_load_hunt, 1, 1, "Publish a saved hunt with its pictures", TAKES(AS),
+    {"hunts load", "FILE", ctl_load_hunt, 1, 1, "Publish a saved hunt with its pictures",
+     OPTION(AS),
      .details = "Under the same id and address, posters and station cards work again, but team "
                 "cards do not. Another id gets a new join code. An existing hunt is refused unless "
                 "it differs only in its join code, which then stays, so repeating the command "
                 "finishes an interrupted load. A FILE of - is standard input."},
     {"hunts delete", "HUNT", ctl_delete_hunt, 1, 1, "Delete a hunt with its players and finds",
-     .options = TAKES(YES)},
+     .options = OPTION(YES)},
     {"organiser issue", "HUNT PLAYERS", ctl_issue_organiser, 2, 2,
-     "Print a new link for a hunt's organiser", TAKES(URL) | TAKES(PHOTOS),
+     "Print a new link for a hunt's organiser", OPTION(URL) | OPTION(PHOTOS),
      .details = "The link controls this hunt only, whose join.max must then be at most PLAYERS. It "
                 "replaces any earlier link. Without --url, it leads to the address in --node."},
     {"organiser show", "HUNT", ctl_show_organiser, 1, 1, .summary = "Show the organiser's quotas"},
@@ -196,7 +197,7 @@ const struct ctl_command_info ctl_commands[] = {
     {"desk revoke", "HUNT", ctl_revoke_desks, 1, 1, "End all of a hunt's desk links",
      .details = "Links that are issued afterwards work. Requires level 14."},
     {"files put", "HUNT FILE...", ctl_put_files, 2, CTL_WORDS_MAX,
-     "Upload pictures, and print their hashes", TAKES(DRY_RUN),
+     "Upload pictures, and print their hashes", OPTION(DRY_RUN),
      .details = "Each FILE is a JPEG, PNG or WebP picture of at most 512 KiB. A hunt file names it "
                 "by its hash. Warns if it has EXIF data, or a location in XMP or IPTC, which may "
                 "give the hiding place away. A dry run works offline."},
@@ -205,38 +206,38 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "A FILE of - is standard output."},
     {"files delete", "HUNT HASH", ctl_delete_file, 2, 2, .summary = "Delete a picture"},
     {"codes", "HUNT [TREASURE,...]", ctl_codes, 1, 2, "List, generate or print treasure codes",
-     TAKES(NEW) | TAKES(URL),
+     OPTION(NEW) | OPTION(URL),
      .details = "A list of treasures requires --new, and limits the new codes to those. New codes "
                 "take effect when you publish the printed hunt. The cards of a timer's start and "
                 "finish say so, in the hunt's language."},
     {"message", "HUNT [TEXT]", ctl_message, 1, 2,
      .summary = "Show players a message; without TEXT, clear it"},
     {"pause", "HUNT", ctl_pause, 1, 1, "Pause a hunt", .options = LOGGED},
-    {"resume", "HUNT", ctl_resume, 1, 1, "Resume a paused hunt", .options = TAKES(EXTEND)},
+    {"resume", "HUNT", ctl_resume, 1, 1, "Resume a paused hunt", .options = OPTION(EXTEND)},
     {"close-joining", "HUNT", ctl_close_joining, 1, 1, "Stop new players from joining",
      .details = "Publishes the current version with join.closed set. Those who have joined play "
                 "on. Add the key to your own hunt file too, or publishing it reopens joining."},
     {"reopen-joining", "HUNT", ctl_reopen_joining, 1, 1, .summary = "Let new players join again"},
 
     {"board", "HUNT [PLAYER]", ctl_board, 1, 2, "Show the leaderboard, or the part around PLAYER",
-     TAKES(LIMIT) | TAKES(DIVISION),
+     OPTION(LIMIT) | OPTION(DIVISION),
      "The default limit is 50, or 10 around a player. TIME is the time from start to finish. A "
      "division ranks only its players among the hunt's top 1000.",
      .heading = "Result"},
-    {"awards", "HUNT", ctl_awards, 1, 1, "List the winners of limited treasures", TAKES(LIMIT),
+    {"awards", "HUNT", ctl_awards, 1, 1, "List the winners of limited treasures", OPTION(LIMIT),
      .details = "The default limit is 50 winners."},
-    {"events", "HUNT", ctl_events, 1, 1, "List recent events", TAKES(LIMIT) | TAKES(FOLLOW),
+    {"events", "HUNT", ctl_events, 1, 1, "List recent events", OPTION(LIMIT) | OPTION(FOLLOW),
      .details = "The default limit is 50 events."},
     {"first", "HUNT TREASURE [PLAYER PLAYER]", ctl_first, 2, 4, "Show who claimed a treasure first",
      .details = "Compares the first two claims, or those of the given players, and reports how "
                 "certain their order is. Without players, it also lists the first ten claims that "
                 "found a prize sold out."},
     {"export", "HUNT", ctl_export, 1, 1, "Export players, finds and awards as CSV files",
-     TAKES(OUT) | TAKES(SEPARATOR), .details = "Existing files are never overwritten."},
+     OPTION(OUT) | OPTION(SEPARATOR), .details = "Existing files are never overwritten."},
     {"proof", "HUNT", ctl_proof, 1, 1, "Print the signed list of winners",
      .details = "Redirect the list to a file. The public key goes to standard error."},
     {"verify", "FILE...", ctl_verify, 1, CTL_WORDS_MAX,
-     "Verify lists of winners, checkpoints and receipts", TAKES(KEY),
+     "Verify lists of winners, checkpoints and receipts", OPTION(KEY),
      .details = "Checks their signatures, and that they are consistent with each other. Works "
                 "offline."},
 
@@ -246,7 +247,7 @@ const struct ctl_command_info ctl_commands[] = {
      .details = "A team is a player, so this lists all players. route.starts takes their ids. The "
                 "teams commands wait for the current epoch's leaderboard."},
     {"teams add", "HUNT NAME...", ctl_add_teams, 2, CTL_WORDS_MAX, "Create teams",
-     TAKES(URL) | TAKES(COLUMN),
+     OPTION(URL) | OPTION(COLUMN),
      .details =
          "A NAME of - reads standard input: one name per line, or a table with a column headed "
          "Team or Name, whose rows may repeat a team. A team that exists is kept, so the command "
@@ -255,12 +256,12 @@ const struct ctl_command_info ctl_commands[] = {
          "divisions, a column headed Division or Category gives each team's, by id or title. It "
          "also moves a team that exists, unless the cell is empty."},
     {"teams cards", "HUNT [TEAM...]", ctl_team_cards, 1, CTL_WORDS_MAX, "Print the teams' cards",
-     TAKES(URL),
+     OPTION(URL),
      .details = "Requires --url. TEAM is a name or a player id; the default is all teams. A card "
                 "holds the team's current token, and a code to type on the start page, so earlier "
                 "cards stay valid until `token` replaces both."},
     {"teams remove", "HUNT PLAYER", ctl_remove_team, 2, 2, "Remove a team permanently",
-     LOGGED | TAKES(YES),
+     LOGGED | OPTION(YES),
      .details = "Bans and erases the team, and publishes the hunt without its entry in "
                 "route.starts, if it has one. Its place in join.max is freed only with "
                 "join.reuse."},
@@ -270,7 +271,7 @@ const struct ctl_command_info ctl_commands[] = {
                 "and time. They are stored with keep_answers, and for questions with limited tries "
                 "or a wrong_cost."},
     {"misses", "HUNT", ctl_misses, 1, 1, "List the players who most often found nothing",
-     TAKES(LIMIT) | TAKES(WRONG_CODES),
+     OPTION(LIMIT) | OPTION(WRONG_CODES),
      .details =
          "A claim that finds nothing is a wrong code if it has a code or an answer, and a miss "
          "otherwise. The default limit is 20 players."},
@@ -278,12 +279,12 @@ const struct ctl_command_info ctl_commands[] = {
     {"division", "HUNT PLAYER DIVISION", ctl_division, 3, 3,
      "Set a player's division; \"\" removes it", .details = "DIVISION is an id or a title."},
     {"token", "HUNT PLAYER", ctl_token, 2, 2, .summary = "Replace a player's token and code"},
-    {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", TAKES(YES),
+    {"erase", "HUNT PLAYER", ctl_erase, 2, 2, "Anonymise a player permanently", OPTION(YES),
      .details = "Other players keep their ranks and awards."},
     {"ban", "HUNT PLAYER", ctl_ban, 2, 2, "Ban a player from a hunt",
-     .options = LOGGED | TAKES(YES)},
+     .options = LOGGED | OPTION(YES)},
     {"ban-joined", "HUNT FROM [TO]", ctl_ban_joined, 2, 3, "Ban everyone who joined in a period",
-     LOGGED | TAKES(YES) | TAKES(DRY_RUN),
+     LOGGED | OPTION(YES) | OPTION(DRY_RUN),
      .details = "The period includes FROM and excludes TO, which defaults to now. Each is a time "
                 "ago (90s, 10m, 1h30m), a time today (14:05), or a date and time "
                 "(2026-06-01T14:05). Times are in this computer's zone unless they end in UTC, Z "
@@ -291,7 +292,7 @@ const struct ctl_command_info ctl_commands[] = {
                 "as +02:00. Shows the number of players before asking for confirmation."},
     {"unban", "HUNT PLAYER", ctl_unban, 2, 2, "Lift a ban", .options = LOGGED},
     {"grant", "HUNT PLAYER TREASURE", ctl_grant, 3, 3, "Count a treasure as found",
-     TAKES(SKIP) | TAKES(AWARD) | LOGGED | TAKES(SHOW_REASON),
+     OPTION(SKIP) | OPTION(AWARD) | LOGGED | OPTION(SHOW_REASON),
      .details =
          "The player gets its points and moves on, wherever they are on the route. Repeating "
          "it changes nothing, and `void` undoes it. A limited treasure needs --award, which makes "
@@ -299,19 +300,19 @@ const struct ctl_command_info ctl_commands[] = {
          "the unit. For "
          "a start or a finish, see `timer`."},
     {"timer", "HUNT PLAYER", ctl_timer, 2, 2, "Set a player's start time, finish time or both",
-     TAKES(START) | TAKES(FINISH) | LOGGED | TAKES(SHOW_REASON),
+     OPTION(START) | OPTION(FINISH) | LOGGED | OPTION(SHOW_REASON),
      .details = "Each TIME is `now`, or is written as for `ban-joined`. An omitted one stays. A "
                 "player who then has a finish time gets the finish's points, less the penalty for "
                 "the new times. To remove a finish, `void` it. Requires level 14."},
     {"adjust", "HUNT PLAYER KEY=POINTS", ctl_adjust, 3, 3, "Add or deduct points",
-     LOGGED | TAKES(SHOW_REASON),
+     LOGGED | OPTION(SHOW_REASON),
      .details = "KEY names the adjustment, such as found-the-dog=20. POINTS may be negative."},
     {"withdraw", "HUNT PLAYER KEY", ctl_withdraw, 3, 3, "Withdraw an adjustment",
      .options = LOGGED},
     {"void", "HUNT PLAYER SEQ", ctl_void, 3, 3, "Void a find or a win permanently",
-     .options = LOGGED | TAKES(SHOW_REASON) | TAKES(YES)},
+     .options = LOGGED | OPTION(SHOW_REASON) | OPTION(YES)},
     {"pass-on", "HUNT PLAYER TREASURE", ctl_pass_on, 3, 3,
-     "Void an award, and give it to the runner-up", LOGGED | TAKES(YES),
+     "Void an award, and give it to the runner-up", LOGGED | OPTION(YES),
      .details =
          "PLAYER is the winner. The runner-up has the earliest lost claim or else, from level 14, "
          "the earliest that found the prize sold out. They are neither "
