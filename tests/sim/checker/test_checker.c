@@ -127,7 +127,7 @@ TEST(the_earliest_claims_win_up_to_the_supply)
     assert_verdict("P1", "won in epoch 5 after 2 winners");
 }
 
-TEST(a_later_claim_may_not_take_the_unit_of_an_earlier_one)
+TEST(a_later_claim_may_not_win_the_unit_of_an_earlier_one)
 {
     publish(0, 100, 1, OPEN);
     claim(3100, CHECKER_LOST);
@@ -162,7 +162,7 @@ TEST(a_raised_supply_applies_neither_late_nor_early)
     assert_verdict("P1", "with a supply of 1");
 }
 
-TEST(an_unanswered_publication_may_apply_but_is_never_taken_back)
+TEST(an_unanswered_publication_may_apply_but_is_never_reverted)
 {
     publish(0, 100, 5, OPEN);
     publish(3000, NO_REPLY, 0, OPEN);
@@ -197,7 +197,7 @@ TEST(sold_out_is_checked_against_its_own_version_until_a_raise_is_confirmed)
     assert_verdict("P2", "after version 2 was confirmed");
 }
 
-TEST(a_prize_is_never_simply_found)
+TEST(a_prize_is_never_found_without_settlement)
 {
     publish(0, 100, 1, OPEN);
     claim(3100, CHECKER_FOUND);
@@ -269,7 +269,7 @@ TEST(a_board_is_not_final_while_a_pause_holds_the_hunt)
     assert_accepted();
 }
 
-TEST(a_pause_that_is_acknowledged_after_the_end_may_hold_nothing)
+TEST(a_pause_that_is_acknowledged_after_the_end_may_lapse)
 {
     publish(0, 100, 0, 5000);
     struct checker_change *pause = change(CHECKER_PAUSE, 4000, 5100);
@@ -282,7 +282,7 @@ TEST(a_pause_that_is_acknowledged_after_the_end_may_hold_nothing)
     assert_verdict("P3", "a pause holds");
 }
 
-TEST(an_unanswered_pause_explains_neither_another_board_nor_a_withdrawn_flag)
+TEST(an_unanswered_pause_does_not_let_a_final_board_change_or_stop_being_final)
 {
     publish(0, 100, 0, 5000);
     change(CHECKER_PAUSE, 4900, NO_REPLY);

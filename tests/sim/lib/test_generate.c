@@ -57,7 +57,7 @@ static uint64_t fold_play(uint64_t digest, uint64_t seed)
 
 /* A seed that fails must fail on every machine, so every compiler must produce this digest. It
  * changes only with the generator, which also changes the meaning of every regression seed. */
-TEST(a_seed_means_the_same_to_every_compiler)
+TEST(a_seed_gives_the_same_digest_with_every_compiler)
 {
     uint64_t digest = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++)

@@ -72,7 +72,7 @@ TEST(a_claim_that_counts_twice_is_noticed)
     assert_noticed(1, WORLD_DOUBLE_CLAIM);
 }
 
-TEST(a_receipt_with_another_ones_index_is_noticed)
+TEST(a_receipt_with_another_claims_index_is_noticed)
 {
     assert_noticed(1, WORLD_SWAP_INDICES);
 }
@@ -130,7 +130,7 @@ TEST(a_board_that_differs_is_noticed)
     assert_noticed(1, WORLD_ALTER_RANK);
 }
 
-TEST(a_disk_that_forgets_is_noticed)
+TEST(a_disk_that_loses_synced_writes_is_noticed)
 {
     assert_noticed(1, WORLD_FORGET_SYNC);
 }

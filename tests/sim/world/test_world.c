@@ -292,7 +292,7 @@ TEST(gifts_and_sold_out_claims_match_the_model_under_faults)
 }
 
 /* Every fault of a long-lived cluster occurs in some world, and the invariants hold there. */
-TEST(worlds_age_their_clusters)
+TEST(every_fault_of_a_long_lived_cluster_occurs_in_some_world)
 {
     struct world_report sum = {0};
     for (uint64_t seed = 1;
@@ -358,7 +358,7 @@ static struct world_report run_splits(uint64_t seed, uint32_t level)
     return report;
 }
 
-TEST(the_rules_of_level_12_break_every_promise)
+TEST(level_12_violates_each_of_the_guarantees_p1_to_p4)
 {
     bool broken[CHECKER_GUARANTEES] = {false};
     uint64_t seed = 1;
@@ -374,7 +374,7 @@ TEST(the_rules_of_level_12_break_every_promise)
     assert_false(broken[CHECKER_PROGRESS]);
 }
 
-TEST(splits_put_every_promise_to_the_test)
+TEST(splits_exercise_every_guarantee)
 {
     uint64_t checked[CHECKER_COUNTS] = {0}, sides = 0, passed_on = 0, accepted = 0, seed = 1;
     bool gifts_competed = false;
@@ -426,7 +426,7 @@ static double chance_of_false_alarm(uint32_t seeds)
     return alarms;
 }
 
-TEST(no_size_of_batch_often_has_too_many_slow_seeds_by_chance)
+TEST(the_slow_seed_check_rarely_fails_by_chance_at_any_batch_size)
 {
     for (uint32_t seeds = 1; seeds <= 10000; seeds += 1 + seeds / 50) {
         if (chance_of_false_alarm(seeds) >= 0.001)
@@ -434,7 +434,7 @@ TEST(no_size_of_batch_often_has_too_many_slow_seeds_by_chance)
     }
 }
 
-TEST(a_large_batch_fails_above_twice_the_recorded_share)
+TEST(a_large_batch_fails_above_twice_the_recorded_share_of_slow_seeds)
 {
     const uint64_t twice = (uint64_t)(2 * SLOW_SHARE * 100000);
     assert_false(slow_share_exceeded(twice, 100000));

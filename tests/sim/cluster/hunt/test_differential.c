@@ -296,7 +296,7 @@ TEST(the_engine_matches_the_model_while_the_attempts_fill_up)
 }
 
 /* Some claims and repairs need two rows at once, which the last free one cannot satisfy. */
-TEST(the_engine_matches_the_model_when_timers_take_the_last_attempts)
+TEST(the_engine_matches_the_model_when_timers_fill_the_attempts_table)
 {
     struct model_paths paths = {0};
     for (uint64_t seed = 1; seed <= 2; seed++) {

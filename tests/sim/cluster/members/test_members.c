@@ -54,7 +54,7 @@ static uint32_t any_node(struct members_world *world)
 /* --- Detection -----------------------------------------------------------------------------------
  */
 
-TEST(a_killed_process_is_known_to_all_within_half_a_second)
+TEST(all_nodes_detect_a_killed_process_within_half_a_second)
 {
     for (uint64_t seed = 1; seed <= seeds(400); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
@@ -87,7 +87,7 @@ TEST(a_kill_is_detected_despite_loss_and_without_links)
     }
 }
 
-TEST(a_silent_node_is_called_failed_by_all_in_bounded_time)
+TEST(all_nodes_declare_a_silent_node_failed_in_bounded_time)
 {
     for (uint64_t seed = 1; seed <= seeds(200); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 30));
@@ -113,7 +113,7 @@ TEST(a_node_that_joins_is_known_to_all_within_three_tenths_of_a_second)
     }
 }
 
-TEST(a_node_that_leaves_is_not_taken_for_failed)
+TEST(a_node_that_leaves_is_not_declared_failed)
 {
     for (uint64_t seed = 1; seed <= 50; seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
@@ -142,7 +142,7 @@ static void none_reported_failed(const struct members_world *world, uint32_t abo
 
 /* However many other nodes cannot reach it, in one direction or both, silently or with refused
  * connections. */
-TEST(a_node_that_answers_two_observers_is_never_called_failed)
+TEST(a_node_that_answers_two_observers_is_never_declared_failed)
 {
     for (uint64_t seed = 1; seed <= seeds(300); seed++) {
         const struct members_world_options options = quiet(seed, 3 + (uint32_t)(seed % 6));
@@ -388,7 +388,7 @@ static enum skew_verdict judge(const struct members_world *world, uint32_t node)
     return skew_step(&skew, now.monotonic_us, &view);
 }
 
-TEST(a_node_detects_its_own_skew_and_the_others_do_not_follow)
+TEST(only_the_node_with_the_wrong_clock_finds_itself_skewed)
 {
     for (uint64_t seed = 1; seed <= seeds(100); seed++) {
         const struct members_world_options options = quiet(seed, 2 + (uint32_t)(seed % 8));
@@ -438,7 +438,7 @@ TEST(traffic_of_an_idle_node_does_not_grow_with_the_cluster)
 
 /* The digest is the same under every compiler. It changes with the protocol, its encoding and its
  * timing. */
-TEST(a_seed_means_the_same_to_every_compiler)
+TEST(a_seed_gives_the_same_digest_with_every_compiler)
 {
     uint64_t digest = 0;
     for (uint64_t seed = 1; seed <= 20; seed++) {

@@ -87,7 +87,7 @@ TEST(a_sole_voter_replays_its_log_after_a_restart)
                                                    "[  200] 1 leads in term 3\n");
 }
 
-TEST(a_founding_that_was_lost_leaves_nothing_behind)
+TEST(a_group_can_be_founded_again_after_a_crash_before_its_first_sync)
 {
     group_world_found(&world, 3);
     for (uint64_t i = 1; i <= 3; i++)
@@ -151,7 +151,7 @@ TEST(a_learner_gets_no_entry_that_the_sole_voter_may_lose)
 }
 
 /* With that entry the learner would become a voter, although the sole voter could still lose it. */
-TEST(the_change_that_ends_a_sole_voter_waits_for_its_disk)
+TEST(a_sole_voter_syncs_a_promotion_before_it_replicates_it)
 {
     group_world_found(&world, 1);
     group_world_join(&world, 2);
@@ -195,7 +195,7 @@ TEST(a_sole_voter_killed_between_send_and_sync_reuses_no_index_and_term)
     assert_int_equal(world.nodes[1].last_value, world.nodes[2].last_value);
 }
 
-TEST(one_voter_grows_to_three_back_to_back)
+TEST(a_group_grows_from_one_voter_to_three_by_consecutive_changes)
 {
     group_world_found(&world, 1);
     for (uint64_t i = 1; i <= 20; i++)
@@ -332,7 +332,7 @@ TEST(three_voters_elect_replicate_and_commit)
     assert_int_equal(group_match(world.nodes[other].group, leader), 0);
 }
 
-TEST(another_leads_within_a_second_and_a_half_after_the_leader_dies)
+TEST(a_new_leader_is_elected_within_1500_ms_of_the_leaders_death)
 {
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
@@ -386,7 +386,7 @@ TEST(a_leader_reported_dead_is_replaced_without_a_timeout)
 }
 
 /* The first candidate lacks an entry. The other campaigns immediately afterwards, and wins. */
-TEST(the_longer_log_leads_when_the_leader_is_said_to_be_dead)
+TEST(the_follower_with_the_longer_log_is_elected_when_the_leader_is_reported_dead)
 {
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
@@ -421,7 +421,7 @@ TEST(a_live_leader_survives_a_false_report_to_one_follower)
     assert_int_equal(group_world_view(&world, follower).leader, leader);
 }
 
-TEST(a_leader_without_a_quorum_steps_down_and_what_it_took_is_replaced)
+TEST(a_leader_without_a_quorum_steps_down_and_its_uncommitted_entry_is_replaced)
 {
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
@@ -460,7 +460,7 @@ TEST(leadership_is_handed_over_within_fifty_ms)
     settle();
 }
 
-TEST(leadership_handed_to_a_dead_replica_stays)
+TEST(a_leader_keeps_leading_after_a_transfer_to_a_dead_replica)
 {
     group_world_found(&world, 3);
     const uint64_t first = group_world_await_leader(&world);
@@ -607,7 +607,7 @@ TEST(an_overlong_append_is_split_into_messages_of_a_mebibyte)
     assert_int_equal(world.nodes[away].last_value, 12);
 }
 
-TEST(a_message_dropped_at_the_outbox_is_a_loss_like_any_other)
+TEST(a_follower_catches_up_after_its_outbox_has_overflowed)
 {
     group_world_found(&world, 3);
     const uint64_t leader = group_world_await_leader(&world);
@@ -653,7 +653,7 @@ TEST(effects_beyond_one_call_are_emitted_by_the_next)
 /* The candidate with the longer log has the older term, and the other's log is out of date. Each
  * rejects the other's pre-vote, so no leader is ever elected unless the rejection carries the newer
  * term. */
-TEST(a_longer_log_with_an_older_term_wins_in_the_end)
+TEST(a_candidate_with_a_longer_log_and_an_older_term_is_eventually_elected)
 {
     group_world_found(&world, 3);
     group_world_elect(&world, 1);
@@ -711,7 +711,7 @@ static const struct replica three_and_learner[] = {
     {4, 4, REPLICA_LEARNER},
 };
 
-TEST(a_change_inside_an_append_is_noted_at_its_index)
+TEST(a_configuration_change_in_the_middle_of_an_append_is_recorded_at_its_own_index)
 {
     group_world_found(&world, 3);
     group_world_join(&world, 4);

@@ -144,7 +144,7 @@ static uint64_t bytes_when_one_joins(uint32_t whole_log_max, bool stranded)
     return bytes;
 }
 
-TEST(a_newcomer_is_not_sent_a_long_log)
+TEST(a_new_replica_needs_a_snapshot_if_the_log_is_long)
 {
     const uint32_t bytes = (uint32_t)bytes_when_one_joins(0, false);
     (void)bytes_when_one_joins(bytes, false);
@@ -304,7 +304,7 @@ TEST(a_restarted_log_continues_after_its_base)
     assert_int_equal(start(0, 1, 5, &view), STATUS_OK);
 }
 
-TEST(a_log_that_does_not_meet_its_base_is_refused)
+TEST(a_log_that_is_not_contiguous_with_its_snapshot_is_rejected_as_corrupt)
 {
     struct group_view view;
     /* Cases: a gap after the base; a log that ends before it; a compacted log without a base. */

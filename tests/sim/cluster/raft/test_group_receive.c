@@ -388,7 +388,7 @@ TEST(a_late_vote_result_changes_no_term)
     assert_int_equal(effects->count, 0);
 }
 
-TEST(at_most_eight_changes_are_taken_from_one_append)
+TEST(at_most_eight_configuration_changes_are_accepted_from_one_append)
 {
     struct log_entry entries[20];
     for (int i = 0; i < 20; i++)
@@ -421,7 +421,7 @@ TEST(an_append_beyond_the_disk_backlog_counts_as_a_heartbeat)
     assert_int_equal(view().last_index, 4);
 }
 
-TEST(replicas_that_we_do_not_know_may_ask_for_votes_and_lead)
+TEST(an_unknown_replica_may_request_votes_and_lead)
 {
     struct group_message vote = message_of(GROUP_VOTE, 7, 5);
     vote.vote.last_index = vote.vote.last_term = 1;
@@ -683,7 +683,7 @@ TEST(impossible_acknowledgements_are_dropped)
     assert_true(group_ready_to_lead(group));
 }
 
-TEST(another_leader_of_our_own_term_is_not_believed)
+TEST(a_leader_drops_an_append_from_another_leader_of_its_own_term)
 {
     become_leader();
     const struct log_entry entries[] = {command(1)};
@@ -746,7 +746,7 @@ static void lead_a_restored_log(void)
     effects->count = 0;
 }
 
-TEST(entries_read_back_go_out_with_those_of_the_tail_behind_them)
+TEST(entries_read_from_the_log_are_sent_together_with_the_cached_ones_that_follow)
 {
     lead_a_restored_log();
     const struct log_entry read[] = {command(1), command(1)};
@@ -870,7 +870,7 @@ static void apply_all(void)
         effects->count = 0;
 }
 
-TEST(no_message_whatsoever_aborts)
+TEST(random_messages_never_abort_a_replica)
 {
     struct rng rng;
     rng_init(&rng, 42);

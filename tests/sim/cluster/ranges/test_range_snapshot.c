@@ -185,7 +185,7 @@ TEST(a_restored_range_keeps_which_reasons_are_shown)
 
 /* Claims settled at an older level become the same decisions on every replica, whether it applied
  * the log or started from a snapshot. */
-TEST(decisions_are_the_same_wherever_the_rules_are_raised)
+TEST(raising_the_level_gives_a_restored_replica_the_same_state_as_the_original)
 {
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
         struct range_play play;
@@ -206,7 +206,7 @@ TEST(decisions_are_the_same_wherever_the_rules_are_raised)
 }
 
 /* Snapshots must stay byte-identical for nodes that support only the first level. */
-TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
+TEST(a_snapshot_at_the_first_level_keeps_its_recorded_digest)
 {
     struct range_play play;
     range_play_init(&play, 4, 60);
@@ -226,7 +226,7 @@ TEST(with_the_first_rules_the_bytes_are_those_of_version_1)
     range_play_fini(&play);
 }
 
-TEST(rules_are_raised_by_a_record_and_restored_with_the_state)
+TEST(the_level_is_raised_by_a_record_and_restored_with_the_state)
 {
     struct range_play play;
     range_play_init(&play, 6, 40);
@@ -403,7 +403,7 @@ TEST(players_whose_seqs_wrapped_around_are_restored)
     range_play_fini(&play);
 }
 
-TEST(a_board_that_is_built_again_is_the_same_board)
+TEST(a_board_rebuilt_from_a_snapshot_equals_the_original)
 {
     static struct board_entry before[BOARD_TOP], after[BOARD_TOP];
     struct range_play play;
@@ -636,7 +636,7 @@ TEST(a_forged_snapshot_is_rejected_or_restores_a_working_state)
     forge_every_byte(LEVEL_NEWEST);
 }
 
-TEST(chunks_of_two_versions_are_rejected)
+TEST(chunks_of_mixed_or_unknown_levels_are_rejected)
 {
     struct range_play play;
     struct file file = {0};

@@ -175,7 +175,7 @@ static uint32_t assert_awards_are_sound(uint16_t treasure, uint32_t supply)
 
 /* The nodes die at one moment after another around the end of an epoch, so that some ranges have
  * settled it, or closed it, and others have not. */
-TEST(limited_treasures_still_go_to_the_earliest)
+TEST(the_earliest_claims_win_limited_treasures_after_a_recovery)
 {
     for (uint32_t after = 0; after < 60; after += 3) {
         play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
@@ -201,7 +201,7 @@ TEST(limited_treasures_still_go_to_the_earliest)
 }
 
 /* The tail of a range's log is lost with its nodes, but other ranges know of its awards. */
-TEST(what_a_lost_claim_has_won_is_not_given_away_again)
+TEST(an_award_whose_claim_was_lost_with_the_log_is_not_awarded_again)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const struct play_sent *kept = play_claim(&play, 0, 0, PLAY_RARE);
@@ -308,7 +308,7 @@ static uint64_t instance_at(uint32_t node)
     return hunt_newest_active(hunt)->definition->instance;
 }
 
-TEST(without_the_system_group_hunts_are_as_ranges_know_them)
+TEST(hunts_are_recovered_from_the_ranges_if_the_system_group_is_lost)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);
@@ -388,7 +388,7 @@ TEST(a_level_1_cluster_is_recovered_at_level_1)
 }
 
 /* Old nodes that form a quorum among themselves would keep running beside the new cluster. */
-TEST(old_nodes_are_notified_and_stay_out)
+TEST(nodes_of_the_old_cluster_stop_serving_once_notified_of_the_recovery)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     play_claim_everywhere(&play, 0, 4, PLAY_OWN);

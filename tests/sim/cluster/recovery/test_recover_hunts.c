@@ -151,12 +151,12 @@ static void assert_equal_decay_after_recovery(uint32_t stale)
     play_fini(&play);
 }
 
-TEST(a_range_that_missed_versions_dates_their_treasures_as_the_others_do)
+TEST(treasures_decay_equally_after_the_recovery_of_a_range_that_missed_versions)
 {
     assert_equal_decay_after_recovery(1);
 }
 
-TEST(the_ranges_date_the_treasures_that_the_system_group_missed)
+TEST(treasures_decay_equally_after_the_recovery_of_a_system_group_that_missed_versions)
 {
     assert_equal_decay_after_recovery(GROUP_SYSTEM);
 }

@@ -395,7 +395,7 @@ TEST(a_recovered_cluster_keeps_its_guarantees)
 }
 
 /* In the second disaster, a claim that had lost gets the rank of a voided one that is gone. */
-TEST(a_winner_in_a_voided_place_is_reported)
+TEST(a_winner_who_holds_a_voided_rank_is_reported)
 {
     struct history *history = history_new(UINT64_C(17985508000213));
     for (uint32_t i = 0; i < DISASTERS; i++)

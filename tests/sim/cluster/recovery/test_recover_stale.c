@@ -140,7 +140,7 @@ static int end(void **state)
 
 TEST_FIXTURE(NULL, end);
 
-TEST(a_stale_system_group_gives_way_to_a_recreated_hunt)
+TEST(a_recreated_hunt_replaces_the_deleted_one_in_a_stale_system_group)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
     assert_everywhere(OUTCOME_FOUND);
@@ -158,7 +158,7 @@ TEST(a_stale_system_group_gives_way_to_a_recreated_hunt)
 }
 
 /* As far as the system group knows it never became active, so no range can report its deletion. */
-TEST(a_hunt_without_a_version_gives_way_to_its_namesake)
+TEST(a_hunt_that_was_never_active_is_replaced_by_a_later_one_with_its_id)
 {
     sim_init(sim, NODES, RANGES, EPOCH_MS);
     play_find_players(&play);
@@ -199,7 +199,7 @@ static void win(uint32_t range)
 }
 
 /* The freed unit has not been won yet, and cannot be until the void is repeated. */
-TEST(a_lost_void_does_not_free_a_place)
+TEST(a_lost_void_frees_no_unit_until_it_is_repeated)
 {
     uint32_t count;
     play_init(&play, NODES, RANGES, EPOCH_MS, 1);
@@ -317,7 +317,7 @@ static struct definition *limited_to(uint32_t max)
     return definition;
 }
 
-TEST(players_who_joined_still_count)
+TEST(players_who_joined_before_a_recovery_count_towards_the_join_limit)
 {
     play_init_with(&play, NODES, RANGES, EPOCH_MS, limited_to(5));
     assert_int_equal(enter_some(0, 3), 3);
@@ -327,7 +327,7 @@ TEST(players_who_joined_still_count)
 }
 
 /* The range forgets that it returned its join slots, or the system group does. */
-TEST(places_that_were_returned_count_once)
+TEST(returned_join_slots_count_once_after_a_recovery)
 {
     const uint32_t stale[] = {2, GROUP_SYSTEM};
     for (uint32_t i = 0; i < 2; i++) {
@@ -365,7 +365,7 @@ static void raise_level(void)
 }
 
 /* Snapshots of the earlier level cannot represent a pause. */
-TEST(a_stale_system_group_takes_the_level_of_the_ranges)
+TEST(a_stale_system_group_adopts_the_level_of_the_ranges)
 {
     sim_init_old(sim, NODES, RANGES, EPOCH_MS);
     play_begin(&play, play_hunt(1));

@@ -33,7 +33,7 @@ static uint64_t run(bool single, bool codes)
     return changed;
 }
 
-TEST(the_rules_that_were_in_force_change_nothing)
+TEST(a_replay_with_the_original_definitions_changes_nothing)
 {
     assert_in_range(run(true, false), 100, UINT64_MAX); /* changed definitions are checked too */
 }

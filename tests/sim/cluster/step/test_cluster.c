@@ -119,7 +119,7 @@ TEST(nothing_is_acknowledged_before_its_entry_is_on_disk)
     sim_fini(&sim);
 }
 
-TEST(three_nodes_acknowledge_what_two_disks_hold)
+TEST(a_claim_is_acknowledged_once_it_is_on_two_of_three_disks)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
@@ -159,7 +159,7 @@ TEST(a_request_over_all_ranges_gets_every_answer_once)
     sim_fini(&sim);
 }
 
-TEST(a_node_that_says_it_is_ready_takes_claims_and_changes)
+TEST(a_ready_node_accepts_claims_and_changes)
 {
     sim_init(&sim, 1, 4, 10000);
     const char *reason;
@@ -176,7 +176,7 @@ TEST(a_node_that_says_it_is_ready_takes_claims_and_changes)
 
 /* ---- Loss of leadership or power. */
 
-TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
+TEST(a_claim_that_was_never_replicated_is_unavailable_and_its_retry_is_judged_anew)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
@@ -209,7 +209,7 @@ TEST(a_claim_that_never_left_its_leader_is_unavailable_and_then_new)
     sim_fini(&sim);
 }
 
-TEST(a_claim_that_was_committed_unseen_counts_once)
+TEST(a_claim_that_committed_without_a_reply_counts_once)
 {
     play(3, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
@@ -253,7 +253,7 @@ TEST(power_loss_of_every_node_loses_nothing_that_was_acknowledged)
     }
 }
 
-TEST(what_was_not_on_disk_was_not_acknowledged_and_is_gone)
+TEST(an_unsynced_claim_is_not_acknowledged_and_is_lost_in_a_restart)
 {
     play(1, 4, 10000);
     const struct action action = click(1, 0, 1, 5);
@@ -375,7 +375,7 @@ TEST(a_leader_that_is_cut_off_answers_no_consistent_read)
     sim_fini(&sim);
 }
 
-TEST(a_receipt_can_be_read_and_one_that_never_was_cannot)
+TEST(a_receipt_is_found_only_for_a_seq_that_was_used)
 {
     play(1, 4, 10000);
     const struct action action = click(1, 0, 4, 5);
@@ -676,7 +676,7 @@ TEST(a_concurrent_second_change_is_a_conflict)
     sim_fini(&sim);
 }
 
-TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
+TEST(a_change_at_a_leader_that_is_cut_off_is_answered_as_unknown)
 {
     play(3, 4, 10000);
     const uint32_t old = sim_leader(&sim, GROUP_SYSTEM);
@@ -693,7 +693,7 @@ TEST(a_change_at_a_leader_that_is_cut_off_is_answered)
 /* ---- Many ranges. */
 
 /* A thousand LEARNs of a long definition exceed the window many times. */
-TEST(a_thousand_ranges_learn_a_long_hunt_in_more_than_one_turn)
+TEST(a_large_definition_is_logged_to_a_thousand_ranges_over_several_turns)
 {
     play(1, RANGES_MAX, 10000);
     struct definition *definition = sample_hunt(TREASURES, 20);
@@ -747,7 +747,7 @@ TEST(three_nodes_find_leaders_for_a_thousand_ranges)
 
 /* ---- Stopping. */
 
-TEST(stop_finishes_what_was_accepted_and_takes_nothing_new)
+TEST(a_stopping_node_finishes_accepted_claims_and_rejects_new_ones)
 {
     play(1, 4, 10000);
     const struct action in_log = click(1, 0, 1, 5);
@@ -774,7 +774,7 @@ TEST(stop_finishes_what_was_accepted_and_takes_nothing_new)
     sim_fini(&sim);
 }
 
-TEST(stop_answers_a_change_that_is_under_way_and_takes_no_other)
+TEST(a_stopping_node_finishes_a_pending_change_and_rejects_new_ones)
 {
     play(1, 4, 10000);
     define(2, 20);

@@ -467,7 +467,7 @@ TEST(pings_beyond_the_limit_are_reported_as_such)
     assert_string_equal(slow_pings(0), "");
 }
 
-TEST(an_older_cluster_is_told_to_configure_the_round_trip)
+TEST(a_cluster_at_an_older_level_advises_configuring_the_round_trip)
 {
     lay_out(3, 148, 0);
     for (uint32_t node = 0; node < 3; node++)
@@ -481,7 +481,7 @@ TEST(an_older_cluster_is_told_to_configure_the_round_trip)
     assert_string_equal(slow_pings(0), "");
 }
 
-TEST(pings_that_are_mostly_slow_raise_no_warning)
+TEST(slow_pings_raise_no_warning_while_some_are_fast)
 {
     lay_out(3, 0, 0);
     found();

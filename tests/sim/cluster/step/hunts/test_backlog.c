@@ -110,7 +110,7 @@ TEST(ledgers_of_a_hundred_missed_epochs_are_pulled_within_two_seconds)
 }
 
 /* Each node lacks several ranges, and has one pull per round for them. */
-TEST(ledgers_that_do_not_fit_leave_a_pull_for_the_oldest)
+TEST(the_oldest_ledgers_are_still_pulled_when_the_ledger_budget_is_full)
 {
     enum { NODES = 6, RANGES = 6, EPOCHS = 2 * BOARDS_KEPT };
     memset(&play, 0, sizeof play);
@@ -173,7 +173,7 @@ TEST(a_full_backlog_rejects_reactions_first)
     play_fini(&play);
 }
 
-TEST(twice_the_backlog_rejects_limited_claims_but_no_others_and_no_retries)
+TEST(a_backlog_of_twice_the_cap_rejects_only_new_limited_claims)
 {
     const uint32_t fitting = 10;
     begin_small(0, fitting / 2 * sizeof(struct ledger_claim));
@@ -301,7 +301,7 @@ static enum sim_fate lose_and_repeat_parts(const struct message *message)
     return ++parts_sent % 5 == 0 ? SIM_LOST : SIM_TWICE;
 }
 
-TEST(parts_may_be_lost_and_repeated)
+TEST(a_summary_arrives_although_its_parts_are_lost_and_repeated)
 {
     await_board(rush(FULL_CLAIMS_LEVEL, lose_and_repeat_parts));
     play_fini(&play);

@@ -113,7 +113,7 @@ static void await_warning(enum alarm_kind kind, const char *text)
 
 /* --- Raising ---------------------------------------------------------------------------------- */
 
-TEST(a_raise_takes_one_record_in_each_range_and_outlasts_a_power_loss)
+TEST(a_capacity_raise_logs_one_record_in_each_range_and_survives_a_power_loss)
 {
     found(NODES, NODES, 0, 0);
     fill(1, FEW);
@@ -183,7 +183,7 @@ TEST(a_moved_replica_has_the_raised_capacity)
     play_fini(&play);
 }
 
-TEST(a_recovery_takes_the_raise_from_the_ranges_that_are_left)
+TEST(a_recovery_restores_a_raised_capacity_from_the_surviving_ranges)
 {
     found(NODES, NODES, 0, 0);
     set_players_max(2 * FEW);

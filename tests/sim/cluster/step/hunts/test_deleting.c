@@ -37,7 +37,7 @@ static void rehearse(void)
     assert_true(players_left() > 0);
 }
 
-TEST(nothing_is_left_in_any_range)
+TEST(a_deleted_hunt_leaves_nothing_in_any_range)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 2);
     rehearse();

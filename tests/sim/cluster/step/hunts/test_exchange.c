@@ -278,7 +278,7 @@ TEST(summaries_are_pulled_from_others_when_the_leader_is_dead)
 
 /* A node that received nothing fetches every epoch whose boards are retained, not only the
  * newest. */
-TEST(a_node_that_was_deaf_completes_what_it_missed)
+TEST(a_node_that_received_nothing_for_a_while_builds_the_boards_that_it_missed)
 {
     begin_with(1, EPOCH_MS);
     const uint32_t lagging = stranger_to(0);
@@ -423,7 +423,7 @@ TEST(settling_goes_on_after_360_epochs_without_a_quorum)
     go_without_a_quorum(360);
 }
 
-TEST(a_node_that_was_away_for_360_epochs_comes_back)
+TEST(a_node_that_was_down_for_360_epochs_catches_up)
 {
     begin();
     const uint32_t away = sim_leader(sim, 0);
@@ -454,7 +454,7 @@ TEST(a_node_that_was_away_for_360_epochs_comes_back)
     end();
 }
 
-TEST(a_new_leader_closes_what_the_one_before_left_open)
+TEST(a_new_leader_closes_the_epoch_that_its_predecessor_left_open)
 {
     begin();
     const uint32_t range = 4;
@@ -475,7 +475,7 @@ TEST(a_new_leader_closes_what_the_one_before_left_open)
 }
 
 /* Whatever a node knows, the leader and the term that it reports must belong together. */
-TEST(a_term_has_one_leader_in_all_that_nodes_say)
+TEST(all_nodes_report_the_same_leader_for_a_term)
 {
     enum { TERMS = 32 };
     static uint64_t leaders[RANGES][TERMS];
@@ -597,7 +597,7 @@ static void deliver_summary(uint32_t node, uint32_t sender, const uint8_t *data,
     sim_event(sim, node, &event);
 }
 
-TEST(a_summary_with_another_score_is_noticed_and_settling_stops)
+TEST(a_diverging_summary_is_detected_and_stops_settling)
 {
     begin();
     const uint32_t range = 3;

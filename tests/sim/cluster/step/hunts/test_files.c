@@ -91,7 +91,7 @@ static void found(uint32_t level, uint32_t snapshot_bytes)
 
 TEST_FIXTURE(NULL, scenario_end);
 
-TEST(contents_are_in_neither_changes_nor_copies)
+TEST(copies_and_changes_of_the_system_state_omit_file_contents)
 {
     found(0, 100000);
     put_files(0, FILES);
@@ -120,20 +120,20 @@ static void move_the_group_round(void)
     assert_int_equal(sim->oversized, 0);
 }
 
-TEST(contents_follow_the_replicas_through_the_log)
+TEST(file_contents_reach_new_replicas_through_the_log)
 {
     found(0, 0);
     move_the_group_round();
 }
 
-TEST(contents_follow_the_replicas_through_snapshots)
+TEST(file_contents_reach_new_replicas_through_snapshots)
 {
     found(0, 100000);
     move_the_group_round();
     assert_true(sim->chunks > 2 * FILES);
 }
 
-TEST(files_wait_for_the_level)
+TEST(files_are_rejected_until_the_level_supports_them)
 {
     found(LEVEL_FILES - 1, 500);
     assert_int_equal(put(0), STATUS_UNSUPPORTED);

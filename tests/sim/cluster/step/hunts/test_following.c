@@ -159,7 +159,7 @@ TEST(a_returning_range_logs_no_name_for_a_hunt_that_came_and_went_meanwhile)
     assert_int_equal(STATUS_NOT_LEADER, sim->answer.done.status);
 }
 
-TEST(a_returning_range_takes_no_claim_during_a_pause_that_it_missed)
+TEST(a_returning_range_accepts_no_claim_during_a_pause_that_it_missed)
 {
     lose_a_range(play_hunt(1));
     assert_int_equal(STATUS_OK, command(HUNT_PAUSE, false)->status);
@@ -289,7 +289,7 @@ TEST(a_silent_leader_delays_the_reply_only_until_the_deadline)
     assert_true(is_missing(reply, late_range) && !is_missing(reply, prompt_range));
 }
 
-TEST(a_leader_that_has_not_seen_a_hunt_activated_keeps_to_its_join_max)
+TEST(a_leader_that_has_not_seen_a_hunt_activated_enforces_its_join_max)
 {
     begin_at(0, play_hunt(1));
     struct definition *hunt = other_hunt(1);
@@ -622,7 +622,7 @@ static enum sim_fate lose_promises(const struct message *message)
     return message->kind == MESSAGE_LEARNED ? SIM_LOST : SIM_ARRIVES;
 }
 
-TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises)
+TEST(a_level_rise_cancels_an_undecided_version_and_releases_its_promises)
 {
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();
@@ -639,7 +639,7 @@ TEST(the_rise_cancels_an_undecided_version_and_releases_its_promises)
 }
 
 /* A range never activates a version that is replaced before its epoch. */
-TEST(the_rise_dates_the_treasures_of_earlier_versions)
+TEST(treasures_from_before_a_level_rise_keep_their_first_epoch)
 {
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     const uint64_t first = hunt_newest_active(system_hunt(PLAY_HUNT))->active_from_epoch;
@@ -650,7 +650,7 @@ TEST(the_rise_dates_the_treasures_of_earlier_versions)
     assert_int_equal(first, system_hunt(PLAY_HUNT)->first_epochs[PLAY_OWN]);
 }
 
-TEST(a_range_that_has_not_risen_settles_no_award_that_it_would_forget)
+TEST(a_range_still_at_the_old_level_settles_no_award_that_it_cannot_store)
 {
     begin_at(LEVEL_VERSIONS - 1, play_hunt(1));
     upgrade();

@@ -87,7 +87,7 @@ TEST(a_node_that_missed_the_freeze_learns_it_from_its_replicas)
     play_fini(&play);
 }
 
-TEST(a_node_without_replicas_learns_it_from_the_summaries)
+TEST(a_node_without_replicas_learns_of_the_freeze_from_the_summaries)
 {
     sim_init_alone(sim, 3, 1, 1, EPOCH_MS);
     sim_settle(sim);
@@ -106,7 +106,7 @@ TEST(a_node_without_replicas_learns_it_from_the_summaries)
 }
 
 /* The node's own range, which never hears of the freeze, closes each epoch before the other one. */
-TEST(a_range_that_is_late_for_the_freeze_reveals_no_other)
+TEST(a_range_that_missed_the_freeze_does_not_unfreeze_the_other_ranges)
 {
     const uint32_t node = 3;
     sim_init_alone(sim, 4, 3, 2, EPOCH_MS);

@@ -119,7 +119,7 @@ TEST(replicas_and_copies_get_the_organiser_from_logs_and_snapshots)
     assert_organiser(0);
 }
 
-TEST(organisers_wait_for_the_level)
+TEST(organisers_are_rejected_until_the_level_supports_them)
 {
     found(LEVEL_ORGANISERS - 1);
     assert_int_equal(appoint(1), STATUS_UNSUPPORTED);
@@ -130,7 +130,7 @@ TEST(organisers_wait_for_the_level)
 }
 
 /* The leader fails at each stage of a proposal, and the administrator retries with a new token. */
-TEST(a_retry_after_a_change_of_leader_wins)
+TEST(the_organiser_token_of_a_retry_wins_after_a_change_of_leader)
 {
     found(0);
     for (uint8_t ms = 0; ms < 6; ms++) {
@@ -147,7 +147,7 @@ TEST(a_retry_after_a_change_of_leader_wins)
 }
 
 /* Both pass the checks of the node that proposes them. */
-TEST(of_a_token_and_a_larger_limit_only_the_first_applies)
+TEST(a_new_organiser_and_an_upload_beyond_their_quota_exclude_each_other)
 {
     found(0);
     submit(await_leader(), command_for(1));

@@ -82,7 +82,7 @@ TEST(a_retry_in_a_pause_returns_the_earlier_result)
     play_fini(&play);
 }
 
-TEST(what_was_pending_is_settled_in_a_pause)
+TEST(pending_claims_are_settled_during_a_pause)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     const struct play_sent *sent = play_claim(&play, 2, 0, PLAY_RARE);
@@ -94,7 +94,7 @@ TEST(what_was_pending_is_settled_in_a_pause)
     play_fini(&play);
 }
 
-TEST(a_range_without_a_leader_is_named_and_takes_the_pause_later)
+TEST(a_range_without_a_leader_is_reported_missing_and_applies_the_pause_later)
 {
     play_init(&play, 3, RANGES, EPOCH_MS, 1);
     sim->silent_group = 1;
@@ -187,7 +187,7 @@ static struct definition *timed_hunt(void)
     return definition;
 }
 
-TEST(every_time_of_the_hunt_moves_by_the_pause)
+TEST(a_resume_with_a_shift_postpones_the_hunts_times_by_the_length_of_the_pause)
 {
     const int64_t start_ms = (int64_t)(SIM_START_US / 1000);
     play_init_with(&play, 3, RANGES, EPOCH_MS, timed_hunt());

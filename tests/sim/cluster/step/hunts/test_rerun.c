@@ -402,7 +402,7 @@ static enum status rerun_status(const char *id, bool by_organiser)
     return sim->defined.status;
 }
 
-TEST(organisers_leave_the_last_numbers_to_others)
+TEST(reruns_by_organisers_cannot_use_the_last_free_hunt_numbers)
 {
     play_init(&play, 1, 1, 10000, 1);
     add_hunts_until_free(RERUN_SPARE_YOUNG + 1);
@@ -452,7 +452,7 @@ TEST(a_lost_range_joins_the_new_run_when_it_returns)
     assert_int_equal(1, engine_players(play_leading(&play, 1)));
 }
 
-TEST_WITH(a_leader_that_fails_at_any_moment_leaves_one_whole_run, NULL, NULL)
+TEST_WITH(a_rerun_is_atomic_whenever_its_leader_fails, NULL, NULL)
 {
     uint32_t reruns = 0;
     const uint32_t moments = 8;

@@ -119,7 +119,7 @@ static bool has_risen(void)
     return cluster_level(core(sim_leader(sim, GROUP_SYSTEM))) >= LEVEL_SUPPLY_TABLES;
 }
 
-TEST(the_rise_announces_the_active_version)
+TEST(a_level_rise_announces_the_supplies_of_the_active_version)
 {
     rise_from_level_12(play_hunt(2));
     SIM_AWAIT(sim, has_risen(), 10000);
@@ -128,7 +128,7 @@ TEST(the_rise_announces_the_active_version)
     assert_winners(2);
 }
 
-TEST(the_rise_announces_a_waiting_version)
+TEST(a_level_rise_announces_the_supplies_of_a_waiting_version)
 {
     rise_from_level_12(play_hunt(1));
     /* Each version waits for more than an epoch, so the last spans the rise. */
@@ -144,7 +144,7 @@ TEST(the_rise_announces_a_waiting_version)
     assert_winners(supply);
 }
 
-TEST(a_range_that_has_not_risen_settles_no_table_that_it_would_forget)
+TEST(a_range_still_at_the_old_level_settles_no_supply_table_that_it_cannot_store)
 {
     rise_from_level_12(play_hunt(2));
     cut_a_leader_off_from_the_system();
@@ -220,7 +220,7 @@ TEST(a_node_that_has_missed_an_extension_calls_no_board_final)
     miss_an_extension(0);
 }
 
-TEST(below_ended_lists_a_node_needs_a_current_system_state_to_call_a_board_final)
+TEST(at_an_older_level_a_node_needs_a_current_system_state_to_call_a_board_final)
 {
     miss_an_extension(LEVEL_ENDED_LISTS - 1);
 }
@@ -309,7 +309,7 @@ TEST(an_earlier_end_applies_once_it_is_confirmed)
     assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
 }
 
-TEST(an_earlier_end_takes_late_claims_at_once_but_gives_them_no_prize)
+TEST(an_earlier_end_accepts_late_claims_at_once_but_gives_them_no_prize)
 {
     begin_at(0, play_hunt(1));
     struct definition *hunt = closing_hunt(now_ms());

@@ -192,7 +192,7 @@ static void flood_ranges(struct flood *flood)
 
 /* Power fails when only the first part is on disk. That leftover part must not affect the next
  * leader's settlement. */
-TEST(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole)
+TEST(a_settlement_that_is_cut_off_after_its_first_part_is_redone_and_applied_once)
 {
     struct flood flood = {.receivers = 700};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
@@ -225,7 +225,7 @@ TEST(a_run_that_was_cut_off_after_its_first_part_is_settled_once_and_whole)
 }
 
 /* The share exceeds the limit on pending writes, so it is logged part by part. */
-TEST(a_share_larger_than_what_may_wait_for_the_disk_is_settled)
+TEST(a_settlement_above_the_limit_on_pending_writes_is_logged_in_parts)
 {
     struct flood flood = {.receivers = 6000};
     play_init_with(&play, 1, RANGES, 10000, flood_hunt(&flood));
@@ -246,7 +246,7 @@ TEST(a_share_larger_than_what_may_wait_for_the_disk_is_settled)
 
 /* All ranges log their shares in the same tick. The store limits the size of one write and stops a
  * node that exceeds it, which would then happen again after every restart. */
-TEST(shares_of_all_ranges_together_go_to_the_disk_in_more_than_one_write)
+TEST(large_settlements_of_all_ranges_are_split_over_several_writes)
 {
     const size_t write_bytes_max = (size_t)10 << 20;
     struct flood flood = {.receivers = 16000, .everywhere = true};
@@ -306,7 +306,7 @@ TEST(a_node_off_for_60_hours_settles_them_with_one_close)
     assert_slept(21600);
 }
 
-TEST(three_nodes_off_for_60_hours_go_on_as_one_does)
+TEST(three_nodes_off_for_60_hours_settle_them_with_a_few_entries)
 {
     play_init(&play, 3, RANGES, 10000, 3);
     play_an_epoch();
@@ -395,7 +395,7 @@ static struct disks lose_power_after(uint32_t nodes, uint32_t ms)
 }
 
 /* At every millisecond from the end of the epoch on, until all is settled on all disks. */
-TEST(points_are_the_same_everywhere_whenever_the_power_went)
+TEST(a_power_loss_at_any_moment_of_a_settlement_leaves_the_same_points)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         uint32_t open = 0, closed = 0, settling = 0;

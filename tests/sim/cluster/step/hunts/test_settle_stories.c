@@ -32,7 +32,7 @@ static void four_hundred_claim(void)
     assert_int_equal(play.sent_count, 400);
 }
 
-TEST(the_earliest_three_of_four_hundred_win)
+TEST(the_earliest_three_of_four_hundred_claims_win)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 8, EPOCH_MS, 3);
@@ -46,7 +46,7 @@ TEST(the_earliest_three_of_four_hundred_win)
 }
 
 /* One batch of each range: their stamps overlap, so that some are equal. */
-TEST(of_equal_stamps_the_lower_range_wins)
+TEST(the_claim_of_the_lower_range_wins_if_stamps_are_equal)
 {
     play_init(&play, 1, 8, EPOCH_MS, 5);
     play_claim_everywhere(&play, 0, 10, PLAY_RARE);
@@ -64,7 +64,7 @@ TEST(of_equal_stamps_the_lower_range_wins)
     play_fini(&play);
 }
 
-TEST(until_its_epoch_is_settled_a_claim_is_pending_and_brings_nothing)
+TEST(a_claim_is_pending_and_scores_nothing_until_its_epoch_is_settled)
 {
     play_init(&play, 3, 4, EPOCH_MS, 3);
     const struct play_sent *sent = play_claim(&play, 1, 0, PLAY_RARE);
@@ -143,7 +143,7 @@ TEST(a_loser_may_win_remaining_supply_in_a_later_epoch)
 }
 
 /* Claims in every epoch, more of them than there is supply, and two treasures at once. */
-TEST(over_many_epochs_no_more_is_awarded_than_there_is)
+TEST(awards_over_many_epochs_do_not_exceed_the_supply)
 {
     enum { EPOCHS = 6, SUPPLY = 11 };
     play_init(&play, 3, 4, EPOCH_MS, SUPPLY);
@@ -173,7 +173,7 @@ static const struct play_sent *claim_at_once(uint32_t range, uint16_t treasure)
     return sent;
 }
 
-TEST(the_last_and_the_first_microsecond_are_settled_apart)
+TEST(claims_a_microsecond_apart_across_an_epoch_boundary_are_settled_separately)
 {
     for (uint32_t nodes = 1; nodes <= 3; nodes += 2) {
         play_init(&play, nodes, 4, EPOCH_MS, 2);
@@ -222,7 +222,7 @@ static void assert_won_in(uint64_t epoch, uint32_t before, uint32_t won)
     assert_true(at > won);
 }
 
-TEST(a_supply_counts_as_it_was_in_the_epoch_of_the_claim)
+TEST(a_claim_is_settled_against_the_supply_of_its_epoch)
 {
     play_init(&play, 3, 4, EPOCH_MS, 2);
     const uint64_t first = sim_epoch(sim);
@@ -250,7 +250,7 @@ TEST(a_supply_counts_as_it_was_in_the_epoch_of_the_claim)
     play_fini(&play);
 }
 
-TEST(a_supply_lowered_below_what_is_awarded_leaves_none_until_it_is_raised)
+TEST(a_prize_is_sold_out_until_its_supply_exceeds_its_awards_again)
 {
     play_init(&play, 1, 4, EPOCH_MS, 3);
     play_claim_everywhere(&play, 0, 1, PLAY_RARE);
@@ -316,7 +316,7 @@ static void assert_version(const struct result *result, uint64_t active_from)
 }
 
 /* Every range has claims pending in each epoch while the version becomes active. */
-TEST(a_version_that_comes_under_load_judges_every_range_from_one_epoch_on)
+TEST(a_version_published_under_load_applies_from_the_same_epoch_in_every_range)
 {
     enum { ROUNDS = 50, RANGES = 4, SUPPLY = 120 };
     play_init(&play, 3, RANGES, EPOCH_MS, SUPPLY);
@@ -466,7 +466,7 @@ static uint64_t play_with_a_silent_range(void)
     return epoch;
 }
 
-TEST(a_silent_range_keeps_the_claims_of_all_pending)
+TEST(a_silent_range_keeps_the_claims_of_all_other_ranges_pending)
 {
     const uint64_t epoch = play_with_a_silent_range();
     for (uint32_t i = 0; i < play.sent_count; i++) {
@@ -503,7 +503,7 @@ TEST(unlimited_finds_continue_beside_a_silent_range_and_boards_name_it)
     play_fini(&play);
 }
 
-TEST(when_a_silent_range_is_back_the_earliest_have_won_all_the_same)
+TEST(the_earliest_claims_win_once_a_silent_range_returns)
 {
     (void)play_with_a_silent_range();
     sim->silent_group = SIM_NO_GROUP;

@@ -334,7 +334,7 @@ TEST(every_kind_of_change_reaches_the_board)
     end();
 }
 
-TEST(a_deleted_hunt_leaves_and_its_number_is_used_again)
+TEST(a_deleted_hunt_leaves_the_board_and_its_number_can_be_reused)
 {
     begin_with(SMALL);
     const struct hunt_command deletion = {.kind = HUNT_DELETE, .hunt = 2};
@@ -374,7 +374,7 @@ static void assert_frozen_entry(uint32_t number, const char *text)
     }
 }
 
-TEST(a_frozen_board_is_free_until_a_name_or_a_ban_changes_it)
+TEST(a_frozen_board_is_merged_again_only_after_a_rename_or_a_ban)
 {
     begin_with(SMALL);
     name(1, 7, "first");
@@ -413,7 +413,7 @@ static void play_epochs(uint32_t epochs)
     }
 }
 
-TEST(lost_late_and_repeated_deltas_are_made_up_for_by_deltas)
+TEST(lost_late_and_repeated_deltas_need_no_full_summary)
 {
     begin_with(SMALL);
     uint32_t pulls = 0;
@@ -463,12 +463,12 @@ static void restart_each_node(uint32_t snapshot_bytes)
     end();
 }
 
-TEST(nodes_restart_from_their_logs_and_leaders_change)
+TEST(deltas_survive_restarts_from_the_log_and_leader_changes)
 {
     restart_each_node(0);
 }
 
-TEST(nodes_restart_from_snapshots)
+TEST(deltas_survive_restarts_from_snapshots)
 {
     restart_each_node(4000);
 }
@@ -522,7 +522,7 @@ static uint32_t count_closed(uint32_t node, uint64_t epoch)
     return closed;
 }
 
-TEST(closing_and_merging_beyond_the_work_of_a_tick_are_spread)
+TEST(closing_and_merging_a_large_epoch_are_spread_over_several_ticks)
 {
     struct cluster_shape shape = SMALL;
     shape.epoch_work = 1000;

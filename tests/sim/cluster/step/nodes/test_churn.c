@@ -97,7 +97,7 @@ TEST(a_cluster_restarts_when_its_log_names_more_members_than_fit)
     play_fini(&play);
 }
 
-TEST(links_and_the_old_copy_guard_outlast_any_number_of_members)
+TEST(links_and_rollback_detection_still_work_after_more_members_than_links)
 {
     begin();
     churn(LINKS_MAX + 1);

@@ -114,7 +114,7 @@ TEST(one_lost_message_in_each_direction_keeps_a_detour_for_a_while)
     }
 }
 
-TEST(a_link_that_loses_a_message_every_few_seconds_is_named_at_the_third)
+TEST(a_flapping_link_is_reported_as_broken_at_its_third_fault)
 {
     begin();
     for (uint32_t faults = 1; faults <= 3; faults++) {
@@ -171,7 +171,7 @@ TEST(a_restart_does_not_end_the_detour_of_a_broken_link)
     sim_fini(&sim);
 }
 
-TEST(a_late_message_of_an_earlier_boot_does_not_unlink)
+TEST(a_late_message_of_an_earlier_boot_starts_no_detour)
 {
     begin();
     restart(1);
@@ -258,7 +258,7 @@ static uint32_t run_counting(uint32_t ms, enum message_kind kind)
     return sent[kind];
 }
 
-TEST(a_dead_node_is_sent_no_reach)
+TEST(a_dead_node_is_sent_no_reachability_messages)
 {
     begin();
     sim_off(&sim, 2);
@@ -285,7 +285,7 @@ static void set_round_trip(uint32_t a, uint32_t b, uint32_t ms)
 
 enum drawback { BROKEN, FLAPPING, DISTANT, DRAWBACKS };
 
-TEST(the_middle_node_is_the_nearest_whose_links_are_sound)
+TEST(a_detour_uses_the_nearest_node_whose_links_are_healthy)
 {
     for (uint32_t i = 0; i < 2 * DRAWBACKS; i++) {
         const enum drawback drawback = (enum drawback)(i / 2);
@@ -307,7 +307,7 @@ TEST(the_middle_node_is_the_nearest_whose_links_are_sound)
     }
 }
 
-TEST(a_node_whose_own_link_is_broken_is_no_middle_node)
+TEST(a_detour_never_uses_a_node_whose_link_to_the_sender_is_broken)
 {
     sim_init(&sim, 5, 1, 10000);
     settle();
@@ -346,7 +346,7 @@ TEST(a_middle_node_that_dies_is_replaced_at_once)
     sim_fini(&sim);
 }
 
-TEST(a_link_that_works_again_is_not_avoided_for_a_detour_that_is_too_long)
+TEST(a_repaired_link_is_used_at_once_if_the_detour_is_too_slow)
 {
     sim_init(&sim, 3, 1, 10000);
     set_round_trip(0, 2, 45);
@@ -449,7 +449,7 @@ TEST(a_connection_that_redials_do_not_repair_is_bypassed_and_named_until_it_work
     }
 }
 
-TEST(a_link_that_was_named_stays_so_until_it_has_worked_for_a_while)
+TEST(a_broken_link_stays_reported_until_it_has_worked_for_a_while)
 {
     begin();
     struct sim_bulk *bulk = block_bulk(true);
@@ -493,7 +493,7 @@ TEST(stalls_postpone_a_redial_by_one_probe_and_no_more)
 }
 
 /* A real node reads its sockets in any order when it continues. */
-TEST(a_nodes_own_stall_is_not_the_silence_of_its_peer)
+TEST(a_node_does_not_mistake_its_own_stall_for_a_silent_peer)
 {
     begin();
     sim.nodes[0].stalled = sim.nodes[1].stalled = true;
@@ -517,7 +517,7 @@ TEST(a_new_boot_is_not_probed_before_it_has_advertised_its_level)
     sim_fini(&sim);
 }
 
-TEST(a_node_of_the_previous_release_neither_gets_nor_owes_probes)
+TEST(a_node_of_the_previous_release_is_neither_probed_nor_expected_to_probe)
 {
     sim_init_at(&sim, LEVEL_LINK_PROBES - 1, 3, 1, 10000);
     sim.level_wait_ms = UINT32_MAX;

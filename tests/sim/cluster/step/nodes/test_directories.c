@@ -151,7 +151,7 @@ TEST(an_old_directory_is_kept_while_it_may_be_needed)
 }
 
 /* With its vote, a node that lacks acknowledged claims could lead. */
-TEST(nothing_is_lost_when_the_others_lack_a_quorum)
+TEST(a_rolled_back_node_completes_no_quorum_so_no_claim_is_lost)
 {
     begin();
     go_back_in_time(1);
@@ -225,7 +225,7 @@ static bool lacks_writes(uint64_t count)
     return old;
 }
 
-TEST(an_old_directory_does_not_become_new_by_writing)
+TEST(a_directory_detected_as_rolled_back_stays_out_despite_its_later_writes)
 {
     uint32_t old = 0;
     for (uint64_t count = 1; count <= 20; count++)
@@ -234,7 +234,7 @@ TEST(an_old_directory_does_not_become_new_by_writing)
 }
 
 /* Unverified starts also write, which must not make the directory look newer. */
-TEST(starts_do_not_make_a_directory_newer)
+TEST(repeated_restarts_do_not_hide_a_rolled_back_directory)
 {
     begin();
     struct disk backup;
@@ -327,7 +327,7 @@ static void restart_unanswered(void)
 }
 
 /* The request may reach a node that has taken over the member's address. */
-TEST(silence_is_no_answer)
+TEST(a_restarted_node_whose_probes_are_unanswered_does_not_participate)
 {
     begin();
     restart_unanswered();

@@ -55,7 +55,7 @@ TEST_WITH(nodes_that_resolve_only_to_themselves_wait_for_each_other, set_up_empt
     assert_one_cluster(3);
 }
 
-TEST_WITH(a_node_that_expects_one_founds_alone, set_up_empty, scenario_end)
+TEST_WITH(a_node_that_expects_a_cluster_of_one_founds_it_alone, set_up_empty, scenario_end)
 {
     resolve_all(1, 1);
     assert_one_cluster(1);
@@ -194,7 +194,7 @@ TEST(nodes_with_snapshots_find_each_other_when_all_have_moved)
 }
 
 /* The log that is applied after the election names the old addresses. */
-TEST(the_old_member_list_does_not_undo_what_moved_nodes_have_said)
+TEST(replaying_the_log_does_not_bring_back_the_old_addresses_of_moved_nodes)
 {
     begin(1, 0, 600000);
     for (uint32_t round = 0; round < 3; round++) {
@@ -216,7 +216,7 @@ TEST(the_old_member_list_does_not_undo_what_moved_nodes_have_said)
     play_fini(&play);
 }
 
-TEST(a_node_whose_snapshot_names_only_former_members_goes_by_its_contacts)
+TEST(a_node_whose_snapshot_names_only_former_members_uses_its_contacts)
 {
     begin(1, SNAPSHOT_BYTES, 3000);
     sim_off(sim, 0);

@@ -87,7 +87,7 @@ static void begin(uint32_t nodes, uint32_t replicas)
         assert_int_equal(OUTCOME_FOUND, play_answer(&play, &play.sent[i])->outcome);
 }
 
-TEST(a_node_that_joins_knows_the_cluster_soon)
+TEST(a_joining_node_is_ready_and_forwards_claims_within_half_a_second)
 {
     begin(2, 3);
     sim_join(sim, 1, 0);
@@ -108,7 +108,7 @@ TEST(a_node_that_joins_knows_the_cluster_soon)
 }
 
 /* The system state then does not fit into one response. */
-TEST(a_cluster_with_many_hunts_takes_a_node_in)
+TEST(a_node_joins_a_cluster_whose_state_exceeds_one_response)
 {
     begin(3, 3);
     char name[] = "hunt-a";
@@ -183,7 +183,7 @@ TEST(a_node_that_joins_after_a_loss_replaces_the_lost_one)
 }
 
 /* With two voters either one's death would stop the range. */
-TEST(one_voter_stays_alone_while_one_of_two_new_replicas_is_away)
+TEST(a_group_keeps_one_voter_while_one_of_two_new_replicas_is_unreachable)
 {
     begin(3, 3);
     sim_join(sim, 1, 0);
@@ -315,7 +315,7 @@ TEST(a_node_without_replicas_does_not_wait_for_a_leader_that_hangs)
     play_fini(&play);
 }
 
-TEST(five_replicas_are_reached_by_way_of_three)
+TEST(a_cluster_grows_from_one_voter_to_five_in_every_group)
 {
     begin(5, 5);
     for (uint32_t node = 1; node < 5; node++)
@@ -354,7 +354,7 @@ TEST(a_restarted_member_keeps_its_identity)
     play_fini(&play);
 }
 
-TEST(a_node_that_is_left_alone_knows_whom_its_ranges_wait_for)
+TEST(the_last_running_node_reports_its_stalled_ranges_and_the_missing_nodes)
 {
     begin(3, 3);
     sim_join(sim, 1, 0);
@@ -401,7 +401,7 @@ TEST(growing_survives_power_loss)
     }
 }
 
-TEST(a_node_that_stops_hands_over_what_it_leads)
+TEST(a_stopping_node_transfers_all_its_leaderships)
 {
     begin(3, 3);
     sim_join(sim, 1, 0);
@@ -471,7 +471,7 @@ TEST(nodes_that_lost_power_at_once_find_each_other)
 }
 
 /* Their new addresses cannot be logged until they are reachable. */
-TEST(two_of_three_that_come_back_elsewhere_are_found)
+TEST(the_cluster_recovers_when_two_of_three_nodes_restart_at_new_addresses)
 {
     for (uint32_t stays = 0; stays < 3; stays++) {
         begin(3, 3);
@@ -508,7 +508,7 @@ static void move_others(uint32_t away, uint32_t moved)
 
 /* Its addresses of the moved nodes are stale, and their messages are addressed to its previous
  * boot. */
-TEST(one_that_was_away_while_others_moved_is_found)
+TEST(a_node_reconnects_after_addresses_changed_while_it_was_down)
 {
     for (uint32_t away = 0; away < 3; away++) {
         for (uint32_t moved = 1; moved < 8; moved++) {

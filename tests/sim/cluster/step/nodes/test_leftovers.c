@@ -78,7 +78,7 @@ static void await_new_cluster(uint32_t members)
     assert_int_equal(1, sim->founded);
 }
 
-TEST(founders_name_a_leftover_and_go_on_once_it_is_emptied)
+TEST(founders_report_a_member_of_an_old_cluster_and_found_once_it_is_emptied)
 {
     start_afresh(N0 | N1 | N2);
     sim_restart(sim, 3);
@@ -102,7 +102,7 @@ TEST(a_leftover_counts_once_however_often_it_restarts)
     await_new_cluster(4);
 }
 
-TEST(every_member_that_was_heard_must_be_emptied)
+TEST(founding_waits_until_every_known_old_member_is_emptied)
 {
     start_afresh(N0 | N1 | N2);
     sim_restart(sim, 3);
@@ -117,7 +117,7 @@ TEST(every_member_that_was_heard_must_be_emptied)
     await_new_cluster(5);
 }
 
-TEST(a_member_that_only_responded_counts_after_dns_has_dropped_it)
+TEST(an_old_member_that_only_responded_blocks_founding_after_dns_has_dropped_it)
 {
     start_afresh(N0 | N1 | N2 | N3);
     memset(sim->nodes[3].forgot, true, sizeof sim->nodes[3].forgot);
@@ -130,7 +130,7 @@ TEST(a_member_that_only_responded_counts_after_dns_has_dropped_it)
     await_new_cluster(4);
 }
 
-TEST(founders_that_restart_after_the_leftover_has_stopped_go_on)
+TEST(founders_found_a_cluster_if_they_restart_after_the_old_member_has_stopped)
 {
     start_afresh(N0 | N1 | N2);
     sim_restart(sim, 3);
@@ -171,7 +171,7 @@ static enum sim_fate count_addressed_reports(const struct message *message)
     return SIM_ARRIVES;
 }
 
-TEST(running_members_tell_their_address_only_to_a_lost_one)
+TEST(members_send_their_address_only_to_a_member_that_they_cannot_reach)
 {
     sim->fate = count_addressed_reports;
     sim_run(sim, 5000);
@@ -254,7 +254,7 @@ TEST(a_member_is_forgotten_only_if_it_was_probed_and_is_empty)
     assert_no_founding();
 }
 
-TEST(a_response_from_before_the_last_message_is_no_evidence)
+TEST(a_response_older_than_a_members_last_message_does_not_prove_it_empty)
 {
     start_alone();
     overhear(0, true);
@@ -269,7 +269,7 @@ TEST(a_response_from_before_the_last_message_is_no_evidence)
     await_new_cluster(1);
 }
 
-TEST(a_member_is_named_by_its_host_until_it_tells_its_address)
+TEST(a_member_is_named_by_its_host_until_it_sends_its_address)
 {
     start_alone();
     overhear(0, false);

@@ -370,7 +370,7 @@ TEST(a_leader_that_has_not_seen_the_level_rise_sends_an_older_release_no_newer_r
 }
 
 /* The operator wanted to exclude this member, but it returned in time with a newer release. */
-TEST(a_member_that_is_back_in_time_counts)
+TEST(a_member_that_returns_upgraded_in_time_is_not_excluded)
 {
     struct play play;
     begin(&play);
@@ -391,7 +391,7 @@ TEST(a_member_that_is_back_in_time_counts)
 }
 
 /* The directory was marked, but was then replaced by an earlier copy. */
-TEST(an_older_release_on_an_older_copy_is_ignored)
+TEST(a_node_that_runs_an_older_release_on_a_rolled_back_directory_is_ignored)
 {
     struct play play;
     begin(&play);
@@ -431,7 +431,7 @@ TEST(the_leader_may_die_while_directories_are_marked)
     }
 }
 
-TEST(a_new_node_must_know_the_level)
+TEST(a_node_that_does_not_support_the_clusters_level_cannot_join)
 {
     struct sim sim;
     sim_init_alone(&sim, 3, 3, 1, EPOCH_MS);
@@ -701,7 +701,7 @@ TEST(an_outdated_node_cannot_join_at_a_level_that_it_supports)
     sim_fini(&sim);
 }
 
-TEST(an_empty_node_takes_no_state_from_an_outdated_cluster)
+TEST(an_empty_node_accepts_no_state_from_an_outdated_cluster)
 {
     struct sim sim;
     sim_init_alone_at(&sim, 2, 2, 3, 1, EPOCH_MS);
@@ -722,7 +722,7 @@ static enum sim_fate lose_levels(const struct message *message)
     return message->kind == MESSAGE_LEVEL ? SIM_LOST : SIM_ARRIVES;
 }
 
-TEST(a_node_that_pauses_after_its_boot_is_not_taken_for_an_older_program)
+TEST(a_node_that_pauses_after_its_boot_is_not_mistaken_for_an_older_release)
 {
     struct sim sim;
     sim_init_alone(&sim, 2, 3, 1, EPOCH_MS);

@@ -91,7 +91,7 @@ TEST(members_are_reported_with_their_announced_details)
     play_fini(&play);
 }
 
-TEST(a_kill_is_known_to_all_in_half_a_second)
+TEST(all_nodes_detect_a_killed_node_within_half_a_second)
 {
     for (uint32_t killed = 0; killed < NODES; killed++) {
         begin(NODES);
@@ -207,7 +207,7 @@ TEST(claims_for_a_killed_leader_go_to_the_next_one_without_waiting_for_an_answer
     play_fini(&play);
 }
 
-TEST(a_node_that_stops_is_not_taken_for_dead)
+TEST(a_node_that_stops_gracefully_is_not_declared_failed)
 {
     begin(NODES);
     const struct cluster_event stop = {.kind = EVENT_STOP};
@@ -320,7 +320,7 @@ TEST(a_node_with_a_bad_clock_starts_no_elections)
     play_fini(&play);
 }
 
-TEST(two_nodes_whose_clocks_differ_both_report)
+TEST(both_nodes_of_a_pair_warn_when_their_clocks_differ)
 {
     memset(&play, 0, sizeof play);
     sim_init_alone(sim, 2, 3, RANGES, EPOCH_MS);

@@ -169,7 +169,7 @@ TEST(a_node_without_a_quorum_does_not_wait_for_a_leader)
 
 #define NOTICED_MS 5000 /* the availability table holds from then on */
 
-TEST(a_node_that_is_cut_off_soon_takes_no_traffic_and_marks_its_reads)
+TEST(a_node_that_is_cut_off_soon_rejects_traffic_and_marks_its_reads_as_stale)
 {
     const char *reason;
     set_state(LAST, MEMBER_STATE_DRAINING);

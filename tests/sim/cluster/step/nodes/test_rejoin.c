@@ -57,7 +57,7 @@ static void assert_knows_what_the_leader_knows(uint32_t node)
                 system_state_digest(cluster_system(core(leader))));
 }
 
-TEST(nodes_join_and_restart_when_the_state_takes_several_answers)
+TEST(nodes_join_and_restart_when_the_state_needs_several_responses)
 {
     begin(8, 60000);
     define_hunts(HUNTS);
@@ -195,7 +195,7 @@ TEST(a_node_finds_the_system_group_on_members_that_it_never_knew)
 }
 
 /* Node 3 has only a copy of the state, and every replica that the copy names is removed. */
-TEST(a_node_asks_any_member_when_the_holders_that_it_knows_are_gone)
+TEST(a_node_queries_any_member_when_the_system_replicas_that_it_knows_are_gone)
 {
     begin(1, 3000);
     roster_add(&play, 3, 0);

@@ -240,7 +240,7 @@ static uint64_t stored_watermark(uint32_t node, uint32_t of)
     return 0;
 }
 
-TEST(an_idle_node_stores_watermarks_in_the_end_and_when_it_stops)
+TEST(an_idle_node_stores_watermarks_eventually_and_when_it_stops)
 {
     begin(3);
     const uint32_t node = find_follower(), peer = (node + 1) % 3;
@@ -277,7 +277,7 @@ TEST(a_delayed_message_of_an_earlier_boot_is_no_sign_of_a_second_process)
     assert_false(probe(0, 1, 3, 2).hears);
 }
 
-TEST(a_node_is_no_second_process_at_an_address_that_only_gossip_knows)
+TEST(a_new_address_known_only_from_gossip_is_no_sign_of_a_second_process)
 {
     begin(3);
     sim->silent_group = GROUP_SYSTEM;
@@ -395,7 +395,7 @@ TEST(a_replica_that_had_stored_nothing_is_created_again)
     SIM_AWAIT(sim, cluster_range_readable(core(1), RANGE), 5000);
 }
 
-TEST(a_learner_that_lags_is_overlooked_only_once_its_node_has_been_ready)
+TEST(a_lagging_learner_is_ignored_for_readiness_only_once_its_node_has_been_ready)
 {
     const char *reason;
     restart_with_an_empty_learner();
@@ -409,7 +409,7 @@ TEST(a_learner_that_lags_is_overlooked_only_once_its_node_has_been_ready)
     assert_true(cluster_stays_ready(core(1), &reason));
 }
 
-TEST(probing_continues_until_the_member_itself_can_vouch)
+TEST(a_member_is_probed_again_after_a_rolled_back_or_misdirected_response)
 {
     begin(5);
     responses_lost = true;
@@ -606,7 +606,7 @@ TEST(a_leader_that_is_replaced_by_a_recovery_stops_at_once_and_for_good)
     assert_true(cluster_stays_out(core(node)));
 }
 
-TEST(a_notice_of_replacement_is_for_one_boot_of_one_node_which_never_rejoins)
+TEST(a_replacement_notice_stops_only_the_boot_that_it_names_and_prevents_a_rejoin)
 {
     begin(3);
     sim_restart(sim, 0);
@@ -676,7 +676,7 @@ TEST(a_voter_that_has_fallen_silent_no_longer_overrules_the_time_server)
     SIM_AWAIT(sim, cluster_may_use_id(core(0)), 200);
 }
 
-TEST(a_log_without_stamps_shows_no_jump)
+TEST(a_log_without_stamps_shows_no_clock_jump)
 {
     begin(1); /* it has restored none */
     assert_false(cluster_clock_jumped(core(0), SIM_START_US + YEAR_US));
@@ -812,7 +812,7 @@ TEST(a_follower_dials_a_later_member_at_the_new_address_that_it_announces)
 
 /* --- Being current ---------------------------------------------------------------------------- */
 
-TEST(a_copy_that_does_not_list_this_boot_is_not_current)
+TEST(a_copy_of_the_system_state_that_does_not_list_this_boot_is_not_current)
 {
     const uint32_t node = begin_with_four();
     sim->silent_group = GROUP_SYSTEM;
@@ -916,7 +916,7 @@ static enum sim_fate lose_system_state(const struct message *message)
                : lose_system_entries(message);
 }
 
-TEST(a_range_takes_no_snapshot_before_the_settings_are_known)
+TEST(a_range_installs_no_snapshot_before_the_settings_are_known)
 {
     begin_with_snapshots();
     const uint32_t node = find_follower();
@@ -948,7 +948,7 @@ static bool receives_snapshot(uint32_t node)
     return cluster_snapshot(core(node), RANGE, &snapshot) && snapshot.under_way;
 }
 
-TEST(a_node_that_stays_out_aborts_its_unfinished_snapshot)
+TEST(a_replaced_node_aborts_the_snapshot_that_it_is_receiving)
 {
     begin_with_snapshots();
     const uint32_t node = find_follower();

@@ -121,7 +121,7 @@ static int prepare(void **state)
 
 TEST_FIXTURE(prepare, scenario_end);
 
-TEST(a_change_costs_its_own_size_whatever_the_state)
+TEST(the_traffic_for_a_change_does_not_depend_on_the_size_of_the_system_state)
 {
     found(0);
     size_t bytes = 0;
@@ -184,7 +184,7 @@ static void assert_one_copy_each_then_changes(void)
     assert_int_equal(0, seen.copies);
 }
 
-TEST(a_node_behind_the_entries_kept_gets_one_copy)
+TEST(a_node_that_lags_by_more_entries_than_are_kept_gets_one_full_copy)
 {
     sim->caps.system_changes_kept = 10;
     found(0);
@@ -196,7 +196,7 @@ TEST(a_node_behind_the_entries_kept_gets_one_copy)
     assert_one_copy_each_then_changes();
 }
 
-TEST(a_node_behind_the_bytes_kept_gets_one_copy)
+TEST(a_node_that_lags_by_more_bytes_than_are_kept_gets_one_full_copy)
 {
     found(0);
     network = CUT;
@@ -232,7 +232,7 @@ TEST(copies_finish_while_entries_keep_coming)
     assert_in_range(seen.copies, 2, 6);
 }
 
-TEST(the_system_group_moves_without_copies_for_the_others)
+TEST(moving_a_system_replica_sends_no_full_copy_to_the_other_nodes)
 {
     found(0);
     const struct cluster_event drain = {
@@ -251,7 +251,7 @@ TEST(the_system_group_moves_without_copies_for_the_others)
     assert_in_range(seen.copies, 0, 1); /* for the node whose replica was removed */
 }
 
-TEST(changes_begin_when_the_level_has_risen)
+TEST(incremental_changes_are_sent_only_once_the_level_has_risen)
 {
     found(LEVEL_SYSTEM_CHANGES - 1);
     change();

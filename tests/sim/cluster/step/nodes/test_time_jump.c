@@ -72,7 +72,7 @@ TEST(a_lone_node_waits_until_its_clock_is_synchronised)
     assert_plays_at(YEAR_US);
 }
 
-TEST(a_jump_within_the_limit_needs_no_evidence)
+TEST(a_clock_jump_within_the_limit_needs_no_confirmation)
 {
     begin_and_switch_off(1);
     start(0, TIME_JUMP_DAYS * DAY_US + 60000000, false);
@@ -103,7 +103,7 @@ TEST(a_majority_with_the_same_time_starts_without_the_outlier)
 }
 
 /* With three replicas, the two could be a quorum of some range. */
-TEST(two_wrong_clocks_of_five_are_no_evidence)
+TEST(two_of_five_nodes_cannot_confirm_a_clock_jump)
 {
     begin_and_switch_off(5);
     start(0, YEAR_US, false);
@@ -112,7 +112,7 @@ TEST(two_wrong_clocks_of_five_are_no_evidence)
     assert_waits(1, "most members");
 }
 
-TEST(a_peer_that_has_stopped_no_longer_counts)
+TEST(a_stopped_peer_no_longer_confirms_a_clock_jump)
 {
     begin_and_switch_off(5);
     start(0, YEAR_US, false);
@@ -124,7 +124,7 @@ TEST(a_peer_that_has_stopped_no_longer_counts)
     assert_waits(0, "most members");
 }
 
-TEST(nodes_without_a_system_replica_follow_the_others)
+TEST(nodes_without_a_system_replica_accept_a_clock_jump_that_all_nodes_share)
 {
     const char *reason;
     begin_and_switch_off(5);

@@ -109,12 +109,12 @@ static void check_outage_and_recovery(uint32_t group)
         assert_true(stays_ready(node) && accepts_traffic(node));
 }
 
-TEST(the_survivors_take_traffic_throughout_the_outage_of_a_range)
+TEST(the_survivors_accept_traffic_throughout_the_outage_of_a_range)
 {
     check_outage_and_recovery(0);
 }
 
-TEST(the_survivors_take_traffic_throughout_the_outage_of_the_system_group)
+TEST(the_survivors_accept_traffic_throughout_the_outage_of_the_system_group)
 {
     check_outage_and_recovery(GROUP_SYSTEM);
 }
@@ -133,12 +133,12 @@ static void restart_the_survivors(uint32_t group)
     assert_false(stays_ready(voters.survivor));
 }
 
-TEST(survivors_that_restart_beside_a_lost_range_take_traffic_again)
+TEST(survivors_that_restart_beside_a_lost_range_accept_traffic_again)
 {
     restart_the_survivors(0);
 }
 
-TEST(survivors_that_restart_without_the_system_group_take_traffic_again)
+TEST(survivors_that_restart_without_the_system_group_accept_traffic_again)
 {
     restart_the_survivors(GROUP_SYSTEM);
     const struct cluster *replica = sim.nodes[voters.survivor].core;
@@ -177,7 +177,7 @@ TEST(without_the_system_group_nodes_trust_their_hunts_soon_after_a_restart)
     }
 }
 
-TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
+TEST(a_node_rejects_traffic_while_its_group_has_a_quorum_but_no_leader)
 {
     choose_voters(0);
     sim.silent_group = 0;
@@ -185,21 +185,21 @@ TEST(a_group_with_a_quorum_but_no_leader_is_not_overlooked)
     assert_false(accepts_traffic(voters.survivor));
 }
 
-TEST(a_stopping_node_takes_no_traffic_during_an_outage)
+TEST(a_stopping_node_rejects_traffic_during_an_outage)
 {
     lose_quorum(0);
     sim_event(&sim, voters.survivor, &(struct cluster_event){.kind = EVENT_STOP});
     assert_false(accepts_traffic(voters.survivor));
 }
 
-TEST(a_failed_replica_is_not_overlooked_during_an_outage)
+TEST(a_node_with_a_failed_replica_rejects_traffic_during_an_outage)
 {
     lose_quorum(0);
     group_retire(replicas_group(sim.nodes[voters.survivor].core, 0));
     assert_false(accepts_traffic(voters.survivor));
 }
 
-TEST(the_nodes_of_a_minority_take_no_traffic)
+TEST(the_nodes_of_a_minority_reject_traffic)
 {
     lose_quorum(0);
     sim_off(&sim, voters.survivor);
@@ -208,7 +208,7 @@ TEST(the_nodes_of_a_minority_take_no_traffic)
         assert_true(sim.nodes[node].off || !accepts_traffic(node));
 }
 
-TEST(a_node_without_replicas_takes_no_traffic_while_it_is_cut_off)
+TEST(a_node_without_replicas_rejects_traffic_while_it_is_cut_off)
 {
     const uint32_t node = NODES - 1;
     sim_event(&sim, sim_leader(&sim, GROUP_SYSTEM),
@@ -238,23 +238,23 @@ static void check_partition(bool drops_incoming, bool drops_outgoing)
     assert_false(stays_ready(voters.survivor));
 }
 
-TEST(the_nodes_that_cost_a_quorum_fail_if_they_are_cut_off)
+TEST(two_voters_of_a_range_reject_traffic_if_they_are_cut_off)
 {
     check_partition(true, true);
 }
 
-TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_send)
+TEST(two_voters_of_a_range_reject_traffic_if_they_can_only_send)
 {
     check_partition(true, false);
 }
 
-TEST(the_nodes_that_cost_a_quorum_fail_if_they_only_receive)
+TEST(two_voters_of_a_range_reject_traffic_if_they_can_only_receive)
 {
     check_partition(false, true);
 }
 
 /* It still gets heartbeats, so on an idle cluster only its own failure detector can tell. */
-TEST(a_single_node_that_only_receives_fails_within_ten_seconds)
+TEST(a_node_that_can_only_receive_rejects_traffic_within_ten_seconds)
 {
     choose_voters(0);
     cut(voters.lost[0], false, true);

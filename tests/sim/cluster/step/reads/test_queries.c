@@ -302,7 +302,7 @@ TEST(every_node_shows_the_same_neighbours)
 
 /* The range is reported as missing until its replicas serve stale reads. The reply is then
  * complete, never partial. */
-TEST(a_range_without_a_leader_is_named_or_answers_late)
+TEST(a_range_without_a_leader_is_reported_missing_or_serves_a_stale_read)
 {
     begin();
     settle(claim_rare(0, PLAY_RARE));
@@ -464,7 +464,7 @@ static void assert_usage_of(uint32_t ranges)
     assert_int_equal(last_reply.usage.finds, 6 * ranges);
 }
 
-TEST(every_node_counts_each_range_once)
+TEST(every_node_counts_each_range_once_in_the_usage)
 {
     begin();
     score(4);

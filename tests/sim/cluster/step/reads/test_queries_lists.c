@@ -116,7 +116,7 @@ static void play_some(void)
     }
 }
 
-TEST(every_node_lists_what_was_answered)
+TEST(every_node_lists_the_same_finders_and_players)
 {
     static struct list_line expected[LISTS_MAX];
     play_some();
@@ -307,7 +307,7 @@ static uint32_t query_events(uint32_t node, const struct event_positions *cursor
     return last_reply.reply.events.count;
 }
 
-TEST(events_wait_for_no_range)
+TEST(an_events_query_skips_a_lost_range_and_gets_its_events_later)
 {
     static struct event_positions cursor;
     bool holds[NODES];
@@ -349,7 +349,7 @@ static bool is_final(uint32_t node)
     return last_reply.reply.list.final;
 }
 
-TEST(a_list_is_final_when_all_is_counted)
+TEST(a_list_is_final_only_once_it_counts_every_settled_claim)
 {
     struct definition *definition = play_hunt(5);
     definition->has_closes_at = true;
@@ -409,7 +409,7 @@ TEST(a_list_is_not_final_once_a_reopening_is_published)
     assert_true(sim_epoch(sim) < sim->defined.active_from_epoch);
 }
 
-TEST(an_end_in_the_past_waits_for_the_claims_since)
+TEST(a_list_of_a_hunt_ended_retroactively_is_not_final_while_claims_are_pending)
 {
     const int64_t past_ms = (int64_t)((SIM_START_US + sim->now_us) / 1000);
     play_define(&play, play_hunt(100));

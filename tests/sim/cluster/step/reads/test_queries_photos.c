@@ -102,7 +102,7 @@ TEST(pages_from_different_nodes_list_each_photo_once)
     assert_int_equal(last_reply.usage.photos.bytes, 1000 * ALL + ALL * (ALL - 1) / 2);
 }
 
-TEST(a_node_that_is_cut_off_reports_a_bound_before_the_photos_that_it_lacks)
+TEST(a_node_that_is_cut_off_reports_an_applied_stamp_before_the_photos_that_it_lacks)
 {
     sim_run(sim, 100);
     sim->nodes[2].drops_outgoing = sim->nodes[2].drops_incoming = true;
@@ -116,7 +116,7 @@ TEST(a_node_that_is_cut_off_reports_a_bound_before_the_photos_that_it_lacks)
     assert_in_range(last_reply.reply.list.applied, later.hlc, UINT64_MAX - 1);
 }
 
-TEST(one_range_that_stands_still_holds_the_bound_back)
+TEST(a_stalled_range_holds_back_the_applied_stamp_of_a_listing)
 {
     sim_run(sim, 100);
     for (uint32_t range = 0; range < RANGES; range++) {

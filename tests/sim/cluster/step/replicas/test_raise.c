@@ -85,7 +85,7 @@ static void await_board(uint32_t node)
 
 TEST_FIXTURE(NULL, scenario_end);
 
-TEST(only_an_odd_rise_up_to_the_members_is_accepted)
+TEST(replicas_can_only_rise_to_an_odd_number_up_to_the_number_of_members)
 {
     begin(6, 0);
     static const uint32_t refused[] = {0, 1, 4, 6, 7, 9};
@@ -97,7 +97,7 @@ TEST(only_an_odd_rise_up_to_the_members_is_accepted)
     assert_int_equal(cluster_replicas(core(sim_leader(sim, GROUP_SYSTEM))), 5);
 }
 
-TEST(a_cluster_of_the_previous_level_raises_it_after_its_upgrade)
+TEST(a_cluster_of_the_previous_level_can_raise_its_replicas_after_its_upgrade)
 {
     begin(5, LEVEL_MORE_REPLICAS - 1);
     assert_int_equal(set_replicas(5), STATUS_UNSUPPORTED);
@@ -126,7 +126,7 @@ TEST(learners_do_not_count_until_they_vote)
     SIM_POLL(sim, have_voters(5) && all_say(2), PATIENCE_MS, 10);
 }
 
-TEST(a_group_that_cannot_grow_is_repaired_as_three_and_grows_later)
+TEST(a_group_that_cannot_grow_is_repaired_to_three_voters_and_grows_later)
 {
     begin(5, 0);
     sim_off(sim, 4);

@@ -165,7 +165,7 @@ TEST(a_follower_passes_on_the_report_of_a_removed_replica)
 }
 
 /* A new leader of an idle range needs an entry of its term before it can transfer leadership. */
-TEST(idle_ranges_return_to_a_restarted_node_at_the_first_chance)
+TEST(a_restarted_node_leads_its_share_of_idle_ranges_at_the_first_rebalance)
 {
     begin(6, 0);
     play_run_to_epoch(&play, sim_epoch(sim) + 1);
@@ -180,7 +180,7 @@ TEST(idle_ranges_return_to_a_restarted_node_at_the_first_chance)
     assert_int_equal(2, led);
 }
 
-TEST(four_ranges_move_at_a_time_below_the_level)
+TEST(four_ranges_move_at_a_time_at_a_level_without_range_sizes)
 {
     begin(12, LEVEL_RANGE_SIZES - 1);
     grow();

@@ -200,7 +200,7 @@ TEST(a_node_that_comes_back_late_deletes_what_it_held)
 
 /* Its replicas may have been deleted since that state, and a replica that has voted must not come
  * back empty. */
-TEST(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion)
+TEST(a_node_creates_no_replica_from_a_placement_older_than_its_last_deletion)
 {
     begin();
     const uint64_t before = numbers();
@@ -216,7 +216,7 @@ TEST(a_node_makes_no_replica_by_a_state_older_than_its_last_deletion)
 }
 
 /* At any moment. */
-TEST(the_leader_may_die_half_way)
+TEST(a_replacement_completes_although_the_system_leader_restarts_during_it)
 {
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
@@ -233,7 +233,7 @@ TEST(the_leader_may_die_half_way)
     }
 }
 
-TEST(the_new_node_may_die_half_way)
+TEST(a_replacement_completes_although_the_new_node_dies_during_it)
 {
     for (uint32_t when_ms = 0; when_ms < 400; when_ms += 25) {
         begin();
@@ -290,7 +290,7 @@ static void run_until_leads(uint32_t node, bool leads)
     }
 }
 
-TEST(a_truncated_plan_is_made_again)
+TEST(a_replacement_whose_entries_were_truncated_is_planned_again)
 {
     begin();
     const uint32_t leader = sim_leader(sim, GROUP_SYSTEM);

@@ -124,7 +124,7 @@ TEST(many_ranges_get_half_as_many_heartbeats)
     assert_int_equal(heartbeats_per_s(MANY_RANGES), 10);
 }
 
-TEST(the_check_finds_a_missed_wake_up)
+TEST(the_worklist_check_detects_a_missed_wake_up)
 {
     begin(FEW_RANGES);
     const uint32_t leader = sim_leader(&sim, claim_range());

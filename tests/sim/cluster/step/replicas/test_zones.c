@@ -123,7 +123,7 @@ static int end(void **state)
 
 TEST_FIXTURE(NULL, end);
 
-TEST(leaders_follow_the_setting)
+TEST(leaders_move_to_the_preferred_zone)
 {
     begin("abcabc", 600000);
     await_leaders("222222");
@@ -143,7 +143,7 @@ TEST(leaders_follow_the_setting)
     assert_int_equal(placed, replicas_placed());
 }
 
-TEST(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas)
+TEST(replicas_move_to_the_preferred_zone_if_there_are_more_zones_than_replicas)
 {
     begin("abcdee", 600000);
     await_leaders("222222");
@@ -157,7 +157,7 @@ TEST(replicas_move_to_the_zone_if_there_are_more_zones_than_replicas)
     await_leaders("333300");
 }
 
-TEST(leaders_return_once_to_a_zone_that_keeps_failing)
+TEST(leaders_return_to_a_flapping_zone_only_once_it_is_steady)
 {
     begin("abc", 600000);
     prefer("b");
@@ -178,7 +178,7 @@ TEST(leaders_return_once_to_a_zone_that_keeps_failing)
     assert_int_equal(before + RANGES + 1, elections());
 }
 
-TEST(a_node_with_a_wrong_clock_gives_way_to_its_neighbour)
+TEST(a_node_with_a_wrong_clock_yields_leadership_to_another_in_its_zone)
 {
     begin("abcb", 5000);
     prefer("b");
@@ -270,7 +270,7 @@ static bool is_moving_or_lacks(uint32_t node)
     return false;
 }
 
-TEST(the_warning_lasts_until_the_last_replica_has_moved_to_a_third_zone)
+TEST(the_zone_warning_lasts_until_the_last_replica_has_moved_to_a_third_zone)
 {
     begin_watched("abac", 3, 3);
     assert_warning("zone a" ALL_GROUPS, 1);
@@ -285,7 +285,7 @@ TEST(the_warning_lasts_until_the_last_replica_has_moved_to_a_third_zone)
     assert_warning("", 2);
 }
 
-TEST(the_warning_follows_a_zone_that_is_down_and_returns)
+TEST(the_zone_warning_is_raised_while_a_third_zone_is_down_and_cleared_on_its_return)
 {
     begin_watched("abcab", 5, 3);
     assert_warning("", 0);

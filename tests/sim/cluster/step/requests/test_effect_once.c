@@ -193,7 +193,7 @@ TEST_FIXTURE(set_up, tear_down);
 
 /* --- Player commands -------------------------------------------------------------------------- */
 
-TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
+TEST(a_rename_whose_reply_is_lost_does_not_undo_a_later_one)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t first = send_name(follower(), "Rude");
@@ -204,7 +204,7 @@ TEST(a_name_whose_reply_is_lost_does_not_undo_a_later_one)
     assert_called("Kind");
 }
 
-TEST(a_name_whose_reply_is_late_is_acknowledged)
+TEST(a_rename_whose_reply_is_late_is_acknowledged)
 {
     withhold_first(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint64_t request_id = send_name(follower(), "Anna");
@@ -224,7 +224,7 @@ TEST(a_batch_of_bans_is_not_resent)
     assert_int_equal(count_logged(RECORD_BAN_JOINED), 1);
 }
 
-TEST(a_name_that_outlives_its_leaders_term_is_applied_once)
+TEST(a_rename_that_outlives_its_leaders_term_is_applied_once)
 {
     const uint32_t deposed = leader();
     const uint64_t request_id = send_name(follower(), "Anna");
@@ -262,17 +262,17 @@ static void assert_unreplicated_name_is_retried(uint32_t claims)
     assert_int_equal(count_logged(RECORD_NAME), 1);
 }
 
-TEST(a_name_that_the_next_leader_overwrites_is_retried)
+TEST(a_rename_that_the_next_leader_overwrites_is_retried)
 {
     assert_unreplicated_name_is_retried(0);
 }
 
-TEST(a_name_beyond_the_next_leaders_log_is_retried)
+TEST(a_rename_beyond_the_next_leaders_log_is_retried)
 {
     assert_unreplicated_name_is_retried(5);
 }
 
-TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_with_snapshots,
+TEST_WITH(a_rename_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_with_snapshots,
           tear_down)
 {
     const uint32_t deposed = leader();
@@ -298,7 +298,7 @@ TEST_WITH(a_name_whose_entry_a_snapshot_replaced_is_not_proposed_again, set_up_w
     assert_called("Kind");
 }
 
-TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
+TEST(a_leader_sends_no_refusal_for_a_command_that_may_still_commit)
 {
     count_messages(MESSAGE_PLAYER_COMMAND_RESULT);
     const uint32_t entry_node = follower();
@@ -308,7 +308,7 @@ TEST(a_leader_does_not_disown_a_command_that_may_still_commit)
     assert_int_equal(net.count, 0);
 }
 
-TEST(a_name_that_finds_the_leaders_queue_full_is_retried)
+TEST(a_rename_that_finds_the_leaders_queue_full_is_retried)
 {
     for (uint32_t node = 0; node < REPLICAS; node++)
         sim->nodes[node].stuck = true;

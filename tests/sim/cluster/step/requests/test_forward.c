@@ -345,7 +345,7 @@ static struct result reaction(uint32_t node, uint32_t seq, const struct emoji *e
 
 /* An anchor and a red heart. The hunt has one in its usual spelling, and the other as phones send
  * it. */
-TEST(an_emoji_is_taken_with_and_without_its_variation_selector)
+TEST(an_emoji_is_accepted_with_and_without_its_variation_selector)
 {
     static const struct emoji bare[] = {{3, "\xe2\x9a\x93"}, {3, "\xe2\x9d\xa4"}};
     static const struct emoji sent[] = {{6, "\xe2\x9a\x93\xef\xb8\x8f"},
@@ -504,7 +504,7 @@ TEST(a_repeatedly_redirected_claim_backs_off)
 }
 
 /* A receiver would keep an old leader with the new term, and ignore that term's real leader. */
-TEST(during_an_election_a_hint_gives_the_old_leader_its_own_term)
+TEST(a_leader_hint_never_pairs_the_old_leader_with_the_new_term)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     const uint32_t dead = sim_leader(sim, 1);

@@ -106,7 +106,7 @@ static uint32_t first_held(void)
     return range;
 }
 
-TEST(a_new_replica_that_has_not_heard_its_leader_does_not_hide_it)
+TEST(a_node_routes_to_the_leader_although_its_new_replica_has_not_heard_from_it)
 {
     begin(0);
     assert_int_equal(roster_order(&play, STRANGER, MEMBER_STATE_FULL, false), STATUS_OK);

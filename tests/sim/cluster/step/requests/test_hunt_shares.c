@@ -257,7 +257,7 @@ static enum status ban_and_unban(enum author_role role, bool long_reasons)
     return STATUS_OK;
 }
 
-TEST(an_organiser_without_corrections_can_still_ban_erase_and_retry)
+TEST(an_organiser_who_has_used_up_their_corrections_can_still_ban_erase_and_retry)
 {
     begin(&(struct setup){0});
     const struct correction adjustment = correction_of(CORRECTION_ADJUST, GREEDY, AUTHOR_ORGANISER);
@@ -307,7 +307,7 @@ TEST(corrections_in_flight_count_towards_the_bound)
     play_fini(&play);
 }
 
-TEST(bans_in_flight_take_no_corrections_from_another_hunt)
+TEST(bans_in_flight_do_not_use_up_another_hunts_corrections)
 {
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
@@ -389,7 +389,7 @@ static void exhaust_desk(uint32_t players)
 }
 
 /* The deletion removes a correction, and so shifts those that were counted. */
-TEST(a_desk_and_the_organiser_have_an_allowance_each_also_after_a_deletion_and_a_restart)
+TEST(desk_and_organiser_allowances_stay_separate_after_a_deletion_and_a_restart)
 {
     begin(&(struct setup){0});
     add_players(GREEDY, 1);
@@ -451,7 +451,7 @@ TEST(a_desks_corrections_in_flight_count_towards_its_bounds)
     play_fini(&play);
 }
 
-TEST(a_full_range_takes_a_ban_and_an_erasure_of_every_player)
+TEST(a_full_range_accepts_a_ban_and_an_erasure_of_every_player)
 {
     enum { PLAYERS = PLAY_EACH / 2 };
     begin(&(struct setup){.players_max = PLAYERS + 1});
@@ -471,7 +471,7 @@ TEST(a_full_range_takes_a_ban_and_an_erasure_of_every_player)
     play_fini(&play);
 }
 
-TEST(below_the_level_only_the_leaders_bounds_hold)
+TEST(at_a_level_without_hunt_shares_only_the_leaders_bounds_apply)
 {
     begin(&(struct setup){.players_max = 10, .level = LEVEL_HUNT_SHARES - 1});
     add_players(GREEDY, 1);
@@ -497,7 +497,7 @@ TEST(erasing_an_erased_player_changes_nothing)
     play_fini(&play);
 }
 
-TEST(racing_an_erasure_creates_one_player_at_most)
+TEST(requests_that_race_an_erasure_create_at_most_one_player)
 {
     const struct player_id *player = &play.players[0][0];
     begin(&(struct setup){0});
@@ -550,7 +550,7 @@ TEST(only_an_administrators_join_limit_overrides_the_share_of_players)
     assert_int_equal(players.used, players.capacity);
 }
 
-TEST(no_players_are_kept_for_a_deleted_hunt)
+TEST(no_player_capacity_is_reserved_for_a_deleted_hunt)
 {
     const struct usage players = join_all((struct setup){.deleted = true});
     assert_int_equal(players.used, players.capacity);
@@ -558,7 +558,7 @@ TEST(no_players_are_kept_for_a_deleted_hunt)
 
 /* --- Finds ------------------------------------------------------------------------------------ */
 
-TEST(finds_follow_the_number_of_an_organisers_players)
+TEST(the_bound_on_an_organisers_finds_grows_with_the_number_of_players)
 {
     enum { TREASURES = 1000, BOUND = 2 * 1024 };
     begin(&(struct setup){.treasures = TREASURES});
@@ -613,7 +613,7 @@ TEST(an_administrators_only_hunt_gets_all_finds)
     play_fini(&play);
 }
 
-TEST(no_finds_are_kept_for_a_deleted_hunt)
+TEST(no_find_capacity_is_reserved_for_a_deleted_hunt)
 {
     const uint32_t capacity = find_all(
         &(struct setup){.players_max = 20, .treasures = 500, .unorganised = true, .deleted = true});
@@ -651,7 +651,7 @@ TEST(a_hunt_gets_its_share_of_an_epochs_reactions)
 }
 
 /* Retries pass their hunt's bound, and so do actions whose token is not known. */
-TEST(reactions_that_store_nothing_take_no_other_hunts_share)
+TEST(reactions_that_store_nothing_do_not_use_up_another_hunts_share)
 {
     enum { REACTIONS = 100 };
     begin(&(struct setup){.caps.epoch_reactions = REACTIONS});

@@ -81,7 +81,7 @@ static void fill_three(void)
     assert_int_equal(join(1, 0), STATUS_TOO_LARGE);
 }
 
-TEST(a_ban_or_an_erasure_frees_one_place_for_any_range)
+TEST(a_ban_or_an_erasure_frees_one_join_slot_for_any_range)
 {
     begin((struct join_settings){.max = 3, .reuse = true});
     fill_three();
@@ -108,7 +108,7 @@ static void expect_hunt_full(const struct query_reply *reply)
     assert_int_equal(reply->done.status, STATUS_TOO_LARGE);
 }
 
-TEST(at_most_32_joins_wait_for_a_place_to_be_released)
+TEST(at_most_32_joins_wait_for_a_slot_to_be_released)
 {
     enum { WAITING = 32, JOINS = 50 };
     begin((struct join_settings){.max = 3, .reuse = true});
@@ -126,7 +126,7 @@ TEST(at_most_32_joins_wait_for_a_place_to_be_released)
     play_fini(&play);
 }
 
-TEST(an_unban_takes_a_place_or_is_rejected)
+TEST(an_unban_uses_a_join_slot_or_is_rejected)
 {
     begin((struct join_settings){.max = 3, .reuse = true});
     fill_three();
@@ -153,7 +153,7 @@ TEST(an_unban_that_cannot_reach_the_system_group_fails_as_unavailable)
     play_fini(&play);
 }
 
-TEST(enabling_reuse_frees_the_places_of_those_who_are_still_banned)
+TEST(enabling_reuse_frees_the_join_slots_of_players_who_are_still_banned)
 {
     begin((struct join_settings){.max = 3});
     fill_three();
@@ -168,7 +168,7 @@ TEST(enabling_reuse_frees_the_places_of_those_who_are_still_banned)
     play_fini(&play);
 }
 
-TEST(without_reuse_an_unban_takes_no_place)
+TEST(without_reuse_an_unban_uses_no_join_slot)
 {
     begin((struct join_settings){.max = 2});
     assert_int_equal(join(0, 0), STATUS_OK);

@@ -112,14 +112,14 @@ TEST_WITH(a_lowered_limit_admits_exactly_that_many, NULL, NULL)
     }
 }
 
-TEST(one_range_can_take_every_place)
+TEST(one_range_can_fill_every_join_slot)
 {
     begin_at(0, 16, 70);
     assert_int_equal(fill(5), 70);
     assert_int_equal(fill_every_range(), 0);
 }
 
-TEST(those_who_have_joined_count_whenever_the_limit_changes)
+TEST(players_who_have_joined_count_towards_every_new_limit)
 {
     begin_at(0, 8, 0);
     join_some(20);
@@ -143,7 +143,7 @@ static void count_answer(const struct query_reply *reply)
     turned_away += reply->done.status == STATUS_TOO_LARGE;
 }
 
-TEST(a_rush_takes_every_place_and_no_more)
+TEST(a_rush_fills_every_join_slot_and_no_more)
 {
     enum { MAX = 100, JOINS = 180 };
     begin_at(0, 16, MAX);
@@ -173,7 +173,7 @@ TEST(a_rush_is_served_by_a_leader_without_a_replica_of_the_system_group)
     assert_int_equal(turned_away, JOINS - MAX);
 }
 
-TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away)
+TEST(a_full_hunt_logs_nothing_for_rejected_joins)
 {
     begin_at(0, 4, 40);
     assert_int_equal(fill(0), 40);
@@ -189,7 +189,7 @@ TEST(a_full_hunt_logs_nothing_for_those_that_it_turns_away)
     assert_int_equal(play_count_records(&play, 0, 1, 1, RECORD_RETURN), returns);
 }
 
-TEST(returned_places_survive_snapshots_and_a_restart)
+TEST(returned_join_slots_survive_snapshots_and_a_restart)
 {
     memset(&play, 0, sizeof play);
     sim_init_with_snapshots(sim, 3, 4, EPOCH_MS, 256);
@@ -205,7 +205,7 @@ TEST(returned_places_survive_snapshots_and_a_restart)
     assert_int_equal(fill_every_range(), 0);
 }
 
-TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage)
+TEST(a_hunt_with_free_slots_in_other_ranges_is_not_reported_full_in_an_outage)
 {
     begin_at(0, 4, 16);
     sim->silent_group = 3; /* it keeps its two slots */
@@ -218,7 +218,7 @@ TEST(a_hunt_with_places_in_other_ranges_is_not_called_full_in_an_outage)
     assert_int_equal(fill(0), 2);
 }
 
-TEST(only_the_places_of_a_lost_range_stay_unused)
+TEST(only_the_join_slots_of_a_lost_range_stay_unused)
 {
     enum { NODES = 6, RANGES = 8, HELD = 3, MAX = 2 * RANGES * HELD };
     begin_spread(NODES, RANGES, MAX);
@@ -256,7 +256,7 @@ static enum sim_fate lose_requests_of_first_hunt(const struct message *message)
                : SIM_ARRIVES;
 }
 
-TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
+TEST(joins_that_wait_for_slots_do_not_delay_those_of_another_hunt)
 {
     enum { OTHER = 1 };
     memset(&play, 0, sizeof play);
@@ -282,7 +282,7 @@ TEST(joins_that_wait_for_places_do_not_delay_those_of_another_hunt)
     assert_int_equal(sim->answer.done.status, STATUS_OK);
 }
 
-TEST(without_returns_a_lowered_limit_is_divided_without_a_remainder)
+TEST(at_a_level_without_returned_slots_a_lowered_limit_is_divided_exactly)
 {
     begin_at(LEVEL_RETURNED_SLOTS - 1, 16, 200);
     set_max(12);

@@ -179,7 +179,7 @@ static uint64_t throttled(uint32_t number)
 
 /* --- Rates ------------------------------------------------------------------------------------ */
 
-TEST(changes_run_out_for_one_link_and_come_back_when_the_reply_says)
+TEST(changes_are_rate_limited_per_organiser_link_until_the_retry_after_time)
 {
     sim_init(sim, 3, 2, 1000);
     create_hunts(3);
@@ -217,7 +217,7 @@ static uint64_t use_up_bytes(uint32_t number)
            (1 + sim->settings.ranges);
 }
 
-TEST(a_debt_of_bytes_stops_only_definitions_and_pictures)
+TEST(an_exhausted_byte_allowance_blocks_only_definitions_and_pictures)
 {
     sim_init(sim, 1, 8, 1000);
     create_hunts(3);
@@ -257,7 +257,7 @@ TEST(replacing_pictures_uses_up_the_bytes)
     assert_in_range(count, fitting, fitting + 1);
 }
 
-TEST(running_a_hunt_again_does_not_refill_its_balances)
+TEST(running_a_hunt_again_does_not_reset_its_rate_limits)
 {
     sim_init(sim, 1, 1, 1000);
     create_hunts(1);
@@ -290,7 +290,7 @@ TEST(the_largest_hunt_is_published_twenty_times_with_thirty_pictures)
                 ORGANISER_HUNT_BYTES_MAX / 10 * 9);
 }
 
-TEST(a_busy_event_fits_with_many_ranges)
+TEST(a_busy_event_stays_within_the_organiser_limits_with_many_ranges)
 {
     hold_a_busy_event(256, 60, 6000);
 }
@@ -344,7 +344,7 @@ TEST(a_publishing_loop_writes_a_mebibyte_a_second_to_each_node_after_its_burst)
     }
 }
 
-TEST(publishing_loops_share_the_pace_and_take_turns)
+TEST(publishing_loops_share_the_write_rate_evenly)
 {
     enum { FIRST = ADMINS + 1, LOOPS = 3 };
     sim_init(sim, 1, PACE_RANGES, 1000);
@@ -358,7 +358,7 @@ TEST(publishing_loops_share_the_pace_and_take_turns)
         assert_in_range(hunt_of(FIRST + i)->newest - versions[i], 3, 5);
 }
 
-TEST(the_pace_holds_up_only_that_links_definitions_and_pictures)
+TEST(the_write_rate_limit_delays_only_one_organisers_definitions_and_pictures)
 {
     sim_init(sim, 1, 256, 1000);
     create_hunts(3);
@@ -398,7 +398,7 @@ TEST(a_repeated_pause_message_or_picture_logs_nothing)
     }
 }
 
-TEST(a_leader_without_a_quorum_confirms_no_repeat)
+TEST(a_leader_without_a_quorum_does_not_acknowledge_a_repeated_command)
 {
     sim_init(sim, 3, 1, 1000);
     create_hunts(1);

@@ -80,7 +80,7 @@ static void assert_on_board(uint64_t epoch, const struct player_id *player, cons
     }
 }
 
-TEST(any_node_names_a_player_of_any_range)
+TEST(any_node_can_set_the_name_of_a_player_of_any_range)
 {
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);
     for (uint32_t range = 0; range < RANGES; range++) {

@@ -89,7 +89,7 @@ static void assert_refused(const struct result *result)
     assert_int_equal(result->why, WHY_TOKEN);
 }
 
-TEST(any_node_lets_a_player_into_any_range_once)
+TEST(a_join_at_any_node_for_any_range_is_idempotent)
 {
     begin(0);
     for (uint32_t range = 0; range < RANGES; range++) {
@@ -111,7 +111,7 @@ TEST(any_node_lets_a_player_into_any_range_once)
     play_fini(&play);
 }
 
-TEST(claims_need_the_present_token)
+TEST(claims_need_the_players_current_token)
 {
     begin(0);
     for (uint32_t node = 0; node < NODES; node++) {
@@ -318,7 +318,7 @@ static enum sim_fate answers_come_twice(const struct message *message)
     return message->kind == MESSAGE_PLAYER_COMMAND ? SIM_TWICE : SIM_ARRIVES;
 }
 
-TEST(a_token_that_was_given_is_not_replaced_by_its_own_request)
+TEST(a_duplicated_request_does_not_replace_a_token_twice)
 {
     begin(0);
     assert_int_equal(enter(0, 0, 0, "").status, STATUS_OK);

@@ -158,7 +158,7 @@ TEST(tokens_stay_valid_after_a_restore)
     play_fini(&play);
 }
 
-TEST(a_range_is_reported_once_its_epoch_has_ended)
+TEST(a_range_is_offered_for_a_backup_once_the_epoch_has_ended)
 {
     struct cluster_backup backup;
     play_init(&play, NODES, RANGES, EPOCH_MS, SUPPLY);

@@ -177,7 +177,7 @@ static void give_starts(uint16_t players)
     play_define(&play, definition);
 }
 
-TEST(an_id_leaves_the_starts_although_the_system_group_missed_the_erasure)
+TEST(an_erased_id_is_purged_from_the_route_starts_although_the_system_group_was_down)
 {
     begin(ONLY_PURGES);
     give_starts(1);
@@ -275,7 +275,7 @@ TEST(a_ledger_that_is_too_large_to_search_delays_the_purge_until_it_expires)
     play_fini(&play);
 }
 
-TEST(a_new_player_with_the_old_id_does_not_hide_the_old_boards)
+TEST(a_new_player_with_an_erased_id_does_not_prevent_the_purge_of_the_old_name)
 {
     begin(ONLY_PURGES);
     const struct player_command naming = play_naming(&play.players[0][0], "Successor");
@@ -324,7 +324,7 @@ TEST(a_crash_at_each_step_of_the_snapshot_loses_nothing)
     }
 }
 
-TEST(the_log_waits_one_period_for_a_replica_that_is_down)
+TEST(a_purge_keeps_the_log_for_one_period_for_a_replica_that_is_down)
 {
     begin(ONLY_PURGES);
     const uint32_t away = follower(), other = (away + 1) % NODES;
@@ -397,7 +397,7 @@ TEST(a_series_of_erasures_shares_snapshots)
     play_fini(&play);
 }
 
-TEST(a_backup_defers_a_purge_for_a_limited_time_unless_it_awaits_it)
+TEST(a_backup_defers_a_purge_for_a_limited_time_unless_it_waits_for_that_purge)
 {
     begin(ONLY_PURGES);
     erase(0);

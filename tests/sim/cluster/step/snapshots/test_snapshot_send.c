@@ -161,7 +161,7 @@ TEST(a_node_that_was_down_for_long_catches_up)
     play_fini(&play);
 }
 
-TEST(logs_are_bounded_while_one_is_away)
+TEST(logs_stay_bounded_while_a_replica_is_down)
 {
     const uint32_t away = leave_one_behind();
     const uint32_t other = (away + 1) % 3;
@@ -223,7 +223,7 @@ TEST(no_claim_is_rejected_during_a_transfer)
     play_fini(&play);
 }
 
-TEST(the_receiver_dies_in_the_middle)
+TEST(a_transfer_completes_although_its_receiver_restarts_during_it)
 {
     const uint32_t away = leave_one_behind();
     sim_restart(sim, away);
@@ -240,7 +240,7 @@ TEST(the_receiver_dies_in_the_middle)
 }
 
 /* The transfer to a dead node is abandoned, and the others keep taking snapshots. */
-TEST(a_receiver_that_stays_away_is_left_alone)
+TEST(a_transfer_to_a_dead_receiver_is_abandoned)
 {
     const uint32_t away = leave_one_behind();
     sim_restart(sim, away);
@@ -255,7 +255,7 @@ TEST(a_receiver_that_stays_away_is_left_alone)
     play_fini(&play);
 }
 
-TEST(the_leader_dies_in_the_middle)
+TEST(a_lagging_replica_catches_up_although_the_leader_dies_during_the_transfer)
 {
     const uint32_t away = leave_one_behind();
     sim_restart(sim, away);
@@ -505,7 +505,7 @@ TEST(a_node_that_joins_a_compacted_cluster_becomes_a_voter)
 }
 
 /* A newly placed replica writes nothing until it hears from its group. */
-TEST(a_replica_that_heard_nothing_is_there_after_a_restart)
+TEST(a_new_replica_that_has_stored_nothing_becomes_a_voter_after_a_restart)
 {
     memset(&play, 0, sizeof play);
     sim_init_alone(sim, 3, 3, RANGES, EPOCH_MS);

@@ -145,7 +145,7 @@ TEST(the_system_group_starts_from_a_snapshot_too)
     sim_fini(&sim);
 }
 
-TEST(a_full_disk_stops_no_claim_and_is_tried_again)
+TEST(a_snapshot_that_fails_on_a_full_disk_is_retried_and_blocks_no_claim)
 {
     play(1, 1);
     const uint64_t before = stored(0, 0)->snapshot_index;
@@ -249,7 +249,7 @@ TEST(a_snapshot_is_not_committed_before_the_log_is_durable_to_its_index)
 }
 
 /* All replicas keep the log for one that is down, and compact it once it returns. */
-TEST(the_log_stays_for_a_replica_that_is_away)
+TEST(compaction_waits_for_a_replica_that_is_down)
 {
     play(3, 1);
     claim(0, 2, 1, 3);
@@ -293,7 +293,7 @@ static void flood(uint32_t range, uint32_t seq)
 }
 
 /* Otherwise one busy range would starve the others, whose logs would grow. */
-TEST(a_range_that_is_always_due_waits_for_the_others)
+TEST(a_busy_range_does_not_starve_the_snapshots_of_the_others)
 {
     play(1, 2);
     sim.nodes[0].full = true;
