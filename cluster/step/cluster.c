@@ -98,7 +98,7 @@ void cluster_free(struct cluster *cluster)
 }
 
 /* Handles queries and commands. */
-static void take_request(struct cluster *cluster, const struct cluster_event *event)
+static void handle_request(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_QUERY:
@@ -146,7 +146,7 @@ static void persisted(struct cluster *cluster, const struct cluster_event *event
 }
 
 /* Handles the store's completions, and backups. */
-static enum status take_storage(struct cluster *cluster, const struct cluster_event *event)
+static enum status handle_storage(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_PERSISTED:
@@ -173,7 +173,7 @@ static enum status take_storage(struct cluster *cluster, const struct cluster_ev
 }
 
 /* Handles founding, restoring and joining, and the contacts with peers that decide on them. */
-static enum status take_start_up(struct cluster *cluster, const struct cluster_event *event)
+static enum status handle_start_up(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
     case EVENT_FOUND:
@@ -237,7 +237,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_SNAPSHOT_STORED:
     case EVENT_BACKUP:
     case EVENT_BACKED_UP:
-        return take_storage(cluster, event);
+        return handle_storage(cluster, event);
     case EVENT_QUERY:
     case EVENT_CORRECT:
     case EVENT_DEFINE:
@@ -248,7 +248,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_HUNT:
     case EVENT_PULL_SYSTEM:
     case EVENT_READ_INDEX:
-        take_request(cluster, event);
+        handle_request(cluster, event);
         return STATUS_OK;
     case EVENT_FOUND:
     case EVENT_RESTORE:
@@ -258,7 +258,7 @@ static enum status dispatch(struct cluster *cluster, const struct cluster_event 
     case EVENT_LINK:
     case EVENT_OVERHEARD:
     case EVENT_FORMER:
-        return take_start_up(cluster, event);
+        return handle_start_up(cluster, event);
     case EVENT_STOP:
         stop(cluster);
         return STATUS_OK;

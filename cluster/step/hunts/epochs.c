@@ -96,7 +96,7 @@ static enum status add_to_merge(struct cluster *cluster, struct summary *summary
 }
 
 /* Gives the ledger to settlement and, with `boards`, the boards to the merge. */
-static enum status take_summary(struct cluster *cluster, struct summary *summary, bool boards)
+static enum status add_summary(struct cluster *cluster, struct summary *summary, bool boards)
 {
     const enum status added = boards ? add_to_merge(cluster, summary) : STATUS_OK;
     const enum status settled = settle_summary(cluster, summary);
@@ -128,7 +128,7 @@ enum status epochs_received(struct cluster *cluster, struct summary *summary, bo
 {
     if (!whole)
         return settle_fill(cluster, summary);
-    const enum status status = take_summary(cluster, summary, true);
+    const enum status status = add_summary(cluster, summary, true);
     if (status == STATUS_OK)
         advance(cluster, work_max(cluster));
     return status;
@@ -157,7 +157,7 @@ enum status epochs_applied(struct cluster *cluster, const struct range_replica *
     for (uint32_t i = 0; i < applied->summary_count; i++) {
         count_closing(cluster, applied->summaries[i]);
         if (status == STATUS_OK)
-            status = take_summary(cluster, applied->summaries[i], local->replica.readable);
+            status = add_summary(cluster, applied->summaries[i], local->replica.readable);
         summary_release(applied->summaries[i]);
     }
     if (status == STATUS_OK)
@@ -217,7 +217,7 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
     for (uint32_t i = 0; i < count; i++) {
         /* Summaries without boards may span different epochs from those already received. */
         const enum status status = i >= whole
-                                       ? take_summary(cluster, kept[i], local->replica.readable)
+                                       ? add_summary(cluster, kept[i], local->replica.readable)
                                        : settle_fill(cluster, kept[i]);
         if (status != STATUS_OK)
             return status;

@@ -17,7 +17,7 @@
 #define PULL_MS  250
 #define PULL_MAX 64
 
-/* Ledgers taken from one local replica at a time. */
+/* Ledgers copied from one local replica at a time. */
 #define FILL_MAX 256
 
 /* How long after an epoch's end to wait for pushes before pulling. */
@@ -355,9 +355,10 @@ static bool first_missing(const struct cluster *cluster, uint32_t range, uint64_
     return *ret_epoch <= newest;
 }
 
-/* Takes a summary. If it closes the start of a longer gap, the next is requested at once, so a node
- * catches up by one summary per round trip. A duplicate closes nothing and requests nothing. */
-static enum status take_and_continue(struct cluster *cluster, struct summary *summary, bool whole)
+/* Accepts a summary. If it closes the start of a longer gap, the next is requested at once,
+ * so a node catches up by one summary per round trip. A duplicate closes nothing and
+ * requests nothing. */
+static enum status accept_and_continue(struct cluster *cluster, struct summary *summary, bool whole)
 {
     uint64_t before, after;
     const bool lacked = first_missing(cluster, summary->range, &before);
@@ -369,13 +370,13 @@ static enum status take_and_continue(struct cluster *cluster, struct summary *su
 }
 
 /* Releases the caller's reference. */
-static enum status take(struct cluster *cluster, struct summary *summary, bool whole)
+static enum status accept_summary(struct cluster *cluster, struct summary *summary, bool whole)
 {
     enum status status = STATUS_OK;
     if (summary->boards->hunt_count > 0)
         frozen_received(cluster, summary);
     if (can_be_over(cluster, summary->through))
-        status = take_and_continue(cluster, summary, whole);
+        status = accept_and_continue(cluster, summary, whole);
     summary_release(summary);
     return status;
 }
@@ -417,7 +418,7 @@ static enum status triage(struct cluster *cluster, uint64_t node,
     }
     struct summary *known = merge_summary(cluster->boards.merge, preview.through, preview.range);
     if (known != NULL && known->digest == preview.digest)
-        return take(cluster, summary_hold(known), start->whole);
+        return accept_summary(cluster, summary_hold(known), start->whole);
     ret_triage->base = find_base(cluster, preview.range, preview.base_epoch);
     if (known != NULL)
         settle_diverged(cluster, preview.range, preview.from);
@@ -441,7 +442,7 @@ enum status exchange_received(struct cluster *cluster, uint64_t node,
     status = summary_decode(&summary, found.base, message->data, message->bytes);
     if (status != STATUS_OK)
         return status == STATUS_NO_MEMORY ? status : STATUS_OK;
-    return take(cluster, summary, message->whole);
+    return accept_summary(cluster, summary, message->whole);
 }
 
 enum status exchange_part_received(struct cluster *cluster, uint64_t node,

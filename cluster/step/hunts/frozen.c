@@ -202,7 +202,8 @@ static struct frozen_hunt *make(struct cluster *cluster, uint32_t hunt, uint64_t
 }
 
 /* Adds a summary, and builds the board once all ranges are present. */
-static void take(struct cluster *cluster, struct frozen_hunt *frozen, struct summary *summary)
+static void add_summary(struct cluster *cluster, struct frozen_hunt *frozen,
+                        struct summary *summary)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     if (frozen->board != NULL || summary->from > frozen->last || summary->through < frozen->last ||
@@ -231,11 +232,11 @@ void frozen_received(struct cluster *cluster, struct summary *summary)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
         if (cluster->frozen.hunts[i] != NULL)
-            take(cluster, cluster->frozen.hunts[i], summary);
+            add_summary(cluster, cluster->frozen.hunts[i], summary);
     }
 }
 
-/* Takes the local ranges' summaries and requests the others. */
+/* Adds the local ranges' summaries and requests the others. */
 static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
@@ -250,7 +251,7 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
         if (frozen->summaries[i] != NULL)
             continue;
         if (own != NULL)
-            take(cluster, frozen, own);
+            add_summary(cluster, frozen, own);
         else if (cluster_has_capacity(cluster))
             (void)exchange_ask(cluster, i, frozen->last);
     }

@@ -102,14 +102,14 @@ void pausing_received(struct cluster *cluster, const struct paused_message *mess
     cluster->pausing.reports[hunt->number] = reports;
     if (reports->number != message->number)
         *reports = (struct pause_reports){.number = message->number};
-    reports->taken[message->range] = true;
+    reports->applied[message->range] = true;
 }
 
 bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t range)
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
     const struct pause_reports *reports = cluster->pausing.reports[hunt->number];
-    return reports == NULL || reports->number != hunt->pause.number || !reports->taken[range];
+    return reports == NULL || reports->number != hunt->pause.number || !reports->applied[range];
 }
 
 /* --- Late pauses ------------------------------------------------------------------------------ */

@@ -24,7 +24,7 @@ struct range_replica;
 /* On the system group's leader: the ranges that have applied a hunt's newest pause, `number`. */
 struct pause_reports {
     uint32_t number;
-    bool taken[RANGES_MAX];
+    bool applied[RANGES_MAX];
 };
 
 struct pausing {

@@ -150,7 +150,8 @@ bool settle_admits(struct cluster *cluster, const struct range_replica *local,
     return false;
 }
 
-static enum status taken(struct cluster *cluster, const struct summary *summary, enum status status)
+static enum status handle_store_status(struct cluster *cluster, const struct summary *summary,
+                                       enum status status)
 {
     if (status == STATUS_CONFLICT)
         settle_diverged(cluster, summary->range, summary->from);
@@ -163,12 +164,12 @@ static enum status taken(struct cluster *cluster, const struct summary *summary,
 
 enum status settle_summary(struct cluster *cluster, const struct summary *summary)
 {
-    return taken(cluster, summary, ledgers_add(cluster->settling.ledgers, summary));
+    return handle_store_status(cluster, summary, ledgers_add(cluster->settling.ledgers, summary));
 }
 
 enum status settle_fill(struct cluster *cluster, const struct summary *summary)
 {
-    return taken(cluster, summary, ledgers_fill(cluster->settling.ledgers, summary));
+    return handle_store_status(cluster, summary, ledgers_fill(cluster->settling.ledgers, summary));
 }
 
 void settle_forget_before(struct cluster *cluster, uint64_t epoch)

@@ -367,7 +367,7 @@ static void pass_on(struct cluster *cluster, const struct member *member, bool n
 /* A member usually gets the state once that lists its boot, so that it starts with a current one.
  * That cannot happen without a quorum of the system group, or if the only detour from here to its
  * leader is the member itself. Its ranges and its peers need it nevertheless. */
-static bool may_take_copy(struct cluster *cluster, const struct member *member)
+static bool may_receive_copy(struct cluster *cluster, const struct member *member)
 {
     if (is_listed(cluster, member))
         return true;
@@ -399,7 +399,7 @@ static void join_member(struct cluster *cluster, uint64_t from, const struct mem
         return;
     const bool holds = system_is_ours(cluster), leads = holds && system_leads(cluster);
     const bool recorded = holds && is_listed(cluster, member);
-    const bool gets_copy = needs_copy && (holds || own) && may_take_copy(cluster, member);
+    const bool gets_copy = needs_copy && (holds || own) && may_receive_copy(cluster, member);
     /* The quorum may be missing because this member restarted at a new address. Then there is no
      * leader to record it, so every node dials it. */
     if (leads || recorded || gets_copy || (own && known != NULL && known->boot < member->boot))

@@ -3,7 +3,7 @@
  * leader's plan follows it (system/plan.h):
  *
  *   FULL <--> DRAINING  its replicas move away; it can then be stopped and removed
- *   FULL <--> PASSIVE   no node can take its replicas, so only its leaderships move
+ *   FULL <--> PASSIVE   no node can hold its replicas, so only its leaderships move
  *   any  -->  REMOVED   permanent, and only when dead; its replicas are replaced at once
  *
  * A member is not removed while a range has no quorum without it, as it could never regain one. */

@@ -25,11 +25,11 @@ static bool is_led(const struct group *group)
     struct group_view view;
     group_view(group, &view);
     /* A new leader serves nothing until it has applied the entries of earlier terms. */
-    const bool takes = view.role != GROUP_LEADER || group_ready_to_lead(group);
+    const bool serves = view.role != GROUP_LEADER || group_ready_to_lead(group);
     /* The founding entries are applied before they are durable. A cluster that a power cut could
      * still undo is not ready. */
     const bool founded = view.durable_index > 0;
-    return view.leader != 0 && takes && founded;
+    return view.leader != 0 && serves && founded;
 }
 
 bool cluster_system_caught_up(const struct cluster *cluster)

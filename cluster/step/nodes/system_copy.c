@@ -251,7 +251,7 @@ bool system_copy_coming(const struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;
     return copy->reading_index != 0 &&
-           cluster_now_ms(cluster) - copy->taken_ms < silence_ms(cluster);
+           cluster_now_ms(cluster) - copy->received_ms < silence_ms(cluster);
 }
 
 /* Returns true if the local replica may have been removed and no snapshot is reading its state. */
@@ -284,7 +284,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         return STATUS_OK;
     }
     copy->giver = node;
-    copy->taken_ms = cluster_now_ms(cluster);
+    copy->received_ms = cluster_now_ms(cluster);
     bool ended;
     const enum status status =
         state_reader_feed(&copy->reader, message->data, message->bytes, &ended);

@@ -35,7 +35,7 @@ struct system_copy {
     uint64_t reading_index; /* 0: no transfer */
     uint64_t giver;         /* the sender of the last chunk */
     uint32_t asked;         /* the last chunk requested */
-    uint64_t taken_ms;      /* when a new chunk last arrived */
+    uint64_t received_ms;   /* when a new chunk last arrived */
     uint64_t note_ms;       /* the rate limit for stall warnings */
     struct state_reader reader;
 };

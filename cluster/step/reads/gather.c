@@ -46,7 +46,7 @@ bool gather_init(struct scatter *scatter)
     return true;
 }
 
-static void take_awards(struct scatter *scatter, const struct query_reply_message *response)
+static void add_awards(struct scatter *scatter, const struct query_reply_message *response)
 {
     selection_add(&scatter->winners, response->winners, response->winner_count);
     /* Ranges activate a version in the same epoch but not at the same instant. */
@@ -69,7 +69,7 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
             scatter->settled_next = response->settled_next;
         return;
     case ASK_AWARDS:
-        take_awards(scatter, response);
+        add_awards(scatter, response);
         return;
     case ASK_BOARD_ENTRY:
         scatter->known = response->known;

@@ -64,10 +64,10 @@ static void insert_lines(struct lines *lines, const struct list_line *more, uint
     uint32_t at = 0, next = 0, made = 0, used = 0;
     bool fits = true;
     while (fits && made < lines->capacity && (at < lines->count || next < count)) {
-        const bool takes_more =
+        const bool from_more =
             next < count && (at == lines->count ||
                              list_position_before(&more[next].position, &lines->list[at].position));
-        const struct list_line *line = takes_more ? &more[next++] : &lines->list[at++];
+        const struct list_line *line = from_more ? &more[next++] : &lines->list[at++];
         fits = copy_line(&merged[made], line, treasures, &used);
         made += fits;
     }

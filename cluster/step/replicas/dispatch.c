@@ -368,8 +368,8 @@ static enum status apply_range(struct cluster *cluster, struct range_replica *lo
     return epochs_readable(cluster, local);
 }
 
-/* Takes the next range that has entries to apply, cyclically. */
-static bool take_ready(struct cluster *cluster, uint32_t *range)
+/* Pops the next range that has entries to apply, cyclically. */
+static bool pop_ready(struct cluster *cluster, uint32_t *range)
 {
     if (range_set_pop(&cluster->worklists.ready, range))
         return true;
@@ -392,7 +392,7 @@ static enum status apply_all(struct cluster *cluster)
     if (cluster_settings(cluster) == NULL)
         return STATUS_OK;
     for (uint32_t range = cluster->apply_budget.first_range;
-         cluster_has_capacity(cluster) && take_ready(cluster, &range);) {
+         cluster_has_capacity(cluster) && pop_ready(cluster, &range);) {
         worklists_touch(cluster, range); /* lists it again if work remains */
         struct range_replica *local = cluster->range_replicas[range];
         if (local == NULL)

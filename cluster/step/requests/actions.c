@@ -303,13 +303,14 @@ static bool may_forward(const struct cluster *cluster)
 }
 
 /* Batches a local client's action, or forwards it to the range's leader. */
-static void take(struct cluster *cluster, const struct action *action, struct origin origin)
+static void batch_or_forward(struct cluster *cluster, const struct action *action,
+                             struct origin origin)
 {
     struct result refusal;
-    const enum batch_result taken = actions_add_to_batch(cluster, action, origin, &refusal);
-    if (taken == BATCH_ADDED)
+    const enum batch_result batched = actions_add_to_batch(cluster, action, origin, &refusal);
+    if (batched == BATCH_ADDED)
         return;
-    if (taken == BATCH_NOT_LEADER) {
+    if (batched == BATCH_NOT_LEADER) {
         if (may_forward(cluster)) {
             const struct action sent = at_level(cluster, action);
             if (forward_enqueue(cluster, range_of(cluster, action), &sent, origin))
@@ -325,7 +326,7 @@ void actions_handle(struct cluster *cluster, const struct cluster_event *event)
     CHECK(event->actions.count <= ACTIONS_PER_REQUEST_MAX);
     for (uint32_t i = 0; i < event->actions.count; i++) {
         const struct origin origin = {.request_id = event->actions.request_id, .index = i};
-        take(cluster, &event->actions.list[i], origin);
+        batch_or_forward(cluster, &event->actions.list[i], origin);
     }
 }
 

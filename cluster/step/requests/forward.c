@@ -191,15 +191,15 @@ static void add_outgoing(struct cluster *cluster, struct outgoing *outgoing,
 }
 
 /* Batches the action locally. It keeps waiting if this node leads but cannot serve yet. */
-static void take_here(struct cluster *cluster, struct forward *forward)
+static void batch_locally(struct cluster *cluster, struct forward *forward)
 {
     struct result refusal;
-    const enum batch_result taken =
+    const enum batch_result batched =
         actions_add_to_batch(cluster, &forward->action, forward->origin, &refusal);
-    if (taken == BATCH_NOT_LEADER)
+    if (batched == BATCH_NOT_LEADER)
         return;
     list_remove(&cluster->forwards.waiting, forward);
-    if (taken == BATCH_REJECTED)
+    if (batched == BATCH_REJECTED)
         give_up(cluster, forward, &refusal);
     else
         free_slot(&cluster->forwards, forward);
@@ -229,7 +229,7 @@ static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct
         list_remove(&cluster->forwards.waiting, forward);
         give_up(cluster, forward, &refusal);
     } else if (leader == cluster->config.node) {
-        take_here(cluster, forward);
+        batch_locally(cluster, forward);
     } else if (leader != 0 && now_ms >= forward->not_before_ms) {
         struct outgoing *outgoing = find_outgoing(outgoings, leader);
         if (outgoing == NULL)
@@ -363,11 +363,11 @@ static bool refuse_one(struct cluster *cluster, uint64_t node,
     const struct origin origin = {.node = node, .request_id = forwarded->number};
     const struct action *action = &forwarded->action;
     struct result refusal;
-    const enum batch_result taken = actions_add_to_batch(cluster, action, origin, &refusal);
-    if (taken == BATCH_ADDED)
+    const enum batch_result batched = actions_add_to_batch(cluster, action, origin, &refusal);
+    if (batched == BATCH_ADDED)
         return false;
     *answer = (struct forwarded_result){.number = forwarded->number};
-    if (taken == BATCH_REJECTED) {
+    if (batched == BATCH_REJECTED) {
         answer->judged = true;
         answer->result = refusal;
         return true;

@@ -1,4 +1,4 @@
-/* cluster/step/requests/hunt_shares.h -- The bounds on what one hunt may take of a range's tables.
+/* cluster/step/requests/hunt_shares.h -- The bounds on what one hunt may use of a range's tables.
  *
  * A range's leader checks them before it proposes, and counts what it has in flight. They are not
  * part of the log's meaning, so they hold at every level.

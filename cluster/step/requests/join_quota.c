@@ -38,11 +38,11 @@ static uint64_t bit_of(const struct hunt *hunt)
 }
 
 /* Returns true once per round and hunt. */
-static bool take_turn(const struct cluster *cluster, uint64_t *taken, const struct hunt *hunt)
+static bool once_per_round(const struct cluster *cluster, uint64_t *sent, const struct hunt *hunt)
 {
-    if ((*taken & bit_of(hunt)) != 0 || !cluster_has_capacity(cluster))
+    if ((*sent & bit_of(hunt)) != 0 || !cluster_has_capacity(cluster))
         return false;
-    *taken |= bit_of(hunt);
+    *sent |= bit_of(hunt);
     return true;
 }
 
@@ -130,7 +130,7 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     const bool due = hunt_quota_due(cluster->system, hunt, range, used) > 0;
     if (!due && !awaits_returns(cluster, hunt) && !awaits_release(cluster, hunt, waited_ms))
         return JOIN_QUOTA_EXHAUSTED;
-    if (!take_turn(cluster, &joins->requested, hunt))
+    if (!once_per_round(cluster, &joins->requested, hunt))
         return JOIN_QUOTA_PENDING;
     if (due)
         request_slots(cluster, hunt, range, used);
@@ -215,7 +215,7 @@ static void return_unused(struct cluster *cluster, struct range_replica *local,
     if ((wanted && hunt_quota_pool(hunt) == 0) || !cluster_system_current(cluster) ||
         range_state_hunt_ended(local->state, hunt->number) ||
         following_lacks_hunt(cluster, local, hunt->number) ||
-        !take_turn(cluster, &joins->returned, hunt))
+        !once_per_round(cluster, &joins->returned, hunt))
         return;
     uint8_t body[4];
     struct writer writer;
@@ -241,7 +241,7 @@ static void tick_hunt(struct cluster *cluster, struct range_replica *local, cons
     const bool due = counts.released > quota->reported.released ||
                      (returns && (counts.returned > quota->reported.returned ||
                                   (used_up && counts.used > quota->reported.used)));
-    if (due && take_turn(cluster, &local->joins.reported, hunt))
+    if (due && once_per_round(cluster, &local->joins.reported, hunt))
         send_to_system(cluster, &(struct quota_request_message){.range = local->replica.number,
                                                                 .hunt = hunt->number,
                                                                 .kind = returns ? QUOTA_COUNTED
@@ -282,8 +282,8 @@ static void propose(struct cluster *cluster, const struct quota_request_message 
     (void)logged; /* the range retries */
 }
 
-static void take_report(struct cluster *cluster, const struct hunt *hunt,
-                        const struct quota_request_message *message)
+static void handle_report(struct cluster *cluster, const struct hunt *hunt,
+                          const struct quota_request_message *message)
 {
     const struct range_quota *quota = &hunt->quotas.ranges[message->range];
     const struct join_report *counts = &message->counts;
@@ -306,7 +306,7 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     if (hunt == NULL)
         return;
     if (message->kind != QUOTA_WANTED) {
-        take_report(cluster, hunt, message);
+        handle_report(cluster, hunt, message);
         return;
     }
     const uint32_t used = message->counts.used;

@@ -359,7 +359,7 @@ void player_commands_tick(struct cluster *cluster)
 
 /* A node that had to guess the leader can learn who it is, and resend, just before the redirect
  * arrives. The first copy is then known to have had no effect after all. */
-static void take_late_redirect(struct cluster *cluster, uint64_t number)
+static void handle_late_redirect(struct cluster *cluster, uint64_t number)
 {
     struct waiting_player_command *waiting = cluster->player_commands.first;
     while (waiting != NULL && waiting->doubted_number != number)
@@ -377,7 +377,7 @@ void player_commands_answered(struct cluster *cluster, uint64_t node,
         waiting = waiting->next;
     if (waiting == NULL) {
         if (!message->known)
-            take_late_redirect(cluster, message->number);
+            handle_late_redirect(cluster, message->number);
         return;
     }
     if (message->known) {

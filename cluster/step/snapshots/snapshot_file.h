@@ -47,7 +47,7 @@ bool snapshot_file_accepts_chunks(const struct cluster *cluster, enum snapshot_s
 
 void snapshot_file_begin(struct cluster *cluster, enum snapshot_source source, uint32_t group,
                          const struct group_base *base);
-/* Returns true if the write queue can take another chunk. */
+/* Returns true if the write queue has space for another chunk. */
 bool snapshot_file_has_capacity(const struct cluster *cluster);
 /* `data` must last until the end of the turn. */
 void snapshot_file_chunk(struct cluster *cluster, const uint8_t *data, uint32_t bytes);

@@ -107,7 +107,7 @@ static enum status read_chunk(struct cluster *cluster, const struct snapshot_mes
     return ended ? finish_reading(cluster) : STATUS_OK;
 }
 
-static void take(struct cluster *cluster, const struct snapshot_message *message)
+static void accept_chunk(struct cluster *cluster, const struct snapshot_message *message)
 {
     const enum status status = read_chunk(cluster, message);
     if (status != STATUS_OK) {
@@ -140,7 +140,7 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
         if (message->chunk > 0 || !begin(cluster, node, message))
             acknowledge(cluster, message, node, 0);
         else
-            take(cluster, message);
+            accept_chunk(cluster, message);
         return;
     }
     /* A duplicate suggests that an acknowledgement was lost. */
@@ -148,7 +148,7 @@ void snapshot_recv_chunk(struct cluster *cluster, uint64_t node,
         acknowledge(cluster, message, node, file->written);
     if (snapshot_file_accepts_chunks(cluster, SNAPSHOT_OF_LEADER) &&
         message->chunk == file->chunks && snapshot_file_has_capacity(cluster))
-        take(cluster, message);
+        accept_chunk(cluster, message);
 }
 
 void snapshot_recv_tick(struct cluster *cluster)

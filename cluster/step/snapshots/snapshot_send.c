@@ -24,8 +24,8 @@
 
 static void forget_chunks(struct snapshot_send *send, uint32_t through)
 {
-    for (; send->taken < through; send->taken++) {
-        struct snapshot_send_chunk *chunk = &send->window[send->taken % SNAPSHOT_SEND_WINDOW];
+    for (; send->acked < through; send->acked++) {
+        struct snapshot_send_chunk *chunk = &send->window[send->acked % SNAPSHOT_SEND_WINDOW];
         free(chunk->data);
         *chunk = (struct snapshot_send_chunk){0};
     }
@@ -251,9 +251,9 @@ static void tick_lane(struct cluster *cluster, struct snapshot_send *send)
         send->rotation.after_ms = now_ms + PAUSE_MS;
         abort_transfer(cluster, send, "the receiver timed out");
     }
-    if (send->active && send->sent > send->taken && now_ms - send->sent_ms >= send->timeout_ms &&
+    if (send->active && send->sent > send->acked && now_ms - send->sent_ms >= send->timeout_ms &&
         now_ms - send->moved_ms >= send->timeout_ms) {
-        send->sent = send->taken;
+        send->sent = send->acked;
         set_timeout(cluster, send, 2 * send->timeout_ms);
     }
     if (!send->active && !cluster->stopping && now_ms >= send->rotation.after_ms)
@@ -311,9 +311,9 @@ static void send_chunk(struct cluster *cluster, struct snapshot_send *send)
 static void work_lane(struct cluster *cluster, struct snapshot_send *send)
 {
     const uint32_t ahead =
-        send->taken == 0 ? 1
+        send->acked == 0 ? 1
                          : caps_or(cluster->config.caps.snapshot_send_window, SNAPSHOT_SEND_WINDOW);
-    if (send->sent == send->made && send->writer != NULL && send->made < send->taken + ahead &&
+    if (send->sent == send->made && send->writer != NULL && send->made < send->acked + ahead &&
         !make_chunk(cluster, send)) {
         abort_transfer(cluster, send, "out of memory");
         return;
@@ -353,7 +353,7 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
     if (node != send->node || message->from != send->replica ||
         message->index != send->base.index || message->chunks > send->made)
         return;
-    if (message->chunks == 0 && send->taken > 0) {
+    if (message->chunks == 0 && send->acked > 0) {
         abort_transfer(cluster, send, "the receiver lost its progress");
         return;
     }
@@ -363,11 +363,11 @@ void snapshot_send_acked(struct cluster *cluster, uint64_t node,
         return;
     }
     send->rotation.backoff_ms = 0;
-    if (message->chunks <= send->taken)
+    if (message->chunks <= send->acked)
         return;
     forget_chunks(send, message->chunks);
-    if (send->sent < send->taken)
-        send->sent = send->taken;
+    if (send->sent < send->acked)
+        send->sent = send->acked;
     set_timeout(cluster, send, 3 * (cluster_now_ms(cluster) - send->moved_ms));
     send->moved_ms = cluster_now_ms(cluster);
 }

@@ -27,8 +27,8 @@ struct cluster;
  * without one never waits for the moves of other groups. */
 enum snapshot_send_lane { SNAPSHOT_SEND_QUORUM, SNAPSHOT_SEND_OTHER, SNAPSHOT_SENDS };
 
-/* Chunks are counted as `made` (encoded), `sent` and `taken`
- * (acknowledged); those from `taken` to `made` are kept for resending. */
+/* Chunks are counted as `made` (encoded), `sent` and `acked`; those from `acked` to `made` are kept
+ * for resending. */
 #define SNAPSHOT_SEND_WINDOW 4
 
 struct snapshot_send {
@@ -44,7 +44,7 @@ struct snapshot_send {
         uint32_t bytes;
         bool last;
     } window[SNAPSHOT_SEND_WINDOW]; /* a ring, by chunk number */
-    uint32_t taken, sent, made;
+    uint32_t acked, sent, made;
     uint64_t moved_ms, sent_ms; /* the last acknowledgement and the last send */
     uint64_t timeout_ms;        /* the retransmission timeout */
     struct snapshot_send_rotation {
