@@ -273,7 +273,7 @@ struct cluster_event {
         struct {
             uint64_t node, cluster; /* of the sender */
             const char *source;     /* its host */
-            const char *address;    /* its peer address; "": the message does not tell */
+            const char *address;    /* its peer address; "": the message has none */
         } overheard;
         struct {
             uint64_t node, boot;

@@ -153,7 +153,7 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
     if (!offer.whole && merged != NULL &&
         (offer.summary == NULL || summary_canonical_digest(offer.summary) != position->digest))
         offer.summary = merged;
-    offer.whole = false; /* only the first part tells */
+    offer.whole = false; /* only the first part carries it */
     if (offer.summary != NULL)
         offer.base =
             find_base(cluster, position->range, summary_parts_base_epoch(position, offer.summary));
@@ -165,7 +165,7 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
 /* Alternates between the leader, which has the summary first, and the other replicas: without
  * claims, this node would not notice that its cached leader is dead. Returns 0 to skip this
  * round. */
-static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
+static uint64_t pull_target(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t leader = cluster_range_leader(cluster, range);
     const uint64_t turn = cluster_now_ms(cluster) / PULL_MS;
@@ -176,7 +176,7 @@ static uint64_t whom_to_ask(const struct cluster *cluster, uint32_t range)
     return leaders_live_holder(cluster, range, turn / 2);
 }
 
-static bool ask(struct cluster *cluster, uint64_t node, uint32_t range, uint64_t epoch)
+static bool send_pull(struct cluster *cluster, uint64_t node, uint32_t range, uint64_t epoch)
 {
     if (node == 0 || summary_parts_coming(cluster, range, epoch))
         return false;
@@ -191,9 +191,9 @@ static bool ask(struct cluster *cluster, uint64_t node, uint32_t range, uint64_t
     return true;
 }
 
-bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch)
+bool exchange_pull(struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
-    return ask(cluster, whom_to_ask(cluster, range), range, epoch);
+    return send_pull(cluster, pull_target(cluster, range), range, epoch);
 }
 
 /* Returns true if the local replica is about to close the epoch. A pull would then only add to the
@@ -237,17 +237,17 @@ static uint32_t pull_boards(struct cluster *cluster)
     bool *seen = arena_alloc(&cluster->arena, RANGES_MAX * sizeof *seen);
     uint32_t *missing = arena_alloc(&cluster->arena, RANGES_MAX * sizeof *missing);
     memset(seen, 0, RANGES_MAX * sizeof *seen);
-    uint32_t asked = 0;
+    uint32_t pulls = 0;
     for (uint64_t epoch = newest + 1; epoch-- > oldest;) {
         const uint32_t count = merge_missing(cluster->boards.merge, epoch, missing);
         for (uint32_t i = 0;
-             i < count && asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX); i++) {
+             i < count && pulls < caps_or(cluster->config.caps.summary_pulls, PULL_MAX); i++) {
             if (!seen[missing[i]] && !closes_soon(cluster, missing[i], epoch))
-                asked += exchange_ask(cluster, missing[i], epoch);
+                pulls += exchange_pull(cluster, missing[i], epoch);
             seen[missing[i]] = true;
         }
     }
-    return asked;
+    return pulls;
 }
 
 static void find_unsettled(struct cluster *cluster)
@@ -297,7 +297,7 @@ static bool fill_locally(struct cluster *cluster, uint32_t range, uint64_t *unkn
 
 /* Pulls each range's first missing ledger that local settlement needs. It starts with the oldest:
  * while memory is full only that is accepted, and the others could use up every round. */
-static void pull_ledgers(struct cluster *cluster, uint32_t asked)
+static void pull_ledgers(struct cluster *cluster, uint32_t pulls)
 {
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     uint64_t from, newest, oldest = UINT64_MAX;
@@ -314,8 +314,8 @@ static void pull_ledgers(struct cluster *cluster, uint32_t asked)
         uint64_t unknown = ledgers_unknown(cluster->settling.ledgers, range, from);
         if (unknown <= newest && fill_locally(cluster, range, &unknown) && unknown <= newest &&
             !closes_soon(cluster, range, unknown) &&
-            asked < caps_or(cluster->config.caps.summary_pulls, PULL_MAX))
-            asked += exchange_ask(cluster, range, unknown);
+            pulls < caps_or(cluster->config.caps.summary_pulls, PULL_MAX))
+            pulls += exchange_pull(cluster, range, unknown);
     }
 }
 
@@ -365,7 +365,7 @@ static enum status accept_and_continue(struct cluster *cluster, struct summary *
     const enum status status = epochs_received(cluster, summary, whole);
     if (status == STATUS_OK && lacked && first_missing(cluster, summary->range, &after) &&
         after > before && cluster_has_capacity(cluster))
-        (void)exchange_ask(cluster, summary->range, after);
+        (void)exchange_pull(cluster, summary->range, after);
     return status;
 }
 
@@ -391,7 +391,7 @@ static void miss_base(struct cluster *cluster, uint64_t node, const struct summa
                                         .digest = preview->digest,
                                         .at_ms = cluster_now_ms(cluster)};
     } else if (can_be_over(cluster, preview->through) && cluster_has_capacity(cluster)) {
-        (void)ask(cluster, node, preview->range, preview->through);
+        (void)send_pull(cluster, node, preview->range, preview->through);
     }
 }
 

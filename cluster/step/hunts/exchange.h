@@ -49,7 +49,7 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,
                                             const struct summary_part_message *part);
 /* Sends a pull request for the range's summary of the epoch. Returns false if none was sent. */
-bool exchange_ask(struct cluster *cluster, uint32_t range, uint64_t epoch);
+bool exchange_pull(struct cluster *cluster, uint32_t range, uint64_t epoch);
 /* Periodically pulls the summaries that boards and settlement still lack. */
 void exchange_tick(struct cluster *cluster);
 

@@ -253,7 +253,7 @@ static void gather(struct cluster *cluster, struct frozen_hunt *frozen)
         if (own != NULL)
             add_summary(cluster, frozen, own);
         else if (cluster_has_capacity(cluster))
-            (void)exchange_ask(cluster, i, frozen->last);
+            (void)exchange_pull(cluster, i, frozen->last);
     }
 }
 

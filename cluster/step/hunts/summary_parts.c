@@ -17,7 +17,7 @@ struct summary_transfer {
     struct summary_position next; /* the part that is requested */
     uint32_t size;
     uint8_t *data; /* next.offset bytes: it grows with what arrives, not with what is announced */
-    uint64_t asked_ms;
+    uint64_t requested_ms;
     uint32_t retries;
 };
 
@@ -122,9 +122,9 @@ void summary_parts_free(struct cluster *cluster)
     }
 }
 
-static void ask(struct cluster *cluster, struct summary_transfer *transfer)
+static void request_part(struct cluster *cluster, struct summary_transfer *transfer)
 {
-    transfer->asked_ms = cluster_now_ms(cluster);
+    transfer->requested_ms = cluster_now_ms(cluster);
     const struct message message = {.kind = MESSAGE_SUMMARY_PART_PULL,
                                     .summary_part_pull = transfer->next};
     cluster_send(cluster, transfer->node, &message);
@@ -157,7 +157,7 @@ static enum status advance(struct cluster *cluster, struct summary_transfer **sl
     struct summary_transfer *transfer = *slot;
     enum status status = part->size == transfer->size ? append(transfer, part) : STATUS_INVALID;
     if (status == STATUS_OK && transfer->next.offset < transfer->size) {
-        ask(cluster, transfer);
+        request_part(cluster, transfer);
         return STATUS_OK;
     }
     if (status == STATUS_OK) {
@@ -207,13 +207,13 @@ static void watch(struct cluster *cluster, struct summary_transfer **slot)
     struct summary_transfer *transfer = *slot;
     if (transfer == NULL)
         return;
-    const bool late = cluster_now_ms(cluster) - transfer->asked_ms >=
+    const bool late = cluster_now_ms(cluster) - transfer->requested_ms >=
                       timeouts_extend(&cluster->timeouts, RETRY_MS, 6);
     if (membership_gone(cluster, transfer->node) || (late && transfer->retries == RETRIES_MAX)) {
         drop(slot);
     } else if (late && cluster_has_capacity(cluster)) {
         transfer->retries++;
-        ask(cluster, transfer);
+        request_part(cluster, transfer);
     }
 }
 

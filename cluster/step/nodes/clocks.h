@@ -5,7 +5,7 @@
  *
  * - transfers its leaderships; if peers drop its messages, they elect a new leader anyway;
  * - starts no elections (group_set_passive);
- * - reports itself not ready, and tells its peers, which then transfer nothing to it.
+ * - reports itself not ready, and notifies its peers, which then transfer nothing to it.
  *
  * It still votes and follows, since neither depends on time. With two nodes there is no majority,
  * so both only warn. */

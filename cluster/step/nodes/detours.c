@@ -127,7 +127,7 @@ static void note_broken(struct cluster *cluster, struct node_link *link)
     else if (reach->linked_ms != 0)
         cluster_note(cluster, NOTE_INFO, "the link to node %s works again", name);
     reach->broken = broken;
-    cluster->detours.send_ms = 0; /* every node's verdict names the pair, so all are told at once */
+    cluster->detours.send_ms = 0; /* every node's verdict names the pair, so all are notified now */
 }
 
 /* A restart or a stall of either end explains a short gap, but does not repair a broken link. */
@@ -213,16 +213,16 @@ static void send_reach(struct cluster *cluster, bool to_all)
         if (heard)
             bulk_probes_send(cluster, link);
         const bool news =
-            !reach->told || heard != reach->told_heard || silent != reach->told_silent;
+            !reach->sent || heard != reach->sent_heard || silent != reach->sent_silent;
         if (!news && (!to_all || (!heard && membership_gone(cluster, link->node))))
             continue;
         if (level_shared(cluster, link->node) < LEVEL_DETOURS)
             continue;
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
-        reach->told = true;
-        message.reach.hears = reach->told_heard = heard;
-        message.reach.silent = reach->told_silent = silent;
+        reach->sent = true;
+        message.reach.hears = reach->sent_heard = heard;
+        message.reach.silent = reach->sent_silent = silent;
         message.reach.avoids = reach->broken || reach->down_ms > reach->gap_ms;
         cluster_send(cluster, link->node, &message);
     }
@@ -293,7 +293,7 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     if (message->stalled || restarted)
         reach->stalled_ms = cluster_now_ms(cluster);
     if (restarted) {
-        reach->told = false;
+        reach->sent = false;
         reach->bulk = (struct bulk_probes){0};
     }
     reach->boot = event->received.boot;

@@ -31,8 +31,8 @@ struct reach {
     uint64_t boot, heard_ms;      /* of its last REACH; 0: none */
     bool hears_us;                /* by that message */
     bool avoids_link;             /* likewise */
-    bool told;                    /* we have sent one to that boot */
-    bool told_heard, told_silent; /* what the last of those said */
+    bool sent;                    /* we have sent one to that boot */
+    bool sent_heard, sent_silent; /* what the last of those said */
     bool was_linked;              /* ever */
     bool broken;                  /* reported to operators */
     uint64_t linked_ms;           /* since when; 0: it is not linked */

@@ -9,27 +9,28 @@
 #include "cluster/step/nodes/watermark.h"
 
 /* The probe interval for the first PRESSING_MS after the start, and afterwards. */
-#define ASK_MS       100
-#define PRESSING_MS  2000
-#define ASK_LATER_MS 1000
+#define PROBE_MS       100
+#define PRESSING_MS    2000
+#define PROBE_LATER_MS 1000
 
 /* A response of "empty" expires, since the node may have joined a cluster. */
 #define EMPTY_MS 1000
 
 /* An empty node probes often enough to keep those responses fresh. */
-#define ASK_EMPTY_MS 300
+#define PROBE_EMPTY_MS 300
 
 /* Returns `count` if not found. */
 static uint32_t find_slot(const struct inquiry *inquiry, uint64_t to)
 {
     uint32_t slot = 0;
-    while (slot < inquiry->count && inquiry->asked[slot].to != to)
+    while (slot < inquiry->count && inquiry->targets[slot].to != to)
         slot++;
     return slot;
 }
 
 /* Returns the slot of `to`, or START_PEERS_MAX if the table is full. */
-static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, enum asked_kind kind)
+static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address,
+                    enum inquiry_target_kind kind)
 {
     const uint32_t known = find_slot(inquiry, to), slot = find_slot(inquiry, 0);
     if (known < inquiry->count)
@@ -38,25 +39,25 @@ static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address, e
         return slot;
     if (slot == inquiry->count)
         inquiry->count++;
-    struct inquiry_asked *asked = &inquiry->asked[slot];
-    *asked = (struct inquiry_asked){.to = to, .kind = kind};
-    (void)snprintf(asked->address, sizeof asked->address, "%s", address);
+    struct inquiry_target *target = &inquiry->targets[slot];
+    *target = (struct inquiry_target){.to = to, .kind = kind};
+    (void)snprintf(target->address, sizeof target->address, "%s", address);
     inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING};
-    inquiry->ask_ms = 0; /* probe on the next tick */
+    inquiry->probe_ms = 0; /* probe on the next tick */
     return slot;
 }
 
 /* Responses carry their slot index, so slots are never moved. */
 static void free_slot(struct inquiry *inquiry, uint32_t slot)
 {
-    inquiry->asked[slot] = (struct inquiry_asked){0};
+    inquiry->targets[slot] = (struct inquiry_target){0};
     inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
 }
 
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address)
 {
     if (node != cluster->config.node)
-        (void)add(&cluster->inquiry, node, address, ASKED_MEMBER);
+        (void)add(&cluster->inquiry, node, address, TARGET_MEMBER);
 }
 
 bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *address)
@@ -64,13 +65,14 @@ bool inquiry_add_competitor(struct cluster *cluster, uint64_t node, const char *
     struct inquiry *inquiry = &cluster->inquiry;
     uint32_t competitors = 0;
     for (uint32_t i = 0; i < inquiry->count; i++)
-        competitors += inquiry->asked[i].kind == ASKED_COMPETITOR && inquiry->asked[i].to != node;
+        competitors +=
+            inquiry->targets[i].kind == TARGET_COMPETITOR && inquiry->targets[i].to != node;
     /* Competitors must not use up the slots of contacts. */
     const uint32_t slot =
-        competitors < NODES_MAX ? add(inquiry, node, address, ASKED_COMPETITOR) : START_PEERS_MAX;
+        competitors < NODES_MAX ? add(inquiry, node, address, TARGET_COMPETITOR) : START_PEERS_MAX;
     if (slot == START_PEERS_MAX)
         return false;
-    inquiry->asked[slot].spoke_ms = cluster_now_ms(cluster);
+    inquiry->targets[slot].last_probe_ms = cluster_now_ms(cluster);
     return true;
 }
 
@@ -80,11 +82,11 @@ static const char *address_of_contact(const struct cluster_event *event, uint32_
 }
 
 /* A removed contact's handle may have been reused for another address. */
-static bool is_contact_kept(const struct inquiry_asked *asked, const struct cluster_event *event)
+static bool is_contact_kept(const struct inquiry_target *target, const struct cluster_event *event)
 {
     for (uint32_t i = 0; i < event->join.count; i++) {
-        if (event->join.contacts[i] == asked->to)
-            return strcmp(address_of_contact(event, i), asked->address) == 0;
+        if (event->join.contacts[i] == target->to)
+            return strcmp(address_of_contact(event, i), target->address) == 0;
     }
     return false;
 }
@@ -93,12 +95,13 @@ void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *e
 {
     struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
-        if (inquiry->asked[i].kind == ASKED_CONTACT && !is_contact_kept(&inquiry->asked[i], event))
+        if (inquiry->targets[i].kind == TARGET_CONTACT &&
+            !is_contact_kept(&inquiry->targets[i], event))
             free_slot(inquiry, i);
     }
     for (uint32_t i = 0; i < event->join.count; i++) {
         const uint32_t slot =
-            add(inquiry, event->join.contacts[i], address_of_contact(event, i), ASKED_CONTACT);
+            add(inquiry, event->join.contacts[i], address_of_contact(event, i), TARGET_CONTACT);
         if (slot < START_PEERS_MAX)
             inquiry->peers[slot].optional = i + event->join.optional >= event->join.count;
     }
@@ -106,7 +109,7 @@ void inquiry_set_contacts(struct cluster *cluster, const struct cluster_event *e
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
-static void ask(struct cluster *cluster, uint32_t slot)
+static void send_probe(struct cluster *cluster, uint32_t slot)
 {
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
@@ -118,11 +121,11 @@ static void ask(struct cluster *cluster, uint32_t slot)
                       .founds = cluster->starting.founds,
                       .address = cluster->config.self.peer},
     };
-    const struct inquiry_asked *asked = &cluster->inquiry.asked[slot];
-    if (asked->kind == ASKED_COMPETITOR)
-        watermark_send_to(cluster, asked->address, &message);
+    const struct inquiry_target *target = &cluster->inquiry.targets[slot];
+    if (target->kind == TARGET_COMPETITOR)
+        watermark_send_to(cluster, target->address, &message);
     else
-        cluster_send(cluster, asked->to, &message);
+        cluster_send(cluster, target->to, &message);
 }
 
 /* Returns true if the response is final. A node that stays out keeps probing, to learn which peers
@@ -131,11 +134,12 @@ static bool has_answered(const struct cluster *cluster, uint32_t slot)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     const struct start_peer *peer = &inquiry->peers[slot];
-    const struct inquiry_asked *asked = &inquiry->asked[slot];
+    const struct inquiry_target *target = &inquiry->targets[slot];
     /* A late response may be from the slot's previous contact. */
-    return cluster->starting.asks && !cluster->starting.out && peer->says == START_SAYS_MEMBER &&
-           !peer->hears_us && !peer->forgot && !cluster_checks_clock(cluster) &&
-           (asked->kind == ASKED_CONTACT || peer->node == asked->to);
+    return cluster->starting.used_directory && !cluster->starting.out &&
+           peer->says == START_SAYS_MEMBER && !peer->hears_us && !peer->forgot &&
+           !cluster_checks_clock(cluster) &&
+           (target->kind == TARGET_CONTACT || peer->node == target->to);
 }
 
 /* An address that reached this node may be a name that later resolves elsewhere, so it is probed
@@ -145,12 +149,12 @@ static bool is_own(const struct cluster *cluster, uint32_t slot)
     return cluster->inquiry.peers[slot].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
 }
 
-static void ask_all(struct cluster *cluster)
+static void probe_all(struct cluster *cluster)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count && effects_have_space(cluster->effects, 2); i++) {
-        if (inquiry->asked[i].to != 0 && !has_answered(cluster, i) && !is_own(cluster, i))
-            ask(cluster, i);
+        if (inquiry->targets[i].to != 0 && !has_answered(cluster, i) && !is_own(cluster, i))
+            send_probe(cluster, i);
     }
 }
 
@@ -160,13 +164,14 @@ static void look_at_silence(struct cluster *cluster)
     struct inquiry *inquiry = &cluster->inquiry;
     const uint64_t now_ms = cluster_now_ms(cluster);
     for (uint32_t i = 0; i < inquiry->count; i++) {
-        const struct inquiry_asked *asked = &inquiry->asked[i];
+        const struct inquiry_target *target = &inquiry->targets[i];
         struct start_peer *peer = &inquiry->peers[i];
-        if (!cluster->starting.asks && peer->says == START_SAYS_EMPTY &&
-            now_ms - asked->answered_ms >= EMPTY_MS)
+        if (!cluster->starting.used_directory && peer->says == START_SAYS_EMPTY &&
+            now_ms - target->answered_ms >= EMPTY_MS)
             peer->says = START_SAYS_NOTHING;
-        if (asked->kind == ASKED_COMPETITOR && now_ms - asked->spoke_ms >= INQUIRY_COMPETITOR_MS &&
-            now_ms - asked->answered_ms >= INQUIRY_COMPETITOR_MS)
+        if (target->kind == TARGET_COMPETITOR &&
+            now_ms - target->last_probe_ms >= INQUIRY_COMPETITOR_MS &&
+            now_ms - target->answered_ms >= INQUIRY_COMPETITOR_MS)
             free_slot(inquiry, i);
     }
 }
@@ -175,11 +180,12 @@ void inquiry_tick(struct cluster *cluster)
 {
     struct inquiry *inquiry = &cluster->inquiry;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms >= inquiry->ask_ms) {
+    if (now_ms >= inquiry->probe_ms) {
         const bool pressing = now_ms - cluster->starting.began_ms < PRESSING_MS;
-        const uint64_t later_ms = cluster->starting.asks ? ASK_LATER_MS : ASK_EMPTY_MS;
-        inquiry->ask_ms = now_ms + (pressing ? ASK_MS : later_ms);
-        ask_all(cluster);
+        const uint64_t later_ms =
+            cluster->starting.used_directory ? PROBE_LATER_MS : PROBE_EMPTY_MS;
+        inquiry->probe_ms = now_ms + (pressing ? PROBE_MS : later_ms);
+        probe_all(cluster);
     }
     look_at_silence(cluster);
 }
@@ -189,13 +195,13 @@ void inquiry_tick(struct cluster *cluster)
 bool inquiry_answered(struct cluster *cluster, const struct watermark_message *answer)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    if (answer->handle >= inquiry->count || inquiry->asked[answer->handle].to == 0)
+    if (answer->handle >= inquiry->count || inquiry->targets[answer->handle].to == 0)
         return false;
     const bool ourselves = answer->from == cluster->config.node;
     if (!cluster->starting.checked && answer->address[0] != '\0')
         inquiry->listed_here = strcmp(answer->address, cluster->config.self.peer) == 0;
     const bool optional = inquiry->peers[answer->handle].optional;
-    inquiry->asked[answer->handle].answered_ms = cluster_now_ms(cluster);
+    inquiry->targets[answer->handle].answered_ms = cluster_now_ms(cluster);
     inquiry->peers[answer->handle] = (struct start_peer){
         .says = ourselves        ? START_SAYS_OURSELVES
                 : answer->member ? START_SAYS_MEMBER
@@ -215,12 +221,12 @@ void inquiry_link(struct cluster *cluster, const struct cluster_event *event)
 {
     struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
-        struct inquiry_asked *asked = &inquiry->asked[i];
-        if (asked->to != event->link.node)
+        struct inquiry_target *target = &inquiry->targets[i];
+        if (target->to != event->link.node)
             continue;
-        asked->linked = event->link.what == MEMBERS_LINK_UP;
-        if (asked->linked)
-            inquiry->ask_ms = 0; /* probe on the next tick */
+        target->linked = event->link.what == MEMBERS_LINK_UP;
+        if (target->linked)
+            inquiry->probe_ms = 0; /* probe on the next tick */
     }
 }
 
@@ -228,8 +234,8 @@ uint64_t inquiry_route(const struct cluster *cluster, uint64_t node)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
     for (uint32_t i = 0; i < inquiry->count; i++) {
-        if (inquiry->peers[i].node == node && inquiry->asked[i].kind != ASKED_COMPETITOR)
-            return inquiry->asked[i].to;
+        if (inquiry->peers[i].node == node && inquiry->targets[i].kind != TARGET_COMPETITOR)
+            return inquiry->targets[i].to;
     }
     return 0;
 }
@@ -245,7 +251,7 @@ static void retire_contact(struct cluster *cluster, uint32_t slot)
     free_slot(inquiry, slot);
     if (member == NULL || member->id == cluster->config.node || answer.says != START_SAYS_MEMBER)
         return;
-    inquiry->peers[add(inquiry, member->id, member->peer, ASKED_MEMBER)] = answer;
+    inquiry->peers[add(inquiry, member->id, member->peer, TARGET_MEMBER)] = answer;
 }
 
 static bool has_waiting_group(const struct cluster *cluster)
@@ -261,7 +267,7 @@ static bool has_waiting_group(const struct cluster *cluster)
 void inquiry_introduced(struct cluster *cluster, const struct member *member)
 {
     const struct inquiry *inquiry = &cluster->inquiry;
-    if (!cluster->starting.asks || member->id == cluster->config.node ||
+    if (!cluster->starting.used_directory || member->id == cluster->config.node ||
         find_slot(inquiry, member->id) < inquiry->count || !has_waiting_group(cluster))
         return;
     links_dial(cluster, member->id, member->peer);
@@ -271,11 +277,11 @@ void inquiry_introduced(struct cluster *cluster, const struct member *member)
 void inquiry_list_changed(struct cluster *cluster)
 {
     struct inquiry *inquiry = &cluster->inquiry;
-    if (!cluster->starting.asks || cluster->starting.decided)
+    if (!cluster->starting.used_directory || cluster->starting.decided)
         return;
     bool retired = false;
     for (uint32_t i = 0; i < inquiry->count && !cluster_needs_contacts(cluster); i++) {
-        if (inquiry->asked[i].kind != ASKED_CONTACT)
+        if (inquiry->targets[i].kind != TARGET_CONTACT)
             continue;
         retire_contact(cluster, i);
         retired = true;
@@ -286,7 +292,7 @@ void inquiry_list_changed(struct cluster *cluster)
         const struct member *member = system_state_member(cluster->system, i);
         inquiry_add_member(cluster, member->id, member->peer);
     }
-    inquiry->ask_ms = 0;
+    inquiry->probe_ms = 0;
 }
 
 void inquiry_forget(struct cluster *cluster, uint64_t node)

@@ -20,26 +20,26 @@ struct member;
 /* A competitor that is silent for this long is forgotten. */
 #define INQUIRY_COMPETITOR_MS 10000
 
-enum asked_kind {
-    ASKED_MEMBER,     /* by node id */
-    ASKED_CONTACT,    /* an address, linked while cluster_needs_contacts */
-    ASKED_COMPETITOR, /* an empty node that probed this one and may found instead */
+enum inquiry_target_kind {
+    TARGET_MEMBER,     /* by node id */
+    TARGET_CONTACT,    /* an address, linked while cluster_needs_contacts */
+    TARGET_COMPETITOR, /* an empty node that probed this one and may found instead */
 };
 
-/* `peers` and `asked` are parallel arrays. */
+/* `peers` and `targets` are parallel arrays. */
 struct inquiry {
-    uint64_t ask_ms;  /* when to probe again */
-    bool listed_here; /* at the start, the member list had this node's current address */
+    uint64_t probe_ms; /* when to probe again */
+    bool listed_here;  /* at the start, the member list had this node's current address */
     uint32_t count;
     struct start_peer peers[START_PEERS_MAX];
-    struct inquiry_asked {
+    struct inquiry_target {
         uint64_t to; /* a node id or contact handle; 0: a free slot */
-        enum asked_kind kind;
+        enum inquiry_target_kind kind;
         bool linked;
         char address[ADDRESS_LENGTH_MAX + 1];
-        uint64_t answered_ms; /* 0: no response */
-        uint64_t spoke_ms;    /* a competitor's last probe */
-    } asked[START_PEERS_MAX];
+        uint64_t answered_ms;   /* 0: no response */
+        uint64_t last_probe_ms; /* a competitor's last probe */
+    } targets[START_PEERS_MAX];
 };
 
 /* Add a node to probe; both are idempotent. The second returns false if the table is full. */

@@ -112,7 +112,7 @@ bool cluster_needs_contacts(const struct cluster *cluster)
     if (cluster->joining.in_touch || is_in_touch(cluster))
         return false;
     return cluster_settings(cluster) == NULL ||
-           (starting->asks && starting->replaced_by == 0 &&
+           (starting->used_directory && starting->replaced_by == 0 &&
             cluster_now_ms(cluster) - starting->began_ms >= JOIN_FALLBACK_MS);
 }
 
@@ -136,7 +136,7 @@ static uint64_t choose_contact(const struct cluster *cluster)
 {
     const struct joining *joining = &cluster->joining;
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const uint64_t turn = now_ms / JOIN_ASK_MS;
+    const uint64_t turn = now_ms / JOIN_REQUEST_MS;
     if (joining->informed == 0 || now_ms - joining->informed_ms >= INFORMED_MS)
         return joining->contacts[turn % joining->contact_count];
     return turn % INFORMED_TURNS != 0
@@ -172,16 +172,16 @@ void join_introduce(struct cluster *cluster, const struct cluster_event *event)
 }
 
 /* A founder has no contacts, and its replica may be removed before it has applied the settings. */
-static void ask_other_founder(struct cluster *cluster)
+static void pull_from_founder(struct cluster *cluster)
 {
     struct group_view view;
     group_view(cluster->system_replica->group, &view);
     if (!cluster->joining.in_touch || view.replica_count == 0)
         return;
-    const uint64_t turn = cluster_now_ms(cluster) / JOIN_ASK_MS;
+    const uint64_t turn = cluster_now_ms(cluster) / JOIN_REQUEST_MS;
     const uint64_t node = view.replicas[turn % view.replica_count].node;
     if (node != cluster->config.node)
-        system_copy_ask(cluster, node);
+        system_copy_request(cluster, node);
 }
 
 static void pull(struct cluster *cluster)
@@ -189,11 +189,11 @@ static void pull(struct cluster *cluster)
     const bool lost = moves_system_replica_isolated(cluster);
     if (system_is_ours(cluster) && !lost)
         return; /* the local replica is current */
-    if (system_copy_ask_giver(cluster))
+    if (system_copy_resume(cluster))
         return;
     if (cluster_settings(cluster) == NULL) {
         if (lost)
-            ask_other_founder(cluster);
+            pull_from_founder(cluster);
         return;
     }
     /* Without a quorum, any node may have the newest state. */
@@ -201,7 +201,7 @@ static void pull(struct cluster *cluster)
                               ? moves_state_source(cluster)
                               : cluster_system_leader(cluster);
     if (node != 0 && node != cluster->config.node)
-        system_copy_ask(cluster, node);
+        system_copy_request(cluster, node);
 }
 
 void join_add_contact(struct cluster *cluster, uint64_t node)
@@ -222,9 +222,9 @@ void join_list_changed(struct cluster *cluster)
     cluster->joining.dial_due = true;
 }
 
-void join_ask_soon(struct cluster *cluster)
+void join_pull_soon(struct cluster *cluster)
 {
-    cluster->joining.ask_ms = 0;
+    cluster->joining.due_ms = 0;
 }
 
 enum status join_begin(struct cluster *cluster, const struct cluster_event *event)
@@ -256,9 +256,9 @@ void join_tick(struct cluster *cluster)
         inquiry_list_changed(cluster);
     }
     const uint64_t now_ms = cluster_now_ms(cluster);
-    if (now_ms < cluster->joining.ask_ms)
+    if (now_ms < cluster->joining.due_ms)
         return;
-    cluster->joining.ask_ms = now_ms + JOIN_ASK_MS;
+    cluster->joining.due_ms = now_ms + JOIN_REQUEST_MS;
     if (cluster->stopping) {
         pull(cluster); /* accepted actions may be waiting for a rollout's decision */
         return;

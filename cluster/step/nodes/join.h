@@ -23,7 +23,7 @@ struct cluster;
 struct cluster_event;
 
 /* The interval of join requests, and of system state pulls by members without a replica. */
-#define JOIN_ASK_MS 200
+#define JOIN_REQUEST_MS 200
 
 /* How long a restarted node relies on its snapshot's addresses before also trying its contacts. */
 #define JOIN_FALLBACK_MS 2000
@@ -35,7 +35,7 @@ struct joining {
     bool in_touch;         /* has founded or reached the cluster since boot */
     uint64_t informed;     /* the last contact seen to have the member list, or 0 */
     uint64_t informed_ms;  /* when it was seen */
-    uint64_t ask_ms;       /* when to send the next JOIN or pull */
+    uint64_t due_ms;       /* when to send the next JOIN or pull */
     uint64_t refused_ms;   /* the rate limit for logging rejections */
     const char *refusal;   /* why the last JOIN was rejected, or NULL */
     uint64_t refusal_ms;   /* when it was rejected */
@@ -53,7 +53,7 @@ void join_add_contact(struct cluster *cluster, uint64_t node);
 void join_forget_contacts(struct cluster *cluster);
 void join_list_changed(struct cluster *cluster);
 /* Makes the next tick send the next pull. */
-void join_ask_soon(struct cluster *cluster);
+void join_pull_soon(struct cluster *cluster);
 
 /* Returns true if the known system state is from after this node's start. */
 bool join_lists_this_boot(const struct cluster *cluster);

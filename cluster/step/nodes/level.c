@@ -7,7 +7,7 @@
 #include "cluster/step/nodes/system.h"
 
 /* The rate limit for advertisements to an ignored peer. */
-#define ASK_MS 50
+#define ADVERTISE_SOON_MS 50
 
 /* A peer active this long without advertising a level is taken for an older program. A gap between
  * messages counts for at most GAP_MS, as either side may have been paused or disconnected. */
@@ -162,7 +162,7 @@ static void advertise_soon(struct cluster *cluster, struct level_peer *peer)
     const uint64_t now_ms = cluster_now_ms(cluster);
     if (now_ms < peer->advertise_ms || !cluster_has_capacity(cluster))
         return;
-    peer->advertise_ms = now_ms + ASK_MS;
+    peer->advertise_ms = now_ms + ADVERTISE_SOON_MS;
     level_advertise(cluster, peer->node);
 }
 

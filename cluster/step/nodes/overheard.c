@@ -7,7 +7,7 @@
 #include "cluster/step/nodes/watermark.h"
 #include "cluster/step/state.h"
 
-#define ASK_MS 300
+#define PROBE_MS 300
 
 bool overheard_any(const struct overheard *overheard)
 {
@@ -67,7 +67,7 @@ void overheard_note(struct cluster *cluster, uint64_t sender, enum overheard_add
     member->handle = 0;
 }
 
-static void ask(struct cluster *cluster, struct overheard_member *member)
+static void send_probe(struct cluster *cluster, struct overheard_member *member)
 {
     /* The handles below START_PEERS_MAX are the slots of inquiry.h. */
     if (member->handle == 0)
@@ -86,12 +86,12 @@ static void ask(struct cluster *cluster, struct overheard_member *member)
 void overheard_tick(struct cluster *cluster)
 {
     struct overheard *overheard = &cluster->starting.overheard;
-    if (cluster_now_ms(cluster) < overheard->ask_ms)
+    if (cluster_now_ms(cluster) < overheard->probe_ms)
         return;
-    overheard->ask_ms = cluster_now_ms(cluster) + ASK_MS;
+    overheard->probe_ms = cluster_now_ms(cluster) + PROBE_MS;
     for (uint32_t i = 0; i < overheard->count && effects_have_space(cluster->effects, 2); i++) {
         if (overheard->list[i].kind != OVERHEARD_SOURCE)
-            ask(cluster, &overheard->list[i]);
+            send_probe(cluster, &overheard->list[i]);
     }
 }
 

@@ -29,7 +29,7 @@ struct overheard {
     bool overflowed;   /* a member did not fit, so this node never founds */
     uint32_t handles;  /* given to probes so far */
     uint64_t since_ms; /* when the first member was heard */
-    uint64_t ask_ms;   /* when to probe again */
+    uint64_t probe_ms; /* when to probe again */
     struct overheard_member {
         uint64_t sender; /* the id in its messages, which is random until it has started */
         uint32_t handle; /* of the probes sent since it was last heard; 0: none */

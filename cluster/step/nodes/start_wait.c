@@ -83,13 +83,13 @@ void start_wait_empty(struct cluster *cluster, const struct start_view *view, ui
         wait_for_founders(cluster, view);
     else if (view->peers[peer_index].says == START_SAYS_EMPTY)
         start_wait_set_reason(cluster, "waiting for %s to found the cluster",
-                              cluster->inquiry.asked[peer_index].address);
+                              cluster->inquiry.targets[peer_index].address);
     else
         start_wait_set_reason(
             cluster,
             "waiting for every address in cluster.join to report that it is in no cluster: "
             "%s does not answer; check that it runs and has the same peer.keys",
-            cluster->inquiry.asked[peer_index].address);
+            cluster->inquiry.targets[peer_index].address);
     start_wait_log_reason(cluster);
 }
 
@@ -120,7 +120,7 @@ void start_wait_used(struct cluster *cluster, uint32_t peer_index)
     if (peer_index < inquiry->count)
         start_wait_set_reason(
             cluster, "another process runs as this node, according to %s: waiting for it to stop",
-            inquiry->asked[peer_index].address);
+            inquiry->targets[peer_index].address);
     else if (inquiry->count == 0)
         start_wait_set_reason(cluster,
                               "the data directory names no other node: cluster.join must name one");

@@ -45,10 +45,10 @@ bool cluster_stays_out(const struct cluster *cluster)
 bool cluster_listens(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
-    return starting->asks ? !starting->checked : starting->founds && !starting->decided;
+    return starting->used_directory ? !starting->checked : starting->founds && !starting->decided;
 }
 
-/* Returns true once a cluster has begun to tell this empty node its state. */
+/* Returns true once a cluster has begun to send this empty node its state. */
 static bool is_admitted(const struct cluster *cluster)
 {
     return cluster_settings(cluster) != NULL || cluster->system_copy.reading_index != 0 ||
@@ -61,7 +61,7 @@ static struct start_view view_of(const struct cluster *cluster)
     return (struct start_view){
         .node = cluster->config.node,
         /* Watermarks that this boot has sent are no sign of a rollback. */
-        .write = starting->asks ? cluster->watermarks.own : 0,
+        .write = starting->used_directory ? cluster->watermarks.own : 0,
         /* It stays rolled back even if its new writes reach the peers' watermark. */
         .old = cluster->config.directory.old || starting->out,
         .replaced = starting->replaced_by != 0,
@@ -223,9 +223,9 @@ static void pass_links(struct cluster *cluster)
     for (uint32_t i = 0; i < inquiry->count && cluster_has_capacity(cluster); i++) {
         const struct cluster_event event = {
             .kind = EVENT_LINK,
-            .link = {.node = inquiry->asked[i].to, .what = MEMBERS_LINK_UP},
+            .link = {.node = inquiry->targets[i].to, .what = MEMBERS_LINK_UP},
         };
-        if (inquiry->asked[i].linked)
+        if (inquiry->targets[i].linked)
             pass_link(cluster, &event);
     }
 }
@@ -265,7 +265,7 @@ static enum status resume(struct cluster *cluster, const struct start_view *view
     return system_settings_known(cluster);
 }
 
-/* Stops participating. Waiting clients are told that the outcome is unknown. */
+/* Stops participating. Waiting clients learn that the outcome is unknown. */
 static void stop_participating(struct cluster *cluster)
 {
     snapshot_file_stop(cluster);
@@ -363,7 +363,7 @@ static enum status work(struct cluster *cluster)
     const struct start_decision decision = start_decide(&view);
     switch (decision.verdict) {
     case START_WAITS:
-        if (!starting->asks)
+        if (!starting->used_directory)
             start_wait_empty(cluster, &view, decision.waits_for);
         else if (!cluster->started) /* a completed check stays valid */
             start_wait_used(cluster, decision.waits_for);
@@ -409,7 +409,7 @@ enum status starts_tick(struct cluster *cluster)
 /* Responding "empty" lets a node with a smaller id found. So this node must not found before it has
  * heard from that one too, even if cluster.join does not resolve to it here. Nor may it respond
  * "empty" once it has decided to found, or knows of a cluster. */
-bool starts_asked(struct cluster *cluster, const struct watermark_message *probe)
+bool starts_probed(struct cluster *cluster, const struct watermark_message *probe)
 {
     const struct starting *starting = &cluster->starting;
     if (!starting->founds || cluster_settings(cluster) != NULL)
@@ -438,7 +438,7 @@ enum status starts_answered(struct cluster *cluster, uint64_t sender,
         return STATUS_OK;
     if (starting->founds && answer->member)
         overheard_note(cluster, sender, OVERHEARD_CONTACT,
-                       cluster->inquiry.asked[answer->handle].address);
+                       cluster->inquiry.targets[answer->handle].address);
     return work(cluster);
 }
 
@@ -500,7 +500,7 @@ static void begin(struct cluster *cluster)
         return;
     starting->began = true;
     starting->began_ms = cluster_now_ms(cluster);
-    starting->asks = cluster->config.directory.write != 0;
+    starting->used_directory = cluster->config.directory.write != 0;
     starting->replaced_by = cluster->config.directory.replaced_by;
     starting->irreplaceable = is_irreplaceable(cluster);
 }
@@ -522,7 +522,7 @@ enum status starts_restored(struct cluster *cluster)
     for (uint32_t i = 0; i < cluster->last_addresses.count; i++)
         inquiry_add_member(cluster, cluster->last_addresses.list[i].id,
                            cluster->last_addresses.list[i].peer);
-    if (cluster->starting.asks)
+    if (cluster->starting.used_directory)
         return starts_tick(cluster);
     cluster->starting.decided = true;
     cluster->started = true;
@@ -549,8 +549,8 @@ enum status starts_set_contacts(struct cluster *cluster, const struct cluster_ev
     (void)snprintf(starting->unresolved, sizeof starting->unresolved, "%s",
                    event->join.unresolved != NULL ? event->join.unresolved : "");
     starting->hidden = event->join.hidden;
-    starting->founds = event->join.founds && !starting->asks;
-    if (!starting->asks && !starting->out)
+    starting->founds = event->join.founds && !starting->used_directory;
+    if (!starting->used_directory && !starting->out)
         cluster->started = true;
     inquiry_set_contacts(cluster, event);
     return starts_tick(cluster);

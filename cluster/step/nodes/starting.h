@@ -20,8 +20,8 @@ struct cluster_event;
 /* Start-up progress. The peers' responses are in struct inquiry. */
 struct starting {
     bool began;
-    bool asks;          /* the directory is used, so replicas wait for probes */
-    bool irreplaceable; /* as in start_view, like the next five */
+    bool used_directory; /* the directory is used, so replicas wait for probes */
+    bool irreplaceable;  /* as in start_view, like the next five */
     bool founds, joins, named, hidden;
     uint32_t expect;
     char unresolved[ADDRESS_LENGTH_MAX + 1]; /* the host name; "": none */
@@ -48,13 +48,13 @@ MUST_USE enum status starts_set_contacts(struct cluster *cluster,
                                          const struct cluster_event *event);
 MUST_USE enum status starts_tick(struct cluster *cluster);
 /* Handles another node's probe. Returns false if it must not be answered yet. */
-bool starts_asked(struct cluster *cluster, const struct watermark_message *probe);
+bool starts_probed(struct cluster *cluster, const struct watermark_message *probe);
 /* `sender` is the id that the response was sent under. */
 MUST_USE enum status starts_answered(struct cluster *cluster, uint64_t sender,
                                      const struct watermark_message *answer);
 /* Returns true if this node votes in any group. */
 bool starts_votes(const struct cluster *cluster);
-/* Tells a node of the cluster that this one was recovered from that it has been replaced. */
+/* Notifies a node of the cluster that this one was recovered from that it has been replaced. */
 void starts_former(struct cluster *cluster, const struct cluster_event *event);
 void starts_link(struct cluster *cluster, const struct cluster_event *event);
 MUST_USE enum status starts_overheard(struct cluster *cluster, const struct cluster_event *event);

@@ -213,7 +213,7 @@ static void apply_to(struct cluster *cluster, struct system_state *state,
         purge_note(cluster->system_replica, hunt_removal_epoch(ret_change->deleted));
 }
 
-/* Tells the modules that depend on a change of `cluster->system`. */
+/* Notifies the modules that depend on a change of `cluster->system`. */
 static void react(struct cluster *cluster, const struct system_change *change)
 {
     if (change->kind == RECORD_FOUND || change->kind == RECORD_JOIN ||

@@ -112,5 +112,5 @@ void system_changes_received(struct cluster *cluster, const struct system_change
         system_advance_copy(cluster, &message->entries[i]);
     system_copy_abandon(cluster);
     if (message->more)
-        join_ask_soon(cluster);
+        join_pull_soon(cluster);
 }

@@ -16,7 +16,7 @@
 #define ANSWER_CHUNKS 8
 
 /* The timeout for a sender's next chunk. */
-#define GIVER_SILENT_MS 1000
+#define SENDER_SILENT_MS 1000
 
 /* An encoded state is freed after this long without a request. */
 #define UNUSED_MS 10000
@@ -26,7 +26,7 @@
 
 static uint64_t silence_ms(const struct cluster *cluster)
 {
-    return timeouts_extend(&cluster->timeouts, GIVER_SILENT_MS, 4);
+    return timeouts_extend(&cluster->timeouts, SENDER_SILENT_MS, 4);
 }
 
 /* --- Sending ---------------------------------------------------------------------------------- */
@@ -160,10 +160,10 @@ void system_copy_tick(struct cluster *cluster)
 
 /* --- Receiving -------------------------------------------------------------------------------- */
 
-void system_copy_ask(struct cluster *cluster, uint64_t node)
+void system_copy_request(struct cluster *cluster, uint64_t node)
 {
     struct system_copy *copy = &cluster->system_copy;
-    copy->asked = copy->reader.snapshot.chunks;
+    copy->pulled = copy->reader.snapshot.chunks;
     const struct message message = {
         .kind = MESSAGE_SYSTEM_PULL,
         .system_pull = {.have = system_known_index(cluster),
@@ -179,19 +179,19 @@ void system_copy_ask(struct cluster *cluster, uint64_t node)
 void system_copy_pull(struct cluster *cluster, uint64_t node)
 {
     if (cluster->started && !system_is_ours(cluster) && !system_copy_coming(cluster))
-        system_copy_ask(cluster, node);
+        system_copy_request(cluster, node);
 }
 
-bool system_copy_ask_giver(struct cluster *cluster)
+bool system_copy_resume(struct cluster *cluster)
 {
     const struct system_copy *copy = &cluster->system_copy;
     if (!system_copy_coming(cluster))
         return false;
-    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
-    if (giver != NULL && giver->id != cluster->config.node &&
-        system_state_find_member(cluster->system, giver->id) == NULL)
-        links_dial(cluster, giver->id, giver->peer);
-    system_copy_ask(cluster, copy->giver);
+    const struct member *sender = system_restore_member(copy->reader.system, copy->sender);
+    if (sender != NULL && sender->id != cluster->config.node &&
+        system_state_find_member(cluster->system, sender->id) == NULL)
+        links_dial(cluster, sender->id, sender->peer);
+    system_copy_request(cluster, copy->sender);
     return true;
 }
 
@@ -228,19 +228,19 @@ static void note_stalled(struct cluster *cluster)
     if (copy->reading_index == 0 || system_copy_coming(cluster) || now_ms < copy->note_ms)
         return;
     copy->note_ms = now_ms + STALLED_NOTE_MS;
-    const struct member *giver = system_restore_member(copy->reader.system, copy->giver);
+    const struct member *sender = system_restore_member(copy->reader.system, copy->sender);
     cluster_note(cluster, NOTE_WARNING,
                  "the transfer of the cluster's state stalled after %u chunks and starts again: "
                  "check that this node can reach %s",
                  (unsigned)copy->reader.snapshot.chunks,
-                 giver != NULL ? giver->peer : "the other nodes");
+                 sender != NULL ? sender->peer : "the other nodes");
 }
 
 /* If out of memory, the next pull starts over. */
 static void begin_reading(struct system_copy *copy, uint64_t node, uint64_t index)
 {
-    copy->giver = node;
-    copy->asked = 0;
+    copy->sender = node;
+    copy->pulled = 0;
     const enum status begun = state_reader_begin(&copy->reader, GROUP_SYSTEM, 0, NULL);
     copy->reading_index = begun == STATUS_OK ? index : 0;
     if (begun == STATUS_OK)
@@ -270,7 +270,7 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         message->index < system_held_index(cluster))
         return STATUS_OK;
     /* A transfer starts again only if it has stalled, or its sender has replaced the state. */
-    if (message->chunk == 0 && ((node == copy->giver && message->index > copy->reading_index) ||
+    if (message->chunk == 0 && ((node == copy->sender && message->index > copy->reading_index) ||
                                 !system_copy_coming(cluster))) {
         note_stalled(cluster);
         begin_reading(copy, node, message->index);
@@ -280,10 +280,10 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
     /* After a gap, pull again from the first missing chunk. */
     if (message->chunk != copy->reader.snapshot.chunks) {
         if (message->chunk > copy->reader.snapshot.chunks)
-            join_ask_soon(cluster);
+            join_pull_soon(cluster);
         return STATUS_OK;
     }
-    copy->giver = node;
+    copy->sender = node;
     copy->received_ms = cluster_now_ms(cluster);
     bool ended;
     const enum status status =
@@ -292,9 +292,9 @@ enum status system_copy_received(struct cluster *cluster, uint64_t node,
         return adopt(cluster);
     if (status != STATUS_OK)
         stop_reading(copy);
-    else if (copy->reader.snapshot.chunks - copy->asked >=
+    else if (copy->reader.snapshot.chunks - copy->pulled >=
              caps_or(cluster->config.caps.system_copy_chunks, ANSWER_CHUNKS))
-        join_ask_soon(cluster);
+        join_pull_soon(cluster);
     return status == STATUS_NO_MEMORY ? status : STATUS_OK;
 }
 

@@ -33,8 +33,8 @@ struct system_copy {
 
     /* The receiving side. */
     uint64_t reading_index; /* 0: no transfer */
-    uint64_t giver;         /* the sender of the last chunk */
-    uint32_t asked;         /* the last chunk requested */
+    uint64_t sender;        /* the sender of the last chunk */
+    uint32_t pulled;        /* the last chunk requested */
     uint64_t received_ms;   /* when a new chunk last arrived */
     uint64_t note_ms;       /* the rate limit for stall warnings */
     struct state_reader reader;
@@ -50,12 +50,12 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
                       const struct system_pull_message *wanted);
 
 /* Requests a newer state from the node, resuming any transfer in progress. */
-void system_copy_ask(struct cluster *cluster, uint64_t node);
+void system_copy_request(struct cluster *cluster, uint64_t node);
 /* Likewise, unless the node has its own replica or a transfer is in progress. */
 void system_copy_pull(struct cluster *cluster, uint64_t node);
 /* Continues a transfer with its sender. If that is not on the local member list and so has no link,
  * dials the address given in the first chunks. Returns false if there is no transfer. */
-bool system_copy_ask_giver(struct cluster *cluster);
+bool system_copy_resume(struct cluster *cluster);
 MUST_USE enum status system_copy_received(struct cluster *cluster, uint64_t node,
                                           const struct snapshot_message *message);
 /* Discards the chunks received so far. */

@@ -31,7 +31,8 @@ bool cluster_checks_clock(const struct cluster *cluster)
 
 void time_jump_begin(struct cluster *cluster)
 {
-    cluster->time_jump.pending = cluster->starting.asks && !cluster->config.allow_clock_jump &&
+    cluster->time_jump.pending = cluster->starting.used_directory &&
+                                 !cluster->config.allow_clock_jump &&
                                  cluster_clock_jumped(cluster, cluster->now.physical_us);
 }
 

@@ -94,7 +94,7 @@ void watermark_persisted(struct cluster *cluster, uint64_t write)
 {
     struct watermarks *watermarks = &cluster->watermarks;
     watermarks->written_ms = cluster_now_ms(cluster);
-    const bool checked = !cluster->starting.asks || cluster->starting.checked;
+    const bool checked = !cluster->starting.used_directory || cluster->starting.checked;
     if (checked && cluster->persisted_write_seq >= watermarks->checked_write_seq &&
         write > watermarks->own)
         watermarks->own = write;
@@ -239,12 +239,12 @@ static bool lives_at(const struct cluster *cluster, uint64_t node, const char *a
     return member != NULL && strcmp(member->peer, address) == 0;
 }
 
-static bool hears_another(struct cluster *cluster, const struct watermark_message *asked)
+static bool hears_another(struct cluster *cluster, const struct watermark_message *probe)
 {
-    const struct watermark *watermark = find(cluster, asked->node);
-    return watermark != NULL && watermark->heard_ms != 0 && watermark->boot != asked->boot &&
+    const struct watermark *watermark = find(cluster, probe->node);
+    return watermark != NULL && watermark->heard_ms != 0 && watermark->boot != probe->boot &&
            cluster_now_ms(cluster) - watermark->heard_ms < START_SILENT_MS &&
-           !lives_at(cluster, asked->node, asked->address);
+           !lives_at(cluster, probe->node, probe->address);
 }
 
 /* Copies the string into the turn's arena. */
@@ -264,34 +264,34 @@ struct effect *watermark_send_to(struct cluster *cluster, const char *address,
 
 /* Responds to an address, because a probing node may have no link and not use its id yet. One that
  * is reached by a detour has both. */
-static void answer(struct cluster *cluster, const struct watermark_message *asked)
+static void answer(struct cluster *cluster, const struct watermark_message *probe)
 {
-    if (asked->address[0] == '\0' || !effects_have_space(cluster->effects, 1) ||
-        !starts_asked(cluster, asked))
+    if (probe->address[0] == '\0' || !effects_have_space(cluster->effects, 1) ||
+        !starts_probed(cluster, probe))
         return;
     const struct settings *settings = cluster_settings(cluster);
-    const struct watermark *watermark = find(cluster, asked->node);
-    const struct member *member = system_state_find_member(cluster->system, asked->node);
+    const struct watermark *watermark = find(cluster, probe->node);
+    const struct member *member = system_state_find_member(cluster->system, probe->node);
     const struct message message = {
         .kind = MESSAGE_WATERMARK,
         .watermark = {.kind = WATERMARK_RESPONSE,
-                      .node = asked->node,
-                      .boot = asked->boot,
+                      .node = probe->node,
+                      .boot = probe->boot,
                       .write = watermark != NULL ? watermark->write : 0,
-                      .handle = asked->handle,
+                      .handle = probe->handle,
                       .founds = cluster->starting.founds,
                       .from = cluster->config.node,
                       .cluster = settings != NULL ? settings->cluster_id : 0,
                       .member = settings != NULL || cluster->config.directory.write != 0,
                       .forgot = cluster->starting.out,
                       .votes = starts_votes(cluster),
-                      .hears = hears_another(cluster, asked),
+                      .hears = hears_another(cluster, probe),
                       .address = member != NULL ? copy_text(cluster, member->peer) : ""},
     };
-    if (cluster_detour(cluster, asked->node, MESSAGE_WATERMARK).boot == asked->boot)
-        cluster_send(cluster, asked->node, &message);
+    if (cluster_detour(cluster, probe->node, MESSAGE_WATERMARK).boot == probe->boot)
+        cluster_send(cluster, probe->node, &message);
     else
-        watermark_send_to(cluster, asked->address, &message);
+        watermark_send_to(cluster, probe->address, &message);
 }
 
 enum status watermark_received(struct cluster *cluster, const struct cluster_event *event)

@@ -15,11 +15,11 @@ static bool is_list(const struct query *query)
 
 bool gather_init(struct scatter *scatter)
 {
-    const uint32_t limit = scatter->ask.limit;
+    const uint32_t limit = scatter->request.limit;
     if (scatter->query.kind == QUERY_EVENTS) {
         scatter->events = events_new(&scatter->query);
         if (scatter->events != NULL)
-            scatter->ask.cursor = events_from(scatter->events);
+            scatter->request.cursor = events_from(scatter->events);
         return scatter->events != NULL;
     }
     if (scatter->query.kind == QUERY_USAGE) {
@@ -129,7 +129,7 @@ struct query_reply *gather_awards(struct cluster *cluster, struct scatter *scatt
     reply->behind_since_ms = scatter->behind_since_ms;
     struct awards_answer *awards = &reply->awards;
     const uint32_t limit = scatter->query.limit;
-    const uint64_t settled_next = scatter->ask.settled_next;
+    const uint64_t settled_next = scatter->request.settled_next;
     awards->settled = settled_next > cluster_settings(cluster)->first_epoch;
     awards->settled_through = settled_next > 0 ? settled_next - 1 : 0;
     selection_finish(&scatter->winners);
@@ -248,9 +248,9 @@ struct query_reply *gather_list(struct cluster *cluster, struct scatter *scatter
 
 struct range_set gather_missing(const struct scatter *scatter)
 {
-    struct range_set silent = scatter->ask.ranges;
-    for (uint32_t i = 0; i < scatter->asked_count; i++)
-        range_set_unite(&silent, &scatter->asked[i].ranges);
+    struct range_set silent = scatter->request.ranges;
+    for (uint32_t i = 0; i < scatter->sent_count; i++)
+        range_set_unite(&silent, &scatter->sent[i].ranges);
     return silent;
 }
 

@@ -11,7 +11,7 @@
 #include "cluster/step/reads/query_usage.h"
 
 /* An outstanding request to one node; `number` is its id. */
-struct asked {
+struct sent_request {
     uint64_t node, number;
     uint64_t sent_ms;
     struct range_set ranges;
@@ -21,12 +21,12 @@ struct scatter {
     struct scatter *next;
     struct query query;
     uint64_t deadline_ms;
-    uint64_t not_before_ms;   /* the earliest retry */
-    struct board_view view;   /* AROUND, PLAYERS; the other lists if a board exists */
-    struct query_message ask; /* the current request; `ranges`: not yet sent */
-    uint32_t asked_count;
-    struct asked asked[NODES_MAX];
-    uint8_t holders_asked[RANGES_MAX]; /* in this round, for a stale read */
+    uint64_t not_before_ms;       /* the earliest retry */
+    struct board_view view;       /* AROUND, PLAYERS; the other lists if a board exists */
+    struct query_message request; /* the current request; `ranges`: not yet sent */
+    uint32_t sent_count;
+    struct sent_request sent[NODES_MAX];
+    uint8_t holders_tried[RANGES_MAX]; /* in this round, for a stale read */
 
     /* The merged responses. */
     uint64_t work; /* of the largest */

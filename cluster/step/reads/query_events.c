@@ -83,26 +83,26 @@ static uint32_t count_ranges(const struct range_set *ranges)
 }
 
 /* Never moves the cursor back, although this replica may be behind the one queried before. */
-static uint64_t reached(const struct cluster *cluster, const struct query_message *ask,
+static uint64_t reached(const struct cluster *cluster, const struct query_message *request,
                         uint32_t range, uint64_t through)
 {
-    const uint64_t from = ask->cursor->through[range];
+    const uint64_t from = request->cursor->through[range];
     const uint64_t last = range_state_last_hlc(cluster->range_replicas[range]->state);
     uint64_t end = through < last ? through : last;
-    end = end < ask->until ? end : ask->until - 1;
+    end = end < request->until ? end : request->until - 1;
     return end > from ? end : from;
 }
 
-static void mark_range(struct cluster *cluster, const struct query_message *ask, uint32_t range,
+static void mark_range(struct cluster *cluster, const struct query_message *request, uint32_t range,
                        struct engine_events *own, struct selection *selection)
 {
-    own->after = ask->newest ? 0 : ask->cursor->through[range];
+    own->after = request->newest ? 0 : request->cursor->through[range];
     own->through = UINT64_MAX;
     /* Of many ranges, most have applied nothing since the previous query. */
     if (range_state_last_hlc(cluster->range_replicas[range]->state) <= own->after)
         return;
-    own->before = ask->until;
-    if (ask->newest)
+    own->before = request->until;
+    if (request->newest)
         engine_last_events(engine_of(cluster, range), own);
     else
         engine_first_events(engine_of(cluster, range), own);
@@ -110,27 +110,28 @@ static void mark_range(struct cluster *cluster, const struct query_message *ask,
         selection_add(selection, &(struct mark){.range = range, .position = own->positions[i]}, 1);
 }
 
-static struct marks find(struct cluster *cluster, const struct query_message *ask,
+static struct marks find(struct cluster *cluster, const struct query_message *request,
                          struct query_reply_message *response, struct event_positions *positions)
 {
     struct arena *arena = &cluster->arena;
     const uint32_t ranges = count_ranges(&response->ranges);
-    struct selection selection = select_marks(arena, ask->limit, ask->newest);
-    struct engine_events own = {.hunt = ask->hunt, .types = ask->types, .capacity = ask->limit};
-    own.positions = arena_alloc(arena, ask->limit * sizeof *own.positions);
+    struct selection selection = select_marks(arena, request->limit, request->newest);
+    struct engine_events own = {
+        .hunt = request->hunt, .types = request->types, .capacity = request->limit};
+    own.positions = arena_alloc(arena, request->limit * sizeof *own.positions);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(&response->ranges, range))
             continue;
         own.looks = caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / ranges;
-        mark_range(cluster, ask, range, &own, &selection);
+        mark_range(cluster, request, range, &own, &selection);
         response->more = response->more || own.through != UINT64_MAX;
-        positions->through[range] = reached(cluster, ask, range, own.through);
+        positions->through[range] = reached(cluster, request, range, own.through);
     }
     return finish_marks(&selection);
 }
 
 /* Reads as many marked events as fit in a response, from the end if `newest`. */
-static void read_marked(struct cluster *cluster, const struct query_message *ask,
+static void read_marked(struct cluster *cluster, const struct query_message *request,
                         struct marks *marks, struct query_reply_message *response)
 {
     struct arena *arena = &cluster->arena;
@@ -143,7 +144,7 @@ static void read_marked(struct cluster *cluster, const struct query_message *ask
         if (texts == NULL)
             texts = arena_alloc(arena, sizeof *texts);
         engine_read_event(engine_of(cluster, mark->range), &mark->position, texts, &list[at]);
-        list[at].banned = list[at].banned && (ask->types & HUNT_EVENTS_MARK_BANNED) != 0;
+        list[at].banned = list[at].banned && (request->types & HUNT_EVENTS_MARK_BANNED) != 0;
         if (list[at].texts != NULL)
             texts = NULL;
         bytes += hunt_event_text_bytes(&list[at]);
@@ -156,20 +157,20 @@ static void read_marked(struct cluster *cluster, const struct query_message *ask
     marks->count = done;
 }
 
-void query_events_read(struct cluster *cluster, const struct query_message *ask,
+void query_events_read(struct cluster *cluster, const struct query_message *request,
                        struct query_reply_message *response)
 {
     struct event_positions *positions = arena_alloc(&cluster->arena, sizeof *positions);
     memset(positions, 0, sizeof *positions);
     response->reached = positions;
-    struct marks marks = find(cluster, ask, response, positions);
-    read_marked(cluster, ask, &marks, response);
-    if (ask->newest || !marks.cut)
+    struct marks marks = find(cluster, request, response, positions);
+    read_marked(cluster, request, &marks, response);
+    if (request->newest || !marks.cut)
         return;
     response->more = true;
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (range_set_has(&response->ranges, range))
-            end_at_last(&marks, ask->cursor, range, &positions->through[range]);
+            end_at_last(&marks, request->cursor, range, &positions->through[range]);
     }
 }
 

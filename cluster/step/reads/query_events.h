@@ -30,7 +30,7 @@ void events_answer(struct cluster *cluster, const struct events *events,
                    const struct range_set *silent, struct events_answer *ret_answer);
 
 /* Reads the ranges in response->ranges into the turn's arena. */
-void query_events_read(struct cluster *cluster, const struct query_message *ask,
+void query_events_read(struct cluster *cluster, const struct query_message *request,
                        struct query_reply_message *response);
 
 #endif

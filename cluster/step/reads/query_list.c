@@ -117,26 +117,26 @@ static const struct engine *engine_of(const struct cluster *cluster, uint32_t ra
     return range_state_engine(cluster->range_replicas[range]->state);
 }
 
-static void scan_range(const struct cluster *cluster, const struct query_message *ask,
+static void scan_range(const struct cluster *cluster, const struct query_message *request,
                        uint32_t range, struct engine_scan *scan)
 {
     const struct engine *engine = engine_of(cluster, range);
-    const struct list_position *beyond = &ask->beyond;
+    const struct list_position *beyond = &request->beyond;
     scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
-    if (ask->kind == ASK_PLAYERS && ask->order >= PLAYERS_MISSES)
-        engine_scan_misses(engine, ask->hunt, ask->order == PLAYERS_WRONG_CODES, scan);
-    else if (ask->kind == ASK_PLAYERS)
-        engine_scan_players(engine, ask->hunt, scan);
-    else if (ask->sold_out)
-        engine_scan_sold_out(engine, ask->hunt, ask->treasure, scan);
-    else if (ask->kind == ASK_FINDERS)
-        engine_scan_claims(engine, ask->hunt, ask->treasure, scan);
-    else if (ask->kind == ASK_PHOTOS)
-        engine_scan_photos(engine, ask->every_hunt ? HUNTS_MAX : ask->hunt,
-                           ask->one_player ? &ask->player : NULL, scan);
+    if (request->kind == ASK_PLAYERS && request->order >= PLAYERS_MISSES)
+        engine_scan_misses(engine, request->hunt, request->order == PLAYERS_WRONG_CODES, scan);
+    else if (request->kind == ASK_PLAYERS)
+        engine_scan_players(engine, request->hunt, scan);
+    else if (request->sold_out)
+        engine_scan_sold_out(engine, request->hunt, request->treasure, scan);
+    else if (request->kind == ASK_FINDERS)
+        engine_scan_claims(engine, request->hunt, request->treasure, scan);
+    else if (request->kind == ASK_PHOTOS)
+        engine_scan_photos(engine, request->every_hunt ? HUNTS_MAX : request->hunt,
+                           request->one_player ? &request->player : NULL, scan);
     else
-        engine_scan_wrong_answers(engine, ask->hunt, ask->late,
-                                  ask->one_player ? &ask->player : NULL, scan);
+        engine_scan_wrong_answers(engine, request->hunt, request->late,
+                                  request->one_player ? &request->player : NULL, scan);
 }
 
 static uint32_t count_ranges(const struct cluster *cluster, const struct range_set *ranges)
@@ -165,22 +165,23 @@ static const struct row_order found_order = {sizeof(struct found_line), compare_
 
 /* Finds the rows' positions. Contents are read after the merge; until then `seq` holds the engine's
  * index of the row. */
-static void find_lines(struct cluster *cluster, const struct query_message *ask,
+static void find_lines(struct cluster *cluster, const struct query_message *request,
                        const struct range_set *ranges, struct lines *lines)
 {
     struct arena *arena = &cluster->arena;
     const uint32_t count = count_ranges(cluster, ranges);
     const uint32_t looks =
         count > 0 ? caps_or(cluster->config.caps.query_looks, LOOKS_MAX) / count : 0;
-    struct selection found = selection_alloc(&found_order, ask->limit, arena);
-    struct engine_scan rolled = {.capacity = ask->limit};
-    rolled.entries = arena_alloc(arena, ask->limit * sizeof *rolled.entries);
+    struct selection found = selection_alloc(&found_order, request->limit, arena);
+    struct engine_scan rolled = {.capacity = request->limit};
+    rolled.entries = arena_alloc(arena, request->limit * sizeof *rolled.entries);
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         if (!range_set_has(ranges, range))
             continue;
-        rolled.before = ask->kind == ASK_PLAYERS && ask->before != 0 ? ask->before : UINT64_MAX;
+        rolled.before =
+            request->kind == ASK_PLAYERS && request->before != 0 ? request->before : UINT64_MAX;
         rolled.looks = looks;
-        scan_range(cluster, ask, range, &rolled);
+        scan_range(cluster, request, range, &rolled);
         for (uint32_t i = 0; i < rolled.count; i++)
             selection_add(
                 &found, &(struct found_line){{rolled.entries[i].hlc, range}, rolled.entries[i].at},
@@ -195,7 +196,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *ask,
         lines->list[i] = (struct list_line){.position = rows[i].position, .seq = rows[i].at};
 }
 
-static void read_players(struct cluster *cluster, const struct query_message *ask,
+static void read_players(struct cluster *cluster, const struct query_message *request,
                          struct lines *lines)
 {
     struct engine_holder *holder = arena_alloc(&cluster->arena, sizeof *holder);
@@ -208,8 +209,8 @@ static void read_players(struct cluster *cluster, const struct query_message *as
         const struct moment now = {
             .hlc = hlc_from_us(cluster->now.physical_us),
             .paused_at_ms = range_state_paused_at_ms(
-                cluster->range_replicas[line->position.range]->state, ask->hunt)};
-        engine_read_holder(engine, line->seq, ask->before, holder);
+                cluster->range_replicas[line->position.range]->state, request->hunt)};
+        engine_read_holder(engine, line->seq, request->before, holder);
         const struct list_line read = {
             .position = line->position,
             .player = holder->player,
@@ -221,7 +222,7 @@ static void read_players(struct cluster *cluster, const struct query_message *as
             .found = holder->found,
             .won = holder->won,
             .treasures = holder->treasures,
-            .counted = ask->order != PLAYERS_PLAIN,
+            .counted = request->order != PLAYERS_PLAIN,
             .joined = holder->joined,
             .misses = holder->misses,
             .wrong_codes = holder->wrong_codes,
@@ -317,43 +318,44 @@ static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, st
 /* A final board can lack a correction that has been acknowledged since, and the list then is not
  * final. A node of an earlier release takes the whole flag from the responses, not from its board.
  */
-static bool may_be_final(const struct cluster *cluster, const struct query_message *ask,
+static bool may_be_final(const struct cluster *cluster, const struct query_message *request,
                          struct range_set left)
 {
     for (uint32_t range = 0; range_set_pop(&left, &range);) {
-        if (!engine_counts_all(engine_of(cluster, range), ask->hunt, ask->before))
+        if (!engine_counts_all(engine_of(cluster, range), request->hunt, request->before))
             return false;
     }
     if (cluster_level(cluster) >= LEVEL_ENDED_LISTS)
         return true;
-    const uint64_t next = epoch_of(ask->before, cluster_settings(cluster)->epoch_ms);
+    const uint64_t next = epoch_of(request->before, cluster_settings(cluster)->epoch_ms);
     struct global_board *board = next > 0 ? cluster_board(cluster, next - 1) : NULL;
-    const bool final = board != NULL && cluster_board_final(cluster, board, ask->hunt);
+    const bool final = board != NULL && cluster_board_final(cluster, board, request->hunt);
     global_board_release(board);
     return final;
 }
 
-void query_list_read(struct cluster *cluster, const struct query_message *ask,
+void query_list_read(struct cluster *cluster, const struct query_message *request,
                      struct query_reply_message *response)
 {
     struct lines lines;
-    lines_init(&lines, ask->limit, arena_alloc(&cluster->arena, lines_bytes(ask->limit)));
-    find_lines(cluster, ask, &response->ranges, &lines);
-    if (ask->kind == ASK_PLAYERS)
-        read_players(cluster, ask, &lines);
-    else if (ask->kind == ASK_FINDERS)
-        read_finders(cluster, ask->sold_out, &lines);
-    else if (ask->kind == ASK_PHOTOS)
+    lines_init(&lines, request->limit, arena_alloc(&cluster->arena, lines_bytes(request->limit)));
+    find_lines(cluster, request, &response->ranges, &lines);
+    if (request->kind == ASK_PLAYERS)
+        read_players(cluster, request, &lines);
+    else if (request->kind == ASK_FINDERS)
+        read_finders(cluster, request->sold_out, &lines);
+    else if (request->kind == ASK_PHOTOS)
         read_photos(cluster, &lines);
     else
         read_wrong_answers(cluster, &lines);
-    if (ask->kind == ASK_PHOTOS)
+    if (request->kind == ASK_PHOTOS)
         response->applied = lowest_applied(cluster, response->ranges);
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;
-    response->final = ask->kind == ASK_PLAYERS && may_be_final(cluster, ask, response->ranges);
-    response->full = ask->kind == ASK_WRONG_ANSWERS &&
+    response->final =
+        request->kind == ASK_PLAYERS && may_be_final(cluster, request, response->ranges);
+    response->full = request->kind == ASK_WRONG_ANSWERS &&
                      cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS &&
-                     has_stopped_keeping(cluster, ask->hunt, response->ranges);
+                     has_stopped_keeping(cluster, request->hunt, response->ranges);
 }

@@ -31,7 +31,7 @@ void lines_merge(struct lines *lines, const struct query_reply_message *response
 struct list_answer lines_page(const struct lines *lines, uint32_t limit);
 
 /* Reads the ranges in response->ranges into the turn's arena. */
-void query_list_read(struct cluster *cluster, const struct query_message *ask,
+void query_list_read(struct cluster *cluster, const struct query_message *request,
                      struct query_reply_message *response);
 
 #endif

@@ -26,7 +26,7 @@ bool query_may_serve(const struct cluster *cluster, uint32_t range)
 /* A request, and the ranges that serve it. */
 struct query_reading {
     struct cluster *cluster;
-    const struct query_message *ask;
+    const struct query_message *request;
     const struct range_set *ranges;
 };
 
@@ -63,14 +63,14 @@ static void read_settled(const struct query_reading *reading, struct query_reply
 static void read_winners_of(const struct query_reading *reading, uint32_t range,
                             struct selection *winners, struct engine_award *own)
 {
-    const struct query_message *ask = reading->ask;
-    struct engine_award_position after = ask->after;
-    uint32_t read = ask->limit, good = 0;
-    while (read == ask->limit && good < ask->limit) {
-        read = engine_awards(engine_of(reading, range), ask->hunt, after, own, ask->limit);
+    const struct query_message *request = reading->request;
+    struct engine_award_position after = request->after;
+    uint32_t read = request->limit, good = 0;
+    while (read == request->limit && good < request->limit) {
+        read = engine_awards(engine_of(reading, range), request->hunt, after, own, request->limit);
         for (uint32_t i = 0; i < read; i++) {
             after = (struct engine_award_position){own[i].treasure, own[i].rank};
-            if (own[i].epoch >= ask->settled_next)
+            if (own[i].epoch >= request->settled_next)
                 continue;
             selection_add(winners, &(struct award_winner){.range = range, .award = own[i]}, 1);
             good++;
@@ -81,7 +81,7 @@ static void read_winners_of(const struct query_reading *reading, uint32_t range,
 static struct selection read_winners(const struct query_reading *reading)
 {
     struct arena *arena = &reading->cluster->arena;
-    const uint32_t limit = reading->ask->limit;
+    const uint32_t limit = reading->request->limit;
     struct selection winners = selection_alloc(&winners_order, limit, arena);
     struct engine_award *own = arena_alloc(arena, limit * sizeof *own);
     for (uint32_t range = 0; next_range(reading, &range); range++)
@@ -91,10 +91,10 @@ static struct selection read_winners(const struct query_reading *reading)
 }
 
 /* Returns a range that has settled exactly to the requested epoch, or NULL if all are past it. */
-static const struct engine *find_level(const struct query_reading *reading)
+static const struct engine *find_at_epoch(const struct query_reading *reading)
 {
     for (uint32_t range = 0; next_range(reading, &range); range++) {
-        if (settle_next(reading, range) == reading->ask->settled_next)
+        if (settle_next(reading, range) == reading->request->settled_next)
             return engine_of(reading, range);
     }
     return NULL;
@@ -102,18 +102,18 @@ static const struct engine *find_level(const struct query_reading *reading)
 
 /* The cluster-wide award count at the requested epoch. A range at exactly that epoch knows it.
  * Otherwise returns the highest local rank, and the requester takes the maximum. */
-static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *level,
+static uint32_t awarded_by_then(const struct query_reading *reading, const struct engine *at_epoch,
                                 uint16_t treasure)
 {
-    const struct query_message *ask = reading->ask;
+    const struct query_message *request = reading->request;
     uint32_t awarded = 0;
-    if (ask->settled_next == 0)
+    if (request->settled_next == 0)
         return 0;
-    if (level != NULL)
-        return engine_awarded(level, ask->hunt, treasure);
+    if (at_epoch != NULL)
+        return engine_awarded(at_epoch, request->hunt, treasure);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
-        const uint32_t own = engine_awarded_through(engine_of(reading, range), ask->hunt, treasure,
-                                                    ask->settled_next - 1);
+        const uint32_t own = engine_awarded_through(engine_of(reading, range), request->hunt,
+                                                    treasure, request->settled_next - 1);
         awarded = own > awarded ? own : awarded;
     }
     return awarded;
@@ -123,22 +123,22 @@ static uint32_t awarded_by_then(const struct query_reading *reading, const struc
 static void read_treasures(const struct query_reading *reading,
                            struct query_reply_message *response)
 {
-    const struct query_message *ask = reading->ask;
+    const struct query_message *request = reading->request;
     uint32_t first = 0;
     if (!next_range(reading, &first))
         return;
-    const struct engine *any = engine_of(reading, first), *level = find_level(reading);
-    const bool full = response->winner_count == ask->limit;
+    const struct engine *any = engine_of(reading, first), *at_epoch = find_at_epoch(reading);
+    const bool full = response->winner_count == request->limit;
     const uint32_t end = full ? response->winners[response->winner_count - 1].award.treasure + 1U
                               : TREASURE_NUMBERS_MAX;
     struct treasure_report *list = arena_alloc(&reading->cluster->arena, end * sizeof *list);
-    for (uint32_t number = ask->after.treasure; number < end; number++) {
+    for (uint32_t number = request->after.treasure; number < end; number++) {
         /* Counts only rise, so most treasures need no look at every range. */
-        const bool awarded = engine_awarded(any, ask->hunt, (uint16_t)number) > 0;
+        const bool awarded = engine_awarded(any, request->hunt, (uint16_t)number) > 0;
         const struct treasure_report treasure = {
             .treasure = (uint16_t)number,
-            .supply = engine_supply(any, ask->hunt, (uint16_t)number),
-            .awarded = awarded ? awarded_by_then(reading, level, (uint16_t)number) : 0,
+            .supply = engine_supply(any, request->hunt, (uint16_t)number),
+            .awarded = awarded ? awarded_by_then(reading, at_epoch, (uint16_t)number) : 0,
         };
         if (treasure.supply > 0 || treasure.awarded > 0)
             list[response->treasure_count++] = treasure;
@@ -153,9 +153,10 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
     for (uint32_t i = 0; i < winners.count; i++) {
         struct award_winner *winner = &list[i];
         const struct engine *engine = engine_of(reading, winner->range);
-        (void)engine_name(engine, reading->ask->hunt, &winner->award.player, &winner->name);
-        if (reading->ask->before != 0)
-            engine_award_before(engine, reading->ask->hunt, reading->ask->before, &winner->award);
+        (void)engine_name(engine, reading->request->hunt, &winner->award.player, &winner->name);
+        if (reading->request->before != 0)
+            engine_award_before(engine, reading->request->hunt, reading->request->before,
+                                &winner->award);
     }
     response->winners = list;
     response->winner_count = winners.count;
@@ -167,21 +168,21 @@ static void read_awards(const struct query_reading *reading, struct query_reply_
 /* Looks up a local player's name, and their score on the requester's board. */
 static void look_up_neighbour(const struct query_reading *reading, struct neighbour *neighbour)
 {
-    const struct query_message *ask = reading->ask;
+    const struct query_message *request = reading->request;
     const struct engine *engine = engine_of(reading, neighbour->entry.range);
     const struct player_id *player = &neighbour->entry.player;
-    neighbour->counted = engine_known_before(engine, ask->hunt, player, ask->before);
-    neighbour->score = engine_score_before(engine, ask->hunt, player, ask->before);
+    neighbour->counted = engine_known_before(engine, request->hunt, player, request->before);
+    neighbour->score = engine_score_before(engine, request->hunt, player, request->before);
     if (cluster_level(reading->cluster) >= LEVEL_AROUND_NAMES)
-        (void)engine_name(engine, ask->hunt, player, &neighbour->name);
+        (void)engine_name(engine, request->hunt, player, &neighbour->name);
 }
 
 static void read_board_entry(const struct query_reading *reading,
                              struct query_reply_message *response)
 {
     for (uint32_t range = 0; next_range(reading, &range) && !response->known; range++)
-        response->known = engine_board_entry(engine_of(reading, range), reading->ask->hunt,
-                                             &reading->ask->player, &response->self.entry);
+        response->known = engine_board_entry(engine_of(reading, range), reading->request->hunt,
+                                             &reading->request->player, &response->self.entry);
     if (response->known)
         look_up_neighbour(reading, &response->self);
 }
@@ -214,15 +215,15 @@ static void finish_side(const struct query_reading *reading, const struct select
 static void read_around(const struct query_reading *reading, struct query_reply_message *response)
 {
     struct arena *arena = &reading->cluster->arena;
-    const uint32_t limit = reading->ask->limit;
+    const uint32_t limit = reading->request->limit;
     struct selection above = selection_alloc(&above_order, limit, arena);
     struct selection below = selection_alloc(&below_order, limit, arena);
     struct engine_neighbours own = {.limit = limit};
     own.above = arena_alloc(arena, limit * sizeof *own.above);
     own.below = arena_alloc(arena, limit * sizeof *own.below);
     for (uint32_t range = 0; next_range(reading, &range); range++) {
-        engine_neighbours(engine_of(reading, range), reading->ask->hunt, &reading->ask->centre,
-                          &own);
+        engine_neighbours(engine_of(reading, range), reading->request->hunt,
+                          &reading->request->centre, &own);
         add_side(&above, own.above, own.above_count);
         add_side(&below, own.below, own.below_count);
     }
@@ -241,16 +242,16 @@ static void read_around(const struct query_reading *reading, struct query_reply_
 /* Returns false if the range lags behind the request: a partitioned former leader may lack a
  * settlement or the end of the board's epoch. Below LEVEL_SCATTER or without a leader no other node
  * could serve it, so a replica responds with what it has. */
-static bool is_caught_up(const struct cluster *cluster, const struct query_message *ask,
+static bool is_caught_up(const struct cluster *cluster, const struct query_message *request,
                          uint32_t range)
 {
     const struct range_state *state = cluster->range_replicas[range]->state;
-    switch (ask->kind) {
+    switch (request->kind) {
     case ASK_SETTLED:
     case ASK_USAGE:
         return true;
     case ASK_AWARDS:
-        return range_state_settle_next(state) >= ask->settled_next;
+        return range_state_settle_next(state) >= request->settled_next;
     case ASK_BOARD_ENTRY:
     case ASK_AROUND:
     case ASK_PLAYERS:
@@ -261,45 +262,45 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
         return cluster_level(cluster) < LEVEL_SCATTER ||
                cluster_behind_since_ms(cluster, range) != 0 ||
                epoch_start(range_state_open_epoch(state), cluster_settings(cluster)->epoch_ms) >=
-                   ask->before;
+                   request->before;
     }
     UNREACHABLE();
 }
 
 /* A sender that missed a hunt's deletion must not mistake an empty result for that of a new hunt
  * with the same id. */
-static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *ask)
+static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *request)
 {
-    return ask->kind != ASK_SETTLED && ask->kind != ASK_USAGE && !ask->every_hunt &&
-           range_state_hunt_ended(local->state, ask->hunt);
+    return request->kind != ASK_SETTLED && request->kind != ASK_USAGE && !request->every_hunt &&
+           range_state_hunt_ended(local->state, request->hunt);
 }
 
 /* A follower too can serve events, because the response says how far it has applied. */
-static bool can_serve(const struct cluster *cluster, const struct query_message *ask,
+static bool can_serve(const struct cluster *cluster, const struct query_message *request,
                       uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
-    const bool reads = ask->kind == ASK_EVENTS ? cluster_range_readable(cluster, range)
-                                               : query_may_serve(cluster, range);
-    return reads && !is_of_ended_hunt(local, ask) && is_caught_up(cluster, ask, range);
+    const bool reads = request->kind == ASK_EVENTS ? cluster_range_readable(cluster, range)
+                                                   : query_may_serve(cluster, range);
+    return reads && !is_of_ended_hunt(local, request) && is_caught_up(cluster, request, range);
 }
 
-void query_read(struct cluster *cluster, const struct query_message *ask,
+void query_read(struct cluster *cluster, const struct query_message *request,
                 struct query_reply_message *ret_response)
 {
-    CHECK(ask->limit >= 1);
-    CHECK(ask->limit <= ASK_LIMIT_MAX);
-    *ret_response = (struct query_reply_message){.number = ask->number, .kind = ask->kind};
+    CHECK(request->limit >= 1);
+    CHECK(request->limit <= ASK_LIMIT_MAX);
+    *ret_response = (struct query_reply_message){.number = request->number, .kind = request->kind};
     const struct query_reading reading = {
-        .cluster = cluster, .ask = ask, .ranges = &ret_response->ranges};
+        .cluster = cluster, .request = request, .ranges = &ret_response->ranges};
     for (uint32_t range = 0; range < cluster->range_end; range++) {
-        if (!range_set_has(&ask->ranges, range) || !can_serve(cluster, ask, range))
+        if (!range_set_has(&request->ranges, range) || !can_serve(cluster, request, range))
             continue;
         range_set_add(&ret_response->ranges, range);
         ret_response->behind_since_ms = stale_reads_earlier(
             ret_response->behind_since_ms, cluster_behind_since_ms(cluster, range));
     }
-    switch (ask->kind) {
+    switch (request->kind) {
     case ASK_SETTLED:
         read_settled(&reading, ret_response);
         return;
@@ -316,10 +317,10 @@ void query_read(struct cluster *cluster, const struct query_message *ask,
     case ASK_FINDERS:
     case ASK_WRONG_ANSWERS:
     case ASK_PHOTOS:
-        query_list_read(cluster, ask, ret_response);
+        query_list_read(cluster, request, ret_response);
         return;
     case ASK_EVENTS:
-        query_events_read(cluster, ask, ret_response);
+        query_events_read(cluster, request, ret_response);
         return;
     case ASK_USAGE:
         query_usage_read(cluster, ret_response);

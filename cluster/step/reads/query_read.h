@@ -14,7 +14,7 @@ struct cluster;
 bool query_may_serve(const struct cluster *cluster, uint32_t range);
 
 /* Reads those requested ranges that this node may serve, into the turn's arena. */
-void query_read(struct cluster *cluster, const struct query_message *ask,
+void query_read(struct cluster *cluster, const struct query_message *request,
                 struct query_reply_message *ret_response);
 
 #endif

@@ -163,25 +163,25 @@ static bool may_advance(const struct cluster *cluster)
 static void read_here(struct cluster *cluster, struct scatter *scatter)
 {
     struct query_reply_message response;
-    query_read(cluster, &scatter->ask, &response);
+    query_read(cluster, &scatter->request, &response);
     if (range_set_empty(&response.ranges))
         return;
-    range_set_remove(&scatter->ask.ranges, &response.ranges);
+    range_set_remove(&scatter->request.ranges, &response.ranges);
     add_response(cluster, scatter, &response);
 }
 
 /* Finds or adds the node's request from `first` on. Returns NULL if the table is full. */
-static struct asked *find_asked(struct scatter *scatter, uint32_t first, uint64_t node)
+static struct sent_request *find_or_add_sent(struct scatter *scatter, uint32_t first, uint64_t node)
 {
-    for (uint32_t i = first; i < scatter->asked_count; i++) {
-        if (scatter->asked[i].node == node)
-            return &scatter->asked[i];
+    for (uint32_t i = first; i < scatter->sent_count; i++) {
+        if (scatter->sent[i].node == node)
+            return &scatter->sent[i];
     }
-    if (scatter->asked_count == NODES_MAX)
+    if (scatter->sent_count == NODES_MAX)
         return NULL;
-    struct asked *asked = &scatter->asked[scatter->asked_count++];
-    *asked = (struct asked){.node = node};
-    return asked;
+    struct sent_request *sent = &scatter->sent[scatter->sent_count++];
+    *sent = (struct sent_request){.node = node};
+    return sent;
 }
 
 /* The id includes the boot number, so responses from before a restart do not match. */
@@ -190,58 +190,59 @@ static uint64_t next_number(struct cluster *cluster)
     return cluster->config.self.boot << 32 | ++cluster->scatters.last_number;
 }
 
-static void send_asked(struct cluster *cluster, const struct scatter *scatter, struct asked *asked)
+static void send_request(struct cluster *cluster, const struct scatter *scatter,
+                         struct sent_request *sent)
 {
-    struct query_message *ask = arena_alloc(&cluster->arena, sizeof *ask);
-    asked->number = next_number(cluster);
-    *ask = scatter->ask;
-    ask->number = asked->number;
-    ask->ranges = asked->ranges;
-    asked->sent_ms = cluster_now_ms(cluster);
-    cluster_send(cluster, asked->node, &(struct message){.kind = MESSAGE_QUERY, .query = ask});
+    struct query_message *request = arena_alloc(&cluster->arena, sizeof *request);
+    sent->number = next_number(cluster);
+    *request = scatter->request;
+    request->number = sent->number;
+    request->ranges = sent->ranges;
+    sent->sent_ms = cluster_now_ms(cluster);
+    cluster_send(cluster, sent->node, &(struct message){.kind = MESSAGE_QUERY, .query = request});
 }
 
 /* Returns the next replica's node to ask for a stale read, or 0. Only some may be readable. */
 static uint64_t next_holder(const struct cluster *cluster, const struct scatter *scatter,
                             uint32_t range)
 {
-    return leaders_next_holder(cluster, range, scatter->holders_asked[range]);
+    return leaders_next_holder(cluster, range, scatter->holders_tried[range]);
 }
 
 /* Sends each leader one request for all of its outstanding ranges. */
-static void ask_others(struct cluster *cluster, struct scatter *scatter)
+static void query_peers(struct cluster *cluster, struct scatter *scatter)
 {
-    const uint32_t first = scatter->asked_count;
+    const uint32_t first = scatter->sent_count;
     const uint32_t ranges = cluster_settings(cluster)->ranges;
     scatter->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
     if (!effects_have_space(cluster->effects, GROUP_EFFECTS_MAX + NODES_MAX))
         return;
     for (uint32_t range = 0; range < ranges; range++) {
-        if (!range_set_has(&scatter->ask.ranges, range))
+        if (!range_set_has(&scatter->request.ranges, range))
             continue;
         const uint64_t holder =
             cluster_behind_since_ms(cluster, range) != 0 ? next_holder(cluster, scatter, range) : 0;
         const uint64_t node = holder != 0 ? holder : leader_retry_peer(cluster, range);
         if (node == 0)
             continue;
-        struct asked *asked = find_asked(scatter, first, node);
-        if (asked == NULL)
+        struct sent_request *sent = find_or_add_sent(scatter, first, node);
+        if (sent == NULL)
             break; /* a later tick sends the rest */
         if (holder != 0)
-            scatter->holders_asked[range]++;
-        range_set_add(&asked->ranges, range);
-        range_set_drop(&scatter->ask.ranges, range);
+            scatter->holders_tried[range]++;
+        range_set_add(&sent->ranges, range);
+        range_set_drop(&scatter->request.ranges, range);
     }
-    for (uint32_t i = first; i < scatter->asked_count; i++)
-        send_asked(cluster, scatter, &scatter->asked[i]);
+    for (uint32_t i = first; i < scatter->sent_count; i++)
+        send_request(cluster, scatter, &scatter->sent[i]);
 }
 
 /* Sends the system group's leader a request for no ranges. It is not retried. */
-static void ask_system_leader(struct cluster *cluster, struct scatter *scatter)
+static void query_system_leader(struct cluster *cluster, struct scatter *scatter)
 {
     const uint64_t leader = cluster_range_live_leader(cluster, GROUP_SYSTEM);
     if (leader != 0 && leader != cluster->config.node && cluster_has_capacity(cluster))
-        send_asked(cluster, scatter, find_asked(scatter, 0, leader));
+        send_request(cluster, scatter, find_or_add_sent(scatter, 0, leader));
 }
 
 /* Marks ranges for retry after `node` timed out or did not serve them. */
@@ -252,27 +253,28 @@ static void requeue(struct cluster *cluster, struct scatter *scatter,
         if (range_set_has(ranges, range))
             router_forget(&cluster->router, range, node);
     }
-    range_set_unite(&scatter->ask.ranges, ranges);
+    range_set_unite(&scatter->request.ranges, ranges);
 }
 
-static void drop_asked(struct scatter *scatter, struct asked *asked)
+static void drop_sent(struct scatter *scatter, struct sent_request *sent)
 {
-    *asked = scatter->asked[--scatter->asked_count];
+    *sent = scatter->sent[--scatter->sent_count];
 }
 
 /* --- Rounds ----------------------------------------------------------------------------------- */
 
 static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
 {
-    scatter->ask.kind = kind;
-    memset(scatter->holders_asked, 0, sizeof scatter->holders_asked);
-    if (kind == ASK_BOARD_ENTRY || scatter->ask.one_player) {
+    scatter->request.kind = kind;
+    memset(scatter->holders_tried, 0, sizeof scatter->holders_tried);
+    if (kind == ASK_BOARD_ENTRY || scatter->request.one_player) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
-        range_set_add(&scatter->ask.ranges, hash_range(hash_player(&scatter->ask.player), ranges));
+        range_set_add(&scatter->request.ranges,
+                      hash_range(hash_player(&scatter->request.player), ranges));
         return;
     }
     for (uint32_t range = 0; range < cluster_settings(cluster)->ranges; range++)
-        range_set_add(&scatter->ask.ranges, range);
+        range_set_add(&scatter->request.ranges, range);
 }
 
 /* Selects the pinned epoch, or else the last settled one. Epochs before the first count as settled,
@@ -285,14 +287,14 @@ static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
         refuse(cluster, scatter, STATUS_NOT_FOUND);
         return false;
     }
-    scatter->ask.settled_next = query->pinned ? query->epoch + 1 : scatter->settled_next;
+    scatter->request.settled_next = query->pinned ? query->epoch + 1 : scatter->settled_next;
     return true;
 }
 
 /* Starts the next round, or sends the reply and returns false. */
 static bool next(struct cluster *cluster, struct scatter *scatter)
 {
-    switch (scatter->ask.kind) {
+    switch (scatter->request.kind) {
     case ASK_SETTLED:
         if (!choose_epoch(cluster, scatter))
             return false;
@@ -303,7 +305,7 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
         return false;
     case ASK_BOARD_ENTRY:
         if (scatter->known) {
-            scatter->ask.centre = scatter->self.entry;
+            scatter->request.centre = scatter->self.entry;
             begin(cluster, scatter, ASK_AROUND);
             return true;
         }
@@ -330,17 +332,17 @@ static bool next(struct cluster *cluster, struct scatter *scatter)
 
 static bool is_answered(const struct scatter *scatter)
 {
-    return scatter->asked_count == 0 && range_set_empty(&scatter->ask.ranges);
+    return scatter->sent_count == 0 && range_set_empty(&scatter->request.ranges);
 }
 
 /* Requests the outstanding ranges, and advances through every round that completes. */
 static void advance(struct cluster *cluster, struct scatter *scatter)
 {
     do {
-        if (!range_set_empty(&scatter->ask.ranges))
+        if (!range_set_empty(&scatter->request.ranges))
             read_here(cluster, scatter);
-        if (!range_set_empty(&scatter->ask.ranges))
-            ask_others(cluster, scatter);
+        if (!range_set_empty(&scatter->request.ranges))
+            query_peers(cluster, scatter);
     } while (is_answered(scatter) && next(cluster, scatter));
 }
 
@@ -382,29 +384,29 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
     if (scatter != NULL) {
         scatter->query = *query;
         scatter->view = view;
-        scatter->ask = (struct query_message){.hunt = query->hunt,
-                                              .limit = query->limit,
-                                              .after = query->after,
-                                              .player = query->player,
-                                              .before = query->current ? 0 : view.end,
-                                              .beyond = query->beyond,
-                                              .treasure = query->treasure,
-                                              .order = query->order,
-                                              .one_player = query->one_player,
-                                              .late = query->late,
-                                              .sold_out = query->sold_out,
-                                              .types = query->types,
-                                              .newest = query->newest,
-                                              .until = query->before};
+        scatter->request = (struct query_message){.hunt = query->hunt,
+                                                  .limit = query->limit,
+                                                  .after = query->after,
+                                                  .player = query->player,
+                                                  .before = query->current ? 0 : view.end,
+                                                  .beyond = query->beyond,
+                                                  .treasure = query->treasure,
+                                                  .order = query->order,
+                                                  .one_player = query->one_player,
+                                                  .late = query->late,
+                                                  .sold_out = query->sold_out,
+                                                  .types = query->types,
+                                                  .newest = query->newest,
+                                                  .until = query->before};
         /* One extra row shows whether another page follows. */
-        scatter->ask.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
+        scatter->request.limit += query->kind != QUERY_AROUND && query->kind != QUERY_EVENTS;
         if (query->kind == QUERY_AWARDS && cluster_level(cluster) >= LEVEL_FROZEN_FIXED)
-            scatter->ask.before = query->before;
-        scatter->ask.every_hunt = query->kind == QUERY_PHOTOS && query->hunt == HUNTS_MAX;
-        if (query->kind == QUERY_USAGE || scatter->ask.every_hunt)
-            scatter->ask.hunt = 0; /* unused, but must be a hunt's number */
+            scatter->request.before = query->before;
+        scatter->request.every_hunt = query->kind == QUERY_PHOTOS && query->hunt == HUNTS_MAX;
+        if (query->kind == QUERY_USAGE || scatter->request.every_hunt)
+            scatter->request.hunt = 0; /* unused, but must be a hunt's number */
         if (query->before == 0)
-            scatter->ask.until = UINT64_MAX;
+            scatter->request.until = UINT64_MAX;
     }
     if (scatter == NULL || !gather_init(scatter)) {
         free(scatter);
@@ -461,9 +463,9 @@ void scatter_start(struct cluster *cluster, const struct query *query)
         query_reject(cluster, query->request_id, STATUS_UNSUPPORTED);
         return;
     }
-    const bool can_ask =
+    const bool can_query =
         cluster->started && (cluster_level(cluster) >= LEVEL_SCATTER || reads_all(cluster));
-    const enum status status = cluster_settings(cluster) != NULL && can_ask
+    const enum status status = cluster_settings(cluster) != NULL && can_query
                                    ? open_scatter(cluster, query, &scatter)
                                    : STATUS_NOT_LEADER;
     if (status != STATUS_OK) {
@@ -472,16 +474,16 @@ void scatter_start(struct cluster *cluster, const struct query *query)
     }
     begin(cluster, scatter, first_kind(query->kind));
     if (query->kind == QUERY_USAGE)
-        ask_system_leader(cluster, scatter);
+        query_system_leader(cluster, scatter);
     advance(cluster, scatter);
 }
 
 /* Returns NULL if the request was retried or is unknown. */
-static struct asked *find_number(struct scatter *scatter, uint64_t node, uint64_t number)
+static struct sent_request *find_number(struct scatter *scatter, uint64_t node, uint64_t number)
 {
-    for (uint32_t i = 0; i < scatter->asked_count; i++) {
-        if (scatter->asked[i].number == number && scatter->asked[i].node == node)
-            return &scatter->asked[i];
+    for (uint32_t i = 0; i < scatter->sent_count; i++) {
+        if (scatter->sent[i].number == number && scatter->sent[i].node == node)
+            return &scatter->sent[i];
     }
     return NULL;
 }
@@ -490,18 +492,18 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
                       const struct query_reply_message *response)
 {
     struct scatter *scatter = cluster->scatters.open;
-    struct asked *asked = NULL;
+    struct sent_request *sent = NULL;
     for (; scatter != NULL; scatter = scatter->next) {
-        asked = find_number(scatter, node, response->number);
-        if (asked != NULL)
+        sent = find_number(scatter, node, response->number);
+        if (sent != NULL)
             break;
     }
-    if (asked == NULL || response->kind != scatter->ask.kind ||
-        !range_set_holds(&asked->ranges, &response->ranges))
+    if (sent == NULL || response->kind != scatter->request.kind ||
+        !range_set_holds(&sent->ranges, &response->ranges))
         return;
-    struct range_set left = asked->ranges;
+    struct range_set left = sent->ranges;
     range_set_remove(&left, &response->ranges);
-    drop_asked(scatter, asked);
+    drop_sent(scatter, sent);
     if (!range_set_empty(&response->ranges) || response->has_throttled)
         add_response(cluster, scatter, response);
     requeue(cluster, scatter, &left, node);
@@ -512,25 +514,25 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
 /* Abandons overdue requests. */
 static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
 {
-    for (uint32_t i = scatter->asked_count; i-- > 0;) {
-        struct asked *asked = &scatter->asked[i];
-        if (!leader_retry_overdue(cluster, asked->node, asked->sent_ms))
+    for (uint32_t i = scatter->sent_count; i-- > 0;) {
+        struct sent_request *sent = &scatter->sent[i];
+        if (!leader_retry_overdue(cluster, sent->node, sent->sent_ms))
             continue;
-        requeue(cluster, scatter, &asked->ranges, asked->node);
-        drop_asked(scatter, asked);
+        requeue(cluster, scatter, &sent->ranges, sent->node);
+        drop_sent(scatter, sent);
     }
 }
 
 /* Returns true if all ranges that have yet to respond are lost, with no replica left to ask. */
 static bool is_hopeless(const struct cluster *cluster, const struct scatter *scatter)
 {
-    struct range_set left = scatter->ask.ranges;
+    struct range_set left = scatter->request.ranges;
     for (uint32_t range = 0; range_set_pop(&left, &range);) {
         if (!cluster_range_lost(cluster, range) || cluster_range_readable(cluster, range) ||
             next_holder(cluster, scatter, range) != 0)
             return false;
     }
-    return scatter->asked_count == 0 && !is_answered(scatter);
+    return scatter->sent_count == 0 && !is_answered(scatter);
 }
 
 /* Ends the query, listing the ranges that did not respond. */
@@ -563,7 +565,7 @@ void scatter_tick(struct cluster *cluster)
     while (scatter != NULL && cluster_has_capacity(cluster)) {
         struct scatter *following = scatter->next;
         requeue_overdue(cluster, scatter);
-        const bool due = is_answered(scatter) || (!range_set_empty(&scatter->ask.ranges) &&
+        const bool due = is_answered(scatter) || (!range_set_empty(&scatter->request.ranges) &&
                                                   now_ms >= scatter->not_before_ms);
         if (now_ms >= scatter->deadline_ms || !cluster->started || is_hopeless(cluster, scatter))
             give_up(cluster, scatter);

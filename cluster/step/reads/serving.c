@@ -7,10 +7,10 @@
 #include "cluster/step/replicas/quiesce.h"
 #include "cluster/step/state.h"
 
-struct waiting_ask {
-    struct waiting_ask *next;
+struct queued_request {
+    struct queued_request *next;
     uint64_t node;
-    struct query_message ask;
+    struct query_message request;
     struct event_positions cursor[]; /* if the request has one */
 };
 
@@ -33,29 +33,29 @@ static bool may_serve(const struct cluster *cluster)
     return cluster->serving.work < apply_budget_slice(cluster);
 }
 
-static void serve(struct cluster *cluster, uint64_t node, const struct query_message *ask)
+static void serve(struct cluster *cluster, uint64_t node, const struct query_message *request)
 {
     struct query_reply_message *response = arena_alloc(&cluster->arena, sizeof *response);
-    query_read(cluster, ask, response);
+    query_read(cluster, request, response);
     cluster->serving.work += serving_work(response);
     cluster_send(cluster, node,
                  &(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = response});
 }
 
-static void enqueue(struct serving *serving, uint64_t node, const struct query_message *ask)
+static void enqueue(struct serving *serving, uint64_t node, const struct query_message *request)
 {
     const size_t bytes =
-        sizeof(struct waiting_ask) + (ask->cursor != NULL ? sizeof *ask->cursor : 0);
-    struct waiting_ask *waiting = serving->count < SERVING_WAITING_MAX ? malloc(bytes) : NULL;
+        sizeof(struct queued_request) + (request->cursor != NULL ? sizeof *request->cursor : 0);
+    struct queued_request *waiting = serving->count < SERVING_WAITING_MAX ? malloc(bytes) : NULL;
     if (waiting == NULL)
         return;
-    *waiting = (struct waiting_ask){.node = node, .ask = *ask};
-    if (ask->cursor != NULL) {
-        waiting->cursor[0] = *ask->cursor;
-        waiting->ask.cursor = waiting->cursor;
+    *waiting = (struct queued_request){.node = node, .request = *request};
+    if (request->cursor != NULL) {
+        waiting->cursor[0] = *request->cursor;
+        waiting->request.cursor = waiting->cursor;
     }
-    struct waiting_ask **link = &serving->first;
-    while (*link != NULL && (*link)->ask.limit <= ask->limit)
+    struct queued_request **link = &serving->first;
+    while (*link != NULL && (*link)->request.limit <= request->limit)
         link = &(*link)->next;
     waiting->next = *link;
     *link = waiting;
@@ -64,20 +64,20 @@ static void enqueue(struct serving *serving, uint64_t node, const struct query_m
 
 static void dequeue(struct serving *serving)
 {
-    struct waiting_ask *waiting = serving->first;
+    struct queued_request *waiting = serving->first;
     serving->first = waiting->next;
     serving->count--;
     free(waiting);
 }
 
-void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *ask)
+void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *request)
 {
     if (cluster_settings(cluster) == NULL || node == 0)
         return;
     if (cluster->serving.count == 0 && may_serve(cluster))
-        serve(cluster, node, ask);
+        serve(cluster, node, request);
     else
-        enqueue(&cluster->serving, node, ask);
+        enqueue(&cluster->serving, node, request);
 }
 
 void serving_tick(struct cluster *cluster)
@@ -85,7 +85,7 @@ void serving_tick(struct cluster *cluster)
     struct serving *serving = &cluster->serving;
     serving->work = 0;
     while (serving->count > 0 && may_serve(cluster) && cluster_has_capacity(cluster)) {
-        serve(cluster, serving->first->node, &serving->first->ask);
+        serve(cluster, serving->first->node, &serving->first->request);
         dequeue(serving);
         quiesce_wake(cluster);
     }

@@ -16,7 +16,7 @@
 struct cluster;
 
 struct serving {
-    struct waiting_ask *first;
+    struct queued_request *first;
     uint32_t count;
     uint64_t work; /* since the last tick */
 };
@@ -24,7 +24,7 @@ struct serving {
 /* Returns the work of reading a response, or of merging it. */
 uint64_t serving_work(const struct query_reply_message *response);
 
-void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *ask);
+void serving_handle(struct cluster *cluster, uint64_t node, const struct query_message *request);
 void serving_tick(struct cluster *cluster);
 void serving_free(struct cluster *cluster);
 

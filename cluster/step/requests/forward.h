@@ -84,7 +84,7 @@ void forward_remarked(struct cluster *cluster, uint64_t node,
  * actions are skipped. */
 void forward_answer(struct cluster *cluster, const struct flight *flight,
                     const struct result *results);
-/* Instead tells those nodes to retry at the range's new leader. */
+/* Instead redirects those nodes to the range's new leader. */
 void forward_redirect(struct cluster *cluster, const struct flight *flight, uint32_t range);
 
 #endif

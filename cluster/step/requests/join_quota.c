@@ -136,7 +136,7 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
         request_slots(cluster, hunt, range, used);
     /* A node without a replica would otherwise hear of the slots only at its next poll. */
     if (cluster_system_current(cluster))
-        join_ask_soon(cluster);
+        join_pull_soon(cluster);
     return JOIN_QUOTA_PENDING;
 }
 

@@ -55,12 +55,12 @@ uint64_t leaders_live_holder(const struct cluster *cluster, uint32_t group, uint
     return 0;
 }
 
-uint64_t leaders_next_holder(const struct cluster *cluster, uint32_t range, uint32_t asked)
+uint64_t leaders_next_holder(const struct cluster *cluster, uint32_t range, uint32_t tried)
 {
     const struct placed *placed = &system_state_placement(cluster->system)->groups[range];
     for (uint32_t i = 0, live = 0; i < placed->count; i++) {
         const uint64_t node = placed->list[i].node;
-        if (node != cluster->config.node && !membership_gone(cluster, node) && live++ == asked)
+        if (node != cluster->config.node && !membership_gone(cluster, node) && live++ == tried)
             return node;
     }
     return 0;
@@ -152,7 +152,7 @@ uint64_t cluster_system_leader(const struct cluster *cluster)
     const uint64_t leader = group != NULL ? unless_gone(cluster, group_leader_node(group)) : 0;
     if (leader != 0 || cluster_settings(cluster) == NULL)
         return leader;
-    return leaders_live_holder(cluster, GROUP_SYSTEM, cluster_now_ms(cluster) / JOIN_ASK_MS);
+    return leaders_live_holder(cluster, GROUP_SYSTEM, cluster_now_ms(cluster) / JOIN_REQUEST_MS);
 }
 
 /* The sender cannot tell a follower from a replica that is still empty, or was just removed. */

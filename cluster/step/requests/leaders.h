@@ -22,9 +22,9 @@ uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range);
  * values of `turn` rotate through them. */
 uint64_t leaders_live_holder(const struct cluster *cluster, uint32_t group, uint64_t turn);
 
-/* Returns the live peer with a replica of the range that follows the first `asked` of them, or 0.
+/* Returns the live peer with a replica of the range that follows the first `tried` of them, or 0.
  * The oldest replica is first, because those that were placed during an outage are empty. */
-uint64_t leaders_next_holder(const struct cluster *cluster, uint32_t range, uint32_t asked);
+uint64_t leaders_next_holder(const struct cluster *cluster, uint32_t range, uint32_t tried);
 
 /* Sends a message to the system group's leader, or to all its replicas if this node does not know
  * which one leads. Returns false, sending nothing, if this node leads. Needs the settings. */
