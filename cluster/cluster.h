@@ -356,7 +356,7 @@ const struct settings *cluster_settings(const struct cluster *cluster);
 uint64_t cluster_system_index(const struct cluster *cluster);
 /* The settings that can change. Never NULL; all values are zero until they are known. */
 const struct live_settings *cluster_live_settings(const struct cluster *cluster);
-/* The replication factor, which is one of them. */
+/* The replication factor, from the live settings. */
 uint32_t cluster_replicas(const struct cluster *cluster);
 /* Returns the round trip that timeouts allow for: the cluster's setting, or this node's configured
  * value while that setting is unknown or 0, as it is after an upgrade. */

@@ -29,8 +29,8 @@ bool cluster_hunt_outdated(const struct cluster *cluster, const struct hunt *hun
  * off without a lease: the write would reach the range under a stale number on reconnecting. */
 bool cluster_may_hold_write(const struct cluster *cluster, const struct player_id *player);
 
-/* False if that holds for no player, as just after a restart. The hunt that this node knows under
- * an id may then be an earlier one, so its rules must not reject a write either. */
+/* False if no write may be held for any player, as just after a restart. The hunt that this node
+ * knows under an id may then be an earlier one, so its rules must not reject a write either. */
 bool cluster_may_hold_any_write(const struct cluster *cluster);
 
 #endif

@@ -97,7 +97,6 @@ void cluster_free(struct cluster *cluster)
     free(cluster);
 }
 
-/* Handles queries and commands. */
 static void handle_request(struct cluster *cluster, const struct cluster_event *event)
 {
     switch (event->kind) {
@@ -277,7 +276,8 @@ enum status cluster_step(struct cluster *cluster, const struct now *now,
 
     const size_t proposed_bytes = cluster->proposed_bytes;
     enum status status = dispatch(cluster, event);
-    /* Batching an action changes no group, and happens thousands of times per turn. */
+    /* Batching an action changes no group, and happens thousands of times per turn, so such a step
+     * skips dispatch_work(). */
     const bool gathered = (event->kind == EVENT_ACTIONS || event->kind == EVENT_FORWARD) &&
                           cluster->proposed_bytes == proposed_bytes;
     if (status == STATUS_OK && cluster->started && !gathered)

@@ -39,7 +39,7 @@ struct group_turn cluster_group_turn(struct cluster *cluster)
 
 bool cluster_has_capacity(const struct cluster *cluster)
 {
-    /* Applying an entry adds a few effects to the group's own. */
+    /* Applying an entry adds a few effects to the group's own, so twice as many must fit. */
     const struct caps *caps = &cluster->config.caps;
     return effects_have_space(cluster->effects, 2 * GROUP_EFFECTS_MAX) &&
            cluster->effects->count < caps_or(caps->step_effects, EFFECTS_MAX) &&

@@ -44,8 +44,8 @@ static uint64_t lead_ms(const struct cluster *cluster, uint64_t bytes)
     return ms < DECIDING_LEAD_MS_MAX ? ms : DECIDING_LEAD_MS_MAX;
 }
 
-/* Recovery tells a deleted hunt from its successor with the same id by the order of their epochs.
- */
+/* Recovery tells a deleted hunt from its successor with the same id by the order of their epochs,
+ * so a hunt's first version begins no earlier than the end of such a predecessor. */
 static uint64_t earliest_epoch(const struct cluster *cluster, const struct hunt *hunt,
                                const struct hunt_version *version)
 {

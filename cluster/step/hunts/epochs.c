@@ -134,7 +134,8 @@ enum status epochs_received(struct cluster *cluster, struct summary *summary, bo
     return status;
 }
 
-/* Encoding a byte of a summary costs about one unit. Merging shares the slice of this work. */
+/* Charges about one unit per encoded byte to the slice that merging also uses. Once that is used
+ * up, so is the apply budget, and the other ranges close their epochs after the next tick. */
 static void count_closing(struct cluster *cluster, const struct summary *summary)
 {
     cluster->boards.work += summary->encoded_bytes;
@@ -215,7 +216,8 @@ enum status epochs_adopted(struct cluster *cluster, const struct range_replica *
     uint32_t count, whole;
     struct summary *const *kept = range_state_kept(local->state, &count, &whole);
     for (uint32_t i = 0; i < count; i++) {
-        /* Summaries without boards may span different epochs from those already received. */
+        /* Summaries without boards may span different epochs from those already received, so they
+         * only fill the gaps. */
         const enum status status = i >= whole
                                        ? add_summary(cluster, kept[i], local->replica.readable)
                                        : settle_fill(cluster, kept[i]);

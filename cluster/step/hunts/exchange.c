@@ -24,7 +24,7 @@
 #define PUSH_MS 300
 
 /* A larger delta is only announced to the nodes that compute the summary themselves. A smaller one
- * reaches them before they learn that the epoch's last entry is committed. */
+ * is sent: it arrives before they learn that the epoch's last entry is committed. */
 #define REPLICA_PUSH_BYTES_MAX ((size_t)64 << 10)
 
 /* How long such a node then waits for its own replica before it pulls the summary. */
@@ -114,7 +114,7 @@ void exchange_closed(struct cluster *cluster, const struct range_replica *local,
 
 /* --- Serving pulls ---------------------------------------------------------------------------- */
 
-/* Its summary is NULL if this node has none for the epoch. */
+/* The offer's summary is NULL if this node has none for the epoch. */
 static struct summary_offer offer_for(const struct cluster *cluster, uint32_t range, uint64_t epoch)
 {
     struct summary_offer offer = {.whole = true};
@@ -147,7 +147,7 @@ void exchange_part_pulled(struct cluster *cluster, uint64_t node,
     if (settings == NULL || position->range >= settings->ranges || node == 0)
         return;
     struct summary_offer offer = offer_for(cluster, position->range, position->through);
-    /* The replica may have dropped the boards since the first part. */
+    /* The replica may have dropped the boards since the first part, so try the merge's copy. */
     struct summary *merged =
         merge_summary(cluster->boards.merge, position->through, position->range);
     if (!offer.whole && merged != NULL &&

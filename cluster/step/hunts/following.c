@@ -30,7 +30,8 @@ static bool can_amend(const struct range_replica *local, const struct hunt *hunt
            base.version == version->amendment.base;
 }
 
-/* A range that has a re-created hunt must know that the old one ended (cluster/hunt_numbers.h). */
+/* A range that has a re-created hunt must know that the old one ended (cluster/hunt_numbers.h), so
+ * the new one waits until the old one's last version is logged. */
 static bool awaits_namesake(const struct cluster *cluster, const struct range_replica *local,
                             const struct hunt *hunt)
 {
@@ -146,7 +147,7 @@ static bool make_report(const struct range_replica *local, const struct hunt *hu
     };
     if (hunt_version_confirmed(newest))
         return ret_report->purged;
-    /* A request may be waiting for an earlier version, with a newer one on its way. */
+    /* A request may be waiting for an earlier version, so any unconfirmed one is reported. */
     const struct hunt_version *learned = hunt_version(hunt, ret_report->version);
     return ret_report->version >= newest->version ||
            (learned != NULL && !hunt_version_confirmed(learned));
@@ -237,7 +238,7 @@ bool following_lacks_hunt(const struct cluster *cluster, const struct range_repl
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, number);
     const uint32_t learned = range_state_learned(local->state, number);
-    /* The request's sender may have a newer system state than this node. */
+    /* The request's sender may have a newer system state, so an unknown hunt may exist. */
     if (hunt == NULL)
         return learned == 0;
     return cluster_level(cluster) >= LEVEL_VERSIONS && (hunt->ended_from == 0 || learned == 0) &&

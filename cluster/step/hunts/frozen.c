@@ -56,7 +56,7 @@ void frozen_note_replica(struct cluster *cluster, const struct range_replica *lo
     }
 }
 
-/* A summary gives only the start of the epoch of `frozen_at`. */
+/* A summary gives only the epoch of `frozen_at`, so the freeze counts from its start. */
 void frozen_note_summary(struct cluster *cluster, const struct summary *summary)
 {
     note_epoch(&cluster->frozen, summary->through);
@@ -70,7 +70,8 @@ void frozen_note_summary(struct cluster *cluster, const struct summary *summary)
 static uint64_t frozen_at_ms(const struct cluster *cluster, const struct hunt *hunt, uint64_t epoch)
 {
     const struct frozen *frozen = &cluster->frozen;
-    /* Earlier version numbers belong to a deleted hunt that had this hunt's number. */
+    /* Earlier version numbers belong to a deleted hunt that had this hunt's number, so a freeze in
+     * the ranges counts only if its version is above those known here. */
     const struct hunt_version *newest = hunt_newest_active(hunt);
     const uint32_t known = newest != NULL ? newest->version : hunt->newest - hunt->version_count;
     const uint64_t in_ranges = frozen->in_ranges[hunt->number].version > known
@@ -97,7 +98,7 @@ bool cluster_frozen(const struct cluster *cluster, const struct hunt *hunt, uint
     return at_ms != NOT_FROZEN;
 }
 
-/* This node's clock may be behind those of the ranges' leaders. */
+/* This node's clock may be behind the leaders', so their progress also begins a freeze. */
 static bool any_range_reached(const struct cluster *cluster, uint64_t at_ms)
 {
     uint64_t newest;
@@ -261,7 +262,7 @@ static void look_at(struct cluster *cluster, const struct hunt *hunt, uint64_t p
 {
     struct frozen_hunt *frozen = cluster->frozen.hunts[hunt->number];
     uint64_t last, complete;
-    /* This includes epochs before the first, which recovered ranges retain. */
+    /* `last` may precede the cluster's first epoch: recovered ranges retain such summaries. */
     const bool wanted = cluster_frozen(cluster, hunt, present, &last) &&
                         merge_complete(cluster->boards.merge, &complete) && complete >= last &&
                         !is_carried(cluster, hunt->number, last);

@@ -31,8 +31,9 @@ static bool is_frozen_by(const struct hunt_version *version, uint64_t us)
            (uint64_t)version->definition->frozen_at_ms <= us / 1000;
 }
 
-/* Below LEVEL_FROZEN_FIXED, extending a hunt also moves a `frozen_at` that has passed. The log may
- * still hold a PAUSE or an ACTIVATE that will be applied first. */
+/* Below LEVEL_FROZEN_FIXED, extending a hunt also moves a `frozen_at` that has passed, which would
+ * reveal the boards. The log may still hold a PAUSE or an ACTIVATE that will be applied first, so
+ * the check assumes that it does. */
 static bool would_reveal(const struct cluster *cluster, const struct hunt *hunt,
                          const struct hunt_command *command)
 {
@@ -56,7 +57,6 @@ static uint32_t level_needed(enum hunt_command_kind kind)
     return kind == HUNT_PUT_FILE || kind == HUNT_DELETE_FILE ? LEVEL_FILES : LEVEL_HUNT_COMMANDS;
 }
 
-/* Encodes the body of FILE into the turn's arena. */
 static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_command *command,
                                   size_t *ret_bytes)
 {
@@ -69,7 +69,6 @@ static const uint8_t *encode_file(struct cluster *cluster, const struct hunt_com
     return body;
 }
 
-/* Encodes the body of ORGANISER into the turn's arena. */
 static const uint8_t *encode_organiser(struct cluster *cluster, struct organiser organiser,
                                        size_t *ret_bytes)
 {
@@ -106,7 +105,8 @@ static void propose_rerun(struct cluster *cluster, struct system_caller caller,
         (void)rollout_propose_for(cluster, caller, &record);
 }
 
-/* Only a logged PAUSE makes the ranges report the pause, and a new leader has no reports. */
+/* Only a logged PAUSE makes the ranges report the pause, and a new leader has no reports. So a
+ * repeated pause is logged again unless every range has reported it or is lost. */
 static bool is_paused_everywhere(const struct cluster *cluster, const struct hunt *hunt)
 {
     const struct hunt_version *undecided = hunt_undecided(hunt);

@@ -101,7 +101,7 @@ void learning_want_later(struct cluster *cluster, const struct hunt *hunt)
     cluster->learning.wanted |= UINT64_C(1) << hunt->number;
 }
 
-/* The bit also keeps a burst of claims from measuring the window once each. */
+/* Only the first call tries at once, so a burst of claims measures the window only once. */
 void learning_want(struct cluster *cluster, struct range_replica *local, const struct hunt *hunt)
 {
     if ((cluster->learning.wanted >> hunt->number & 1) != 0)
@@ -138,7 +138,7 @@ void learning_tick(struct cluster *cluster)
     if (learning->wanted == 0)
         learning->growth = 0;
     size_t window = learning->wanted != 0 ? window_left(cluster) : 0;
-    /* A range blocks from its promise on, so one version at a time is better there. */
+    /* A promise blocks its range until the decision, so finish one version before the next. */
     const uint32_t first = promises ? 0 : learning->turn;
     for (uint32_t i = 0; i < HUNTS_MAX && window > 0; i++) {
         const uint32_t number = (first + i) % HUNTS_MAX;
@@ -163,7 +163,7 @@ static void resize_window(struct cluster *cluster, const struct range_learning *
 void learning_applied(struct cluster *cluster, struct range_replica *local, uint64_t index,
                       enum record_kind kind)
 {
-    /* While a replica is down, the log's cache would hold a copy of the definition per range. */
+    /* Evict it, or while a replica is down the log's cache would hold one copy per range. */
     if (kind == RECORD_LEARN || kind == RECORD_VERSION)
         group_evict_applied(local->replica.group);
     if (local->logged.learning.index != index)

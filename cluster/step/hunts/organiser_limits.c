@@ -8,7 +8,7 @@
 /* --- Accounts --------------------------------------------------------------------------------- */
 
 /* Returns the index of the account of the hunt's link, or HUNTS_MAX. A hunt that is run again keeps
- * its link, but gets another number. */
+ * its link, but gets another number, so the search is by id and token. */
 static uint32_t find_account(const struct cluster *cluster, const struct hunt *hunt)
 {
     for (uint32_t i = 0; i < HUNTS_MAX; i++) {
@@ -74,8 +74,9 @@ static uint32_t ranges_per_node(const struct cluster *cluster)
                : settings->ranges;
 }
 
-/* Such a record would be logged without effect. A pause would be free, and a publication would cost
- * as much as one that the ranges log. A second RESUME is a retry, and waits for the first. */
+/* A record that conflicts with an undecided version would have no effect, so it is rejected here.
+ * Otherwise such pauses could fill the log free of charge, and such a publication would be charged
+ * as if the ranges logged it. A second RESUME is a retry, and waits for the first. */
 static bool would_conflict(const struct hunt *hunt, const struct record *record)
 {
     const struct hunt_version *undecided = hunt_undecided(hunt);

@@ -23,7 +23,8 @@ void pausing_requested(struct cluster *cluster, uint16_t hunt)
     cluster->pausing.report_until_ms[hunt] = cluster_now_ms(cluster) + YOUNG_US / 1000;
 }
 
-/* A node that got the system state as a whole has seen no request. */
+/* Returns true while a request may be waiting for reports. A node that got the system state as a
+ * whole has not applied the PAUSE, so the pause's own age counts too. */
 static bool is_awaited(const struct cluster *cluster, const struct hunt *hunt)
 {
     return is_young(cluster, &hunt->pause) ||
@@ -114,7 +115,7 @@ bool pausing_lacks(const struct cluster *cluster, uint16_t number, uint32_t rang
 
 /* --- Late pauses ------------------------------------------------------------------------------ */
 
-/* The board may be old: a range that has ended the hunt reopens it only for another version. */
+/* An old board will do: a range that has ended the hunt reopens it only for another version. */
 static bool is_late(const struct cluster *cluster, const struct hunt *hunt)
 {
     const struct merge *merge = cluster_merge(cluster);

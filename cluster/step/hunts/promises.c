@@ -15,7 +15,7 @@
 uint64_t promises_limit(const struct range_replica *local)
 {
     const uint64_t promise = range_state_promise(local->state);
-    /* An unapplied LEARN will promise at least the epoch of its stamp. */
+    /* An unapplied LEARN will promise at least its stamp's epoch, so that limit holds already. */
     const struct range_learning *learning = &local->logged.learning;
     if (learning->index != 0 && learning->promise < promise)
         return learning->promise;

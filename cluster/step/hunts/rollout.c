@@ -219,7 +219,7 @@ void rollout_define(struct cluster *cluster, const struct cluster_event *event)
     const struct hunt *hunt = system_state_find_hunt(cluster->system, definition->hunt.text);
     const struct system_caller caller =
         rollout_caller(request_id, event->define.by_organiser, hunt);
-    /* DEFINE names its hunt by id, so it would change a run that the caller has not seen. */
+    /* DEFINE names its hunt by id, so behind a RERUN it would change the wrong run. */
     if (rollout_reruns(cluster, hunt))
         rollout_refuse(cluster, request_id, STATUS_CONFLICT);
     else if (!propose_amendment(cluster, caller, hunt, definition))

@@ -298,7 +298,7 @@ static bool choose_run(const struct cluster *cluster, const struct range_replica
 
 /* A settlement can show that the cluster has risen: to LEVEL_SUPPLY_TABLES if it has a table, and
  * to LEVEL_VERSIONS if it names a treasure which the range lacks. The range would lose the table or
- * the treasure's totals if it applied that before it rose too. */
+ * the treasure's totals if it applied that at its old level, so the settlement waits. */
 static bool must_rise_first(const struct cluster *cluster, const struct range_replica *local,
                             const struct settlement *settlement)
 {

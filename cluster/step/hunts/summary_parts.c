@@ -8,7 +8,7 @@
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/state.h"
 
-/* A part takes a second at 8 Mbit/s. */
+/* A part takes a second at 8 Mbit/s, so an earlier retry would only duplicate it. */
 #define RETRY_MS    1500
 #define RETRIES_MAX 2
 
@@ -61,7 +61,7 @@ static struct message part_at(const struct summary_offer *offer, uint32_t size, 
     };
 }
 
-/* The leader's backpressure keeps a ledger below 200 MiB (settle.c). */
+/* The leader's backpressure keeps a ledger below 200 MiB (settle.c), so the size fits 32 bits. */
 static uint32_t size_of(const struct summary_offer *offer)
 {
     return (uint32_t)summary_encoded_size(offer->summary, offer->base);

@@ -83,7 +83,7 @@ static bool lacks_leader(const struct cluster *cluster)
 }
 
 /* Raft messages stamped too far ahead are dropped too. If the other voters are down this loses the
- * quorum, and only an operator can tell which clock is wrong. */
+ * quorum, and only an operator can tell which clock is wrong, so the warning names the peer. */
 static void log_stalled(struct cluster *cluster)
 {
     struct clocks *clocks = &cluster->clocks;

@@ -149,7 +149,7 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
             reach->down_ms += FAULT_MS - reach->gap_ms;
         reach->gap_ms = 0;
     }
-    /* After a restart, only the other end remembers that the link flaps. */
+    /* After a restart only the peer remembers that the link flaps, so avoid it if the peer does. */
     if (reach->down_ms == 0 && reach->avoids_link)
         reach->down_ms = 1;
     if (now_ms - reach->linked_ms >= DETOURS_HOLD_MS)
@@ -161,7 +161,7 @@ static void update_linked(struct cluster *cluster, struct node_link *link)
                                  timeouts_extend(&cluster->timeouts, TIMEOUTS_BASE_TRIP_MS, 1));
 }
 
-/* A new detour stands in for a new connection, over which peers introduce themselves. */
+/* Peers introduce themselves over each new connection, so a new detour is reported as one. */
 static void update_unlinked(struct cluster *cluster, struct node_link *link, uint64_t elapsed_ms)
 {
     struct reach *reach = &link->reach;
@@ -173,7 +173,7 @@ static void update_unlinked(struct cluster *cluster, struct node_link *link, uin
     reach->down_ms += elapsed_ms;
     reach->gap_ms += elapsed_ms;
     /* A new link may only be slower than the others to come up, and a detour would make its traffic
-     * depend on a third node. */
+     * depend on a third node, so it gets HEARD_MS first. */
     if (!reach->was_linked && reach->gap_ms < timeouts_extend(&cluster->timeouts, HEARD_MS, 1))
         reach->detour = (struct cluster_detour){0};
     else if (before.boot != reach->detour.boot && cluster_has_capacity(cluster))
@@ -243,7 +243,7 @@ static void send_detoured_reach(struct cluster *cluster)
 static void update(struct cluster *cluster, struct node_link *link, uint64_t elapsed_ms)
 {
     struct reach *reach = &link->reach;
-    /* A wrong MTU also interrupts the main connection, which must not delay the verdict. */
+    /* A wrong MTU also interrupts the main connection, so time on a detour counts as waiting. */
     if (hear_each_other(cluster, reach) || reach->detour.via != 0)
         bulk_probes_wait(cluster, &reach->bulk, elapsed_ms, has_stalled(cluster, reach));
     if (is_linked(cluster, reach))

@@ -81,7 +81,7 @@ static const char *address_of_contact(const struct cluster_event *event, uint32_
     return event->join.addresses != NULL ? event->join.addresses[at] : "another node";
 }
 
-/* A removed contact's handle may have been reused for another address. */
+/* A removed contact's handle may have been reused for another address, so both are compared. */
 static bool is_contact_kept(const struct inquiry_target *target, const struct cluster_event *event)
 {
     for (uint32_t i = 0; i < event->join.count; i++) {
@@ -135,7 +135,7 @@ static bool has_answered(const struct cluster *cluster, uint32_t slot)
     const struct inquiry *inquiry = &cluster->inquiry;
     const struct start_peer *peer = &inquiry->peers[slot];
     const struct inquiry_target *target = &inquiry->targets[slot];
-    /* A late response may be from the slot's previous contact. */
+    /* A late response may be from the slot's previous contact, so a member's must have its id. */
     return cluster->starting.used_directory && !cluster->starting.out &&
            peer->says == START_SAYS_MEMBER && !peer->hears_us && !peer->forgot &&
            !cluster_checks_clock(cluster) &&

@@ -31,8 +31,8 @@
 
 #define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
 
-/* Older programs reject a member with a zone or a public address. A joining node does not know the
- * level yet, and sends these later. */
+/* Older programs reject a member with a zone or a public address, so the level decides whether they
+ * are written. A joining node does not know the level yet, and sends these later. */
 static uint32_t write_member(const struct cluster *cluster, const struct member *member,
                              uint8_t body[BODY_BYTES_MAX])
 {
@@ -116,7 +116,8 @@ bool cluster_needs_contacts(const struct cluster *cluster)
             cluster_now_ms(cluster) - starting->began_ms >= JOIN_FALLBACK_MS);
 }
 
-/* Only nodes that have the member list send gossip and unrequested watermarks. */
+/* Only nodes that have the member list send gossip and unrequested watermarks, so the sender of
+ * either becomes the preferred contact. */
 void join_heard(struct cluster *cluster, uint64_t node, const struct message *message)
 {
     const bool informed =
@@ -131,7 +132,7 @@ void join_heard(struct cluster *cluster, uint64_t node, const struct message *me
 }
 
 /* After a large cluster restarts, most contacts know as little as this node, and plain rotation
- * would take many seconds. */
+ * would take many seconds. So one that has the member list gets most of the attempts. */
 static uint64_t choose_contact(const struct cluster *cluster)
 {
     const struct joining *joining = &cluster->joining;
@@ -171,7 +172,8 @@ void join_introduce(struct cluster *cluster, const struct cluster_event *event)
                     moves_system_replica_isolated(cluster));
 }
 
-/* A founder has no contacts, and its replica may be removed before it has applied the settings. */
+/* A founder has no contacts, and its replica may be removed before it has applied the settings. It
+ * then pulls the state from the other founders, in turn. */
 static void pull_from_founder(struct cluster *cluster)
 {
     struct group_view view;
@@ -265,7 +267,8 @@ void join_tick(struct cluster *cluster)
     }
     announce(cluster);
     pull(cluster);
-    /* Below this level pull() does not help a system replica that missed its leader's JOIN. */
+    /* Below this level pull() does not help a system replica that missed its leader's JOIN, so dial
+     * the nodes that only gossip names. */
     if (cluster->levels.marked < LEVEL_MOVES && cluster_settings(cluster) != NULL &&
         !is_in_touch(cluster))
         membership_dial_unlisted(cluster);
@@ -366,7 +369,8 @@ static void pass_on(struct cluster *cluster, const struct member *member, bool n
 
 /* A member usually gets the state once that lists its boot, so that it starts with a current one.
  * That cannot happen without a quorum of the system group, or if the only detour from here to its
- * leader is the member itself. Its ranges and its peers need it nevertheless. */
+ * leader is the member itself. Its ranges and its peers still need the state, so it then gets one
+ * that lacks its boot. */
 static bool may_receive_copy(struct cluster *cluster, const struct member *member)
 {
     if (is_listed(cluster, member))

@@ -207,8 +207,8 @@ static void note_older(struct cluster *cluster, const struct level_peer *peer)
     struct levels *levels = &cluster->levels;
     const uint64_t now_ms = cluster_now_ms(cluster);
     const struct member *member = system_state_find_member(cluster->system, peer->node);
-    /* A peer that cannot have been running in this cluster is the only one that needs an upgrade.
-     */
+    /* A peer that supports this directory's mark may be a regular member, and then this node has
+     * skipped a release. Otherwise only that peer needs an upgrade. */
     const bool skipped_release = levels->marked < LEVEL_PEERS_MIN && levels->marked <= peer->known;
     if (skipped_release && (member != NULL || cluster_settings(cluster) == NULL))
         levels->outdated_until_ms = now_ms + OUTDATED_MS;
@@ -275,7 +275,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
         return;
     }
     hear_command(cluster, level->command);
-    /* A restarted node knows no members until an entry is committed. */
+    /* A restarted node knows no members until an entry is committed, so it believes any peer. */
     const bool starting = cluster_settings(cluster) == NULL;
     const bool member = system_state_find_member(cluster->system, from) != NULL;
     if ((member || starting) && level->left_out)
@@ -315,11 +315,10 @@ bool level_accepts_message(struct cluster *cluster, const struct cluster_event *
     if (is_heard(cluster, peer->node))
         return true;
     advertise_soon(cluster, peer);
-    /* A contact's address may be this node's own. */
+    /* A contact's address may be this node's own, which must cause no warning. */
     if (is_older(peer) && peer->node != cluster->config.node &&
         !system_state_left_out(cluster->system, peer->node))
         note_older(cluster, peer);
-    /* Join requests and their rejections are always processed. */
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
 }
 

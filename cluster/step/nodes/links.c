@@ -71,7 +71,8 @@ void links_dial(struct cluster *cluster, uint64_t node, const char *address)
 }
 
 /* After a restart the member list is as old as the last snapshot until the system group has a
- * leader again, and electing one may take nodes that are not on that list. */
+ * leader again, and electing one may take nodes that are not on that list. So no link is closed
+ * until then. */
 static bool knows_members(const struct cluster *cluster)
 {
     return cluster_settings(cluster) != NULL &&

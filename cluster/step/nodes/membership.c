@@ -428,7 +428,8 @@ bool membership_suspected(const struct cluster *cluster, uint64_t node)
             view.life.liveness == LIVENESS_SUSPECT);
 }
 
-/* Every period brings an ack from some member, and each has its turn once per round. */
+/* Every period brings an ack from some member, and each has its turn once per round. So a node is
+ * silent after SILENT_PROBES periods without any gossip, or after a round more without its own. */
 bool membership_silent(const struct cluster *cluster, uint64_t node)
 {
     const struct membership *membership = &cluster->membership;

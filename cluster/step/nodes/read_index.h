@@ -19,7 +19,8 @@
 
 struct cluster;
 
-/* Rounds are numbered from 1 in each boot. A node never leads in the same term after a restart. */
+/* Rounds are numbered from 1 in each boot. A node never leads in the same term after a restart, so
+ * an echo from an earlier boot matches no round. */
 struct read_index {
     uint64_t wanted, started, confirmed; /* the highest round that is each of these */
     /* The round that started last. */

@@ -122,7 +122,7 @@ static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
     *ret_reason =
         cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
     *ret_reason = outdated != NULL ? outdated : *ret_reason;
-    /* A replica of a group without a quorum may be waiting to start. */
+    /* A replica of a group without a quorum may be waiting to start, which is tolerated too. */
     const bool starts_aside = (tolerance & TOLERATE_OUTAGES) != 0 && cluster->starting.checked &&
                               cluster_settings(cluster) != NULL;
     if (!cluster->started || (cluster->starting.reason[0] != '\0' && !starts_aside))
@@ -162,7 +162,7 @@ bool cluster_stays_ready(const struct cluster *cluster, const char **ret_reason)
 {
     struct cluster_health health;
     cluster_health(cluster, &health);
-    /* Without a quorum, no leader is about to follow. */
+    /* Without a quorum, no leader is about to follow, so a missing one is no failover. */
     const bool tolerant = cluster->readiness.was_ready && health.ranges_stalled == 0;
     return is_ready(cluster, tolerant ? TOLERATE_FAILOVERS : TOLERATE_NOTHING, ret_reason);
 }
@@ -182,7 +182,7 @@ bool cluster_accepts_traffic(const struct cluster *cluster, const char **ret_rea
         return cluster_ready(cluster, ret_reason);
     if (readiness_sees_majority(cluster))
         return is_ready(cluster, TOLERATE_BOTH, ret_reason);
-    /* A node without replicas passes the other checks even when it is cut off. */
+    /* A node without replicas passes the other checks even when cut off, so it needs this one. */
     *ret_reason = "this node reaches neither a majority of the members nor a quorum of any range";
     return reaches_any_range(cluster) && cluster_stays_ready(cluster, ret_reason);
 }

@@ -7,7 +7,7 @@
 #include "cluster/step/state.h"
 
 /* Settlement is stalled when it is more than this many epochs, and at least this long, behind. A
- * node learns of remote ranges an epoch late. */
+ * node learns of remote ranges an epoch late, so some lag is normal. */
 #define SETTLING_EPOCHS 3
 #define SETTLING_MS     5000
 
@@ -97,7 +97,7 @@ static bool lacks_summaries(const struct cluster *cluster, uint64_t epoch, struc
     return count > 0;
 }
 
-/* Only leaders need ledgers. */
+/* Only leaders need ledgers, so a gap counts only if a range led here waits for this epoch. */
 static bool lacks_ledgers(const struct cluster *cluster, uint64_t epoch, struct stall *stall)
 {
     bool needed = false;
@@ -116,7 +116,7 @@ static enum settling_cause find_settling_cause(const struct cluster *cluster, ui
 {
     if (cluster->settling.diverged)
         return SETTLING_DIVERGED;
-    /* The summaries of the last epoch may still be in transit. */
+    /* The summaries of the last epoch may still be in transit, so check the one before. */
     if (lacks_summaries(cluster, present - 2, stall))
         return SETTLING_NO_SUMMARY;
     if (lacks_ledgers(cluster, unsettled, stall))

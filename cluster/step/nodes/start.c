@@ -107,7 +107,7 @@ static struct start_decision decide_used(const struct start_view *view)
     const struct start_report report = listen(view);
     const bool runs = report.running < view->count;
     const bool old = view->old || report.heard > view->write;
-    /* A rolled-back directory may have been the only voter when it was copied, but not since. */
+    /* A rolled-back directory may show a sole voter only because it is old, so peers can veto. */
     const bool irreplaceable = view->irreplaceable && !report.votes && !runs;
     if (old && !irreplaceable)
         return (struct start_decision){.verdict = START_IS_OLD, .heard = report.heard};

@@ -306,7 +306,6 @@ static void stay_out(struct cluster *cluster, uint64_t heard)
     cluster_note(cluster, NOTE_ERROR, "%s", starting->reason);
 }
 
-/* Stays out permanently, and ends the probing. */
 static void stay_out_permanently(struct cluster *cluster)
 {
     struct starting *starting = &cluster->starting;

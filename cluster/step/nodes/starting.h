@@ -20,7 +20,7 @@ struct cluster_event;
 /* Start-up progress. The peers' responses are in struct inquiry. */
 struct starting {
     bool began;
-    bool used_directory; /* the directory is used, so replicas wait for probes */
+    bool used_directory; /* it is not empty, so replicas wait for probes */
     bool irreplaceable;  /* as in start_view, like the next five */
     bool founds, joins, named, hidden;
     uint32_t expect;

@@ -59,11 +59,10 @@ static enum status add_chunk(struct system_copy *copy, const uint8_t *data, uint
     return STATUS_OK;
 }
 
-/* Encodes the current state into chunks. */
 static enum status encode_state(struct cluster *cluster)
 {
     struct system_copy *copy = &cluster->system_copy;
-    /* The format needs a Raft term and configuration, which a copy neither has nor reads. */
+    /* The format needs a Raft term and configuration. A copy reads neither, so dummies will do. */
     struct group_base base = {
         .index = system_known_index(cluster),
         .term = 1,
@@ -139,7 +138,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
     for (; at - first < most && at < copy->chunk_count && cluster_has_capacity(cluster); at++)
         send_chunk(cluster, node, at);
     copy->used_ms = cluster_now_ms(cluster);
-    /* A receiver that is stuck repeats its request, and must not hold up the others. */
+    /* A repeated request does not renew the pin, so a stuck receiver cannot hold up the others. */
     if (cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES && at < copy->chunk_count &&
         first != copy->requested)
         copy->pinned_ms = copy->used_ms + silence_ms(cluster);

@@ -33,7 +33,7 @@ struct system_copy {
 
     /* The receiving side. */
     uint64_t reading_index; /* 0: no transfer */
-    uint64_t sender;        /* the sender of the last chunk */
+    uint64_t sender;        /* of the last chunk */
     uint32_t pulled;        /* the last chunk requested */
     uint64_t received_ms;   /* when a new chunk last arrived */
     uint64_t note_ms;       /* the rate limit for stall warnings */

@@ -8,7 +8,8 @@
 
 #define DAY_US (UINT64_C(86400) * 1000000)
 
-/* A clock that is not synchronised, or that the node has not caught up with, reports 16 s. */
+/* A clock that is not synchronised, or that the node has not caught up with, reports an uncertainty
+ * of 16 s, so anything below this limit counts as synchronised. */
 #define SYNCHRONISED_US 10000000
 
 /* The peers' evidence. */
@@ -134,7 +135,7 @@ const char *time_jump_check(struct cluster *cluster)
 {
     if (!cluster->time_jump.pending)
         return NULL;
-    /* Nothing has been logged since the start, and the clock may have been set back. */
+    /* The clock may have been set back, so reset the HLC. That is safe: nothing is logged yet. */
     hlc_init(&cluster->hlc);
     const struct clock_votes votes = count_votes(cluster);
     const char *evidence = find_evidence(cluster, &votes);

@@ -67,7 +67,7 @@ static struct watermark *find_or_add(struct cluster *cluster, uint64_t node)
         return found;
     if (watermarks->count >= TRACKED_MAX)
         evict_non_member(cluster);
-    /* Only while the last addresses still name nodes that are about to be forgotten. */
+    /* It is full only while the last addresses name nodes that are about to be forgotten. */
     if (watermarks->count == NODES_MAX)
         return NULL;
     watermarks->list[watermarks->count] = (struct watermark){.node = node};
@@ -247,7 +247,6 @@ static bool hears_another(struct cluster *cluster, const struct watermark_messag
            !lives_at(cluster, probe->node, probe->address);
 }
 
-/* Copies the string into the turn's arena. */
 static const char *copy_text(struct cluster *cluster, const char *text)
 {
     const size_t bytes = strlen(text) + 1;

@@ -49,7 +49,7 @@ bool gather_init(struct scatter *scatter)
 static void add_awards(struct scatter *scatter, const struct query_reply_message *response)
 {
     selection_add(&scatter->winners, response->winners, response->winner_count);
-    /* Ranges activate a version in the same epoch but not at the same instant. */
+    /* Ranges do not activate a version at the same instant, so keep the highest counts. */
     for (uint32_t i = 0; i < response->treasure_count; i++) {
         const struct treasure_report *treasure = &response->treasures[i];
         uint32_t *supply = &scatter->supply[treasure->treasure];
@@ -265,7 +265,7 @@ struct query_reply *gather_events(struct cluster *cluster, struct scatter *scatt
 
 struct query_reply *gather_usage(struct cluster *cluster, struct scatter *scatter)
 {
-    /* This node may lead the system group and no range. */
+    /* This node may lead the system group and no range, so it always adds a response of its own. */
     struct query_reply_message own = {.kind = ASK_USAGE};
     query_usage_read(cluster, &own);
     query_usage_add(scatter->usage, &own);

@@ -115,7 +115,6 @@ static bool find_settled(const struct cluster *cluster, const struct range_repli
     return true;
 }
 
-/* Describes those treasures, in the turn's arena. */
 static struct open_treasure *describe_open(struct cluster *cluster,
                                            const struct range_replica *local,
                                            const struct player_id *player,

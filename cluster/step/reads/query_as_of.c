@@ -10,7 +10,8 @@ static uint64_t last_epoch(const struct cluster *cluster, const struct query *qu
     return epoch_of(query->before, cluster_settings(cluster)->epoch_ms) - 1;
 }
 
-/* A board that a later epoch's summaries carry has the bans of that epoch. */
+/* A board that a later epoch's summaries carry has the bans of that epoch, so the player's ban is
+ * checked as of that epoch too. */
 static uint64_t frozen_rank(const struct cluster *cluster, const struct engine *engine,
                             const struct query *query, const struct global_board *board)
 {

@@ -66,7 +66,7 @@ static void end_at_last(const struct marks *marks, const struct event_positions 
 
 /* --- Reading local ranges --------------------------------------------------------------------- */
 
-/* The number of records scanned per response, which takes under a millisecond. */
+/* The limit on records scanned per response, so that a scan takes under a millisecond. */
 #define LOOKS_MAX (UINT32_C(1) << 16)
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
@@ -98,7 +98,7 @@ static void mark_range(struct cluster *cluster, const struct query_message *requ
 {
     own->after = request->newest ? 0 : request->cursor->through[range];
     own->through = UINT64_MAX;
-    /* Of many ranges, most have applied nothing since the previous query. */
+    /* Of many ranges, most have applied nothing since the previous query, so skip those. */
     if (range_state_last_hlc(cluster->range_replicas[range]->state) <= own->after)
         return;
     own->before = request->until;

@@ -108,7 +108,7 @@ struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 
 /* --- Reading ---------------------------------------------------------------------------------- */
 
-/* The number of records scanned per response, which takes under a millisecond. */
+/* The limit on records scanned per response, so that a scan takes under a millisecond. */
 #define LOOKS_MAX (UINT32_C(1) << 16)
 _Static_assert(LOOKS_MAX >= RANGES_MAX, "each range scans at least one record");
 
@@ -316,8 +316,8 @@ static bool has_stopped_keeping(const struct cluster *cluster, uint16_t hunt, st
 }
 
 /* A final board can lack a correction that has been acknowledged since, and the list then is not
- * final. A node of an earlier release takes the whole flag from the responses, not from its board.
- */
+ * final. A node of an earlier release takes the whole flag from the responses, not from its board,
+ * so below LEVEL_ENDED_LISTS the board is checked here. */
 static bool may_be_final(const struct cluster *cluster, const struct query_message *request,
                          struct range_set left)
 {

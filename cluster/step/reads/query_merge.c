@@ -38,7 +38,7 @@ void selection_add(struct selection *selection, const void *rows, uint32_t count
     const char *last = list + (selection->capacity - 1) * bytes;
     for (uint32_t i = 0; i < count; i++) {
         const char *row = (const char *)rows + i * bytes;
-        /* After a cut the list starts with a sorted, full page. */
+        /* After a cut the list starts with a sorted, full page, so skip a row beyond its last. */
         if (selection->cut && selection->order->compare(row, last) > 0)
             continue;
         memcpy(list + selection->count++ * bytes, row, bytes);

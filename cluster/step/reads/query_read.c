@@ -19,7 +19,7 @@ bool query_may_serve(const struct cluster *cluster, uint32_t range)
         return true;
     if (cluster_level(cluster) >= LEVEL_SCATTER)
         return cluster_serves(cluster, range);
-    /* A follower in contact with its leader is at most a heartbeat behind. */
+    /* A follower in contact with its leader is at most a heartbeat behind, so it may serve. */
     return cluster_range_leader(cluster, range) != 0;
 }
 
@@ -268,7 +268,7 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
 }
 
 /* A sender that missed a hunt's deletion must not mistake an empty result for that of a new hunt
- * with the same id. */
+ * with the same id, so such a range is left out of the response. */
 static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *request)
 {
     return request->kind != ASK_SETTLED && request->kind != ASK_USAGE && !request->every_hunt &&

@@ -53,7 +53,7 @@ void query_usage_add(struct usage_sum *sum, const struct query_reply_message *re
         sum->hunts[i].corrections += response->usage[i].corrections;
         sum->hunts[i].attempts += response->usage[i].attempts;
         add_photos(&sum->hunts[i].photos, response->usage[i].photos);
-        /* The system group's leader responds twice if it also leads ranges. */
+        /* The system group's leader responds twice if it also leads ranges, so do not add. */
         if (response->has_throttled)
             sum->hunts[i].throttled = response->usage[i].throttled;
     }

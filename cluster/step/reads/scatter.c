@@ -16,7 +16,7 @@
 #include "cluster/step/reads/query_read.h"
 #include "cluster/step/state.h"
 
-/* Each query holds up to 900 KB. */
+/* Each query holds up to 900 KB, so this limit keeps them all within about 230 MB. */
 #define SCATTERS_MAX 256
 
 /* --- Availability ----------------------------------------------------------------------------- */
@@ -133,7 +133,7 @@ static void end_scatter(struct cluster *cluster, struct scatter *scatter,
     scatter->next = scatters->ended;
     scatters->ended = scatter;
     scatters->count--;
-    if (reply->status == STATUS_OK) /* the route encodes it */
+    if (reply->status == STATUS_OK) /* encoding the reply costs the route as much again */
         scatters->work += scatter->work;
     query_answer(cluster, scatter->query.request_id, reply);
 }
@@ -511,7 +511,6 @@ void scatter_answered(struct cluster *cluster, uint64_t node,
         advance(cluster, scatter);
 }
 
-/* Abandons overdue requests. */
 static void requeue_overdue(struct cluster *cluster, struct scatter *scatter)
 {
     for (uint32_t i = scatter->sent_count; i-- > 0;) {

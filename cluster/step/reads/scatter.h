@@ -2,8 +2,8 @@
  * node can coordinate one. It sends each leader one request for all of that leader's ranges, and
  * merges the responses (gather.h). A query takes one or two rounds:
  *
- *   AWARDS            ASK_SETTLED (take the minimum)   then ASK_AWARDS up to that epoch
- *   AROUND            ASK_BOARD_ENTRY (the player's range)   then ASK_AROUND that entry
+ *   AWARDS            ASK_SETTLED (take the minimum), then ASK_AWARDS up to that epoch
+ *   AROUND            ASK_BOARD_ENTRY (the player's range), then ASK_AROUND that entry
  *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
  *   WRONG_ANSWERS     ASK_WRONG_ANSWERS (for one player, only their range)
  *   PHOTOS            ASK_PHOTOS (likewise)

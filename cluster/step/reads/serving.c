@@ -14,7 +14,9 @@ struct queued_request {
     struct event_positions cursor[]; /* if the request has one */
 };
 
-/* Each range may have offered as many rows as the response has. */
+/* Estimates the work from the response alone, as rows times the cost of a row. The response has
+ * only the best rows, but each range may have offered as many, so a row costs more for every range
+ * that was read, and most in AROUND. A player's row also costs for each of their treasures. */
 uint64_t serving_work(const struct query_reply_message *response)
 {
     uint64_t row = 4 * WORK_COPY;

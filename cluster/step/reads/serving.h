@@ -1,8 +1,8 @@
 /* cluster/step/reads/serving.h -- The responses to other nodes' scatter queries (scatter.h).
  *
  * One peer message can bring a hundred requests for a thousand rows each. So a node serves about
- * one slice of work (hunt/work.h) between two ticks, and the other requests wait, the smallest
- * first. */
+ * one slice of work (hunt/work.h) between two ticks, and the other requests wait. Those for the
+ * fewest rows go first, so that a small query is not held up by large ones. */
 #ifndef CAIRN_CLUSTER_STEP_READS_SERVING_H
 #define CAIRN_CLUSTER_STEP_READS_SERVING_H
 

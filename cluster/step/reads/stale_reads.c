@@ -10,10 +10,11 @@
 #include "cluster/step/nodes/system.h"
 #include "cluster/step/nodes/system_copy.h"
 
-/* Longer than any leader change. */
+/* Longer than any leader change, so that an election causes no stale reads. */
 #define STALE_AFTER_MS 3000
 
-/* A follower may trust a dead leader for up to two election timeouts. */
+/* A follower may trust a dead leader for up to two election timeouts, so a stale read claims to be
+ * complete only up to three timeouts before the leader was last seen. */
 #define BELIEF_ELECTIONS 3
 
 /* The time to catch up with the system group after reconnecting. */
@@ -124,7 +125,8 @@ bool stale_reads_cut_off(const struct cluster *cluster, uint32_t range)
 }
 
 /* While the system group has a quorum the state will come, but a node whose system replica was
- * replaced asks for it only after moves_system_replica_isolated(), which takes over an attempt. */
+ * replaced asks for it only after moves_system_replica_isolated(), which takes longer than
+ * `attempt_ms`. So with a quorum the range waits longer. */
 bool stale_reads_just_returned(const struct cluster *cluster, uint32_t range)
 {
     const uint64_t ms = cluster_now_ms(cluster) - cluster->stale_reads.led[range].returned_ms;

@@ -7,7 +7,7 @@
 #include "cluster/step/state.h"
 
 /* Any record raises a range's level, but a full range gets none until its epoch ends: its leader
- * rejects new players without proposing them. */
+ * rejects new players without proposing them. So a level that is too low counts too. */
 static bool is_behind(const struct cluster *cluster, const struct range_replica *local)
 {
     if (cluster_level(cluster) < LEVEL_CAPACITY)
@@ -49,7 +49,7 @@ struct shortages capacity_local_shortages(const struct cluster *cluster)
     struct shortages shortages = {0};
     for (uint32_t range = 0; range < cluster->range_end; range++) {
         const struct range_replica *local = cluster->range_replicas[range];
-        /* A replica that is replaying its log may pass through a shortage that has been fixed. */
+        /* Skip a replica that is behind: it may be replaying a shortage that has been fixed. */
         if (local != NULL && local->state != NULL && !is_behind(cluster, local))
             add_shortages(range_state_engine(local->state), &shortages);
     }

@@ -381,7 +381,7 @@ static enum status apply_all(struct cluster *cluster)
 {
     if (cluster->system_replica != NULL) {
         enum status status = apply_group(cluster, cluster->system_replica);
-        /* The last entry may be a CHANGE, which Raft applies itself. */
+        /* The last entry may be a CHANGE, which system_apply() never sees, so report it here. */
         if (status == STATUS_OK && !cluster->page_answered)
             status = system_applied(cluster, group_applied(cluster->system_replica->group));
         if (status != STATUS_OK)
@@ -418,7 +418,8 @@ static bool work_left(const struct cluster *cluster)
            !cluster->apply_budget.spent;
 }
 
-/* Creating and dropping replicas looks at all ranges, and may have to wait for the disk. */
+/* Creating and dropping replicas looks at all ranges, and may have to wait for the disk, so it is
+ * not retried on each Raft message of a range. */
 static bool may_change_replicas(const struct cluster_event *event)
 {
     const struct message *message = event->kind == EVENT_MESSAGE ? event->received.message : NULL;

@@ -20,7 +20,7 @@
 /* How long a stopping node waits for its leadership transfers. */
 #define HAND_OVER_MS 2000
 
-/* This leaves time to step down and to reply before the process exits. */
+/* A stopping leader gives up in time to step down and to reply before the process exits. */
 #define GIVE_UP_MS (CLUSTER_STOP_MS - 2000)
 
 /* --- Local replicas --------------------------------------------------------------------------- */

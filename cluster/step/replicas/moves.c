@@ -11,7 +11,7 @@
 /* The interval at which a report is repeated until it is in the Raft log. */
 #define REPORT_MS 200
 
-/* Longer than several elections. */
+/* Several elections. A system replica without a leader for this long may have been removed. */
 #define LOST_MS 2000
 
 bool moves_log(struct cluster *cluster, enum record_kind kind, uint32_t group, uint64_t what,
@@ -39,7 +39,7 @@ static void send_report(struct cluster *cluster, uint64_t node, const struct mes
         cluster_send(cluster, node, message);
 }
 
-/* A node without a system replica does not know the leader. A follower passes the report on. */
+/* A node without a system replica does not know the leader, so a follower passes the report on. */
 static void report(struct cluster *cluster, enum message_kind kind, uint32_t group,
                    uint64_t replica)
 {
@@ -50,7 +50,7 @@ static void report(struct cluster *cluster, enum message_kind kind, uint32_t gro
         send_report(cluster, cluster_system_leader(cluster), &message);
 }
 
-/* A replica grants no vote until its own log has the promotion. */
+/* A replica grants no vote until its own log has the promotion, so the report waits for that. */
 static bool can_vote(const struct group *group, const struct group_view *view, uint64_t number)
 {
     return group_view_votes(view, number) &&
@@ -147,7 +147,7 @@ static bool let_go(struct cluster *cluster, const struct local_replica *replica)
     if (system ? !rollout_finished(cluster)
                : !actions_finished(&local->actions) || proposals_waiting(local, WAITER_READ) > 0)
         return false;
-    /* The result of a pending log read would be delivered to the next replica. */
+    /* Wait for a pending log read, or its result would be delivered to the next replica. */
     if (group_log_read_pending(replica->group))
         return false;
     const bool written = file->phase != SNAPSHOT_IDLE && file->group == replica->number;
@@ -234,7 +234,8 @@ void moves_begin(struct cluster *cluster)
 /* --- An orphaned system replica --------------------------------------------------------------- */
 
 /* The level may be unknown after a start, so the directory's mark is used. At any level, a replica
- * that was empty at the start hears its leader but has no address to reply to. */
+ * that was empty at the start hears its leader but has no address to reply to, so one that lacks
+ * the settings counts too. */
 bool moves_system_replica_isolated(const struct cluster *cluster)
 {
     const struct moves *moves = &cluster->moves;

@@ -268,7 +268,7 @@ static void wait(struct cluster *cluster, const struct plan_nodes *nodes)
         return;
     struct plan_wait found;
     plan_waits(placement, nodes, replicas, &found);
-    /* The last moves of a plan block no others, but can still stall. */
+    /* The last moves of a plan block no others, but can still stall, so they are reported too. */
     for (uint32_t group_index = 0;
          found.obstacle == PLAN_FREE && group_index < placement->group_count; group_index++) {
         if (placement_staying(placement, group_index) < placement->groups[group_index].count)

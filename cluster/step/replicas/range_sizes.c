@@ -7,7 +7,7 @@
 /* A report outlasts a few lost polls, or an election. */
 #define VALID_MS 5000
 
-/* Every range stores the current definition of every hunt. */
+/* Every range stores the current definition of every hunt, so these add to the size of each. */
 static uint64_t definitions_bytes(const struct cluster *cluster)
 {
     uint64_t bytes = 0;

@@ -27,7 +27,8 @@ static bool is_serving(const struct range_replica *local)
     return !actions_finished(&local->actions) || local->waiters != NULL;
 }
 
-/* Requests outlive their term only if the step had no capacity to reject them all. */
+/* Requests outlive their term only if the step had no capacity to reject them all. The range then
+ * counts as ready, so that a later step rejects the rest. */
 static bool has_lost_requests(const struct range_replica *local)
 {
     if (group_role(local->replica.group) != GROUP_LEADER)

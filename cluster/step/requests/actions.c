@@ -98,7 +98,8 @@ static struct share_tally *tally_of(struct range_actions *actions, const struct 
 }
 
 /* Retries and unknown tokens bypass their hunt's bounds, so they must not count against other
- * hunts. Claims count only against their own, which spares them the lookup. */
+ * hunts. Claims count only against their own, so only a reaction needs the lookup that detects
+ * a retry. */
 static bool counts_in_share(const struct range_replica *local, const struct action *action,
                             enum token_state token)
 {
@@ -174,7 +175,8 @@ static bool refuse(struct cluster *cluster, const struct range_replica *local,
     const struct engine *engine = range_state_engine(local->state);
     const struct moment moment = applied_moment(cluster, local);
     if (engine_guards_seq(engine, action, &moment, ret_refusal)) {
-        /* Until the earlier epochs are closed, the engine may not have the moment's version. */
+        /* Until the earlier epochs are closed, the engine may not have the moment's version, so the
+         * client must retry. */
         if (range_state_open_epoch(local->state) < moment.epoch)
             *ret_refusal = result_refused(&action->player, action->seq, OUTCOME_UNAVAILABLE);
         return true;
@@ -209,7 +211,7 @@ static struct action at_level(const struct cluster *cluster, const struct action
     return copy;
 }
 
-/* Any version may judge the action, also one that this range has yet to apply. */
+/* A version that the range has yet to apply may judge the action, so the costliest counts. */
 static uint32_t estimate_work(const struct cluster *cluster, const struct range_replica *local,
                               const struct action *action)
 {
@@ -302,7 +304,6 @@ static bool may_forward(const struct cluster *cluster)
     return !cluster->stopping && cluster->started && cluster_settings(cluster) != NULL;
 }
 
-/* Batches a local client's action, or forwards it to the range's leader. */
 static void batch_or_forward(struct cluster *cluster, const struct action *action,
                              struct origin origin)
 {

@@ -178,7 +178,7 @@ bool corrections_applied(struct cluster *cluster, struct waiter *waiter,
         waiting->lacks_join_slot = true;
         if (waited_ms(cluster, waiting) < cluster->timeouts.request_ms)
             return false;
-        query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER); /* of the system group */
+        query_reject(cluster, waiter->request_id, STATUS_NOT_LEADER); /* no join slot in time */
         return true;
     }
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);

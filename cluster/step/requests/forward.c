@@ -462,6 +462,7 @@ void forward_answer(struct cluster *cluster, const struct flight *flight,
 void forward_redirect(struct cluster *cluster, const struct flight *flight, uint32_t range)
 {
     struct flight_outcome outcome = {.results = NULL};
+    /* A hint with a term and no node marks the actions as in doubt (forward_answered). */
     if (flight_may_commit(flight))
         outcome.redirect.leader.term = flight->term;
     else

@@ -10,8 +10,8 @@
  * sees a lost message or an election only as latency, up to `request_ms`. Forwarding takes one hop:
  * a node that does not lead the range responds with a leader hint.
  *
- * That holds only for results that consume the seq. If an action is in doubt (leader_retry.h),
- * another copy could contradict any other result, which therefore becomes `unavailable`. */
+ * Only results that consume the seq are stored. If an action is in doubt (leader_retry.h), another
+ * copy could contradict any other result, which therefore becomes `unavailable`. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 

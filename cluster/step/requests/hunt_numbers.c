@@ -20,7 +20,8 @@ static bool has_lease(const struct cluster *cluster)
     return stale_reads_system_within(cluster, half_ms > slower_ms ? half_ms - slower_ms : 0);
 }
 
-/* A replica that merely lags behind the system state proves nothing. */
+/* Returns true if the range has ended the hunt, or has another under its number. A replica that
+ * merely lags behind the system state proves nothing. */
 static bool contradicts(const struct range_state *range, const struct hunt *hunt)
 {
     if (range == NULL)

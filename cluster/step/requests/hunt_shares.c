@@ -30,7 +30,7 @@ bool hunt_shares_admit(const struct cluster *cluster, uint16_t hunt, uint64_t he
            (used < capacity && !hunt_shares_contended(cluster, hunt));
 }
 
-/* Any of the hunt's `waiting` claims may turn out to be a find. */
+/* Any of the hunt's `waiting` claims may turn out to be a find, so all count as finds. */
 static bool admits_find(const struct cluster *cluster, const struct engine *engine, uint16_t hunt,
                         uint64_t waiting)
 {
@@ -68,7 +68,7 @@ enum outcome hunt_shares_check_action(const struct cluster *cluster,
                 : admits_find(cluster, engine, action->hunt, claims)) ||
         engine_receipt(engine, action->hunt, &action->player, action->seq, &stored) == STATUS_OK)
         return OUTCOME_NONE;
-    /* The claims in flight may find nothing, or include a copy of this one. */
+    /* The claims in flight may find nothing, or include this one, so FULL would be premature. */
     return reacts || claims > 0 ? OUTCOME_UNAVAILABLE : OUTCOME_FULL;
 }
 

@@ -29,11 +29,12 @@ struct range_replica;
 #define ORGANISER_CORRECTIONS_BASE       128
 #define ORGANISER_CORRECTIONS_PER_PLAYER 32
 
-/* Restoring a range, or deleting any hunt from it, takes time quadratic in this number. */
+/* Per player. Restoring a range, or deleting any hunt from it, takes time quadratic in a player's
+ * corrections, so they need a limit of their own. */
 #define ORGANISER_CORRECTIONS_OF_ONE_MAX 1024
 #define DESK_CORRECTIONS_OF_ONE_MAX      (ORGANISER_CORRECTIONS_OF_ONE_MAX / 2)
 
-/* For one handover. */
+/* How often desks may undo one handover. */
 #define DESK_UNDOS_MAX 3
 
 /* Returns true if a hunt other than this one exists. */

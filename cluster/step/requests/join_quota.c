@@ -14,8 +14,9 @@
 /* The retry interval of requests, returns and reports. */
 #define ROUND_MS 50
 
-/* A join slot that another range has just released is known here within this time, so a request to
- * a full hunt waits for as long, unless that many player commands are pending. */
+/* A join slot that another range has just released is known here within RELEASE_MS, so with
+ * `join.reuse` a join to a full hunt waits that long. With more than RELEASE_WAITING_MAX player
+ * commands pending it does not, so that a rush on a full hunt cannot fill their table. */
 #define RELEASE_MS          250
 #define RELEASE_WAITING_MAX 32
 
@@ -37,7 +38,7 @@ static uint64_t bit_of(const struct hunt *hunt)
     return UINT64_C(1) << hunt->number;
 }
 
-/* Returns true once per round and hunt. */
+/* Sets the hunt's bit in `sent`. Returns false if it was set in this round, or the turn is full. */
 static bool once_per_round(const struct cluster *cluster, uint64_t *sent, const struct hunt *hunt)
 {
     if ((*sent & bit_of(hunt)) != 0 || !cluster_has_capacity(cluster))
@@ -63,7 +64,8 @@ static uint32_t count_free(const struct cluster *cluster, const struct range_rep
     return slots > used ? slots - used : 0;
 }
 
-/* Returns the limit for a record that lets the engine use `more` more slots. */
+/* Returns the limit with which a record lets the engine use `more` further slots. The engine
+ * compares it with engine_join_slots_used(), so counts_of() would be the wrong base. */
 static uint32_t limit_for(const struct cluster *cluster, const struct range_replica *local,
                           uint16_t hunt, uint32_t more)
 {
@@ -73,7 +75,8 @@ static uint32_t limit_for(const struct cluster *cluster, const struct range_repl
     return more < UINT32_MAX - used ? used + more : UINT32_MAX;
 }
 
-/* Returns true if the pool may yet have a slot, once every range that can has returned its own. */
+/* Returns true if the pool may yet get a slot from the unused ones of the ranges. A lost range
+ * cannot return any, so no join waits for it. */
 static bool awaits_returns(const struct cluster *cluster, const struct hunt *hunt)
 {
     if (cluster_level(cluster) < LEVEL_RETURNED_SLOTS)
@@ -96,8 +99,8 @@ static bool awaits_release(const struct cluster *cluster, const struct hunt *hun
 }
 
 /* The last slots are granted one at a time, which is too slow for a rush. So the request counts the
- * other waiting joins as used slots, as far as the pool has them. That needs returns, since those
- * joins may time out. */
+ * other waiting joins as used slots, as far as the pool has them, and one grant covers all. Those
+ * joins may time out, so this is done only at a level where unused slots are returned. */
 static void request_slots(struct cluster *cluster, const struct hunt *hunt, uint32_t range,
                           uint32_t used)
 {
@@ -140,7 +143,9 @@ enum join_quota join_quota_obtain(struct cluster *cluster, struct range_replica 
     return JOIN_QUOTA_PENDING;
 }
 
-/* Returns how many may join by the share rule. Only an administrator's `join.max` overrides it. */
+/* Returns how many more players the share rule (base/share.h) admits to the range's player table.
+ * Each adds one to the hunt's part and removes one from the free part, hence the divisor. Only a
+ * `join.max` in a hunt without an organiser overrides the rule. */
 static uint32_t count_unreserved(const struct cluster *cluster, const struct range_replica *local,
                                  const struct hunt *hunt)
 {
@@ -159,7 +164,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
 {
     const struct hunt *hunt = system_state_hunt(cluster->system, command->hunt);
     CHECK(command->bytes >= ENTER_NAME_AT);
-    /* Without a version, this node's state would say that the hunt has no limit. */
+    /* Without a version, the hunt would seem to have no limit, so the join waits for one. */
     if (hunt == NULL || hunt_newest_active(hunt) == NULL)
         return JOIN_QUOTA_PENDING;
     const struct join_settings *join = hunt_join_settings(hunt);
@@ -177,7 +182,7 @@ enum join_quota join_quota_check(struct cluster *cluster, struct range_replica *
         return JOIN_QUOTA_REVOKED;
     /* A retry needs no slot; the engine answers it. */
     if (engine_generation(engine, hunt->number, &command->player) != 0) {
-        /* Joining again would name a player who has no name. */
+        /* Joining again would set a missing name despite `join.rename`, so drop the name. */
         if (join != NULL && join->fixed_names && !command->by_admin)
             player_command_set_entry(
                 command, &(struct player_entry){.first_generation = entry.first_generation});
@@ -205,8 +210,9 @@ void join_quota_limit_unban(const struct cluster *cluster, const struct range_re
 
 /* --- Returning and reporting ------------------------------------------------------------------ */
 
-/* The last slots stay with a range whose players wait for them, and also while the system group
- * could not pass them on. */
+/* Proposes RETURN. A range that needed a slot in this round or the last keeps its own, unless the
+ * pool is negative because `join.max` was lowered. It also keeps them while the system state is not
+ * current, because the system group may be unable to pass them on. */
 static void return_unused(struct cluster *cluster, struct range_replica *local,
                           const struct hunt *hunt, uint32_t unused)
 {
@@ -236,7 +242,8 @@ static void tick_hunt(struct cluster *cluster, struct range_replica *local, cons
     const bool scarce = returns && hunt_quota_pool(hunt) <= 0;
     if (scarce && counts.used < quota->slots)
         return_unused(cluster, local, hunt, quota->slots - counts.used);
-    /* Joins within the quota need no report until other ranges may wait for its last slots. */
+    /* Joins are reported only once the pool is empty and the quota is used up, so that other ranges
+     * stop waiting for a return, or if they exceed the quota. */
     const bool used_up = (scarce && counts.used == quota->slots) || counts.used > quota->slots;
     const bool due = counts.released > quota->reported.released ||
                      (returns && (counts.returned > quota->reported.returned ||
@@ -311,7 +318,7 @@ void join_quota_requested(struct cluster *cluster, const struct quota_request_me
     }
     const uint32_t used = message->counts.used;
     const uint32_t slots = used + hunt_quota_due(cluster->system, hunt, message->range, used);
-    /* Otherwise the pool is empty, or the range has yet to learn of its quota. */
+    /* Grant nothing if the pool is empty, or if the range has yet to learn of an earlier grant. */
     if (slots > used && used >= hunt->quotas.ranges[message->range].slots)
         propose(cluster, message, RECORD_JOIN_QUOTA, &slots, 1);
 }

@@ -1,7 +1,20 @@
-/* cluster/step/requests/join_quota.h -- Admission of players by a range's leader: `join.closed` and
- * `join.max`. The leader admits players up to its quota, requests more from the system group's
- * leader, returns those that other ranges may need, and reports its counts (system/hunt_quota.c).
- */
+/* cluster/step/requests/join_quota.h -- Admission of players by a range's leader: `join.closed`
+ * and `join.max`.
+ *
+ * `join.max` is a number of join slots. The system group grants each range a quota of them, and
+ * keeps the rest in a pool (system/hunt_quota.c).
+ *
+ *   admit    The leader writes the range's limit into each ENTER, without asking another node. The
+ *            engine enforces it in log order, so joins in flight cannot exceed it together.
+ *   request  Without a free slot, the join waits and the leader sends QUOTA_REQUEST. There is no
+ *            response: the grant, JOIN_QUOTA, arrives with the system state.
+ *   return   Once the pool is empty, the leader gives up its unused slots with RETURN. It reports
+ *            them only when that is applied, so two ranges never hold the same slot. JOIN_COUNTS
+ *            then adds them to the pool, like those that bans and erasures have released.
+ *
+ * From LEVEL_RETURNED_SLOTS on, a join finds the hunt full only when neither the pool nor a range
+ * that can be reached has a slot, so the limit is exact. All counts are totals that only grow, so a
+ * message can be repeated until the system state shows its effect. */
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_JOIN_QUOTA_H
 

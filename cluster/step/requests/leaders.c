@@ -14,7 +14,7 @@ static uint64_t newest_leader(const struct cluster *cluster, uint32_t range, uin
     if (local != NULL) {
         const uint64_t node = group_leader_node(local->replica.group);
         *ret_term = group_term(local->replica.group);
-        /* A local replica learns of elections first. */
+        /* A local replica learns of elections first, so only a later term overrides it. */
         if (node != 0 && *ret_term >= heard)
             return node;
     }
@@ -155,7 +155,8 @@ uint64_t cluster_system_leader(const struct cluster *cluster)
     return leaders_live_holder(cluster, GROUP_SYSTEM, cluster_now_ms(cluster) / JOIN_REQUEST_MS);
 }
 
-/* The sender cannot tell a follower from a replica that is still empty, or was just removed. */
+/* The sender cannot tell a follower from a replica that is still empty, or was just removed. Such a
+ * replica does not know the leader, so its node uses gossip. */
 uint64_t cluster_system_second_hop(const struct cluster *cluster)
 {
     const struct group *group = replicas_group(cluster, GROUP_SYSTEM);

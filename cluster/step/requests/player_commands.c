@@ -188,7 +188,8 @@ static bool may_log(struct cluster *cluster, struct range_replica *local,
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_OK});
         return false;
     }
-    /* Below that level, lists do not mark erased players, so tools ask for their cards too. */
+    /* An erased player gets no token. Below LEVEL_GRANTS, lists do not mark erased players, so
+     * tools request tokens for them too, and that must not fail. */
     if (command->kind == RECORD_RENEW && cluster_level(cluster) >= LEVEL_GRANTS &&
         engine_is_replacement(engine, command->hunt, &command->player)) {
         finish(cluster, waiting, &(struct player_command_result){.status = STATUS_NOT_FOUND});

@@ -8,8 +8,8 @@
  * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h), unless a late redirect
  * arrives for its only other copy:
  *
- *   NAME, BAN_JOINED      are never sent again, since a second copy could undo a later write. They
- *                         wait for the first copy's response
+ *   NAME, DIVISION,       are never sent again, since a second copy could undo a later write. They
+ *   BAN_JOINED            wait for the first copy's response
  *   ENTER, ERASE, RENEW   are sent again, since a copy finds the effect of the other. Only success
  *                         is passed on, because the other copy may succeed where this one failed
  *

@@ -84,7 +84,8 @@ static void note_system(struct local_replica *replica, const struct system_state
     }
 }
 
-/* The removals happened between the oldest summary that predates one and the snapshot. */
+/* A snapshot does not say when its removals happened, so both bounds are noted: the oldest summary
+ * that predates one, and the open epoch. */
 static void note_range(struct local_replica *replica, const struct range_state *state)
 {
     const uint64_t first_stale = range_purge_first_stale(state, SIZE_MAX);
@@ -111,7 +112,8 @@ void purge_restored(const struct cluster *cluster, struct local_replica *replica
         replica->purge.trim_index = state->base.index;
 }
 
-/* The snapshot may skip removals of data that is in the discarded log. */
+/* The snapshot may skip removals of data that is in the discarded log, so that log counts as
+ * a deletion. */
 void purge_adopting(struct cluster *cluster, struct local_replica *replica,
                     const struct read_state *state)
 {
@@ -184,7 +186,7 @@ void purge_snapshot_begins(struct local_replica *replica, bool aborted_transfer)
 void purge_stored(struct cluster *cluster, struct local_replica *replica, uint64_t index)
 {
     struct replica_purge *purge = &replica->purge;
-    /* Compaction always deletes the entries through the previous snapshot. */
+    /* Compaction deletes the entries through the previous snapshot, so a pending trim is done. */
     cluster->purges.deletions += purge->trim_index != 0;
     purge->trim_index = 0;
     purge->overdue_ms = 0;

@@ -87,7 +87,8 @@ void purge_restored(const struct cluster *cluster, struct local_replica *replica
 void purge_adopting(struct cluster *cluster, struct local_replica *replica,
                     const struct read_state *state);
 
-/* Call when a replica is deleted. Its log may name players who are erased later, elsewhere. */
+/* Call when a replica is deleted. Its log may name players who are erased later, elsewhere, so it
+ * counts in `deletions`. */
 void purge_dropped(struct cluster *cluster);
 
 /* Returns the replica's need for a snapshot. Call before every local snapshot begins, and never

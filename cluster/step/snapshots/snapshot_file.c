@@ -95,7 +95,7 @@ void snapshot_file_abort(struct cluster *cluster, const char *why)
     cluster_note(cluster, NOTE_WARNING, "snapshot of %s at %llu aborted: %s",
                  cluster_group_name(cluster, file->group), (unsigned long long)file->base.index,
                  why);
-    /* A leader may retry at once. */
+    /* Only a local snapshot backs off, so that a leader may retry at once. */
     if (file->source == SNAPSHOT_OF_OURS)
         snapshot_file_back_off(cluster);
     end(cluster);

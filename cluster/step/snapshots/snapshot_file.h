@@ -55,7 +55,6 @@ void snapshot_file_commit(struct cluster *cluster);
 
 /* Aborts the snapshot and logs the reason. */
 void snapshot_file_abort(struct cluster *cluster, const char *why);
-/* Starts the backoff. */
 void snapshot_file_back_off(struct cluster *cluster);
 void snapshot_file_stop(struct cluster *cluster);
 

@@ -51,7 +51,8 @@ static bool is_of_this(const struct cluster *cluster, uint64_t node,
            cluster->snapshot_recv.raft_term == message->raft_term;
 }
 
-/* A voter's group may have no quorum until it has the snapshot; a learner's only waits to move. */
+/* A voter's group may have no quorum until it has the snapshot; a learner's only waits to move. So
+ * a voter's snapshot displaces a learner's. */
 static bool outranks_present(const struct cluster *cluster, uint32_t group)
 {
     const struct snapshot_file *file = &cluster->snapshot_file;

@@ -138,7 +138,7 @@ static const struct replica *next_receiver(const struct cluster *cluster,
         snapshot_send_is_active(cluster, ours->number) || !state_writer_possible(cluster, ours))
         return NULL;
     group_view(group, view);
-    /* Entries may be applied before they are locally durable. */
+    /* Entries may be applied before they are locally durable, so wait until the state is. */
     if (view->durable_index < view->applied_index)
         return NULL;
     const bool for_quorum = send == &cluster->snapshot_sends[SNAPSHOT_SEND_QUORUM];

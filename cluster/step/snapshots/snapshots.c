@@ -9,10 +9,10 @@
 #include "cluster/step/snapshots/state_writer.h"
 #include "cluster/step/snapshots/snapshot_send.h"
 
-/* The limit on chunks per turn. */
 #define TURN_CHUNKS_MAX 2
 
-/* A restart repeats the work of the log. At this rate, SNAPSHOT_LOG_BYTES is about a second. */
+/* A restart repeats the work of the log, so that work counts towards the log's size. At this rate,
+ * SNAPSHOT_LOG_BYTES is about a second. */
 #define WORK_PER_BYTE 16
 
 uint64_t snapshots_log_mark(const struct local_replica *replica)
@@ -136,7 +136,6 @@ static void end_cut(struct cluster *cluster)
     snapshots->writer = NULL;
 }
 
-/* Writes one chunk if the queue and the turn have capacity. */
 static void write_chunk(struct cluster *cluster)
 {
     struct snapshot_schedule *snapshots = &cluster->snapshots;
