@@ -1,8 +1,8 @@
 /* cluster/cluster.h -- The core of a node: a deterministic state machine with no I/O.
  *
  * cluster_step() takes one event and fills a list of effects (values/effects.h) for the caller to
- * perform. It uses no clock, file, socket, thread or callback, so a whole cluster can be simulated
- * in one process from one seed. Not thread-safe.
+ * perform. It uses no clock, file, socket, thread or callback, which a test checks, so a whole
+ * cluster can be simulated in one process from one seed. Not thread-safe.
  *
  * A turn is any number of steps followed by cluster_turn_end(). Perform each step's effects in
  * order before the next step. All writes of a turn carry one `write_seq` and must become durable

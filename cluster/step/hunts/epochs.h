@@ -1,5 +1,6 @@
-/* cluster/step/hunts/epochs.h -- Epochs: each range's leader proposes CLOSE when an epoch ends, and
- * every node merges the resulting summaries into the cluster-wide boards and publishes them.
+/* cluster/step/hunts/epochs.h -- Epochs: a range closes one with its first record of a later epoch
+ * or, if it is idle, with the CLOSE that its leader proposes. Every node merges the resulting
+ * summaries into the cluster-wide boards and publishes them.
  *
  * Both take time in proportion to the boards that have changed, and all ranges close at the same
  * moment. So only about 5 ms of this work is done between two ticks, and heartbeats and requests

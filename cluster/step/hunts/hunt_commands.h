@@ -1,6 +1,7 @@
 /* cluster/step/hunts/hunt_commands.h -- An organiser's commands to pause, resume, message or delete
  * a hunt, or to change its files. The system group's leader proposes them and replies with
- * EFFECT_DEFINED. */
+ * EFFECT_DEFINED. It answers a repeated pause, message or file by ReadIndex, so that repeats do not
+ * grow the log. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_HUNT_COMMANDS_H
 

@@ -1,10 +1,11 @@
 /* cluster/step/hunts/learning.h -- Pacing of the records that carry a whole definition to the
  * ranges (rollout.h): VERSION, or LEARN below LEVEL_VERSIONS.
  *
- * For a large hunt and many ranges these are hundreds of megabytes. So the ranges that a node leads
- * share a window of bytes that are proposed and not yet applied. That keeps the queues to the disks
- * and the peers short, and heartbeats on time. Hunts take the window in turn, so that a small one
- * does not wait for a large one.
+ * Every range logs the whole definition unless an amendment will do, which for a large hunt and
+ * many ranges is hundreds of megabytes. So the ranges that a node leads share a window of bytes
+ * that are proposed and not yet applied. That keeps the queues to the disks and the peers short,
+ * and heartbeats on time. Hunts take the window in turn, so that a small one does not wait for a
+ * large one.
  *
  * Claims queue behind the windows of all the leaders that write to a node's log, so the window
  * follows the disks. It starts small, doubles with each round of records that are applied promptly,

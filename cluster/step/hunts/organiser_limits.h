@@ -15,7 +15,8 @@
  * The pace is enforced here, and not where the ranges log a definition (learning.h), because an
  * accepted version must reach them before its epoch, or the hunt's claims fail.
  *
- * Balances are kept in memory only, so a node that has not led before starts with full ones. */
+ * Balances are kept in memory only, so a node that has not led before starts with full ones. A
+ * fourth balance, for writes to players, is on each node (node/routes/request/throttling.h). */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ORGANISER_LIMITS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_ORGANISER_LIMITS_H
 

@@ -11,9 +11,11 @@
  * RERUN combines steps 1 and 2 (system/hunt_rerun.h).
  *
  * No range uses the version before its epoch. A range whose leader has not heard of it judges by
- * the earlier version until it does. Only deletions, and `final` below LEVEL_ENDED_LISTS, wait for
- * CONFIRM. Below
- * LEVEL_VERSIONS a rollout is a two-phase commit instead (promises.h).
+ * the earlier version until it does, so ranges may differ within an epoch. A node's system state
+ * may be old, so results never rest on it: ledgers announce the supplies (ranges/range_supplies.h),
+ * and summaries list the hunts that have ended (ranges/range_closing.h). Only deletions, and
+ * `final` below LEVEL_ENDED_LISTS, wait for CONFIRM. Below LEVEL_VERSIONS a rollout is a two-phase
+ * commit instead (promises.h).
  *
  * The module also holds the other requests that wait for a system record, such as a pause or a
  * drain. Each gets one EFFECT_DEFINED with its `request_id`, the caller's id for the request. */

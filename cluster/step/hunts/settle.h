@@ -1,8 +1,8 @@
 /* cluster/step/hunts/settle.h -- Settlement of limited treasures and reactions, and backpressure
  * when it falls behind. Settlement has no coordinator. Every node collects all ranges' ledgers.
  * Once they are complete through an epoch, each range's leader computes the same result and
- * proposes its own share as SETTLE, so followers need no other range's ledger. Ledgers are dropped
- * when all ranges have settled. */
+ * proposes its own share as SETTLE, so followers need no other range's ledger. SETTLE is
+ * idempotent, so a new leader can repeat it. Ledgers are dropped when all ranges have settled. */
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 

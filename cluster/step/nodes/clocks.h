@@ -1,7 +1,8 @@
 /* cluster/step/nodes/clocks.h -- Clock skew detection. A message stamped more than
- * HLC_MAX_OFFSET_US ahead is dropped (receive.c), so no node adopts a bad clock's time. To find out
- * whose clock is wrong, membership pings carry clock readings that are only compared. A node that
- * is far ahead of or behind most others considers itself skewed (members/skew.h), and:
+ * HLC_MAX_OFFSET_US (250 ms) ahead is dropped (receive.c), so no node adopts a bad clock's time.
+ * Gossip is exempt, so that a node can find out whose clock is wrong: its pings carry clock
+ * readings that are only compared. A node that is far ahead of or behind most others considers
+ * itself skewed (members/skew.h), and:
  *
  * - transfers its leaderships; if peers drop its messages, they elect a new leader anyway;
  * - starts no elections (group_set_passive);

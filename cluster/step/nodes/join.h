@@ -4,10 +4,11 @@
  * state, and SYSTEM_PULL fetches the rest (system_copy.h). It then serves and forwards claims, and
  * creates the replicas that are placed on it.
  *
- * A member uses the same path when its address has changed, or when it restarts and reaches none of
- * the members in its snapshot. If its entry cannot be updated, its contact sends it the state all
- * the same. While the system group has no quorum, nodes pull from members at random, so that all
- * converge on the newest state. */
+ * A member uses the same path when its address has changed, or when it restarts and reaches
+ * none of the members in its snapshot. If its entry cannot be updated, its contact sends it the
+ * state all the same. While the system group has no quorum, nodes pull from members at random,
+ * so that all converge on the newest state: versions finish spreading, and a restarted node can
+ * run its ranges. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 

@@ -1,7 +1,8 @@
 /* cluster/step/nodes/system.h -- This node's view of the system state (members, placement,
  * settings, hunts), from a local replica or a peer's copy. A node without a system replica, or with
- * a new one, uses a copy from a peer (system_copy.h, system_changes.h). A new replica applies its
- * log alongside the copy, and takes over when it has caught up. */
+ * a new one, uses a copy from a peer (system_copy.h), and polls the replicas for new entries
+ * (system_changes.h). A new replica applies its log alongside the copy, and takes over when it has
+ * caught up. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_H
 

@@ -1,7 +1,8 @@
 /* cluster/step/nodes/system_copy.h -- Transfer of the whole system state to nodes without a
  * replica. A node sends SYSTEM_PULL with the index of its copy. Unless log entries will do
  * (system_changes.h), any node with a newer state responds with snapshot chunks, which omit the
- * contents of files (system/hunt_files.h).
+ * contents of files (system/hunt_files.h). The receiver fetches those from a replica, and caches
+ * them (node/routes/request/file_contents.h).
  *
  * A sender has one encoded state, and keeps nothing per receiver. From LEVEL_SYSTEM_CHANGES on, it
  * does not replace that state while a transfer is progressing, and the receiver stays with its

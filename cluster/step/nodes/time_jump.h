@@ -1,4 +1,5 @@
-/* cluster/step/nodes/time_jump.h -- The start-up check of a clock that is far ahead of the log.
+/* cluster/step/nodes/time_jump.h -- The start-up check of a clock that is more than TIME_JUMP_DAYS
+ * ahead of the log.
  *
  * Either the node was off for that long, or its clock is wrong. Stamps never decrease, so a leader
  * with a wrong clock would end hunts and expire archives for good. The node therefore starts no

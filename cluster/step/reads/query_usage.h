@@ -1,7 +1,8 @@
 /* cluster/step/reads/query_usage.h -- The scatter query for what each hunt uses (scatter.h).
  *
  * Range leaders read counters that their engines keep anyway. Only the system group's leader knows
- * the throttled changes, so it is asked too, once, even if it leads no range. */
+ * the throttled changes, so it is asked too, once, even if it leads no range. Each node repeats the
+ * query for its metrics (node/routes/cache/usage.h). */
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_USAGE_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_USAGE_H
 

@@ -1,6 +1,6 @@
 /* cluster/step/reads/scatter.h -- Scatter queries: reads that fan out to all range leaders. Any
- * node can coordinate one. It sends each leader one request for all of that leader's ranges, and
- * merges the responses (gather.h). A query takes one or two rounds:
+ * node can coordinate one. It sends each leader one request for all of that leader's ranges (served
+ * by query_read.h), and merges the responses (gather.h). A query takes one or two rounds:
  *
  *   AWARDS            ASK_SETTLED (take the minimum), then ASK_AWARDS up to that epoch
  *   AROUND            ASK_BOARD_ENTRY (the player's range), then ASK_AROUND that entry

@@ -1,7 +1,9 @@
 /* cluster/step/reads/stale_reads.h -- Stale reads from the replicas of leaderless ranges. A range
  * may stay leaderless indefinitely. Once the outage has outlasted any election, its readable
  * replicas (cluster_range_readable) serve reads and report the time up to which they are complete.
- * The freshness of the system state is tracked here too (hunt_numbers.h). */
+ * They are asked in turn, because a restarted replica is as old as its snapshot, and serves
+ * nothing until it has caught up with a leader once. The freshness of the system state is tracked
+ * here too (hunt_numbers.h). */
 #ifndef CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 #define CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 

@@ -7,7 +7,8 @@
  *           that leader proposes the placement and the preferred leaders (planning.h), and each
  *           node creates empty replicas for its share
  *   CHANGE  each group's leader changes its configuration to match, one step at a time
- *           (system/reshape.h); moves.h deletes the removed replicas */
+ *           (system/reshape.h): it adds a learner, promotes it once it has caught up, and removes
+ *           the old replica, which moves.h then deletes */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 

@@ -8,6 +8,9 @@
  * Leaders gather in the preferred zone, if one is set. A node there that is down or has a skewed
  * clock leads again only after it has been healthy for a while, so that leaders do not flap.
  *
+ * Only a limited number of bytes moves at a time (range_sizes.h). The placement in the log is the
+ * only state of a move, so a new leader continues from what it finds.
+ *
  * A replica on a long-dead node is replaced; up to level 2 it also stays in the group. Moves that
  * are stalled for long are reported in the log. */
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_PLANNING_H

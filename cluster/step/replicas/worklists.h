@@ -1,5 +1,6 @@
 /* cluster/step/replicas/worklists.h -- Work lists: the local ranges that need each kind of work, so
  * that the cost of an event depends on the ranges it concerns and not on their total number.
+ * Nothing that runs per message, turn or request may loop over all ranges.
  *
  * A range is touched when its group is called with a turn (raft/group.h), or by worklists_touch().
  * At the end of each step, the entries of the touched ranges are derived again from their state. No

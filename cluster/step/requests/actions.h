@@ -1,8 +1,10 @@
-/* cluster/step/requests/actions.h -- Action batching and replies. A range's leader collects actions
- * in a batch, and EVENT_FLUSH proposes each batch as one entry. If the entry is applied in the same
- * term, its results are the replies. If a later term begins first, as in a leadership transfer, the
- * node that has the client retries each action at the new leader; that is idempotent. A leader that
- * steps down for lack of a quorum replies `unavailable`, and the client retries.
+/* cluster/step/requests/actions.h -- Action batching and replies. Each player is hashed to a range.
+ * Its leader collects actions in a batch, and other nodes forward them (forward.h). EVENT_FLUSH
+ * proposes each batch as one entry with one stamp. If that index is applied in the same term, its
+ * results are the replies, by EFFECT_REPLY or through the forwarding node. If a later term begins
+ * first, as in a leadership transfer, the node that has the client retries each action at the new
+ * leader; that is idempotent. A leader that steps down for lack of a quorum replies `unavailable`,
+ * and the client retries.
  *
  * A leader may have been deposed without knowing it, so a token that is newer than any it knows may
  * be valid. Actions with such tokens form a batch of their own, for which only a barrier is

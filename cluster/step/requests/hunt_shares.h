@@ -1,4 +1,5 @@
-/* cluster/step/requests/hunt_shares.h -- The bounds on what one hunt may use of a range's tables.
+/* cluster/step/requests/hunt_shares.h -- The bounds on what one hunt may use of a range's tables,
+ * and of a node's queues.
  *
  * A range's leader checks them before it proposes, and counts what it has in flight. They are not
  * part of the log's meaning, so they hold at every level.

@@ -1,8 +1,9 @@
 /* cluster/step/requests/leader_retry.h -- The retry policy for requests to a range's leader.
  *
- * A forwarded action, player command or scatter query is sent to the presumed leader, retried after
- * a redirect or `attempt_ms`, and fails after `request_ms` (values/timeouts.h), or at once if its
- * range is lost (lost_ranges.h).
+ * A forwarded action, player command or scatter query is sent to the presumed leader, never to a
+ * peer that is known to be dead. It is retried after a redirect, after `attempt_ms`, or when the
+ * peer is declared dead. It fails after `request_ms`, or at once if its range is lost
+ * (lost_ranges.h). The base values of these times are 1 s and 3 s (values/timeouts.h).
  *
  * Only a redirect says that a write was not executed. After any other retry the write is in doubt:
  * an earlier copy may have taken effect, or may still. forward.h and player_commands.h say what

@@ -3,7 +3,8 @@
  * A proposal is identified by its log index and term. It succeeded if the entry applied at that
  * index has the same term; otherwise another leader overwrote it. When the term is lost:
  *
- *   consistent read, correction   rejected with STATUS_NOT_LEADER; the client retries
+ *   consistent read, correction   rejected with STATUS_NOT_LEADER; the route retries a read, and
+ *                                 the client a correction
  *   player command                retried by this node, possibly at another leader
  *
  * Reads and corrections wait in the replica's list. A player command can move between nodes and
