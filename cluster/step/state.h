@@ -3,7 +3,7 @@
  * cluster.c dispatches the events. The folders are an index of one state machine, not layers. By a
  * convention that no test checks, a member is written by the module that declares its type;
  * `worklists` and the plain members have several writers. The headers of cluster/step are private,
- * and share these rules:
+ * and share these conventions:
  * - x_begin initialises, x_tick runs on EVENT_TICK, x_tick_range does so for a range led here,
  *   x_handle accepts a request, x_received handles a peer's message, and x_applied a log entry.
  * - Capitals such as JOIN name a RECORD_, MESSAGE_ or EFFECT_ kind (values/). To "log" a record is

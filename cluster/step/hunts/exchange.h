@@ -42,8 +42,7 @@ void exchange_closed(struct cluster *cluster, const struct range_replica *local,
 void exchange_pulled(struct cluster *cluster, uint64_t node, const struct pull_message *pull);
 MUST_USE enum status exchange_received(struct cluster *cluster, uint64_t node,
                                        const struct summary_message *message);
-/* The same for one part of a large summary. `position` names the summary and a byte offset in it.
- */
+/* The same for one part of a large summary. `position` names the summary and an offset. */
 void exchange_part_pulled(struct cluster *cluster, uint64_t node,
                           const struct summary_position *position);
 MUST_USE enum status exchange_part_received(struct cluster *cluster, uint64_t node,

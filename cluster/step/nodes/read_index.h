@@ -1,6 +1,6 @@
 /* cluster/step/nodes/read_index.h -- ReadIndex for the system group (Ongaro, 2014, section 6.4):
- * reads at the leader that reflect every acknowledged write, and add nothing to the log. These
- * reads need no credential, so a barrier entry, as in a range, would let anyone grow it.
+ * reads at the leader that reflect every acknowledged write, and add nothing to the log. A barrier
+ * entry, as in a range, would not do, because anyone can cause such reads.
  *
  * A leader may have been deposed without knowing it. libraft's replies do not say which heartbeat
  * they answer, so the leader sends numbered rounds of READ_INDEX to the voters, and each echoes a
