@@ -26,7 +26,7 @@ foreach(language IN ITEMS python shell javascript)
     cairn_python_test(lint_${language} lint ${limit} style/scripts.py "${root}" ${language})
 endforeach()
 cairn_test(lint_pages_format lint ${limit} COMMAND "${nodejs}" "${root}/tests/browser/format.js")
-cairn_test(lint_pages_types lint ${limit} COMMAND tsc -p "${root}/tests/browser/types.json")
+cairn_test(lint_pages_types lint ${limit} COMMAND "${nodejs}" "${here}/page_types.mjs")
 cairn_test(lint_chaos_types lint ${limit}
     COMMAND env "MYPYPATH=${root}/chaos/rig:${root}/tests:${root}/clients/python" mypy --strict --explicit-package-bases
             --python-version 3.11 --cache-dir=/dev/null "${root}/chaos/rig" "${root}/chaos/rig/cairn-chaos"
