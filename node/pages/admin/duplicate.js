@@ -13,7 +13,7 @@ import { toYaml } from "./yaml.js";
 const TITLE_LENGTH_MAX = 60;
 
 /**
- * @param {Tree} original
+ * @param {Definition} original
  * @param {{ hunt: string, title: string, code: string }} own
  */
 function duplicateOf(original, { hunt, title, code }) {

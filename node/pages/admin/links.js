@@ -22,12 +22,12 @@ export const playLink = (hunt, key, secret = "") =>
 /**
  * The link that lets anyone join. An open hunt needs no code.
  *
- * @param {Tree} file
+ * @param {Definition} file
  */
-export const joinLink = ({ hunt, join }) => (join.open ? playLink(hunt) : playLink(hunt, "j", join.code));
+export const joinLink = ({ hunt, join }) => (join?.open ? playLink(hunt) : playLink(hunt, "j", join?.code));
 
 /** The link for a device that visitors borrow in turn. It makes /play offer Next visitor. */
-export const lendLink = (/** @type {Tree} */ file) => `${joinLink(file)}${file.join.open ? "#" : "&"}lend=1`;
+export const lendLink = (/** @type {Definition} */ file) => `${joinLink(file)}${file.join?.open ? "#" : "&"}lend=1`;
 
 /**
  * The link on a team's card. Its code (`e`) still works in a later run that has kept the team, and its token does not.
@@ -43,7 +43,7 @@ export const typedAddress = (url = publicUrl()) => url.replace(/^https:\/\//, ""
 /**
  * Whether the hunt's code leads to it from the start page. Undefined until that is known.
  *
- * @param {Tree} file
+ * @param {Definition} file
  */
 export function useEntersByCode({ join }) {
   const level = useLevel();
@@ -91,7 +91,7 @@ export function SharedLink({ link, label, title, children }) {
     <${QrCode} text=${link} label=${t.qrCodeOf(label)} />
     <div>
       <label
-        >${label}<input readonly value=${link} onFocus=${(/** @type {any} */ event) => event.target.select()}
+        >${label}<input readonly value=${link} onFocus=${(/** @type {EventOn} */ event) => event.target.select()}
       /></label>
       <p class="buttons">
         ${"share" in navigator && html`<button type="button" onClick=${share}>${t.share}</button>`}

@@ -9,6 +9,11 @@ const RETRY_MS = 300;
 const VERSIONS_KEPT = 16;
 
 /**
+ * @template Url
+ * @typedef {import("./api.js").Privileged<ResponseOf<"GET", Url>>} Got
+ */
+
+/**
  * Repeats idempotent requests, to outlast an election or a moment of overload.
  *
  * @template T
@@ -26,26 +31,28 @@ export async function withRetries(step) {
   }
 }
 
-/** @type {(path: string) => Promise<any>} */
-export const getWithRetries = async (path) => (await withRetries(() => send("GET", path))).value;
+/** @type {<Url extends string>(path: Url) => Promise<Got<Url>>} */
+export const getWithRetries = async (path) =>
+  (await withRetries(() => send("GET", /** @type {string} */ (path)))).value;
 
 /**
  * The pages of a list, one request at a time.
  *
- * @param {string} path
+ * @template {string} Url
+ * @param {Url} path
  * @param {AbortSignal} [signal] Ends the reading, with an error, before the next request.
  * @param {number} [limit] For each page.
  * @param {string} [cursor] Where to begin.
- * @returns {AsyncGenerator<any>}
+ * @returns {AsyncGenerator<Got<Url>>}
  */
 export async function* pagesOf(path, signal, limit = 1000, cursor = "") {
   const first = `${path}${path.includes("?") ? "&" : "?"}limit=${limit}`;
   do {
     signal?.throwIfAborted();
-    /** @type {any} */
-    const page = await getWithRetries(`${first}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
+    const url = /** @type {Url} */ (`${first}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`);
+    const page = await getWithRetries(url);
     yield page;
-    cursor = page.next_cursor ?? "";
+    cursor = /** @type {{ next_cursor?: string }} */ (page).next_cursor ?? "";
   } while (cursor);
 }
 
@@ -53,7 +60,7 @@ export async function* pagesOf(path, signal, limit = 1000, cursor = "") {
  * The retained versions of a hunt, the newest first.
  *
  * @param {string} id
- * @returns {AsyncGenerator<Tree>}
+ * @returns {AsyncGenerator<Api.Hunt>}
  */
 export async function* versionsOf(id) {
   const newest = await getWithRetries(`/v1/hunts/${id}`);

@@ -14,7 +14,6 @@ import { sleep } from "../shared/cluster.js";
 import { wordsOf } from "../shared/words.js";
 
 /** @typedef {{ url: string, needed?: number }} Link `needed` is the `players_max` that all quotas need, if it is lacking. */
-/** @typedef {{ players_max: number, photos_mib?: number }} Quotas */
 
 /** @type {typeof import("./words/organiser-en.js").default} */
 const w = wordsOf("organiser");
@@ -30,7 +29,7 @@ const ROLLOUT_MS = 250;
 
 /**
  * @param {string} id
- * @param {Quotas} quotas
+ * @param {Api.OrganiserQuota} quotas
  * @returns {Promise<Link>}
  */
 async function issue(id, quotas) {
@@ -43,7 +42,7 @@ async function issue(id, quotas) {
  *
  * @param {string} id
  * @param {string} title
- * @param {Quotas} quotas
+ * @param {Api.OrganiserQuota} quotas
  */
 async function invite(id, title, quotas) {
   // Below the level of organiser links, this fails before a hunt has been created.
@@ -97,7 +96,7 @@ const PhotosField = ({ value = DEFAULT_PHOTOS_MIB }) =>
     /></label>
     <p id="photos-help" class="quiet">${photoWords.quotaHelp}</p>`;
 
-/** @type {(fields: FormData) => Quotas} */
+/** @type {(fields: FormData) => Api.OrganiserQuota} */
 const quotasIn = (fields) => ({
   players_max: Number(fields.get("quota")),
   photos_mib: fields.has("photos") ? Number(fields.get("photos")) : undefined,
@@ -141,7 +140,9 @@ export function InviteOrganiser({ close }) {
 /** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
 export function OrganiserLink({ id, title, close, doer }) {
   const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
-  const [state, setState] = useState(/** @type {{ quotas?: Quotas, max?: number } | undefined} */ (undefined));
+  const [state, setState] = useState(
+    /** @type {{ quotas?: Api.OrganiserQuota, max?: number } | undefined} */ (undefined),
+  );
   const [trouble, setTrouble] = useState(/** @type {Error | undefined} */ (undefined));
   useEffect(() => {
     Promise.all([readQuotas(id), read(id)]).then(

@@ -4,9 +4,10 @@ import { toYaml } from "./yaml.js";
 import { sleep } from "../shared/cluster.js";
 
 /**
- * @typedef {{ hunt: string, added: string[], changed: string[], removed: string[], notes: Fault[], understood: Tree }} Checked
+ * @typedef {Api.Checked & { understood: Definition }} Checked
  * @typedef {{ checked?: Checked, faults: Fault[], trouble?: Refusal }} Verdict
- * @typedef {{ hunt?: Tree, etag: string }} Stored The published version. Without `hunt`, there is none.
+ * @typedef {{ hunt?: Definition & With<Partial<Api.Hunt>, "version">, etag: string }} Stored The published version.
+ *   Without `hunt`, there is none.
  */
 
 /** How long to wait for a node to apply a version that its leader has published. */
@@ -19,11 +20,11 @@ export const UNPUBLISHED = { etag: "" };
 /** The id that a file names, which the request's path must repeat. */
 export const huntOf = (/** @type {string} */ text) => /^["']?hunt["']?\s*:\s*["']?([a-z0-9-]+)/m.exec(text)?.[1] ?? "-";
 
-/** @type {WeakMap<Tree, string>} */
+/** @type {WeakMap<Definition, string>} */
 const files = new WeakMap();
 
 /** Versions are compared as files, because a hunt that is deleted and created again repeats its version numbers. */
-export function fileOf(/** @type {{ hunt?: Tree }} */ { hunt }) {
+export function fileOf(/** @type {{ hunt?: Definition }} */ { hunt }) {
   if (hunt && !files.has(hunt)) files.set(hunt, toYaml(hunt));
   return (hunt && files.get(hunt)) ?? "";
 }
@@ -31,10 +32,10 @@ export function fileOf(/** @type {{ hunt?: Tree }} */ { hunt }) {
 /**
  * The titles of a hunt's treasures, by id.
  *
- * @param {Tree} [hunt]
+ * @param {Definition} [hunt]
  * @returns {Map<string, string | undefined>}
  */
-export const titlesOf = (hunt) => new Map(hunt?.treasures.map((/** @type {Tree} */ one) => [one.id, one.title]));
+export const titlesOf = (hunt) => new Map(hunt?.treasures.map((one) => [one.id, one.title]));
 
 /**
  * @param {string} text
@@ -44,7 +45,7 @@ export const titlesOf = (hunt) => new Map(hunt?.treasures.map((/** @type {Tree} 
 export async function check(text, id) {
   try {
     const { value } = await send("PUT", `/v1/hunts/${id}?dry_run=true&understood=true`, text);
-    return { checked: value, faults: [] };
+    return { checked: /** @type {Checked} */ (value), faults: [] };
   } catch (error) {
     const refusal = /** @type {Refusal} */ (error);
     const faults = refusal.told?.errors;
@@ -75,7 +76,7 @@ export async function read(id) {
 export async function readAtLeast(id, version) {
   for (let tries = 1; ; tries++) {
     const found = await read(id);
-    if (found.hunt?.version >= version || tries === CATCH_UP_TRIES) return found;
+    if ((found.hunt?.version ?? 0) >= version || tries === CATCH_UP_TRIES) return found;
     await sleep(CATCH_UP_MS);
   }
 }
@@ -87,7 +88,7 @@ export async function readAtLeast(id, version) {
  * @param {string} text
  * @param {Stored} stored
  * @param {boolean} [allowMissing] Publish although ranges are unavailable; see canAllowMissing().
- * @returns {Promise<{ hunt: string, version: number, active_in_s: number, missing_ranges?: number[] }>}
+ * @returns {Promise<Api.Defined>}
  */
 export async function publish(text, stored, allowMissing = false) {
   const path = `/v1/hunts/${huntOf(text)}${allowMissing ? "?allow_missing=true" : ""}`;

@@ -7,7 +7,7 @@ import { divisionTitle, readTeamNames, t } from "./team-rules.js";
  * A choice replaces the text with the column's names, so the organiser sees exactly the teams. The table is remembered
  * for another choice until the text is edited.
  *
- * @param {{ text: string, setText: (text: string) => void, divisions?: import("./team-names.js").Division[] }} props
+ * @param {{ text: string, setText: (text: string) => void, divisions?: Api.Division[] }} props
  */
 export function TeamColumn({ text, setText, divisions }) {
   const [choice, setChoice] = useState({ table: "", column: 0, text: "", fault: "" });
@@ -15,7 +15,7 @@ export function TeamColumn({ text, setText, divisions }) {
   const table = isChosen ? choice.table : text;
   const { columns, column, headingLine } = readPastedRoster(table, isChosen ? choice.column : undefined);
   if (columns.length < 2) return null;
-  const choose = (/** @type {any} */ event) => {
+  const choose = (/** @type {EventOn} */ event) => {
     const chosen = Number(event.target.value);
     const { names, divisions: ids, fault } = readTeamNames(table, chosen, divisions);
     const titles = ids.map((id) => divisionTitle({ divisions }, id) ?? "");

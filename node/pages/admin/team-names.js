@@ -25,8 +25,6 @@
  * @property {number} [repeated] Rows of a table that name the team of an earlier one.
  * @property {boolean} [joined] A name consists of several cells.
  * @property {{ line: number, why: "quote" | "columns" | "total" | "division" | "twoDivisions", cell?: string }} [refusal]
- *
- * @typedef {{ id: string, title: string }} Division
  */
 
 /** A title may precede the heading. */
@@ -145,7 +143,7 @@ function chooseTable(lines) {
 /**
  * The id of the division that a cell names. Accents count: U18 is not Ü18.
  *
- * @param {Division[]} known
+ * @param {Api.Division[]} known
  * @param {string} cell
  */
 function findDivision(known, cell) {
@@ -156,7 +154,7 @@ function findDivision(known, cell) {
 /**
  * @param {string} pasted
  * @param {number} [chosen] The column of names, from 0. By default, the headings decide.
- * @param {Division[]} [known] The hunt's. Without any, a column of divisions is ignored.
+ * @param {Api.Division[]} [known] The hunt's. Without any, a column of divisions is ignored.
  * @returns {PastedRoster}
  */
 export function readPastedRoster(pasted, chosen, known = []) {

@@ -23,7 +23,7 @@ export const nameKey = (/** @type {string} */ name) =>
  *
  * @param {string} text
  * @param {number} [column]
- * @param {import("./team-names.js").Division[]} [known] The hunt's divisions.
+ * @param {Api.Division[]} [known] The hunt's divisions.
  */
 export function readTeamNames(text, column, known = []) {
   const { names, divisions, headingLine, repeated, joined, refusal } = readPastedRoster(text, column, known);
@@ -37,8 +37,8 @@ export function readTeamNames(text, column, known = []) {
   };
 }
 
-/** @type {(file: Tree, id: string | undefined) => string | undefined} Undefined unless the hunt lists the division. */
-export const divisionTitle = ({ divisions }, id) => divisions?.find((/** @type {Tree} */ one) => one.id === id)?.title;
+/** @type {(file: Pick<Definition, "divisions">, id?: string) => string | undefined} Undefined if it is not listed. */
+export const divisionTitle = ({ divisions }, id) => divisions?.find((one) => one.id === id)?.title;
 
 export const splitTeamNames = (/** @type {string} */ text) => readTeamNames(text).names;
 
@@ -94,9 +94,9 @@ function mix(value) {
  * The treasure with which the player's route begins, by "The order" in docs/hunts.md. A node does not reveal it before
  * the hunt opens, which is when cards are printed.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @param {string} player
- * @returns {Tree | undefined} Undefined without a route.
+ * @returns {Station | undefined} Undefined without a route.
  */
 export function firstStationOf({ route, treasures }, player) {
   if (!route) return undefined;
@@ -107,8 +107,8 @@ export function firstStationOf({ route, treasures }, player) {
   const lowest = (/** @type {string[]} */ names) =>
     names.reduce((best, name) => (keyOf(name) < keyOf(best) ? name : best));
   const station = startOf(route.starts, player) ?? lowest(route.stations);
-  /** @type {Tree[]} */
-  const members = treasures.filter((/** @type {Tree} */ one) => one.id === station || one.one_of === station);
+  /** @type {Station[]} */
+  const members = treasures.filter((one) => one.id === station || one.one_of === station);
   const assigned = lowest(members.map((one) => one.id));
   return members.find((one) => one.id === assigned);
 }
@@ -118,7 +118,7 @@ const hasFound = (/** @type {Team} */ team) => team.found.length + team.won.leng
 /**
  * The teams that can be given a start. One that has found something is on its way, and would be sent elsewhere.
  *
- * @param {Tree | undefined} route
+ * @param {Definition["route"]} route
  * @param {Team[]} teams
  */
 export function withoutStart(route, teams) {
@@ -131,7 +131,7 @@ export function withoutStart(route, teams) {
 /**
  * Those of `teams` that should wait for a start. A single latecomer need not: the others have left their starts.
  *
- * @param {Tree | undefined} route
+ * @param {Definition["route"]} route
  * @param {Team[]} teams
  * @param {Team[]} all
  */
@@ -144,7 +144,7 @@ export function needingStart(route, teams, all) {
  * `route.starts` with new entries for `teams`, or undefined if there are none to add. They go to the stations with the
  * fewest teams, at equal distances.
  *
- * @param {Tree} route
+ * @param {Setting<"route">} route
  * @param {Team[]} teams
  * @param {Team[]} all The entry of a player who is not among them, such as a banned one, stays but does not count.
  * @returns {Record<string, string> | undefined}

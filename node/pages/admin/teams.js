@@ -12,9 +12,8 @@ import { toYaml } from "./yaml.js";
 import { Silence, sleep } from "../shared/cluster.js";
 
 /**
- * @typedef {{ player: string, name?: string, score?: string, rank?: number, found: string[], won: string[],
- *             banned?: true, erased?: true, own_name?: true, joined_ms?: number, division?: string }} Team
- * @typedef {{ token: string, code?: string }} Card There is no `code` below level 13, or among more than 1000 players.
+ * @typedef {With<Partial<Api.Players["players"][0]>, "player" | "found" | "won">} Team
+ * @typedef {Pick<Api.Token, "token" | "code">} Card There is no `code` below level 13, or among more than 1000 players.
  * @typedef {{ step?: "listing" | "creating" | "starting", done?: number, of?: number, trouble?: Error }} Job
  *
  * @typedef {object} List Teams to create.
@@ -83,7 +82,8 @@ export async function persist(step) {
   }
 }
 
-const get = async (/** @type {string} */ path) => (await persist(() => send("GET", path))).value;
+/** @type {typeof import("./lists.js").getWithRetries} */
+const get = async (path) => (await persist(() => send("GET", /** @type {string} */ (path)))).value;
 
 /**
  * The epoch whose leaderboard shows that this version of the hunt is active.
@@ -199,7 +199,7 @@ async function publishStarts(id, teams, all) {
   const stored = await read(id);
   if (!stored.hunt) throw new Error(t.noHunt);
   const { route } = stored.hunt;
-  const starts = spreadStarts(route, needingStart(route, teams, all), all);
+  const starts = route && spreadStarts(route, needingStart(route, teams, all), all);
   if (!starts) return;
   const { version } = await publish(toYaml({ ...stored.hunt, route: { ...route, starts } }), stored);
   await readAtLeast(id, version);
@@ -234,7 +234,8 @@ async function run(id, report, { names, divisions = [], secret } = {}) {
   const all = await listTeams(id, epochBefore(hunt));
   const found = names ? findTeams(all, names) : all.filter((team) => team.name);
   const needed = all.length + found.filter((team) => !team).length;
-  if (needed > all.length && needed > hunt.join.max) throw new Error(t.tooFewPlaces(hunt.join.max, needed));
+  const { max = Infinity } = hunt.join;
+  if (needed > all.length && needed > max) throw new Error(t.tooFewPlaces(max, needed));
   /** @type {Team[]} */
   const teams = [];
   for (const [i, existing] of found.entries()) {

@@ -1,6 +1,7 @@
 /** Paths into a hunt's tree, changes that leave the original alone, and random ids and codes. */
 
 /** @typedef {(string | number)[]} Path Such as ["treasures", 3, "at", "lat"]. */
+/** @typedef {Record<string, unknown> | undefined} Mapping */
 
 /** The server's name for a path: "treasures[3].at.lat". */
 export const fieldOf = (/** @type {Path} */ path) =>
@@ -14,32 +15,29 @@ export const pathOf = (field) =>
 export const isWithin = (/** @type {string} */ field, /** @type {string} */ outer) =>
   field.startsWith(outer) && /^$|^[.[]/.test(field.slice(outer.length));
 
-/**
- * @param {Tree} tree
- * @param {Path} path
- * @returns {any}
- */
-export const getAt = (tree, path) => path.reduce((inner, key) => inner?.[key], tree);
+/** @type {(tree: unknown, path: Path) => unknown} */
+export const getAt = (tree, path) => path.reduce((inner, key) => /** @type {Mapping} */ (inner)?.[key], tree);
 
 /**
  * A copy with one value replaced. `undefined` removes the key or the list item, and the mappings that this empties.
  *
- * @param {any} tree
+ * @template T
+ * @param {T} tree
  * @param {Path} path
  * @param {unknown} value
- * @returns {any}
+ * @returns {T}
  */
 export function setAt(tree, [key, ...rest], value) {
-  let next = rest.length > 0 ? setAt(tree?.[key], rest, value) : value;
+  let next = rest.length > 0 ? setAt(getAt(tree, [key]), rest, value) : value;
   if (typeof key === "number") {
-    const list = [...(tree ?? [])];
+    const list = [.../** @type {unknown[]} */ (tree ?? [])];
     list.splice(key, 1, ...(next === undefined ? [] : [next]));
-    return list;
+    return /** @type {T} */ (list);
   }
   if (value === undefined && next && !Array.isArray(next) && Object.keys(next).length === 0) next = undefined;
-  const copy = { ...tree, [key]: next };
+  const copy = { .../** @type {Mapping} */ (tree), [key]: next };
   if (next === undefined) delete copy[key];
-  return copy;
+  return /** @type {T} */ (copy);
 }
 
 /** The alphabet of `cairnctl codes`: no vowels, and no characters that look alike. */

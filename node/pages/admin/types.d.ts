@@ -1,5 +1,6 @@
 /* The types that most modules of /admin name, without importing them; for `tsc` only. */
-type Tree = import("./yaml.js").Tree;
+/** Only for day/player.js. */
+type Tree = Definition;
 type Refusal = import("./api.js").Refusal;
 type Doer = import("./parts.js").Doer;
 type Day = import("./day/day.js").Day;

@@ -5,28 +5,20 @@ import { mebibytes, photoWords } from "./day/photo-words.js";
 import { Badge, usePolled } from "./parts.js";
 import { number, w } from "./words.js";
 
-/**
- * @typedef {{ hunt: string, players_max?: number, players?: number, finds?: number, corrections?: number,
- *             pictures: number, picture_bytes: number, photos?: number, photo_bytes?: number,
- *             throttled_changes?: number }} HuntUsage
- * @typedef {{ hunts: HuntUsage[], missing_ranges: number[], behind_since_ms?: number,
- *             limits?: Record<keyof typeof w.usage.limits, { used: number, max: number }> }} Usage
- */
-
 const USAGE_MS = 5000;
 
-/** @returns {Promise<Usage>} */
+/** @returns {Promise<Api.Usage>} */
 export const readUsage = async () => (await send("GET", "/v1/usage")).value;
 
 export const useUsage = () => usePolled(readUsage, USAGE_MS, []);
 
-/** @type {(usage: Usage | undefined, id: string) => HuntUsage | undefined} */
+/** @type {(usage: Api.Usage | undefined, id: string) => Api.HuntUsage | undefined} */
 export const usageOf = (usage, id) => usage?.hunts.find((one) => one.hunt === id);
 
 /**
  * An organiser chooses the title, which may be another hunt's, but not the id.
  *
- * @param {{ id: string, used?: HuntUsage }} props
+ * @param {{ id: string, used?: Api.HuntUsage }} props
  */
 export const Identity = ({ id, used }) =>
   html`<p class="identity"><code>${id}</code>${used?.players_max && html`<${Badge}>${w.hasOrganiser}<//>`}</p>`;
@@ -37,7 +29,7 @@ const PolledIdentity = ({ id }) => html`<${Identity} id=${id} used=${usageOf(use
 /** @param {{ id: string }} props For the heading of one hunt's page. */
 export const PageIdentity = ({ id }) => !organiserOf() && html`<${PolledIdentity} id=${id} />`;
 
-/** @param {{ usage?: Usage }} props */
+/** @param {{ usage?: Api.Usage }} props */
 export function UsageNotice({ usage }) {
   if (!usage || usage.hunts.every((one) => one.players === undefined)) return null;
   const missing = usage.missing_ranges.length;
@@ -48,7 +40,7 @@ export function UsageNotice({ usage }) {
 /**
  * Warns from 80% of a limit that fills as hunts accumulate.
  *
- * @param {{ usage?: Usage }} props
+ * @param {{ usage?: Api.Usage }} props
  */
 export function LimitsNotice({ usage }) {
   const names = /** @type {(keyof typeof w.usage.limits)[]} */ (Object.keys(w.usage.limits));
@@ -64,7 +56,7 @@ export function LimitsNotice({ usage }) {
   </p>`;
 }
 
-/** @param {{ used?: HuntUsage }} props */
+/** @param {{ used?: Api.HuntUsage }} props */
 export function UsageFigures({ used }) {
   if (!used) return null;
   const { players, players_max: quota, finds, corrections, pictures, photos = 0, throttled_changes: throttled } = used;

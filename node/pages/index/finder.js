@@ -11,7 +11,6 @@ import { withJoinCode } from "../shared/join-link.js";
 import { wordsOf } from "../shared/words.js";
 
 /**
- * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
  * @typedef {{ message: keyof typeof w.finder | "silent", choices?: { label: string, href: string }[] }} Advice
  * @typedef {string | Advice} Outcome the address to open, or what to tell the visitor
  */
@@ -62,7 +61,7 @@ async function redeem(code) {
 
 /**
  * @param {import("./invitation.js").Typed} typed
- * @param {Hunt[]} listed
+ * @param {Api.HuntInfo[]} listed
  * @returns {Promise<Outcome>}
  */
 async function resolveTyped({ hunt, code }, listed) {
@@ -78,7 +77,7 @@ async function resolveTyped({ hunt, code }, listed) {
   return { message: choices.length > 0 ? "wrongOrListed" : "needsLink", choices };
 }
 
-/** @param {{ listed: Hunt[] }} props */
+/** @param {{ listed: Api.HuntInfo[] }} props */
 export function Finder({ listed }) {
   const [advice, setAdvice] = useState(/** @type {Advice | undefined} */ (undefined));
   const [busy, setBusy] = useState(false);

@@ -11,10 +11,7 @@ import { titleOf } from "../shared/names.js";
 import { usePicture } from "../shared/picture.js";
 import { formatTime, wordsOf } from "../shared/words.js";
 
-/**
- * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
- * @typedef {{ language?: string, look?: { colour?: string, logo?: string, welcome?: string }, map?: { picture?: string } }} Display
- */
+/** @typedef {Api.Hunts["hunts"][0]} Hunt */
 
 /** @type {typeof import("./words/index-en.js").default} */
 const w = wordsOf("index");
@@ -22,7 +19,7 @@ const w = wordsOf("index");
 /** What a hunt can offer the visitor, the best first. */
 const OFFERS = /** @type {const} */ (["resume", "play", "code", "watch", "results"]);
 
-export const nameOf = (/** @type {Hunt} */ hunt) => hunt.title || titleOf(hunt.hunt);
+export const nameOf = (/** @type {Pick<Hunt, "hunt" | "title">} */ hunt) => hunt.title || titleOf(hunt.hunt);
 
 /** Whether this browser has a player in the hunt, as play/identity.js stores it. */
 function isPlaying(/** @type {Hunt} */ { hunt }) {
@@ -65,7 +62,7 @@ function stateOf(hunt, obstacle) {
  * @param {{ current: Element | null }} card
  */
 function useDisplay({ hunt, version }, card) {
-  const [display, setDisplay] = useState(/** @type {Display} */ ({}));
+  const [display, setDisplay] = useState(/** @type {Api.HuntDisplay} */ ({}));
   useEffect(() => {
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
@@ -81,7 +78,7 @@ function useDisplay({ hunt, version }, card) {
   return display;
 }
 
-/** @param {{ hunt: string, display: Display }} props */
+/** @param {{ hunt: string, display: Api.HuntDisplay }} props */
 function Picture({ hunt, display: { look = {}, map } }) {
   const url = usePicture(hunt, map?.picture);
   const generated = html`<${Cover} hunt=${hunt} /><${Emblem} hunt=${hunt} look=${look} />`;

@@ -4,11 +4,7 @@ import { BASE_PATH } from "../shared/base.js";
 import { ask, learnNodes, skipNode, sleep } from "../shared/cluster.js";
 import { wordsOf } from "../shared/words.js";
 
-/**
- * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
- * @typedef {{ state: "healthy" | "degraded" | "down" | "unknown", down: string[] }} Health
- * @typedef {{ members: unknown[], ranges?: unknown[], health?: Health }} Cluster An older node reports no health.
- */
+/** @typedef {Api.Hunts["hunts"][0]} Hunt */
 
 /** @type {typeof import("./words/index-en.js").default} */
 const w = wordsOf("index");
@@ -57,21 +53,20 @@ function usePolled(read, pauseAfter = () => POLL_MS) {
 async function readHunts() {
   const { hunts } = await ask("/v1/hunts");
   // A browser on the node's own machine may be trusted, but it should see what the public sees.
-  return hunts.filter((/** @type {Hunt} */ hunt) => hunt.listed !== false);
+  return hunts.filter((hunt) => hunt.listed !== false);
 }
 
 export const useHunts = () => usePolled(readHunts);
 
-/** @returns {Promise<Cluster>} */
+/** @returns {Promise<Api.Cluster>} */
 async function readCluster() {
-  /** @type {Cluster} */
   const cluster = await learnNodes();
   if (!["down", "unknown"].includes(cluster.health?.state ?? "")) return cluster;
   skipNode(); // this node may be cut off from a working majority
   return learnNodes();
 }
 
-/** @param {Cluster} cluster */
+/** @param {Api.Cluster} cluster */
 function describe({ members: { length }, health }) {
   if (health === undefined || health.state === "unknown") return w.nodes(length);
   const down = health.down.length;

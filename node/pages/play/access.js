@@ -36,10 +36,11 @@ export async function checkLink(hunt, { player, token }, code) {
   }
 }
 
+/** @typedef {`/v1/hunts/${string}/players/${string}`} PlayerPath */
 /**
  * An older node does not say why it rejects a token. An unknown player's public page is blank.
  *
- * @param {string} path
+ * @param {PlayerPath} path
  */
 async function guessWhy(path) {
   const page = await ask(path, { personal: true });
@@ -55,6 +56,7 @@ async function guessWhy(path) {
  * @returns {Promise<import("./rules.js").Access>}
  */
 export async function checkAccess(hunt, me) {
+  /** @type {PlayerPath} */
   const path = `/v1/hunts/${hunt}/players/${me.player}?consistent=true`;
   try {
     await ask(path, { token: me.token });

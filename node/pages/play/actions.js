@@ -29,7 +29,6 @@ import { count } from "../shared/words.js";
 
 /** @typedef {import("./outbox.js").Reply} Reply */
 /** @typedef {Omit<import("./rules.js").Draft, "action">} Context */
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("../shared/position.js").Fix} Fix */
 
 /** A worse position would find a treasure by luck only, unless its radius is as large. */
@@ -211,10 +210,10 @@ function describeDistance(fix) {
   return words.stillAway(count(Math.round(gaps[0].metres)), titleOfTreasure(gaps[0].open.id));
 }
 
-/** @param {Open} [open] Whether a claim is for a shown place follows from its position. */
+/** @param {Api.OpenTreasure} [open] Whether a claim is for a shown place follows from its position. */
 const stationIfHidden = (open) => (open?.radius === undefined ? open?.id : undefined);
 
-/** @param {Open} [open] the station in view. The claim finds any open place. */
+/** @param {Api.OpenTreasure} [open] the station in view. The claim finds any open place. */
 export async function claimHere(open) {
   const { fix, trouble } = await findPosition();
   if (fix === undefined) return say(trouble);
@@ -222,7 +221,7 @@ export async function claimHere(open) {
   await claim({ action: { lat, lon }, accuracy, station: stationIfHidden(open) }, describeDistance(fix));
 }
 
-/** @param {Open} [open] the station in view. Without a marker on the plan, the claim is for its pin. */
+/** @param {Api.OpenTreasure} [open] the station in view. Without a marker on the plan, the claim is for its pin. */
 export async function searchHere(open) {
   const { x, y } = view.marker ?? open ?? {};
   if (x === undefined) return sayBriefly(words.tapFirst, true);
@@ -284,7 +283,7 @@ function knowsEnoughForCode() {
 
 /**
  * @param {string} code
- * @param {Open} [open] the station at which it was typed
+ * @param {Api.OpenTreasure} [open] the station at which it was typed
  * @param {Context} [known] if its link has said that it is the finish's
  */
 export async function claimCode(code, open, known) {
@@ -320,7 +319,7 @@ export function claimCard(code, made_ms) {
 /**
  * The place to send with an answer or a photo. One at the wrong place is a miss, so none is sent from far away.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  * @returns {Promise<{ place?: import("./rules.js").Place, accuracy?: number, trouble?: string, metres?: number }>}
  */
 export async function placeOfAnswer(open) {
@@ -344,7 +343,7 @@ export function describeKeptAnswer() {
 /**
  * The question's own form reports a miss, beside the answer.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  * @param {string} answer
  * @returns {Promise<string>} why it was not queued, or ""
  */

@@ -4,9 +4,7 @@ import { Note } from "./dock.js";
 import { authored, game, titleOfTreasure, words } from "./session.js";
 import { signed } from "./treasures.js";
 
-/** @typedef {import("./types").Decision} Decision */
-
-/** @param {Decision} decision */
+/** @param {Api.Decision} decision */
 export const keyOf = ({ type, time_ms, treasure = "" }) => `${type} ${time_ms} ${treasure}`;
 
 /** @param {string} id of a station. The newest comes first. */
@@ -22,7 +20,7 @@ export const isVoided = (id, seq) => decisionsOn(id).some((one) => one.type === 
 export const bonusOf = (id) =>
   decisionsOn(id).reduce((sum, { type, points }) => sum + (type === "adjusted" ? points : 0), 0);
 
-/** @param {Decision} decision */
+/** @param {Api.Decision} decision */
 function headlineOf({ type, points, treasure }) {
   if (game.page?.open.some(({ id, photo }) => id === treasure && photo?.rejected) && type === "voided")
     return words.photoRejected;
@@ -31,7 +29,7 @@ function headlineOf({ type, points, treasure }) {
   return words.decided[type] ?? words.decided.other;
 }
 
-/** @param {{ decision: Decision, isElsewhere?: boolean, button?: unknown }} props `isElsewhere`: it names its station */
+/** @param {{ decision: Api.Decision, isElsewhere?: boolean, button?: unknown }} props `isElsewhere` names its station */
 export function Decision({ decision, isElsewhere, button }) {
   const { type, points, treasure, reason } = decision;
   const title =

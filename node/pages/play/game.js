@@ -16,10 +16,8 @@ import { clockAhead } from "../shared/hunt-model.js";
 
 /** @typedef {import("./identity.js").Me} Me */
 /** @typedef {import("./rules.js").Entry} Entry */
-/** @typedef {import("./types").Around} Around */
 /** @typedef {import("./types").Hunt} Hunt */
 /** @typedef {import("./types").News} News */
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").Page} Page */
 
 const QUIET_MS = 15000;
@@ -46,23 +44,12 @@ export class Game {
     this.changed = changed;
     this.tell = tell;
     this.identity = new Identity(hunt);
-    /** @type {Hunt | undefined} */
     this.info = readLocal(hunt, "info");
-    /** @type {Page | undefined} */
     this.page = readLocal(hunt, "page");
-    /** @type {Around | undefined} */
     this.around = readLocal(hunt, "around");
-    /**
-     * Places that were shown. The player's page omits those of found treasures.
-     *
-     * @type {Record<string, Open>}
-     */
+    /** Places that were shown. The player's page omits those of found treasures. */
     this.places = readLocal(hunt, "places") ?? {};
-    /**
-     * The latest treasures whose text after the find the player has not dismissed.
-     *
-     * @type {string[]}
-     */
+    /** The latest treasures whose text after the find the player has not dismissed. */
     this.unread = readLocal(hunt, "unread") ?? [];
     /** The player shows a voucher, and waits to see it collected. */
     this.atDesk = false;
@@ -164,7 +151,7 @@ export class Game {
    * @returns {NonNullable<Page[K]>[string] | undefined}
    */
   about(member, id) {
-    const all = /** @type {any} */ (this.page?.[member] ?? {});
+    const all = /** @type {Record<string, NonNullable<Page[K]>[string]>} */ (this.page?.[member] ?? {});
     return Object.hasOwn(all, id) ? all[id] : undefined;
   }
 

@@ -6,6 +6,8 @@ import { html, useEffect, useState } from "../vendor/preact.js";
 
 /** @typedef {import("../shared/map-places.js").Geo} Geo */
 /** @typedef {Pick<import("../shared/map-canvas.js").Mark, "kind" | "at" | "radius">} Target */
+/** @typedef {DeviceOrientationEvent & { webkitCompassHeading?: number, webkitCompassAccuracy: number }} Orientation */
+/** @typedef {typeof DeviceOrientationEvent & { requestPermission(): Promise<void> }} Sensor Safari's */
 
 /** @type {typeof import("../shared/words/map-en.js").default} */
 const mapWords = wordsOf("map");
@@ -17,7 +19,7 @@ const STEP_DEGREES = 5;
 /**
  * Where the top of the screen points, clockwise from north. Without `absolute`, `alpha` has an arbitrary zero.
  *
- * @param {any} event of the device's orientation
+ * @param {Orientation} event
  * @returns {number | undefined}
  */
 function headingOf({ absolute, alpha, webkitCompassHeading, webkitCompassAccuracy }) {
@@ -29,11 +31,12 @@ function headingOf({ absolute, alpha, webkitCompassHeading, webkitCompassAccurac
 
 /** @returns {{ heading?: number, ask?: () => void }} Safari reports a heading only after `ask`, which needs a tap */
 function useCompass() {
-  const sensor = /** @type {any} */ (window).DeviceOrientationEvent;
+  const sensor = /** @type {Sensor} */ (window.DeviceOrientationEvent);
   const [heading, setHeading] = useState(/** @type {number | undefined} */ (undefined));
   const [asked, setAsked] = useState("ondeviceorientationabsolute" in window || !sensor?.requestPermission);
   useEffect(() => {
-    const listener = (/** @type {Event} */ event) => setHeading((before) => headingOf(event) ?? before);
+    const listener = (/** @type {Event} */ event) =>
+      setHeading((before) => headingOf(/** @type {Orientation} */ (event)) ?? before);
     for (const name of COMPASS_EVENTS) addEventListener(name, listener);
     return () => COMPASS_EVENTS.forEach((name) => removeEventListener(name, listener));
   }, [asked]);

@@ -7,9 +7,7 @@ import { authored, game, isTip, words } from "./session.js";
 import { savedFor } from "./treasures.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
-/** @typedef {import("./game.js").Open} Open */
-
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const isSkipping = (open) => game.requestsFor(open.id).some((entry) => entry.action.skip && isWaiting(entry));
 
 /** @param {{ question: string, label: string, confirm: () => void, cancel: () => void }} props */
@@ -28,7 +26,7 @@ export function Confirmation({ question, label, confirm, cancel }) {
   </div>`;
 }
 
-/** @param {{ open: Open, tip: number, cost: number, onClick: () => void }} props */
+/** @param {{ open: Api.OpenTreasure, tip: number, cost: number, onClick: () => void }} props */
 function TipButton({ open, tip, cost, onClick }) {
   // The text comes with the poll that follows the result.
   const coming = game
@@ -40,7 +38,7 @@ function TipButton({ open, tip, cost, onClick }) {
   </button>`;
 }
 
-/** @param {{ open: Open }} props */
+/** @param {{ open: Api.OpenTreasure }} props */
 export function Tips({ open }) {
   const taken = (open.tips ?? []).filter(({ text }) => text !== undefined);
   const latest = useRef(/** @type {HTMLElement | null} */ (null));
@@ -63,7 +61,7 @@ export function PaidTips({ id }) {
   );
 }
 
-/** @param {{ open: Open, children?: unknown }} props `children` are further links */
+/** @param {{ open: Api.OpenTreasure, children?: unknown }} props `children` are further links */
 export function Help({ open, children }) {
   // A tip is asked about by its number, so that the player does not buy the next one if a team-mate was faster.
   const [asking, setAsking] = useState(/** @type {number | "skip" | undefined} */ (undefined));

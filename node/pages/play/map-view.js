@@ -19,7 +19,6 @@ export { loadMap } from "../shared/map.js";
 /** @typedef {import("../shared/map-canvas.js").Mark} Mark */
 /** @typedef {import("../shared/map-places.js").Flat} Flat */
 /** @typedef {import("../shared/map-places.js").Plane} Plane */
-/** @typedef {import("./game.js").Open} Open */
 
 /** The most misses that the map marks. */
 const MISSES_MAX = 12;
@@ -50,7 +49,7 @@ function claimAtOnce(place, mark) {
  * An id often names the place, so it labels only a place that is shown anyway.
  *
  * @param {Plane} plane
- * @param {Open[]} open
+ * @param {Api.OpenTreasure[]} open
  * @returns {Mark[]}
  */
 function targetsOf(plane, open) {
@@ -99,7 +98,7 @@ function missesOf() {
 
 /**
  * @typedef {object} Props
- * @property {Open} [next] the station to highlight
+ * @property {Api.OpenTreasure} [next] the station to highlight
  * @property {boolean} [isAlone] no other open station is marked
  * @property {boolean} [streets]
  * @property {import("../vendor/preact.js").VNode} [me] stands for the player, or for their marker on a plan

@@ -7,7 +7,6 @@ import { isUnsolved } from "./rules.js";
 import { draw, game, hunt, onNews, say, team, view, words } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
 
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("../shared/map-places.js").Flat} Flat */
 
 let isHidden = readLocal(hunt, "hide-map") === true;
@@ -23,7 +22,8 @@ export function toggleStreetMap() {
 /** Tiles may not be stored for later, so without a signal there are no streets. */
 const showsStreets = () => Boolean(game.info?.tiles) && game.online && !isHidden;
 
-/** @returns {[string, unknown][]} the treasures that the player holds, each with its place if the phone knows it */
+/** @returns {[string, Api.DisplayPoint][]} the treasures that the player holds,
+ *   each with its place if the phone knows it */
 export function heldPlaces() {
   if (game.page === undefined) return [];
   const { found, won, places = {} } = game.page;
@@ -62,7 +62,7 @@ export function supplyPlace(place) {
 /**
  * The place to send with a code or an answer on a flat hunt. The player taps it, unless only one place can be meant.
  *
- * @param {Open[]} candidates the treasures that it may be for
+ * @param {Api.OpenTreasure[]} candidates the treasures that it may be for
  * @returns {Promise<Flat | undefined>} undefined: send it without one
  */
 export async function placeOnMap(candidates) {
@@ -95,7 +95,8 @@ function pick(isAlone, place, mark) {
   return say("");
 }
 
-/** @param {{ next?: Open, isAlone?: boolean, children?: unknown }} props `isAlone`: no other open station is marked */
+/** @param {{ next?: Api.OpenTreasure, isAlone?: boolean, children?: unknown }} props
+ *   `isAlone`: no other open station is marked */
 export function HuntMap({ next, isAlone = false, children }) {
   const map = parts.map.get();
   if (map === undefined)

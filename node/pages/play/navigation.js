@@ -7,7 +7,6 @@ import { game, hunt, onNews, phase, say, view } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
 import { clock, findable, isComplete, isFinished, unsaved } from "./treasures.js";
 
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").Route} Route */
 
 /** @type {Route} whatever the player should see next */
@@ -15,7 +14,7 @@ const HOME = { name: "home" };
 
 /** @type {Route} */
 let route = history.state?.route ?? HOME;
-/** @type {Open | undefined} As it was last seen, since the player's page omits it during a pause and after a find. */
+/** The station as it was last seen, since the player's page omits it during a pause and after a find. */
 let current = readLocal(hunt, "station");
 /** @type {"lobby" | "play" | "finished" | "over" | undefined} in which `route` was chosen. A phone may discard the tab meanwhile. */
 let stage = history.state?.stage;
@@ -31,7 +30,7 @@ export const isAt = (...names) => names.includes(route.name);
 
 export const currentStation = () => current;
 
-/** @param {Open | undefined} open */
+/** @param {Api.OpenTreasure | undefined} open */
 function setCurrent(open) {
   if (open !== current) writeLocal(hunt, "station", (current = open));
 }

@@ -27,7 +27,7 @@ import {
 import { readLocal, writeLocal } from "./store.js";
 import { isFinished } from "./treasures.js";
 
-/** @type {string | undefined} the announcement that the player has dismissed */
+/** The announcement that the player has dismissed. */
 let dismissed = readLocal(hunt, "dismissed");
 
 /** @param {string | undefined} message */

@@ -79,7 +79,7 @@ export const timing = () => parts.timing.module;
 
 export function needsTiming() {
   const { info, page } = game;
-  const isTimed = (/** @type {import("./types").Open} */ { closes_ms, drop_ms, tips }) =>
+  const isTimed = (/** @type {Api.OpenTreasure} */ { closes_ms, drop_ms, tips }) =>
     closes_ms || drop_ms || tips?.some((tip) => tip.from_ms);
   return Boolean(
     info?.timer || page?.upcoming_ms || page?.missed || page?.open.some(isTimed) || readLocal(hunt, "lent"),

@@ -15,10 +15,9 @@ import { authored, game, phase, words } from "./session.js";
 import { PlaceButton } from "./task.js";
 import { clock, findable, isFinished, stateOf, tally, titleOfOpen, unsaved } from "./treasures.js";
 
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").Tab} Tab */
 
-/** @param {{ next?: Open, position: ReturnType<typeof usePosition> }} props */
+/** @param {{ next?: Api.OpenTreasure, position: ReturnType<typeof usePosition> }} props */
 function Stations({ next, position: { fix, ask } }) {
   const { page, info } = game;
   const open = phase() === "over" || isFinished() ? [] : (page?.open ?? []);
@@ -35,7 +34,7 @@ function Stations({ next, position: { fix, ask } }) {
   const closed = [...new Set([page?.pending, page?.won, page?.found, page?.lost].flatMap((ids) => ids ?? []))];
   const { all, done, solved } = tally();
   const general = (page?.decisions ?? []).filter(({ treasure }) => treasure === undefined);
-  const openRow = (/** @type {Open} */ one) =>
+  const openRow = (/** @type {Api.OpenTreasure} */ one) =>
     html`<${OpenRow} key=${one.id} open=${one} isNext=${one === next} fix=${fix} />`;
   return html`<${Schedule} />
     ${info?.message && html`<${Note} icon="message"><p ...${authored()}>${info.message}</p><//>`}
@@ -75,7 +74,7 @@ function tabsNow() {
   ];
 }
 
-/** @param {{ tab: Tab, next?: Open, isChoice: boolean }} props */
+/** @param {{ tab: Tab, next?: Api.OpenTreasure, isChoice: boolean }} props */
 function Action({ tab, next, isChoice }) {
   const isLive = phase() !== "over" && !game.awaitsStart();
   if (tab === "map" && isLive && !game.info?.placeless) return html`<${PlaceButton} />`;

@@ -30,7 +30,6 @@ import {
 import { Link, Station } from "./station.js";
 import { OnwardButton } from "./task.js";
 
-/** @typedef {import("./game.js").Open} Open */
 /** @typedef {import("./rules.js").Photo} Photo */
 /** @typedef {Awaited<ReturnType<typeof placeOfAnswer>>} Placed */
 /** @typedef {{ body: ArrayBuffer, url: string, taken_ms: number, placed?: Promise<Placed> }} Taken */
@@ -185,7 +184,7 @@ function dropPreview(id) {
 }
 
 /**
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  * @param {Blob} file
  * @param {boolean} isConfirmed the camera has asked already, so the photo is queued at once
  * @returns {Promise<string>} why it cannot be used or was not queued, or ""
@@ -207,7 +206,7 @@ async function take(open, file, isConfirmed) {
 }
 
 /**
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  * @param {Taken} taken
  * @param {boolean} [isFresh] its position cannot have improved yet
  * @returns {Promise<string>} why it was not queued, or ""
@@ -228,7 +227,7 @@ async function send(open, taken, isFresh = false) {
   return "";
 }
 
-/** @param {{ open: Open }} props What the organiser has said of the last photo. */
+/** @param {{ open: Api.OpenTreasure }} props What the organiser has said of the last photo. */
 function Rejection({ open }) {
   const tries = open.photo?.tries_left;
   const hasMessage = decisionsOn(open.id).find(({ type }) => type === "voided")?.reason;
@@ -238,7 +237,7 @@ function Rejection({ open }) {
     </p>`;
 }
 
-/** @param {{ open: Open }} props */
+/** @param {{ open: Api.OpenTreasure }} props */
 export function PhotoTask({ open }) {
   const [busy, setBusy] = useState("");
   const [trouble, setTrouble] = useState("");

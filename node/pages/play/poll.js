@@ -2,8 +2,8 @@
 import { ask, Problem } from "../shared/cluster.js";
 import { nextBoard, phaseOf, standingOf } from "../shared/hunt-model.js";
 
-/** @typedef {import("./game.js").Around} Around */
 /** @typedef {import("./identity.js").Me} Me */
+/** @typedef {import("../shared/hunt-model.js").Board} Board */
 
 const NEIGHBOURS = 5;
 const RETRY_MS = 2000;
@@ -45,13 +45,13 @@ export function awaitsStart(info, page, nowMs) {
  *
  * @param {Ending | undefined} ending
  * @param {import("./types").Hunt} info
- * @param {Around | undefined} around
+ * @param {Api.Around | undefined} around
  * @param {number} nowMs the cluster's time
  * @param {number} phoneMs
  * @returns {Ending | undefined}
  */
 export function nextEnding(ending, info, around, nowMs, phoneMs) {
-  const standing = standingOf(info, around && nextBoard(undefined, /** @type {any} */ (around), info, nowMs), nowMs);
+  const standing = standingOf(info, around && nextBoard(undefined, /** @type {Board} */ (around), info, nowMs), nowMs);
   if (standing === "live") return undefined;
   if (standing === "frozen") return { frozen: true };
   if (standing === "late") return { frozen: ending?.frozen };
@@ -117,7 +117,7 @@ export function repeat(work, whileHidden = false) {
  *
  * @param {string} hunt
  * @param {Me} me
- * @returns {Promise<Around>}
+ * @returns {Promise<Api.Around>}
  */
 export function fetchNeighbours(hunt, { player, token }) {
   return ask(`/v1/hunts/${hunt}/leaderboard/around/${player}?limit=${NEIGHBOURS}`, { token });
@@ -128,7 +128,7 @@ export function fetchNeighbours(hunt, { player, token }) {
  *
  * @param {string} hunt
  * @param {Me} me
- * @returns {Promise<import("./game.js").Page & { info?: import("./game.js").Hunt, neighbours?: Around }>}
+ * @returns {Promise<import("./game.js").Page>}
  */
 export async function poll(hunt, me) {
   const path = `/v1/hunts/${hunt}/players/${me.player}`;

@@ -7,8 +7,6 @@ import { authored, describe, draw, game, view, words } from "./session.js";
 import { Station } from "./station.js";
 import { html, useLayoutEffect, useRef, useState } from "../vendor/preact.js";
 
-/** @typedef {import("./game.js").Open} Open */
-
 /** In UTF-8, as the nodes count. */
 const ANSWER_BYTES_MAX = 200;
 /** More tries than this are only counted in words. */
@@ -19,7 +17,7 @@ const DESCRIPTION = "question stakes feedback";
 /**
  * The queue has the last answer, so this survives a reload, and covers results that arrive late.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  */
 const lastAnswer = ({ id }) =>
   game
@@ -27,13 +25,13 @@ const lastAnswer = ({ id }) =>
     .filter(({ action }) => action.answer)
     .at(-1);
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 function wasWrong(open) {
   const { outcome, why } = lastAnswer(open)?.result ?? {};
   return outcome === "nothing" && why === undefined;
 }
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 function feedbackOn(open) {
   const last = lastAnswer(open);
   if (last === undefined || isAccepted(last) || last.result?.outcome === "already") return "";
@@ -56,11 +54,11 @@ const keepKeypad = (/** @type {MouseEvent} */ event) => event.preventDefault();
 /**
  * Whether a wrong answer has a price.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  */
 const isCounted = (open) => open.tries_left !== undefined || open.wrong_cost !== undefined;
 
-/** @param {{ open: Open }} props */
+/** @param {{ open: Api.OpenTreasure }} props */
 function Stakes({ open }) {
   const { tries_left = 0, wrong_cost } = open;
   const most = useRef(0);
@@ -71,7 +69,7 @@ function Stakes({ open }) {
   return stakes.length > 0 && html`<p id="stakes" class="stakes">${dots}${stakes.join(" · ")}</p>`;
 }
 
-/** @typedef {{ open: Open, typed?: string, isWrong: boolean, disabled: boolean }} FieldProps */
+/** @typedef {{ open: Api.OpenTreasure, typed?: string, isWrong: boolean, disabled: boolean }} FieldProps */
 
 /** @param {FieldProps} props */
 function TextField({ open, typed, isWrong, disabled }) {
@@ -149,7 +147,7 @@ function Choices({ open, typed, isWrong, disabled }) {
   </fieldset>`;
 }
 
-/** @param {{ open: Open }} props */
+/** @param {{ open: Api.OpenTreasure }} props */
 export function Question({ open }) {
   const last = lastAnswer(open);
   // The player must know what one try has cost before they spend another.

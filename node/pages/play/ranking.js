@@ -13,8 +13,6 @@ import { isFrozen, phaseOf } from "../shared/hunt-model.js";
 import { html, useEffect, useState } from "../vendor/preact.js";
 import { count, wordsOf } from "../shared/words.js";
 
-/** @typedef {import("./game.js").Around} Around */
-
 /** @type {typeof import("./words/result-en.js").default} */
 const w = wordsOf("result");
 
@@ -45,7 +43,7 @@ const isBoardFrozen = () =>
 /**
  * Fetched neighbours have current scores but the ranks of the last board, so a lower score could show a higher one's rank.
  *
- * @param {Around | undefined} around
+ * @param {Api.Around | undefined} around
  */
 function withOrderedRanks(around) {
   const entries = (around?.entries ?? []).map((entry) => ({ ...entry, ...(isBelowTimes() && { rank: undefined }) }));
@@ -57,7 +55,7 @@ function withOrderedRanks(around) {
   return around && { ...around, entries };
 }
 
-/** @param {Around | undefined} around All ranks and scores in the tab come from this one board, so that they agree. */
+/** @param {Api.Around | undefined} around All ranks and scores in the tab come from this board, so they agree. */
 function describeRank(around) {
   const own = around?.entries.find(isMe);
   if (!Number(own?.score ?? game.page?.score)) return isBoardFrozen() ? "" : words.noRankYet;
@@ -92,7 +90,7 @@ function Reactions({ player, name, emoji }) {
     ${open && html`<div class="palette">${emoji.map(button)}</div>`}`;
 }
 
-/** @param {{ around: Around | undefined, minimum?: number }} props */
+/** @param {{ around: Api.Around | undefined, minimum?: number }} props */
 function List({ around, minimum = 2 }) {
   const entries = around?.entries ?? [];
   const names = namesOf(entries);
@@ -119,7 +117,7 @@ function List({ around, minimum = 2 }) {
 
 /** Neighbours that the board does not list are too costly to poll, so they are fetched when the player asks for them. */
 function useFetchedNeighbours() {
-  const [around, setAround] = useState(/** @type {Around | undefined} */ (undefined));
+  const [around, setAround] = useState(/** @type {Api.Around | undefined} */ (undefined));
   const [waiting, setWaiting] = useState(false);
   const [failures, setFailures] = useState(0);
   useEffect(() => {
@@ -147,7 +145,7 @@ function useFetchedNeighbours() {
 
 /** @param {{ id: string }} props A division's ranking. It is read again with each poll. */
 function Division({ id }) {
-  const [board, setBoard] = useState(/** @type {Around | "failed" | undefined} */ (undefined));
+  const [board, setBoard] = useState(/** @type {Api.Leaderboard | "failed" | undefined} */ (undefined));
   useEffect(() => {
     ask(`/v1/hunts/${game.hunt}/leaderboard?limit=${LISTED_MAX}`).then(setBoard, () =>
       setBoard((shown) => shown ?? "failed"),
@@ -189,7 +187,7 @@ export function Ranking() {
   ${divisionOf(chosen) ? html`<${Division} id=${chosen} />` : html`<${Overall} />`}`;
 }
 
-/** @param {Around | undefined} around */
+/** @param {Api.Around | undefined} around */
 function describeDivision(around) {
   const { division = game.page?.division, division_rank: rank } = around?.entries.find(isMe) ?? {};
   const title = divisionOf(division)?.title;

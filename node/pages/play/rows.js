@@ -12,7 +12,6 @@ import { needsScan } from "./scan.js";
 import { authored, game, textOf, titleOfTreasure, words } from "./session.js";
 import { KIND_ICONS, kindOf, savedFor, signed, stateOf, titleOfOpen } from "./treasures.js";
 
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("../vendor/preact.js").Children} Children */
 
 const PAGE = 50;
@@ -44,7 +43,7 @@ export function Row({ id, kind = "", badge, title, facts = [], note, children })
 /** @param {import("../shared/icons.js").IconName} name */
 const icon = (name) => html`<${Icon} name=${name} />`;
 
-/** @param {{ open: Open, isNext?: boolean, fix?: import("../shared/position.js").Fix }} props */
+/** @param {{ open: Api.OpenTreasure, isNext?: boolean, fix?: import("../shared/position.js").Fix }} props */
 export function OpenRow({ open, isNext, fix }) {
   const { id, step, hint, photo, supply_left, timer } = open;
   const title = titleOfOpen(open);

@@ -7,12 +7,11 @@
  * the queue only with a result or a rejection, and stays `untold` until the player has seen that.
  */
 
-/** @typedef {{ x?: number, y?: number, lat?: number, lon?: number }} Place */
+/** @typedef {Api.DisplayPoint} Place */
 /** @typedef {{ treasure?: string, answer?: string, tip?: number, skip?: true, photo?: string }} Request `treasure` and one other */
 /** @typedef {Place & Request & { code?: string }} Claim with `code`, or a request, or neither */
 /** @typedef {Claim & { to?: string, emoji?: string }} Action a claim, or a reaction if it has `to` */
-/** @typedef {"skipped" | "failed" | "granted"} How */
-/** @typedef {{ outcome: string, why?: string, how?: How, treasure?: string, points?: number, score?: string, last_seq?: string }} Result */
+/** @typedef {Partial<Omit<Api.Result, "outcome">> & { outcome: Api.Outcome | "" }} Result */
 /** @typedef {{ code: string, field?: string, detail?: string }} Rejection */
 
 /**
@@ -105,7 +104,7 @@ export function isAccepted(entry) {
 /**
  * Whether a treasure that is `found` was in fact closed without points.
  *
- * @param {How} [how]
+ * @param {Api.How} [how]
  */
 export function isUnsolved(how) {
   return how === "skipped" || how === "failed";

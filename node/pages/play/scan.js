@@ -3,8 +3,6 @@ import { countMoves, go } from "./navigation.js";
 import { game, hunt, onNews, sayBriefly, textOf, titleOfTreasure, words } from "./session.js";
 import { readLocal, writeLocal } from "./store.js";
 
-/** @typedef {import("./game.js").Open} Open */
-
 /** @type {string[]} this page's own scans, in case storage is blocked */
 let own = [];
 onNews(({ kind }) => kind === "forgotten" && (own = []));
@@ -19,10 +17,10 @@ const fold = (code) =>
     .toUpperCase()
     .replace(/[^A-Z0-9]/g, "");
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 const isScanned = (open) => [...own, ...stored()].includes(fold(open.display?.scan));
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const needsScan = (open) => fold(open.display?.scan) !== "" && !isScanned(open);
 
 /** @param {string} code */

@@ -48,7 +48,7 @@ export function Prizes() {
     <p class="quiet">${words.scanOrType}</p>
     <${Rows}
       items=${prizes}
-      row=${(/** @type {import("./types").Open} */ open) => html`<${OpenRow} key=${open.id} open=${open} />`}
+      row=${(/** @type {Api.OpenTreasure} */ open) => html`<${OpenRow} key=${open.id} open=${open} />`}
     >
       <${VoucherRows} />
     <//>

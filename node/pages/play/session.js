@@ -109,7 +109,7 @@ export const needsPosition = () => game.info?.plane !== "flat" && !game.info?.pl
 /** @param {unknown} value a member of `display`, which the cluster does not validate */
 export const textOf = (value) => (typeof value === "string" && value !== "" ? value : undefined);
 
-/** @returns {import("./types").Look} */
+/** @returns {Api.Look} */
 export const look = () => game.info?.display?.look ?? {};
 
 export const huntLanguage = () => textOf(game.info?.display?.language);

@@ -6,7 +6,7 @@ import { Mark } from "./verdict.js";
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 import { wordsOf } from "../shared/words.js";
 
-/** @typedef {Pick<import("./types").Open, "id" | "title" | "hint" | "display" | "step"> & { answer: string }} Solution */
+/** @typedef {Api.Solutions["solutions"][0]} Solution */
 
 /** @type {typeof import("./words/result-en.js").default} */
 const w = wordsOf("result");

@@ -13,7 +13,6 @@ import { authored, game, hunt, textOf, words } from "./session.js";
 import { savedFor, tally, titleOfOpen, worth } from "./treasures.js";
 import { MapSwitch, showsMap, Way } from "./way.js";
 
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("../vendor/preact.js").Children} Children */
 
 /** @param {{ url: unknown, label: (host: string) => string }} props The organiser's link; replicas do not validate it. */
@@ -35,7 +34,7 @@ export function numbered(title, step) {
   return title === undefined ? `${words.station} ${count(step)}` : `${count(step)}. ${title}`;
 }
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 function chipOf({ points, supply_left, timer }) {
   if (timer && points === 0) return undefined;
   return supply_left === undefined ? worth(points) : `${worth(points)} · ${words.left(count(supply_left))}`;
@@ -43,7 +42,7 @@ function chipOf({ points, supply_left, timer }) {
 
 /**
  * @typedef {object} Props
- * @property {Open} open
+ * @property {Api.OpenTreasure} open
  * @property {import("../shared/icons.js").IconName} icon
  * @property {string} verb
  * @property {string} [kind] a class for the view

@@ -16,9 +16,10 @@ export function localKey(hunt, what) {
 }
 
 /**
+ * @template {keyof import("./types").Local} What
  * @param {string} hunt
- * @param {string} what
- * @returns {any} undefined if it is not stored, or storage is blocked
+ * @param {What} what
+ * @returns {import("./types").Local[What] | undefined} undefined if it is not stored, or storage is blocked
  */
 export function readLocal(hunt, what) {
   try {
@@ -128,7 +129,7 @@ function withOldQueue(hunt, work) {
  * Adds a claim of release 0.2.0 with its `seq`, under which it may have been sent. Idempotent.
  *
  * @param {State} state
- * @param {{ seq: number, time_ms: number, place: object, code?: string, result?: any, refused?: string }} claim
+ * @param {{ seq: number, time_ms: number, place: object, code?: string, result?: Api.Result, refused?: string }} claim
  */
 function importOldClaim(state, { seq, time_ms, place, code, result, refused }) {
   state.last_seq = Math.max(state.last_seq, seq);

@@ -12,9 +12,7 @@ import { game, view, words } from "./session.js";
 import { Station } from "./station.js";
 import { KIND_ICONS, kindOf, savedFor, unsaved } from "./treasures.js";
 
-/** @typedef {import("./types").Open} Open */
-
-/** @param {{ open?: Open }} props The main button that claims the phone's position, or the marker on a plan. */
+/** @param {{ open?: Api.OpenTreasure }} props The main button that claims the phone's position, or a plan's marker. */
 export function PlaceButton({ open }) {
   const [label, icon, claim] =
     game.info?.plane === "flat" ? [words.searchHere, "search", searchHere] : [words.here, "pin", claimHere];
@@ -26,20 +24,20 @@ export function PlaceButton({ open }) {
   />`;
 }
 
-/** @param {{ open?: Open }} props */
+/** @param {{ open?: Api.OpenTreasure }} props */
 export const CodeButton = ({ open }) =>
   html`<${MainButton} label=${words.haveCode} icon="code" onClick=${() => go({ name: "code", id: open?.id })} />`;
 
 /** For a station at which nothing can be done. */
 export const OnwardButton = () => (unsaved().every(isBlocked) ? html`<${RankingButton} />` : html`<${NextButton} />`);
 
-/** @param {Open} open found by its place alone */
+/** @param {Api.OpenTreasure} open found by its place alone */
 function verbOfPlace(open) {
   if (game.info?.plane === "flat") return words.verbs.plan;
   return open.radius === undefined ? words.verbs.hidden : words.verbs.place;
 }
 
-/** @param {{ open: Open }} props */
+/** @param {{ open: Api.OpenTreasure }} props */
 export function Task({ open }) {
   const kind = kindOf(open);
   const frame = { open, icon: KIND_ICONS[kind], verb: kind === "place" ? verbOfPlace(open) : words.verbs[kind] };

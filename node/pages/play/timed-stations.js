@@ -11,8 +11,6 @@ import { game, phase, words } from "./session.js";
 import { knownStation, memory, w } from "./timing-state.js";
 import { isFinished, worth } from "./treasures.js";
 
-/** @typedef {import("./types").Open} Open */
-
 /** Further openings are only counted, so that a calendar's list still reaches the stations that are done. */
 const COMING_MAX = 3;
 /** How far the phone's idea of the cluster's clock may be behind. */
@@ -42,7 +40,8 @@ function When({ ms, text }) {
 /** @type {(ms: number, text: (when: string) => string) => unknown} */
 const when = (ms, text) => html`<${When} ms=${ms} text=${text} />`;
 
-/** @param {{ open: Open, isBrief?: boolean }} props `isBrief`: in a row, which has room for the more pressing one */
+/** @param {{ open: Api.OpenTreasure, isBrief?: boolean }} props `isBrief`: in a row,
+ *   which has room for the more pressing one */
 export function StationTimes({ open, isBrief }) {
   const { closes_ms, drop_ms, drop_points = 0, points } = open;
   const close = closes_ms && (closes_ms > game.now() ? when(closes_ms, w.closes) : w.closed(dayAndTime(closes_ms)));

@@ -16,7 +16,6 @@ import { knownStation, memory, w } from "./timing-state.js";
 import { distanceTo, findable, isFinished, savedFor, signed, tally, unsaved, worth } from "./treasures.js";
 
 /** @typedef {import("./rules.js").Draft} Draft */
-/** @typedef {import("./types").Open} Open */
 /** @typedef {import("./types").TimerRole} Role */
 
 /** How long after a finish the page polls for a board that has it, and how often. */
@@ -159,7 +158,7 @@ function stationsLeft() {
   return isFinished() || phase() === "over" ? 0 : Math.max(0, all - done - saved - (game.page?.missed ?? 0));
 }
 
-/** @param {Open} open the start or the finish */
+/** @param {Api.OpenTreasure} open the start or the finish */
 export const purposeOf = ({ timer }) => (timer === "start" ? w.starts : w.stops);
 
 function describeLimits() {
@@ -168,7 +167,7 @@ function describeLimits() {
   return [limit, cutoff_ms && w.cutoff(durationText(cutoff_ms))].filter(Boolean).join(" ");
 }
 
-/** @param {{ open: Open }} props the start or the finish */
+/** @param {{ open: Api.OpenTreasure }} props the start or the finish */
 export function TimerNote({ open }) {
   const left = open.timer === "finish" ? stationsLeft() : 0;
   return html`<${Note} icon="flag" tone=${left > 0 ? "warm" : "calm"} title=${purposeOf(open)}>
@@ -179,7 +178,7 @@ export function TimerNote({ open }) {
 /**
  * The page cannot tell whether a typed code is the finish's, so it warns beforehand.
  *
- * @param {Open} [open] the station from which the player came
+ * @param {Api.OpenTreasure} [open] the station from which the player came
  */
 export const codeNote = (open) =>
   open?.timer

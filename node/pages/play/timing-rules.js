@@ -37,7 +37,7 @@ export function nextPollMs({ open, upcoming_ms = [] }, { nowMs, polledMs, others
 /**
  * A player's time without pauses; undefined without a start.
  *
- * @param {import("./types").Timer} timer
+ * @param {Api.PlayerTimer} timer
  * @param {number} nowMs
  * @param {number} [pausedSinceMs] of the pause in force
  */

@@ -9,7 +9,7 @@ import { isFinished, tally, titleOfOpen } from "./treasures.js";
 /** @type {typeof import("./words/play-timing-en.js").default} */
 export const w = wordsOf("play-timing");
 
-/** @type {{ stations: Known[], total?: number }} `total`: the number of stations, as of before the finish */
+/** `total` is the number of stations, as of before the finish. */
 export let memory = readLocal(hunt, "timed") ?? { stations: [] };
 onNews(({ kind }) => kind === "forgotten" && (memory = { stations: [] }));
 

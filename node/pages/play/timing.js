@@ -16,8 +16,6 @@ export { asksFirst, awaitsFinish, FinishQuestion, hidesFinish, isFinishDue, runn
 export { codeNote, scoreDetails, timeFigure, timerNotice, withoutTimer } from "./timer.js";
 export { nextVisitor } from "./visitor.js";
 
-/** @typedef {import("./types").Open} Open */
-
 /** Rejects if the style sheet or the texts are unavailable. */
 export async function start() {
   await loadStyle("play-timing.css");
@@ -49,10 +47,10 @@ export function review() {
 /** @param {string} id of a station that is not open */
 export const judge = (id) => judgeTimer(id) ?? judgeMissed(id);
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const rowNote = (open) =>
   open.timer ? html`<small>${purposeOf(open)}</small>` : html`<${StationTimes} open=${open} isBrief />`;
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const stationNotes = (open) =>
   html`${open.timer && html`<${TimerNote} open=${open} />`}<${StationTimes} open=${open} />`;

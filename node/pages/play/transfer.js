@@ -22,7 +22,7 @@ function Link({ link }) {
     ${qr !== undefined && html`<${qr.QrCode} text=${link} label=${isTeam() ? words.teamCode : words.transferCode} />`}
     <label
       >${isTeam() ? words.teamLink : words.transferLink}
-      <input readonly value=${link} onFocus=${(/** @type {any} */ event) => event.currentTarget.select()}
+      <input readonly value=${link} onFocus=${(/** @type {EventOn} */ event) => event.currentTarget.select()}
     /></label>
     ${
       navigator.clipboard !== undefined &&

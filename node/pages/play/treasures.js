@@ -6,8 +6,6 @@ import { timing } from "./on-demand.js";
 import { isUnsolved } from "./rules.js";
 import { game, isolated, titleOfTreasure, words } from "./session.js";
 
-/** @typedef {import("./types").Open} Open */
-
 /** The page lists a sold-out treasure as open. */
 export function findable() {
   return isFinished() ? [] : (game.page?.open ?? []).filter((open) => open.supply_left !== 0);
@@ -55,7 +53,7 @@ export const stateOf = (id) =>
  * How far a claim is from a treasure that is found by its place alone. NaN for any other, or if either place is unknown.
  *
  * @param {import("./rules.js").Place} place
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  */
 export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
   if (!isByPlace(open)) return NaN;
@@ -66,7 +64,7 @@ export function distanceTo({ x = NaN, y = NaN, lat, lon = NaN }, open) {
 /**
  * The last saved claim that is meant to close the treasure.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  */
 export function savedFor(open) {
   const isFor = (/** @type {import("./rules.js").Entry} */ { action, station }) =>
@@ -79,7 +77,7 @@ export function savedFor(open) {
 /** The stations that are still to do. */
 export const unsaved = () => findable().filter((open) => !savedFor(open));
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const kindOf = (open) => (open.photo ? "photo" : open.by_answer ? "answer" : open.by_code ? "code" : "place");
 
 /** @type {Record<ReturnType<typeof kindOf>, import("../shared/icons.js").IconName>} */
@@ -88,7 +86,7 @@ export const KIND_ICONS = { photo: "camera", answer: "question", code: "code", p
 /**
  * An id often names the place ("old-mill"), so it stands in for a missing title only if the place is shown anyway.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  */
 export function titleOfOpen({ id, title, radius, timer }) {
   if (title !== undefined) return isolated(title);

@@ -4,8 +4,6 @@ import { timeOf } from "./schedule.js";
 import { authored, game, hunt, titleOfTreasure, words } from "./session.js";
 import { html, useEffect, useRef, useState } from "../vendor/preact.js";
 
-/** @typedef {import("./types").Voucher} Prize */
-
 /** The QR encoder, once it has loaded. It is too large to load with the page, and may be missing offline. */
 export function useQr() {
   const [qr, setQr] = useState(/** @type {typeof import("../shared/qr.js") | undefined} */ (undefined));
@@ -15,7 +13,7 @@ export function useQr() {
   return qr;
 }
 
-/** @param {{ voucher: Prize }} props */
+/** @param {{ voucher: Api.Voucher }} props */
 function Face({ voucher: { treasure, code, collected_ms } }) {
   const qr = useQr();
   const [name, after] = [game.page?.name, game.about("after", treasure)];
@@ -30,7 +28,7 @@ function Face({ voucher: { treasure, code, collected_ms } }) {
     <p class="voucher-state" aria-live="polite">${!isValid && words.collected(timeOf(collected_ms))}</p>`;
 }
 
-/** @param {{ voucher: Prize, close: () => void }} props */
+/** @param {{ voucher: Api.Voucher, close: () => void }} props */
 function Enlarged({ voucher, close }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   useEffect(() => {
@@ -45,7 +43,7 @@ function Enlarged({ voucher, close }) {
   </dialog>`;
 }
 
-/** @param {{ voucher: Prize }} props */
+/** @param {{ voucher: Api.Voucher }} props */
 export function Voucher({ voucher }) {
   const [enlarged, setEnlarged] = useState(false);
   const isValid = voucher.collected_ms === undefined;

@@ -7,12 +7,10 @@ import { hasBackground, HuntMap, isStreetMapHidden, toggleStreetMap } from "./ma
 import { usePosition } from "./place.js";
 import { game, words } from "./session.js";
 
-/** @typedef {import("./types").Open} Open */
-
 /**
  * Where the arrow points: to the station's place or its search area.
  *
- * @param {Open} open
+ * @param {Api.OpenTreasure} open
  * @returns {import("./guide.js").Target | undefined}
  */
 function targetOf(open) {
@@ -22,14 +20,14 @@ function targetOf(open) {
   return centre && typeof radius === "number" && radius > 0 ? { kind: "area", at: centre, radius } : undefined;
 }
 
-/** @param {Open} open Whether a map would help to find it. */
+/** @param {Api.OpenTreasure} open Whether a map would help to find it. */
 const isOnMap = (open) =>
   isByPlace(open) || (!open.photo && !open.by_answer && (open.radius ?? open.display?.area) !== undefined);
 
-/** @param {Open} open */
+/** @param {Api.OpenTreasure} open */
 export const showsMap = (open) => isOnMap(open) && hasBackground();
 
-/** @param {{ open: Open, hasRoom: boolean, figure?: unknown }} props Without room, the arrow takes one line. */
+/** @param {{ open: Api.OpenTreasure, hasRoom: boolean, figure?: unknown }} props Without room, it takes one line. */
 export function Way({ open, hasRoom, figure }) {
   const target = targetOf(open);
   const { fix, ask } = usePosition(target !== undefined);
@@ -39,7 +37,8 @@ export function Way({ open, hasRoom, figure }) {
   return html`${guide && html`<div class="way">${guide}</div>`}${figure}`;
 }
 
-/** @param {{ open?: Open }} props The street map's provider learns roughly where the player is, so they can decline. */
+/** @param {{ open?: Api.OpenTreasure }} props The street map's provider learns roughly where the player is,
+ *   so they can decline. */
 export function MapSwitch({ open }) {
   if (!game.info?.tiles || !game.online || (open && !isOnMap(open))) return null;
   return html`<button class="plain" onClick=${toggleStreetMap}>

@@ -9,7 +9,7 @@ import { hasTeams, LISTED_MAX, nameClass, RankingButtons, teamOf, useHeight, use
 import { rankingsOf } from "./rankings.js";
 
 /**
- * @typedef {import("./watch.js").View} View
+ * @typedef {import("./parts.js").View} View
  * @typedef {Omit<import("./rankings.js").Entry, "rank"> & { rank?: number, label: string }} Lane
  * @typedef {{ id: string, title: string, lanes: Lane[] }} Race
  */

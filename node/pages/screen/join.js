@@ -6,7 +6,7 @@ import { isLoopback, publicUrl } from "../shared/public-url.js";
 import { QrCode } from "../shared/qr.js";
 import { hasTeams, w } from "./parts.js";
 
-/** @typedef {{ view: import("./watch.js").View, hunt: import("../shared/hunt-model.js").Hunt }} Props */
+/** @typedef {{ view: import("./parts.js").View, hunt: Api.HuntInfo }} Props */
 
 /** @param {Props & { secret: string }} props A QR code for phones, or a link if only this computer has the address. */
 function Invitation({ view, hunt: { hunt: id, join_code }, secret }) {
@@ -39,8 +39,12 @@ function Invitation({ view, hunt: { hunt: id, join_code }, secret }) {
 }
 
 /** Whether nobody can join, although teams can still scan their cards. */
-export const hasCardsOnly = (/** @type {Props} */ { view, hunt }) =>
-  Boolean(hunt.join_closed || hunt.join_full) && hasTeams(view);
+export const hasCardsOnly = (
+  /** @type {{ view: import("./watch.js").View, hunt: Pick<Api.HuntInfo, "join_closed" | "join_full"> }} */ {
+    view,
+    hunt,
+  },
+) => Boolean(hunt.join_closed || hunt.join_full) && hasTeams(view);
 
 /** @param {Props & { secret?: string }} props `secret` is the join code, by default that in the page's address. */
 export function Join({ view, hunt, secret = givenJoinCode() }) {

@@ -11,7 +11,7 @@ import { hasTeams, nameClass, teamOf, useHeight, w } from "./parts.js";
 import { useSound } from "./sound.js";
 
 /**
- * @typedef {import("./watch.js").View} View
+ * @typedef {import("./parts.js").View} View
  * @typedef {import("./organiser.js").Team} Team
  */
 
@@ -82,7 +82,7 @@ function StartNow({ hunt }) {
     </dialog>`;
 }
 
-/** @param {{ view: View, hunt: import("../shared/hunt-model.js").Hunt, now: number }} props Names are not public yet. */
+/** @param {{ view: View, hunt: Api.HuntInfo, now: number }} props Names are not public yet. */
 export function Lobby({ view, hunt, now }) {
   const teams = (view.teams ?? []).map((team) => ({ ...team, here: !isListed(team) || team.seen_ms !== undefined }));
   const listed = teams.some(isListed);

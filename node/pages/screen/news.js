@@ -8,7 +8,7 @@ import { count } from "../shared/words.js";
 import { hasTeams, nameClass, teamOf, w } from "./parts.js";
 
 /**
- * @typedef {import("./watch.js").View} View
+ * @typedef {import("./parts.js").View} View
  * @typedef {import("../shared/hunt-model.js").Award} Award
  */
 

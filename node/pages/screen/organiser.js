@@ -11,8 +11,8 @@ import { withLastSeen } from "../shared/seen.js";
 import { earliestStart, startKeys } from "../shared/start-rules.js";
 
 /**
- * @typedef {import("../shared/hunt-model.js").Hunt} Hunt
- * @typedef {{ player: string, name?: string, seen_ms?: number, own_name?: true, division?: string }} Team
+ * @typedef {Pick<Api.HuntInfo, "hunt" | "first_epoch">} Hunt
+ * @typedef {Pick<Api.Players["players"][0], "player" | "name" | "seen_ms" | "own_name" | "division">} Team
  *
  * @typedef {object} Details The parts of the hunt file that a screen may show.
  * @property {string} activeFrom The `active_from_epoch` of the version that was read.
@@ -26,7 +26,7 @@ export const ROSTER_MAX = 1000;
 const PAGES_MAX = 20;
 const LEVEL_ALLOW_MISSING = 12;
 const START_TRIES = 3;
-/** The members of a hunt's response that are not keys of its file. */
+/** @type {(keyof Api.Hunt)[]} The members of a hunt's response that are not keys of its file. */
 const STATE = ["version", "active_from_epoch", "play", "paused_since_ms", "message"];
 
 /** @type {Set<string>} */
@@ -50,14 +50,16 @@ export function tokenFor(hunt) {
 }
 
 /**
+ * @template {string} Path
  * @param {string} hunt
- * @param {string} path Below the hunt's.
- * @param {import("../shared/cluster.js").Asking} [asking]
+ * @param {Path} path Below the hunt's.
+ * @param {{ method?: "PUT", json?: Definition, headers?: Record<string, string> }} [asking]
+ * @returns {Promise<ResponseOf<"GET", `/v1/hunts/-${Path}`>>}
  */
 async function askAsOrganiser(hunt, path, asking = {}) {
   const token = tokenFor(hunt);
   try {
-    return await ask(`/v1/hunts/${hunt}${path}`, { token, personal: true, ...asking });
+    return await ask(/** @type {string} */ (`/v1/hunts/${hunt}${path}`), { token, personal: true, ...asking });
   } catch (error) {
     if (error instanceof Problem && [401, 403].includes(error.status)) rejected.add(token ?? "");
     throw error;
@@ -70,8 +72,7 @@ async function askAsOrganiser(hunt, path, asking = {}) {
  */
 export async function readDetails({ hunt }) {
   const file = await askAsOrganiser(hunt, "");
-  /** @type {{ id: string, title?: string }[]} */
-  const named = file.treasures.filter((/** @type {{ id: string }} */ one) => hasPublicTitle(file, one));
+  const named = file.treasures.filter((one) => hasPublicTitle(file, one));
   const titles = new Map(named.map(({ id, title }) => [id, title]));
   return { activeFrom: file.active_from_epoch, joinCode: file.join?.code, titles };
 }
@@ -85,14 +86,14 @@ export async function readTeams(hunt) {
   const roster = {
     epoch: Infinity,
     complete: false,
-    people: /** @type {(Team & { banned?: true, erased?: true })[]} */ ([]),
+    people: /** @type {Api.Players["players"]} */ ([]),
   };
   for (let pages = 0, after = ""; !roster.complete && pages < PAGES_MAX; pages++) {
     const page = await askAsOrganiser(hunt.hunt, `/players?limit=${ROSTER_MAX}${after}`);
     roster.people.push(...page.players);
     roster.epoch = Math.min(roster.epoch, Number(page.epoch));
     roster.complete = page.next_cursor === undefined;
-    after = `&cursor=${encodeURIComponent(page.next_cursor)}`;
+    after = `&cursor=${encodeURIComponent(page.next_cursor ?? "")}`;
   }
   if (!roster.complete || roster.epoch < Number(hunt.first_epoch)) return undefined;
   return withLastSeen(hunt, roster)
@@ -109,7 +110,7 @@ export async function startNow(hunt) {
   const query = (level?.level ?? 0) >= LEVEL_ALLOW_MISSING ? "?allow_missing=true" : "";
   for (let tries = 1; ; tries++) {
     const { status, headers, text } = await send(`/v1/hunts/${hunt}`, { token: tokenFor(hunt), personal: true });
-    const stored = JSON.parse(text);
+    const stored = /** @type {Api.Hunt & Partial<Api.Problem>} */ (JSON.parse(text));
     if (status >= 400) throw new Problem(status, stored);
     // The cluster's clock counts, and the header rounds it down.
     const now = Date.parse(headers.get("Date") ?? "") + 1000 || Date.now();

@@ -2,7 +2,8 @@
 import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
 import { wordsOf } from "../shared/words.js";
 
-/** @typedef {import("./watch.js").View} View */
+/** @typedef {Omit<import("./watch.js").View, "hunt" | "board"> & { hunt?: Api.HuntInfo,
+ *   board?: Api.Leaderboard }} View */
 
 /** @type {typeof import("./words/screen-en.js").default} */
 export const w = wordsOf("screen");
@@ -15,7 +16,7 @@ const SHORT_NAME = 14;
 /** The characters that fit into a row of buttons, each of which counts for four more. */
 const BUTTONS_LENGTH = 56;
 
-/** @param {View} view */
+/** @param {{ hunt?: { display?: { look?: Api.Look } } }} view */
 export const hasTeams = (view) => view.hunt?.display?.look?.teams === true;
 
 /** @type {(view: View, who: { player: string, name?: string }) => import("../shared/emblem.js").Team} */

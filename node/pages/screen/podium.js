@@ -14,8 +14,8 @@ import { commonTime, rankingsOf, tieRulesOf } from "./rankings.js";
 import { play } from "./sound.js";
 
 /**
- * @typedef {import("./watch.js").View} View
- * @typedef {import("../shared/hunt-model.js").Entry & { label: string }} Entry
+ * @typedef {import("./parts.js").View} View
+ * @typedef {Api.Leaderboard["entries"][0] & { label: string }} Entry
  */
 
 /** The steps are empty at first: a screen reader announces only what is added to a region that it knows. */
@@ -120,7 +120,7 @@ function usePage(items, size) {
 }
 
 /**
- * @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"], known: boolean,
+ * @param {{ view: View, board: Api.Leaderboard, awards: View["awards"], known: boolean,
  *   next?: () => void }} props `next` ends this podium's turn.
  */
 function Ceremony({ view, board, awards, known, next }) {
@@ -174,7 +174,7 @@ function Ceremony({ view, board, awards, known, next }) {
     }`;
 }
 
-/** @param {{ view: View, board: import("../shared/hunt-model.js").Board, awards: View["awards"] }} props */
+/** @param {{ view: View, board: Api.Leaderboard, awards: View["awards"] }} props */
 export function Podium({ view, board, awards }) {
   const [overall, ...divisions] = rankingsOf(board, view.hunt?.display?.divisions);
   const rankings = [...divisions.filter((one) => podiumOf(one.board).length > 0), overall];

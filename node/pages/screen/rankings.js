@@ -1,14 +1,13 @@
 /** The rankings that take turns on the screen: everyone's, and that of each division. No I/O. */
 
 /**
- * @typedef {import("../shared/hunt-model.js").Board} Board
- * @typedef {import("../shared/hunt-model.js").Entry} Entry
- * @typedef {{ id: string, title: string, board: Board }} Ranking The overall one has no id and no title.
+ * @typedef {Api.Leaderboard["entries"][0]} Entry
+ * @typedef {{ id: string, title: string, board: Api.Leaderboard }} Ranking The overall one has no id and no title.
  */
 
 /**
  * The overall ranking, then the divisions that the hunt still lists. In those, `rank` is the rank in the division.
- * @param {Board} board
+ * @param {Api.Leaderboard} board
  * @param {{ id: string, title: string }[]} [divisions]
  * @returns {Ranking[]}
  */

@@ -10,12 +10,13 @@ export const COORDINATE_MAX = 2 ** 31 - 1;
 /**
  * @param {unknown} value
  * @param {number} max
+ * @returns {value is number}
  */
 const isWithin = (value, max) => typeof value === "number" && Math.abs(value) <= max;
 
 /**
  * @param {Plane} plane
- * @param {any} value
+ * @param {Api.DisplayPoint | undefined} value
  * @returns {Place | undefined} only the coordinates; undefined if it has none that are valid in this plane
  */
 export function placeOf(plane, value) {
@@ -26,7 +27,7 @@ export function placeOf(plane, value) {
 
 /**
  * @param {Plane} plane
- * @param {any} value
+ * @param {Api.DisplayPoint[] | undefined} value
  * @returns {[Place, Place] | undefined} the south-west and north-east corners
  */
 export function boundsOf(plane, value) {

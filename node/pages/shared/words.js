@@ -66,12 +66,13 @@ const tables = new Map();
 /**
  * The table words/NAME-LANGUAGE.js. It is empty until loadWords() has resolved, and changes with the language.
  *
+ * @template {object} Table
  * @param {string} name
- * @returns {any}
+ * @returns {Table}
  */
 export function wordsOf(name) {
   if (!tables.has(name)) tables.set(name, {});
-  return tables.get(name);
+  return /** @type {Table} */ (tables.get(name));
 }
 
 /** A browser never repeats a failed import of the same URL. */

@@ -1,9 +1,6 @@
 /** The layout of the chart of actions per second: its scales, its runs of samples, and the marks of events. */
 
-/**
- * @typedef {import("./report.js").History} History
- * @typedef {import("./report.js").ClusterEvent} ClusterEvent
- */
+/** @typedef {import("./report.js").ClusterEvent} ClusterEvent */
 
 /** The chart grows with the history, so that a node's first minute is not squeezed into a corner. */
 const WINDOWS = [
@@ -24,7 +21,7 @@ function scaleTop(rate) {
   return power * ([1, 1.2, 1.6, 2, 3, 4, 6, 8].find((factor) => factor * power >= rate) ?? 10);
 }
 
-/** @param {History} history */
+/** @param {import("./report.js").History} history */
 export function scalesOf({ from_ms: from, actions_per_s: rates }) {
   const { minutes, tickMs } = WINDOWS.find((one) => rates.length <= 60 * one.minutes) ?? WINDOWS[WINDOWS.length - 1];
   const end = from + 1000 * rates.length;
@@ -37,7 +34,7 @@ export function scalesOf({ from_ms: from, actions_per_s: rates }) {
 /**
  * The runs of consecutive samples, between which no line may be drawn.
  *
- * @param {History} history
+ * @param {import("./report.js").History} history
  */
 export function runsOf({ from_ms: from, actions_per_s: rates }) {
   /** @type {{ time: number, rate: number }[][]} */

@@ -7,7 +7,6 @@ import { describeEvent, symbolOf } from "./timeline.js";
 import { formatTime } from "../../shared/words.js";
 
 /**
- * @typedef {import("./report.js").History} History
  * @typedef {ReturnType<scalesOf> & { width: number, x: (time: number) => number, y: (rate: number) => number }} Frame
  */
 
@@ -17,7 +16,7 @@ const [LEFT, RIGHT, TOP, BOTTOM, HEIGHT] = [42, 8, LANES * LANE_PX + 6, 208, 230
 const TICK_PX = 76;
 
 /**
- * @param {History} history
+ * @param {import("./report.js").History} history
  * @param {number} width
  * @returns {Frame}
  */
@@ -54,7 +53,7 @@ function Axes({ frame: { x, y, top, ticks, width, minutes } }) {
   </g>`;
 }
 
-/** @param {{ frame: Frame, history: History }} props */
+/** @param {{ frame: Frame, history: import("./report.js").History }} props */
 function Rates({ frame: { x, y, start, end }, history }) {
   const runs = runsOf(history);
   /** @type {(kind: string, from: number, to: number, label: string) => unknown} */
@@ -74,7 +73,7 @@ function Rates({ frame: { x, y, start, end }, history }) {
   })}`;
 }
 
-/** @param {{ frame: Frame, history: History }} props */
+/** @param {{ frame: Frame, history: import("./report.js").History }} props */
 function Marks({ frame: { x, start, width }, history }) {
   const events = history.events.filter((event) => event.time_ms >= start);
   const marks = placeMarks(
@@ -113,7 +112,7 @@ function useWidth() {
   return { element, width };
 }
 
-/** @param {{ history: History }} props */
+/** @param {{ history: import("./report.js").History }} props */
 export function Chart({ history }) {
   const { element, width } = useWidth();
   const [pointer, setPointer] = useState(NaN);

@@ -50,7 +50,7 @@ function useView() {
   return monitor.view();
 }
 
-/** @param {{ cluster: import("./report.js").Cluster, history?: import("./report.js").History }} props */
+/** @param {{ cluster: Api.Cluster, history?: import("./report.js").History }} props */
 function Details({ cluster, history }) {
   const { last_backup_ms: backup, certificate_end_ms: certificate, time_ms: now } = cluster;
   return html`<${Notes} health=${cluster.health} />

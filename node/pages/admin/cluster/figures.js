@@ -4,7 +4,7 @@ import { age, number, w } from "../words.js";
 import { t } from "./cluster-words.js";
 import { conditionOf, namesDown } from "./range-rules.js";
 
-/** @param {{ cluster?: import("./report.js").Cluster }} props */
+/** @param {{ cluster?: Api.Cluster }} props */
 export function Figures({ cluster }) {
   if (!cluster) return null;
   const { members, ranges, actions_per_s: rate, epoch_lag_ms: lagMs, last_backup_ms: backup } = cluster;

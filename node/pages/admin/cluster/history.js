@@ -1,7 +1,5 @@
 /** The history that the page shows. A restart clears a node's own, so the page keeps what it has already received. */
 
-/** @typedef {import("./report.js").History} History */
-
 /** The limits of a node's history. */
 export const HISTORY_SECONDS = 600;
 const HISTORY_EVENTS = 100;
@@ -11,10 +9,10 @@ const DIFFERENCE_MS = 5000;
 /**
  * Returns the history of `node`, preceded by the part of an earlier one that it lacks. An event marks the seam.
  *
- * @param {History | undefined} earlier
- * @param {History} later
+ * @param {import("./report.js").History | undefined} earlier
+ * @param {import("./report.js").History} later
  * @param {string} node
- * @returns {History}
+ * @returns {import("./report.js").History}
  */
 export function extendHistory(earlier, later, node) {
   const lackedMs = later.from_ms - (earlier?.from_ms ?? Infinity);
@@ -23,7 +21,7 @@ export function extendHistory(earlier, later, node) {
   const skipped = Math.floor(lackedMs / 1000) - seconds;
   const rates = Array.from({ length: seconds }, (_, second) => earlier.actions_per_s[skipped + second] ?? null);
   const events = earlier.events.filter((event) => event.time_ms < later.from_ms);
-  const seam = { time_ms: later.from_ms, type: "history_began", node };
+  const seam = /** @type {const} */ ({ time_ms: later.from_ms, type: "history_began", node });
   return {
     ...later,
     from_ms: later.from_ms - 1000 * seconds,

@@ -5,13 +5,11 @@ import { duration, t } from "./cluster-words.js";
 import { fitsRing } from "./range-rules.js";
 import { isDown } from "./report.js";
 
-/** @typedef {import("./report.js").Member} Member */
-
 /** @param {number | undefined} us */
 const milliseconds = (us) =>
   us === undefined ? "–" : `${us >= 50 ? "+" : ""}${number(Math.round(us / 100) / 10 || 0)} ms`;
 
-/** @param {{ member: Member, now: number }} props */
+/** @param {{ member: Api.Member, now: number }} props */
 function State({ member, now }) {
   const { state, draining, drained, state_since_ms: since } = member;
   const tone = state === "alive" ? "good" : state === "failed" ? "bad" : "warn";
@@ -20,19 +18,19 @@ function State({ member, now }) {
     ${draining && html`${" "}<span class="badge warn">${drained ? w.drained : w.draining}</span>`}`;
 }
 
-/** @param {{ member: Member }} props The link reaches a node that has joined since this page was loaded. */
+/** @param {{ member: Api.Member }} props The link reaches a node that has joined since this page was loaded. */
 const Address = ({ member }) =>
   /^https?:\/\//.test(member.public ?? "")
     ? html`<a href="${member.public}/admin#/cluster">${member.public}</a>`
     : member.http;
 
-/** @param {{ cluster: import("./report.js").Cluster }} props */
+/** @param {{ cluster: Api.Cluster }} props */
 export function Members({ cluster }) {
   const coloured = fitsRing(cluster);
   // The rows follow the ring's tracks. Without a ring the table is long, and the nodes that need attention come first.
-  const isAlive = (/** @type {Member} */ member) => Number(member.state === "alive");
+  const isAlive = (/** @type {Api.Member} */ member) => Number(member.state === "alive");
   const members = coloured ? cluster.members : [...cluster.members].sort((a, b) => isAlive(a) - isAlive(b));
-  /** @type {(member: Member, index: number) => unknown} */
+  /** @type {(member: Api.Member, index: number) => unknown} */
   const row = (member, index) =>
     html`<tr key=${member.name}>
       <th scope="row">

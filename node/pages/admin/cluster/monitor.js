@@ -9,18 +9,16 @@ import { extendHistory, HISTORY_SECONDS } from "./history.js";
 import { NoReport, readCluster } from "./report.js";
 
 /**
- * @typedef {import("./report.js").Cluster} Cluster
- *
  * @typedef {object} Report Its times are those of the monitor's clock.
- * @property {Cluster} cluster
+ * @property {Api.Cluster} cluster
  * @property {string} url
  * @property {number} at
  * @property {number} historyAt
  * @property {number} [downSince] when this node began to say that the cluster is down
  *
  * @typedef {object} View
- * @property {"checking" | "unknown" | import("./report.js").Health["state"]} state a verdict only if it is current
- * @property {Cluster} [cluster]
+ * @property {"checking" | "unknown" | Api.ClusterHealth["state"]} state a verdict only if it is current
+ * @property {Api.Cluster} [cluster]
  * @property {import("./report.js").History} [history]
  * @property {boolean} stale
  * @property {number} ageMs
@@ -66,7 +64,7 @@ function reach({ cluster }) {
 /** @param {Report} report */
 const historySeconds = ({ cluster }) => cluster.history?.actions_per_s.length ?? -LONGER_HISTORY_S;
 
-/** @param {Cluster} cluster What the timeline records the changes of. */
+/** @param {Api.Cluster} cluster What the timeline records the changes of. */
 const fingerprint = ({ health, members, ranges_moving }) =>
   JSON.stringify([
     health.state,
@@ -203,7 +201,7 @@ export class Monitor {
   /**
    * @param {string} url
    * @param {number} at
-   * @param {Cluster} cluster
+   * @param {Api.Cluster} cluster
    * @param {boolean} withHistory
    */
   store(url, at, cluster, withHistory) {

@@ -1,11 +1,7 @@
 /** The roles of a range's replicas, and the geometry of the ring that shows them. */
 import { isDown } from "./report.js";
 
-/**
- * @typedef {import("./report.js").Cluster} Cluster
- * @typedef {import("./report.js").Range} Range
- * @typedef {"leader" | "follower" | "joining" | "leaving" | "failed"} Role
- */
+/** @typedef {"leader" | "follower" | "joining" | "leaving" | "failed"} Role */
 
 /** Also the number of colours. */
 const RING_NODES_MAX = 9;
@@ -17,16 +13,16 @@ export const OUTER_RADIUS = 172;
 /** The opening at the top, which holds the names of the tracks, in turns. */
 const OPENING = 0.075;
 
-/** @param {Cluster} cluster */
+/** @param {Api.Cluster} cluster */
 export const fitsRing = ({ members, ranges }) => members.length <= RING_NODES_MAX && ranges.length <= RING_RANGES_MAX;
 
-/** @param {Cluster} cluster */
+/** @param {Api.Cluster} cluster */
 export const namesDown = ({ members }) => new Set(members.filter(isDown).map((member) => member.name));
 
 /**
  * Each node that has a part in a range, with its role.
  *
- * @param {Range} range
+ * @param {Api.Range} range
  * @param {Set<string>} down
  * @returns {Map<string, Role>}
  */
@@ -45,7 +41,7 @@ export function rolesOf({ leader, voters, learners, joining = [], leaving = [] }
 export const CONDITIONS = /** @type {const} */ (["leaderless", "short", "moving", "whole"]);
 
 /**
- * @param {Range} range
+ * @param {Api.Range} range
  * @param {Set<string>} down
  * @returns {(typeof CONDITIONS)[number]}
  */

@@ -5,15 +5,13 @@ import { t } from "./cluster-words.js";
 import { conditionOf, CONDITIONS, fitsRing, namesDown, rolesOf } from "./range-rules.js";
 import { Ring } from "./ring.js";
 
-/** @typedef {import("./report.js").Cluster} Cluster */
-
 /** Beyond this number, the tiles that need attention come first, since the others would push them out of sight. */
 const IN_ORDER_MAX = 32;
 
 /** @type {Record<string, string>} */
 const SIGNS = { joining: "+", leaving: "−" };
 
-/** @param {{ range: import("./report.js").Range, down: Set<string>, condition: string }} props */
+/** @param {{ range: Api.Range, down: Set<string>, condition: string }} props */
 function Tile({ range, down, condition }) {
   const others = [...rolesOf(range, down)].filter(([, role]) => role !== "leader");
   return html`<li class=${condition}>
@@ -29,7 +27,7 @@ function Tile({ range, down, condition }) {
   </li>`;
 }
 
-/** @param {{ cluster: Cluster }} props */
+/** @param {{ cluster: Api.Cluster }} props */
 function Tiles({ cluster }) {
   const down = namesDown(cluster);
   const tiles = cluster.ranges.map((range) => ({ range, down, condition: conditionOf(range, down) }));
@@ -53,7 +51,7 @@ function Tiles({ cluster }) {
     <p class="help">${t.tilesHelp}</p>`;
 }
 
-/** @param {{ cluster: Cluster }} props */
+/** @param {{ cluster: Api.Cluster }} props */
 export function Ranges({ cluster }) {
   const [asTiles, setAsTiles] = useState(false);
   const fits = fitsRing(cluster);

@@ -15,11 +15,6 @@ import {
 } from "./range-rules.js";
 import { isDown } from "./report.js";
 
-/**
- * @typedef {import("./report.js").Cluster} Cluster
- * @typedef {import("./report.js").Range} Range
- */
-
 const NUMBERS_MAX = 32;
 const RIM = { outer: OUTER_RADIUS + 8, inner: OUTER_RADIUS + 4 };
 const ROLES = /** @type {const} */ (["leader", "follower", "joining", "leaving", "failed"]);
@@ -30,14 +25,14 @@ const Stripes = ({ id }) =>
     <rect width="2.5" height="5" />
   </pattern>`;
 
-/** @param {{ cluster: Cluster, index: number, label: string }} props */
+/** @param {{ cluster: Api.Cluster, index: number, label: string }} props */
 function Track({ cluster, index, label }) {
   const member = cluster.members[index];
   const down = namesDown(cluster);
   const track = trackOf(index, cluster.members.length);
   const [middle, width] = [(track.outer + track.inner) / 2, track.outer - track.inner];
   const band = (/** @type {number} */ size) => ({ outer: middle + size / 2, inner: middle - size / 2 });
-  const arc = (/** @type {Range} */ range) => {
+  const arc = (/** @type {Api.Range} */ range) => {
     const role = rolesOf(range, down).get(member.name);
     if (!role) return html`<path key=${range.range} class="vacant" d=${arcPath(range, band(0.8))} />`;
     return html`<path
@@ -56,7 +51,7 @@ function Track({ cluster, index, label }) {
   </g>`;
 }
 
-/** @param {{ cluster: Cluster }} props The ranges' numbers, and a mark on those without a leader. */
+/** @param {{ cluster: Api.Cluster }} props The ranges' numbers, and a mark on those without a leader. */
 function Rim({ cluster }) {
   const down = namesDown(cluster);
   const every = cluster.ranges.length > NUMBERS_MAX ? 8 : 1;
@@ -81,7 +76,7 @@ const Swatch = ({ role }) =>
     />
   </svg>`;
 
-/** @param {{ cluster: Cluster }} props */
+/** @param {{ cluster: Api.Cluster }} props */
 export function Ring({ cluster }) {
   const { members, ranges } = cluster;
   const labels = trackLabels(members.map((member) => member.name));

@@ -1,12 +1,9 @@
 /** The verdict, the next step and the notes, in the page's language. A node's English sentences add the details. */
 import { duration, nameList, t } from "./cluster-words.js";
 
-/**
- * @typedef {import("./report.js").Health} Health
- * @typedef {{ text: string, lang?: string }} Sentence
- */
+/** @typedef {{ text: string, lang?: string }} Sentence */
 
-/** @param {Health} health */
+/** @param {Api.ClusterHealth} health */
 const causeOf = ({ cause, warnings }) => warnings.find((warning) => cause !== undefined && warning.cause === cause);
 
 /** Undefined for a cause that only a later release knows. */
@@ -15,7 +12,7 @@ const summaryOf = (/** @type {{ cause?: string }} */ { cause = "" }) =>
 
 const LINKS_NAMED = 3;
 
-/** @param {Health} health */
+/** @param {Api.ClusterHealth} health */
 function describeLinks({ broken_links: links = [], broken_link_count: count = 0 }) {
   const named = links.slice(0, LINKS_NAMED).map(([a, b]) => t.between(a, b));
   return t.linksBroken(nameList(count > named.length ? [...named, t.more(count - named.length)] : named), count);
@@ -25,7 +22,7 @@ function describeLinks({ broken_links: links = [], broken_link_count: count = 0 
  * What follows the state in the headline. Screen readers announce each change of it, so the node's sentence about the
  * cause, which may count epochs, is apart from it.
  *
- * @param {Health} health
+ * @param {Api.ClusterHealth} health
  * @returns {Sentence & { cause?: string }}
  */
 export function describeVerdict(health) {
@@ -44,7 +41,7 @@ export function describeVerdict(health) {
 }
 
 /**
- * @param {Health} health
+ * @param {Api.ClusterHealth} health
  * @returns {(Sentence & { automatic?: boolean, command?: string }) | undefined}
  */
 export function describeStep({ state, cause, next }) {
@@ -77,7 +74,7 @@ export function describeStep({ state, cause, next }) {
  * The warnings that the verdict and the step do not cover. A step replaces the one about missing copies, which advises
  * adding nodes even while a repair is under way.
  *
- * @param {Health} health
+ * @param {Api.ClusterHealth} health
  */
 export const notesOf = (health) =>
   health.warnings

@@ -31,7 +31,7 @@ function Command({ command }) {
   </p>`;
 }
 
-/** @param {{ health: import("./report.js").Health }} props */
+/** @param {{ health: Api.ClusterHealth }} props */
 function NextStep({ health }) {
   const step = describeStep(health);
   return (
@@ -97,7 +97,7 @@ export function Verdict({ view, blocked }) {
   </section>`;
 }
 
-/** @param {{ health: import("./report.js").Health }} props */
+/** @param {{ health: Api.ClusterHealth }} props */
 export function Notes({ health }) {
   const notes = notesOf(health);
   return (
@@ -108,7 +108,7 @@ export function Notes({ health }) {
   );
 }
 
-/** @param {{ cluster: import("./report.js").Cluster, ageMs: number }} props */
+/** @param {{ cluster: Api.Cluster, ageMs: number }} props */
 export const Age = ({ cluster, ageMs }) =>
   html`<p class="cluster-age">
     <strong>${t.outdated(duration(ageMs))}</strong> ${t.lastVerdict(cluster.node, t.states[cluster.health.state])}

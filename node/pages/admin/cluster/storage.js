@@ -26,7 +26,7 @@ async function readPhotoCount() {
   return w.usage.sized(sum("photos"), mebibytes(sum("photo_bytes")));
 }
 
-/** @param {{ health: import("./report.js").Health }} props */
+/** @param {{ health: Api.ClusterHealth }} props */
 export function Storage({ health }) {
   const free = usePolled(() => readFreeSpace().catch(() => ""), EVERY_MS, [locale]).value;
   const photos = usePolled(() => readPhotoCount().catch(() => ""), EVERY_MS, [locale]).value;

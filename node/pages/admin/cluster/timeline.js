@@ -33,7 +33,7 @@ export const symbolOf = (event) => SYMBOLS[event.type] ?? OTHER;
 export const describeEvent = ({ type, node = "", peer = "", count = 0 }) =>
   t.events[type]?.({ node, peer, count }) ?? `${node} ${type}`.trim();
 
-/** @param {{ cluster: import("./report.js").Cluster, history: import("./report.js").History }} props */
+/** @param {{ cluster: Api.Cluster, history: import("./report.js").History }} props */
 export function Timeline({ cluster, history }) {
   const dayOf = (/** @type {number} */ time) => new Date(time).toDateString();
   /** @type {(time: number) => string} */

@@ -70,7 +70,7 @@ export function Accept(props) {
   const obstacle = obstacleTo(opened.station, opened.group);
   const old = otherAnswers(opened.station, group.answer).join(" · ");
   // Right answers are not stored, so a find says nothing if this answer, or a number near it, was right already.
-  const mayTakeBack = remedy === "replace" && obstacle !== "accepted" && !station.supply && !(station.tolerance > 0);
+  const mayTakeBack = remedy === "replace" && obstacle !== "accepted" && !station.supply && !station.tolerance;
   const givers = affected.flatMap((one) => one.players);
   const losers = mayTakeBack ? ownFinds(finders, givers).length : 0;
 
@@ -111,7 +111,7 @@ export function Accept(props) {
     </p>
     ${obstacle && obstacle !== "accepted" && html`<p class="advice">${w.obstacles[obstacle](ANSWERS_MAX)}</p>`}
     <${Remedies} remedies=${opened.remedies} ...${{ remedy, choose, old }} />
-    ${remedy !== "count" && station.tolerance > 0 && html`<${Interval} tolerance=${station.tolerance} answer=${group.answer} />`}
+    ${remedy !== "count" && Number(station.tolerance) > 0 && html`<${Interval} tolerance=${station.tolerance} answer=${group.answer} />`}
     <p role="status">
       ${credited.length > 0 && w.willGrant(credited.length)} ${credited.length > 0 && isFinish && w.timer.finishesThen}
       ${remedy !== "count" && alsoRight.length > 0 && w.othersToo}

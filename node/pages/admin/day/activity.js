@@ -6,8 +6,6 @@ import { usePolled } from "../parts.js";
 import { mergeCredits } from "./progress-rules.js";
 import { clock, signed, w } from "../words.js";
 
-/** @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent */
-
 const EVENTS = 50;
 const EVERY_MS = 3000;
 
@@ -17,14 +15,14 @@ const EVERY_MS = 3000;
  * @param {string} hunt
  */
 export function useEvents(hunt) {
-  const held = useRef({ cursor: "", events: /** @type {HuntEvent[]} */ ([]) });
+  const held = useRef({ cursor: "", events: /** @type {Api.Event[]} */ ([]) });
   const readFrom = async (/** @type {string} */ cursor) =>
     (await send("GET", `/v1/hunts/${hunt}/events?limit=${EVENTS}&cursor=${encodeURIComponent(cursor)}`)).value;
   const read = async () => {
     let { events } = held.current;
     let page = held.current.cursor && (await readFrom(held.current.cursor).catch(() => undefined));
     // The events that are held may name a player who has now been erased.
-    if (!page || page.more || page.events.some((/** @type {HuntEvent} */ one) => one.type === "erased")) {
+    if (!page || page.more || page.events.some((one) => one.type === "erased")) {
       page = await readFrom("latest");
       events = [];
     }
@@ -36,10 +34,10 @@ export function useEvents(hunt) {
   return usePolled(read, EVERY_MS, [hunt]).value;
 }
 
-/** @param {{ hunt: string, file?: Tree, events: HuntEvent[] }} props */
+/** @param {{ hunt: string, file?: Definition, events: Api.Event[] }} props */
 export function Activity({ hunt, file, events }) {
   const erased = new Set(events.filter((one) => one.type === "erased").map((one) => one.player));
-  const nameOf = (/** @type {HuntEvent} */ { name, player }) =>
+  const nameOf = (/** @type {Api.Event} */ { name, player }) =>
     name || (erased.has(player) ? w.erasedPlayer : player?.slice(0, 8));
   return html`<section class="card" aria-labelledby="events">
     <h2 id="events">${w.events}</h2>

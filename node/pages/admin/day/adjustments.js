@@ -1,7 +1,7 @@
 /** A hunt's adjustments of points, followed through its event feed. */
 import { getWithRetries } from "../lists.js";
 
-/** @typedef {{ player: string, key: string, points: number, hlc: string, time_ms: number }} Adjusted */
+/** @typedef {With<Api.Event, "key" | "points">} Adjusted */
 
 const BONUS_PREFIX = "photo-";
 
@@ -12,7 +12,7 @@ export const isBonus = (/** @type {{ key?: string }} */ { key }) => key?.startsW
 export class Adjustments {
   /** @param {string} id The hunt's. */
   constructor(id) {
-    this.path = `/v1/hunts/${id}`;
+    this.path = /** @type {const} */ (`/v1/hunts/${id}`);
     this.cursor = "";
     /** @type {Map<string, Adjusted>} By player and key: the latest event, with the points that count now. */
     this.sums = new Map();
@@ -28,7 +28,7 @@ export class Adjustments {
       const after = this.cursor && `&cursor=${encodeURIComponent(this.cursor)}`;
       try {
         const page = await getWithRetries(`${this.path}/events?types=adjusted&limit=1000${after}`);
-        for (const event of page.events) this.take(event);
+        for (const event of page.events) this.take(/** @type {Adjusted} */ (event));
         this.cursor = page.next_cursor;
         more = page.more === true;
       } catch (error) {

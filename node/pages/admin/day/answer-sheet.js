@@ -6,9 +6,9 @@ import { t } from "../team-rules.js";
 import { stationTitle } from "../../shared/names.js";
 import { language } from "../../shared/words.js";
 
-/** @param {{ station: Tree }} props */
+/** @param {{ station: With<Station, "choices" | "answers"> }} props */
 const Choices = ({ station: { choices, answers } }) =>
-  choices.map((/** @type {string} */ choice) =>
+  choices.map((choice) =>
     answers.includes(choice)
       ? html`<p>
           <b>☑ <bdi>${choice}</bdi></b>
@@ -16,10 +16,10 @@ const Choices = ({ station: { choices, answers } }) =>
       : html`<p>☐ <bdi>${choice}</bdi></p>`,
   );
 
-/** @param {{ station: Tree }} props */
-const Answers = ({ station: { answers, tolerance } }) =>
+/** @param {{ station: With<Station, "answers"> }} props */
+const Answers = ({ station: { answers, tolerance = 0 } }) =>
   answers.map(
-    (/** @type {string} */ answer) =>
+    (answer) =>
       html`<p>
         <b><bdi>${answer}</bdi></b
         >${tolerance > 0 && /\d/.test(answer) && ` ± ${tolerance}`}
@@ -29,21 +29,18 @@ const Answers = ({ station: { answers, tolerance } }) =>
 /**
  * The labels and values of what the station has.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {number} card Its number among the station cards.
- * @returns {[string, unknown][]}
+ * @returns {unknown[][]}
  */
 function factsOf(station, card) {
   const { hint, link, photo, question, choices, answers, scan, code = scan, at, tips = [], after } = station;
   const { labels } = t.answerSheet;
-  const tipFacts = tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) => [
-    labels.tip(i + 1, tip.cost),
-    tip.text,
-  ]);
+  const tipFacts = tips.map((tip, i) => [labels.tip(i + 1, tip.cost), tip.text]);
   return [
     [labels.hint, hint],
     [photoWords.sheet.link, link],
-    [labels.place, at?.lat !== undefined && `${at.lat}, ${at.lon}`],
+    [labels.place, at && "lat" in at && `${at.lat}, ${at.lon}`],
     [labels.question, question],
     [labels.answer, answers && html`<${choices ? Choices : Answers} station=${station} />`],
     [labels.answer, photo && photoWords.sheet.photo],
@@ -57,7 +54,7 @@ function factsOf(station, card) {
 export function AnswerSheet(day) {
   const { file } = day;
   const coded = codedOf(file);
-  const entry = (/** @type {Tree} */ station) =>
+  const entry = (/** @type {Station} */ station) =>
     html`<li key=${station.id}>
       <h4>
         <bdi>${withRole(file, station.id, stationTitle(station.id, station.title, file))}</bdi

@@ -44,7 +44,7 @@ export function BanPeriod({ hunt, close, doer }) {
         step="1"
         required
         value=${period[end]}
-        onInput=${(/** @type {any} */ event) => setPeriod({ ...period, [end]: event.target.value })}
+        onInput=${(/** @type {EventOn} */ event) => setPeriod({ ...period, [end]: event.target.value })}
     /></label>`;
   const label = count ? w.banCount(count) : w.ban;
   return html`<${Dialog} title=${w.banPeriod} danger ready=${Boolean(count)} ...${{ label, close, act }}>

@@ -26,15 +26,14 @@ import { stationTitle } from "../../shared/names.js";
 
 /**
  * @typedef {import("./rescue-rules.js").Group} Group
- * @typedef {{ finders: import("./rescue-rules.js").Finder[], next_cursor?: string }} Finders
- * @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent
+ * @typedef {import("../api.js").Privileged<Api.Finders>} Finders
  *
  * @typedef {object} Credits Who has yet to be credited for a wrong answer at one station.
  * @property {boolean} known The station's finders have been read.
  * @property {(group: Group) => Group["players"]} lackingIn
  * @property {(groups: Group[], player: string) => void} settle
  *
- * @typedef {{ day: Day, station: Tree, group: Group, groups: Group[], credits: Credits,
+ * @typedef {{ day: Day, station: Station, group: Group, groups: Group[], credits: Credits,
  *   finders: Finders["finders"] }} Answer
  */
 
@@ -69,13 +68,12 @@ function WrongAnswer(answer) {
 
 /**
  * The finds beside the count of each wrong choice. Which right choice a team made is not stored.
- * @param {{ station: Tree, groups: Group[], found: number }} props
+ * @param {{ station: With<Station, "choices" | "answers">, groups: Group[], found: number }} props
  */
 function Choices({ station, groups, found }) {
-  /** @type {{ text: string, count: number }[]} */
   const wrong = station.choices
-    .filter((/** @type {string} */ text) => !station.answers.includes(text))
-    .map((/** @type {string} */ text) => ({
+    .filter((text) => !station.answers.includes(text))
+    .map((text) => ({
       text,
       count: groups.find((one) => one.answer === text)?.players.length ?? 0,
     }));
@@ -112,7 +110,7 @@ function useCredits(grantable, page, backdates) {
   };
 }
 
-/** @param {{ day: Day, station: Tree, groups: Group[], page?: Finders, players?: Set<string>,
+/** @param {{ day: Day, station: Station, groups: Group[], page?: Finders, players?: Set<string>,
  *   backdates?: boolean }} props */
 function Station({ day, station, groups, page, players, backdates }) {
   const [shown, setShown] = useState(SHOWN);
@@ -159,7 +157,7 @@ function Station({ day, station, groups, page, players, backdates }) {
 
 /** @param {Day} day */
 function KeepAnswers({ hunt, file, again, doer }) {
-  const isUnkept = (/** @type {Tree} */ one) => one.answers && !one.choices && !one.tries && !one.wrong_cost;
+  const isUnkept = (/** @type {Station} */ one) => one.answers && !one.choices && !one.tries && !one.wrong_cost;
   if (file.keep_answers || !file.treasures.some(isUnkept)) return null;
   const keep = () => doer.run(() => amend(hunt.hunt, () => ({ keep_answers: true })).finally(again), w.isKeeping);
   return html`<div class="advice obstacle">
@@ -168,13 +166,12 @@ function KeepAnswers({ hunt, file, again, doer }) {
   </div>`;
 }
 
-/** @param {Day & { roster?: import("./roster.js").Roster, events: HuntEvent[] }} props */
+/** @param {Day & { roster?: import("./roster.js").Roster, events: Api.Event[] }} props */
 export function ByStation({ roster, events, ...day }) {
   const { hunt, file, board } = day;
   const { value: wrong, trouble } = useFollowing(() => readWrongAnswers(hunt.hunt), board?.epoch);
   const backdates = useFollowing(canBackdate, undefined).value;
-  /** @type {Tree[]} */
-  const stations = [...file.treasures, ...(file.retired ?? [])].filter(
+  const stations = /** @type {Station[]} */ ([...file.treasures, ...(file.retired ?? [])]).filter(
     (one, at, all) => at < file.treasures.length || all.findIndex(({ id }) => id === one.id) === at,
   );
   const missed = new Set(wrong?.list.map((one) => one.treasure));

@@ -11,8 +11,8 @@ import { WORKBOOK_ROWS_MAX } from "./workbook.js";
  * @typedef {string | number | bigint} Cell Text is quoted; numbers are not.
  * @typedef {{ name: "players" | "finds" | "awards", head: string[], rows: Cell[][] }} Table
  * @typedef {import("./workbook.js").Lists} Lists
- * @typedef {{ tables: Table[], final: boolean, file: Tree, lists?: Lists }} Results Without `lists` if no workbook
- *   could hold them.
+ * @typedef {{ tables: Table[], final: boolean, file: Definition, lists?: Lists }} Results Without `lists` if no
+ *   workbook could hold them.
  */
 
 const HLC_COUNTER_BITS = 12n;
@@ -35,7 +35,7 @@ const stampText = (/** @type {string} */ hlc) => timeText(BigInt(hlc) >> HLC_COU
 
 const msText = (ms = 0) => (ms > 0 ? timeText(BigInt(ms) * 1000n) : "");
 
-/** @type {(timer?: import("./timer-rules.js").Timer) => Cell[]} */
+/** @type {(timer?: Api.PlayerTimer) => Cell[]} */
 const timerCells = ({ start_ms, finish_ms, elapsed_ms, penalty } = {}) => [
   msText(start_ms),
   msText(finish_ms),
@@ -44,7 +44,7 @@ const timerCells = ({ start_ms, finish_ms, elapsed_ms, penalty } = {}) => [
 ];
 
 /** @returns {Cell[]} */
-const playerRow = (/** @type {any} */ one, /** @type {Tree} */ file) => [
+const playerRow = (/** @type {Lists["players"][0]} */ one, /** @type {Definition} */ file) => [
   one.rank,
   one.player,
   one.name ?? "",
@@ -59,7 +59,7 @@ const playerRow = (/** @type {any} */ one, /** @type {Tree} */ file) => [
 ];
 
 /** @returns {Cell[]} */
-const findRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
+const findRow = (/** @type {string} */ treasure, /** @type {import("../api.js").Finder} */ one) => [
   treasure,
   one.player,
   one.name ?? "",
@@ -74,7 +74,7 @@ const findRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
 ];
 
 /** @returns {Cell[]} */
-const awardRow = (/** @type {string} */ treasure, /** @type {any} */ one) => [
+const awardRow = (/** @type {string} */ treasure, /** @type {Api.Winner} */ one) => [
   treasure,
   one.place,
   one.player,
@@ -101,7 +101,7 @@ const collect = (/** @type {unknown[]} */ list, /** @type {unknown} */ item) =>
  * @returns {Promise<Results>}
  */
 export async function readResults(id, signal, progress) {
-  const path = `/v1/hunts/${id}`;
+  const path = /** @type {const} */ (`/v1/hunts/${id}`);
   /** @type {Record<Table["name"], Cell[][]>} */
   const rows = { players: [], finds: [], awards: [] };
   /** @type {Lists} */

@@ -10,12 +10,12 @@ import { moment, w } from "../words.js";
 import { isFrozen, isPartial } from "../../shared/hunt-model.js";
 
 /**
- * @typedef {import("../hunts.js").Hunt} Hunt
+ * @typedef {Api.HuntInfo} Hunt
  *
  * @typedef {object} Day What every section is given.
- * @property {Hunt} hunt From `/info`.
- * @property {Tree} file
- * @property {import("../../shared/hunt-model.js").Board} [board] With only its first entry.
+ * @property {Api.HuntInfo} hunt From `/info`.
+ * @property {NonNullable<Stored["hunt"]>} file
+ * @property {Api.Leaderboard} [board] With only its first entry.
  * @property {number} [quota] An organiser's limit on `join.max`.
  * @property {() => Promise<void>} again Reads the hunt at once.
  * @property {Doer} doer
@@ -44,7 +44,7 @@ export function useFollowing(readValue, key) {
 
 /** @param {string} id The caller has it as its `key`. */
 function useHunt(id) {
-  const info = usePolled(/** @returns {Promise<Hunt>} */ () => readInfo(id), HUNT_MS, []);
+  const info = usePolled(() => readInfo(id), HUNT_MS, []);
   const readBoard = async () => (await send("GET", `/v1/hunts/${id}/leaderboard?limit=1`)).value;
   const board = usePolled(readBoard, HUNT_MS, []);
   const version = info.value && `${info.value.version} ${info.value.active_from_epoch}`;
@@ -66,7 +66,7 @@ function useHunt(id) {
 
 /**
  * The organiser sees live results, and could otherwise take them for public.
- * @param {{ hunt: Hunt }} props
+ * @param {{ hunt: Api.HuntInfo }} props
  */
 function FreezeNotice({ hunt }) {
   const since = isFrozen(hunt, Date.now()) ? hunt.frozen_at_ms : undefined;
@@ -74,7 +74,7 @@ function FreezeNotice({ hunt }) {
 }
 
 /**
- * @param {{ id: string, section: string, doer: Day["doer"], heading: (hunt?: Hunt, file?: Tree) => unknown,
+ * @param {{ id: string, section: string, doer: Day["doer"], heading: (hunt?: Hunt, file?: Definition) => unknown,
  *           body: (day: Day) => unknown }} props `section` is the dock's current link.
  */
 export function Frame({ id, section, doer, heading, body }) {

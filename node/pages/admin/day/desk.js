@@ -91,7 +91,7 @@ export function Desk({ id, code: linked, doer, again }) {
           spellcheck=${false}
           value=${text}
           onFocus=${() => field.current?.select()}
-          onInput=${(/** @type {any} */ event) => setText(event.target.value)}
+          onInput=${(/** @type {EventOn} */ event) => setText(event.target.value)}
         />
       </label>
     </form>

@@ -5,19 +5,19 @@ import { divisionTitle, t } from "../team-rules.js";
 
 /** @typedef {{ division?: string, division_rank?: number }} Member */
 
-/** @type {(file: Tree, member: Member) => string | undefined} Such as "Sales: rank 2". */
+/** @type {(file: Definition, member: Member) => string | undefined} Such as "Sales: rank 2". */
 export function describeDivision(file, { division, division_rank }) {
   const title = divisionTitle(file, division);
   return title && division_rank ? t.divisions.rankIn(title, division_rank) : title;
 }
 
-/** @type {(file: Tree) => unknown} */
+/** @type {(file: Definition) => unknown} */
 const optionsOf = ({ divisions }) =>
-  divisions.map((/** @type {Tree} */ { id, title }) => html`<option key=${id} value=${id}>${title}</option>`);
+  divisions?.map(({ id, title }) => html`<option key=${id} value=${id}>${title}</option>`);
 
 /**
  * The menu that limits a list to one division. There is none in a hunt without divisions.
- * @param {Tree} file
+ * @param {Definition} file
  */
 export function useDivisionFilter(file) {
   const [chosen, choose] = useState("");

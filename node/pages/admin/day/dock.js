@@ -21,7 +21,7 @@ const SECTIONS = /** @type {const} */ (["invite", "progress", "photos", "reveal"
  * @param {string} [text] None removes the announcement.
  */
 function announce({ hunt, again }, text) {
-  const path = `/v1/hunts/${hunt.hunt}/message`;
+  const path = /** @type {const} */ (`/v1/hunts/${hunt.hunt}/message`);
   return (text ? send("PUT", path, { text }) : send("DELETE", path)).then(again);
 }
 
@@ -85,7 +85,7 @@ function Resume({ hunt, again, doer, close }) {
   <//>`;
 }
 
-/** @param {Props & { file?: Tree, section: string, frozen: boolean }} props */
+/** @param {Props & { file?: Definition, section: string, frozen: boolean }} props */
 export function Dock({ section, frozen, ...props }) {
   const { hunt } = props;
   const [asked, ask] = useState("");

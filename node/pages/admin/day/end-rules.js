@@ -23,10 +23,10 @@ export const waitOf = ({ late_ms }) => (late_ms && late_ms % MINUTE_MS === 0 ? l
 /**
  * The keys that end a hunt. The wait counts from now, although the end of a paused hunt may have passed.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @param {number} now
  * @param {{ wait: boolean, secret: boolean }} choices
- * @returns {Tree}
+ * @returns {Partial<Definition>}
  */
 export function endKeys(file, now, { wait, secret }) {
   const closes_at = atLatest(file.closes_at, now);

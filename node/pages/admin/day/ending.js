@@ -35,8 +35,8 @@ export async function readClockAhead(id) {
  * meanwhile, and goes ahead while ranges are missing. Resolves to the response, and to the version that it replaced.
  *
  * @param {string} id
- * @param {(file: Tree) => Tree} keysFor
- * @returns {Promise<{ value: { version: number, active_from_epoch?: string, missing_ranges?: number[] }, before: Tree }>}
+ * @param {(file: Definition) => Partial<Definition>} keysFor
+ * @returns {Promise<{ value: Pick<Api.Defined, "version"> & Partial<Api.Defined>, before: Definition }>}
  */
 export async function amend(id, keysFor) {
   const allowMissing = await canAllowMissing();
@@ -65,6 +65,6 @@ export async function waitForPhonesIfOver(hunt) {
   const now = Date.now() + (await readClockAhead(hunt.hunt));
   if (phaseOf(hunt, now) !== "paused" || now < (hunt.closes_at_ms ?? Infinity)) return;
   await amend(hunt.hunt, (file) =>
-    Date.parse(file.closes_at) <= now ? endKeys(file, now, { wait: true, secret: false }) : {},
+    Date.parse(file.closes_at ?? "") <= now ? endKeys(file, now, { wait: true, secret: false }) : {},
   );
 }

@@ -30,10 +30,10 @@ export const STORED_REASONS = {
 function translate(/** @type {string} */ reason) {
   const [path] = Object.entries(STORED_REASONS).find(([, texts]) => texts.split("|").includes(reason)) ?? [];
   const [table, key] = path?.split(".") ?? [];
-  return path ? wordsOf(table)[key] : reason;
+  return path ? /** @type {Record<string, string>} */ (wordsOf(table))[key] : reason;
 }
 
-/** @type {(line: Line, file?: Tree) => string | undefined} For a start, a finish or a repair. */
+/** @type {(line: Line, file?: Definition) => string | undefined} For a start, a finish or a repair. */
 function describeTimer({ type, how, treasure, start_ms, finish_ms, elapsed_ms }, file) {
   const { timer } = rescueWords;
   if (type === "timed") {
@@ -49,14 +49,15 @@ function describeTimer({ type, how, treasure, start_ms, finish_ms, elapsed_ms },
   return (how === "granted" ? timer.repaired : timer.finishedIn)(durationText(elapsed_ms));
 }
 
-/** @type {(line: Line, file?: Tree) => string} */
+/** @type {(line: Line, file?: Definition) => string} */
 export function describe(line, file) {
   const reason = line.show_reason ? line.reason : translate(line.reason ?? "");
+  /** @type {[typeof import("./words/finale-en.js").default, typeof import("./words/photos-en.js").default]} */
   const [finale, photos] = [wordsOf("finale"), wordsOf("photos")];
   const timed = describeTimer(line, file);
   if (timed) return reason ? `${timed} (${reason})` : timed;
   // Only its reason tells a handover, which ends with a tag, from its withdrawal.
-  if (isHandover(line) && (reason === finale.undoReason || / #\w+$/.test(reason))) {
+  if (isHandover(line) && (reason === finale.undoReason || / #\w+$/.test(reason ?? ""))) {
     const prizes = [...(file?.treasures ?? []), ...(file?.retired ?? [])];
     const prize = prizes.find(({ id }) => keyOf(id) === line.key);
     const label = reason === finale.undoReason ? reason : finale.prizeHanded;

@@ -66,7 +66,7 @@ function Files({ id, results }) {
     </ul>
     <label class="export-separator">
       ${w.separator}
-      <select value=${separator} onChange=${(/** @type {any} */ event) => setSeparator(event.target.value)}>
+      <select value=${separator} onChange=${(/** @type {EventOn} */ event) => setSeparator(event.target.value)}>
         <option value=",">${w.comma}</option>
         <option value=";">${w.semicolon}</option>
       </select>

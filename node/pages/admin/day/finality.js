@@ -21,7 +21,6 @@ const RETRY_MS = 300;
 async function correctionsAfter(id, epoch) {
   const query = `cursor=latest&limit=${CORRECTIONS}&types=adjusted,voided,banned,unbanned,erased`;
   for (let tries = 1; ; tries++) {
-    /** @type {{ events: { epoch: string, key?: string, points?: number }[] }} */
     const { events } = await getWithRetries(`/v1/hunts/${id}/events?${query}`);
     const uncounted = events.filter((event) => Number(event.epoch) > Number(epoch));
     if (uncounted.length > 0 || tries === TRIES) return uncounted;

@@ -7,6 +7,7 @@ import { rescueWords as w } from "./rescue-words.js";
 import { sleep } from "../../shared/cluster.js";
 
 /** @typedef {import("./rescue-rules.js").WrongAnswer} WrongAnswer */
+/** @typedef {import("../api.js").Reason} Reason */
 
 /** The most wrong answers that a section reads at each leaderboard. */
 export const WRONG_ANSWERS_MAX = 5000;
@@ -34,6 +35,7 @@ export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS
   const list = [];
   let full = false;
   let version = Infinity;
+  /** @type {"" | `?${string}`} */
   const query = late ? "?late=true" : player ? `?player=${player}` : "";
   try {
     for await (const page of pagesOf(`/v1/hunts/${hunt}/wrong-answers${query}`, signal)) {
@@ -54,7 +56,7 @@ export async function readWrongAnswers(hunt, { player, late, max = WRONG_ANSWERS
  * The station's wrong answers that are right from this version of the hunt on.
  *
  * @param {string} hunt
- * @param {Tree} station
+ * @param {Station} station
  * @param {number} version
  */
 export async function readRightGroups(hunt, station, version) {
@@ -66,7 +68,7 @@ export async function readRightGroups(hunt, station, version) {
   }
 }
 
-/** @type {(hunt: string, player: string, seq: string, reason: unknown) => Promise<unknown>} */
+/** @type {(hunt: string, player: string, seq: string, reason?: Reason) => Promise<unknown>} */
 export const voidFind = (hunt, player, seq, reason) =>
   correct("PUT", `/v1/hunts/${hunt}/players/${player}/actions/${seq}/void`, { reason });
 
@@ -76,8 +78,8 @@ export const voidFind = (hunt, player, seq, reason) =>
  * @param {string} hunt
  * @param {string} player
  * @param {string} station
- * @param {{ skip?: true, as_of?: string, reason?: unknown }} body
- * @returns {Promise<{ seq: string, points: number, how?: string }>} The receipt, which may be an earlier one.
+ * @param {{ skip?: true, as_of?: string, reason?: Reason }} body
+ * @returns {Promise<Api.Result>} The receipt, which may be an earlier one.
  */
 export function grant(hunt, player, station, body) {
   const put = async () => (await correct("PUT", `/v1/hunts/${hunt}/players/${player}/finds/${station}`, body)).value;
@@ -94,8 +96,8 @@ export function grant(hunt, player, station, body) {
 /**
  * @param {string} hunt
  * @param {string} player
- * @param {{ start_ms?: number, finish_ms?: number, reason?: unknown }} body An omitted time stays.
- * @returns {Promise<{ timer: import("./timer-rules.js").Timer }>}
+ * @param {{ start_ms?: number, finish_ms?: number, reason?: Reason }} body An omitted time stays.
+ * @returns {Promise<Api.TimerRepaired>}
  */
 export const repairTimer = (hunt, player, body) =>
   withRetries(() => correct("PUT", `/v1/hunts/${hunt}/players/${player}/timer`, body)).then(
@@ -113,7 +115,7 @@ export const repairTimer = (hunt, player, body) =>
  * @param {string} hunt
  * @param {import("./rescue-rules.js").Group["players"][0]} answer
  * @param {string} station
- * @param {{ as_of?: string, reason: unknown }} body
+ * @param {{ as_of?: string, reason: Reason }} body
  */
 async function countAnswer(hunt, { player, time_ms }, station, body) {
   try {
@@ -121,7 +123,8 @@ async function countAnswer(hunt, { player, time_ms }, station, body) {
   } catch (error) {
     if (/** @type {Refusal} */ (error).code !== "timed") throw error;
     const { timer } = await getWithRetries(`/v1/hunts/${hunt}/players/${player}?consistent=true`);
-    if (!(timer?.finish_ms <= time_ms)) await repairTimer(hunt, player, { finish_ms: time_ms, reason: body.reason });
+    if ((timer?.finish_ms ?? Infinity) > time_ms)
+      await repairTimer(hunt, player, { finish_ms: time_ms, reason: body.reason });
   }
 }
 
@@ -132,7 +135,7 @@ async function countAnswer(hunt, { player, time_ms }, station, body) {
  *
  * @param {string} hunt
  * @param {import("./rescue-rules.js").Group["players"]} players
- * @param {Tree} station
+ * @param {Station} station
  * @param {(player: string) => void} settled Called for each player who needs no further request.
  * @param {import("../api.js").Reason} reason
  * @returns {Promise<number>} How many have the station now.
@@ -170,10 +173,10 @@ export async function grantAll(hunt, players, station, settled, reason = w.accep
  */
 export const addAnswer = (hunt, id, group) =>
   amend(hunt, ({ treasures }) => {
-    const station = treasures.find((/** @type {Tree} */ one) => one.id === id) ?? {};
+    const station = treasures.find((one) => one.id === id) ?? /** @type {Station} */ ({});
     const obstacle = obstacleTo(station, group);
     if (obstacle === "accepted") return {};
     if (obstacle) throw new Error(w.obstacles[obstacle](ANSWERS_MAX));
-    const changed = { ...station, answers: [...station.answers, group.answer] };
-    return { treasures: treasures.map((/** @type {Tree} */ one) => (one === station ? changed : one)) };
+    const changed = { ...station, answers: [...(station.answers ?? []), group.answer] };
+    return { treasures: treasures.map((one) => (one === station ? changed : one)) };
   });

@@ -83,7 +83,7 @@ export class Handovers extends Adjustments {
   /** Whether the player holds the prize at this moment, and whether they are banned. The list may be older. */
   async check(/** @type {Win} */ { player, treasure }) {
     const { value } = await send("GET", `${this.path}/players/${player}?consistent=true`);
-    return { voided: !value.won.includes(treasure), banned: value.banned === true };
+    return { voided: !value.won?.includes(treasure), banned: value.banned === true };
   }
 
   /**
@@ -123,7 +123,7 @@ export class Handovers extends Adjustments {
   /** In a player's corrections, a withdrawal is what follows a withdrawn adjustment under the same key. */
   async confirm(/** @type {Win} */ win) {
     const { corrections } = await getWithRetries(`${this.path}/players/${win.player}/corrections?consistent=true`);
-    const [record, before] = corrections.filter((/** @type {any} */ one) => one.key === keyOf(win.treasure)).reverse();
+    const [record, before] = corrections.filter((one) => one.key === keyOf(win.treasure)).reverse();
     // A slow response may arrive after a newer one.
     if (record && isAfter(record, this.confirmed.get(slotOf(win))))
       this.confirmed.set(slotOf(win), { record, handed: !before?.withdrawn });

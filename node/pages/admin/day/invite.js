@@ -51,7 +51,7 @@ export function Invite(day) {
   return html`<div class="notices">
       ${phase === "over" && obstacle(t.over(moment(hunt.closes_at_ms ?? 0)), `#/hunt/${hunt.hunt}/export`, reuseWords.runAgain)}
       <${OnlyThisMachine} />
-      ${file.treasures.some((/** @type {Tree} */ one) => one.at) && html`<${PositionNeedsHttps} plane=${hunt.plane} />`}
+      ${file.treasures.some((one) => one.at) && html`<${PositionNeedsHttps} plane=${hunt.plane} />`}
       ${Number(board?.epoch) < epochBefore(hunt) && html`<p class="advice">${t.notActive}</p>`}
     </div>
     <div class="columns">

@@ -21,7 +21,7 @@ import { phaseOf } from "../../shared/hunt-model.js";
 const setJoin = ({ hunt, again }, members) =>
   amend(hunt.hunt, (file) => ({ join: { code: randomCode(), ...file.join, ...members } })).finally(again);
 
-/** @param {Day & { close: () => void }} day */
+/** @param {Day & { file: { join: { max: number } }, close: () => void }} day */
 function RaiseLimit(day) {
   const { file, quota, doer, close } = day;
   const act = async (/** @type {FormData} */ fields) => {
@@ -56,7 +56,7 @@ export function Places(day) {
   if (!max || !board) return null;
   const taken = Math.max(board.players, currentTeams(hunt.hunt, [], Number(board.epoch)).length);
   const tight = taken >= max * 0.8;
-  return html`<div class=${taken >= max && !file.join.closed ? "trouble obstacle" : "obstacle"}>
+  return html`<div class=${taken >= max && !file.join?.closed ? "trouble obstacle" : "obstacle"}>
     <p>${taken >= max ? t.full(max) : t.placesTaken(taken, max)} ${tight && max >= quota && t.askForMore}</p>
     ${tight && max < quota && html`<button onClick=${() => setRaising(true)}>${t.raise}…</button>`}
     ${raising && html`<${RaiseLimit} ...${day} close=${() => setRaising(false)} />`}
@@ -78,13 +78,13 @@ export const StillOpen = (day) =>
   </div>`;
 
 /** The big screen's address, with the join code if players need it. */
-export const screenOf = (/** @type {Tree} */ { hunt, join }) =>
+export const screenOf = (/** @type {Definition} */ { hunt, join }) =>
   withJoinCode(`${BASE_PATH}/screen/${hunt}`, join && !join.open && !join.closed ? join.code : "");
 
 /**
  * With `opener`, the new tab inherits this one's session, and so has the names and Start now.
  *
- * @param {{ file: Tree }} props
+ * @param {{ file: Definition }} props
  */
 export const ShowLobby = ({ file }) =>
   html`<p class="buttons">
@@ -101,7 +101,7 @@ function LentDevice({ hunt, file }) {
   </details>`;
 }
 
-/** @param {Day} day */
+/** @param {Day & { file: With<Definition, "join"> }} day */
 function Link({ hunt, file }) {
   const { code, open } = file.join;
   const entersByCode = useEntersByCode(file);

@@ -63,7 +63,7 @@ export async function saveForNextRun({ hunt, file }, { keep, lobby }) {
 async function setUpRun(id, { lobby, starts }) {
   if (!lobby && Object.keys(starts).length === 0) return;
   const now = Date.now() + (await readClockAhead(id));
-  const withStarts = (/** @type {Tree | undefined} */ route) => {
+  const withStarts = (/** @type {Definition["route"]} */ route) => {
     const valid = Object.entries(starts).filter(([, station]) => route?.stations.includes(station));
     if (route?.order !== "rotate" || valid.length === 0) return route;
     return { ...route, starts: { ...Object.fromEntries(valid), ...route.starts } };

@@ -22,11 +22,11 @@ const keyOf = (/** @type {Pick<WrongAnswer, "player" | "treasure">} */ one) => `
 function useLateAnswers({ hunt, file, board }) {
   const mayExist = useLevel() >= LEVEL_EVENT_DAY && file.keep_answers && phaseOf(hunt, Date.now()) === "over";
   // useFollowing() keeps the first `read`, from before the level was known.
-  const wanted = useRef(false);
+  const wanted = useRef(mayExist);
   wanted.current = mayExist;
   const read = async () => (wanted.current ? readWrongAnswers(hunt.hunt, { late: true }) : undefined);
   const { value, trouble } = useFollowing(read, mayExist && board?.epoch);
-  const ids = new Set(file.treasures.map((/** @type {Tree} */ one) => one.id));
+  const ids = new Set(file.treasures.map((one) => one.id));
   const answers = mayExist && value ? value.list.filter((one) => ids.has(one.treasure)) : [];
   return { answers, complete: value?.complete, trouble };
 }
@@ -75,7 +75,7 @@ export function LateAnswers({ roster, ...day }) {
   const right = answers.filter((one) => one.right && !isCounted(one));
   const names = namesOf(answers);
   const row = (/** @type {WrongAnswer} */ one, /** @type {number} */ at) => {
-    const station = day.file.treasures.find((/** @type {Tree} */ { id }) => id === one.treasure);
+    const station = /** @type {Station} */ (day.file.treasures.find(({ id }) => id === one.treasure));
     const [name, title] = [names[first + at], stationTitle(station.id, station.title, day.file)];
     return html`<li key=${keyOf(one)}>
       <div>

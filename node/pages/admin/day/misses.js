@@ -51,7 +51,7 @@ function Table({ hunt, rows, ban }) {
   </div>`;
 }
 
-/** @param {{ hunt: string, file?: Tree, joinable?: boolean, doer: Doer }} props */
+/** @param {{ hunt: string, file?: Definition, joinable?: boolean, doer: Doer }} props */
 export function Misses({ hunt, file, joinable, doer }) {
   const [banning, setBanning] = useState(false);
   const [order, setOrder] = useState("");

@@ -15,7 +15,7 @@ import { isRunning } from "../unfinished.js";
 import { w as common } from "../words.js";
 import { stationTitle } from "../../shared/names.js";
 
-/** @typedef {{ station: Tree, players: import("./rescue-rules.js").Group["players"] }} Owed */
+/** @typedef {{ station: Station, players: import("./rescue-rules.js").Group["players"] }} Owed */
 
 const EVERY_MS = 30_000;
 const NAMES_SHOWN = 12;
@@ -24,12 +24,12 @@ const NAMES_SHOWN = 12;
  * A player whose find the organiser has voided is owed nothing at that station.
  *
  * @param {string} hunt
- * @param {Tree} file
+ * @param {Definition} file
  * @returns {Promise<Owed[]>}
  */
 async function readOwed(hunt, file) {
-  /** @type {Tree[]} */
-  const stations = file.treasures.filter((/** @type {Tree} */ one) => one.answers && canGrant(file, one));
+  /** @type {Station[]} */
+  const stations = file.treasures.filter((one) => one.answers && canGrant(file, one));
   const right = stations.length > 0 ? ((await readWrongAnswers(hunt))?.list.filter((one) => one.right) ?? []) : [];
   const owed = [];
   for (const station of stations) {
@@ -69,9 +69,7 @@ export function OwedAnswers(day) {
   const closed = useStoredSet(`cairn-closed-answers-${hunt.hunt}`);
   // Only a new version makes an answer right. Whoever has published it credits the teams before it is active.
   const mayBeOwed = file.version > 1 && Number(board?.epoch) >= epochBefore(file);
-  const isAccepting = file.treasures.some((/** @type {Tree} */ { id }) =>
-    isRunning({ kind: "take-back", hunt: hunt.hunt, id }),
-  );
+  const isAccepting = file.treasures.some(({ id }) => isRunning({ kind: "take-back", hunt: hunt.hunt, id }));
   const read = async () => (mayBeOwed && !isAccepting ? readOwed(hunt.hunt, file) : []);
   const { value } = usePolled(read, EVERY_MS, [file.version, mayBeOwed, isAccepting]);
   const notice = (/** @type {Owed} */ { station, players: all }) => {

@@ -8,8 +8,9 @@ import { w as admin } from "../words.js";
 import { Silence, send } from "../../shared/cluster.js";
 
 /**
- * @typedef {{ id: string, player: string, name?: string, banned?: boolean, treasure: string, seq: string,
- *   time_ms: number, bytes: number, expires_ms: number }} Photo `bytes` includes the thumbnail.
+ * @typedef {import("../api.js").Reason} Reason
+ * @typedef {{ points?: number, reason: Reason }} Bonus
+ * @typedef {Api.Photos["photos"][0]} Photo
  * @typedef {{ photos: Photo[], quota?: number, throttled?: boolean }} PhotoList
  * @typedef {{ photos: Photo[], cursor: string }} Prefix The first pages of the list, and the cursor that follows them.
  */
@@ -29,7 +30,9 @@ const LANES = 4;
  * @returns {Promise<PhotoList & { prefix: Prefix }>}
  */
 export async function readPhotos(hunt, { player, prefix = { photos: [], cursor: "" }, signal } = {}) {
-  const path = `/v1/hunts/${hunt}/photos${player ? `?player=${player}` : ""}`;
+  const path = /** @type {`/v1/hunts/${string}/photos`} */ (
+    `/v1/hunts/${hunt}/photos${player ? `?player=${player}` : ""}`
+  );
   let { photos } = prefix;
   let quota, throttled;
   for await (const page of pagesOf(path, signal, PAGE_PHOTOS, prefix.cursor)) {
@@ -72,7 +75,7 @@ export function newLanes() {
   return run;
 }
 
-/** @type {(hunt: string, photo: Photo, method: string, body: Record<string, unknown>) => Promise<unknown>} */
+/** @type {(hunt: string, photo: Photo, method: "PUT" | "DELETE", body: Bonus) => Promise<unknown>} */
 const changeBonus = (hunt, photo, method, body) =>
   withRetries(() => correct(method, `/v1/hunts/${hunt}/players/${photo.player}/adjustments/${bonusKey(photo)}`, body));
 
@@ -103,7 +106,7 @@ export async function readReview(hunt, photo) {
  * @param {string} hunt
  * @param {Photo} photo
  * @param {number} points
- * @param {import("../api.js").Reason} reason
+ * @param {Reason} reason
  */
 export async function giveBonus(hunt, photo, points, reason) {
   if ((await readReview(hunt, photo)).rejected) throw new Error(w.removed);
@@ -123,7 +126,7 @@ export async function giveBonus(hunt, photo, points, reason) {
  *
  * @param {string} hunt
  * @param {Photo} photo
- * @param {unknown} reason
+ * @param {Reason} reason
  */
 export async function rejectPhoto(hunt, photo, reason) {
   await withdrawBonus(hunt, photo);

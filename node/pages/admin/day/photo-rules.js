@@ -19,7 +19,7 @@ const NAME_CHARACTERS_MAX = 50;
 
 /**
  * @param {Photo[]} photos
- * @param {Tree} file
+ * @param {Definition} file
  * @returns {NamedPhoto[]}
  */
 export function withNames(photos, file) {
@@ -36,16 +36,13 @@ export function withNames(photos, file) {
  * Stations are in the order of the hunt, the removed ones last.
  *
  * @param {NamedPhoto[]} photos The oldest first.
- * @param {Tree} file
+ * @param {Definition} file
  * @param {Order} order
  */
 export function sortPhotos(photos, file, order) {
   if (order === "newest") return [...photos].reverse();
   const { compare } = new Intl.Collator(language, { numeric: true });
-  const ids = new Set([
-    ...file.treasures.map((/** @type {Tree} */ one) => one.id),
-    ...photos.map((one) => one.treasure),
-  ]);
+  const ids = new Set([...file.treasures.map((one) => one.id), ...photos.map((one) => one.treasure)]);
   const places = new Map([...ids].map((id, at) => [id, at]));
   /** @type {Record<typeof order, (a: NamedPhoto, b: NamedPhoto) => number>} */
   const by = {

@@ -8,6 +8,7 @@ import { TeamMessage, reasonIn } from "./team-message.js";
 import { moment, signed, w as admin } from "../words.js";
 
 /** @typedef {import("./photo-rules.js").NamedPhoto} NamedPhoto */
+/** @typedef {{ request(type: "screen"): Promise<{ release(): void }> }} WakeLocks */
 
 const REVIEW_MS = 5000;
 const SLIDE_MS = 6000;
@@ -58,7 +59,7 @@ function Bonus({ hunt, photo, points, setPoints }) {
   };
   // The second click of a double click would undo the first.
   const once = (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault();
-  const type = (/** @type {any} */ event) => setPoints(event.target.value);
+  const type = (/** @type {EventOn} */ event) => setPoints(event.target.value);
   const field = html`<input
     type="number"
     min="1"
@@ -97,7 +98,7 @@ function Reject({ hunt, photo, rejected, close }) {
 /**
  * It never moves on by itself, or a button could act on a photo that the organiser has not seen.
  *
- * @param {{ hunt: string, file: Tree, photos: NamedPhoto[], first: NamedPhoto,
+ * @param {{ hunt: string, file: Definition, photos: NamedPhoto[], first: NamedPhoto,
  *   marks: import("./photo-marks.js").Marks, rejected: (photo: NamedPhoto) => void, close: () => void }} props
  */
 export function Viewer({ hunt, file, photos, first, marks, rejected, close }) {
@@ -117,7 +118,7 @@ export function Viewer({ hunt, file, photos, first, marks, rejected, close }) {
   const loaded = usePhoto(hunt, exists ? photo.id : undefined);
   const isShown = loaded.url !== undefined || loaded.fault === "missing";
   useEffect(() => void (isShown && marks.isNew(photo) && marks.noteViewed(photo)), [isShown, photo.key]);
-  const { hint, question } = file.treasures.find((/** @type {Tree} */ one) => one.id === photo.treasure) ?? {};
+  const { hint, question } = file.treasures.find((one) => one.id === photo.treasure) ?? {};
   const picked = marks.isPicked(photo);
   // A thumbnail can differ from its photo, so a photo must have been seen before it is shown to everyone.
   const canPick = loaded.url !== undefined || picked;
@@ -166,8 +167,10 @@ export function Slideshow({ hunt, photos, close }) {
   useEffect(() => {
     // The browser may lack either, or refuse it. A dialog cannot fill the screen, but its content can.
     dialog.current?.firstElementChild?.requestFullscreen?.().catch(() => {});
-    const lock = /** @type {any} */ (navigator).wakeLock?.request("screen").catch(() => {});
-    return () => void lock?.then((/** @type {any} */ held) => held?.release());
+    const lock = /** @type {Navigator & { wakeLock?: WakeLocks }} */ (navigator).wakeLock
+      ?.request("screen")
+      .catch(() => {});
+    return () => void lock?.then((held) => held?.release());
   }, []);
   useEffect(() => {
     const timer = setTimeout(() => paused || step(1), SLIDE_MS);

@@ -9,14 +9,14 @@ const EVERY_MS = 600_000;
 
 /**
  * Whether the hunt has a photo station, or still has the photos of an earlier one.
- * @param {Tree} [file]
+ * @param {Definition} [file]
  */
 export function useHasPhotos(file) {
-  const hasStation = file?.treasures.some((/** @type {Tree} */ one) => one.photo) === true;
+  const hasStation = file?.treasures.some((one) => one.photo) === true;
   const id = useLevel() >= LEVEL_EVENT_DAY && !hasStation && file?.join && file.hunt;
   const read = async () => id && (await readPhotos(id).catch(() => undefined))?.photos.length;
-  return usePolled(read, EVERY_MS, [id]).value > 0 || hasStation;
+  return Boolean(usePolled(read, EVERY_MS, [id]).value) || hasStation;
 }
 
-/** @param {{ file?: Tree, of: keyof typeof w.deletes }} props */
+/** @param {{ file?: Definition, of: keyof typeof w.deletes }} props */
 export const PhotoWarning = ({ file, of }) => useHasPhotos(file) && html`<p class="caution">${w.deletes[of]}</p>`;

@@ -17,12 +17,12 @@ const FINDS = ["found", "pending", "won", "lost"];
 /** The time of a stamp, which is 52 bits of microseconds and a 12-bit counter. */
 const timeOf = (/** @type {string} */ hlc) => Number(BigInt(hlc) >> 12n) / 1000;
 
-export const hasPrizes = (/** @type {Tree} */ file) => file.treasures.some((/** @type {Tree} */ one) => one.supply);
+export const hasPrizes = (/** @type {Definition} */ file) => file.treasures.some((one) => one.supply);
 
 /**
  * Counts stations, of which a `one_of` group is one. A treasure that has been removed does not count.
  *
- * @param {Tree[]} treasures
+ * @param {Station[]} treasures
  */
 export function tallyOf(treasures) {
   const stations = new Map(treasures.map((one) => [one.id, one.one_of ?? one.id]));
@@ -36,14 +36,14 @@ export function tallyOf(treasures) {
  * nothing else. A player without a name in a hunt with `join` has usually been erased. With a timer, a player
  * searches from the start to the finish.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @returns {(person: Person) => boolean}
  */
 function searchingIn(file) {
-  const unlimited = file.treasures.filter((/** @type {Tree} */ one) => !one.supply);
+  const unlimited = file.treasures.filter((one) => !one.supply);
   const { total, held } = tallyOf(unlimited.length > 0 ? unlimited : file.treasures);
   const isUnderWay = (/** @type {Person} */ { timer }) =>
-    timer ? !timer.finish_ms && !timer.cut_off : !file.timer.start;
+    timer ? !timer.finish_ms && !timer.cut_off : !file.timer?.start;
   return (one) =>
     one.found !== undefined &&
     !one.banned &&
@@ -55,9 +55,9 @@ function searchingIn(file) {
  * A removed team, which is banned and erased, has no row.
  * Teams are often created days before the hunt, so a first search begins no earlier than the earliest known find.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @param {Person[]} listed
- * @param {import("../../shared/event-feed.js").HuntEvent[]} events Newest first.
+ * @param {Api.Event[]} events Newest first.
  * @returns {Row[]}
  */
 export function rowsOf(file, listed, events) {

@@ -23,7 +23,6 @@ import { phaseOf } from "../../shared/hunt-model.js";
 
 /**
  * @typedef {import("./roster.js").Person} Person
- * @typedef {import("../../shared/event-feed.js").HuntEvent} HuntEvent
  * @typedef {import("./progress-rules.js").Row} Row
  */
 
@@ -35,7 +34,7 @@ const UNRANKED = Number.MAX_SAFE_INTEGER;
 
 /**
  * @param {Person} person
- * @param {Tree} file
+ * @param {Definition} file
  */
 function describeOpen({ open, remaining }, file) {
   if (open === undefined || remaining === 0) return "";
@@ -59,7 +58,7 @@ function describeContact({ seen_ms, found, misses, wrong_codes }) {
 }
 
 /**
- * @param {{ hunt: Day["hunt"], file: Tree, row: Row, name: string, held: number, total: number, playing: boolean,
+ * @param {{ hunt: Day["hunt"], file: Definition, row: Row, name: string, held: number, total: number, playing: boolean,
  *   tracked: boolean, ahead: number }} props `tracked`: the roster says when each player was last seen.
  */
 function Standing({ hunt, file, row, name, held, total, playing, tracked, ahead }) {
@@ -125,7 +124,7 @@ function useSearch(hunt, complete) {
 
 /**
  * Some rows at a time, each brought up to date by the player's page.
- * @param {Day & { rows: Row[], events: HuntEvent[], selection: string, complete: boolean }} props A new `selection`
+ * @param {Day & { rows: Row[], events: Api.Event[], selection: string, complete: boolean }} props A new `selection`
  *   starts at the top.
  */
 function Rows({ hunt, file, board, rows, events, selection, complete }) {
@@ -151,7 +150,7 @@ function Rows({ hunt, file, board, rows, events, selection, complete }) {
     ${pager}`;
 }
 
-/** @param {Day & { roster: import("./roster.js").Roster, events: HuntEvent[], searchable: boolean }} props */
+/** @param {Day & { roster: import("./roster.js").Roster, events: Api.Event[], searchable: boolean }} props */
 function Standings({ roster: { people, complete }, searchable, ...props }) {
   const { hunt, file, events } = props;
   const { text, setText, found, look } = useSearch(hunt.hunt, complete);
@@ -181,7 +180,7 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
   const controls = html`<form class="search" role="search" onSubmit=${submit}>
       <label>
         ${w.searchLabel}
-        <input type="search" value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)} />
+        <input type="search" value=${text} onInput=${(/** @type {EventOn} */ event) => setText(event.target.value)} />
       </label>
       ${complete ? menu : html`<button>${w.search}</button>`}
     </form>
@@ -193,7 +192,7 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
     ${found?.cursor && html`<p><button onClick=${() => look(found)}>${w.searchOn}</button></p>`}`;
 }
 
-/** @param {Day & { roster?: import("./roster.js").Roster, events: HuntEvent[] }} props */
+/** @param {Day & { roster?: import("./roster.js").Roster, events: Api.Event[] }} props */
 function ByPlayer(props) {
   const { hunt, file, board, roster } = props;
   const [asked, ask] = useState(false);

@@ -20,7 +20,6 @@ const ENTRIES_MAX = 1000;
 
 /** @param {Day} day */
 export function Ranking({ hunt, file, board }) {
-  /** @returns {Promise<import("../../shared/hunt-model.js").Board>} */
   const read = async () =>
     (await send("GET", `/v1/hunts/${hunt.hunt}/leaderboard?limit=${file.divisions ? ENTRIES_MAX : ROWS}`)).value;
   const { value, trouble } = useFollowing(read, board?.epoch);

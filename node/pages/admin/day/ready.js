@@ -13,7 +13,7 @@ const TILES_MAX = 60;
 
 const isReady = (/** @type {NamedPerson} */ team) => team.seen_ms !== undefined;
 
-/** @param {{ teams: NamedPerson[], look: Tree }} props */
+/** @param {{ teams: NamedPerson[], look: Api.Look }} props */
 function Tiles({ teams, look }) {
   const ordered = teams.length > TILES_MAX ? [...teams].sort((a, b) => +isReady(a) - +isReady(b)) : teams;
   const shown = ordered.slice(0, TILES_MAX);

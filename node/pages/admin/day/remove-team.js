@@ -13,7 +13,7 @@ import { w as admin } from "../words.js";
 /**
  * The route without the player's start, which an erasure puts under a hashed id.
  *
- * @param {Tree} route
+ * @param {Setting<"route">} route
  * @param {string} player
  */
 function withoutStartOf(route, player) {
@@ -29,7 +29,7 @@ function withoutStartOf(route, player) {
  * @returns {Promise<unknown>} The response to the publication, if there was one.
  */
 export async function removeTeam(hunt, player) {
-  const path = `/v1/hunts/${hunt}/players/${player}`;
+  const path = /** @type {const} */ (`/v1/hunts/${hunt}/players/${player}`);
   await correct("PUT", `${path}/ban`, { reason: w.removedReason }).catch((/** @type {Refusal} */ refusal) => {
     // An earlier try has erased the team already.
     if (refusal.code !== "unknown_player") throw refusal;
@@ -41,8 +41,9 @@ export async function removeTeam(hunt, player) {
 }
 
 /**
- * @param {{ hunt: string, file?: Tree, team: { player: string, name?: string, won?: string[] }, noun?: "team" | "player",
- *   again: () => unknown, doer: Doer, close: () => void }} props `again` is called once the team is removed.
+ * @param {{ hunt: string, file?: Definition, team: { player: string, name?: string, won?: string[] },
+ *   noun?: "team" | "player", again: () => unknown, doer: Doer, close: () => void }} props
+ *   `again` is called once the team is removed.
  */
 export function RemoveTeam({ hunt, file, team, noun = "team", again, doer, close }) {
   const act = async () => {

@@ -1,10 +1,8 @@
 /** A station's wrong answers and finds, and what accepting one of those answers changes. No I/O. */
 
 /**
- * @typedef {{ player: string, name?: string, treasure: string, answer: string, cut?: boolean, time_ms: number,
- *   hlc?: string, form?: string, right?: true }} WrongAnswer Release 0.4.0 sends neither `form` nor `right`.
- * @typedef {{ player: string, name?: string, seq: string, outcome: string, points: number, how?: string, voided?: true,
- *   banned?: true, erased?: true, hlc: string, as_of?: string, time_ms: number }} Finder
+ * @typedef {Api.WrongAnswers["wrong_answers"][0]} WrongAnswer Release 0.4.0 sends neither `form` nor `right`.
+ * @typedef {import("../api.js").Finder} Finder
  *
  * @typedef {object} Group Those who gave one wrong answer at one station.
  * @property {string} key
@@ -21,13 +19,13 @@
 export const ANSWERS_MAX = 8;
 
 /** Every comparison of typed answers ignores these differences. Choices are compared as they are. */
-const keyOf = (/** @type {Tree} */ station, /** @type {string} */ text) =>
+const keyOf = (/** @type {Station} */ station, /** @type {string} */ text) =>
   station.choices ? text : text.normalize().toLowerCase().replace(/\s+/g, " ").trim();
 
 /**
  * The log has a choice without control characters and outer spaces, and only the beginning of a long one.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {WrongAnswer} wrong
  * @returns {string | undefined}
  */
@@ -40,7 +38,7 @@ const choiceOf = (station, { answer, cut }) =>
 /**
  * A station's wrong answers, the commonest first.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {WrongAnswer[]} wrongAnswers Of all stations.
  * @returns {Group[]}
  */
@@ -86,17 +84,17 @@ export function intervalOf(tolerance, answer) {
   return [value - tolerance, value + tolerance];
 }
 
-/** @type {(station: Tree, answer: string) => string[]} The station's answers, apart from this one. */
+/** @type {(station: Station, answer: string) => string[]} The station's answers, apart from this one. */
 export const otherAnswers = (station, answer) =>
   (station.answers ?? []).filter((/** @type {string} */ one) => keyOf(station, one) !== keyOf(station, answer));
 
-/** @type {(station: Tree, answer: string) => boolean} */
-export const isListed = (station, answer) => otherAnswers(station, answer).length < station.answers?.length;
+/** @type {(station: Station, answer: string) => boolean} */
+export const isListed = (station, answer) => otherAnswers(station, answer).length < (station.answers?.length ?? 0);
 
 /**
  * Why the answer cannot be added to the station's; undefined if it can.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {Pick<Group, "answer" | "cut" | "right">} group
  * @returns {Obstacle | undefined}
  */
@@ -113,14 +111,14 @@ export function obstacleTo(station, { answer, cut, right }) {
 /**
  * What the organiser can do about a wrong answer, the default first. A question with choices usually has one solution.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {Pick<Group, "answer" | "cut" | "right">} group
  * @param {boolean} isOwed Somebody who gave the answer has yet to be credited.
  * @returns {Remedy[]}
  */
 export function remediesFor(station, group, isOwed) {
   const obstacle = obstacleTo(station, group);
-  const isOneOfSeveral = obstacle === "accepted" && isListed(station, group.answer) && station.answers.length > 1;
+  const isOneOfSeveral = obstacle === "accepted" && isListed(station, group.answer) && station.answers?.length !== 1;
   const possible = { replace: !obstacle || obstacle === "full" || isOneOfSeveral, accept: !obstacle, count: isOwed };
   /** @type {Remedy[]} */
   const order = station.choices && !obstacle ? ["replace", "accept", "count"] : ["accept", "count", "replace"];
@@ -181,16 +179,17 @@ export function creditedAmong(players, finders, backdates) {
 /**
  * A repaired finish has the time that the organiser chose, which its stamp does not show, so no answer precedes it.
  *
- * @param {Tree} file
- * @param {Tree} station
+ * @param {Definition} file
+ * @param {Station} station
  * @param {Finder[]} finders
  */
 export const datedFinders = (file, station, finders) =>
   finders.map((one) => (one.how === "granted" && station.id === file.timer?.finish ? { ...one, as_of: "0" } : one));
 
 /** The page of release 0.4.0 imports this. */
-export const creditedAt = (/** @type {Tree} */ _station, /** @type {Finder[]} */ finders) => holdersOf(finders).found;
+export const creditedAt = (/** @type {Station} */ _station, /** @type {Finder[]} */ finders) =>
+  holdersOf(finders).found;
 
 /** A prize goes only to a claim, a back end claims for its own players, and the start needs a time. */
-export const canGrant = (/** @type {Tree} */ file, /** @type {Tree} */ station) =>
+export const canGrant = (/** @type {Definition} */ file, /** @type {Station} */ station) =>
   file.join !== undefined && !station.supply && station.id !== file.timer?.start && file.treasures.includes(station);

@@ -32,7 +32,7 @@ export function useRescue(day, player, again) {
 }
 
 /** A hunt's words for those who play it. */
-export const nounOf = (/** @type {Tree} */ file) => (file.look?.teams ? "team" : "player");
+export const nounOf = (/** @type {Definition} */ file) => (file.look?.teams ? "team" : "player");
 
 /**
  * Such as "3 of 7 found, 1 failed".
@@ -40,17 +40,17 @@ export const nounOf = (/** @type {Tree} */ file) => (file.look?.teams ? "team" :
  * @param {number} held Includes the stations that were skipped or failed.
  * @param {number} total
  * @param {Record<string, string>} [how] From the player's page.
- * @param {Tree} [file] Leaves out the stations that have been removed.
+ * @param {Definition} [file] Leaves out the stations that have been removed.
  */
 export function describeFinds(held, total, how = {}, file = undefined) {
   /** @type {(string | undefined)[]} */
-  const ways = file?.treasures.map((/** @type {Tree} */ { id }) => how[id]) ?? Object.values(how);
+  const ways = file?.treasures.map(({ id }) => how[id]) ?? Object.values(how);
   const [failed, skipped] = ["failed", "skipped"].map((way) => ways.filter((one) => one === way).length);
   const found = t.foundOf(Math.max(0, held - failed - skipped), total);
   return [found, failed > 0 && w.givenUp(failed), skipped > 0 && w.skipped(skipped)].filter(Boolean).join(", ");
 }
 
-/** @param {Rescue & { station: Tree, kind: "count" | "skip", close: () => void }} props */
+/** @param {Rescue & { station: Station, kind: "count" | "skip", close: () => void }} props */
 function Grant({ day: { hunt, file, doer }, player, again, station, kind, close }) {
   const title = stationTitle(station.id, station.title, file);
   const act = async (/** @type {FormData} */ fields) => {
@@ -73,7 +73,7 @@ function Grant({ day: { hunt, file, doer }, player, again, station, kind, close 
 export function StationHelp({ id, ...rescue }) {
   const { day, player, wrongAnswers } = rescue;
   const [asked, ask] = useState(/** @type {"count" | "skip" | "repair" | undefined} */ (undefined));
-  const station = day.file.treasures.find((/** @type {Tree} */ one) => one.id === id) ?? { id };
+  const station = day.file.treasures.find((one) => one.id === id) ?? /** @type {Station} */ ({ id });
   const groups = groupsOf(station, wrongAnswers ?? []);
   const isHeld = player.found.includes(id);
   const lacksPoints = !isHeld || isGivenUp(player.how?.[id]);
@@ -111,11 +111,13 @@ export function OtherStations(rescue) {
   const stations = stationsOf(day.file);
   const listed = new Set([...player.found, ...(player.open ?? []).map((one) => one.id)]);
   const groups = new Set(stations.filter((one) => listed.has(one.id)).flatMap((one) => one.one_of ?? []));
-  const others = stations.filter((one) => !listed.has(one.id) && !groups.has(one.one_of) && canGrant(day.file, one));
+  const others = stations.filter(
+    (one) => !listed.has(one.id) && !groups.has(one.one_of ?? "") && canGrant(day.file, one),
+  );
   if (!wrongAnswers || player.banned || others.length === 0) return null;
-  const row = (/** @type {Tree} */ { id, title }) =>
+  const row = (/** @type {Station} */ { id, title }) =>
     html`<li key=${id}><b>${stationTitle(id, title, day.file)}</b><${StationHelp} ...${rescue} id=${id} /></li>`;
-  return html`<details class="card folded" onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+  return html`<details class="card folded" onToggle=${(/** @type {Toggle} */ event) => setOpen(event.target.open)}>
     <summary>${w.otherStations(others.length)}</summary>
     ${
       isOpen &&

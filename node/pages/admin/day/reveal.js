@@ -21,7 +21,7 @@ import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
- * @typedef {(keysFor: (file: Tree, now: number) => Tree) => ReturnType<amend>} AmendNow
+ * @typedef {(keysFor: (file: Definition, now: number) => Partial<Definition>) => ReturnType<amend>} AmendNow
  * @typedef {Day & { level: number, close: () => void, amendNow: AmendNow }} Asked
  */
 
@@ -126,7 +126,7 @@ function NotBack(day) {
 function StopWaiting({ hunt, file, level, notBack, amendNow, close, doer }) {
   const act = async () => {
     const response = await amendNow(({ closes_at, late_ms }, now) => {
-      const waited = now - Date.parse(closes_at);
+      const waited = now - Date.parse(closes_at ?? "");
       if (!(waited >= 0)) throw new Error(w.endChanged);
       return { late_ms: late_ms && Math.max(1, Math.min(late_ms, waited)) };
     });
@@ -270,7 +270,7 @@ export function Reveal(props) {
       <//>
       ${
         hasPhones &&
-        file.treasures.some((/** @type {Tree} */ one) => one.answers) &&
+        file.treasures.some((one) => one.answers) &&
         html`<${Step} name="solutions" title=${w.solutionsStep} done=${released} text=${texts.solutions}>
           ${released ? button(w.withdraw, withdraw) : mayRelease && button(`${w.release}…`, () => ask("solutions"))}
         <//>`

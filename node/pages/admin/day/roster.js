@@ -10,27 +10,9 @@ import { withLastSeen } from "../../shared/seen.js";
 import { language } from "../../shared/words.js";
 
 /**
- * @typedef {object} Person
- * @property {string} player
- * @property {string} [name]
- * @property {string} score
- * @property {number} [rank]
- * @property {true} [banned]
- * @property {true} [erased]
- * @property {string[]} [found] Not in a leaderboard's entry.
- * @property {string[]} [won]
- * @property {number} [joined_ms]
- * @property {number} [seen_ms] When one of their phones last asked for its page.
- * @property {number} [misses]
- * @property {number} [wrong_codes]
- * @property {string} [hlc] Of the last find that earned points.
- * @property {{ id: string, title?: string }[]} [open] Only on the player's page.
- * @property {Record<string, string>} [how] Likewise: the finds that were skipped, failed or granted.
- * @property {number} [remaining]
- * @property {import("./timer-rules.js").Timer} [timer] A leaderboard's entry has only `elapsed_ms`.
- * @property {number} [elapsed_ms]
- * @property {string} [division]
- * @property {number} [division_rank]
+ * @typedef {Pick<Api.Entry, "player" | "score"> &
+ *   Partial<Api.Entry & Api.Players["players"][0] & Pick<Api.Player, "open" | "how" | "remaining">>} Person
+ *   A leaderboard's entry or a row of the list of players, and what the player's page adds.
  *
  * @typedef {Person & { name: string }} NamedPerson
  *

@@ -13,15 +13,13 @@ import { dropWork, runWork } from "../unfinished.js";
 import { moment, w as admin } from "../words.js";
 import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 
-/** @typedef {import("./day.js").Hunt} Hunt */
-
 const LEVEL_LOBBY = 12;
 const OFFER_MS = 60_000;
 
 /**
  * Ends the run that the organiser has seen, and never a later one. After a lost response, the hunt shows the outcome.
  *
- * @param {Hunt} hunt
+ * @param {Api.HuntInfo} hunt
  */
 async function runAgain({ hunt: id, first_epoch }) {
   const isDone = async () => Number((await readInfo(id)).first_epoch) > Number(first_epoch);
@@ -39,7 +37,7 @@ async function runAgain({ hunt: id, first_epoch }) {
 /**
  * What the new run can have, and whether this run had a lobby.
  *
- * @param {Hunt} hunt
+ * @param {Api.HuntInfo} hunt
  */
 async function readOffer({ hunt: id, join }) {
   const level = join ? await readLevel() : 0;
@@ -48,8 +46,8 @@ async function readOffer({ hunt: id, join }) {
 }
 
 /** A new run keeps the stations' windows, so last year's calendar would be open, or closed, all at once. */
-const hasPastWindows = (/** @type {Tree} */ file) =>
-  file.treasures.some((/** @type {Tree} */ one) => Date.parse(one.window?.from) <= Date.now());
+const hasPastWindows = (/** @type {Definition} */ file) =>
+  file.treasures.some((one) => one.window && Date.parse(one.window.from) <= Date.now());
 
 /** It has no default: keeping the teams saves printing, and lets the last class in. */
 const TeamsChoice = () =>

@@ -10,7 +10,7 @@ import { getWithRetries, pagesOf, withRetries } from "../lists.js";
  *
  * @typedef {object} Prize
  * @property {Day["hunt"]} info
- * @property {Tree} file
+ * @property {Definition} file
  * @property {boolean} forAnyone Otherwise only a lost claim can get it.
  * @property {number} free The units that nobody has won or is about to win. A void counts before it is settled.
  * @property {Finder[]} holders The awards and the pending claims.
@@ -31,12 +31,12 @@ const isVisit = (/** @type {Finder} */ one) => !one.banned && !one.erased && one
  */
 export async function readPrize(hunt, treasure) {
   const [info, file, level] = await Promise.all([readInfo(hunt), getWithRetries(`/v1/hunts/${hunt}`), readLevel()]);
-  const path = `/v1/hunts/${hunt}/treasures/${treasure}/finders`;
+  const path = /** @type {const} */ (`/v1/hunts/${hunt}/treasures/${treasure}/finders`);
   const forAnyone = level >= LEVEL_GIFTS;
   /** @type {{ claims: Finder[], visits: Finder[] }} */
   const { claims, visits } = { claims: [], visits: [] };
   for (const list of forAnyone ? [path, `${path}?sold_out=true`] : [path]) {
-    for await (const page of pagesOf(list)) {
+    for await (const page of pagesOf(/** @type {typeof path} */ (list))) {
       for (const one of page.finders) {
         if (one.outcome === "won" || one.outcome === "pending") claims.push(one);
         else if (isVisit(one) && visits.length < LOST_MAX) visits.push(one);
@@ -46,7 +46,7 @@ export async function readPrize(hunt, treasure) {
   const passedOver = new Set(claims.map((one) => one.player));
   const runnersUp = visits.filter(({ player }) => !passedOver.has(player) && passedOver.add(player));
   const holders = claims.filter((one) => !one.voided);
-  const supply = file.treasures.find((/** @type {Tree} */ one) => one.id === treasure)?.supply ?? 0;
+  const supply = file.treasures.find((one) => one.id === treasure)?.supply ?? 0;
   return {
     info,
     file,
@@ -64,7 +64,7 @@ export async function readPrize(hunt, treasure) {
  * @param {string} treasure
  * @param {Heir} heir
  * @param {import("../api.js").Reason} reason
- * @returns {Promise<{ seq: string, outcome: string, replayed?: true } | undefined>} Undefined while no unit is free.
+ * @returns {Promise<Api.Result | undefined>} Undefined while no unit is free.
  */
 export async function give(hunt, treasure, { player, hlc }, reason) {
   const body = hlc ? { as_of: hlc, reason } : { award: true, reason };

@@ -99,7 +99,8 @@ const addressOf = (/** @type {string} */ hunt) => typedAddress(playLink(hunt));
 export function Poster(day) {
   const { hunt, file } = day;
   const entersByCode = useEntersByCode(file);
-  if (!file.join || file.join.closed) return html`<${Joining} ...${day} />`;
+  const { join } = file;
+  if (!join || join.closed) return html`<${Joining} ...${day} />`;
   /** @type {Pages} */
   const pages = (words, head) =>
     html`<div class="paper">
@@ -109,7 +110,7 @@ export function Poster(day) {
         <h3>${file.look?.teams ? words.joinAsTeam : words.join}</h3>
         <${QrCode} text=${joinLink(file)} label=${words.qrCode} />
         <p>${words.orOpen} <b>${entersByCode ? typedAddress() : addressOf(hunt.hunt)}</b></p>
-        ${(entersByCode || !file.join.open) && html`<p>${words.andEnter} <code>${readableCode(file.join.code)}</code></p>`}
+        ${(entersByCode || !join.open) && html`<p>${words.andEnter} <code>${readableCode(join.code)}</code></p>`}
       </article>
     </div>`;
   return html`<${Sheet}
@@ -132,8 +133,8 @@ const TypedLink = ({ hunt, token }) =>
   </p>`;
 
 /**
- * @param {{ file: Tree, team: { player: string, name?: string, division?: string }, card: import("../teams.js").Card,
- *           words: Words, head: () => unknown }} props
+ * @param {{ file: Definition, team: { player: string, name?: string, division?: string },
+ *   card: import("../teams.js").Card, words: Words, head: () => unknown }} props
  */
 function TeamCard({ file, team: { player, name = player.slice(0, 4), division }, card, words, head }) {
   const title = divisionTitle(file, division);
@@ -202,27 +203,27 @@ export function TeamCards(day) {
 /**
  * The treasures that have a card, in the order of the cards' numbers.
  *
- * @param {Tree} file
- * @returns {Tree[]}
+ * @param {Definition} file
+ * @returns {Station[]}
  */
-export const codedOf = (file) => file.treasures.filter((/** @type {Tree} */ one) => one.code ?? one.scan);
+export const codedOf = (file) => file.treasures.filter((one) => one.code ?? one.scan);
 
 export const groupedCode = (/** @type {string} */ code) => code.replace(/.{4}(?!$)/g, "$& ");
 
-/** @type {(file: Tree, id: string, title: string) => string} The title on the organiser's own sheets. */
+/** @type {(file: Definition, id: string, title: string) => string} The title on the organiser's own sheets. */
 export function withRole(file, id, title) {
   const role = roleOf(file, id);
   return role && title !== rescueWords.timer[role] ? `${title} (${rescueWords.timer[role]})` : title;
 }
 
-/** @param {{ file: Tree }} props */
+/** @param {{ file: Definition }} props */
 const CardKey = ({ file }) =>
   html`<div class="paper key" lang=${language}>
     <h3>${t.keyTitle}</h3>
     <p>${t.keyHelp}</p>
     <ol role="list">
       ${codedOf(file).map(
-        ({ id, title, hint, scan, code = scan }, i) =>
+        ({ id, title, hint, scan = "", code = scan }, i) =>
           html`<li>
             <b>${i + 1}</b><bdi>${withRole(file, id, stationTitle(id, title ?? hint, file))}</bdi
             ><code>${groupedCode(code)}</code>
@@ -232,16 +233,17 @@ const CardKey = ({ file }) =>
   </div>`;
 
 /** Any passer-by can read a card. */
-const titleOn = (/** @type {Tree} */ file, /** @type {Tree} */ one) =>
+const titleOn = (/** @type {Definition} */ file, /** @type {Station} */ one) =>
   hasPublicTitle(file, one) ? one.title : undefined;
 
 /**
  * With `finish=1` in its link, a phone asks before it ends the game.
  *
- * @param {{ file: Tree, station: Tree, number: number, large: boolean, words: Words, head: () => unknown }} props
+ * @param {{ file: Definition, station: Station, number: number, large: boolean, words: Words,
+ *   head: () => unknown }} props
  */
 function CodeCard({ file, station, number, large, words, head }) {
-  const { id, scan, code = scan } = station;
+  const { id, scan = "", code = scan } = station;
   const role = roleOf(file, id);
   const link = playLink(file.hunt, scan ? "q" : "c", code) + (role === "finish" ? "&finish=1" : "");
   return html`<article class=${large ? "coded poster" : "coded"}>

@@ -16,8 +16,8 @@ import { toYaml } from "../yaml.js";
  *   new solution.
  */
 
-/** @type {(file: Tree, id: string) => Tree} */
-const stationIn = (file, id) => file.treasures.find((/** @type {Tree} */ one) => one.id === id) ?? {};
+/** @type {(file: Definition, id: string) => Station} */
+const stationIn = (file, id) => file.treasures.find((one) => one.id === id) ?? /** @type {Station} */ ({});
 
 /**
  * Publishes the hunt with this answer as the station's only one. Another organiser may have changed the station
@@ -33,15 +33,15 @@ export const replaceAnswers = (hunt, id, group) =>
     const obstacle = obstacleTo(station, group);
     if (obstacle && obstacle !== "accepted" && obstacle !== "full") throw new Error(w.obstacles[obstacle]());
     const changed = { ...station, answers: [group.answer] };
-    return { treasures: file.treasures.map((/** @type {Tree} */ one) => (one === station ? changed : one)) };
+    return { treasures: file.treasures.map((one) => (one === station ? changed : one)) };
   });
 
 /**
  * The groups whose answer would be right if the station had these answers. Only the server can compare typed answers,
  * so a preview judges one claim for each.
  *
- * @param {Tree} file
- * @param {Tree} station
+ * @param {Definition} file
+ * @param {Station} station
  * @param {string[]} answers
  * @param {Group[]} groups
  */
@@ -70,7 +70,7 @@ async function voidOldFinds(hunt, id, { answer, version, spared }, reason) {
   let voided = 0;
   for await (const page of pagesOf(`/v1/hunts/${hunt}/treasures/${id}/finders`)) {
     for (const { player, seq } of ownFinds(page.finders, spared)) {
-      const { definition_version } = await getWithRetries(`/v1/hunts/${hunt}/players/${player}/actions/${seq}`);
+      const { definition_version = 0 } = await getWithRetries(`/v1/hunts/${hunt}/players/${player}/actions/${seq}`);
       if (definition_version >= version || accepting.has(definition_version)) continue;
       await withRetries(() => voidFind(hunt, player, seq, reason || w.replacedReason));
       voided++;

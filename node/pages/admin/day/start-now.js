@@ -45,14 +45,14 @@ export function Waiting({ hunt, now }) {
   return html`<p role="status"><${Badge} kind="early">${start ? w.startsAt(moment(start)) : w.lobby}<//></p>`;
 }
 
-/** @param {Pick<Day, "hunt" | "again" | "doer"> & { file?: Tree, now: number, close: () => void }} props */
+/** @param {Pick<Day, "hunt" | "again" | "doer"> & { file?: Definition, now: number, close: () => void }} props */
 export function StartNow({ hunt, file, now, again, doer, close }) {
   const { opens_at_ms, closes_at_ms, frozen_at_ms } = hunt;
   const [moveAll, setMoveAll] = useState(false);
-  const hasTimes = closes_at_ms || frozen_at_ms || file?.treasures.some((/** @type {Tree} */ one) => one.window);
+  const hasTimes = closes_at_ms || frozen_at_ms || file?.treasures.some((one) => one.window);
   const act = async () => {
     const [ahead, cluster] = await Promise.all([readClockAhead(hunt.hunt), send("GET", "/v1/cluster")]);
-    const keysFor = (/** @type {Tree} */ newest) =>
+    const keysFor = (/** @type {Definition} */ newest) =>
       startKeys(newest, earliestStart(Date.now() + ahead, cluster.value.epoch_ms), moveAll);
     doer.tell(w.isStarting, undefined, await amend(hunt.hunt, keysFor).finally(again));
   };

@@ -113,7 +113,7 @@ function AddTeams({ hunt, file, doer, kept, keep, close }) {
         ref=${field}
         required
         value=${kept}
-        onInput=${(/** @type {any} */ event) => edit(event.target.value)}
+        onInput=${(/** @type {EventOn} */ event) => edit(event.target.value)}
       ></textarea>
     </label>
     ${!kept && html`<button type="button" class="plain" onClick=${suggest}>${t.suggest}</button>`}
@@ -174,7 +174,7 @@ export function Card({ hunt, team, close }) {
 /**
  * The title of the team's first station, if the hunt has a route.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @param {string} player
  */
 export function firstTitleOf(file, player) {
@@ -250,7 +250,7 @@ export function Teams(day) {
     <h2 id="teams">${t.teamCards} ${teams.length > 0 && html`<span class="quiet">${number(teams.length)}</span>`}</h2>
     <p>${roster?.complete === false ? t.tooManyTeams(TEAMS_MAX) : t.teamsHelp}</p>
     <${TeamStatus} hunt=${hunt.hunt} ...${state} />
-    ${arePrepared && !file.join.closed && !file.join.open && html`<${StillOpen} ...${day} />`}
+    ${arePrepared && !file.join?.closed && !file.join?.open && html`<${StillOpen} ...${day} />`}
     ${namesakes.slice(0, SHOWN).map(
       ({ player, name = "" }) =>
         html`<div class="advice obstacle" key=${player}>
@@ -258,7 +258,7 @@ export function Teams(day) {
           <a href=${`#/hunt/${hunt.hunt}/${player}`}>${t.showNamesake}</a>
         </div>`,
     )}
-    ${rotates && file.route.starts && teams.length > STARTS_MAX && html`<p class="advice">${t.startsFull(STARTS_MAX)}</p>`}
+    ${rotates && file.route?.starts && teams.length > STARTS_MAX && html`<p class="advice">${t.startsFull(STARTS_MAX)}</p>`}
     <p class="buttons">
       ${
         teams.length > 0 &&
@@ -273,7 +273,7 @@ export function Teams(day) {
       <button onClick=${() => setAdding(true)}>${t.addTeams}…</button>
     </p>
     <${List} ...${day} teams=${teams} usable=${!waiting} />
-    ${file.join.closed && html`<${Places} ...${day} />`}
+    ${file.join?.closed && html`<${Places} ...${day} />`}
     ${adding && html`<${AddTeams} ...${{ ...day, kept, keep }} close=${() => setAdding(false)} />`}
   </section>`;
 }

@@ -2,8 +2,7 @@
 import { phaseOf } from "../../shared/hunt-model.js";
 
 /**
- * @typedef {{ start_ms?: number, finish_ms?: number, elapsed_ms?: number, paused_ms?: number, penalty?: number,
- *   lag_ms?: number, cut_off?: true }} Timer
+ * @typedef {Api.PlayerTimer} Timer
  * @typedef {{ text: string, ms?: number, typed?: true }} Field A time in the repair dialog.
  */
 
@@ -12,18 +11,18 @@ export const LAG_MS = 60_000;
 /** After this long, a player has left without finishing. */
 const RUNNING_MS_MAX = 86_400_000;
 
-/** @type {(file: Tree | undefined, id: string | undefined) => "start" | "finish" | undefined} */
+/** @type {(file: Definition | undefined, id: string | undefined) => "start" | "finish" | undefined} */
 export const roleOf = (file, id) =>
   /** @type {const} */ (["start", "finish"]).find((role) => id && file?.timer?.[role] === id);
 
-/** @type {(file: Tree) => Tree[]} The treasures apart from the start and the finish. */
-export const stationsOf = (file) => file.treasures.filter((/** @type {Tree} */ one) => !roleOf(file, one.id));
+/** @type {(file: Definition) => Station[]} The treasures apart from the start and the finish. */
+export const stationsOf = (file) => file.treasures.filter((one) => !roleOf(file, one.id));
 
 /**
  * The time so far, without pauses. Undefined unless the timer is running.
  *
  * @param {Timer | undefined} timer
- * @param {import("../../shared/hunt-model.js").Hunt} hunt
+ * @param {Api.HuntInfo} hunt
  * @param {number} now
  */
 export function runningMs(timer, hunt, now) {
@@ -36,7 +35,7 @@ export function runningMs(timer, hunt, now) {
 /**
  * The parts of a score. The finish's points are those before the penalty.
  *
- * @param {Tree} file
+ * @param {Definition} file
  * @param {[treasure: string, points: number][]} finds
  * @param {Timer} [timer]
  */

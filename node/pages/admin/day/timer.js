@@ -11,10 +11,7 @@ import { t } from "../team-rules.js";
 import { datedClock, number, signed } from "../words.js";
 import { durationText } from "../../shared/duration.js";
 
-/**
- * @typedef {import("./timer-rules.js").Timer} Timer
- * @typedef {{ day: Day, player: import("./player.js").Player, again: () => Promise<void> }} Subject
- */
+/** @typedef {{ day: Day, player: import("./player.js").Player, again: () => Promise<void> }} Subject */
 
 const CLOCK_MS = 60_000;
 
@@ -23,7 +20,7 @@ export function useClockAhead(/** @type {Day["hunt"]} */ { hunt, timer }) {
   return usePolled(async () => timer && readClockAhead(hunt), CLOCK_MS, [!timer]).value ?? 0;
 }
 
-/** @param {{ hunt: Day["hunt"], timer?: Timer, ahead: number }} props The time, or why there is none. */
+/** @param {{ hunt: Day["hunt"], timer?: Api.PlayerTimer, ahead: number }} props The time, or why there is none. */
 export function Time({ hunt, timer, ahead }) {
   const running = runningMs(timer, hunt, Date.now() + ahead);
   const [, redraw] = useState({});
@@ -36,7 +33,7 @@ export function Time({ hunt, timer, ahead }) {
   return !timer ? w.timer.notStarted : timer.start_ms ? w.timer.notFinished : w.timer.noTime;
 }
 
-/** @param {{ timer?: Timer }} props */
+/** @param {{ timer?: Api.PlayerTimer }} props */
 export const TimerBadges = ({ timer }) =>
   timer &&
   html`${timer.finish_ms && html`<${Badge}>${t.finished}<//>`}

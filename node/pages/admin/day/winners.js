@@ -19,8 +19,7 @@ import { namesOf, stationTitle } from "../../shared/names.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
- * @typedef {import("../../shared/hunt-model.js").Winner & { key: string, treasure: string, title?: string, supply?: number,
- *   voucher?: string }} Listed
+ * @typedef {Api.Winner & { key: string, treasure: string, title?: string, supply?: number }} Listed
  * @typedef {Listed & { prize: string, label: string, searchable: string }} Win
  */
 
@@ -55,7 +54,7 @@ async function readWins(id, signal) {
 
 /**
  * @param {Listed[]} wins
- * @param {Tree} file
+ * @param {Definition} file
  * @returns {Win[]}
  */
 function withLabels(wins, file) {
@@ -71,7 +70,7 @@ function withLabels(wins, file) {
  * rounds, so a round costs two requests on average, whatever the number of winners.
  *
  * @param {string} id The hunt's.
- * @param {Tree} file
+ * @param {Definition} file
  * @param {string} code A new one is looked up at once. `checked` says that the list was read after it was entered.
  */
 function useWinners(id, file, code) {
@@ -120,13 +119,13 @@ function Row({ id, win, handing: { handovers, isBusy, press }, askToVoid }) {
 /**
  * The prizes that have a free unit. Those that have never had a void are folded: during play, that is most of them.
  *
- * @param {{ file: Tree, wins: Win[], askToGive: (treasure: string) => void }} props
+ * @param {{ file: Definition, wins: Win[], askToGive: (treasure: string) => void }} props
  */
 function FreeUnits({ file, wins, askToGive }) {
   const [canPassOn, level] = [useCanPassOn(), useLevel()];
   const returned = new Set(wins.filter((one) => one.voided).map((one) => one.treasure));
   /** @type {Map<string, number>} */
-  const free = new Map(file.treasures.map((/** @type {Tree} */ one) => [one.id, one.supply ?? 0]));
+  const free = new Map(file.treasures.map((one) => [one.id, one.supply ?? 0]));
   for (const { treasure, voided } of wins) if (!voided) free.set(treasure, (free.get(treasure) ?? 0) - 1);
   const row = (/** @type {[string, number]} */ [id, units]) => {
     const title = stationTitle(id, undefined, file);
@@ -182,7 +181,7 @@ function lookUp(wins, text, code, scanned) {
 export function Winners({ code: linked = "", ...day }) {
   const { hunt, file, doer } = day;
   const [{ text, scanned, rows }, setSearch] = useState({ text: linked, scanned: linked !== "", rows: ROWS });
-  const hasVouchers = linked !== "" || file.treasures.some((/** @type {Tree} */ one) => one.voucher);
+  const hasVouchers = linked !== "" || file.treasures.some((one) => one.voucher);
   const code = hasVouchers ? voucherCodeOf(text) : "";
   const { wins, trouble, checked, handovers } = useWinners(hunt.hunt, file, code);
   const { found, isVoucher } = lookUp(wins ?? [], text, code, scanned);
@@ -224,7 +223,7 @@ export function Winners({ code: linked = "", ...day }) {
             autocorrect="off"
             spellcheck=${false}
             value=${text}
-            onInput=${(/** @type {any} */ event) => search(event.target.value)}
+            onInput=${(/** @type {EventOn} */ event) => search(event.target.value)}
           />
         </label>
         ${

@@ -11,18 +11,17 @@ import { wordsOf } from "../../shared/words.js";
 
 /**
  * @typedef {import("./xlsx.js").Sheet} Sheet
- * @typedef {{ player: string, name?: string, treasure: string, hlc: string, voided?: true }} Claim
- * @typedef {Claim & { outcome: string, how?: string, points: number }} Find
- * @typedef {Claim & { place: number, banned?: true }} Win
+ * @typedef {import("../api.js").Finder & { treasure: string }} Find
+ * @typedef {Api.Winner & { treasure: string }} Win
  *
  * @typedef {object} Lists What the API lists.
- * @property {(import("./roster.js").Person & { rank: number })[]} players
+ * @property {Api.Players["players"]} players
  * @property {Find[]} finds
  * @property {Win[]} wins
  * @property {{ id: string, title?: string }[]} treasures Of all retained versions, the newest first.
  *
  * @typedef {object} Extras
- * @property {Tree} file
+ * @property {Definition} file
  * @property {import("./adjustments.js").Adjusted[]} adjustments The points that count, for each player and key.
  * @property {(win: Win) => import("./handovers.js").Handover | undefined} handoverOf
  * @property {Set<string>} [listed] If present, only these players have a rank.
@@ -50,7 +49,8 @@ const timeCell = (/** @type {number | undefined} */ ms) => (ms ? new Date(ms) : 
 
 /**
  * The columns that divisions and a timer add to the ranking.
- * @type {(file: Tree, finds: Find[]) => { head: string[], cellsOf: (one: Lists["players"][0]) => Sheet["rows"][0] }}
+ * @type {(file: Definition, finds: Find[]) => { head: string[],
+ *   cellsOf: (one: Lists["players"][0]) => Sheet["rows"][0] }}
  */
 function ruleColumns(file, finds) {
   const { start, finish, seconds, penalty, stationPoints, finishPoints } = rescueWords.timer;
@@ -75,7 +75,7 @@ function ruleColumns(file, finds) {
   };
 }
 
-/** @type {(lists: Lists, labels: Labels, file: Tree) => Sheet} */
+/** @type {(lists: Lists, labels: Labels, file: Definition) => Sheet} */
 function rankingSheet({ players, finds }, { who, player }, file) {
   const { head, cellsOf } = ruleColumns(file, finds);
   const found = new Map(players.map((one) => [one.player, 0]));
@@ -108,9 +108,7 @@ function rankingSheet({ players, finds }, { who, player }, file) {
 function stationsSheet({ players, finds }, { who, player, station }, { file, adjustments }) {
   const held = finds.filter(counts);
   /** @type {string[]} */
-  const ids = [
-    ...new Set([...file.treasures.map((/** @type {Tree} */ one) => one.id), ...held.map((one) => one.treasure)]),
-  ];
+  const ids = [...new Set([...file.treasures.map((one) => one.id), ...held.map((one) => one.treasure)])];
   const columns = new Map(ids.map((id, at) => [id, 2 + at]));
   /** @type {Map<string, import("./xlsx.js").Cell[]>} */
   const rows = new Map(players.map((one) => [one.player, [player(one.player), 0]]));
@@ -125,7 +123,7 @@ function stationsSheet({ players, finds }, { who, player, station }, { file, adj
   const head = [who, w.columns.total, ...ids.map(station)];
   const late = players.filter((one) => file.timer && one.timer?.penalty);
   for (const { player: id, timer: { penalty = 0 } = {} } of late) {
-    add(id, columns.get(file.timer.finish) ?? 0, penalty);
+    add(id, columns.get(file.timer?.finish ?? "") ?? 0, penalty);
     add(id, head.length, -penalty);
   }
   if (late.length > 0) head.push(rescueWords.timer.penalty);
@@ -215,7 +213,7 @@ export function sheetsOf(all, { file, adjustments, handoverOf, wrong, listed }) 
     player: (id) => names.get(id) ?? "",
     station: (id) => titles.get(id) ?? stationTitle(id, undefined, file),
   };
-  const keepsAnswers = file.keep_answers && file.treasures.some((/** @type {Tree} */ one) => one.answers);
+  const keepsAnswers = file.keep_answers && file.treasures.some((one) => one.answers);
   return [
     rankingSheet(lists, labels, file),
     stationsSheet(lists, labels, { file, adjustments }),

@@ -43,7 +43,7 @@ export function Toggle({ label, help, checked, disabled, set }) {
       type="checkbox"
       ...${{ id, checked, disabled }}
       aria-describedby="${id}-help"
-      onChange=${(/** @type {any} */ event) => set(event.target.checked)}
+      onChange=${(/** @type {EventOn} */ event) => set(event.target.checked)}
     />
     <p class="help" id="${id}-help">${help}</p>
   </div>`;

@@ -19,12 +19,12 @@ import { stationTitle } from "../../shared/names.js";
 
 const FINDERS_PAGE = 1000;
 
-const isUnanswerable = (/** @type {Tree | undefined} */ station) =>
+const isUnanswerable = (/** @type {Station | undefined} */ station) =>
   Boolean(station?.question && !station.answers && !station.photo);
 
-const startsLater = (/** @type {Tree} */ { opens_at }) => Date.parse(opens_at) > Date.now();
+const startsLater = (/** @type {Definition} */ { opens_at = "" }) => Date.parse(opens_at) > Date.now();
 
-/** @type {(before: Tree, after: Tree) => boolean} */
+/** @type {(before: Definition, after: Definition) => boolean} */
 const undoesStart = (before, after) =>
   after.lobby ? !before.lobby : startsLater(after) && !before.lobby && !startsLater(before);
 
@@ -37,16 +37,17 @@ const undoesStart = (before, after) =>
  */
 async function countFinders(hunt, station) {
   const { value } = await send("GET", `/v1/hunts/${hunt}/treasures/${station}/finders?limit=${FINDERS_PAGE}`);
-  const scores = (/** @type {Tree} */ { voided, how }) => !voided && how !== "skipped" && how !== "failed";
-  const holders = value.finders.filter((/** @type {Tree} */ one) => one.outcome !== "lost" && scores(one));
+  const scores = (/** @type {Api.Finders["finders"][0]} */ { voided, how }) =>
+    !voided && how !== "skipped" && how !== "failed";
+  const holders = value.finders.filter((one) => one.outcome !== "lost" && scores(one));
   return value.next_cursor ? undefined : holders.length;
 }
 
 /**
  * A failed count must neither prevent publishing nor hide the question, so the remaining stations go uncounted.
  *
- * @param {Tree} published
- * @param {Tree[]} stations as they are published
+ * @param {Definition} published
+ * @param {Station[]} stations as they are published
  */
 async function withFinders(published, stations) {
   /** @type {Repriced[]} */
@@ -68,12 +69,12 @@ async function withFinders(published, stations) {
  */
 export async function consequencesOf(checked, { id, stored, placeholder, stale, draft }) {
   const { hunt, understood } = checked;
-  const published = (hunt === id && !placeholder && stored.hunt) || {};
-  const byId = (/** @type {Tree} */ tree) => new Map(stationsOf(tree).map((one) => [one.id, one]));
-  const [origin, before, after] = [draft?.origin ?? {}, published, understood].map(byId);
-  const titles = (/** @type {Tree} */ tree, /** @type {(station: Tree) => boolean} */ test) =>
+  const published = (hunt === id && !placeholder && stored.hunt) || /** @type {Definition} */ ({});
+  const byId = (/** @type {Definition} */ tree) => new Map(stationsOf(tree).map((one) => [one.id, one]));
+  const [origin, before, after] = [draft?.origin ?? /** @type {Definition} */ ({}), published, understood].map(byId);
+  const titles = (/** @type {Definition} */ tree, /** @type {(station: Station) => boolean} */ test) =>
     stationsOf(tree).flatMap((one) => (test(one) ? stationTitle(one.id, one.title, tree) : []));
-  const lostAnswersOf = (/** @type {Tree} */ { id, answers = [] }) =>
+  const lostAnswersOf = (/** @type {Station} */ { id, answers = [] }) =>
     answers.filter((/** @type {string} */ text) =>
       [origin, after].every((all) => !all.get(id)?.answers?.includes(text)),
     );

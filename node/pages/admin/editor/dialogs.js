@@ -14,7 +14,7 @@ import { dropAllWork } from "../unfinished.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
-/** @param {{ id: string, file?: Tree, close: () => void, doer: Doer }} props */
+/** @param {{ id: string, file?: Definition, close: () => void, doer: Doer }} props */
 function Delete({ id, file, close, doer }) {
   const [typed, type] = useState("");
   const act = async () => {
@@ -39,7 +39,7 @@ function Delete({ id, file, close, doer }) {
       >${e.deleteLabel(id)}<input
         value=${typed}
         autocomplete="off"
-        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+        onInput=${(/** @type {EventOn} */ event) => type(event.target.value)}
     /></label>
   <//>`;
 }

@@ -9,18 +9,18 @@ import { storageName } from "../../shared/base.js";
 /**
  * @typedef {object} Draft
  * @property {string} base The published file that the edits started from; "" if there was none.
- * @property {Tree} [origin] The same as a tree, for merging later versions.
- * @property {Tree} [tree] What the forms edit. A new hunt has none until its start has been chosen.
+ * @property {Definition} [origin] The same as a tree, for merging later versions.
+ * @property {Definition} [tree] What the forms edit. A new hunt has none until its start has been chosen.
  * @property {string} [text] What was typed as YAML since the last change in a form.
  * @property {boolean} [parsed] Whether `tree` is what `text` says.
  * @property {string} [kind] The kind of the first station, from the template.
- * @property {Tree[]} [examples] The template's stations, as it made them.
+ * @property {Station[]} [examples] The template's stations, as it made them.
  * @property {string} [teams] The names of teams to create, as typed.
  * @property {Unfinished} [unfinished]
  *
  * @typedef {object} Unfinished The hunt is published, but its pictures or teams may not be.
  * @property {boolean} first It was the hunt's first publication.
- * @property {Tree} [before] The replaced version, whose pictures may be unused now.
+ * @property {Definition} [before] The replaced version, whose pictures may be unused now.
  * @property {"pictures" | "cleaning" | "teams"} [failed]
  * @property {string} [reason]
  */

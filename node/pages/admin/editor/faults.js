@@ -2,13 +2,7 @@
 import { count, wordsOf } from "../../shared/words.js";
 
 /**
- * @typedef {object} Fault
- * @property {string} detail The server's English, or the page's own text.
- * @property {string} [code] Older nodes send none.
- * @property {Record<string, string | number>} [args]
- * @property {string} [field] Such as "treasures[3].radius".
- * @property {number} [line]
- * @property {boolean} [note] It does not prevent publishing.
+ * @typedef {Api.Fault & { note?: boolean }} Fault The server's or the page's own. A `note` does not prevent publishing.
  */
 
 /** @type {typeof import("./words/faults-en.js").default} */
@@ -20,7 +14,7 @@ const FIELDS = [".at", ".photo", "late_ms", "limit_ms", "_ms", "join.max", "time
 const textOf = (/** @type {string} */ kind) => /** @type {Record<string, string>} */ (f.codes)?.[kind];
 
 /** The key of a fault's translation, if it has one. */
-export const kindOf = (/** @type {Fault} */ { code = "", field = "" }) =>
+export const kindOf = (/** @type {{ code?: string, field?: string }} */ { code = "", field = "" }) =>
   [...FIELDS.filter((end) => field.endsWith(end)).map((end) => `${code} ${end}`), code].find(textOf);
 
 /** A sentence to show at the fault's field. Without a translation, it is the server's text. */

@@ -18,14 +18,14 @@ export { parseNumber } from "./typed.js";
 
 /**
  * @typedef {import("../tree.js").Path} Path
- * @typedef {{ hunt: Tree, change: (edit: (tree: Tree) => Tree) => void, faults: Fault[] }} Form
+ * @typedef {{ hunt: Definition, change: (edit: (tree: Definition) => Definition) => void, faults: Fault[] }} Form
  *
  * @typedef {object} Labelled
  * @property {Path} path
  * @property {string} label
  * @property {unknown} [help]
  * @property {string} [ifEmpty] Follows the help while the field has no value.
- * @property {(tree: Tree, value: any) => Tree} [write] Replaces `setAt`, for a value that affects other keys.
+ * @property {(tree: Definition, value: unknown) => Definition} [write] Replaces `setAt`, if other keys are affected.
  *
  * @typedef {Form & Labelled} Bound
  */
@@ -67,10 +67,10 @@ let fields = 0;
 /**
  * A label, help and messages around any control. `control` gets the attributes for its input.
  *
- * @param {{ faults: Fault[], path: Path, label: string, help?: unknown, hunt?: Tree, ifEmpty?: string, kind?: string,
- *           control: (attributes: Record<string, unknown>) => unknown }} props
+ * @param {{ faults: Fault[], path: Path, label: string, help?: unknown, hunt?: Definition, ifEmpty?: string,
+ *           kind?: string, control: (attributes: Record<string, unknown>) => unknown }} props
  */
-export function Field({ faults, path, label, help, hunt = {}, ifEmpty, kind = "", control }) {
+export function Field({ faults, path, label, help, hunt, ifEmpty, kind = "", control }) {
   const [id] = useState(() => `field-${++fields}`);
   const invalid = faultsAt(faults, path).some((fault) => !fault.note);
   return html`<div class="field ${kind}" data-field=${fieldOf(path)}>
@@ -90,7 +90,7 @@ export function TextField(props) {
   const { hunt, path, rows, placeholder, verbatim } = props;
   const own = {
     value: getAt(hunt, path) ?? "",
-    onInput: (/** @type {any} */ event) => store(props, event.target.value || undefined),
+    onInput: (/** @type {EventOn} */ event) => store(props, event.target.value || undefined),
     autocomplete: "off",
     placeholder,
     ...(verbatim ? { spellcheck: false, autocapitalize: "off" } : { dir: "auto" }),
@@ -106,7 +106,7 @@ export function TextField(props) {
 export function LinkField(props) {
   const value = getAt(props.hunt, props.path) ?? "";
   const [typed, setTyped] = useState("");
-  const onInput = (/** @type {any} */ { target: { value: text } }) => {
+  const onInput = (/** @type {EventOn} */ { target: { value: text } }) => {
     setTyped(text);
     store(props, parseLink(text) || undefined);
   };
@@ -134,7 +134,7 @@ export function NumberField(props) {
   const { hunt, path, unit = 1, fractions = unit !== 1, signed, placeholder, beside } = props;
   const value = getAt(hunt, path);
   const [typed, setTyped] = useState(/** @type {{ text: string, value: unknown } | undefined} */ (undefined));
-  const onInput = (/** @type {any} */ { target: { value: text } }) => {
+  const onInput = (/** @type {EventOn} */ { target: { value: text } }) => {
     const number = parseNumber(text, fractions);
     const next = number === undefined ? text.trim() || undefined : unit === 1 ? number : Math.round(number * unit);
     setTyped({ text, value: next });
@@ -164,7 +164,9 @@ const UNITS = { seconds: 1000, minutes: 60_000, hours: 3_600_000, days: 86_400_0
  */
 export function DurationField(props) {
   const value = getAt(props.hunt, props.path);
-  const fitting = Object.values(UNITS).filter((ms) => value > 0 && (value % ms === 0 || ms === UNITS.seconds));
+  const fitting = Object.values(UNITS).filter(
+    (ms) => Number(value) > 0 && (Number(value) % ms === 0 || ms === UNITS.seconds),
+  );
   const [unit, setUnit] = useState(fitting.at(-1) ?? UNITS.minutes);
   const onChange = (/** @type {{ target: HTMLSelectElement }} */ { target }) => {
     setUnit(Number(target.value));
@@ -190,7 +192,7 @@ export function CheckField(props) {
       type="checkbox"
       ...${attributes}
       checked=${on === null ? value !== off : value === on}
-      onChange=${(/** @type {any} */ event) => store(props, (event.target.checked ? on : off) ?? undefined)}
+      onChange=${(/** @type {EventOn} */ event) => store(props, (event.target.checked ? on : off) ?? undefined)}
     />`;
   return html`<${Field} ...${props} kind="check" control=${control} />`;
 }
@@ -208,7 +210,7 @@ export function SelectField(props) {
     html`<select
       ...${attributes}
       value=${value}
-      onChange=${(/** @type {any} */ event) => store(props, event.target.value || undefined)}
+      onChange=${(/** @type {EventOn} */ event) => store(props, event.target.value || undefined)}
     >
       ${all.map(([one, text]) => html`<option key=${one} value=${one}>${text}</option>`)}
     </select>`;
@@ -231,7 +233,7 @@ const INCOMPLETE = "incomplete";
  */
 export function TimeField(props) {
   const { hunt, path, label } = props;
-  const value = getAt(hunt, path);
+  const value = /** @type {string | undefined} */ (getAt(hunt, path));
   const [typed, setTyped] = useState(/** @type {{ text: string, value: unknown } | undefined} */ (undefined));
   const stored = toLocal(value);
   const text = typed && typed.value === value ? typed.text : stored;
@@ -241,8 +243,8 @@ export function TimeField(props) {
     setTyped({ text: target.value, value: next });
     store(props, next);
   };
-  const clear = (/** @type {any} */ event) => {
-    const input = event.currentTarget.previousElementSibling;
+  const clear = (/** @type {EventOn} */ event) => {
+    const input = /** @type {HTMLInputElement} */ (event.currentTarget.previousElementSibling);
     input.value = "";
     input.focus();
     store(props, undefined);

@@ -29,7 +29,7 @@ import { LANGUAGES } from "../../shared/words.js";
 
 export { PlayersForm, teamFaults } from "./players-form.js";
 
-/** @typedef {(tree: Tree, value: any) => Tree} Write */
+/** @typedef {(tree: Definition, value: unknown) => Definition} Write */
 
 const LATE_MS = 15 * MINUTE_MS;
 /** How long a find may wait on a phone when the phone's clock counts. The dry run asks for this much. */
@@ -44,7 +44,7 @@ export const NameForm = ({ form }) =>
 
 /** @type {Write} The grace period comes and goes with the end. That of a past end may have been cut short. */
 function writeEnd(tree, time) {
-  const reopens = Date.parse(tree.closes_at) <= Date.now();
+  const reopens = Date.parse(tree.closes_at ?? "") <= Date.now();
   const kept = reopens ? Math.max(tree.late_ms ?? 0, LATE_MS) : tree.late_ms;
   const late = time === undefined ? undefined : tree.closes_at ? kept : (kept ?? LATE_MS);
   return setAt(setAt(tree, ["closes_at"], time), ["late_ms"], late);
@@ -53,7 +53,7 @@ function writeEnd(tree, time) {
 /** @type {Write} */
 const writeLate = (tree, ms) => setAt(tree, ["late_ms"], ms || undefined);
 
-/** @type {Write} */
+/** @type {(tree: Definition, timing: Definition["timing"]) => Definition} */
 function writeTiming(tree, timing) {
   const own = tree.claim_ttl_ms === OFFLINE_MS ? undefined : tree.claim_ttl_ms;
   return setAt({ ...tree, timing }, ["claim_ttl_ms"], timing === "player" ? own || OFFLINE_MS : own);
@@ -154,7 +154,7 @@ function Colour({ form: { hunt, change, faults } }) {
         type="color"
         ...${attributes}
         value=${hunt.look?.colour ?? COLOUR_DEFAULT}
-        onInput=${(/** @type {any} */ event) => set(event.target.value)}
+        onInput=${(/** @type {EventOn} */ event) => set(event.target.value)}
       />
       ${hunt.look?.colour && html`<button type="button" class="plain" onClick=${() => set(undefined)}>${e.defaultColour}</button>`}
     </div>`;

@@ -28,9 +28,10 @@ const unstored = new Map();
 /**
  * Runs one transaction.
  *
+ * @template T
  * @param {IDBTransactionMode} mode
- * @param {(store: IDBObjectStore) => IDBRequest} work
- * @returns {Promise<any>} the request's result, once the transaction is committed
+ * @param {(store: IDBObjectStore) => IDBRequest<T>} work
+ * @returns {Promise<T>} the request's result, once the transaction is committed
  */
 function transact(mode, work) {
   return new Promise((resolve, reject) => {
@@ -58,8 +59,8 @@ function transact(mode, work) {
   });
 }
 
-/** @returns {Promise<[string, string][]>} */
-const allKeys = () => transact("readonly", (store) => store.getAllKeys()).catch(() => []);
+const allKeys = () =>
+  /** @type {Promise<[string, string][]>} */ (transact("readonly", (store) => store.getAllKeys()).catch(() => []));
 
 /** @returns {Promise<Entry[]>} */
 const allEntries = () => transact("readonly", (store) => store.getAll()).catch(() => []);

@@ -53,16 +53,17 @@ function FileButton({ text, name, capture, take }) {
  *
  * @param {Form & { id?: string, path: import("../tree.js").Path, label: string,
  *           help?: string, kind?: "photo" | "logo" | "plan",
- *           write?: (tree: Tree, file: string | undefined, size?: { width: number, height: number }) => Tree }} props
+ *           write?: (tree: Definition, file: string | undefined,
+ *                    size?: { width: number, height: number }) => Definition }} props
  */
 export function PictureField({ hunt, change, faults, id = hunt.hunt, path, label, help, kind = "photo", write }) {
-  const file = getAt(hunt, path);
+  const file = /** @type {string | undefined} */ (getAt(hunt, path));
   const { url, missing } = useDraftPicture(id, file);
   const [state, setState] = useState(/** @type {{ text?: string, bad?: boolean }} */ ({}));
   const [over, setOver] = useState(false);
   const group = useRef(/** @type {HTMLElement | null} */ (null));
   const round = useRef(0);
-  const save = write ?? ((/** @type {Tree} */ tree, /** @type {unknown} */ value) => setAt(tree, path, value));
+  const save = write ?? ((/** @type {Definition} */ tree, /** @type {unknown} */ value) => setAt(tree, path, value));
   useDropGuard();
 
   const take = async (/** @type {File | undefined} */ source) => {

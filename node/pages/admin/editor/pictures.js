@@ -14,11 +14,11 @@ const BYTES_MAX = 8 << 20;
 /** @type {Set<string>} the hunts whose published pictures this page has downloaded */
 const downloaded = new Set();
 
-/** @type {(tree?: Tree) => unknown[]} */
+/** @type {(tree?: Definition) => unknown[]} */
 const referencesOf = (tree) => [
   tree?.look?.logo,
   tree?.map?.picture,
-  ...(tree?.treasures ?? []).map((/** @type {Tree} */ one) => one.picture),
+  ...(tree?.treasures ?? []).map((one) => one.picture),
 ];
 
 /** @param {unknown[]} values */
@@ -27,7 +27,7 @@ const hashesIn = (values) => [...new Set(values.map(String))].filter((file) => /
 /**
  * The hashes of the pictures that a hunt refers to.
  *
- * @param {Tree} [tree]
+ * @param {Definition} [tree]
  */
 export const picturesOf = (tree) => hashesIn(referencesOf(tree));
 
@@ -63,7 +63,7 @@ async function listFiles(id) {
  * Re-encodes a picture and keeps it in this browser. Rejects with an Error for the organiser.
  *
  * @param {Blob} source
- * @param {{ id: string, tree: Tree, kind: keyof typeof LIMITS, replaces?: string }} target
+ * @param {{ id: string, tree: Definition, kind: keyof typeof LIMITS, replaces?: string }} target
  * @returns {Promise<{ file: string, size: import("../../shared/picture-encode.js").Size, animated: boolean, stored: boolean }>}
  *   without `stored`, a reload loses it
  */
@@ -99,7 +99,7 @@ async function deleteFiles(id, files) {
  * deletes the files that `tree` does not refer to, since the forms offer no other way to make room.
  *
  * @param {string} id
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 export async function uploadPictures(id, tree) {
   const used = picturesOf(tree);
@@ -127,8 +127,8 @@ export async function uploadPictures(id, tree) {
  * Deletes the pictures that the previous version referred to and the published one does not. Idempotent.
  *
  * @param {string} id
- * @param {Tree | undefined} before
- * @param {Tree} after
+ * @param {Definition | undefined} before
+ * @param {Definition} after
  */
 export function deleteUnused(id, before, after) {
   const used = picturesOf(after);
@@ -142,7 +142,7 @@ export function deleteUnused(id, before, after) {
  * The pictures that a draft refers to, without those that neither this browser nor the published hunt has.
  *
  * @param {string} id the published hunt's; "" if there is none
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 export async function readPictures(id, tree) {
   /** @type {Map<string, Blob>} */
@@ -160,7 +160,7 @@ export async function readPictures(id, tree) {
  *
  * @param {string} from
  * @param {string} to
- * @param {Tree} tree The hunt that both are.
+ * @param {Definition} tree The hunt that both are.
  */
 export async function copyPictures(from, to, tree) {
   const used = picturesOf(tree);

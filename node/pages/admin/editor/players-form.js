@@ -11,8 +11,8 @@ import { randomCode, setAt } from "../tree.js";
 import { parseNumber } from "./typed.js";
 
 /**
- * @typedef {(tree: Tree, value: any) => Tree} Write
- * @typedef {{ form: Form, teams: string, setTeams: (text: string) => void, published?: Tree }} Props
+ * @typedef {(tree: Definition, value: unknown) => Definition} Write
+ * @typedef {{ form: Form, teams: string, setTeams: (text: string) => void, published?: Definition }} Props
  */
 
 const PLAYERS_DEFAULT = 500;
@@ -20,14 +20,15 @@ const PLAYERS_DEFAULT = 500;
 /**
  * Why the teams cannot be created, or how their table was read, as a fault of the field `team_names`.
  *
- * @param {Tree | undefined} hunt
+ * @param {Definition | undefined} hunt
  * @param {string} teams
  * @returns {Fault[]}
  */
 export function teamFaults(hunt, teams) {
   const { names, fault, note } = readTeamNames(teams, undefined, hunt?.divisions);
   if (!hunt || (names.length === 0 && !fault)) return [];
-  const full = names.length > hunt.join?.max ? e.tooManyTeams(names.length, hunt.join.max) : "";
+  const max = hunt.join?.max ?? Infinity;
+  const full = names.length > max ? e.tooManyTeams(names.length, max) : "";
   const detail = hunt.join ? fault || checkTeamNames(names) || full : t.needsJoin;
   if (detail) return [{ field: "team_names", detail }];
   return note ? [{ field: "team_names", detail: note, note: true }] : [];
@@ -67,7 +68,7 @@ function Teams({ form, teams, setTeams, published }) {
       form.change((tree) => setAt(tree, ["join", "closed"], hasTeams || undefined));
     setTeams(text);
   };
-  const setCount = (/** @type {any} */ { target: { value } }) => {
+  const setCount = (/** @type {EventOn} */ { target: { value } }) => {
     setTyped(value);
     const wanted = Math.min(parseNumber(value || "0") ?? names.length, TEAMS_MAX + 1);
     set(withTeamCount(names, wanted).join("\n"));
@@ -87,7 +88,7 @@ function Teams({ form, teams, setTeams, published }) {
       rows="6"
       dir="auto"
       value=${teams}
-      onInput=${(/** @type {any} */ event) => set(event.target.value)}
+      onInput=${(/** @type {EventOn} */ event) => set(event.target.value)}
     ></textarea>`;
   return html`<${Group} title=${e.teams}>
     <p>${published ? e.moreTeamsHelp : e.teamsHelp}</p>
@@ -118,25 +119,31 @@ const writeCode = (tree, code) => setAt(tree, ["join", "code"], code ?? "");
  * An open hunt's code is public, so it cannot protect the hunt afterwards. A published code stays as long as its
  * purpose does, since it is on posters.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {boolean} open
- * @param {Tree} [published] its `join`
+ * @param {Setting<"join">} [published]
  */
 function withOpenJoin(tree, open, published) {
   const isAsPublished = published && Boolean(published.open) === open;
-  const code = open ? (isAsPublished ? published.code : tree.join.code) : isAsPublished ? tree.join.code : randomCode();
+  const code = open
+    ? isAsPublished
+      ? published.code
+      : tree.join?.code
+    : isAsPublished
+      ? tree.join?.code
+      : randomCode();
   return setAt(writeCode(tree, code), ["join", "open"], open || undefined);
 }
 
 /** @param {Props & { quota?: number }} props */
 function Joining({ form, teams, published, quota }) {
-  const { open, closed } = form.hunt.join;
+  const { open, closed } = form.hunt.join ?? {};
   const [wasClosed] = useState(closed);
   const hasTeams = teams.trim() !== "";
   /** @type {Write} */
   const writeOpen = (tree, on) =>
     withOpenJoin(
-      on && !tree.join.max ? setAt(tree, ["join", "max"], quota ?? PLAYERS_DEFAULT) : tree,
+      on && !tree.join?.max ? setAt(tree, ["join", "max"], quota ?? PLAYERS_DEFAULT) : tree,
       Boolean(on),
       published?.join,
     );

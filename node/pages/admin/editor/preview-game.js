@@ -10,15 +10,7 @@ import { titleOf } from "../../shared/names.js";
 
 /**
  * @typedef {import("../../play/preview/types").Host} Host
- * @typedef {{ claims?: object[], reactions?: object[] }} Actions
- *
- * @typedef {object} Played
- * @property {object[]} results
- * @property {import("../../play/types").Page} player
- * @property {import("../../play/types").Hunt} info
- * @property {number} start_ms
- * @property {number} now_ms
- * @property {number} [next_ms]
+ * @typedef {{ claims?: Omit<Api.Claim, "time_ms">[], reactions?: Omit<Api.Reaction, "time_ms">[] }} Actions
  */
 
 /** The poll that follows an action needs no request of its own. */
@@ -33,19 +25,19 @@ const ADMIRER = playerId(0);
 /**
  * On a rotating route the teams start at one station after another, as published teams do.
  *
- * @param {Tree} hunt
+ * @param {Definition} hunt
  * @param {number} team from 1
  */
 function withStart(hunt, team) {
-  const { order, stations } = hunt.route ?? {};
-  if (order !== "rotate") return hunt;
+  if (hunt.route?.order !== "rotate") return hunt;
+  const { stations } = hunt.route;
   return { ...hunt, route: { ...hunt.route, starts: { [playerId(team)]: stations[(team - 1) % stations.length] } } };
 }
 
 /** @implements {Host} */
 export class PreviewGame {
   /**
-   * @param {{ id: string, hunt: Tree, team: number, name: string, position: Host["position"] }} setup
+   * @param {{ id: string, hunt: Definition, team: number, name: string, position: Host["position"] }} setup
    * @param {{ changed: () => void, close: () => void }} dialog
    */
   constructor({ id, hunt, team, name, position }, { changed, close }) {
@@ -56,9 +48,9 @@ export class PreviewGame {
     this.position = position;
     this.changed = changed;
     this.close = close;
-    /** @type {Required<Actions>} */
+    /** @type {{ claims: Api.Claim[], reactions: Api.Reaction[] }} */
     this.actions = { claims: [], reactions: [] };
-    /** @type {Played | undefined} */
+    /** @type {Api.Preview | undefined} */
     this.played = undefined;
     /** @type {Refusal | undefined} of the last request */
     this.trouble = undefined;
@@ -79,7 +71,7 @@ export class PreviewGame {
    * time, in the order of the calls.
    *
    * @param {Actions} [more]
-   * @returns {Promise<Played>}
+   * @returns {Promise<Api.Preview>}
    */
   play(more = {}) {
     const played = this.last.then(() => this.request(more));
@@ -95,14 +87,14 @@ export class PreviewGame {
   /** @param {Actions} more */
   async request({ claims = [], reactions = [] }) {
     const now_ms = this.now();
-    const stamp = (/** @type {object} */ action) => ({ ...action, time_ms: now_ms });
+    /** @type {<Action>(action: Action) => Action & { time_ms: number }} */
+    const stamp = (action) => ({ ...action, time_ms: now_ms });
     const actions = {
       claims: [...this.actions.claims, ...claims.map(stamp)],
       reactions: [...this.actions.reactions, ...reactions.map(stamp)],
     };
     const clock = this.played && { start_ms: this.played.start_ms, now_ms };
     const body = { draft: this.draft, player: this.player, ...clock, ...actions };
-    /** @type {Played} */
     const played = (await send("POST", `/v1/hunts/${this.id}/preview`, body)).value;
     if (clock === undefined) this.aheadMs = played.now_ms - performance.now();
     this.actions = actions;
@@ -135,7 +127,7 @@ export class PreviewGame {
 
   /** Has another player send them. */
   async receiveReactions() {
-    const reaction = { player: ADMIRER, to: this.player, emoji: this.played?.info.reactions?.[0] };
+    const reaction = { player: ADMIRER, to: this.player, emoji: this.played?.info.reactions?.[0] ?? "" };
     const first = this.actions.reactions.length + 1;
     const length = Math.min(this.reactionsMissing(), ACTIONS_MAX + 1);
     await this.play({ reactions: Array.from({ length }, (_, at) => ({ ...reaction, seq: first + at })) });

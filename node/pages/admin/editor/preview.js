@@ -17,17 +17,19 @@ const [AWAY, REAL] = [":away", ":real"];
 const AWAY_M = 150;
 const METRES_PER_DEGREE = 111_000;
 
-/** @type {(hunt: Tree) => Tree[]} */
+/** @typedef {{ id: string, at: import("../../shared/map-places.js").Geo, radius: number }} Placed */
+
+/** @type {(hunt: Definition) => Station[]} */
 const stationsOf = (hunt) => hunt.treasures;
 
 /**
- * @param {Tree} hunt
+ * @param {Definition} hunt
  * @param {string} choice a station's id, AWAY or REAL
  * @returns {PreviewGame["position"]}
  */
 function positionOf(hunt, choice) {
   if (choice === REAL) return "real";
-  const placed = stationsOf(hunt).filter(({ at }) => at?.lat !== undefined);
+  const placed = /** @type {Placed[]} */ (stationsOf(hunt).filter(({ at }) => at && "lat" in at));
   const { at } = placed.find(({ id }) => id === choice) ?? {};
   if (at !== undefined) return at;
   const south = placed.map(({ at, radius }) => ({
@@ -60,11 +62,11 @@ function Phone({ game }) {
   return html`<iframe class="preview-phone" title=${words.phone} srcdoc="" onLoad=${onLoad}></iframe>`;
 }
 
-/** @param {{ game: PreviewGame, hunt: Tree, choice: string, choose: (choice: string) => void }} props */
+/** @param {{ game: PreviewGame, hunt: Definition, choice: string, choose: (choice: string) => void }} props */
 function Whereabouts({ game, hunt, choice, choose }) {
   const flat = game.played?.info.plane === "flat";
   const stations = stationsOf(hunt);
-  const open = new Set(game.played?.player.open.map(({ id }) => id));
+  const open = new Set(game.played?.player.open?.map(({ id }) => id));
   const group = (/** @type {string} */ label, /** @type {boolean} */ isOpen) => {
     const options = stations.flatMap((station, at) => {
       const { id } = station;
@@ -76,7 +78,7 @@ function Whereabouts({ game, hunt, choice, choose }) {
   const { code, scan, answers, photo, at } = stations.find(({ id }) => id === choice) ?? {};
   const place = flat && !photo ? at : undefined;
   const answer = answers?.[0];
-  const facts = [(code ?? scan) && words.code(code ?? scan), answer !== undefined && words.answer(answer)];
+  const facts = [(code ?? scan) && words.code(code ?? scan ?? ""), answer !== undefined && words.answer(answer)];
   const onChange = (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value);
   const claim = () => game.phone?.claim({ ...place, code }, choice === hunt.timer?.finish);
   return html`<div class="preview-place">
@@ -92,7 +94,7 @@ function Whereabouts({ game, hunt, choice, choose }) {
   </div>`;
 }
 
-/** @param {{ game: PreviewGame, hunt: Tree, restart: (nextTeam: boolean) => void }} props */
+/** @param {{ game: PreviewGame, hunt: Definition, restart: (nextTeam: boolean) => void }} props */
 function Controls({ game, hunt, restart }) {
   const { next_ms, start_ms = 0, info } = game.played ?? {};
   const personal = Boolean(hunt.route) || stationsOf(hunt).some(({ one_of }) => one_of);
@@ -122,7 +124,7 @@ function Controls({ game, hunt, restart }) {
   </div>`;
 }
 
-/** @param {{ id: string, hunt: Tree, close: () => void }} props `hunt` as the dry run understood it */
+/** @param {{ id: string, hunt: Definition, close: () => void }} props `hunt` as the dry run understood it */
 export function Preview({ id, hunt, close }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const [{ team, round }, setRound] = useState({ team: 1, round: 0 });

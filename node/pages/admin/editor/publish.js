@@ -27,14 +27,14 @@ import { isPartial } from "../../shared/hunt-model.js";
 /** From this level on, a new end applies as soon as it is confirmed. */
 const LEVEL_PROMPT_CLOSING = 13;
 
-const endOf = (/** @type {Tree} */ { closes_at, late_ms }) => `${Date.parse(closes_at)} ${late_ms ?? 0}`;
-const withoutEnd = (/** @type {Tree} */ hunt) => toYaml({ ...hunt, closes_at: "", late_ms: 0 });
+const endOf = (/** @type {Definition} */ { closes_at = "", late_ms }) => `${Date.parse(closes_at)} ${late_ms ?? 0}`;
+const withoutEnd = (/** @type {Definition} */ hunt) => toYaml({ ...hunt, closes_at: "", late_ms: 0 });
 
 /**
  * Publishes over the version that the organiser has seen. Changes that can be merged, a changed placeholder, and this
  * very file from an attempt whose response was lost are no conflicts.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} base
  * @param {HuntFile} huntFile
  * @param {boolean} allowMissing
@@ -82,7 +82,7 @@ function createTeams(id, names, divisions) {
 /**
  * The steps after the hunt's own. Resolves to what has failed, if anything.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {Unfinished} unfinished
  * @param {string} teams As pasted.
  * @param {(step: Step) => void} report
@@ -109,13 +109,13 @@ async function finish(tree, unfinished, teams, report) {
 /**
  * What a publication means for the players.
  *
- * @param {{ version: number, merged: Tree }} done
+ * @param {{ version: number, merged: Definition }} done
  * @param {boolean} first
  * @param {number} seconds until the version is active
- * @param {Tree} [before] The earlier version, if this one's new end applies already.
+ * @param {Definition} [before] The earlier version, if this one's new end applies already.
  */
 function outcomeOf({ version, merged }, first, seconds, before) {
-  const { lobby, opens_at } = merged;
+  const { lobby, opens_at = "" } = merged;
   const start = lobby ? e.startsOnCue : Date.parse(opens_at) > Date.now() ? e.startsAt(moment(opens_at)) : "";
   if (first) return `${e.isPublished} ${start || e.startsIn(seconds)}`;
   if (start) return `${e.versionPublished(version)} ${start}`;
@@ -135,7 +135,7 @@ function outcomeOf({ version, merged }, first, seconds, before) {
 export function usePublishing(huntFile, doer) {
   const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;
   const [step, setStep] = useState(/** @type {Step} */ (""));
-  const [held, hold] = useState(/** @type {{ tree: Tree, published: boolean } | undefined} */ (undefined));
+  const [held, hold] = useState(/** @type {{ tree: Definition, published: boolean } | undefined} */ (undefined));
 
   /** @type {(now: Draft, hunt: string, first: boolean) => Draft} */
   const leave = (now, hunt, first) => {
@@ -146,14 +146,14 @@ export function usePublishing(huntFile, doer) {
     return { base: "" };
   };
 
-  const start = async (/** @type {Tree} */ tree, allowMissing = false) => {
+  const start = async (/** @type {Definition} */ tree, allowMissing = false) => {
     if (!draft) return;
     setStep("hunt");
     const movesEnd = tree.hunt === id && stored.hunt !== undefined && endOf(stored.hunt) !== endOf(tree);
-    const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (error) => {
+    const done = await putHunt(tree, draft.base, huntFile, allowMissing).catch(async (/** @type {Refusal} */ error) => {
       setStep("");
       if (allowMissing || !isPartial(error.told) || !(await canAllowMissing())) throw error;
-      if (movesEnd && error.status === 504) void confirmEnd(id, error.told, doer);
+      if (movesEnd && error.status === 504) void confirmEnd(id, error.told ?? {}, doer);
       hold({ tree, published: error.status === 504 });
     });
     if (!done) return;
@@ -173,7 +173,7 @@ export function usePublishing(huntFile, doer) {
       update(advance);
     }
     const rest = async () => {
-      const newest = (/** @type {Stored} */ found) => (found.hunt?.version >= done.version ? found : published);
+      const newest = (/** @type {Stored} */ found) => (Number(found.hunt?.version) >= done.version ? found : published);
       const left = await finish(done.merged, unfinished, draft.teams ?? "", setStep);
       const found = await read(done.hunt).then(newest, () => published);
       if (done.hunt === id) store(found);

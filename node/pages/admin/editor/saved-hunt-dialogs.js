@@ -54,7 +54,7 @@ export function DownloadCopy({ huntFile: { id, stored, draft }, edited, close })
  */
 function useSaved(id, file) {
   const [state, set] = useState(
-    /** @type {{ saved?: import("./saved-hunt.js").Saved, present?: Tree, trouble?: Error }} */ ({}),
+    /** @type {{ saved?: import("./saved-hunt.js").Saved, present?: Definition, trouble?: Error }} */ ({}),
   );
   const load = async () => {
     const saved = await unpack(id, file);
@@ -75,7 +75,7 @@ function useSaved(id, file) {
 function OpenDialog({ id, opened, doer, file, close }) {
   const { saved, present, trouble } = useSaved(id, file);
   const [chosen, choose] = useState("");
-  const { tree = {}, origin } = saved?.draft ?? {};
+  const { tree = /** @type {Partial<Definition>} */ ({}), origin } = saved?.draft ?? {};
   // Only the draft of a published hunt is presumed to replace it.
   const how = id ? "same" : chosen || (present && !origin ? "copy" : "same");
   const target = id || (how === "same" && present?.hunt) || "";

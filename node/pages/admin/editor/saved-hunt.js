@@ -18,7 +18,7 @@ import { toYaml } from "../yaml.js";
 
 /**
  * @typedef {import("./draft.js").Draft} Draft
- * @typedef {Pick<Draft, "origin" | "kind" | "examples" | "teams"> & { tree: Tree }} SavedDraft
+ * @typedef {Pick<Draft, "origin" | "kind" | "examples" | "teams"> & { tree: Definition }} SavedDraft
  * @typedef {{ draft: SavedDraft, pictures: Map<string, Blob> }} Saved
  */
 
@@ -45,7 +45,7 @@ export const packPublished = async (/** @type {string} */ id) =>
   (await send("GET", `/v1/hunts/${id}/zip`, undefined, { Accept: "application/zip" }, PATIENCE_MS).catch(fail)).value;
 
 /** The hunt without what belongs to one run of it. */
-const withoutRun = (/** @type {Tree} */ tree) =>
+const withoutRun = (/** @type {Definition} */ tree) =>
   [["retired"], ["solutions"], ["route", "starts"]].reduce((rest, path) => setAt(rest, path, undefined), tree);
 
 /**
@@ -74,7 +74,7 @@ export async function packDraft(id, { tree, text, parsed, origin, kind, examples
  */
 async function parseDraft(text, id) {
   try {
-    const { tree, origin, kind, examples, teams = "" } = JSON.parse(text);
+    const { tree, origin, kind, examples, teams = "" } = /** @type {SavedDraft} */ (JSON.parse(text));
     const stations = [...(tree.treasures ?? []), ...(origin?.treasures ?? []), ...(examples ?? [])];
     const texts = [tree.hunt, tree.title, teams, ...stations.flatMap((one) => [one.id ?? 0, one.title])];
     const { faults } = await check(toYaml(tree), id || "new");
@@ -96,9 +96,11 @@ async function parseDraft(text, id) {
  */
 export async function unpack(id, file) {
   if (file.size > BYTES_MAX) throw new Error(w.refusals.too_large);
-  /** @type {{ value: { hunt: Tree, draft?: string, files: { file: string, type: string, content: string }[] } }} */
   const { value } = await send("POST", `/v1/hunts/${id || "new"}/zip?draft=true`, file, {}, PATIENCE_MS).catch(fail);
-  const draft = value.draft === undefined ? { tree: withoutRun(value.hunt) } : await parseDraft(value.draft, id);
+  const draft =
+    value.draft === undefined
+      ? { tree: withoutRun(/** @type {Definition} */ (value.hunt)) }
+      : await parseDraft(value.draft, id);
   const used = picturesOf(draft.tree);
   const pictures = new Map();
   for (const { file: hash, type, content } of value.files.filter((one) => used.includes(one.file)))
@@ -109,9 +111,9 @@ export async function unpack(id, file) {
 /**
  * The hunt under another id. Its join code must not admit the players of the original.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} hunt
- * @returns {Tree}
+ * @returns {Definition}
  */
 const movedTo = (tree, hunt) => ({
   ...withoutRun(tree),
@@ -122,12 +124,12 @@ const movedTo = (tree, hunt) => ({
 /**
  * The hunt within what the administrator has set for the published one: its listing, and its organiser's quota.
  *
- * @param {Tree} tree
- * @param {Tree} published
+ * @param {Definition} tree
+ * @param {Definition} published
  */
 async function fitted(tree, published) {
   const quota = tree.join && (await readQuota(published.hunt));
-  const capped = quota ? setAt(tree, ["join", "max"], Math.min(Number(tree.join.max) || quota, quota)) : tree;
+  const capped = quota ? setAt(tree, ["join", "max"], Math.min(Number(tree.join?.max) || quota, quota)) : tree;
   return setAt(capped, ["listed"], published.listed);
 }
 

@@ -76,7 +76,7 @@ const TemplateCard = ({ template: { name, colour }, note, choose }) =>
   </li>`;
 
 /**
- * @param {{ id: string, base?: Tree, done: (tree: Tree, kind: string, examples?: Tree[]) => void,
+ * @param {{ id: string, base?: Definition, done: (tree: Definition, kind: string, examples?: Station[]) => void,
  *   children: unknown }} props `base` is the placeholder that the hunt replaces, and `kind` the kind of station to add
  *   to an empty list. The children offer other ways to begin.
  */
@@ -87,14 +87,17 @@ export function Start({ id, base, done, children }) {
   const title = typed.trim();
   const source = useTileSource(id);
   if (!source) return null;
-  const begin = (/** @type {Tree} */ tree, /** @type {string} */ kind, /** @type {Tree[] | undefined} */ examples) =>
-    done(source.tiles ? withStreets({}, tree) : tree, kind, examples);
+  const begin = (
+    /** @type {Definition} */ tree,
+    /** @type {string} */ kind,
+    /** @type {Station[] | undefined} */ examples,
+  ) => done(source.tiles ? withStreets(/** @type {Definition} */ ({}), tree) : tree, kind, examples);
   const noteOn = (/** @type {{ kind: string }} */ { kind }) =>
     kind === "place" && !source.tiles ? `${templateWords.noStreetMap} ${savedWords.beginHere}` : undefined;
   const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
   const importable = base?.plane !== "flat";
 
-  const fromFile = (/** @type {Tree[]} */ stations) => {
+  const fromFile = (/** @type {Station[]} */ stations) => {
     const stem = (file?.name ?? "").replace(/\.\w+$/, "");
     const name = title || stem.slice(0, TITLE_LENGTH_MAX).replace(/\p{Surrogate}/u, "");
     const [asks, placed] = [stations.some((one) => one.answers), stations.some((one) => one.at)];
@@ -123,7 +126,7 @@ export function Start({ id, base, done, children }) {
         maxlength=${TITLE_LENGTH_MAX}
         autocomplete="off"
         aria-describedby="start-name-help"
-        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+        onInput=${(/** @type {EventOn} */ event) => type(event.target.value)}
     /></label>
     <p id="start-name-help" class="quiet">${w.nameHelp}</p>
     <h2>${w.chooseTemplate}</h2>

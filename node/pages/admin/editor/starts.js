@@ -10,10 +10,10 @@ export const sameButForStarts = (a, b) => a === b || a.replace(STARTS, "") === b
 /**
  * The draft with the starts that were published after `base`, where its route still has their stations.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} base
- * @param {Tree} [published]
- * @returns {Tree}
+ * @param {Definition} [published]
+ * @returns {Definition}
  */
 export function withNewStarts(tree, base, published) {
   if (tree.route?.order !== "rotate" || !published?.route?.starts) return tree;
@@ -21,7 +21,7 @@ export function withNewStarts(tree, base, published) {
   const lineOf = (/** @type {[string, unknown]} */ [player, station]) =>
     toYaml({ route: { starts: { [player]: station } }, treasures: [] }).split("\n")[2];
   const added = Object.entries(published.route.starts).filter(
-    (start) => !known.has(lineOf(start)) && tree.route.stations?.includes(start[1]),
+    (start) => !known.has(lineOf(start)) && tree.route?.stations?.includes(start[1]),
   );
   const starts = { ...tree.route.starts, ...Object.fromEntries(added) };
   return added.length > 0 ? setAt(tree, ["route", "starts"], starts) : tree;

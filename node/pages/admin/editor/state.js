@@ -47,7 +47,7 @@ export function rebase(draft, stored) {
 /**
  * The file that the forms publish.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {Stored} stored
  */
 export function formsFile(tree, { hunt: published }) {
@@ -73,7 +73,7 @@ export function useHuntFile(id) {
   useEffect(reopen, []);
 
   const change = useCallback(
-    (/** @type {(tree: Tree) => Tree} */ edit) =>
+    (/** @type {(tree: Definition) => Definition} */ edit) =>
       // A picture or a position may arrive late, and must not replace YAML that was typed meanwhile.
       update((now) =>
         now.tree && (now.text === undefined || now.parsed) ? { ...now, tree: edit(now.tree), text: undefined } : now,
@@ -116,7 +116,7 @@ export function useHuntFile(id) {
 async function relevantNotes({ notes, understood }, { placeholder, draft }) {
   const waiting = new Map(notes.some((note) => note.code === "picture_missing") ? await draftSizes() : []);
   const isRelevant = (/** @type {Fault} */ note) => {
-    if (note.code === "picture_missing") return !waiting.has(getAt(understood, pathOf(note.field ?? "")));
+    if (note.code === "picture_missing") return !waiting.has(String(getAt(understood, pathOf(note.field ?? ""))));
     if (note.code === "route_changed" && note.field === "route.starts") return draft?.text !== undefined;
     return !(placeholder && (note.code === "join_reopened" || note.code === "route_changed"));
   };

@@ -65,18 +65,18 @@ export const isToDo = (/** @type {Fault} */ fault) => TO_DO.includes(fault.code 
 
 /**
  * @param {Fault} fault
- * @param {Tree} [hunt]
+ * @param {Definition} [hunt]
  */
 function labelOf(fault, hunt) {
   const [first, at] = pathOf(fault.field ?? "");
   const [, section = "yaml", label = ""] = placeOf(fault) ?? [];
-  if (first === "treasures" && typeof at === "number") return e.station(at + 1, hunt?.treasures?.[at]?.title);
+  if (first === "treasures" && typeof at === "number") return e.station(at + 1, hunt?.treasures?.[at]?.title ?? "");
   if (first === "timer" || first === "divisions") return tw[first];
   if (label === "rate") return rateLabel(hunt?.rate?.per_ms);
   return label ? e.labels[label] : e.sections[section];
 }
 
-/** @param {{ title: string, faults: Fault[], hunt?: Tree, go: (fault: Fault) => void }} props */
+/** @param {{ title: string, faults: Fault[], hunt?: Definition, go: (fault: Fault) => void }} props */
 const List = ({ title, faults, hunt, go }) =>
   faults.length > 0 &&
   html`<h2>${title}</h2>
@@ -91,7 +91,7 @@ const List = ({ title, faults, hunt, go }) =>
       ${faults.length > LISTED_MAX && html`<li>${e.more(faults.length - LISTED_MAX)}</li>`}
     </ul>`;
 
-/** @param {{ faults: Fault[], hunt?: Tree, go: (fault: Fault) => void }} props */
+/** @param {{ faults: Fault[], hunt?: Definition, go: (fault: Fault) => void }} props */
 export function Summary({ faults, hunt, go }) {
   const errors = faults.filter((fault) => !fault.note);
   return html`<div id="summary" class="card summary ${errors.length > 0 ? "bad" : ""}" tabindex="-1">

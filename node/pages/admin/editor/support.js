@@ -31,4 +31,4 @@ export async function readSupport() {
 }
 
 /** The comparison of a new question's answers. */
-export const defaultMatch = () => (supports.questions ? "auto" : undefined);
+export const defaultMatch = () => /** @type {Station["match"]} */ (supports.questions ? "auto" : undefined);

@@ -12,6 +12,10 @@ import { language, wordsOf } from "../../shared/words.js";
 /** @type {typeof import("./words/templates-en.js").default} */
 export const templateWords = wordsOf("templates");
 
+/** @typedef {Partial<Omit<Definition, "join">> & { join?: Partial<Setting<"join">> }} Settings */
+/** @typedef {Pick<Station, "title" | "hint" | "question" | "choices" | "after"> & { answers?: string,
+ *   tip?: string }} Texts */
+
 const PLAYERS_MAX = 500;
 const SLUG_LENGTH_MAX = 30;
 const POINTS = 10;
@@ -24,23 +28,25 @@ const PRIZES = [
 
 export { OFFLINE_FINDS };
 
-/** The big screen shows finds only if they are public. */
+/** @type {() => Settings} The big screen shows finds only if they are public. */
 const forTeams = () => ({ look: { teams: true }, public: ["finds"] });
 
 /**
  * Without support for choices, their question takes a typed answer.
  *
- * @param {Tree} texts `answers` is one text, since languages differ in their number.
+ * @param {Texts} texts `answers` is one text, since languages differ in their number.
  * @param {{ tipCost?: number, skip?: boolean }} options
+ * @returns {Partial<Station>}
  */
 function question({ choices, tip, after, ...texts }, { tipCost, skip }) {
-  const typed = { ...texts, answers: texts.answers.split("; ") };
+  /** @type {Partial<Station>} */
+  const typed = { ...texts, answers: texts.answers?.split("; ") };
   if (!supports.questions) return typed;
-  const tips = tip && [merged({ text: tip }, { cost: tipCost })];
+  const tips = tip ? [merged(/** @type {Api.TreasureTip} */ ({ text: tip }), { cost: tipCost })] : undefined;
   return merged(typed, { match: choices ? undefined : "auto", choices, tips, skip, after });
 }
 
-/** @type {(hunt: Tree, role: import("./stations/edits.js").Role, points?: number) => Tree} */
+/** @type {(hunt: Definition, role: import("./stations/edits.js").Role, points?: number) => Definition} */
 const withCard = (hunt, role, points = 0) => setRole(hunt, role, { ...timerCard(role), points }, Array.of);
 
 /**
@@ -48,8 +54,9 @@ const withCard = (hunt, role, points = 0) => setRole(hunt, role, { ...timerCard(
  * Without support for `needs`, the template is not offered. `complete` edits the hunt once it has its examples.
  *
  * @type {{ name: keyof typeof templateWords.templates, colour: string, kind: string,
- *          order?: import("./stations/edits.js").Order, needs?: keyof typeof supports, settings: () => Tree,
- *          station: (texts: Tree, index: number) => Tree, complete?: (hunt: Tree) => Tree }[]}
+ *          order?: import("./stations/edits.js").Order, needs?: keyof typeof supports,
+ *          settings: () => Settings, station: (texts: Texts & { answers?: never }, index: number) => Partial<Station>,
+ *          complete?: (hunt: Definition) => Definition }[]}
  */
 export const TEMPLATES = [
   {
@@ -130,7 +137,7 @@ export const TEMPLATES = [
     station: (texts, index) => ({ ...texts, code: randomCode(), points: POINTS * (index + 1) }),
     complete(hunt) {
       const { timer, ...timed } = withCard(withCard(hunt, "finish", 1000), "start");
-      return { ...timed, timer: { ...timer, limit_ms: HOUR_MS, penalty: 10, cutoff_ms: 1.5 * HOUR_MS } };
+      return { ...timed, timer: merged(timer, { limit_ms: HOUR_MS, penalty: 10, cutoff_ms: 1.5 * HOUR_MS }) };
     },
   },
   {
@@ -158,10 +165,10 @@ export function huntId(/** @type {string} */ title) {
  * A hunt without stations that only invited players can find and join.
  *
  * @param {string} title
- * @param {Tree} settings
- * @param {Tree} [base] The placeholder that the hunt replaces. Its `join.max` is within the organiser's quota, and
- *   the administrator may have listed it.
- * @returns {Tree}
+ * @param {Settings} settings
+ * @param {Definition} [base] The placeholder that the hunt replaces. Its `join.max` is within the organiser's quota,
+ *   and the administrator may have listed it.
+ * @returns {Definition}
  */
 export function newHunt(title, { join, ...settings }, base) {
   return {
@@ -181,7 +188,7 @@ export function newHunt(title, { join, ...settings }, base) {
 /**
  * @param {(typeof TEMPLATES)[number]} template
  * @param {string} title If it is empty, the template's name is used.
- * @param {Tree} [base]
+ * @param {Definition} [base]
  */
 export function fromTemplate(template, title, base) {
   const { name, welcome, stations } = templateWords.templates[template.name];
@@ -191,7 +198,7 @@ export function fromTemplate(template, title, base) {
     id: randomId(),
     title: texts.title,
     points: POINTS,
-    ...template.station(texts, index),
+    ...template.station(/** @type {Texts & { answers?: never }} */ (texts), index),
   }));
   const stocked = addStations(newHunt(title || name, { ...settings, look }, base), examples);
   const hunt = setOrder(template.complete?.(stocked) ?? stocked, template.order ?? "any");

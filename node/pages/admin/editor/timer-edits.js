@@ -4,22 +4,23 @@ import { merged, orderOf, requiresOf, roleOf, stationsOf, withStations } from ".
 /** @typedef {import("./stations/edits.js").Role} Role */
 
 /** Finds made without a signal keep their time, and arrive at once when it returns. */
-export const OFFLINE_FINDS = { timing: "player", claim_ttl_ms: 4 * 3_600_000 };
+export const OFFLINE_FINDS = /** @type {const} */ ({ timing: "player", claim_ttl_ms: 4 * 3_600_000 });
 
-/** As in cluster/hunt/definition_check_timer.c. */
+/** @type {(keyof Station)[]} As in cluster/hunt/definition_check_timer.c. */
 const NOT_FOR_FINISH = ["photo", "supply", "skip", "tries", "choices", "decay", "one_of"];
+/** @type {Record<Role, (keyof Station)[]>} */
 const NOT_FOR = { finish: NOT_FOR_FINISH, start: [...NOT_FOR_FINISH, "answers", "unlock"] };
 
 /**
  * The stations that can take a role without losing a setting other than their points and their place in the order.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {Role} role
  */
 export function candidatesFor(tree, role) {
   const hasOwnRequires = orderOf(tree) !== "listed";
   const required = new Set(hasOwnRequires ? stationsOf(tree).flatMap(requiresOf) : []);
-  const fits = (/** @type {Tree} */ one) =>
+  const fits = (/** @type {Station} */ one) =>
     !required.has(one.id) &&
     !NOT_FOR[role].some((key) => one[key]) &&
     !(role === "start" && hasOwnRequires && requiresOf(one).length > 0);
@@ -29,11 +30,11 @@ export function candidatesFor(tree, role) {
 /**
  * Gives a role to a station, which is added if it is new, or takes the start's away.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {Role} role
- * @param {Tree | undefined} station
- * @param {(previous: Tree) => Tree[]} release what becomes of the station that had the role
- * @returns {Tree}
+ * @param {Station | undefined} station
+ * @param {(previous: Station) => Station[]} release what becomes of the station that had the role
+ * @returns {Definition}
  */
 export function setRole(tree, role, station, release) {
   const isListed = orderOf(tree) === "listed";
@@ -49,9 +50,9 @@ export function setRole(tree, role, station, release) {
 /**
  * A route's common finish also stops the timer, if it can.
  *
- * @param {Tree} tree
- * @param {(role: Role) => Tree} cardFor
- * @returns {Tree}
+ * @param {Definition} tree
+ * @param {(role: Role) => Station} cardFor
+ * @returns {Definition}
  */
 export function withTimer(tree, cardFor) {
   const finish = candidatesFor(tree, "finish").find(({ id }) => id === tree.route?.last) ?? cardFor("finish");
@@ -62,9 +63,9 @@ export function withTimer(tree, cardFor) {
 /**
  * Questions go back to the server's clock, with which they are harder to guess.
  *
- * @param {Tree} tree
- * @param {(previous: Tree) => Tree[]} release
- * @returns {Tree}
+ * @param {Definition} tree
+ * @param {(previous: Station) => Station[]} release
+ * @returns {Definition}
  */
 export function withoutTimer(tree, release) {
   const stations = stationsOf(tree).flatMap((one) => (roleOf(tree, one.id) ? release(one) : one));

@@ -14,30 +14,30 @@ import { tw } from "./words.js";
 const NEW = ":new";
 const PENALTY = 10;
 
-/** @type {(role: Role) => Tree} */
+/** @type {(role: Role) => Station} */
 export const timerCard = (role) => ({ id: randomId(), ...tw.cards[role], points: 0, code: randomCode() });
 
 /** Whether the station is such a card. One that the organiser has renamed is theirs, and outlives its role. */
-const isCard = (/** @type {Tree} */ { title, code }) =>
+const isCard = (/** @type {Station} */ { title, code }) =>
   code && Object.values(tw.cards).some((card) => card.title === title);
 
 /** Keeps what a change of roles takes away, so that arrowing through a menu loses neither points nor a printed code. */
-function useRoles(/** @type {Tree} */ hunt) {
+function useRoles(/** @type {Definition} */ hunt) {
   const earlier = useRef({
-    cards: /** @type {Partial<Record<Role, Tree>>} */ ({}),
+    cards: /** @type {Partial<Record<Role, Station>>} */ ({}),
     points: /** @type {Map<string, number>} */ (new Map()),
   }).current;
   const cardFor = (/** @type {Role} */ role) => {
     const card = earlier.cards[role];
     return card && !stationsOf(hunt).some(({ id }) => id === card.id) ? card : timerCard(role);
   };
-  const release = (/** @type {Tree} */ station) => {
-    const role = station.id === hunt.timer.start ? "start" : "finish";
+  const release = (/** @type {Station} */ station) => {
+    const role = station.id === hunt.timer?.start ? "start" : "finish";
     if (!isCard(station)) return [{ ...station, points: earlier.points.get(station.id) ?? station.points }];
     earlier.cards[role] = station;
     return [];
   };
-  /** @type {(tree: Tree, role: Role, id: string | undefined) => Tree} */
+  /** @type {(tree: Definition, role: Role, id: string | undefined) => Definition} */
   const choose = (tree, role, id) => {
     const station = id === NEW ? cardFor(role) : stationsOf(tree).find((one) => one.id === id);
     if (station && role === "start") earlier.points.set(station.id, station.points);
@@ -50,7 +50,7 @@ function useRoles(/** @type {Tree} */ hunt) {
 function RoleField({ form, role, choose }) {
   const { hunt } = form;
   const candidates = new Set(candidatesFor(hunt, role));
-  const hasCard = [...candidates].some((one) => one.id === hunt.timer[role] && isCard(one));
+  const hasCard = [...candidates].some((one) => one.id === hunt.timer?.[role] && isCard(one));
   return html`<${SelectField}
     ...${form}
     path=${["timer", role]}
@@ -61,7 +61,7 @@ function RoleField({ form, role, choose }) {
       ...stationsOf(hunt).flatMap((one, at) => (candidates.has(one) ? [[one.id, numberedName(one, at)]] : [])),
       ...(hasCard ? [] : [[NEW, tw.newCard]]),
     ]}
-    write=${(/** @type {Tree} */ tree, /** @type {string} */ id) => choose(tree, role, id)}
+    write=${(/** @type {Definition} */ tree, /** @type {string} */ id) => choose(tree, role, id)}
   />`;
 }
 
@@ -72,11 +72,11 @@ function RoleField({ form, role, choose }) {
  */
 function FinishPoints(form) {
   const { hunt, change, faults } = form;
-  const index = stationsOf(hunt).findIndex(({ id }) => id === hunt.timer.finish);
+  const index = stationsOf(hunt).findIndex(({ id }) => id === hunt.timer?.finish);
   const points = Number(faults.find(({ code }) => code === "timer_finish_low")?.args?.points);
   const accept = (/** @type {{ currentTarget: HTMLElement }} */ { currentTarget }) => {
     currentTarget.parentElement?.querySelector("input")?.focus();
-    change((tree) => editStation(tree, tree.timer.finish, (one) => ({ ...one, points })));
+    change((tree) => editStation(tree, tree.timer?.finish ?? "", (one) => ({ ...one, points })));
   };
   if (index < 0) return null;
   return html`<div class="finish-points">
@@ -87,10 +87,10 @@ function FinishPoints(form) {
 
 /** @param {Form} form */
 function Limits(form) {
-  const { limit_ms, penalty } = form.hunt.timer;
+  const { limit_ms, penalty } = form.hunt.timer ?? {};
   const lastPenalty = useRef(PENALTY);
   lastPenalty.current = penalty ?? lastPenalty.current;
-  /** @type {(tree: Tree, ms: unknown) => Tree} The penalty comes and goes with the limit. */
+  /** @type {(tree: Definition, ms?: number) => Definition} The penalty comes and goes with the limit. */
   const write = (tree, ms) =>
     setAt(tree, ["timer"], merged(tree.timer, { limit_ms: ms, penalty: ms === undefined ? ms : lastPenalty.current }));
   const bind = (/** @type {string} */ key) => ({ ...form, path: ["timer", key] });

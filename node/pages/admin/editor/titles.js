@@ -8,9 +8,9 @@ export const RETIRED_MAX = 256;
 /**
  * Names each untitled station after its number, or after the next number that no other station is named after.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {(number: number) => string} untitled
- * @returns {Tree}
+ * @returns {Definition}
  */
 export function withTitles(tree, untitled) {
   const taken = new Set(stationsOf(tree).map(({ title }) => title));
@@ -27,9 +27,9 @@ export function withTitles(tree, untitled) {
 /**
  * Lists under `retired` the titles of the stations that the draft removes, or that earlier versions have removed.
  *
- * @param {Tree} tree
- * @param {Tree} published
- * @returns {Tree}
+ * @param {Definition} tree
+ * @param {Definition} published
+ * @returns {Definition}
  */
 export function withRetired({ retired = [], ...tree }, published) {
   const known = [...(published.retired ?? []), ...retired, ...stationsOf(published)];

@@ -35,7 +35,7 @@ const Differences = ({ title, list }) =>
 /**
  * Returns a function from a treasure's id to that id with its title.
  *
- * @param {Tree} [hunt]
+ * @param {Definition} [hunt]
  */
 function labelsOf(hunt) {
   const titles = titlesOf(hunt);
@@ -45,8 +45,8 @@ function labelsOf(hunt) {
 /** @param {{ stored: Stored, checked: Checked }} props */
 export function Changes({ stored, checked }) {
   const { added, changed, removed, understood } = checked;
-  const find = (/** @type {Tree | undefined} */ hunt, /** @type {string} */ id) =>
-    hunt?.treasures.find((/** @type {Tree} */ treasure) => treasure.id === id);
+  const find = (/** @type {Definition | undefined} */ hunt, /** @type {string} */ id) =>
+    hunt?.treasures.find((treasure) => treasure.id === id);
   const own = stored.hunt ? differences(stored.hunt, understood) : [];
   if (!stored.hunt) return html`<p>${e.isNew(understood.treasures.length)}</p>`;
   if (added.length + changed.length + removed.length + own.length === 0) return html`<p>${e.noChange}</p>`;
@@ -74,7 +74,7 @@ function warningsOf({ notes, understood }) {
 function Valid({ stored, stale, checked, go, pick }) {
   const warnings = warningsOf(checked);
   const { hunt, join, plane, closes_at, late_ms, treasures } = checked.understood;
-  const hasPlaces = treasures.some((/** @type {Tree} */ one) => one.at ?? one.area);
+  const hasPlaces = treasures.some((one) => one.at ?? one.area);
   const onPin = (/** @type {unknown} */ _, /** @type {string | undefined} */ id) => id && pick(id);
   return html`${join && treasures.some(needsPlace) && html`<${PositionNeedsHttps} plane=${plane} />`}
   ${

@@ -30,7 +30,7 @@ function Text({ text, type, faults, notes, area }) {
     <textarea
       ref=${area}
       value=${text}
-      onInput=${(/** @type {any} */ event) => type(event.target.value)}
+      onInput=${(/** @type {EventOn} */ event) => type(event.target.value)}
       onScroll=${scroll}
       wrap="off"
       spellcheck=${false}

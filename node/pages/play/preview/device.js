@@ -3,8 +3,7 @@
  * so it must precede the page's modules. The page then behaves as it does where storage is blocked.
  */
 
-/** @type {import("./types").Host} */
-export const host = /** @type {any} */ (frameElement).game;
+export const host = /** @type {Element & { game: import("./types").Host }} */ (frameElement).game;
 
 /** In metres. */
 const ACCURACY = 5;

@@ -13,7 +13,10 @@ export interface Host {
   /** The time in the preview. */
   now(): number;
   /** Responds like a node. Rejects if no node does. */
-  respond(path: string, body: any): Promise<{ status: number; value: unknown }>;
+  respond(
+    path: string,
+    body: { claims?: Api.Claim[]; name?: string; division?: string },
+  ): Promise<{ status: number; value: unknown }>;
   picture(file: string): Promise<Blob | undefined>;
   close(): void;
   /** Set by the frame once the page runs. */

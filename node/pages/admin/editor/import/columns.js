@@ -7,12 +7,8 @@ import { wordsOf } from "../../../shared/words.js";
 
 /**
  * @typedef {{ columns?: string, key?: string, header?: string, sheet?: string }} Plan The request's parameters.
- * @typedef {keyof typeof w.roles} Role
- * @typedef {keyof typeof w.keys} Key
- * @typedef {{ letter: string, heading: string, role: Role, sample: string }} Column
- * @typedef {{ line: number, key?: Key, columns: Column[], lines?: { line: number, text: string }[] }} Table
- * @typedef {{ parameters: Plan, key?: Key, roles?: Record<string, Role>, example?: import("./rows.js").Row }} Option
- * @typedef {Fault & { table?: number, options: Option[] }} Ask
+ * @typedef {Api.ImportTable["columns"][0]} Column
+ * @typedef {Api.ImportAsk["options"][0]} Option
  */
 
 /** @type {typeof import("../words/import-en.js").default} */
@@ -31,10 +27,10 @@ const itemAt = (list, prefix) =>
 const withItem = (list, prefix, value) =>
   [...itemsOf(list).filter((item) => !item.startsWith(prefix)), prefix + value].join();
 
-/** @type {(tables: Table[], at: number) => string} */
+/** @type {(tables: Api.ImportTable[], at: number) => string} */
 const prefixOf = (tables, at) => (tables.length > 1 ? `${at + 1}.` : "");
 
-/** @type {(plan: Plan, tables: Table[], columns: { table?: number, letter?: string }[], role: string) => Plan} */
+/** @type {(plan: Plan, tables: Api.ImportTable[], columns: Partial<Api.ImportQuestion>[], role: string) => Plan} */
 export const withRoles = (plan, tables, columns, role) => ({
   columns: columns.reduce(
     (list, { table = 1, letter }) => withItem(list, `${prefixOf(tables, table - 1)}${letter}:`, role),
@@ -45,7 +41,7 @@ export const withRoles = (plan, tables, columns, role) => ({
 /**
  * The state of a column's menu. While `plan` is `pending`, the menu shows it instead of `tables`.
  *
- * @param {{ tables: Table[], plan: Plan, pending: boolean, change: (plan: Plan) => void }} state
+ * @param {{ tables: Api.ImportTable[], plan: Plan, pending: boolean, change: (plan: Plan) => void }} state
  * @param {number} at The table's index.
  * @param {Column} column
  */
@@ -59,12 +55,12 @@ export function roleMenu({ tables, plan, pending, change }, at, { letter, role }
 export const Menu = ({ label, value, options, set }) =>
   html`<label class=${value === "ignore" ? "unused" : ""}>
     <span>${label}</span>
-    <select value=${value} onChange=${(/** @type {any} */ event) => set(event.target.value)}>
+    <select value=${value} onChange=${(/** @type {EventOn} */ event) => set(event.target.value)}>
       ${Object.entries(options).map(([one, text]) => html`<option key=${one} value=${one} disabled=${one === ""}>${text}</option>`)}
     </select>
   </label>`;
 
-/** @param {{ line: number, lines: NonNullable<Table["lines"]>, set: (line: string) => void }} props */
+/** @param {{ line: number, lines: NonNullable<Api.ImportTable["lines"]>, set: (line: string) => void }} props */
 function HeaderMenu({ line, lines, set }) {
   const first = Object.fromEntries(lines.map((one) => [one.line, `${w.line(one.line)} (${one.text})`]));
   const options = { [line]: w.line(line), ...first, 0: w.noHeader };
@@ -72,14 +68,14 @@ function HeaderMenu({ line, lines, set }) {
 }
 
 /**
- * @param {{ tables: Table[], plan: Plan, pending: boolean, asking: boolean, found: boolean,
+ * @param {{ tables: Api.ImportTable[], plan: Plan, pending: boolean, asking: boolean, found: boolean,
  *   change: (plan: Plan) => void }} props
  *   While the importer is `asking`, the key has no menu, which would suggest an answer.
  */
 export function Columns({ tables, plan, pending, asking, found, change }) {
   // On a phone, the menus would push the rows out of sight.
   const [unfolded] = useState(() => !(found || asking) || !matchMedia("(max-width: 64rem)").matches);
-  const menus = (/** @type {Table} */ { line, key, columns, lines = [] }, /** @type {number} */ at) => {
+  const menus = (/** @type {Api.ImportTable} */ { line, key, columns, lines = [] }, /** @type {number} */ at) => {
     const table = prefixOf(tables, at);
     const column = (/** @type {Column} */ one) => {
       const label = html`<i>${one.letter}</i> <bdi>${one.heading}</bdi> <small dir="auto">${one.sample}</small>`;
@@ -98,10 +94,11 @@ export function Columns({ tables, plan, pending, asking, found, change }) {
   return tables.length > 0 && html`<div class="import-side">${tables.map(menus)}</div>`;
 }
 
-/** @param {{ ask: Ask, tables: Table[], chosen?: number, choose: (option: number) => void }} props */
+/** @param {{ ask: Api.ImportAsk, tables: Api.ImportTable[], chosen?: number,
+ *   choose: (option: number) => void }} props */
 export function Question({ ask, tables, chosen, choose }) {
   const columns = tables[(ask.table ?? 1) - 1]?.columns ?? [];
-  const assignment = (/** @type {[string, Role]} */ [letter, role]) =>
+  const assignment = (/** @type {[string, Api.ImportRole]} */ [letter, role]) =>
     w.assignment(letter, columns.find((one) => one.letter === letter)?.heading ?? "", w.roles[role]);
   const labelOf = (/** @type {Option} */ { key, roles = {} }) => {
     const used = Object.entries(roles).filter(([, role]) => role !== "ignore");

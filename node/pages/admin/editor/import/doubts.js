@@ -4,26 +4,23 @@ import { Menu, roleMenu, withRoles } from "./columns.js";
 import { Message } from "./rows.js";
 import { wordsOf } from "../../../shared/words.js";
 
-/**
- * @typedef {import("./columns.js").Plan} Plan
- * @typedef {import("./columns.js").Table} Table
- * @typedef {Fault & { table?: number, letter?: string }} Doubt It is about a column or, without `letter`, a station.
- */
+/** @typedef {import("./columns.js").Plan} Plan */
 
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
 
-const keyOf = (/** @type {Doubt} */ { table, letter }) => `${table}.${letter}`;
+const keyOf = (/** @type {Api.ImportQuestion} */ { table, letter }) => `${table}.${letter}`;
 
 /**
  * An answered question stays, or its menu would vanish at the first arrow key.
  *
- * @param {{ open: Doubt[], tables: Table[], plan: Plan, pending: boolean, change: (plan: Plan) => void }} props
+ * @param {{ open: Api.ImportQuestion[], tables: Api.ImportTable[], plan: Plan, pending: boolean,
+ *   change: (plan: Plan) => void }} props
  */
 export function ColumnDoubts({ open, tables, plan, pending, change }) {
-  const seen = useRef(/** @type {Map<string, Doubt>} */ (new Map())).current;
+  const seen = useRef(/** @type {Map<string, Api.ImportQuestion>} */ (new Map())).current;
   for (const doubt of open) seen.set(keyOf(doubt), doubt);
-  const entry = (/** @type {Doubt} */ doubt) => {
+  const entry = (/** @type {Api.ImportQuestion} */ doubt) => {
     const at = (doubt.table ?? 1) - 1;
     const column = tables[at]?.columns.find(({ letter }) => letter === doubt.letter);
     if (!column) return [];
@@ -43,7 +40,7 @@ export function ColumnDoubts({ open, tables, plan, pending, change }) {
   </div>`;
 }
 
-/** @param {{ doubts: Doubt[], accepted: boolean, accept: () => void }} props */
+/** @param {{ doubts: Api.ImportQuestion[], accepted: boolean, accept: () => void }} props */
 export const StationDoubts = ({ doubts, accepted, accept }) =>
   doubts.length > 0 &&
   html`<div class="import-doubts ${accepted ? "" : "is-open"}">

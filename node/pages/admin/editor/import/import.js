@@ -16,20 +16,9 @@ import { wordsOf } from "../../../shared/words.js";
 
 /**
  * @typedef {import("./columns.js").Plan} Plan
- * @typedef {import("./columns.js").Ask} Ask
  *
- * @typedef {object} Imported
- * @property {Tree[]} treasures
- * @property {{ line: number, name?: string, description?: string }[]} places One for each treasure.
- * @property {Fault[]} errors
- * @property {number} error_count
- * @property {Fault[]} notes
- * @property {{ names: string[], lines: number, others: number }} ignored
- * @property {import("./rows.js").Row[]} rows
- * @property {import("./columns.js").Table[]} tables
- * @property {Ask[]} asks
- * @property {import("./doubts.js").Doubt[]} [questions] Release 0.5.0 sends none.
- * @property {number} [sheet]
+ * @typedef {Omit<Api.Imported, "questions"> & Partial<Api.Imported> & { asks: Api.ImportAsk[] }} Imported Release 0.5.0
+ *   sends no `questions`.
  */
 
 /** @type {typeof import("../words/import-en.js").default} */
@@ -38,7 +27,7 @@ const w = wordsOf("import");
 const NAMES_SHOWN = 8;
 
 /** A new hunt has no id yet, and the administrator may name any. */
-const pathOf = (/** @type {string} */ id) => `/v1/hunts/${id || "new"}/import`;
+const pathOf = (/** @type {string} */ id) => /** @type {const} */ (`/v1/hunts/${id || "new"}/import`);
 
 /**
  * Reads coordinates, a map link or a plus code. Rejects with an error whose message can be shown.
@@ -50,7 +39,8 @@ const pathOf = (/** @type {string} */ id) => `/v1/hunts/${id || "new"}/import`;
 export async function readPosition(id, text) {
   try {
     const { value } = await send("POST", `${pathOf(id)}?position=true`, new Blob([text]));
-    return { ...value.treasures[0].at, ...(value.notes[0] && { note: explain(value.notes[0]).text }) };
+    const at = /** @type {{ lat: number, lon: number }} */ (value.treasures[0].at);
+    return { ...at, ...(value.notes[0] && { note: explain(value.notes[0]).text }) };
   } catch (error) {
     const refusal = /** @type {Refusal} */ (error);
     const fault = refusal.status === 413 ? { detail: "" } : refusal.told?.errors?.[0];
@@ -67,14 +57,16 @@ export async function readPosition(id, text) {
  */
 async function importFile(id, { body, headers }, plan) {
   const query = String(new URLSearchParams(plan));
-  const { value } = await send("POST", `${pathOf(id)}${query && `?${query}`}`, body, headers).catch((refusal) => {
-    if (refusal.told?.errors) return { value: refusal.told };
+  const path = /** @type {ReturnType<typeof pathOf>} */ (`${pathOf(id)}${query && `?${query}`}`);
+  /** @type {{ value: With<Partial<Imported>, "errors" | "error_count" | "notes" | "ignored"> }} */
+  const { value } = await send("POST", path, body, headers).catch((/** @type {Refusal} */ refusal) => {
+    if (refusal.told?.errors) return { value: /** @type {Api.ImportProblem} */ (refusal.told) };
     throw refusal;
   });
   const { treasures = [], places = [] } = value;
   // Release 0.4.0 sends neither rows nor tables.
-  const rowOf = (/** @type {Tree} */ one, /** @type {number} */ at) => ({
-    ...one,
+  const rowOf = (/** @type {Station} */ one, /** @type {number} */ at) => ({
+    .../** @type {Omit<Station, "photo" | "tips">} */ (one),
     ...one.at,
     ...places[at],
     imported: true,
@@ -120,12 +112,11 @@ function useImport(id, file, plan) {
  *
  * @param {Imported} imported
  * @param {{ shown: boolean, hints: boolean }} options
- * @returns {Tree[]}
+ * @returns {Station[]}
  */
 const stationsOf = ({ treasures, places }, options) =>
   treasures.map((treasure, at) => {
     const { name, description } = places[at];
-    /** @type {Tree} */
     const station = { ...treasure, id: randomId(), ...(name && { title: name }) };
     delete station.requires;
     delete station.shown;
@@ -175,8 +166,8 @@ function Options(/** @type {{ imported: Imported }} */ { imported: { treasures, 
 }
 
 /**
- * @typedef {{ id: string, file: File, room?: number, add: (stations: Tree[]) => void, close: () => void }} Importing
- * @typedef {{ ask: Ask, chosen?: number }} Asked
+ * @typedef {{ id: string, file: File, room?: number, add: (stations: Station[]) => void, close: () => void }} Importing
+ * @typedef {{ ask: Api.ImportAsk, chosen?: number }} Asked
  */
 
 /** @param {Importing} props */
@@ -251,8 +242,8 @@ export const ImportDialog = (props) => html`<${Review} key=${props.file} ...${pr
  */
 export function ChooseFile({ label, take }) {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
-  const chosen = (/** @type {any} */ { target }) => {
-    if (target.files[0]) take(target.files[0]);
+  const chosen = (/** @type {EventOn} */ { target }) => {
+    if (target.files?.[0]) take(target.files[0]);
     // The corrected file has the same name, and must count as a change.
     target.value = "";
   };
@@ -263,13 +254,13 @@ export function ChooseFile({ label, take }) {
 /**
  * A button that appends a file's places to a draft. Files have degrees, which a flat hunt cannot use.
  *
- * @param {{ id: string, hunt: Tree, change: (edit: (hunt: Tree) => Tree) => void }} props
+ * @param {{ id: string, hunt: Definition, change: (edit: (hunt: Definition) => Definition) => void }} props
  */
 export function AddFromFile({ id, hunt, change }) {
   const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
   if (hunt.plane === "flat") return null;
   const room = STATIONS_MAX - (hunt.treasures?.length ?? 0);
-  const add = (/** @type {Tree[]} */ stations) => change((now) => addStations(now, stations));
+  const add = (/** @type {Station[]} */ stations) => change((now) => addStations(now, stations));
   return html`<${ChooseFile} label=${w.addFromFile} take=${setFile} />
     ${file && html`<${ImportDialog} ...${{ id, file, room, add }} close=${() => setFile(undefined)} />`}`;
 }

@@ -85,7 +85,9 @@ export async function pack(file) {
   const body = head.getUint32(0, true) === LOCAL.signature ? await withoutPhotos(file).catch(() => file) : file;
   if (body.size > TEXT_BYTES_MAX) throw Object.assign(new Error("the file is too large"), { status: 413 });
   // Safari has it from 16.4.
-  const { CompressionStream } = /** @type {any} */ (globalThis);
+  const { CompressionStream } = /** @type {{ CompressionStream?: new (format: string) => TransformStream }} */ (
+    globalThis
+  );
   if (!CompressionStream) return { body, headers };
   const compressed = await new Response(body.stream().pipeThrough(new CompressionStream("gzip"))).blob();
   return { body: compressed, headers: { ...headers, "Content-Encoding": "gzip" } };

@@ -3,28 +3,6 @@ import { html, useState } from "../../../vendor/preact.js";
 import { explain } from "./faults.js";
 import { count, wordsOf } from "../../../shared/words.js";
 
-/**
- * @typedef {object} Row
- * @property {number} line
- * @property {boolean} imported
- * @property {string} [name]
- * @property {string} [hint]
- * @property {string} [question]
- * @property {string[]} [answers]
- * @property {string[]} [choices]
- * @property {string} [code]
- * @property {number} [lat]
- * @property {number} [lon]
- * @property {number} [radius]
- * @property {number} [tolerance]
- * @property {boolean} [photo]
- * @property {{ text: string, cost?: number }[]} [tips]
- * @property {string} [after]
- * @property {number} [points]
- * @property {number} [tries]
- * @property {number} [supply]
- */
-
 /** @type {typeof import("../words/import-en.js").default} */
 const w = wordsOf("import");
 
@@ -43,17 +21,17 @@ const isolated = (/** @type {string | undefined} */ value) => value && html`<bdi
 
 const detail = (/** @type {string} */ value) => html`<small>${value}</small> `;
 
-function answerOf(/** @type {Row} */ { photo, answers, tolerance }) {
+function answerOf(/** @type {Api.ImportRow} */ { photo, answers, tolerance }) {
   if (photo) return html`<b>${w.photoTask}</b>`;
   return answers && html`${boxes(answers, "right")}${tolerance ? detail(`± ${tolerance}`) : ""}`;
 }
 
-function scoringOf(/** @type {Row} */ { points, tries, supply }) {
+function scoringOf(/** @type {Api.ImportRow} */ { points, tries, supply }) {
   const texts = [points !== undefined && w.points(points), tries && w.tries(tries), supply && w.prizes(supply)];
   return texts.some(Boolean) && texts.map((one) => (one ? html`<span>${one}</span> ` : ""));
 }
 
-/** @type {[keyof typeof w.cells, (row: Row) => unknown][]} */
+/** @type {[keyof typeof w.cells, (row: Api.ImportRow) => unknown][]} */
 const CELLS = [
   ["name", ({ name }) => isolated(name)],
   ["hint", ({ hint }) => isolated(hint)],
@@ -75,7 +53,7 @@ const CELLS = [
 ];
 
 /** A row in one paragraph. */
-export const Example = (/** @type {{ row: Row }} */ { row }) =>
+export const Example = (/** @type {{ row: Api.ImportRow }} */ { row }) =>
   html`<span class="import-example">
     <span>${w.example(row.line)}</span>
     ${CELLS.map(([key, cell]) => cell(row) && html`<span>${w.cells[key]}: ${cell(row)}</span> `)}
@@ -106,11 +84,11 @@ function Faults({ title, faults, unlisted = 0, kind }) {
 /**
  * The messages of each row, and under `undefined` all others. The rows of a map file may share a line.
  *
- * @param {Row[]} rows
+ * @param {Api.ImportRow[]} rows
  * @param {Fault[]} faults
  */
 function messagesOf(rows, faults) {
-  /** @type {Map<Row | undefined, Fault[]>} */
+  /** @type {Map<Api.ImportRow | undefined, Fault[]>} */
   const messages = new Map();
   for (const fault of faults) {
     const onLine = rows.filter(({ line }) => line === fault.line);
@@ -121,13 +99,13 @@ function messagesOf(rows, faults) {
   return messages;
 }
 
-/** @param {{ rows: Row[], messages: Map<Row | undefined, Fault[]> }} props */
+/** @param {{ rows: Api.ImportRow[], messages: Map<Api.ImportRow | undefined, Fault[]> }} props */
 function Table({ rows, messages }) {
   const [narrowed, narrow] = useState(false);
   const flagged = rows.filter((row) => messages.has(row) || !row.imported);
   const canNarrow = rows.length > ROWS_UNFILTERED && flagged.length > 0;
   const cells = CELLS.filter(([, cell]) => rows.some(cell));
-  const entry = (/** @type {Row} */ row) =>
+  const entry = (/** @type {Api.ImportRow} */ row) =>
     html`<tr class=${row.imported ? "" : "left-out"}>
       <th scope="row" data-label=${w.cells.line}>${row.line}</th>
       ${cells.map(([key, cell]) => html`<td class="is-${key}" data-label=${w.cells[key]}>${cell(row) || null}</td>`)}
@@ -161,7 +139,8 @@ function Table({ rows, messages }) {
     </table>`;
 }
 
-/** @param {{ rows: Row[], errors: Fault[], unlisted: number, notes: Fault[] }} props `unlisted` counts further errors. */
+/** @param {{ rows: Api.ImportRow[], errors: Fault[], unlisted: number, notes: Fault[] }} props
+ *   `unlisted` counts further errors. */
 export function Rows({ rows, errors, unlisted, notes }) {
   const messages = messagesOf(rows, [...errors, ...notes.map((fault) => ({ ...fault, note: true }))]);
   const others = messages.get(undefined) ?? [];

@@ -20,11 +20,11 @@ import { randomScanCode } from "../../tree.js";
  * @typedef {object} Card
  * @property {string} id the hunt's
  * @property {Form} form
- * @property {Tree} station
+ * @property {Station} station
  * @property {import("./edits.js").Role} [role]
  * @property {import("../../tree.js").Path} path
- * @property {(edit: (station: Tree) => Tree) => void} edit
- * @property {(key: string, edit?: (station: Tree, value: any) => Tree) => object} bind the props of a key's field
+ * @property {(edit: (station: Station) => Station) => void} edit
+ * @property {<T>(key: keyof Station, edit?: (station: Station, value: T) => Station) => object} bind a field's props
  * @property {() => void} [showMap]
  */
 
@@ -32,7 +32,7 @@ const FORM_KEYS = "id title hint picture points at radius shown area code questi
 const PENALTY_KEYS = ["tries", "wrong_cost", "tolerance"];
 const SCHEDULE_KEYS = ["window", "decay"];
 
-/** @param {Tree} station @param {string} key */
+/** @param {Station} station @param {string} key */
 function hasField(station, key) {
   if (key === "area") return places.needsPlace(station);
   if (key === "voucher") return supports.openJoin && "supply" in station;
@@ -40,7 +40,7 @@ function hasField(station, key) {
   if (key === "link") return supports.photos;
   if (key === "requires_any" || SCHEDULE_KEYS.includes(key)) return supports.timed;
   if (station.photo && (key === "photo" || key === "tries")) return true;
-  const asks = "answers" in station && ANSWER_KEYS.includes(key);
+  const asks = "answers" in station && ANSWER_KEYS.some((one) => one === key);
   return FORM_KEYS.split(" ").includes(key) || (supports.questions && (asks || STORY_KEYS.includes(key)));
 }
 
@@ -61,7 +61,8 @@ function Code({ bind, edit }) {
 function Place({ id, form, station, path, edit, bind, showMap }) {
   const unit = form.hunt.plane === "flat" ? sw.units : sw.metres;
   const visibility = places.visibilityOf(station);
-  const resized = (/** @type {Tree} */ one, radius = "") => places.withFittingArea({ ...one, radius });
+  const resized = (/** @type {Station} */ one, /** @type {unknown} */ radius = "") =>
+    places.withFittingArea(/** @type {Station} */ ({ ...one, radius }));
   return html`<${PlaceField}
       ...${{ id, showMap, ...bind("at", places.placed) }}
       label=${sw.place}
@@ -99,8 +100,13 @@ function useWay({ station, edit }) {
   const way = places.wayOf(station);
   /** So that arrowing through the choice loses nothing. A new place is shown, unless it has a search area. */
   const earlier = useRef(
-    /** @type {Tree} */ ({ code: randomCode(), match: defaultMatch(), shown: station.area ? undefined : true }),
+    /** @type {Partial<Station>} */ ({
+      code: randomCode(),
+      match: defaultMatch(),
+      shown: station.area ? undefined : true,
+    }),
   ).current;
+  /** @returns {Partial<Station>} */
   const remember = () =>
     Object.assign(
       earlier,
@@ -132,7 +138,7 @@ function Scan({ station, bind }) {
 /** @param {Card} card */
 function Picture({ id, station, bind }) {
   // The description goes with its picture.
-  const pictured = (/** @type {Tree} */ one, /** @type {unknown} */ picture) =>
+  const pictured = (/** @type {Station} */ one, /** @type {string | undefined} */ picture) =>
     merged(one, { picture, alt: picture ? one.alt : undefined });
   return html`<${PictureField} ...${bind("picture", pictured)} id=${id} label=${sw.picture} />
     ${hasField(station, "alt") && html`<${TextField} ...${bind("alt")} label=${sw.alt} help=${sw.altHelp} />`}`;
@@ -147,7 +153,7 @@ function Fold({ card: { form, path }, title, keys, used, children }) {
   const wrong = keys.some((key) => faultsAt(form.faults, [...path, key]).some(({ note }) => !note));
   const [open, setOpen] = useState(used);
   useLayoutEffect(() => void ((used || wrong) && setOpen(true)), [used, wrong]);
-  return html`<details open=${open} onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+  return html`<details open=${open} onToggle=${(/** @type {Toggle} */ event) => setOpen(event.target.open)}>
     <summary>${title}</summary>
     <div class="fields">${children}</div>
   </details>`;
@@ -257,7 +263,7 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
     bind: (key, edit = (one, value) => merged(one, { [key]: value })) => ({
       ...form,
       path: [...path, key],
-      write: (/** @type {Tree} */ tree, /** @type {unknown} */ value) =>
+      write: (/** @type {Definition} */ tree, /** @type {never} */ value) =>
         editStation(tree, station.id, (one) => edit(one, value)),
     }),
   };
@@ -275,7 +281,7 @@ export function StationForm({ id, form, index, remove, duplicate, showMap }) {
     <${TextField} ...${bind("title")} label=${sw.title} />
     <${Main} ...${card} />
     ${supports.questions && html`<${StoryForm} ...${card} />`}
-    <details open=${more} onToggle=${(/** @type {any} */ event) => setMore(event.target.open)}>
+    <details open=${more} onToggle=${(/** @type {Toggle} */ event) => setMore(event.target.open)}>
       <summary>${!supports.timed ? sw.more : role ? tw.moreOfRole : tw.more}</summary>
       <div class="fields">
         ${supports.timed && schedule}${(!role || "supply" in station) && html`<${Prize} ...${card} />`}

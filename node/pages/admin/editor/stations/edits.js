@@ -17,51 +17,54 @@ export const GROUP_MAX = 16;
 /** With two stops open, one hard riddle does not stop play. */
 const AHEAD = 2;
 
-/** @param {Tree} tree @returns {Tree[]} */
+/** @param {Definition} tree @returns {Station[]} */
 export const stationsOf = (tree) => tree.treasures ?? [];
 
-/** @param {Tree} tree @returns {string[]} */
+/** @param {Definition} tree @returns {string[]} */
 export const stopsOf = (tree) => tree.route?.stations ?? [];
 
-/** @param {Tree} station @returns {string} */
+/** @param {Station} station @returns {string} */
 export const stopOf = (station) => station.one_of ?? station.id;
 
-/** @param {Tree} station @returns {string[]} */
+/** @param {Station} station @returns {string[]} */
 export const requiresOf = (station) => station.requires ?? [];
 
-/** @type {(tree: Tree, id: string) => Role | undefined} */
+/** @type {(tree: Definition, id: string) => Role | undefined} */
 export const roleOf = ({ timer }, id) => (id === timer?.finish ? "finish" : id === timer?.start ? "start" : undefined);
 
 /** The stations besides the timer's start and finish, which are part of no order. */
-export const ordinaryStations = (/** @type {Tree} */ tree) => stationsOf(tree).filter(({ id }) => !roleOf(tree, id));
+export const ordinaryStations = (/** @type {Definition} */ tree) =>
+  stationsOf(tree).filter(({ id }) => !roleOf(tree, id));
 
 /**
  * A copy with these members; an undefined one is removed.
  *
- * @param {Tree} object
- * @param {Tree} members
- * @returns {Tree}
+ * @template {object} T
+ * @param {T | undefined} object
+ * @param {Patch<T & {}>} members
  */
 export const merged = (object, members) =>
-  Object.fromEntries(Object.entries({ ...object, ...members }).filter(([, value]) => value !== undefined));
+  /** @type {T} */ (
+    Object.fromEntries(Object.entries({ ...object, ...members }).filter(([, value]) => value !== undefined))
+  );
 
 /**
- * @param {Tree} station
+ * @param {Station} station
  * @param {string[]} ids
- * @param {number} any how many of them suffice
+ * @param {number} [any] how many of them suffice
  */
 export function requiring(station, ids, any = station.requires_any) {
   if (ids.join() === requiresOf(station).join()) return station;
   return merged(station, {
     requires: ids.length > 0 ? ids : undefined,
-    requires_any: any < ids.length ? any : undefined,
+    requires_any: Number(any) < ids.length ? any : undefined,
   });
 }
 
 /**
  * Whether the station has nothing that could block a route.
  *
- * @param {Tree} station
+ * @param {Station} station
  */
 const suitsRoute = (station) =>
   requiresOf(station).length === 0 && ["supply", "unlock", "window"].every((key) => !(key in station));
@@ -69,7 +72,7 @@ const suitsRoute = (station) =>
 /**
  * The stops that the route could have, in the order of the list.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 export function possibleStops(tree) {
   const unfit = new Set(
@@ -83,7 +86,7 @@ export function possibleStops(tree) {
 /**
  * Makes each station require the one before it. None requires a prize, which may run out, or an alternative.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 function chained(tree) {
   /** @type {string[]} */
@@ -96,7 +99,7 @@ function chained(tree) {
   });
 }
 
-/** @param {Tree} tree @returns {Order} */
+/** @param {Definition} tree @returns {Order} */
 export function orderOf(tree) {
   if (tree.route) return tree.route.order === "shuffle" ? "shuffle" : "rotate";
   const isChain = ordinaryStations(tree).some((one) => requiresOf(one).length > 0);
@@ -108,7 +111,7 @@ export function orderOf(tree) {
 /**
  * Whether the route visits its stops in the order of the list. A hunt file need not.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 export function followsList(tree) {
   const listed = [...new Set(stationsOf(tree).map(stopOf))].filter((stop) => stopsOf(tree).includes(stop));
@@ -118,12 +121,11 @@ export function followsList(tree) {
 /**
  * Gives the route these stops. A team whose first stop is gone starts at the one with the fewest teams.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string[]} stops
  */
 function withStops(tree, stops) {
-  /** @type {[string, string][]} */
-  const starts = Object.entries(tree.route.starts ?? {});
+  const starts = Object.entries(tree.route?.starts ?? {});
   const teamsAt = (/** @type {string} */ stop) => starts.filter(([, first]) => first === stop).length;
   for (const start of starts) {
     if (!stops.includes(start[1])) start[1] = [...stops].sort((a, b) => teamsAt(a) - teamsAt(b))[0];
@@ -135,7 +137,7 @@ function withStops(tree, stops) {
 /**
  * Dissolves groups of one, and drops requirements that cannot be met.
  *
- * @param {Tree[]} stations
+ * @param {Station[]} stations
  */
 function withValidReferences(stations) {
   const sizes = new Map();
@@ -156,12 +158,12 @@ function withValidReferences(stations) {
  * The route of `before`, for the stations of `after`. A station that was left off the route stays off; one that is new
  * or has just become suitable joins it while there is room.
  *
- * @param {Tree} before
- * @param {Tree} after
+ * @param {Definition} before
+ * @param {Definition} after
  */
 function rerouted(before, after) {
   const now = new Map(stationsOf(after).map((one) => [one.id, one]));
-  const last = now.get(after.route.last);
+  const last = now.get(after.route?.last ?? "");
   const route = merged(after.route, { last: last?.one_of || last?.id === after.timer?.start ? undefined : last?.id });
   const possible = possibleStops({ ...after, route });
 
@@ -184,16 +186,16 @@ function rerouted(before, after) {
 /**
  * The timer goes with its finish.
  *
- * @param {Tree} tree
- * @param {Tree[]} stations
+ * @param {Definition} tree
+ * @param {Station[]} stations
  * @param {boolean} [rechain]
- * @param {Tree} [timer]
- * @returns {Tree}
+ * @param {Partial<Setting<"timer">>} [timer]
+ * @returns {Definition}
  */
 export function withStations(tree, stations, rechain = orderOf(tree) === "listed", timer = tree.timer ?? {}) {
   const [start, finish] = [timer.start, timer.finish].map((id) => stations.find((one) => one.id === id)?.id);
   const treasures = withValidReferences(stations);
-  const valid = merged(tree, { timer: finish && merged(timer, { start }), treasures });
+  const valid = merged(tree, { timer: finish ? merged(timer, { start }) : undefined, treasures });
   const next = rechain ? { ...valid, treasures: chained(valid) } : valid;
   return tree.route ? rerouted(tree, next) : next;
 }
@@ -201,22 +203,22 @@ export function withStations(tree, stations, rechain = orderOf(tree) === "listed
 // --- Stations
 
 /** The index of a new station. The timer's finish stays last. */
-export const endOf = (/** @type {Tree} */ tree) =>
+export const endOf = (/** @type {Definition} */ tree) =>
   stationsOf(tree).length - Number(roleOf(tree, stationsOf(tree).at(-1)?.id ?? "") === "finish");
 
-/** @param {Tree} tree @param {Tree[]} added */
+/** @param {Definition} tree @param {Station[]} added */
 export const addStations = (tree, added) =>
   withStations(tree, [...stationsOf(tree).slice(0, endOf(tree)), ...added, ...stationsOf(tree).slice(endOf(tree))]);
 
 /**
  * Stations that required it require what it required, unless "any of these" would then mean something else.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} id
  */
 export function removeStation(tree, id) {
-  const removed = stationsOf(tree).find((one) => one.id === id) ?? {};
-  const bridged = (/** @type {Tree} */ station) => {
+  const removed = stationsOf(tree).find((one) => one.id === id) ?? /** @type {Station} */ ({});
+  const bridged = (/** @type {Station} */ station) => {
     const others = requiresOf(station).filter((one) => one !== id);
     if (others.length === requiresOf(station).length) return station;
     if (others.length === 0) return requiring(station, requiresOf(removed), removed.requires_any ?? REQUIRES_MAX);
@@ -232,9 +234,9 @@ export function removeStation(tree, id) {
 /**
  * Inserts a copy after a station. The copy is no alternative, since the group may be full.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} id
- * @param {Tree} own the members in which the copy differs, at least `id`
+ * @param {Partial<Station>} own the members in which the copy differs, at least `id`
  */
 export const duplicateStation = (tree, id, own) =>
   withStations(
@@ -242,7 +244,7 @@ export const duplicateStation = (tree, id, own) =>
     stationsOf(tree).flatMap((one) => (one.id === id ? [one, merged(one, { one_of: undefined, ...own })] : one)),
   );
 
-/** @param {Tree} tree @param {string} id @param {number} to its new index */
+/** @param {Definition} tree @param {string} id @param {number} to its new index */
 export function moveStation(tree, id, to) {
   const others = stationsOf(tree).filter((one) => one.id !== id);
   const moved = stationsOf(tree).filter((one) => one.id === id);
@@ -250,9 +252,9 @@ export function moveStation(tree, id, to) {
 }
 
 /**
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} id
- * @param {(station: Tree) => Tree} edit
+ * @param {(station: Station) => Station} edit
  */
 export function editStation(tree, id, edit) {
   const before = stationsOf(tree).find((one) => one.id === id);
@@ -268,7 +270,7 @@ export function editStation(tree, id, edit) {
 /**
  * Makes a station an alternative to another one.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} id
  * @param {string} other
  * @param {string} name for the group, if `other` has none yet
@@ -284,8 +286,8 @@ export function groupStations(tree, id, other, name) {
 /**
  * The stations that one may require in addition: no alternative, neither start nor finish, and none that depends on it.
  *
- * @param {Tree} tree
- * @param {Tree} station
+ * @param {Definition} tree
+ * @param {Station} station
  */
 export function requirableBy(tree, station) {
   const stations = stationsOf(tree);
@@ -298,36 +300,36 @@ export function requirableBy(tree, station) {
 
 // --- The route
 
-/** @param {Tree} tree @param {Order} order @returns {Tree} */
+/** @param {Definition} tree @param {Order} order @returns {Definition} */
 export function setOrder(tree, order) {
   const was = orderOf(tree);
   if (order === was) return tree;
   if (order === "listed") return withStations(merged(tree, { route: undefined }), stationsOf(tree), true);
-  const unchained = (/** @type {Tree} */ one) => (roleOf(tree, one.id) ? one : requiring(one, []));
+  const unchained = (/** @type {Station} */ one) => (roleOf(tree, one.id) ? one : requiring(one, []));
   const free = was === "listed" ? { ...tree, treasures: stationsOf(tree).map(unchained) } : tree;
   if (order === "any") return merged(free, { route: undefined });
-  const route = tree.route ?? { ahead: AHEAD, stations: possibleStops(free).slice(0, STOPS_MAX) };
+  const route = tree.route ?? { ahead: AHEAD, stations: possibleStops(free).slice(0, STOPS_MAX), order };
   return { ...free, route: merged(route, { order, starts: undefined }) };
 }
 
-/** @param {Tree} tree */
+/** @param {Definition} tree */
 export const loadsAll = (tree) => tree.route?.ahead === STOPS_MAX;
 
-/** @param {Tree} tree @param {boolean} all */
-export const setLoadsAll = (tree, all) => ({ ...tree, route: { ...tree.route, ahead: all ? STOPS_MAX : AHEAD } });
+/** @param {Definition} tree @param {boolean} all */
+export const setLoadsAll = (tree, all) => ({ ...tree, route: merged(tree.route, { ahead: all ? STOPS_MAX : AHEAD }) });
 
 /**
  * Whether a phone learns of the station only once the server has judged another, whatever `route.ahead` is.
  *
- * @param {Tree} tree
- * @param {Tree} station
+ * @param {Definition} tree
+ * @param {Station} station
  */
 export const needsSignal = (tree, station) => requiresOf(station).length > 0 || station.id === tree.route?.last;
 
 /**
  * Also puts the stops in the order of the list, unless they had another.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string[]} stops
  */
 export function setStops(tree, stops, sort = followsList(tree)) {
@@ -339,7 +341,7 @@ export function setStops(tree, stops, sort = followsList(tree)) {
 /**
  * The previous last station returns to the route.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string | undefined} last
  */
 export const setLast = (tree, last) => rerouted(tree, { ...tree, route: merged(tree.route, { last }) });

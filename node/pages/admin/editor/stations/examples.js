@@ -13,14 +13,13 @@ const AROUND = 80;
  */
 export function Examples({ hunt, change, ids, remove }) {
   const [status, setStatus] = useState({ text: "", kind: "" });
-  const canPlace =
-    hunt.plane !== "flat" && hunt.treasures?.some((/** @type {Tree} */ one) => ids.includes(one.id) && lacksPlace(one));
+  const canPlace = hunt.plane !== "flat" && hunt.treasures?.some((one) => ids.includes(one.id) && lacksPlace(one));
   const placeAround = async () => {
     setStatus({ text: sw.locating, kind: "quiet" });
     try {
       const { lat, lon } = await locate(() => {});
       // The position may take seconds, in which the organiser can place a station.
-      /** @type {(tree: Tree, id: string, index: number) => Tree} */
+      /** @type {(tree: Definition, id: string, index: number) => Definition} */
       const place = (tree, id, index) =>
         editStation(tree, id, (one) =>
           lacksPlace(one) ? placed(one, pointAround({ lat, lon }, AROUND, index / ids.length)) : one,

@@ -15,7 +15,7 @@ const REQUIRES_MAX_EARLIER = 16;
 /**
  * Some of the hunt's stations, and a menu to add one. Arrow keys change a menu's value, so a button confirms it.
  *
- * @param {{ card: Card, name: string, label: string, help: string, chosen: string[], offer: () => Tree[],
+ * @param {{ card: Card, name: string, label: string, help: string, chosen: string[], offer: () => Station[],
  *           add: (id: string) => void, remove: (id: string) => void }} props
  */
 function StationPicker({ card: { form, path }, name, label, help, chosen, offer, add, remove }) {
@@ -45,7 +45,7 @@ function StationPicker({ card: { form, path }, name, label, help, chosen, offer,
           ref=${menu}
           ...${attributes}
           value=${value}
-          onChange=${(/** @type {any} */ event) => setValue(event.target.value)}
+          onChange=${(/** @type {EventOn} */ event) => setValue(event.target.value)}
         >
           <option value="">${offered.length > 0 ? sw.chooseStation : sw.noStationFits}</option>
           ${offered.map((id) => html`<option key=${id} value=${id}>${names.get(id)}</option>`)}
@@ -98,7 +98,7 @@ function Alternatives(card) {
   const others = edits.ordinaryStations(form.hunt).filter((one) => one !== station);
   const chosen = others.filter((one) => edits.stopOf(one) === station.one_of).map(({ id }) => id);
   const hasRoom = chosen.length + 1 < edits.GROUP_MAX;
-  const leave = (/** @type {Tree} */ one) => edits.merged(one, { one_of: undefined });
+  const leave = (/** @type {Station} */ one) => edits.merged(one, { one_of: undefined });
   const [open] = useState(chosen.length > 0);
   return html`<details open=${open}>
     <summary>${sw.oneOfSeveral}</summary>

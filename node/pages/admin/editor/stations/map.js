@@ -60,7 +60,7 @@ export function useTileSource(id) {
 /**
  * While a station is chosen, the search areas around the others' pins are left out.
  *
- * @param {Tree[]} stations
+ * @param {Station[]} stations
  * @param {import("../../../shared/map-places.js").Plane} plane
  * @param {string} chosen
  * @returns {Mark[]}
@@ -74,12 +74,12 @@ function marksOf(stations, plane, chosen) {
     /** @type {Mark[]} */
     const marks = at ? [{ id, kind: "place", at, radius: length(radius), label }] : [];
     if (centre && (!at || !chosen || id === chosen))
-      marks.push({ id, kind: "area", at: centre, radius: length(area.radius), label: at ? "" : label });
+      marks.push({ id, kind: "area", at: centre, radius: length(area?.radius), label: at ? "" : label });
     return marks;
   });
 }
 
-/** @param {Tree[]} stations */
+/** @param {Station[]} stations */
 function useSettled(stations) {
   const [settled, settle] = useState(stations);
   useEffect(() => {
@@ -92,7 +92,7 @@ function useSettled(stations) {
 /**
  * Whether the map has anything to go by. A click on an empty grid of the whole Earth would be of no use.
  *
- * @param {Tree} hunt
+ * @param {Definition} hunt
  * @param {Tiles | undefined} tiles
  */
 export const hasBearings = (hunt, tiles) =>
@@ -102,7 +102,7 @@ export const hasBearings = (hunt, tiles) =>
   stationsOf(hunt).some((one) => placeOf("geo", one.at ?? one.area?.at));
 
 /**
- * @param {{ id: string, hunt: Tree, chosen?: string, pick?: (place: Place, station: string | undefined) => void,
+ * @param {{ id: string, hunt: Definition, chosen?: string, pick?: (place: Place, station: string | undefined) => void,
  *           children?: unknown }} props `pick` gets the id of the station whose pin was hit.
  */
 export function EditorMap({ id, hunt, chosen = "", pick, children }) {

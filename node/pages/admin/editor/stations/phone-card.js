@@ -24,7 +24,7 @@ const ICONS = /** @type {const} */ ({
   photo: "camera",
 });
 
-/** @type {(hunt: Tree, station: Tree) => keyof typeof ICONS} */
+/** @type {(hunt: Definition, station: Station) => keyof typeof ICONS} */
 function taskOf(hunt, station) {
   const way = wayOf(station);
   return station.choices ? "choice" : way === "place" && hunt.plane === "flat" ? "plan" : way;
@@ -41,19 +41,18 @@ function useScheme() {
  * Whether /play would ask for a number. Only a node knows all numbers and units, so it previews these answers alone.
  *
  * @param {string} id
- * @param {Tree} station
+ * @param {With<Station, "answers">} station
  */
 function useAsksNumber(id, { answers, match }) {
   const [asks, setAsks] = useState(false);
-  const may =
-    readsNumbers(match) && answers.length > 0 && answers.every((/** @type {string} */ one) => /\p{N}/u.test(one));
+  const may = readsNumbers(match) && answers.length > 0 && answers.every((one) => /\p{N}/u.test(one));
   useEffect(() => {
     if (!may) return setAsks(false);
     let stale = false;
     const draft = toYaml({ hunt: id, plane: "geo", treasures: [{ id: "sketch", points: 1, answers, match }] });
     const ask = async () => {
       const played = await send("POST", `/v1/hunts/${id}/preview`, { draft, player: NOBODY }).catch(() => undefined);
-      if (!stale) setAsks(played?.value.player.open[0]?.input === "number");
+      if (!stale) setAsks(played?.value.player.open?.[0]?.input === "number");
     };
     const timer = setTimeout(ask, REST_MS);
     return () => {
@@ -64,7 +63,7 @@ function useAsksNumber(id, { answers, match }) {
   return may && asks;
 }
 
-/** @param {{ id: string, station: Tree }} props */
+/** @param {{ id: string, station: With<Station, "answers"> }} props */
 function Answer({ id, station }) {
   const { choices } = station;
   const asksNumber = useAsksNumber(id, station);
@@ -76,7 +75,7 @@ function Answer({ id, station }) {
     : html`<p class="phone-input">${asksNumber ? qw.phone.number : qw.phone.answer}</p>`;
 }
 
-/** @param {{ id: string, hunt: Tree, index: number }} props */
+/** @param {{ id: string, hunt: Definition, index: number }} props */
 export function PhoneCard({ id, hunt, index }) {
   const station = hunt.treasures[index];
   const { hint, question, link, points, tips, skip, after } = station;

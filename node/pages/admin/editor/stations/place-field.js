@@ -10,7 +10,8 @@ import { locate } from "../../../shared/position.js";
  * @property {string} id the hunt's
  * @property {import("../../tree.js").Path} path
  * @property {string} label
- * @property {(tree: Tree, place: any) => Tree} write It may be called much later, so it must not rely on an index.
+ * @property {(tree: Definition, place: unknown) => Definition} write It may be called much later, so it must
+ *   not rely on an index.
  * @property {number} [radius] A position that is less accurate gets a warning.
  * @property {() => void} [showMap]
  * @typedef {Form & Own} Props
@@ -22,7 +23,7 @@ const MapButton = ({ showMap }) =>
 
 /** @param {Props} props */
 function GeoField({ id, hunt, change, faults, path, label, write, radius = Infinity, showMap }) {
-  const at = getAt(hunt, path);
+  const at = /** @type {Api.DisplayPoint | undefined} */ (getAt(hunt, path));
   const stored = at?.lat === undefined ? "" : `${at.lat}, ${at.lon}`;
   /** Both last only while the draft has the place `of`. */
   const [typed, setTyped] = useState(/** @type {{ text: string, of: string } | undefined} */ (undefined));
@@ -58,7 +59,7 @@ function GeoField({ id, hunt, change, faults, path, label, write, radius = Infin
     }
     setLocating(false);
   };
-  const onInput = (/** @type {any} */ { target, inputType }) => {
+  const onInput = (/** @type {EventOn & InputEvent} */ { target, inputType }) => {
     setTyped({ text: target.value, of: stored });
     if (inputType === "insertFromPaste") read(target.value);
   };
@@ -69,9 +70,9 @@ function GeoField({ id, hunt, change, faults, path, label, write, radius = Infin
         placeholder=${sw.pastePlace}
         autocomplete="off"
         spellcheck=${false}
-        onFocus=${(/** @type {any} */ event) => event.target.select()}
+        onFocus=${(/** @type {EventOn} */ event) => event.target.select()}
         onInput=${onInput}
-        onChange=${(/** @type {any} */ event) => read(event.target.value)}
+        onChange=${(/** @type {EventOn} */ event) => read(event.target.value)}
       />
       <div class="place-buttons">
         <button type="button" aria-disabled=${locating} onClick=${standHere}>${sw.standingHere}</button>
@@ -91,8 +92,8 @@ function FlatField({ hunt, change, faults, path, label, write, showMap }) {
       path=${[...path, key]}
       label=${key}
       signed
-      write=${(/** @type {Tree} */ tree, /** @type {unknown} */ value) => {
-        const place = { ...getAt(tree, path), [key]: value };
+      write=${(/** @type {Definition} */ tree, /** @type {unknown} */ value) => {
+        const place = { .../** @type {import("../../tree.js").Mapping} */ (getAt(tree, path)), [key]: value };
         if (value === undefined) delete place[key];
         return write(tree, place);
       }}

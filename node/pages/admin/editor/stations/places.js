@@ -16,31 +16,31 @@ export const RADIUS = 30;
 const RADIUS_MAX = 1_000_000;
 const METRES_PER_DEGREE = 111_195;
 
-/** @param {Tree} station @returns {Way} */
+/** @param {Station} station @returns {Way} */
 export const wayOf = (station) =>
   station.photo ? "photo" : "answers" in station ? "question" : "code" in station ? "code" : "place";
 
 /**
  * Whether players must be at its place, which a draft may still lack.
  *
- * @param {Tree} station
+ * @param {Station} station
  */
 export const needsPlace = (station) => wayOf(station) === "place" || "at" in station || "radius" in station;
 
-/** @param {Tree} station */
+/** @param {Station} station */
 export const lacksPlace = (station) => needsPlace(station) && !station.at;
 
 /** Whether a street map could help its players. */
-export const hasRealPlaces = (/** @type {Tree} */ hunt) =>
+export const hasRealPlaces = (/** @type {Definition} */ hunt) =>
   hunt.plane !== "flat" && stationsOf(hunt).some((one) => needsPlace(one) || one.area);
 
 /**
  * An edit of a new hunt, in which the street map comes with the first place, unless there is a plan, and goes with the
  * last. `tiles: false` records that the organiser has turned it off.
  *
- * @param {Tree} before
- * @param {Tree} after
- * @returns {Tree}
+ * @param {Definition} before
+ * @param {Definition} after
+ * @returns {Definition}
  */
 export function withStreets(before, after) {
   const set = (/** @type {boolean | undefined} */ tiles) => setAt(after, ["map", "tiles"], tiles);
@@ -49,7 +49,7 @@ export function withStreets(before, after) {
   return set((hasRealPlaces(after) && !after.map?.picture) || undefined);
 }
 
-/** @param {Tree} station @returns {Visibility} */
+/** @param {Station} station @returns {Visibility} */
 export const visibilityOf = (station) => (station.shown ? "shown" : station.area ? "area" : "hidden");
 
 /** @param {Place} a @param {Place} b */
@@ -81,53 +81,56 @@ export function pointAround(from, length, turn = Math.random()) {
  * Gives the search area a random centre: so near that the area contains the place, and so far that going to the centre
  * does not find it. A centre that still fits is kept, because players could intersect the old circle with a new one.
  *
- * @param {Tree} station
+ * @param {Station} station
  */
 export function withFittingArea(station) {
   const plane = station.at && "x" in station.at ? "flat" : "geo";
-  const [at, reach] = [placeOf(plane, station.at), station.area?.radius];
+  const [at, reach] = [placeOf(plane, station.at), Number(station.area?.radius)];
   if (at === undefined || !(reach > 0 && reach <= RADIUS_MAX)) return station;
   const far = 0.9 * reach;
   const beyond = 1.05 * (Number(station.radius) || 0) + 2;
   const near = beyond < far ? beyond : 0;
-  const centre = placeOf(plane, station.area.at);
+  const centre = placeOf(plane, station.area?.at);
   const length = centre && apart(at, centre);
-  if (length !== undefined && length <= 0.99 * reach && (near === 0 || length > station.radius)) return station;
+  if (length !== undefined && length <= 0.99 * reach && (near === 0 || length > Number(station.radius))) return station;
   // Uniform over the ring, so that no part of the area is a better guess.
   const chosen = Math.sqrt(near ** 2 + Math.random() * (far ** 2 - near ** 2));
-  return { ...station, area: { ...station.area, at: pointAround(at, chosen) } };
+  return { ...station, area: merged(station.area, { at: pointAround(at, chosen) }) };
 }
 
-/** @param {Tree} station @param {Place} at */
+/** @param {Station} station @param {Place} at */
 export const placed = (station, at) => withFittingArea({ ...station, at, radius: station.radius ?? RADIUS });
 
 /**
  * An area that grows a lot gets a new centre, since the place would be in its middle.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {number | undefined} radius
  */
 export function withAreaRadius(station, radius) {
   const centre = station.area?.at;
-  const isCentral = station.at && centre && apart(station.at, centre) < Number(radius) / 5;
-  return withFittingArea({ ...station, area: merged(station.area, { radius, at: isCentral ? undefined : centre }) });
+  const isCentral = station.at && centre && apart(station.at, /** @type {Place} */ (centre)) < Number(radius) / 5;
+  return withFittingArea({
+    ...station,
+    area: merged(/** @type {Api.Area} */ (station.area), { radius, at: isCentral ? undefined : centre }),
+  });
 }
 
-/** @param {Tree} station @param {Visibility} visibility */
+/** @param {Station} station @param {Visibility} visibility */
 export function withVisibility(station, visibility) {
   const area = station.area ?? { radius: Math.min(RADIUS_MAX, 5 * (Number(station.radius) || RADIUS)) };
   const shown = visibility === "shown" || undefined;
   return withFittingArea(merged(station, { shown, area: visibility === "area" ? area : undefined }));
 }
 
-/** @param {Tree} station */
+/** @param {Station} station */
 export const withoutPlace = (station) =>
   merged(station, { at: undefined, radius: undefined, shown: undefined, area: undefined });
 
 /**
- * @param {Tree} station
+ * @param {Station} station
  * @param {Way} way
- * @param {Tree} earlier members to use if the way needs them; at least `code`. `photoTries` is a photo's `tries`.
+ * @param {Partial<Station> & { photoTries?: number }} earlier members to use if the way needs them; at least `code`
  */
 export function withWay(station, way, earlier) {
   const { code, question, answers = [], radius = RADIUS, shown, area } = earlier;
@@ -149,16 +152,16 @@ export function withWay(station, way, earlier) {
 /**
  * The members with these keys, which are undefined where the station has none.
  *
- * @param {Tree} station
- * @param {string[]} keys
- * @returns {Tree}
+ * @param {Partial<Station>} station
+ * @param {(keyof Station)[]} keys
+ * @returns {Partial<Station>}
  */
 export const membersOf = (station, keys) => Object.fromEntries(keys.map((key) => [key, station[key]]));
 
 /**
  * A prize cannot be skipped or failed, and only a prize has vouchers.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {boolean} isPrize
  */
 export const withPrize = (station, isPrize) =>
@@ -170,31 +173,28 @@ export const withPrize = (station, isPrize) =>
 /**
  * A new station that is found in the same way as `model`, and is worth as much.
  *
- * @param {Tree} model
- * @param {{ id: string, code: string, scan?: string, match?: string }} fresh
+ * @param {Station} model
+ * @param {{ id: string, code: string, scan?: string, match?: Station["match"] }} fresh
  */
 export function stationLike(model, { id, code, scan, match }) {
   const { points = 10, supply, shown, area, choices, tries, wrong_cost, skip, voucher, after } = model;
   const way = wayOf(model);
-  return merged(
-    { id },
-    {
-      code: way === "code" ? code : undefined,
-      ...(way === "question" && { answers: [], ...(choices ? { choices: [] } : { match }), tries, wrong_cost }),
-      ...(way === "photo" && { photo: true, tries }),
-      scan: model.scan && scan,
-      ...(needsPlace(model) && {
-        radius: model.radius ?? RADIUS,
-        shown: shown || undefined,
-        area: area && { radius: area.radius },
-      }),
-      points,
-      supply,
-      skip,
-      // With a voucher, the text says where to collect the prize.
-      ...(voucher && { voucher, after }),
-    },
-  );
+  return merged(/** @type {Station} */ ({ id }), {
+    code: way === "code" ? code : undefined,
+    ...(way === "question" && { answers: [], ...(choices ? { choices: [] } : { match }), tries, wrong_cost }),
+    ...(way === "photo" && { photo: true, tries }),
+    scan: model.scan && scan,
+    ...(needsPlace(model) && {
+      radius: model.radius ?? RADIUS,
+      shown: shown || undefined,
+      area: area && { radius: area.radius },
+    }),
+    points,
+    supply,
+    skip,
+    // With a voucher, the text says where to collect the prize.
+    ...(voucher && { voucher, after }),
+  });
 }
 
 /** Two stations that are nearer than this share of the plan's height give too coarse a scale. */
@@ -212,8 +212,8 @@ const ALIGN_COSINE_MIN = 0.94;
  * @returns {Place[] | undefined} undefined if the spots are too close, or do not lie as their places do
  */
 export function planBounds(a, b, aspect) {
-  const [from, to] = /** @type {any[]} */ ([a.at, b.at]);
-  const isFlat = "x" in from;
+  const [from, to] = /** @type {Required<Api.DisplayPoint>[]} */ ([a.at, b.at]);
+  const isFlat = "x" in a.at;
   const squeeze = isFlat ? 1 : Math.cos((from.lat * Math.PI) / 180);
   const [east, north] = isFlat
     ? [to.x - from.x, to.y - from.y]

@@ -19,7 +19,7 @@ const BOUNDS = ["map", "bounds"];
 /**
  * On a flat hunt, a first plan has one unit for each pixel.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string | undefined} file
  * @param {{ width: number, height: number }} [size]
  */
@@ -40,7 +40,7 @@ function withPlan(tree, file, size) {
  * @param {Props} props
  */
 function Align({ id, hunt, change }) {
-  const { url } = useDraftPicture(id, hunt.map.picture);
+  const { url } = useDraftPicture(id, hunt.map?.picture);
   const stations = stationsOf(hunt).flatMap((one, index) => {
     const at = placeOf(hunt.plane, one.at);
     return at ? { id: one.id, at, name: numberedName(one, index) } : [];
@@ -66,7 +66,7 @@ function Align({ id, hunt, change }) {
     html`<select
       ...${attributes}
       value=${station.id}
-      onChange=${(/** @type {any} */ event) => choose(event.target.value)}
+      onChange=${(/** @type {EventOn} */ event) => choose(event.target.value)}
     >
       ${offered.map((one) => html`<option key=${one.id} value=${one.id}>${one.name}</option>`)}
     </select>`;
@@ -91,7 +91,7 @@ function Align({ id, hunt, change }) {
 /** @param {Props} props */
 function Corners(props) {
   const labels = props.hunt.plane === "flat" ? sw.flatCorners : sw.geoCorners;
-  const writer = (/** @type {number} */ at) => (/** @type {Tree} */ tree, /** @type {unknown} */ place) =>
+  const writer = (/** @type {number} */ at) => (/** @type {Definition} */ tree, /** @type {unknown} */ place) =>
     setAt(
       tree,
       BOUNDS,

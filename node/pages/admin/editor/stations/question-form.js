@@ -20,7 +20,7 @@ const textsOf = (/** @type {Row[]} */ rows) => filled(rows).map(({ text }) => te
  *
  * @param {Card} card
  * @param {Row[]} stored
- * @param {(rows: Row[]) => Tree} membersOf the station's members for these rows
+ * @param {(rows: Row[]) => Partial<Station>} membersOf the station's members for these rows
  * @param {{ min: number, max: number }} limits
  */
 function useRows({ edit }, stored, membersOf, { min, max }) {
@@ -42,13 +42,15 @@ function useRows({ edit }, stored, membersOf, { min, max }) {
 /**
  * One text of the station's list `name`, with its faults. `children` follow the input.
  *
- * @param {{ card: Card, name: string, rows: Row[], at: number, label: string, placeholder: string,
+ * @param {{ card: Card, name: "answers" | "choices", rows: Row[], at: number, label: string, placeholder: string,
  *           type: (text: string) => void, children?: unknown }} props
  */
 function TextRow({ card: { form, station, path }, name, rows, at, label, placeholder, type, children }) {
   const { text } = rows[at];
   const item = [...path, name, text.trim() === "" ? -1 : filled(rows.slice(0, at)).length];
-  const errors = faultsAt(form.faults, station[name].length === 0 ? [...path, name] : item).filter(({ note }) => !note);
+  const errors = faultsAt(form.faults, station[name]?.length === 0 ? [...path, name] : item).filter(
+    ({ note }) => !note,
+  );
   return html`<div data-field=${fieldOf(item)}>
     <div class="beside">
       <input
@@ -59,7 +61,7 @@ function TextRow({ card: { form, station, path }, name, rows, at, label, placeho
         aria-invalid=${errors.length > 0}
         aria-describedby="answer-${at} answers-help"
         placeholder=${placeholder}
-        onInput=${(/** @type {any} */ event) => type(event.target.value)}
+        onInput=${(/** @type {EventOn} */ event) => type(event.target.value)}
       />
       ${children}
     </div>
@@ -70,15 +72,15 @@ function TextRow({ card: { form, station, path }, name, rows, at, label, placeho
 /** @param {Card} card */
 function Answers(card) {
   const { form, station, path } = card;
-  const stored = station.answers.map((/** @type {string} */ text) => ({ text }));
+  const stored = (station.answers ?? []).map((text) => ({ text }));
   const limits = { min: 1, max: questions.ANSWERS_MAX };
   const { rows, setRows, setRow } = useRows(card, stored, (all) => ({ answers: textsOf(all) }), limits);
   const splitOffer = (/** @type {number} */ at) => {
     const parts = questions.alternativesIn(rows[at].text);
     const texts = [...new Set(textsOf(rows.flatMap((row, i) => (i === at ? parts.map((text) => ({ text })) : row))))];
     if (parts.length === 0 || texts.length > limits.max) return undefined;
-    const split = (/** @type {any} */ event) => {
-      event.currentTarget.closest("fieldset").querySelectorAll("input")[at].focus();
+    const split = (/** @type {EventOn} */ event) => {
+      event.currentTarget.closest("fieldset")?.querySelectorAll("input")[at].focus();
       setRows(texts.map((text) => ({ text })));
     };
     return html`<div class="advice split-offer">
@@ -137,7 +139,7 @@ function Comparison({ station, bind }) {
 /** @param {Card} card */
 function Choices(card) {
   const { form, station, path } = card;
-  const stored = station.choices.map((/** @type {string} */ text) => ({ text, right: station.answers.includes(text) }));
+  const stored = (station.choices ?? []).map((text) => ({ text, right: station.answers?.includes(text) }));
   const membersOf = (/** @type {Row[]} */ all) => ({
     choices: textsOf(all),
     answers: [...new Set(textsOf(all.filter(({ right }) => right)))],
@@ -157,7 +159,7 @@ function Choices(card) {
           type="checkbox"
           checked=${right}
           aria-label=${qw.isRight(at + 1)}
-          onChange=${(/** @type {any} */ event) => setRow(at, { right: event.target.checked })}
+          onChange=${(/** @type {EventOn} */ event) => setRow(at, { right: event.target.checked })}
         />
         ${qw.right}
       </label>
@@ -205,7 +207,7 @@ export function AnswerForm(card) {
   const { station, edit } = card;
   const kind = questions.answerKindOf(station);
   /** So that arrowing through the choice loses nothing. */
-  const earlier = useRef(/** @type {Partial<Record<questions.AnswerKind, Tree>>} */ ({})).current;
+  const earlier = useRef(/** @type {Partial<Record<questions.AnswerKind, Station>>} */ ({})).current;
   if (!supports.questions || (card.role && kind === "typed")) return html`<${Answers} ...${card} />`;
   const choose = (/** @type {questions.AnswerKind} */ next) => {
     earlier[kind] = station;

@@ -7,45 +7,45 @@ export const ANSWERS_MAX = 8;
 export const CHOICES_MIN = 2;
 export const CHOICES_MAX = 6;
 
-/** The keys that only a station with `answers` can have. */
+/** @type {(keyof Station)[]} The keys that only a station with `answers` can have. */
 export const ANSWER_KEYS = ["answers", "match", "tolerance", "choices", "tries", "wrong_cost", "scan"];
 
-/** @param {Tree} station @returns {AnswerKind} */
+/** @param {Station} station @returns {AnswerKind} */
 export const answerKindOf = (station) => ("choices" in station ? "choice" : "typed");
 
 /**
- * @param {Tree} station
+ * @param {Station} station
  * @param {AnswerKind} kind
- * @param {Tree} [earlier] the station when it last had this kind
+ * @param {Station} [earlier] the station when it last had this kind
  */
 export function withAnswerKind(station, kind, earlier) {
-  const first = station.answers.slice(0, 1);
+  const first = station.answers?.slice(0, 1);
   const fresh = kind === "choice" ? { answers: first, choices: first } : { answers: station.answers, match: "auto" };
-  const { answers, match, tolerance, choices } = /** @type {Tree} */ (earlier ?? fresh);
+  const { answers, match, tolerance, choices } = /** @type {Partial<Station>} */ (earlier ?? fresh);
   return merged(station, { answers, match, tolerance, choices });
 }
 
 /** Whether a comparison reads numbers as such. */
 export const readsNumbers = (/** @type {string | undefined} */ match) => match === "auto" || match === "typos";
 
-/** @param {Tree} station @param {string} match */
+/** @param {Station} station @param {Station["match"]} match */
 export const withMatch = (station, match) =>
   merged(station, {
     match: match === "text" ? undefined : match,
     tolerance: readsNumbers(match) ? station.tolerance : undefined,
   });
 
-/** @param {Tree} station @param {unknown} cost The key has no value for 0. */
+/** @param {Station} station @param {number | undefined} cost The key has no value for 0. */
 export const withWrongCost = (station, cost) => merged(station, { wrong_cost: cost || undefined });
 
 /**
  * Whether the form offers a tolerance. The dry run decides what is a number.
  *
- * @param {Tree} station
+ * @param {Station} station
  */
 export const takesTolerance = (station) =>
   "tolerance" in station ||
-  (readsNumbers(station.match) && station.answers.some((/** @type {string} */ text) => /^\P{L}*\p{N}/u.test(text)));
+  (readsNumbers(station.match) && station.answers?.some((text) => /^\P{L}*\p{N}/u.test(text)));
 
 /** A comma or a slash between digits belongs to a number or a date. */
 const SEPARATOR = /[;|，；、]|(?<!\d)[,/]|[,/](?!\d)|\s(?:or|oder|ou|o)\s/u;

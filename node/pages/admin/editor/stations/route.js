@@ -18,10 +18,10 @@ function Stops({ hunt, change, faults }) {
   });
   const stops = edits.stopsOf(hunt);
   const isOff = (/** @type {string} */ stop) =>
-    !stops.includes(stop) && stop !== hunt.route.last && !edits.roleOf(hunt, stop);
+    !stops.includes(stop) && stop !== hunt.route?.last && !edits.roleOf(hunt, stop);
   const others = [...names.keys()].filter(isOff).length;
   const sort = () => change((tree) => edits.setStops(tree, edits.stopsOf(tree), true));
-  const isCustom = hunt.route.order === "rotate" && !edits.followsList(hunt);
+  const isCustom = hunt.route?.order === "rotate" && !edits.followsList(hunt);
   return html`<div class="field">
     <h3>${sw.stops}</h3>
     <ol class="route-stops">
@@ -43,7 +43,7 @@ function Ahead(form) {
   ${!all && html`<${NumberField} ...${form} path=${["route", "ahead"]} label=${sw.ahead} help=${sw.aheadHelp} placeholder="1" />`}`;
 }
 
-/** @param {{ hunt: Tree }} props */
+/** @param {{ hunt: Definition }} props */
 function NeedSignal({ hunt }) {
   const names = edits.stationsOf(hunt).flatMap((one, at) => (edits.needsSignal(hunt, one) ? nameOf(one, at) : []));
   const text = sw.needSignal(names.slice(0, NAMED_MAX).join(", "), names.length - NAMED_MAX);

@@ -2,7 +2,7 @@
 import { editStation, merged, orderOf, ordinaryStations, requiresOf, stopOf } from "./edits.js";
 import { fromLocal, toLocal } from "../typed.js";
 
-/** @typedef {{ from?: string, to?: string }} Window */
+/** @typedef {Partial<NonNullable<Station["window"]>>} Window */
 
 /**
  * The timestamp of the same time of day, some days later.
@@ -18,20 +18,20 @@ function daysAfter(local, days) {
 /**
  * A tip's delay counts from the opening, so it goes with the window.
  *
- * @param {Tree} station
+ * @param {Station} station
  * @param {Window} window
  */
 export function withWindow(station, window) {
-  const given = merged({}, window);
-  if (Object.keys(given).length > 0) return { ...station, window: given };
-  const tips = station.tips?.map((/** @type {Tree} */ tip) => merged(tip, { delay_ms: undefined }));
+  const given = merged(/** @type {Window} */ ({}), window);
+  if (Object.keys(given).length > 0) return merged(station, { window: given });
+  const tips = station.tips?.map((tip) => merged(tip, { delay_ms: undefined }));
   return merged(station, { window: undefined, tips });
 }
 
 /**
  * The stations that get a day: not the timer's, nor a finale that waits for others and has no window yet.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  */
 export function dailyStations(tree) {
   const isListed = orderOf(tree) === "listed";
@@ -41,10 +41,10 @@ export function dailyStations(tree) {
 /**
  * Opens one station each day, in the order of the list. Alternatives share a day. A route cannot have such stations.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @param {string} first a local date and time
  * @param {string} [closes] a time of day. Unless it is later than that of `first`, it is on the next day.
- * @returns {Tree}
+ * @returns {Definition}
  */
 export function setDaily(tree, first, closes) {
   const stations = dailyStations(tree);
@@ -62,7 +62,7 @@ export function setDaily(tree, first, closes) {
 /**
  * The next day's window, if the last two stations with a window open a day apart.
  *
- * @param {Tree} tree
+ * @param {Definition} tree
  * @returns {Window | undefined}
  */
 export function nextWindow(tree) {
@@ -72,5 +72,5 @@ export function nextWindow(tree) {
     .slice(-2);
   const next = (/** @type {string | undefined} */ time) => daysAfter(toLocal(time), 1);
   const isDaily = last?.from && Date.parse(next(before.from) ?? "") === Date.parse(last.from);
-  return isDaily ? merged({}, { from: next(last.from), to: next(last.to) }) : undefined;
+  return isDaily ? merged(/** @type {Window} */ ({}), { from: next(last.from), to: next(last.to) }) : undefined;
 }

@@ -13,7 +13,8 @@ import { w } from "../../words.js";
 /**
  * @typedef {import("../../../shared/map-places.js").Place} Place
  * @typedef {keyof typeof MODELS} Kind
- * @typedef {{ text: string, before: Tree, after: Tree, index?: number }} Undo `index` is that of a removed station.
+ * @typedef {{ text: string, before: Definition, after: Definition,
+ *   index?: number }} Undo `index` is that of a removed station.
  */
 
 /** What the first station takes after, for each template. */
@@ -67,7 +68,7 @@ export function useActions({ hunt, change }, kind, root) {
     focus(`${card(id)} ${part}`);
     say({ text: "" });
   };
-  /** @type {(after: Tree, text: string, index?: number) => void} */
+  /** @type {(after: Definition, text: string, index?: number) => void} */
   const offerUndo = (after, text, index) => {
     change(() => after);
     setUndo({ text, before: hunt, after, index });
@@ -76,8 +77,7 @@ export function useActions({ hunt, change }, kind, root) {
   const add = (/** @type {Place | undefined} */ at) => {
     if (stations.length >= edits.STATIONS_MAX) return;
     const fresh = { id: randomId(), code: randomCode(), scan: randomScanCode(), match: defaultMatch() };
-    /** @type {Tree} */
-    const model = edits.ordinaryStations(hunt).at(-1) ?? MODELS[kind] ?? MODELS.place;
+    const model = /** @type {Station} */ (edits.ordinaryStations(hunt).at(-1) ?? MODELS[kind] ?? MODELS.place);
     const window = nextWindow(hunt);
     const like = edits.merged(stationLike(model, fresh), { window, decay: window && model.decay });
     const after = edits.addStations(hunt, [at ? placed(like, at) : like]);
@@ -100,7 +100,7 @@ export function useActions({ hunt, change }, kind, root) {
       moveTo(id, to);
       focus(`${card(id)} [data-step="${step}"]`);
     },
-    duplicate(/** @type {Tree} */ { id, title, code, scan }) {
+    duplicate(/** @type {Station} */ { id, title, code, scan }) {
       const own = { id: randomId(), title: title && sw.copyOf(title), code: code === undefined ? code : randomCode() };
       change((tree) => edits.duplicateStation(tree, id, { ...own, scan: scan && randomScanCode() }));
       show(own.id, "input");

@@ -19,7 +19,7 @@ import { moment, w } from "../../words.js";
 
 const indexOfField = (field = "") => Number(/^treasures\[(\d+)\]/.exec(field)?.[1] ?? -1);
 
-/** @param {Tree} station @param {string} role on the route or in the timer */
+/** @param {Station} station @param {string} role on the route or in the timer */
 function summaryOf(station, role) {
   const way = wayOf(station);
   return [
@@ -30,7 +30,7 @@ function summaryOf(station, role) {
     station.picture && sw.short.picture,
     "supply" in station && sw.short.prize,
     station.one_of && sw.short.alternative,
-    Date.parse(station.window?.from) >= 0 && tw.opensAt(moment(station.window.from)),
+    station.window && Date.parse(station.window.from) >= 0 && tw.opensAt(moment(station.window.from)),
     role,
   ]
     .filter(Boolean)
@@ -38,7 +38,7 @@ function summaryOf(station, role) {
 }
 
 /**
- * @param {{ station: Tree, index: number, isLast: boolean, isOpen: boolean, isExample: boolean, role: string,
+ * @param {{ station: Station, index: number, isLast: boolean, isOpen: boolean, isExample: boolean, role: string,
  *           fault: string, actions: { current: Actions }, children?: unknown }} props
  */
 function Card({ station, index, isLast, isOpen, isExample, role, fault, actions, children }) {
@@ -103,7 +103,7 @@ function List({ id, form, actions, examples, showMap }) {
     if (!note) worst.set(index, "error");
     else if (!worst.has(index) && !field?.endsWith(".picture")) worst.set(index, "note");
   }
-  const roleOf = (/** @type {Tree} */ station) => {
+  const roleOf = (/** @type {Station} */ station) => {
     const role = edits.roleOf(hunt, station.id);
     if (role) return tw.roles[role];
     if (station.id === hunt.route?.last) return sw.short.last;
@@ -141,12 +141,14 @@ function List({ id, form, actions, examples, showMap }) {
 /**
  * Says what a click on the map will do.
  *
- * @param {{ hunt: Tree, actions: Actions }} props
+ * @param {{ hunt: Definition, actions: Actions }} props
  */
 function MapHelp({ hunt, actions: { opened, target, undo, takeBack, toggle, show } }) {
   const name = target && nameOf(target, hunt.treasures.indexOf(target));
-  const done = (/** @type {any} */ event) => {
-    event.currentTarget.closest(".map").querySelector(".map-canvas").focus({ preventScroll: true });
+  const done = (/** @type {EventOn} */ event) => {
+    /** @type {HTMLElement | undefined} */ (event.currentTarget.closest(".map")?.querySelector(".map-canvas"))?.focus({
+      preventScroll: true,
+    });
     toggle(opened.id);
   };
   return html`<div class="map-banner">
@@ -160,20 +162,20 @@ function MapHelp({ hunt, actions: { opened, target, undo, takeBack, toggle, show
 /**
  * The ids of the examples that are still as the template made them. Their order, requirements and days do not count.
  *
- * @param {Tree[]} stations
- * @param {Tree[]} examples
+ * @param {Station[]} stations
+ * @param {Station[]} examples
  * @returns {string[]}
  */
 function untouched(stations, examples) {
-  const textOf = (/** @type {Tree} */ station) =>
+  const textOf = (/** @type {Station} */ station) =>
     JSON.stringify({ ...station, requires: undefined, window: undefined });
-  const isExample = (/** @type {Tree} */ station) =>
+  const isExample = (/** @type {Station} */ station) =>
     examples.some((one) => one.id === station.id && textOf(one) === textOf(station));
   return stations.filter(isExample).map(({ id }) => id);
 }
 
 /**
- * @param {Form & { id: string, kind?: import("./station-actions.js").Kind, examples?: Tree[],
+ * @param {Form & { id: string, kind?: import("./station-actions.js").Kind, examples?: Station[],
  *           reveal?: { field?: string } }} props `kind` is what the first station is. Each new `reveal` opens the card
  *   of its field.
  */

@@ -12,7 +12,7 @@ const TIPS_MAX = 3;
 
 export const STORY_KEYS = ["link", "tips", "skip", "after"];
 
-/** @param {Tree} station @param {Tree[]} tips */
+/** @param {Station} station @param {Api.TreasureTip[]} tips */
 const withTips = (station, tips) => merged(station, { tips: tips.length > 0 ? tips : undefined });
 
 /** @param {Card & { at: number, remove: () => void }} props */
@@ -21,9 +21,7 @@ function Tip({ station, path, bind, at, remove }) {
     ...bind("tips", (one, value) =>
       withTips(
         one,
-        one.tips.map((/** @type {Tree} */ tip, /** @type {number} */ i) =>
-          i === at ? merged(tip, { [key]: value }) : tip,
-        ),
+        (one.tips ?? []).map((tip, i) => (i === at ? merged(tip, { [key]: value }) : tip)),
       ),
     ),
     path: [...path, "tips", at, key],
@@ -45,21 +43,21 @@ export function StoryForm(card) {
   const { form, station, path, edit, bind, role } = card;
   const [open, setOpen] = useState(STORY_KEYS.some((key) => key in station));
   const root = useRef(/** @type {HTMLElement | null} */ (null));
-  /** @type {Tree[]} */
   const tips = station.tips ?? [];
-  const setTips = (/** @type {Tree[]} */ next, /** @type {string} */ focus) => {
+  const setTips = (/** @type {Api.TreasureTip[]} */ next, /** @type {string} */ focus) => {
     edit((one) => withTips(one, next));
     requestAnimationFrame(() =>
       /** @type {HTMLElement | null | undefined} */ (root.current?.querySelector(focus))?.focus(),
     );
   };
-  const add = () => setTips([...tips, {}], `[data-field$="tips[${tips.length}].text"] textarea`);
+  const add = () =>
+    setTips([...tips, /** @type {Api.TreasureTip} */ ({})], `[data-field$="tips[${tips.length}].text"] textarea`);
   const remove = (/** @type {number} */ at) =>
     setTips(
       tips.filter((_, i) => i !== at),
       ".add-tip",
     );
-  return html`<details open=${open} ref=${root} onToggle=${(/** @type {any} */ event) => setOpen(event.target.open)}>
+  return html`<details open=${open} ref=${root} onToggle=${(/** @type {Toggle} */ event) => setOpen(event.target.open)}>
     <summary>${qw.story}</summary>
     <div class="fields">
       ${supports.photos && html`<${LinkField} ...${bind("link")} label=${qw.link} help=${qw.linkHelp} />`}
