@@ -22,7 +22,7 @@ function duplicateOf(original, { hunt, title, code }) {
   return original.route ? setAt(copy, ["route", "starts"], undefined) : copy;
 }
 
-/** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
+/** @param {{ id: string, title: string, close: () => void, doer: Notifier }} props */
 export function Duplicate({ id, title, close, doer }) {
   // A second attempt continues with the hunt of the first.
   const [made] = useState({ hunt: "", code: randomCode() });

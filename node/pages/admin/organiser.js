@@ -4,7 +4,7 @@ import { PLACEHOLDER, readQuotas, send } from "./api.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./day/level.js";
 import { photoWords } from "./day/photo-words.js";
 import { OnlyThisMachine, SharedLink } from "./links.js";
-import { Dialog, Trouble } from "./parts.js";
+import { Dialog, Trouble as ErrorMessage } from "./parts.js";
 import { read } from "./publish.js";
 import { huntId } from "./editor/templates.js";
 import { randomCode } from "./tree.js";
@@ -137,7 +137,7 @@ export function InviteOrganiser({ close }) {
   <//>`;
 }
 
-/** @param {{ id: string, title: string, close: () => void, doer: Doer }} props */
+/** @param {{ id: string, title: string, close: () => void, doer: Notifier }} props */
 export function OrganiserLink({ id, title, close, doer }) {
   const [link, setLink] = useState(/** @type {Link | undefined} */ (undefined));
   const [state, setState] = useState(
@@ -167,7 +167,7 @@ export function OrganiserLink({ id, title, close, doer }) {
     ${state?.max && html`<${QuotaField} value=${state.quotas?.players_max ?? state.max} min=${state.max} />`}
     ${state?.max && html`<${PhotosField} value=${state.quotas && (state.quotas.photos_mib ?? 0)} />`}
     ${exists && html`<p><button type="button" class="danger" onClick=${revoke}>${w.revoke}</button></p>`}
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
   <//>`;
 }
 

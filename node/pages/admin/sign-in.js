@@ -1,6 +1,6 @@
 /** What /admin shows instead of its pages when a token is missing or rejected. */
 import { html, useEffect, useState } from "../vendor/preact.js";
-import { Trouble } from "./parts.js";
+import { Trouble as ErrorMessage } from "./parts.js";
 import { deskOf, organiserOf, scannedVoucher, signIn, signature, token } from "./session.js";
 import { w } from "./words.js";
 import { ask, nodesInTurn } from "../shared/cluster.js";
@@ -75,7 +75,7 @@ export function LinkRejected({ refusal, again }) {
     ${
       invalid
         ? html`<p role="alert">${deskOf() ? w.deskInvalidHelp : w.linkInvalidHelp}</p>`
-        : html`<${Trouble} trouble=${refusal} />
+        : html`<${ErrorMessage} trouble=${refusal} />
             <p>${w.outage.waitingHelp}</p>`
     }
     <p class="buttons">

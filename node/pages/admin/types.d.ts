@@ -2,7 +2,7 @@
 /** Only for day/player.js. */
 type Tree = Definition;
 type Refusal = import("./api.js").Refusal;
-type Doer = import("./parts.js").Doer;
+type Notifier = import("./parts.js").Doer;
 type Day = import("./day/day.js").Day;
 type Form = import("./editor/fields.js").Form;
 type Fault = import("./editor/faults.js").Fault;

@@ -1,7 +1,7 @@
 /** The dialog that bans everyone who joined in a period. */
 import { html, useState } from "../../vendor/preact.js";
 import { correct } from "../api.js";
-import { Dialog, Reason, Trouble } from "../parts.js";
+import { Dialog, Reason, Trouble as ErrorMessage } from "../parts.js";
 import { w } from "../words.js";
 
 /** The period that the dialog suggests ends now, and is this long. */
@@ -14,7 +14,7 @@ function localTime(/** @type {number} */ ms) {
 
 /**
  * Bans only as many players as the organiser has seen counted. If the count has changed since, it asks again.
- * @param {{ hunt: string, close: () => void, doer: Doer }} props
+ * @param {{ hunt: string, close: () => void, doer: Notifier }} props
  */
 export function BanPeriod({ hunt, close, doer }) {
   const [period, setPeriod] = useState(() => ({ from: localTime(Date.now() - PERIOD_MS), to: localTime(Date.now()) }));
@@ -52,7 +52,7 @@ export function BanPeriod({ hunt, close, doer }) {
     ${field("from", w.joinedFrom)} ${field("to", w.joinedTo)}
     <${Reason} />
     <p><button type="button" onClick=${() => dryRun().catch(setTrouble)}>${w.countPlayers}</button></p>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     <p role="status"><strong>${count !== undefined && w.wouldBan(count)}</strong></p>
   <//>`;
 }

@@ -6,7 +6,7 @@ import { amend } from "./ending.js";
 import { WRONG_ANSWERS_MAX, canBackdate, readWrongAnswers } from "./grants.js";
 import { LateAnswers } from "./late-answers.js";
 import { ROWS, usePager } from "./pager.js";
-import { Badge, Trouble } from "../parts.js";
+import { Badge, Trouble as ErrorMessage } from "../parts.js";
 import { Names, Typed } from "./quoted.js";
 import {
   ANSWERS_MAX,
@@ -187,7 +187,7 @@ export function ByStation({ roster, events, ...day }) {
   const pages = usePages(hunt.hunt, stamps, (id) => `treasures/${id}/finders?limit=1000`);
   // The finders include banned players.
   const players = roster?.complete ? new Set(roster.people.map((one) => one.player)) : undefined;
-  return html`<${Trouble} trouble=${trouble} />
+  return html`<${ErrorMessage} trouble=${trouble} />
     ${wrong && html`<${KeepAnswers} ...${day} />`}
     ${wrong?.full && file.keep_answers && html`<p class="advice obstacle">${w.answersFull}</p>`}
     ${wrong?.complete === false && html`<p class="advice">${w.firstAnswers(WRONG_ANSWERS_MAX)}</p>`}

@@ -17,7 +17,7 @@ const isTransient = (/** @type {Refusal} */ error) =>
  *
  * @param {string} id
  * @param {{ missing_ranges?: number[] }} response To the change of the end.
- * @param {Doer} doer
+ * @param {Notifier} doer
  */
 export async function confirmEnd(id, response, doer) {
   const wait = { missing: response.missing_ranges?.length ?? 0 };

@@ -2,7 +2,7 @@
 import { html, useEffect, useRef } from "../../vendor/preact.js";
 import { organiserOf, readInfo, readQuota, send } from "../api.js";
 import { Announcement, Dock } from "./dock.js";
-import { Trouble, usePolled } from "../parts.js";
+import { Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { hasPrizes } from "./progress-rules.js";
 import { read } from "../publish.js";
 import { t } from "../team-rules.js";
@@ -18,7 +18,7 @@ import { isFrozen, isPartial } from "../../shared/hunt-model.js";
  * @property {Api.Leaderboard} [board] With only its first entry.
  * @property {number} [quota] An organiser's limit on `join.max`.
  * @property {() => Promise<void>} again Reads the hunt at once.
- * @property {Doer} doer
+ * @property {Notifier} doer
  */
 
 const HUNT_MS = 3000;
@@ -89,7 +89,7 @@ export function Frame({ id, section, doer, heading, body }) {
   return html`<div class="day">
     ${heading(hunt, file)} ${hunt && html`<${Dock} ...${{ hunt, file, section, frozen, again, doer }} />`}
     <div class="notices">
-      <${Trouble} trouble=${trouble} />
+      <${ErrorMessage} trouble=${trouble} />
       ${isPartial(board) && html`<p class="trouble" role="status">${w.playersMissing}</p>`}
       ${frozen && showsRanks && html`<${FreezeNotice} hunt=${hunt} />`}
       ${hunt?.message && html`<${Announcement} ...${{ hunt, again, doer }} />`}

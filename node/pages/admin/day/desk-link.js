@@ -19,7 +19,7 @@ function durationOf(/** @type {number} */ hours) {
   return count.toLocaleString(language, { style: "unit", unit, unitDisplay: "long" });
 }
 
-/** @param {{ id: string, doer: Doer, close: () => void }} props */
+/** @param {{ id: string, doer: Notifier, close: () => void }} props */
 function DeskLinkDialog({ id, doer, close }) {
   const canEnd = useLevel() >= LEVEL_GIFTS;
   const [ending, setEnding] = useState(false);
@@ -59,7 +59,7 @@ function DeskLinkDialog({ id, doer, close }) {
   <//>`;
 }
 
-/** @param {{ id: string, doer: Doer }} props `id` is the hunt's. */
+/** @param {{ id: string, doer: Notifier }} props `id` is the hunt's. */
 export function DeskLink({ id, doer }) {
   const [open, setOpen] = useState(false);
   if (useLevel() < LEVEL_EVENT_DAY) return null;

@@ -57,7 +57,7 @@ function LookedUp({ id, code, handing }) {
   />`;
 }
 
-/** @param {{ id: string, code: string, doer: Doer, again: () => void }} props `code` is that of a voucher's link. */
+/** @param {{ id: string, code: string, doer: Notifier, again: () => void }} props `code` is from a voucher's link. */
 export function Desk({ id, code: linked, doer, again }) {
   const [text, setText] = useState(linked);
   const field = useRef(/** @type {HTMLInputElement | null} */ (null));

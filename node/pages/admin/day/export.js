@@ -3,7 +3,7 @@ import { html, useEffect, useMemo, useRef, useState } from "../../vendor/preact.
 import { csvFile, readResults } from "./csv.js";
 import { readWrongAnswers } from "./grants.js";
 import { Handovers } from "./handovers.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { useHasPhotos } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
 import { readRanked } from "./roster.js";
@@ -112,7 +112,7 @@ export function Export(day) {
       ${results?.final === false && html`<p class="caution">${w.filesNotFinal(clock(results.time))}</p>`}
     </div>
     ${busy && html`<progress value=${share} aria-label=${w.preparing}></progress>`}
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     <details open=${isOpen} onToggle=${toggle}>
       <summary>${w.forAudits}</summary>
       <p>${w.forAuditsHelp}</p>

@@ -25,7 +25,7 @@ export const whenAndWho = (/** @type {Handover} */ { time_ms, by }) =>
 
 /**
  * @param {import("./handovers.js").Handovers} handovers
- * @param {Doer} doer
+ * @param {Notifier} doer
  * @param {Win[]} [wins] All winners, if the page has them.
  * @param {(win: Win) => void} [handed] Called for a handover that this page has made.
  */

@@ -4,7 +4,7 @@ import { useFollowing } from "./day.js";
 import { WRONG_ANSWERS_MAX, grantAll, readWrongAnswers } from "./grants.js";
 import { LEVEL_EVENT_DAY, LEVEL_GIFTS, useLevel } from "./level.js";
 import { usePager } from "./pager.js";
-import { Badge, Dialog, Trouble } from "../parts.js";
+import { Badge, Dialog, Trouble as ErrorMessage } from "../parts.js";
 import { Typed } from "./quoted.js";
 import { rescueWords as w } from "./rescue-words.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
@@ -66,7 +66,7 @@ export function LateAnswers({ roster, ...day }) {
   const [settled, setSettled] = useState(/** @type {Set<string>} */ (new Set()));
   const [asked, ask] = useState(/** @type {WrongAnswer[] | undefined} */ (undefined));
   const { first, inView, list, pager } = usePager(answers);
-  if (answers.length === 0 || !roster) return html`<${Trouble} trouble=${trouble} />`;
+  if (answers.length === 0 || !roster) return html`<${ErrorMessage} trouble=${trouble} />`;
   const held = new Set(
     roster.people.flatMap(({ player, found = [] }) => found.map((treasure) => keyOf({ player, treasure }))),
   );
@@ -100,7 +100,7 @@ export function LateAnswers({ roster, ...day }) {
     <h3 id="late-answers">${w.arrivedLate(answers.length)}</h3>
     <p>${w.lateHelp}</p>
     ${day.file.solutions && level < LEVEL_GIFTS && html`<p class="caution">${w.lateAfterRelease}</p>`}
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${!complete && html`<p class="advice">${w.firstLateAnswers(WRONG_ANSWERS_MAX)}</p>`}
     ${right.length > 1 && html`<p class="buttons"><button class="main" onClick=${() => ask(right)}>${w.countRight(right.length)}</button></p>`}
     <ul class="wrong-answers" role="list" tabindex="-1" ref=${list}>

@@ -1,7 +1,7 @@
 /** The card that shows who has joined while the hunt waits for its start. */
 import { html } from "../../vendor/preact.js";
 import { ShowLobby } from "./joining.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { useRoster } from "./roster.js";
 import { t } from "../team-rules.js";
 import { currentTeams } from "../teams.js";
@@ -25,7 +25,7 @@ export function Lobby(day) {
     </li>`;
   return html`<section class="card" aria-labelledby="arrivals">
     <h2 id="arrivals">${t.arrivals} <span class="quiet">${roster && number(joined)}</span></h2>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     <p>${roster && joined === 0 && t.nobodyYet} ${t.arrivalsHelp}</p>
     <ul class="arrivals" role="list">
       ${namesOf(shown).map(entry)}

@@ -2,7 +2,7 @@
 import { html, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { BanPeriod } from "./ban-period.js";
-import { Badge, Trouble, usePolled } from "../parts.js";
+import { Badge, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { Ban } from "./player.js";
 import { clock, number, w } from "../words.js";
 import { namesOf } from "../../shared/names.js";
@@ -51,7 +51,7 @@ function Table({ hunt, rows, ban }) {
   </div>`;
 }
 
-/** @param {{ hunt: string, file?: Definition, joinable?: boolean, doer: Doer }} props */
+/** @param {{ hunt: string, file?: Definition, joinable?: boolean, doer: Notifier }} props */
 export function Misses({ hunt, file, joinable, doer }) {
   const [banning, setBanning] = useState(false);
   const [order, setOrder] = useState("");
@@ -79,7 +79,7 @@ export function Misses({ hunt, file, joinable, doer }) {
           </button>`,
       )}
     </p>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${rows?.length === 0 && html`<p class="quiet">${w.nobodyFound}</p>`}
     ${rows !== undefined && rows.length > 0 && html`<${Table} ...${{ hunt, rows }} ban=${accuse} />`}
     ${joinable && html`<p class="buttons"><button onClick=${() => setBanning(true)}>${w.banPeriod}…</button></p>`}

@@ -2,7 +2,7 @@
 import { html, useEffect, useRef, useState } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
-import { Dialog, Trouble, usePolled } from "../parts.js";
+import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { search } from "./roster.js";
 import { give, readPrize } from "./runner-up.js";
 import { TeamMessage, reasonIn } from "./team-message.js";
@@ -15,7 +15,7 @@ import { language, wordsOf } from "../../shared/words.js";
 /**
  * @typedef {import("./runner-up.js").Heir} Heir
  * @typedef {import("./runner-up.js").Prize} Prize
- * @typedef {{ hunt: string, treasure: string, again?: () => unknown, close: () => void, doer: Doer }} Props
+ * @typedef {{ hunt: string, treasure: string, again?: () => unknown, close: () => void, doer: Notifier }} Props
  */
 
 /** @type {typeof import("./words/finale-en.js").default} */
@@ -65,7 +65,7 @@ function HeirMenu({ hunt, prize: { forAnyone, runnersUp, holders }, heir, choose
         ${group(w.gift.others, false)}
       </select>
     </label>
-    <${Trouble} trouble=${trouble} />`;
+    <${ErrorMessage} trouble=${trouble} />`;
 }
 
 /**
@@ -159,7 +159,7 @@ export function Give(props) {
     ready=${!obstacle}
     ...${{ close, act }}
   >
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     <div role="status">
       ${obstacle ? html`<p>${obstacle}</p>` : waiting && html`<p class="advice waiting">${w.gift.awaitingVoid}</p>`}
     </div>

@@ -1,6 +1,6 @@
 /** The card that downloads a hunt's photos as zip files. They are built in the browser, one at a time. */
 import { html, useEffect, useRef, useState } from "../../vendor/preact.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { fetchPhoto, newLanes, readPhotos } from "./photo-requests.js";
 import { MISSING_FILE, partsOf, sortPhotos, withNames } from "./photo-rules.js";
 import { photoWords as w } from "./photo-words.js";
@@ -90,6 +90,6 @@ export function PhotoDownload({ hunt: { hunt: id }, file }) {
       }
     </div>
     ${busy && html`<progress value=${share} aria-label=${w.preparing}></progress>`}
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
   </section>`;
 }

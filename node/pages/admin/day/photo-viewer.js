@@ -1,6 +1,6 @@
 /** The dialogs that show photos at full size: the viewer, with Bonus, Reject and Pick, and the slideshow. */
 import { html, useEffect, useLayoutEffect, useRef, useState } from "../../vendor/preact.js";
-import { Badge, Dialog, Trouble, usePolled } from "../parts.js";
+import { Badge, Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { Picture, usePhoto } from "./photo-picture.js";
 import { giveBonus, readReview, rejectPhoto, withdrawBonus } from "./photo-requests.js";
 import { photoWords as w } from "./photo-words.js";
@@ -76,7 +76,7 @@ function Bonus({ hunt, photo, points, setPoints }) {
         ${bonus === undefined ? w.giveBonus : w.withdrawBonus}
       </button>
     </form>
-    <${Trouble} trouble=${trouble ?? review.trouble} />`;
+    <${ErrorMessage} trouble=${trouble ?? review.trouble} />`;
 }
 
 /** @param {{ hunt: string, photo: NamedPhoto, rejected: (photo: NamedPhoto) => void, close: () => void }} props */

@@ -3,7 +3,7 @@ import { html, useRef, useState } from "../../vendor/preact.js";
 import { useEvents } from "./activity.js";
 import { useFollowing } from "./day.js";
 import { usePager } from "./pager.js";
-import { Badge, Dialog, Trouble } from "../parts.js";
+import { Badge, Dialog, Trouble as ErrorMessage } from "../parts.js";
 import { PhotoDownload } from "./photo-download.js";
 import { useMarks } from "./photo-marks.js";
 import { Picture, usePhoto } from "./photo-picture.js";
@@ -143,7 +143,7 @@ export function Photos(day) {
     <${Grid} ...${{ hunt, photos, order, marks }} open=${show} />`;
   return html`<section class="card gallery" aria-labelledby="photos">
       <h2 id="photos">${list ? w.count(photos.length) : w.photos}</h2>
-      <${Trouble} trouble=${trouble} />
+      <${ErrorMessage} trouble=${trouble} />
       ${list && html`<${Summary} photos=${photos} quota=${list.quota} throttled=${list.throttled} />`}
       ${photos.length > 0 ? gallery : list && html`<p>${w.none}</p>`}
     </section>

@@ -7,7 +7,7 @@ import { describeDivision, useDivisionFilter } from "./divisions.js";
 import { LEVEL_EVENT_DAY, useLevel } from "./level.js";
 import { Misses } from "./misses.js";
 import { usePager } from "./pager.js";
-import { Badge, Trouble } from "../parts.js";
+import { Badge, Trouble as ErrorMessage } from "../parts.js";
 import { STUCK_MINUTES, isStuck, rowsOf, tallyOf } from "./progress-rules.js";
 import { describeFinds, nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
@@ -184,7 +184,7 @@ function Standings({ roster: { people, complete }, searchable, ...props }) {
       </label>
       ${complete ? menu : html`<button>${w.search}</button>`}
     </form>
-    <${Trouble} trouble=${found?.trouble} />
+    <${ErrorMessage} trouble=${found?.trouble} />
     ${complete && html`<p class="order">${order(false, t.byRank)}${order(true, t.byWait)}</p>`}`;
   return html`${searchable && controls}
     <p role="status" class=${stuck > 0 ? "trouble" : "quiet"}>${status()}</p>
@@ -228,7 +228,7 @@ export function Progress({ byStation = false, ...day }) {
           ${link("progress", !byStation, rescueWords.by[nounOf(day.file)])}
           ${link("stations", byStation, rescueWords.by.station)}
         </p>
-        <${Trouble} trouble=${trouble} />
+        <${ErrorMessage} trouble=${trouble} />
         ${
           byStation
             ? html`<h2 id="progress">${rescueWords.stations}</h2>

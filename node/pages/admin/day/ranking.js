@@ -3,7 +3,7 @@ import { html } from "../../vendor/preact.js";
 import { send } from "../api.js";
 import { useFollowing } from "./day.js";
 import { describeDivision, useDivisionFilter } from "./divisions.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { number, w as admin } from "../words.js";
 import { durationText } from "../../shared/duration.js";
 import { TeamEmblem } from "../../shared/emblem.js";
@@ -33,7 +33,7 @@ export function Ranking({ hunt, file, board }) {
   return html`<section class="card ranking" aria-labelledby="ranking-title">
     <h2 id="ranking-title">${w.sheets.ranking}</h2>
     ${menu}
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     <p class="quiet" role="status">
       ${!value ? w.loading : entries.length === 0 ? w.noPoints : isFinal ? w.final : w.notFinal}
     </p>

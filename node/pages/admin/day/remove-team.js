@@ -42,7 +42,7 @@ export async function removeTeam(hunt, player) {
 
 /**
  * @param {{ hunt: string, file?: Definition, team: { player: string, name?: string, won?: string[] },
- *   noun?: "team" | "player", again: () => unknown, doer: Doer, close: () => void }} props
+ *   noun?: "team" | "player", again: () => unknown, doer: Notifier, close: () => void }} props
  *   `again` is called once the team is removed.
  */
 export function RemoveTeam({ hunt, file, team, noun = "team", again, doer, close }) {

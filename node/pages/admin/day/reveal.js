@@ -7,7 +7,7 @@ import { amend, readClockAhead } from "./ending.js";
 import { finalityOf } from "./finality.js";
 import { LateAnswersLink } from "./late-answers.js";
 import { LEVEL_EVENT_DAY, LEVEL_LATE_CLAIMS, useLevel } from "./level.js";
-import { Dialog, Trouble, usePolled } from "../parts.js";
+import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { useMarks } from "./photo-marks.js";
 import { useHasPhotos } from "./photo-warning.js";
 import { photoWords } from "./photo-words.js";
@@ -281,7 +281,7 @@ export function Reveal(props) {
       <p role="status">${texts.freeze}</p>
       ${!frozen && html`<p class="buttons">${button(w.freeze, freeze)}</p>`}
     </details>
-    <${Trouble} trouble=${list.trouble} />
+    <${ErrorMessage} trouble=${list.trouble} />
     ${asked === "end" && html`<${End} ...${all} frozen=${frozen} />`}
     ${asked === "final" && html`<${StopWaiting} ...${all} notBack=${notBack} />`}
     ${asked === "solutions" && html`<${Release} ...${all} />`}

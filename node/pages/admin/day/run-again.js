@@ -3,7 +3,7 @@ import { html, useState } from "../../vendor/preact.js";
 import { changeHunt, readInfo, readLevel } from "../api.js";
 import { hadLobby, hasPendingTeams, restoreTeams, saveForNextRun } from "./kept-teams.js";
 import { LEVEL_EVENT_DAY } from "./level.js";
-import { Dialog, Trouble, usePolled } from "../parts.js";
+import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { PhotoWarning } from "./photo-warning.js";
 import { read } from "../publish.js";
 import { rescueWords } from "./rescue-words.js";
@@ -118,7 +118,7 @@ function Confirm({ hunt, file, board, again, doer, close }) {
         <input type="checkbox" name="lobby" defaultChecked=${offer.hadLobby} /> ${rescueWords.waitAgain}
       </label>`
     }
-    ${!ready && html`<${Trouble} trouble=${trouble} />`}
+    ${!ready && html`<${ErrorMessage} trouble=${trouble} />`}
   <//>`;
 }
 

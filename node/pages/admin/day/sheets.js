@@ -4,7 +4,7 @@ import { send } from "../api.js";
 import { useDivisionFilter } from "./divisions.js";
 import { Joining } from "./joining.js";
 import { OnlyThisMachine, cardLink, joinLink, playLink, typedAddress, useEntersByCode } from "../links.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { rescueWords } from "./rescue-words.js";
 import { TeamStatus, firstTitleOf, useTeams } from "./team-list.js";
 import { roleOf } from "./timer-rules.js";
@@ -76,7 +76,7 @@ export function Sheet({ hunt, file, title, help, pages, children }) {
       <h2 id="sheet" tabindex="-1" ref=${heading}>${title}</h2>
       <p>${help}</p>
       <${OnlyThisMachine} />
-      <${Trouble} trouble=${trouble} />
+      <${ErrorMessage} trouble=${trouble} />
       ${children}
       <p class="buttons">
         <button class="main" disabled=${!ready} onClick=${() => print()}>${t.print}</button>

@@ -4,7 +4,7 @@ import { send } from "../api.js";
 import { useDivisionFilter } from "./divisions.js";
 import { Places, StillOpen } from "./joining.js";
 import { SharedLink, TypedCode, cardLink } from "../links.js";
-import { Dialog, Trouble, usePolled } from "../parts.js";
+import { Dialog, Trouble as ErrorMessage, usePolled } from "../parts.js";
 import { RemoveTeam } from "./remove-team.js";
 import { nounOf } from "./rescue.js";
 import { rescueWords } from "./rescue-words.js";
@@ -156,7 +156,7 @@ export function Card({ hunt, team, close }) {
   const print = async () => void (location.hash = `#/hunt/${hunt.hunt}/team-cards=${team.player}`);
   return html`<${Dialog} key="card" title=${t.cardOf(name)} label=${t.print} close=${close} act=${print}>
     <p>${step === "replaced" ? html`<strong>${t.isReplaced}</strong>` : t.cardHelp}</p>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${
       card &&
       !trouble &&
@@ -226,7 +226,7 @@ function List({ hunt, file, again, doer, teams: everyone, usable }) {
  */
 export const TeamStatus = ({ hunt, waiting, unspread, trouble, failure }) =>
   html`<div role="status">${waiting && html`<p class="advice waiting">${waiting}</p>`}</div>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${failure && html`<p class="trouble" role="alert">${failure.message}</p>`}
     ${
       !waiting &&

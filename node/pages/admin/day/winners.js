@@ -5,7 +5,7 @@ import { HandOverButton, useHanding, whenAndWho } from "./handing.js";
 import { Handovers } from "./handovers.js";
 import { LEVEL_GIFTS, useLevel } from "./level.js";
 import { pagesOf } from "../lists.js";
-import { Badge, Trouble } from "../parts.js";
+import { Badge, Trouble as ErrorMessage } from "../parts.js";
 import { Give, useCanPassOn } from "./pass-on.js";
 import { Void } from "./player.js";
 import { hasPrizes } from "./progress-rules.js";
@@ -208,7 +208,7 @@ export function Winners({ code: linked = "", ...day }) {
       <h2 id="winners-title">${w.winners}</h2>
       ${hasVouchers && html`<${DeskLink} id=${hunt.hunt} doer=${doer} />`}
     </header>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${!wins && !trouble && html`<p class="quiet">${w.loading}</p>`}
     ${wins?.length === 0 && html`<p class="quiet">${w.noWinners}</p>`}
     ${wins && !text && html`<${FreeUnits} ...${{ file, wins, askToGive }} />`}

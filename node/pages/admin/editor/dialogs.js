@@ -14,7 +14,7 @@ import { dropAllWork } from "../unfinished.js";
 import { Changes } from "./verdict.js";
 import { w } from "../words.js";
 
-/** @param {{ id: string, file?: Definition, close: () => void, doer: Doer }} props */
+/** @param {{ id: string, file?: Definition, close: () => void, doer: Notifier }} props */
 function Delete({ id, file, close, doer }) {
   const [typed, type] = useState("");
   const act = async () => {
@@ -114,7 +114,7 @@ export function Alerts({ huntFile: { draft, stored, saved, stale }, checked, bus
   ${stale && stored.hunt && checked && html`<div class="card"><${Changes} ...${{ stored, checked }} /></div>`}`;
 }
 
-/** @param {{ huntFile: HuntFile, doer: Doer }} props */
+/** @param {{ huntFile: HuntFile, doer: Notifier }} props */
 export function DraftActions({ huntFile, doer }) {
   const { id, draft, stored, saved, stale, discard, reopen } = huntFile;
   const [asked, ask] = useState("");

@@ -1,6 +1,6 @@
 /** The editor's preview: /play in a frame the size of a phone, and the controls that stand in for the world. */
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from "../../vendor/preact.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { PreviewGame } from "./preview-game.js";
 import { numberedName } from "./stations/words.js";
 import { moment, w } from "../words.js";
@@ -161,7 +161,7 @@ export function Preview({ id, hunt, close }) {
     <div class="preview-head">
       <h2 id="preview-title">${words.title}</h2>
       <button onClick=${dismiss}>${w.close}</button>
-      ${tooLong ? html`<p class="trouble" role="alert">${words.tooLong}</p>` : html`<${Trouble} trouble=${trouble} />`}
+      ${tooLong ? html`<p class="trouble" role="alert">${words.tooLong}</p>` : html`<${ErrorMessage} trouble=${trouble} />`}
       ${!running && !trouble && html`<p class="quiet" role="status">${words.loading}</p>`}
       ${trouble && !game.played && html`<button onClick=${() => game.play().catch(() => {})}>${words.retry}</button>`}
     </div>

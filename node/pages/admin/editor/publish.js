@@ -130,7 +130,7 @@ function outcomeOf({ version, merged }, first, seconds, before) {
  * hunt, and whether the other ranges have it already.
  *
  * @param {HuntFile} huntFile
- * @param {Doer} doer
+ * @param {Notifier} doer
  */
 export function usePublishing(huntFile, doer) {
   const { id, stored, store, draft, update, isOpen, placeholder } = huntFile;

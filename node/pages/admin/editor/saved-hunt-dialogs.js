@@ -5,7 +5,7 @@ import { Choice } from "./choice.js";
 import { SavedFile } from "../day/saved-file.js";
 import { hasDraft } from "./draft.js";
 import { ChooseFile } from "./import/import.js";
-import { Dialog, Trouble } from "../parts.js";
+import { Dialog, Trouble as ErrorMessage } from "../parts.js";
 import { read } from "../publish.js";
 import { packDraft, packPublished, storeAsDraft, unpack } from "./saved-hunt.js";
 import { savedWords as w } from "./words.js";
@@ -32,7 +32,7 @@ export function DownloadButton({ id, pack = () => packPublished(id) }) {
     <div role="status">
       ${busy && html`<p>${w.packing}</p>`} ${blob && html`<p><${SavedFile} blob=${blob} name="${id}.zip" /></p>`}
     </div>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
   </div>`;
 }
 
@@ -67,8 +67,8 @@ function useSaved(id, file) {
 }
 
 /**
- * @typedef {{ id: string, opened?: () => void, doer: Doer }} Opening `id` is the hunt whose draft it becomes. With "",
- *   the administrator chooses. `opened` is for an editor that is open already.
+ * @typedef {{ id: string, opened?: () => void, doer: Notifier }} Opening `id` is the hunt whose draft it becomes.
+ *   With "", the administrator chooses. `opened` is for an editor that is open already.
  */
 
 /** @param {Opening & { file: File, close: () => void }} props */
@@ -95,7 +95,7 @@ function OpenDialog({ id, opened, doer, file, close }) {
     </p>`;
   return html`<${Dialog} title=${w.open} label=${w.openAsDraft} ready=${saved !== undefined} ...${{ close, act }}>
     <div role="status">${saved ? summary() : !trouble && html`<p>${w.reading}</p>`}</div>
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${saved && !id && html`<${Choice} legend=${w.openAs} value=${how} ...${{ options, helps, choose }} />`}
     ${saved && id && html`<p>${tree.hunt === id ? w.sameCode : w.newCode}</p>`}
     ${saved && target && present && !isPlaceholder(present) && html`<p class="caution">${w.replacesHunt}</p>`}

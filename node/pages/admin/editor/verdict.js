@@ -4,7 +4,7 @@ import { e } from "./words.js";
 import { PositionNeedsHttps } from "../links.js";
 import { EditorMap } from "./stations/map.js";
 import { needsPlace } from "./stations/places.js";
-import { Trouble } from "../parts.js";
+import { Trouble as ErrorMessage } from "../parts.js";
 import { titlesOf } from "../publish.js";
 import { treasureName, w } from "../words.js";
 import { differences } from "../yaml.js";
@@ -97,7 +97,7 @@ function Valid({ stored, stale, checked, go, pick }) {
  */
 export const Verdict = ({ stored, stale, verdict: { checked, faults, trouble }, go, pick }) =>
   html`<div id="verdict" aria-live="polite">
-    <${Trouble} trouble=${trouble} />
+    <${ErrorMessage} trouble=${trouble} />
     ${
       faults.length > 0 &&
       html`<h2>${e.faults(faults.length)}</h2>
