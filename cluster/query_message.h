@@ -16,36 +16,36 @@
 #define LIST_END ((struct list_position){UINT64_MAX, RANGES_MAX})
 
 /* One more than a page, to detect whether another page follows. */
-#define ASK_LIMIT_MAX (QUERY_LIMIT_MAX + 1)
+#define SCATTER_LIMIT_MAX (QUERY_LIMIT_MAX + 1)
 
-enum ask_kind {
-    ASK_SETTLED = 1,       /* the ranges' settlement progress */
-    ASK_AWARDS = 2,        /* the winners up to that point */
-    ASK_BOARD_ENTRY = 3,   /* a player's current board entry */
-    ASK_AROUND = 4,        /* the neighbours of that entry */
-    ASK_PLAYERS = 5,       /* the list of players */
-    ASK_FINDERS = 6,       /* the claims on a treasure */
-    ASK_EVENTS = 7,        /* what has happened since; from LEVEL_EVENTS on */
-    ASK_USAGE = 8,         /* what each hunt uses; from LEVEL_USAGE on */
-    ASK_WRONG_ANSWERS = 9, /* from LEVEL_QUESTIONS on */
-    ASK_PHOTOS = 10,       /* from LEVEL_PHOTOS on */
+enum scatter_kind {
+    SCATTER_SETTLED = 1,       /* the ranges' settlement progress */
+    SCATTER_AWARDS = 2,        /* the winners up to that point */
+    SCATTER_BOARD_ENTRY = 3,   /* a player's current board entry */
+    SCATTER_AROUND = 4,        /* the neighbours of that entry */
+    SCATTER_PLAYERS = 5,       /* the list of players */
+    SCATTER_FINDERS = 6,       /* the claims on a treasure */
+    SCATTER_EVENTS = 7,        /* what has happened since; from LEVEL_EVENTS on */
+    SCATTER_USAGE = 8,         /* what each hunt uses; from LEVEL_USAGE on */
+    SCATTER_WRONG_ANSWERS = 9, /* from LEVEL_QUESTIONS on */
+    SCATTER_PHOTOS = 10,       /* from LEVEL_PHOTOS on */
 };
 
 /* Returns true if the response is a list of rows in stamp order. */
-static inline bool ask_is_list(enum ask_kind kind)
+static inline bool scatter_is_list(enum scatter_kind kind)
 {
-    return kind == ASK_PLAYERS || kind == ASK_FINDERS || kind == ASK_WRONG_ANSWERS ||
-           kind == ASK_PHOTOS;
+    return kind == SCATTER_PLAYERS || kind == SCATTER_FINDERS || kind == SCATTER_WRONG_ANSWERS ||
+           kind == SCATTER_PHOTOS;
 }
 
 /* The most neighbours in a response, on both sides together: a page, and a few to spare. */
-#define NEIGHBOURS_MAX (ASK_LIMIT_MAX + 2)
+#define NEIGHBOURS_MAX (SCATTER_LIMIT_MAX + 2)
 
 /* The limit on treasures over all rows of a response. It exceeds what one player can have. */
 #define LIST_TREASURES_MAX 16384
 
 /* The limit on list_line_extra_bytes() over all rows of a response. Only long names reach it. */
-#define LIST_EXTRA_BYTES_MAX (ASK_LIMIT_MAX * PLAYER_NAME_BYTES_MAX)
+#define LIST_EXTRA_BYTES_MAX (SCATTER_LIMIT_MAX * PLAYER_NAME_BYTES_MAX)
 
 /* Returns the encoded size of a row's name, division and timer. */
 static inline size_t list_line_extra_bytes(const struct list_line *line)
@@ -58,10 +58,10 @@ static inline size_t list_line_extra_bytes(const struct list_line *line)
 /* A request to the presumed leader of `ranges`. */
 struct query_message {
     uint64_t number; /* the request id, echoed in the response */
-    enum ask_kind kind;
+    enum scatter_kind kind;
     struct range_set ranges;
     uint16_t hunt;
-    uint32_t limit; /* per list; 1 to ASK_LIMIT_MAX */
+    uint32_t limit; /* per list; 1 to SCATTER_LIMIT_MAX */
     /* AWARDS: winners after this position, from epochs before `settled_next`. */
     struct engine_award_position after;
     uint64_t settled_next;
@@ -99,7 +99,7 @@ struct neighbour {
 /* The combined response of those requested ranges that the responder can serve. */
 struct query_reply_message {
     uint64_t number;
-    enum ask_kind kind;
+    enum scatter_kind kind;
     struct range_set ranges;
     uint64_t behind_since_ms; /* the earliest cluster_behind_since_ms, or 0 */
     uint64_t settled_next;    /* SETTLED: all earlier epochs are settled */

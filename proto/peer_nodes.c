@@ -102,8 +102,8 @@ static bool read_gossip(struct message *message, struct arena *arena, struct rea
     return gossip_read(gossip, arena, (struct gossip_bytes){data, bytes}) == STATUS_OK;
 }
 
-#define LEVEL_ASKS     1
-#define LEVEL_LEFT_OUT 2
+#define LEVEL_REQUESTED 1
+#define LEVEL_LEFT_OUT  2
 
 /* u64 node, u64 boot, u8 known, u8 marked, u8 flags (1 asks, 2 left out), u8 mark, then the level
  * command: u64 stamp, u8 wish, u8 level, u64 until, u8 count, each: u64 node */
@@ -113,8 +113,8 @@ static void write_level(const struct level_message *level, struct writer *writer
     put_u64(writer, level->boot);
     put_u8(writer, (uint8_t)level->known);
     put_u8(writer, (uint8_t)level->marked);
-    put_u8(writer,
-           (uint8_t)((level->asks ? LEVEL_ASKS : 0) | (level->left_out ? LEVEL_LEFT_OUT : 0)));
+    put_u8(writer, (uint8_t)((level->requests ? LEVEL_REQUESTED : 0) |
+                             (level->left_out ? LEVEL_LEFT_OUT : 0)));
     put_u8(writer, (uint8_t)level->mark);
     put_u64(writer, level->command->stamp);
     put_u8(writer, (uint8_t)level->command->mode);
@@ -134,7 +134,7 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     level->known = take_u8(reader);
     level->marked = take_u8(reader);
     const uint8_t flags = take_u8(reader);
-    level->asks = (flags & LEVEL_ASKS) != 0;
+    level->requests = (flags & LEVEL_REQUESTED) != 0;
     level->left_out = (flags & LEVEL_LEFT_OUT) != 0;
     level->mark = take_u8(reader);
     command->stamp = take_u64(reader);
@@ -143,7 +143,7 @@ static bool read_level(struct level_message *level, struct arena *arena, struct 
     command->level = take_u8(reader);
     command->until_us = take_u64(reader);
     command->without_count = take_u8(reader);
-    if (level->node == 0 || level->known == 0 || flags > (LEVEL_ASKS | LEVEL_LEFT_OUT) ||
+    if (level->node == 0 || level->known == 0 || flags > (LEVEL_REQUESTED | LEVEL_LEFT_OUT) ||
         mode > LEVEL_RAISE || command->without_count > NODES_MAX)
         return false;
     for (uint32_t i = 0; i < command->without_count; i++)

@@ -11,7 +11,7 @@
 #define WINNER_BYTES_MIN 60
 
 _Static_assert(REPLY_HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
-                       ASK_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
+                       SCATTER_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "an awards reply must fit into one frame (a tagged winner has no name)");
 
@@ -47,7 +47,7 @@ bool peer_treasures_read(struct query_reply_message *reply, struct arena *arena,
 
 void peer_winners_write(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(reply->winner_count <= ASK_LIMIT_MAX);
+    CHECK(reply->winner_count <= SCATTER_LIMIT_MAX);
     put_u32(writer, reply->winner_count);
     for (uint32_t i = 0; i < reply->winner_count; i++) {
         const struct engine_award *award = &reply->winners[i].award;
@@ -71,7 +71,7 @@ bool peer_winners_read(struct query_reply_message *reply, struct arena *arena,
                        struct reader *reader)
 {
     const uint32_t count = take_u32(reader);
-    if (count > ASK_LIMIT_MAX || count * (size_t)WINNER_BYTES_MIN > reader_left(reader))
+    if (count > SCATTER_LIMIT_MAX || count * (size_t)WINNER_BYTES_MIN > reader_left(reader))
         return false;
     struct award_winner *list = arena_alloc(arena, count * sizeof *list);
     for (uint32_t i = 0; i < count; i++) {

@@ -15,7 +15,7 @@
 
 static inline bool peer_is_query_kind(uint8_t kind)
 {
-    return kind >= ASK_SETTLED && kind <= ASK_PHOTOS;
+    return kind >= SCATTER_SETTLED && kind <= SCATTER_PHOTOS;
 }
 
 /* peer_query_fields.c */
@@ -46,7 +46,7 @@ bool peer_around_read(struct query_reply_message *reply, struct arena *arena,
 bool peer_self_read(struct query_reply_message *reply, struct reader *reader);
 
 /* peer_query_lists.c */
-size_t peer_line_bytes(enum ask_kind kind, const struct list_line *line);
+size_t peer_line_bytes(enum scatter_kind kind, const struct list_line *line);
 void peer_lines_write(const struct query_reply_message *reply, struct writer *writer);
 bool peer_lines_read(struct query_reply_message *reply, struct arena *arena, struct reader *reader);
 

@@ -21,15 +21,15 @@
 #define LINE_BYTES_MIN   32                         /* a wrong answer, without its texts */
 #define PHOTO_LINE_BYTES (46 + PHOTO_ENCODED_BYTES) /* without the name */
 
-_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
+_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
                        2 * LIST_TREASURES_MAX <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "a list reply must fit into one frame");
-_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX +
-                                                   ANSWER_TEXT_BYTES_MAX) <
+_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX +
+                                                       ANSWER_TEXT_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "so must one of wrong answers");
-_Static_assert(REPLY_HEAD_BYTES + ASK_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
+_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
                    SNAPSHOT_CHUNK_BYTES_MAX,
                "and one of photos");
 
@@ -38,13 +38,13 @@ static uint32_t treasures_of(const struct list_line *line)
     return line->found + (uint32_t)line->won;
 }
 
-size_t peer_line_bytes(enum ask_kind kind, const struct list_line *line)
+size_t peer_line_bytes(enum scatter_kind kind, const struct list_line *line)
 {
     const size_t name = list_line_extra_bytes(line);
-    if (kind == ASK_PHOTOS)
+    if (kind == SCATTER_PHOTOS)
         return PHOTO_LINE_BYTES + name;
-    return kind == ASK_WRONG_ANSWERS ? LINE_BYTES_MIN + name + line->answer.length
-                                     : LINE_BYTES + name + 2 * (size_t)treasures_of(line);
+    return kind == SCATTER_WRONG_ANSWERS ? LINE_BYTES_MIN + name + line->answer.length
+                                         : LINE_BYTES + name + 2 * (size_t)treasures_of(line);
 }
 
 static void write_player_line(const struct list_line *line, struct writer *writer)
@@ -187,10 +187,10 @@ static bool read_photo_line(struct list_line *line, struct reader *reader)
 
 void peer_lines_write(const struct query_reply_message *reply, struct writer *writer)
 {
-    CHECK(reply->line_count <= ASK_LIMIT_MAX);
+    CHECK(reply->line_count <= SCATTER_LIMIT_MAX);
     peer_position_write(&reply->through, writer);
     put_u8(writer, (uint8_t)(reply->final | reply->full << 1));
-    if (reply->kind == ASK_PHOTOS)
+    if (reply->kind == SCATTER_PHOTOS)
         put_u64(writer, reply->applied);
     put_u32(writer, reply->line_count);
     for (uint32_t i = 0; i < reply->line_count; i++) {
@@ -198,11 +198,11 @@ void peer_lines_write(const struct query_reply_message *reply, struct writer *wr
         peer_position_write(&line->position, writer);
         peer_player_write(&line->player, writer);
         put_string(writer, line->name.text);
-        if (reply->kind == ASK_PLAYERS)
+        if (reply->kind == SCATTER_PLAYERS)
             write_player_line(line, writer);
-        else if (reply->kind == ASK_FINDERS)
+        else if (reply->kind == SCATTER_FINDERS)
             write_finder_line(line, writer);
-        else if (reply->kind == ASK_PHOTOS)
+        else if (reply->kind == SCATTER_PHOTOS)
             write_photo_line(line, writer);
         else
             write_wrong_line(line, writer);
@@ -214,10 +214,10 @@ bool peer_lines_read(struct query_reply_message *reply, struct arena *arena, str
 {
     peer_position_read(&reply->through, reader);
     const uint8_t flags = take_u8(reader);
-    reply->applied = reply->kind == ASK_PHOTOS ? take_u64(reader) : 0;
+    reply->applied = reply->kind == SCATTER_PHOTOS ? take_u64(reader) : 0;
     const uint32_t count = take_u32(reader);
-    const bool players = reply->kind == ASK_PLAYERS;
-    if (flags > (reply->kind == ASK_WRONG_ANSWERS ? 3 : 1) || count > ASK_LIMIT_MAX ||
+    const bool players = reply->kind == SCATTER_PLAYERS;
+    if (flags > (reply->kind == SCATTER_WRONG_ANSWERS ? 3 : 1) || count > SCATTER_LIMIT_MAX ||
         count * (size_t)LINE_BYTES_MIN > reader_left(reader))
         return false;
     struct list_line *list = arena_alloc(arena, count * sizeof *list);
@@ -230,10 +230,10 @@ bool peer_lines_read(struct query_reply_message *reply, struct arena *arena, str
         peer_player_read(&list[i].player, reader);
         if (!peer_name_read(&list[i].name, reader) ||
             (i > 0 && !list_position_before(&list[i - 1].position, &list[i].position)) ||
-            !(players                      ? read_player_line(&list[i], treasures, &used, reader)
-              : reply->kind == ASK_FINDERS ? read_finder_line(&list[i], reader)
-              : reply->kind == ASK_PHOTOS  ? read_photo_line(&list[i], reader)
-                                           : read_wrong_line(&list[i], reader)))
+            !(players ? read_player_line(&list[i], treasures, &used, reader)
+              : reply->kind == SCATTER_FINDERS ? read_finder_line(&list[i], reader)
+              : reply->kind == SCATTER_PHOTOS  ? read_photo_line(&list[i], reader)
+                                               : read_wrong_line(&list[i], reader)))
             return false;
     }
     reply->final = (flags & 1) != 0;

@@ -48,7 +48,7 @@ static bool read_neighbour(struct neighbour *neighbour, struct reader *reader)
 
 void peer_neighbours_write(const struct neighbour *list, uint32_t count, struct writer *writer)
 {
-    CHECK(count <= ASK_LIMIT_MAX);
+    CHECK(count <= SCATTER_LIMIT_MAX);
     for (uint32_t i = 0; i < count; i++)
         peer_neighbour_write(&list[i], writer);
 }
@@ -69,7 +69,7 @@ bool peer_around_read(struct query_reply_message *reply, struct arena *arena, st
 {
     reply->above_count = take_u32(reader);
     reply->below_count = take_u32(reader);
-    if (reply->above_count > ASK_LIMIT_MAX || reply->below_count > ASK_LIMIT_MAX ||
+    if (reply->above_count > SCATTER_LIMIT_MAX || reply->below_count > SCATTER_LIMIT_MAX ||
         (reply->above_count + reply->below_count) * (size_t)NEIGHBOUR_BYTES > reader_left(reader))
         return false;
     reply->above = read_neighbours(reply->above_count, arena, reader);

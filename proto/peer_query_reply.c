@@ -18,7 +18,7 @@
 
 size_t peer_query_reply_bytes(const struct query_reply_message *reply)
 {
-    if (reply->kind == ASK_EVENTS)
+    if (reply->kind == SCATTER_EVENTS)
         return peer_events_bytes(reply);
     size_t bytes = REPLY_HEAD_BYTES + peer_neighbours_bytes(&reply->self, 1) +
                    reply->treasure_count * (size_t)TREASURE_BYTES +
@@ -40,33 +40,33 @@ void peer_query_reply_write(const struct query_reply_message *reply, struct writ
     peer_ranges_write(&reply->ranges, writer);
     put_u64(writer, reply->behind_since_ms);
     switch (reply->kind) {
-    case ASK_SETTLED:
+    case SCATTER_SETTLED:
         put_u64(writer, reply->settled_next);
         return;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         peer_treasures_write(reply, writer);
         peer_winners_write(reply, writer);
         return;
-    case ASK_BOARD_ENTRY:
+    case SCATTER_BOARD_ENTRY:
         put_u8(writer, reply->known);
         peer_neighbour_write(&reply->self, writer);
         return;
-    case ASK_AROUND:
+    case SCATTER_AROUND:
         put_u32(writer, reply->above_count);
         put_u32(writer, reply->below_count);
         peer_neighbours_write(reply->above, reply->above_count, writer);
         peer_neighbours_write(reply->below, reply->below_count, writer);
         return;
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
         peer_lines_write(reply, writer);
         return;
-    case ASK_EVENTS:
+    case SCATTER_EVENTS:
         peer_events_write(reply, writer);
         return;
-    case ASK_USAGE:
+    case SCATTER_USAGE:
         peer_usage_write(reply, writer);
         return;
     }
@@ -82,25 +82,25 @@ bool peer_query_reply_read(struct query_reply_message *reply, struct arena *aren
     reply->behind_since_ms = take_u64(reader);
     if (!reader_ok(reader) || !peer_is_query_kind(kind))
         return false;
-    reply->kind = (enum ask_kind)kind;
+    reply->kind = (enum scatter_kind)kind;
     switch (reply->kind) {
-    case ASK_SETTLED:
+    case SCATTER_SETTLED:
         reply->settled_next = take_u64(reader);
         return true;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         return peer_treasures_read(reply, arena, reader) && peer_winners_read(reply, arena, reader);
-    case ASK_BOARD_ENTRY:
+    case SCATTER_BOARD_ENTRY:
         return peer_self_read(reply, reader);
-    case ASK_AROUND:
+    case SCATTER_AROUND:
         return peer_around_read(reply, arena, reader);
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
         return peer_lines_read(reply, arena, reader);
-    case ASK_EVENTS:
+    case SCATTER_EVENTS:
         return peer_events_read(reply, arena, reader);
-    case ASK_USAGE:
+    case SCATTER_USAGE:
         return peer_usage_read(reply, arena, reader);
     }
     UNREACHABLE();

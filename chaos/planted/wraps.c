@@ -161,7 +161,7 @@ WRAP(void, query_list_read, struct cluster *cluster, const struct query_message 
 {
     const struct range_set all = response->ranges;
     struct range_set left = all;
-    if (query->kind == ASK_PHOTOS && query->every_hunt) {
+    if (query->kind == SCATTER_PHOTOS && query->every_hunt) {
         response->ranges = (struct range_set){0};
         for (uint32_t range = 0; range_set_pop(&left, &range);) {
             if (!chance_hits("CAIRN_OVERLOOK", range))

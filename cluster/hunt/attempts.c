@@ -81,7 +81,7 @@ void attempts_add(struct attempts *attempts, const struct attempt *attempt, uint
     if (attempt_has_photo(attempt)) {
         attempts->photo_count++;
         attempts->photos[hunt].count++;
-        attempts->photos[hunt].bytes += attempt->taken.photo.bytes;
+        attempts->photos[hunt].bytes += attempt->photo_row.photo.bytes;
     } else if (attempt->kind == ATTEMPT_PHOTO) {
         attempts->photos[hunt].removed++;
     }
@@ -145,7 +145,7 @@ struct attempts_made attempts_made(const struct attempts *attempts, uint32_t pla
             made.late = true;
         } else if (row->kind == ATTEMPT_PHOTO) {
             made.photos++;
-            made.rejected |= row->taken.rejected;
+            made.rejected |= row->photo_row.rejected;
         } else {
             made.wrong++;
             made.wrong_costs += row->cost;
@@ -178,9 +178,9 @@ void attempts_empty(struct attempts *attempts, uint32_t at, uint16_t hunt)
     } else if (attempt_has_photo(row)) {
         attempts->photo_count--;
         attempts->photos[hunt].count--;
-        attempts->photos[hunt].bytes -= row->taken.photo.bytes;
+        attempts->photos[hunt].bytes -= row->photo_row.photo.bytes;
         attempts->photos[hunt].removed++;
-        row->taken.photo = (struct photo){0};
+        row->photo_row.photo = (struct photo){0};
     }
 }
 
@@ -197,9 +197,9 @@ void attempts_reject_photo(struct attempts *attempts, uint32_t player, uint16_t 
     struct attempts_walk walk = attempts_of_player(attempts, player, treasure);
     for (const struct attempt *row; (row = attempts_next(&walk)) != NULL;) {
         const uint32_t at = (uint32_t)(row - attempts->list);
-        if (row->kind == ATTEMPT_PHOTO && row->taken.seq == seq) {
+        if (row->kind == ATTEMPT_PHOTO && row->photo_row.seq == seq) {
             attempts_empty(attempts, at, hunt);
-            attempts->list[at].taken.rejected = true;
+            attempts->list[at].photo_row.rejected = true;
         }
     }
 }

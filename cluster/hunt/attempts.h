@@ -48,10 +48,10 @@ struct attempt {
     uint16_t treasure;
     uint8_t kind; /* enum attempt_kind */
     union {
-        struct answer_text answer; /* WRONG and LATE; empty after an erasure */
-        struct photo_row taken;    /* PHOTO */
-        struct timer_state timer;  /* TIMER */
-        uint16_t hunt;             /* SOLD_OUT; set by attempts_add() */
+        struct answer_text answer;  /* WRONG and LATE; empty after an erasure */
+        struct photo_row photo_row; /* PHOTO */
+        struct timer_state timer;   /* TIMER */
+        uint16_t hunt;              /* SOLD_OUT; set by attempts_add() */
         /* TIMES; its `cost` is that of the attempts at the finish. */
         struct TIMER_PACKED {
             struct timer_result times;
@@ -65,7 +65,7 @@ enum photo_row_state { PHOTO_ROW_KEPT = 0, PHOTO_ROW_EMPTIED = 1, PHOTO_ROW_REJE
 
 static inline bool attempt_has_photo(const struct attempt *attempt)
 {
-    return attempt->kind == ATTEMPT_PHOTO && attempt->taken.photo.bytes > 0;
+    return attempt->kind == ATTEMPT_PHOTO && attempt->photo_row.photo.bytes > 0;
 }
 
 struct attempts {

@@ -36,7 +36,7 @@ static void copy_player(struct engine_deletion *deletion, uint32_t slot)
         return;
     struct player *player = players_add(&to->players, old->hunt, &old->id);
     *player = *old;
-    if (from->players.misses[slot].places != 0 || from->players.misses[slot].codes != 0)
+    if (from->players.misses[slot].without_code != 0 || from->players.misses[slot].codes != 0)
         to->players.misses[to->players.count - 1] = from->players.misses[slot];
     to->players.seen_s[to->players.count - 1] = from->players.seen_s[slot];
     if (old->taps != 0) {

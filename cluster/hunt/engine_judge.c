@@ -258,7 +258,7 @@ static void add_attempt(struct engine *engine, struct player *player,
         return;
     }
     if (attempt.kind == ATTEMPT_PHOTO)
-        attempt.taken = (struct photo_row){
+        attempt.photo_row = (struct photo_row){
             .photo = judgement->action->photo,
             .seq = judgement->action->seq,
             .days = (uint16_t)definition_photo_days(engine_hunt(engine, player->hunt)->definition),

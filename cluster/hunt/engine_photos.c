@@ -16,8 +16,8 @@ struct named_photo *engine_list_photos(const struct engine *engine, struct named
         const struct definition *definition =
             engine_hunt(engine, engine->players.records[row->player].hunt)->definition;
         if (attempt_has_photo(row) && definition != NULL)
-            *ret_list++ =
-                (struct named_photo){definition->hunt, definition->instance, row->taken.photo.id};
+            *ret_list++ = (struct named_photo){definition->hunt, definition->instance,
+                                               row->photo_row.photo.id};
     }
     return ret_list;
 }
@@ -31,7 +31,7 @@ void engine_expire_photos(struct engine *engine, uint64_t now_ms)
     for (uint32_t at = 0; at < attempts->count; at++) {
         const struct attempt *row = &attempts->list[at];
         if (attempt_has_photo(row) &&
-            photo_expires_ms(&row->taken.photo.id, row->taken.days) <= now_ms)
+            photo_expires_ms(&row->photo_row.photo.id, row->photo_row.days) <= now_ms)
             attempts_empty(attempts, at, engine->players.records[row->player].hunt);
     }
 }

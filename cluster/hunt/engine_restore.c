@@ -223,9 +223,9 @@ static bool take_generation(struct reader *reader, struct hunt_state *hunt, stru
 
 static bool take_misses(struct reader *reader, struct misses *misses)
 {
-    misses->places = take_u32(reader);
+    misses->without_code = take_u32(reader);
     misses->codes = take_u32(reader);
-    return misses->places != 0 || misses->codes != 0;
+    return misses->without_code != 0 || misses->codes != 0;
 }
 
 static bool take_division(struct engine *engine, struct reader *reader, struct player *player)
@@ -477,7 +477,7 @@ static bool take_attempt(struct engine_restore *restore, struct reader *reader)
     } else {
         const bool valid =
             attempt.kind == ATTEMPT_PHOTO
-                ? take_photo(&attempt.taken, reader)
+                ? take_photo(&attempt.photo_row, reader)
                 : attempt.kind == ATTEMPT_SOLD_OUT || answer_text_decode(&attempt.answer, reader);
         if (!valid || attempt.hlc == last || !may_attempt(engine, player, &attempt))
             return false;

@@ -88,7 +88,8 @@ void engine_scan_misses(const struct engine *engine, uint16_t hunt, bool with_co
             at = next_block(at, PLAYERS_BLOCK) - 1;
             continue;
         }
-        const uint32_t count = with_code ? players->misses[at].codes : players->misses[at].places;
+        const uint32_t count =
+            with_code ? players->misses[at].codes : players->misses[at].without_code;
         const uint64_t key = (uint64_t)(UINT32_MAX - count) << 32 | at;
         if (count == 0 ||
             (scan->count == scan->capacity && key > scan->entries[scan->count - 1].hlc))
@@ -226,7 +227,7 @@ void engine_read_holder(const struct engine *engine, uint32_t at, uint64_t befor
     ret_holder->generation = player->generation;
     ret_holder->seen_s = engine->players.seen_s[at];
     ret_holder->joined = player->joined;
-    ret_holder->misses = engine->players.misses[at].places;
+    ret_holder->misses = engine->players.misses[at].without_code;
     ret_holder->wrong_codes = engine->players.misses[at].codes;
     ret_holder->name = (struct player_name){0};
     ret_holder->own_name = engine_name_at(engine, at, &ret_holder->name) && player->own_name;
@@ -297,10 +298,10 @@ void engine_read_photo(const struct engine *engine, uint32_t at, struct engine_p
         .player = player->id,
         .banned = player->banned,
         .treasure = attempt->treasure,
-        .days = attempt->taken.days,
-        .seq = attempt->taken.seq,
+        .days = attempt->photo_row.days,
+        .seq = attempt->photo_row.seq,
         .instance = engine_hunt(engine, player->hunt)->definition->instance,
-        .photo = attempt->taken.photo,
+        .photo = attempt->photo_row.photo,
     };
     (void)engine_name_at(engine, attempt->player, &ret_photo->name);
 }

@@ -227,7 +227,7 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     const bool named = names_get_cut(&engine->names, slot, &name);
     const bool tagged = names_get_cut(&engine->tags, slot, &tag);
     const struct misses *misses = cut_at(&engine->players.misses_cut, slot);
-    const bool missed = misses->places != 0 || misses->codes != 0;
+    const bool missed = misses->without_code != 0 || misses->codes != 0;
     put_u16(writer, (uint16_t)(player->hunt | (divided ? PLAYER_HAS_DIVISION : 0)));
     put_u8(writer,
            (uint8_t)(player->has_bucket | player->has_place << 1 | player->window.again << 2 |
@@ -259,7 +259,7 @@ static void put_player(const struct engine *engine, struct writer *writer, uint3
     if (tagged)
         put_string(writer, tag.text);
     if (missed) {
-        put_u32(writer, misses->places);
+        put_u32(writer, misses->without_code);
         put_u32(writer, misses->codes);
     }
     if (divided)
@@ -354,13 +354,13 @@ static void put_timer(struct writer *writer, const struct timer_state *timer)
 
 static void put_photo(struct writer *writer, const struct attempt *attempt)
 {
-    put_u32(writer, attempt->taken.seq);
-    put_u16(writer, attempt->taken.days);
-    put_u8(writer, attempt_has_photo(attempt) ? PHOTO_ROW_KEPT
-                   : attempt->taken.rejected  ? PHOTO_ROW_REJECTED
-                                              : PHOTO_ROW_EMPTIED);
+    put_u32(writer, attempt->photo_row.seq);
+    put_u16(writer, attempt->photo_row.days);
+    put_u8(writer, attempt_has_photo(attempt)    ? PHOTO_ROW_KEPT
+                   : attempt->photo_row.rejected ? PHOTO_ROW_REJECTED
+                                                 : PHOTO_ROW_EMPTIED);
     if (attempt_has_photo(attempt))
-        photo_encode(&attempt->taken.photo, writer);
+        photo_encode(&attempt->photo_row.photo, writer);
 }
 
 static void put_attempt(struct writer *writer, const void *element)

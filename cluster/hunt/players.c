@@ -202,7 +202,8 @@ void players_miss(struct players *players, const struct player *player, bool wit
 {
     const uint32_t slot = players_slot(players, player);
     cut_touch(&players->misses_cut, slot);
-    uint32_t *count = with_code ? &players->misses[slot].codes : &players->misses[slot].places;
+    uint32_t *count =
+        with_code ? &players->misses[slot].codes : &players->misses[slot].without_code;
     *count += *count < UINT32_MAX;
 }
 

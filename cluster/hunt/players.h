@@ -73,8 +73,8 @@ static inline void player_extend_history(struct player *player)
 
 /* A player's claims that found nothing, from LEVEL_FAIR_PLAY. The counts saturate. */
 struct misses {
-    uint32_t places; /* without a code */
-    uint32_t codes;  /* with one */
+    uint32_t without_code;
+    uint32_t codes; /* with one */
 };
 
 /* Each block of this many records has a mask of its hunts, so a scan of one hunt can skip it. */

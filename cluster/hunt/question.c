@@ -41,7 +41,7 @@ static bool matches_by_code(const struct treasure *treasure, const struct answer
     return false;
 }
 
-/* The conditions of question_asks_number() that need no parsing of the keys. */
+/* The conditions of question_is_numeric() that need no parsing of the keys. */
 static bool may_be_numeric(enum matcher_edition edition, const struct treasure *treasure)
 {
     bool may = edition >= MATCHER_SECOND &&
@@ -51,7 +51,7 @@ static bool may_be_numeric(enum matcher_edition edition, const struct treasure *
     return may;
 }
 
-bool question_asks_number(enum matcher_edition edition, const struct treasure *treasure)
+bool question_is_numeric(enum matcher_edition edition, const struct treasure *treasure)
 {
     bool numeric = may_be_numeric(edition, treasure);
     for (uint16_t i = 0; numeric && i < treasure->answer_count; i++)
@@ -64,7 +64,7 @@ enum question_verdict question_judge(enum matcher_edition edition, const struct 
 {
     if (treasure->choice_count > 0)
         return judge_choice(treasure, &claim->answer);
-    if (claim->answer.cut && question_asks_number(edition, treasure))
+    if (claim->answer.cut && question_is_numeric(edition, treasure))
         return ANSWER_NO_NUMBER;
     const struct answer_rule rule = {treasure->match, treasure->tolerance, edition};
     if (rule.match == MATCH_TEXT || claim->answer.cut)

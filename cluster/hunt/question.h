@@ -40,7 +40,7 @@ static inline bool question_keeps_wrong(const struct definition *definition,
 }
 
 /* Returns true if the question asks for a number, so that any other answer is ANSWER_NO_NUMBER. */
-bool question_asks_number(enum matcher_edition edition, const struct treasure *treasure);
+bool question_is_numeric(enum matcher_edition edition, const struct treasure *treasure);
 
 enum question_verdict {
     ANSWER_RIGHT,

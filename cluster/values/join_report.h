@@ -1,5 +1,5 @@
 /* cluster/values/join_report.h -- A range's use of a hunt's `join.max`, as it reports it to the
- * system group (system/hunt_quota.c). */
+ * system group (system/hunt_quota.h). */
 #ifndef CAIRN_CLUSTER_VALUES_JOIN_REPORT_H
 #define CAIRN_CLUSTER_VALUES_JOIN_REPORT_H
 

@@ -273,7 +273,7 @@ struct level_message {
     uint64_t node, boot; /* the node described, and its boot number */
     uint32_t known;      /* the highest level that its program supports */
     uint32_t marked;     /* the level that its data directory is marked with */
-    bool asks;           /* the sender requests the receiver's level */
+    bool requests;       /* the sender requests the receiver's level */
     bool left_out;       /* the receiver has been excluded, and its messages are ignored */
     uint32_t mark;       /* the receiver must mark its directory with this level; 0: none */
     const struct level_command *command; /* the newest that the sender knows */

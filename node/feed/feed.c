@@ -271,7 +271,7 @@ static void on_events(void *context, const struct query_reply *reply)
 
 static bool is_time(const struct feed *feed, uint64_t now_us)
 {
-    return now_us - feed->polled_us >= (uint64_t)feed->feeds->settings.ask_ms * 1000;
+    return now_us - feed->polled_us >= (uint64_t)feed->feeds->settings.poll_ms * 1000;
 }
 
 static bool is_due(const struct feed *feed, const struct feed_hunt *hunt, uint64_t now_us)
@@ -292,7 +292,7 @@ static void poll_ranges(struct feed *feed, const struct feed_hunt *hunt, uint64_
     feed->polling = true;
     feed->polled_us = now_us;
     feed->heartbeat = hunt->heartbeat;
-    settings->ask(settings->context, &query, on_events, feed);
+    settings->query(settings->context, &query, on_events, feed);
 }
 
 /* --- Lifecycle */

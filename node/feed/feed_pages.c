@@ -268,7 +268,7 @@ static void query_page(struct feed_page *page, uint64_t before)
                                 .newest = page->newest > 0,
                                 .before = page->view == EVENT_VIEW_WHOLE ? 0 : before,
                                 .cursor = page->from != NULL ? &page->from->positions : NULL};
-    settings->ask(settings->context, &query, on_page, page);
+    settings->query(settings->context, &query, on_page, page);
 }
 
 void feed_pages_step(struct feed_follower *follower)

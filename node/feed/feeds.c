@@ -439,12 +439,12 @@ struct feeds *feeds_new(const struct feeds_settings *settings)
     struct feeds *feeds = calloc(1, sizeof *feeds);
     CHECK(settings->look != NULL);
     CHECK(settings->write_state != NULL);
-    CHECK(settings->ask != NULL);
+    CHECK(settings->query != NULL);
     if (feeds == NULL)
         return NULL;
     feeds->settings = *settings;
-    if (settings->ask_ms == 0)
-        feeds->settings.ask_ms = FEED_ASK_MS;
+    if (settings->poll_ms == 0)
+        feeds->settings.poll_ms = FEED_POLL_MS;
     if (settings->silence_ms == 0)
         feeds->settings.silence_ms = FEED_SILENCE_MS;
     TAILQ_INIT(&feeds->list);

@@ -1,7 +1,7 @@
 /* node/feed/feeds.h -- Live event feeds: Server-Sent Events streams (HTML 9.2) and long polls.
  *
  * A reader is an HTTP client that follows a hunt's events. Each hunt with readers on this node has
- * one feed, which polls the ranges at most once per FEED_ASK_MS and formats new events once per
+ * one feed, which polls the ranges at most once per FEED_POLL_MS and formats new events once per
  * kind of reader (view and event types). All readers of a kind get the same bytes:
  *
  *                       +--> page by page, from its cursor --+
@@ -48,7 +48,7 @@ struct feeds_settings {
     struct event_base *base; /* must outlive the feeds */
     int priority;            /* event priority in `base` */
     uint32_t readers_max;
-    uint32_t ask_ms;     /* 0: FEED_ASK_MS */
+    uint32_t poll_ms;    /* 0: FEED_POLL_MS */
     uint32_t silence_ms; /* 0: FEED_SILENCE_MS */
 
     /* Describes the hunt with this number. Returns false if it does not exist any more. */
@@ -56,11 +56,11 @@ struct feeds_settings {
     /* Writes the hunt's state message as an object. It is sent again whenever it changes. */
     void (*write_state)(void *context, uint16_t hunt, enum event_view view, struct json_text *text);
     /* Runs a query, like node_query(). */
-    void (*ask)(void *context, const struct query *query, node_answer_fn *fn, void *fn_context);
+    void (*query)(void *context, const struct query *query, node_answer_fn *fn, void *fn_context);
     void *context;
 };
 
-#define FEED_ASK_MS     250
+#define FEED_POLL_MS    250
 #define FEED_SILENCE_MS 15000 /* idle time before a keep-alive comment */
 #define FEED_RETRY_MS   2000  /* reconnection delay suggested to clients */
 

@@ -141,7 +141,7 @@ static enum peer_listener_delivery deliver(struct inbound *inbound, struct sp_by
         case SP_MESSAGE:
             raw_message.data = message.data;
             raw_message.bytes = message.bytes;
-            inbound->trusted |= settings->take(settings->context, &raw_message);
+            inbound->trusted |= settings->receive(settings->context, &raw_message);
             break;
         case SP_BROKEN:
         case SP_NO_MEMORY:

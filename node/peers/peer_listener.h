@@ -61,7 +61,7 @@ struct peer_listener_settings {
     uint64_t boot;                /* this node's boot number; 0: no bulk connections */
     bool (*ready)(void *context); /* false: backpressure, try again later */
     /* Receives a message, valid during the call. Returns true if authentic and not a replay. */
-    bool (*take)(void *context, const struct raw_message *raw_message);
+    bool (*receive)(void *context, const struct raw_message *raw_message);
     /* Called by peer_listener_watch(), and only while `ready`. */
     void (*progressed)(void *context, uint64_t node);
     /* Called when this node closes a connection, losing any partial message. May be NULL. */

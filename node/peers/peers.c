@@ -511,7 +511,7 @@ static enum status begin(struct peers *peers)
         .node = peers->settings.node,
         .boot = peers->settings.boot,
         .ready = is_ready,
-        .take = receive,
+        .receive = receive,
         .progressed = on_progress,
         .dropped = on_connection_dropped,
         .context = peers,

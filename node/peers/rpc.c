@@ -8,7 +8,7 @@
 struct rpc *rpc_new(const struct rpc_settings *settings)
 {
     CHECK(settings->send != NULL);
-    CHECK(settings->asked != NULL);
+    CHECK(settings->requested != NULL);
     struct rpc *rpc = calloc(1, sizeof *rpc);
     if (rpc == NULL)
         return NULL;
@@ -281,7 +281,7 @@ struct rpc_stats rpc_get_stats(const struct rpc *rpc)
     struct rpc_stats measures = {
         .held_bytes = rpc->held_bytes, .lost = rpc->lost, .passed_by = rpc->passed_by};
     for (uint32_t i = 0; i < NODES_MAX; i++) {
-        measures.asking += rpc->nodes[i].call_count;
+        measures.outgoing += rpc->nodes[i].call_count;
         measures.answering += rpc->nodes[i].request_count;
     }
     return measures;

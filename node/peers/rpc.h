@@ -6,7 +6,7 @@
  *    client                                       server
  *      | REQUEST 0, 1, 2, 3 --------------------->  |
  *      |  <--------------------- REQUEST_ACK 1, 2.. |    each releases another frame
- *      | REQUEST 4 ------------------------------>  |    complete: `asked` is called
+ *      | REQUEST 4 ------------------------------>  |    complete: `requested` is called
  *      |  <-------------------- RESPONSE 0, 1, 2, 3 |    rpc_respond()
  *      | RESPONSE_ACK 1, 2.. -------------------->  |
  *      |  <----------------------------- RESPONSE 4 |    complete: `ended` is called
@@ -79,7 +79,7 @@ struct rpc_settings {
     /* Queues a frame for a node. Returns false if the queue is full or there is no link. */
     bool (*send)(void *context, uint64_t node, const struct peer_frame *frame);
     /* Called when a request is complete and available from rpc_next_request(). */
-    void (*asked)(void *context);
+    void (*requested)(void *context);
     void *context;
 };
 
@@ -90,8 +90,8 @@ void rpc_free(struct rpc *rpc);
 
 /* Transport. */
 
-/* Handles an RPC frame from one boot of a node. May call `asked` and completion callbacks, which
- * may start new calls. Returns false if the frame was dropped, which is logged. */
+/* Handles an RPC frame from one boot of a node. May call `requested` and completion callbacks,
+ * which may start new calls. Returns false if the frame was dropped, which is logged. */
 struct rpc_peer {
     uint64_t node, boot;
 };
@@ -156,7 +156,7 @@ void rpc_respond(struct rpc_request *request, const struct rpc_payload *answer);
 void rpc_reject(struct rpc_request *request);
 
 struct rpc_stats {
-    uint32_t asking;    /* outstanding outgoing calls */
+    uint32_t outgoing;  /* outstanding outgoing calls */
     uint32_t answering; /* outstanding incoming calls */
     size_t held_bytes;  /* of payloads */
     uint64_t lost;      /* outgoing calls lost, in total */

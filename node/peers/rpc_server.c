@@ -88,7 +88,7 @@ static void receive_frame(struct rpc *rpc, struct rpc_request *request,
     case INCOMING_WHOLE:
         request->state = RPC_REQUEST_QUEUED;
         TAILQ_INSERT_TAIL(&rpc->whole, request, next);
-        rpc->settings.asked(rpc->settings.context);
+        rpc->settings.requested(rpc->settings.context);
         return;
     }
     UNREACHABLE();

@@ -38,12 +38,12 @@ static void check_limits(const struct message *message)
     if (message->kind == MESSAGE_REACH || message->kind == MESSAGE_DETOURED_REACH)
         CHECK(message->reach.count <= NODES_MAX);
     if (message->kind == MESSAGE_QUERY)
-        CHECK(message->query->limit >= 1 && message->query->limit <= ASK_LIMIT_MAX);
+        CHECK(message->query->limit >= 1 && message->query->limit <= SCATTER_LIMIT_MAX);
     if (message->kind == MESSAGE_QUERY_REPLY)
-        CHECK(message->query_reply->winner_count <= ASK_LIMIT_MAX &&
-              message->query_reply->above_count <= ASK_LIMIT_MAX &&
-              message->query_reply->below_count <= ASK_LIMIT_MAX &&
-              message->query_reply->line_count <= ASK_LIMIT_MAX &&
+        CHECK(message->query_reply->winner_count <= SCATTER_LIMIT_MAX &&
+              message->query_reply->above_count <= SCATTER_LIMIT_MAX &&
+              message->query_reply->below_count <= SCATTER_LIMIT_MAX &&
+              message->query_reply->line_count <= SCATTER_LIMIT_MAX &&
               message->query_reply->event_count <= QUERY_LIMIT_MAX);
 }
 

@@ -176,7 +176,7 @@ static void pass(uint8_t step)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct fuzz_input input = {data, size};
-    const struct rpc_settings settings = {.send = send_frame, .asked = note_request};
+    const struct rpc_settings settings = {.send = send_frame, .requested = note_request};
     if (server == NULL)
         start_server();
     play = (struct play){.rpc = rpc_new(&settings)};
@@ -198,7 +198,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     rpc_tick(play.rpc, play.now_ms + 5000);
     for (uint32_t i = 0; i < CALLS; i++)
         CHECK(play.over[i]);
-    CHECK(rpc_get_stats(play.rpc).asking == 0);
+    CHECK(rpc_get_stats(play.rpc).outgoing == 0);
     CHECK(http_server_busy(server) == 0);
     rpc_free(play.rpc);
     return 0;

@@ -662,7 +662,7 @@ static void write_peer_queries(void)
     };
     const struct list_line photo = {.seq = 1, .photo = sample_photo(1, 2), .photo_days = 30};
     begin();
-    for (enum ask_kind kind = ASK_SETTLED; kind <= ASK_PHOTOS; kind++) {
+    for (enum scatter_kind kind = SCATTER_SETTLED; kind <= SCATTER_PHOTOS; kind++) {
         const struct query_message query = {.number = 1,
                                             .kind = kind,
                                             .ranges = {{1}},
@@ -673,8 +673,8 @@ static void write_peer_queries(void)
                                             .cursor = &positions};
         struct query_reply_message answer = reply;
         answer.kind = kind;
-        answer.lines = kind == ASK_PHOTOS ? &photo : lines;
-        answer.line_count -= kind == ASK_PHOTOS;
+        answer.lines = kind == SCATTER_PHOTOS ? &photo : lines;
+        answer.line_count -= kind == SCATTER_PHOTOS;
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY, .query = &query}, &out);
         peer_message_write(&(struct message){.kind = MESSAGE_QUERY_REPLY, .query_reply = &answer},
                            &out);

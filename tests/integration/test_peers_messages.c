@@ -156,7 +156,7 @@ static void open_other(struct side *side, uint64_t boot)
                                                     .message_bytes_max = ENVELOPE_MESSAGE_MAX,
                                                     .boot = boot,
                                                     .ready = always_ready,
-                                                    .take = keep_received,
+                                                    .receive = keep_received,
                                                     .context = side};
     assert_int_equal(STATUS_OK, peer_listener_open(&side->other, &settings, side->base));
 }

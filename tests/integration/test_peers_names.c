@@ -254,7 +254,7 @@ static void open_older(struct side *side)
         .message_bytes_max = ENVELOPE_MESSAGE_MAX,
         .boot = 1,
         .ready = is_always_ready,
-        .take = receive_as_older,
+        .receive = receive_as_older,
         .context = side,
     };
     assert_int_equal(STATUS_OK, peer_listener_open(&side->older, &settings, side->base));

@@ -380,7 +380,7 @@ static int open_host(void **state)
                                                     .message_bytes_max = 1 << 20,
                                                     .boot = 7,
                                                     .ready = is_ready,
-                                                    .take = on_message,
+                                                    .receive = on_message,
                                                     .context = &host};
     assert_int_equal(STATUS_OK, peer_listener_open(&host.listener, &settings, host.base));
     host.timer = loop_timer_new(host.base, LOOP_REQUESTS, end_round, &host);

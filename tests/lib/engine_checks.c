@@ -196,7 +196,7 @@ static uint64_t digest_player(const struct engine *engine, uint64_t seed,
     put_taps(&chunk.writer, players_taps(&engine->players, player));
     uint64_t digest = chunk_digest(seed, &chunk);
     const struct misses *misses = &engine->players.misses[players_slot(&engine->players, player)];
-    if (misses->places != 0 || misses->codes != 0)
+    if (misses->without_code != 0 || misses->codes != 0)
         digest = hash_chain(digest, misses, sizeof *misses);
     struct player_name name;
     if (engine_name_at(engine, players_slot(&engine->players, player), &name))
@@ -298,10 +298,10 @@ static uint64_t digest_attempts(const struct engine *engine, uint64_t seed)
         put_u8(&chunk.writer, attempt->kind);
         put_u8(&chunk.writer, engine->players.records[attempt->player].attempted);
         if (attempt->kind == ATTEMPT_PHOTO) {
-            photo_encode(&attempt->taken.photo, &chunk.writer);
-            put_u32(&chunk.writer, attempt->taken.seq);
-            put_u16(&chunk.writer, attempt->taken.days);
-            put_u8(&chunk.writer, attempt->taken.rejected);
+            photo_encode(&attempt->photo_row.photo, &chunk.writer);
+            put_u32(&chunk.writer, attempt->photo_row.seq);
+            put_u16(&chunk.writer, attempt->photo_row.days);
+            put_u8(&chunk.writer, attempt->photo_row.rejected);
         } else if (attempt->kind == ATTEMPT_TIMER) {
             put_timer(&chunk.writer, &attempt->timer);
         } else if (attempt->kind == ATTEMPT_TIMES) {

@@ -88,7 +88,7 @@ void sample_entry_free(const struct log_entry *entry)
     free((void *)(uintptr_t)entry->data);
 }
 
-bool range_takes(struct range_state *state, uint64_t index, const struct log_entry *entry)
+bool range_accepts(struct range_state *state, uint64_t index, const struct log_entry *entry)
 {
     struct arena arena;
     struct range_applied applied;

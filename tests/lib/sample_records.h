@@ -25,7 +25,7 @@ struct log_entry sample_entry(const struct record *record, uint64_t term);
 void sample_entry_free(const struct log_entry *entry);
 
 /* Applies an entry to a range, and drops the result. Returns false if it was ignored. */
-bool range_takes(struct range_state *state, uint64_t index, const struct log_entry *entry);
+bool range_accepts(struct range_state *state, uint64_t index, const struct log_entry *entry);
 
 /* Starts as all zeros. */
 struct memory_log {

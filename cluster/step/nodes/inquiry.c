@@ -42,7 +42,7 @@ static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address,
     struct inquiry_target *target = &inquiry->targets[slot];
     *target = (struct inquiry_target){.to = to, .kind = kind};
     (void)snprintf(target->address, sizeof target->address, "%s", address);
-    inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING};
+    inquiry->peers[slot] = (struct start_peer){.response = START_RESPONSE_NONE};
     inquiry->probe_ms = 0; /* probe on the next tick */
     return slot;
 }
@@ -51,7 +51,7 @@ static uint32_t add(struct inquiry *inquiry, uint64_t to, const char *address,
 static void free_slot(struct inquiry *inquiry, uint32_t slot)
 {
     inquiry->targets[slot] = (struct inquiry_target){0};
-    inquiry->peers[slot] = (struct start_peer){.says = START_SAYS_NOTHING, .optional = true};
+    inquiry->peers[slot] = (struct start_peer){.response = START_RESPONSE_NONE, .optional = true};
 }
 
 void inquiry_add_member(struct cluster *cluster, uint64_t node, const char *address)
@@ -137,7 +137,7 @@ static bool has_answered(const struct cluster *cluster, uint32_t slot)
     const struct inquiry_target *target = &inquiry->targets[slot];
     /* A late response may be from the slot's previous contact, so a member's must have its id. */
     return cluster->starting.used_directory && !cluster->starting.out &&
-           peer->says == START_SAYS_MEMBER && !peer->hears_us && !peer->forgot &&
+           peer->response == START_RESPONSE_MEMBER && !peer->hears_us && !peer->forgot &&
            !cluster_checks_clock(cluster) &&
            (target->kind == TARGET_CONTACT || peer->node == target->to);
 }
@@ -146,7 +146,8 @@ static bool has_answered(const struct cluster *cluster, uint32_t slot)
  * until the start is decided. After that the node would reject its own probe. */
 static bool is_own(const struct cluster *cluster, uint32_t slot)
 {
-    return cluster->inquiry.peers[slot].says == START_SAYS_OURSELVES && !cluster_listens(cluster);
+    return cluster->inquiry.peers[slot].response == START_RESPONSE_OURSELVES &&
+           !cluster_listens(cluster);
 }
 
 static void probe_all(struct cluster *cluster)
@@ -166,9 +167,9 @@ static void look_at_silence(struct cluster *cluster)
     for (uint32_t i = 0; i < inquiry->count; i++) {
         const struct inquiry_target *target = &inquiry->targets[i];
         struct start_peer *peer = &inquiry->peers[i];
-        if (!cluster->starting.used_directory && peer->says == START_SAYS_EMPTY &&
+        if (!cluster->starting.used_directory && peer->response == START_RESPONSE_EMPTY &&
             now_ms - target->answered_ms >= EMPTY_MS)
-            peer->says = START_SAYS_NOTHING;
+            peer->response = START_RESPONSE_NONE;
         if (target->kind == TARGET_COMPETITOR &&
             now_ms - target->last_probe_ms >= INQUIRY_COMPETITOR_MS &&
             now_ms - target->answered_ms >= INQUIRY_COMPETITOR_MS)
@@ -203,9 +204,9 @@ bool inquiry_answered(struct cluster *cluster, const struct watermark_message *a
     const bool optional = inquiry->peers[answer->handle].optional;
     inquiry->targets[answer->handle].answered_ms = cluster_now_ms(cluster);
     inquiry->peers[answer->handle] = (struct start_peer){
-        .says = ourselves        ? START_SAYS_OURSELVES
-                : answer->member ? START_SAYS_MEMBER
-                                 : START_SAYS_EMPTY,
+        .response = ourselves        ? START_RESPONSE_OURSELVES
+                    : answer->member ? START_RESPONSE_MEMBER
+                                     : START_RESPONSE_EMPTY,
         .node = answer->from,
         .optional = optional,
         .founds = answer->founds,
@@ -249,7 +250,8 @@ static void retire_contact(struct cluster *cluster, uint32_t slot)
     const struct start_peer answer = inquiry->peers[slot];
     const struct member *member = system_state_find_member(cluster->system, answer.node);
     free_slot(inquiry, slot);
-    if (member == NULL || member->id == cluster->config.node || answer.says != START_SAYS_MEMBER)
+    if (member == NULL || member->id == cluster->config.node ||
+        answer.response != START_RESPONSE_MEMBER)
         return;
     inquiry->peers[add(inquiry, member->id, member->peer, TARGET_MEMBER)] = answer;
 }

@@ -150,7 +150,7 @@ void level_advertise(struct cluster *cluster, uint64_t to)
              .boot = cluster->config.self.boot,
              .known = known_here(cluster),
              .marked = cluster->levels.marked,
-             .asks = known == LEVEL_FIRST,
+             .requests = known == LEVEL_FIRST,
              .left_out = system_state_left_out(cluster->system, to),
              .mark = known >= required_at(cluster, mark) && marked < mark ? mark : 0,
          });
@@ -267,7 +267,7 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
     }
     if (level->node != from)
         return;
-    if (level->asks)
+    if (level->requests)
         advertise_soon(cluster, peer);
     if (peer->known < required_at(cluster, LEVEL_FIRST)) {
         if (peer->boot == level->boot && !system_state_left_out(cluster->system, from))

@@ -9,7 +9,7 @@ static struct start_decision waits_for(uint32_t peer_index)
 
 static bool is_member(const struct start_peer *peer)
 {
-    return peer->says == START_SAYS_MEMBER;
+    return peer->response == START_RESPONSE_MEMBER;
 }
 
 /* With no address to probe, the node can only listen. */
@@ -27,9 +27,10 @@ uint32_t start_count_empty(const struct start_view *view)
     uint32_t count = 1;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
-        bool counts = peer->says == START_SAYS_EMPTY;
+        bool counts = peer->response == START_RESPONSE_EMPTY;
         for (uint32_t j = 0; counts && j < i; j++) /* a node may have several addresses */
-            counts = view->peers[j].says != START_SAYS_EMPTY || view->peers[j].node != peer->node;
+            counts = view->peers[j].response != START_RESPONSE_EMPTY ||
+                     view->peers[j].node != peer->node;
         count += counts;
     }
     return count;
@@ -55,9 +56,9 @@ static struct start_decision decide_together(const struct start_view *view)
     uint32_t smaller = view->count;
     for (uint32_t i = 0; i < view->count; i++) {
         const struct start_peer *peer = &view->peers[i];
-        if (peer->says == START_SAYS_NOTHING && !peer->optional)
+        if (peer->response == START_RESPONSE_NONE && !peer->optional)
             return waits_for(i);
-        if (peer->says == START_SAYS_EMPTY && peer->founds && peer->node < view->node)
+        if (peer->response == START_RESPONSE_EMPTY && peer->founds && peer->node < view->node)
             smaller = i;
     }
     if (!are_all_present(view))

@@ -59,16 +59,16 @@
 
 #define START_PEERS_MAX (NODES_MAX + CONTACTS_MAX)
 
-enum start_says {
-    START_SAYS_NOTHING,
-    START_SAYS_EMPTY,    /* in no cluster */
-    START_SAYS_MEMBER,   /* in a cluster */
-    START_SAYS_OURSELVES /* the address is our own */
+enum start_response {
+    START_RESPONSE_NONE,
+    START_RESPONSE_EMPTY,    /* in no cluster */
+    START_RESPONSE_MEMBER,   /* in a cluster */
+    START_RESPONSE_OURSELVES /* the address is our own */
 };
 
-/* A probed peer, from cluster.join or the directory's member list. `says` is its response. */
+/* A probed peer, from cluster.join or the directory's member list. */
 struct start_peer {
-    enum start_says says;
+    enum start_response response;
     uint64_t node;  /* the responder; 0: unknown */
     bool optional;  /* founding need not wait for it */
     bool founds;    /* EMPTY: it may found too */

@@ -81,7 +81,7 @@ void start_wait_empty(struct cluster *cluster, const struct start_view *view, ui
     }
     if (peer_index == view->count)
         wait_for_founders(cluster, view);
-    else if (view->peers[peer_index].says == START_SAYS_EMPTY)
+    else if (view->peers[peer_index].response == START_RESPONSE_EMPTY)
         start_wait_set_reason(cluster, "waiting for %s to found the cluster",
                               cluster->inquiry.targets[peer_index].address);
     else

@@ -64,31 +64,31 @@ void gather_add(struct scatter *scatter, const struct query_reply_message *respo
     scatter->behind_since_ms =
         stale_reads_earlier(scatter->behind_since_ms, response->behind_since_ms);
     switch (response->kind) {
-    case ASK_SETTLED:
+    case SCATTER_SETTLED:
         if (response->settled_next < scatter->settled_next)
             scatter->settled_next = response->settled_next;
         return;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         add_awards(scatter, response);
         return;
-    case ASK_BOARD_ENTRY:
+    case SCATTER_BOARD_ENTRY:
         scatter->known = response->known;
         scatter->self = response->self;
         return;
-    case ASK_AROUND:
+    case SCATTER_AROUND:
         selection_add(&scatter->above, response->above, response->above_count);
         selection_add(&scatter->below, response->below, response->below_count);
         return;
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
         lines_merge(&scatter->lines, response);
         return;
-    case ASK_EVENTS:
+    case SCATTER_EVENTS:
         events_merge(scatter->events, response);
         return;
-    case ASK_USAGE:
+    case SCATTER_USAGE:
         query_usage_add(scatter->usage, response);
         return;
     }
@@ -266,7 +266,7 @@ struct query_reply *gather_events(struct cluster *cluster, struct scatter *scatt
 struct query_reply *gather_usage(struct cluster *cluster, struct scatter *scatter)
 {
     /* This node may lead the system group and no range, so it always adds a response of its own. */
-    struct query_reply_message own = {.kind = ASK_USAGE};
+    struct query_reply_message own = {.kind = SCATTER_USAGE};
     query_usage_read(cluster, &own);
     query_usage_add(scatter->usage, &own);
     struct query_reply *reply = query_new_reply(cluster, STATUS_OK);

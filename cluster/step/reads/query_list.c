@@ -123,15 +123,15 @@ static void scan_range(const struct cluster *cluster, const struct query_message
     const struct engine *engine = engine_of(cluster, range);
     const struct list_position *beyond = &request->beyond;
     scan->from = beyond->hlc + (range <= beyond->range && beyond->hlc < UINT64_MAX);
-    if (request->kind == ASK_PLAYERS && request->order >= PLAYERS_MISSES)
+    if (request->kind == SCATTER_PLAYERS && request->order >= PLAYERS_MISSES)
         engine_scan_misses(engine, request->hunt, request->order == PLAYERS_WRONG_CODES, scan);
-    else if (request->kind == ASK_PLAYERS)
+    else if (request->kind == SCATTER_PLAYERS)
         engine_scan_players(engine, request->hunt, scan);
     else if (request->sold_out)
         engine_scan_sold_out(engine, request->hunt, request->treasure, scan);
-    else if (request->kind == ASK_FINDERS)
+    else if (request->kind == SCATTER_FINDERS)
         engine_scan_claims(engine, request->hunt, request->treasure, scan);
-    else if (request->kind == ASK_PHOTOS)
+    else if (request->kind == SCATTER_PHOTOS)
         engine_scan_photos(engine, request->every_hunt ? HUNTS_MAX : request->hunt,
                            request->one_player ? &request->player : NULL, scan);
     else
@@ -179,7 +179,7 @@ static void find_lines(struct cluster *cluster, const struct query_message *requ
         if (!range_set_has(ranges, range))
             continue;
         rolled.before =
-            request->kind == ASK_PLAYERS && request->before != 0 ? request->before : UINT64_MAX;
+            request->kind == SCATTER_PLAYERS && request->before != 0 ? request->before : UINT64_MAX;
         rolled.looks = looks;
         scan_range(cluster, request, range, &rolled);
         for (uint32_t i = 0; i < rolled.count; i++)
@@ -340,22 +340,22 @@ void query_list_read(struct cluster *cluster, const struct query_message *reques
     struct lines lines;
     lines_init(&lines, request->limit, arena_alloc(&cluster->arena, lines_bytes(request->limit)));
     find_lines(cluster, request, &response->ranges, &lines);
-    if (request->kind == ASK_PLAYERS)
+    if (request->kind == SCATTER_PLAYERS)
         read_players(cluster, request, &lines);
-    else if (request->kind == ASK_FINDERS)
+    else if (request->kind == SCATTER_FINDERS)
         read_finders(cluster, request->sold_out, &lines);
-    else if (request->kind == ASK_PHOTOS)
+    else if (request->kind == SCATTER_PHOTOS)
         read_photos(cluster, &lines);
     else
         read_wrong_answers(cluster, &lines);
-    if (request->kind == ASK_PHOTOS)
+    if (request->kind == SCATTER_PHOTOS)
         response->applied = lowest_applied(cluster, response->ranges);
     response->lines = lines.list;
     response->line_count = lines.count;
     response->through = lines.through;
     response->final =
-        request->kind == ASK_PLAYERS && may_be_final(cluster, request, response->ranges);
-    response->full = request->kind == ASK_WRONG_ANSWERS &&
+        request->kind == SCATTER_PLAYERS && may_be_final(cluster, request, response->ranges);
+    response->full = request->kind == SCATTER_WRONG_ANSWERS &&
                      cluster_level(cluster) >= LEVEL_ATTEMPT_LIMITS &&
                      has_stopped_keeping(cluster, request->hunt, response->ranges);
 }

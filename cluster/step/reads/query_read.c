@@ -247,18 +247,18 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
 {
     const struct range_state *state = cluster->range_replicas[range]->state;
     switch (request->kind) {
-    case ASK_SETTLED:
-    case ASK_USAGE:
+    case SCATTER_SETTLED:
+    case SCATTER_USAGE:
         return true;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         return range_state_settle_next(state) >= request->settled_next;
-    case ASK_BOARD_ENTRY:
-    case ASK_AROUND:
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
-    case ASK_EVENTS:
+    case SCATTER_BOARD_ENTRY:
+    case SCATTER_AROUND:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
+    case SCATTER_EVENTS:
         return cluster_level(cluster) < LEVEL_SCATTER ||
                cluster_behind_since_ms(cluster, range) != 0 ||
                epoch_start(range_state_open_epoch(state), cluster_settings(cluster)->epoch_ms) >=
@@ -271,8 +271,8 @@ static bool is_caught_up(const struct cluster *cluster, const struct query_messa
  * with the same id, so such a range is left out of the response. */
 static bool is_of_ended_hunt(const struct range_replica *local, const struct query_message *request)
 {
-    return request->kind != ASK_SETTLED && request->kind != ASK_USAGE && !request->every_hunt &&
-           range_state_hunt_ended(local->state, request->hunt);
+    return request->kind != SCATTER_SETTLED && request->kind != SCATTER_USAGE &&
+           !request->every_hunt && range_state_hunt_ended(local->state, request->hunt);
 }
 
 /* A follower too can serve events, because the response says how far it has applied. */
@@ -280,8 +280,8 @@ static bool can_serve(const struct cluster *cluster, const struct query_message 
                       uint32_t range)
 {
     const struct range_replica *local = cluster_range_replica(cluster, range);
-    const bool reads = request->kind == ASK_EVENTS ? cluster_range_readable(cluster, range)
-                                                   : query_may_serve(cluster, range);
+    const bool reads = request->kind == SCATTER_EVENTS ? cluster_range_readable(cluster, range)
+                                                       : query_may_serve(cluster, range);
     return reads && !is_of_ended_hunt(local, request) && is_caught_up(cluster, request, range);
 }
 
@@ -289,7 +289,7 @@ void query_read(struct cluster *cluster, const struct query_message *request,
                 struct query_reply_message *ret_response)
 {
     CHECK(request->limit >= 1);
-    CHECK(request->limit <= ASK_LIMIT_MAX);
+    CHECK(request->limit <= SCATTER_LIMIT_MAX);
     *ret_response = (struct query_reply_message){.number = request->number, .kind = request->kind};
     const struct query_reading reading = {
         .cluster = cluster, .request = request, .ranges = &ret_response->ranges};
@@ -301,28 +301,28 @@ void query_read(struct cluster *cluster, const struct query_message *request,
             ret_response->behind_since_ms, cluster_behind_since_ms(cluster, range));
     }
     switch (request->kind) {
-    case ASK_SETTLED:
+    case SCATTER_SETTLED:
         read_settled(&reading, ret_response);
         return;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         read_awards(&reading, ret_response);
         return;
-    case ASK_BOARD_ENTRY:
+    case SCATTER_BOARD_ENTRY:
         read_board_entry(&reading, ret_response);
         return;
-    case ASK_AROUND:
+    case SCATTER_AROUND:
         read_around(&reading, ret_response);
         return;
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
         query_list_read(cluster, request, ret_response);
         return;
-    case ASK_EVENTS:
+    case SCATTER_EVENTS:
         query_events_read(cluster, request, ret_response);
         return;
-    case ASK_USAGE:
+    case SCATTER_USAGE:
         query_usage_read(cluster, ret_response);
         return;
     }

@@ -263,11 +263,11 @@ static void drop_sent(struct scatter *scatter, struct sent_request *sent)
 
 /* --- Rounds ----------------------------------------------------------------------------------- */
 
-static void begin(struct cluster *cluster, struct scatter *scatter, enum ask_kind kind)
+static void begin(struct cluster *cluster, struct scatter *scatter, enum scatter_kind kind)
 {
     scatter->request.kind = kind;
     memset(scatter->holders_tried, 0, sizeof scatter->holders_tried);
-    if (kind == ASK_BOARD_ENTRY || scatter->request.one_player) {
+    if (kind == SCATTER_BOARD_ENTRY || scatter->request.one_player) {
         const uint32_t ranges = cluster_settings(cluster)->ranges;
         range_set_add(&scatter->request.ranges,
                       hash_range(hash_player(&scatter->request.player), ranges));
@@ -295,35 +295,35 @@ static bool choose_epoch(struct cluster *cluster, struct scatter *scatter)
 static bool next(struct cluster *cluster, struct scatter *scatter)
 {
     switch (scatter->request.kind) {
-    case ASK_SETTLED:
+    case SCATTER_SETTLED:
         if (!choose_epoch(cluster, scatter))
             return false;
-        begin(cluster, scatter, ASK_AWARDS);
+        begin(cluster, scatter, SCATTER_AWARDS);
         return true;
-    case ASK_AWARDS:
+    case SCATTER_AWARDS:
         end_scatter(cluster, scatter, gather_awards(cluster, scatter));
         return false;
-    case ASK_BOARD_ENTRY:
+    case SCATTER_BOARD_ENTRY:
         if (scatter->known) {
             scatter->request.centre = scatter->self.entry;
-            begin(cluster, scatter, ASK_AROUND);
+            begin(cluster, scatter, SCATTER_AROUND);
             return true;
         }
         end_scatter(cluster, scatter, gather_around(cluster, scatter));
         return false;
-    case ASK_AROUND:
+    case SCATTER_AROUND:
         end_scatter(cluster, scatter, gather_around(cluster, scatter));
         return false;
-    case ASK_PLAYERS:
-    case ASK_FINDERS:
-    case ASK_WRONG_ANSWERS:
-    case ASK_PHOTOS:
+    case SCATTER_PLAYERS:
+    case SCATTER_FINDERS:
+    case SCATTER_WRONG_ANSWERS:
+    case SCATTER_PHOTOS:
         end_scatter(cluster, scatter, gather_list(cluster, scatter));
         return false;
-    case ASK_EVENTS:
+    case SCATTER_EVENTS:
         end_scatter(cluster, scatter, gather_events(cluster, scatter));
         return false;
-    case ASK_USAGE:
+    case SCATTER_USAGE:
         end_scatter(cluster, scatter, gather_usage(cluster, scatter));
         return false;
     }
@@ -426,25 +426,25 @@ static enum status open_scatter(struct cluster *cluster, const struct query *que
     return STATUS_OK;
 }
 
-static enum ask_kind first_kind(enum query_kind kind)
+static enum scatter_kind first_kind(enum query_kind kind)
 {
     switch (kind) {
     case QUERY_AWARDS:
-        return ASK_SETTLED;
+        return SCATTER_SETTLED;
     case QUERY_AROUND:
-        return ASK_BOARD_ENTRY;
+        return SCATTER_BOARD_ENTRY;
     case QUERY_PLAYERS:
-        return ASK_PLAYERS;
+        return SCATTER_PLAYERS;
     case QUERY_FINDERS:
-        return ASK_FINDERS;
+        return SCATTER_FINDERS;
     case QUERY_WRONG_ANSWERS:
-        return ASK_WRONG_ANSWERS;
+        return SCATTER_WRONG_ANSWERS;
     case QUERY_PHOTOS:
-        return ASK_PHOTOS;
+        return SCATTER_PHOTOS;
     case QUERY_EVENTS:
-        return ASK_EVENTS;
+        return SCATTER_EVENTS;
     case QUERY_USAGE:
-        return ASK_USAGE;
+        return SCATTER_USAGE;
     default:
         break;
     }

@@ -2,13 +2,13 @@
  * node can coordinate one. It sends each leader one request for all of that leader's ranges (served
  * by query_read.h), and merges the responses (gather.h). A query takes one or two rounds:
  *
- *   AWARDS            ASK_SETTLED (take the minimum), then ASK_AWARDS up to that epoch
- *   AROUND            ASK_BOARD_ENTRY (the player's range), then ASK_AROUND that entry
- *   PLAYERS, FINDERS  ASK_PLAYERS, ASK_FINDERS
- *   WRONG_ANSWERS     ASK_WRONG_ANSWERS (for one player, only their range)
- *   PHOTOS            ASK_PHOTOS (likewise)
- *   EVENTS            ASK_EVENTS
- *   USAGE             ASK_USAGE
+ *   AWARDS            SCATTER_SETTLED (take the minimum), then SCATTER_AWARDS up to that epoch
+ *   AROUND            SCATTER_BOARD_ENTRY (the player's range), then SCATTER_AROUND that entry
+ *   PLAYERS, FINDERS  SCATTER_PLAYERS, SCATTER_FINDERS
+ *   WRONG_ANSWERS     SCATTER_WRONG_ANSWERS (for one player, only their range)
+ *   PHOTOS            SCATTER_PHOTOS (likewise)
+ *   EVENTS            SCATTER_EVENTS
+ *   USAGE             SCATTER_USAGE
  *
  * Awards are thus as of one settled epoch, which any later leader has settled too. Ranks come from
  * the coordinator's newest complete board; leaders report their players' scores on it.

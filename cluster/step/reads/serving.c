@@ -22,7 +22,7 @@ uint64_t serving_work(const struct query_reply_message *response)
     uint64_t row = 4 * WORK_COPY;
     struct range_set left = response->ranges;
     for (uint32_t range = 0; range_set_pop(&left, &range);)
-        row += response->kind == ASK_AROUND ? 3 * WORK_COPY : WORK_COPY / 2;
+        row += response->kind == SCATTER_AROUND ? 3 * WORK_COPY : WORK_COPY / 2;
     uint64_t work = row * (response->line_count + response->winner_count + response->event_count +
                            response->above_count + response->below_count);
     for (uint32_t i = 0; i < response->line_count; i++)

@@ -222,7 +222,7 @@ static void summarise_sent(struct cluster *cluster, const struct forward *forwar
 static void try_one(struct cluster *cluster, struct outgoings *outgoings, struct forward *forward)
 {
     const uint64_t now_ms = cluster_now_ms(cluster);
-    const uint64_t leader = leaders_to_ask(cluster, forward->range);
+    const uint64_t leader = leaders_target(cluster, forward->range);
     if (now_ms >= forward->deadline_ms || cluster_range_lost(cluster, forward->range)) {
         const struct result refusal =
             result_refused(&forward->action.player, forward->action.seq, OUTCOME_UNAVAILABLE);
@@ -525,7 +525,7 @@ void forward_answered(struct cluster *cluster, uint64_t node, const struct resul
         leader_retry_redirect(cluster, forward->range, node, answer->leader.node,
                               answer->leader.term);
         /* Back off if the hint is a dead node and the same peer would be tried again. */
-        const uint64_t next = leaders_to_ask(cluster, forward->range);
+        const uint64_t next = leaders_target(cluster, forward->range);
         if (next == 0 || next == node)
             forward->not_before_ms = cluster_now_ms(cluster) + LEADERS_TURN_MS;
         wait_again(cluster, forward);

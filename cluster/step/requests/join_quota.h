@@ -2,7 +2,7 @@
  * and `join.max`.
  *
  * `join.max` is a number of join slots. The system group grants each range a quota of them, and
- * keeps the rest in a pool (system/hunt_quota.c).
+ * keeps the rest in a pool (system/hunt_quota.h).
  *
  *   admit    The leader writes the range's limit into each ENTER, without asking another node. The
  *            engine enforces it in log order, so joins in flight cannot exceed it together.

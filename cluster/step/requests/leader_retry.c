@@ -7,7 +7,7 @@
 
 uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range)
 {
-    const uint64_t node = leaders_to_ask(cluster, range);
+    const uint64_t node = leaders_target(cluster, range);
     return node != cluster->config.node ? node : 0;
 }
 

@@ -80,7 +80,7 @@ static uint64_t find_holder(const struct cluster *cluster, uint32_t range)
 
 /* A removed replica receives nothing, and its node may not know yet. Then, as during an election,
  * use the leader from gossip. */
-uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range)
+uint64_t leaders_target(const struct cluster *cluster, uint32_t range)
 {
     if (cluster_range_replica(cluster, range) == NULL)
         return find_holder(cluster, range);

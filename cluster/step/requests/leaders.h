@@ -16,7 +16,7 @@ struct cluster;
 
 /* Returns the node to send a range's request to: its leader or, if this node has no replica and may
  * have missed an election, a node that has one. 0 if there is none. */
-uint64_t leaders_to_ask(const struct cluster *cluster, uint32_t range);
+uint64_t leaders_target(const struct cluster *cluster, uint32_t range);
 
 /* Returns a live peer with a replica of the group (a range or GROUP_SYSTEM), or 0. Successive
  * values of `turn` rotate through them. */

@@ -132,7 +132,7 @@ struct forwarder *routes_forwarder_new(struct routes *routes)
     if (forwarder == NULL)
         return NULL;
     const struct rpc_settings settings = {
-        .send = on_send, .asked = on_request, .context = forwarder};
+        .send = on_send, .requested = on_request, .context = forwarder};
     struct event_base *base = node_base(routes->node);
     forwarder->routes = routes;
     TAILQ_INIT(&forwarder->retries);

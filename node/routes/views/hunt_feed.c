@@ -110,7 +110,7 @@ struct feeds *routes_feeds_new(struct routes *routes)
         .readers_max = node_config(routes->node)->limits.readers,
         .look = look,
         .write_state = write_state,
-        .ask = send_query,
+        .query = send_query,
         .context = routes,
     };
     return feeds_new(&settings);

@@ -28,7 +28,7 @@ static void write_question(struct json_text *text, enum matcher_edition edition,
             json_text_string(text, treasure->choices[i]);
         json_text_array_end(text);
     }
-    if (question_asks_number(edition, treasure))
+    if (question_is_numeric(edition, treasure))
         json_text_add_string(text, "input", "number");
     if (open->tries_left > 0)
         json_text_add_number(text, "tries_left", open->tries_left);

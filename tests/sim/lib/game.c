@@ -189,7 +189,7 @@ void game_fini(struct game *game)
 }
 
 static void compare_one(struct game *game, const struct action *action,
-                        const struct model_place *position, const struct result *actual)
+                        const struct model_position *position, const struct result *actual)
 {
     struct result expected;
     (void)model_judge(game->model, position, action, actual, &expected);
@@ -246,7 +246,7 @@ void game_play_entry(struct game *game, uint64_t gap_us)
     game->log_index++;
     judge(game, actions, count, base, results);
     for (uint32_t i = 0; i < count; i++) {
-        const struct model_place position = {
+        const struct model_position position = {
             .log_index = game->log_index, .at = i, .hlc = base + i, .uncertainty_us = 7};
         compare_one(game, &actions[i], &position, &results[i]);
     }
@@ -268,7 +268,8 @@ void game_claim(struct game *game, const struct action *claim)
     struct result result;
     engine_judge(game->engine, claim, &moment, &result);
     compare_one(game, claim,
-                &(struct model_place){.log_index = moment.log_index, .hlc = moment.hlc}, &result);
+                &(struct model_position){.log_index = moment.log_index, .hlc = moment.hlc},
+                &result);
 }
 
 const struct player_id *game_any_player(struct game *game)
@@ -360,7 +361,7 @@ void game_correct(struct game *game, struct correction correction)
     const struct moment moment = game_next_moments(game, correction_stamps(&correction));
     struct engine_corrected corrected;
     engine_correct(game->engine, &correction, &moment, &corrected);
-    const struct model_place position = {.log_index = moment.log_index, .hlc = moment.hlc};
+    const struct model_position position = {.log_index = moment.log_index, .hlc = moment.hlc};
     const struct model_corrected expected = model_correct(game->model, &correction, &position);
     const enum status status = expected.status;
     struct model_page page = {0};

@@ -97,7 +97,7 @@ void model_forget(struct model *model, uint32_t range);
 /* ---- Actions. */
 
 /* The position of an action in the logs. */
-struct model_place {
+struct model_position {
     uint32_t range;
     uint64_t log_index;
     uint32_t at; /* in its entry, from 0 */
@@ -109,7 +109,7 @@ struct model_place {
  * several valid results (geo). Returns true if there were several, in which case the state may
  * diverge from the engine's unless `actual` was given. The model owns ret_expected's
  * treasure_id. */
-bool model_judge(struct model *model, const struct model_place *position,
+bool model_judge(struct model *model, const struct model_position *position,
                  const struct action *action, const struct result *actual,
                  struct result *ret_expected);
 
@@ -236,11 +236,11 @@ struct model_corrected {
 /* `position` has the first of the correction's stamps. A grant with `as_of` takes two, and a repair
  * three. */
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
-                                     const struct model_place *position);
+                                     const struct model_position *position);
 
 /* Uses up the seq that a grant or a repair would take, without a find. For what-if replay. */
 void model_reserve_seq(struct model *model, const struct correction *grant,
-                       const struct model_place *position);
+                       const struct model_position *position);
 
 /* ---- Players. */
 

@@ -72,7 +72,7 @@ static enum status void_claim(struct model *model, struct record *record,
 
 /* Returns the judged entry that takes the player's next unused seq. */
 static struct judged with_next_seq(const struct model *model, const struct record *record,
-                                   const struct model_place *position)
+                                   const struct model_position *position)
 {
     uint32_t seq = model_last_seq(model, record) + 1;
     while (model_kept(record, seq) != NULL)
@@ -86,7 +86,7 @@ static struct judged with_next_seq(const struct model *model, const struct recor
 }
 
 void model_reserve_seq(struct model *model, const struct correction *grant,
-                       const struct model_place *position)
+                       const struct model_position *position)
 {
     struct record *record = model_record_find(model, grant->hunt, &grant->player);
     if (record == NULL)
@@ -229,7 +229,7 @@ static bool is_better(const struct judged *find, const struct judged *held)
 static struct judged make_find(const struct model *model, const struct record *record,
                                const struct version *version, const struct treasure *treasure,
                                const struct correction *correction,
-                               const struct model_place *position)
+                               const struct model_position *position)
 {
     const uint64_t as_of = correction->as_of;
     struct judged find = with_next_seq(model, record, position);
@@ -250,7 +250,7 @@ static struct judged make_find(const struct model *model, const struct record *r
 }
 
 static enum status grant(struct model *model, struct record *record,
-                         const struct correction *correction, const struct model_place *position,
+                         const struct correction *correction, const struct model_position *position,
                          struct model_corrected *corrected)
 {
     const struct version *version = model_version_active(
@@ -294,7 +294,7 @@ static enum status grant(struct model *model, struct record *record,
 static const struct judged *replace_finish(struct model *model, struct record *record,
                                            const struct version *version,
                                            const struct model_repair *plan,
-                                           const struct model_place *last)
+                                           const struct model_position *last)
 {
     struct judged *const replaced[] = {model_finish_of(record),
                                        find_held(record, plan->finish->number)};
@@ -321,8 +321,8 @@ static const struct judged *replace_finish(struct model *model, struct record *r
 }
 
 static enum status repair(struct model *model, struct record *record,
-                          const struct correction *correction, const struct model_place *position,
-                          struct model_corrected *corrected)
+                          const struct correction *correction,
+                          const struct model_position *position, struct model_corrected *corrected)
 {
     const struct version *version = model_version_active(
         model, record->range, record->hunt, model_epoch_of(position->hlc, model->epoch_ms));
@@ -336,7 +336,7 @@ static enum status repair(struct model *model, struct record *record,
     if (plan.changes && !model_rows_fit(model, record->range, record->hunt, rows))
         return STATUS_FULL;
     if (plan.changes) {
-        struct model_place last = *position;
+        struct model_position last = *position;
         last.hlc += 2; /* the first two stamps are for the voids */
         corrected->repaired = true;
         corrected->granted = plan.times.finish_ms != 0;
@@ -387,7 +387,7 @@ bool model_ignores(const struct model *model, const struct correction *correctio
 }
 
 struct model_corrected model_correct(struct model *model, const struct correction *correction,
-                                     const struct model_place *position)
+                                     const struct model_position *position)
 {
     struct record *record = model_record_find(model, correction->hunt, &correction->player);
     struct model_corrected corrected = {.status = STATUS_OK, .returned = TREASURE_NONE};

@@ -197,7 +197,7 @@ static void write_down(struct model *model, const struct trial *trial)
         model_score_append(record, trial->epoch, false);
 }
 
-static struct trial trial_of(const struct model *model, const struct model_place *position,
+static struct trial trial_of(const struct model *model, const struct model_position *position,
                              const struct action *action)
 {
     static const struct record no_record;
@@ -215,7 +215,7 @@ static struct trial trial_of(const struct model *model, const struct model_place
     };
 }
 
-bool model_judge(struct model *model, const struct model_place *position,
+bool model_judge(struct model *model, const struct model_position *position,
                  const struct action *action, const struct result *actual,
                  struct result *ret_expected)
 {

@@ -75,7 +75,7 @@ static enum outcome line_window(struct trial *trial)
 
 static enum outcome line_pause(struct trial *trial)
 {
-    const struct model_place *position = trial->position;
+    const struct model_position *position = trial->position;
     trial->paused = model_paused(trial->model, position->range, trial->action->hunt, trial->epoch,
                                  hlc_us(position->hlc));
     if (trial->paused)

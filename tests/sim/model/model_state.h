@@ -24,7 +24,7 @@ struct model_times {
 /* An action that took a slot in its player's window, with its result. */
 struct judged {
     struct action action;
-    struct model_place position;
+    struct model_position position;
     enum outcome outcome;
     uint16_t treasure;
     uint32_t points;

@@ -18,7 +18,7 @@ struct chooser {
 /* An action being judged, and the rules' findings. */
 struct trial {
     const struct model *model;
-    const struct model_place *position;
+    const struct model_position *position;
     const struct action *action;
     const struct record *record; /* empty for an unknown player */
     bool known;

@@ -450,11 +450,11 @@ static void play_actions(struct play *play, struct reading *reading, uint64_t te
         CHECK(action_decode(&action, &reader));
         struct result expected;
         if (!voided) {
-            const struct model_place position = {.range = reading->range,
-                                                 .log_index = reading->index,
-                                                 .at = i,
-                                                 .hlc = base + i,
-                                                 .uncertainty_us = record->uncertainty_us};
+            const struct model_position position = {.range = reading->range,
+                                                    .log_index = reading->index,
+                                                    .at = i,
+                                                    .hlc = base + i,
+                                                    .uncertainty_us = record->uncertainty_us};
             (void)model_judge(play->model, &position, &action, NULL, &expected);
             check_version(play, reading, term, &action, &expected);
             add_unsettled(play, &action, &expected);
@@ -502,7 +502,7 @@ static struct correction adapt(const struct play *play, const struct effective *
 static struct model_corrected correct(struct play *play, const struct reading *reading,
                                       const struct correction *correction, uint64_t hlc)
 {
-    const struct model_place position = {
+    const struct model_position position = {
         .range = reading->range, .log_index = reading->index, .hlc = hlc};
     const bool repairs = correction->kind == CORRECTION_TIME;
     const bool follows = play->change != NULL && play->change->hunt == correction->hunt &&

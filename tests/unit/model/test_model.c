@@ -46,7 +46,7 @@ static void play(struct game *game, uint32_t version, uint64_t from_epoch)
 static struct result judge(struct game *game, uint32_t range, uint64_t t_us,
                            const struct action *action)
 {
-    const struct model_place place = {
+    const struct model_position place = {
         .range = range, .log_index = ++game->log_index, .hlc = t_us << 12};
     struct result result;
     game->either = model_judge(game->model, &place, action, game->answered, &result);
@@ -537,7 +537,7 @@ TEST(clicks_of_one_microsecond_have_an_order)
     const int32_t clicked[] = {0, 1, 2, 3, 4, 5, 3};
     for (uint32_t i = 0; i < 7; i++) {
         const struct action action = claim(ANN, i + 1, 100 * clicked[i], 0);
-        const struct model_place place = {.log_index = 1, .at = i, .hlc = (1000 << 12) + i};
+        const struct model_position place = {.log_index = 1, .at = i, .hlc = (1000 << 12) + i};
         struct result result;
         (void)model_judge(game->model, &place, &action, NULL, &result);
         assert_int_equal(result.outcome, i < 6 ? OUTCOME_TAP : OUTCOME_FOUND);

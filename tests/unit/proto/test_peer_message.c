@@ -105,19 +105,23 @@ static const struct level_command an_order = {.stamp = 5,
 static const struct event_positions positions = {.through = {3, [2] = 4, [RANGES_MAX - 1] = 5}};
 
 static const struct query_message queries[] = {
-    {.number = 1, .kind = ASK_SETTLED, .ranges = RANGES, .limit = 1},
+    {.number = 1, .kind = SCATTER_SETTLED, .ranges = RANGES, .limit = 1},
     {.number = 2,
-     .kind = ASK_AWARDS,
+     .kind = SCATTER_AWARDS,
      .hunt = HUNTS_MAX - 1,
-     .limit = ASK_LIMIT_MAX,
+     .limit = SCATTER_LIMIT_MAX,
      .after = {.treasure = TREASURE_NUMBERS_MAX - 1, .rank = 6},
      .settled_next = UINT64_MAX},
-    {.number = 3, .kind = ASK_BOARD_ENTRY, .limit = 1, .player = {.bytes = {5}}, .before = 7},
-    {.number = 4, .kind = ASK_AROUND, .limit = 2, .centre = BOARD_ENTRY, .before = UINT64_MAX},
-    {.number = 5, .kind = ASK_PLAYERS, .limit = 1, .beyond = {.hlc = 2, .range = 3}, .before = 4},
-    {.number = 6, .kind = ASK_FINDERS, .limit = 1, .treasure = TREASURE_NUMBERS_MAX - 1},
+    {.number = 3, .kind = SCATTER_BOARD_ENTRY, .limit = 1, .player = {.bytes = {5}}, .before = 7},
+    {.number = 4, .kind = SCATTER_AROUND, .limit = 2, .centre = BOARD_ENTRY, .before = UINT64_MAX},
+    {.number = 5,
+     .kind = SCATTER_PLAYERS,
+     .limit = 1,
+     .beyond = {.hlc = 2, .range = 3},
+     .before = 4},
+    {.number = 6, .kind = SCATTER_FINDERS, .limit = 1, .treasure = TREASURE_NUMBERS_MAX - 1},
     {.number = 7,
-     .kind = ASK_EVENTS,
+     .kind = SCATTER_EVENTS,
      .ranges = RANGES,
      .limit = QUERY_LIMIT_MAX,
      .before = 2,
@@ -188,40 +192,40 @@ static const struct hunt_event events[] = {
 
 static const struct query_reply_message query_replies[] = {
     {.number = 1,
-     .kind = ASK_SETTLED,
+     .kind = SCATTER_SETTLED,
      .ranges = RANGES,
      .behind_since_ms = 2,
      .settled_next = UINT64_MAX},
     {.number = 2,
-     .kind = ASK_AWARDS,
+     .kind = SCATTER_AWARDS,
      .treasures = treasures,
      .treasure_count = 2,
      .winners = winners,
      .winner_count = 2},
     {.number = 3,
-     .kind = ASK_BOARD_ENTRY,
+     .kind = SCATTER_BOARD_ENTRY,
      .known = true,
      .self = {.entry = BOARD_ENTRY, .score = 2}},
     {.number = 4,
-     .kind = ASK_AROUND,
+     .kind = SCATTER_AROUND,
      .above = neighbours,
      .above_count = 1,
      .below = &neighbours[1],
      .below_count = 2},
-    {.number = 5, .kind = ASK_AROUND},
+    {.number = 5, .kind = SCATTER_AROUND},
     {.number = 6,
-     .kind = ASK_PLAYERS,
+     .kind = SCATTER_PLAYERS,
      .lines = players,
      .line_count = 3,
      .through = {.hlc = 5, .range = 6},
      .final = true},
     {.number = 7,
-     .kind = ASK_FINDERS,
+     .kind = SCATTER_FINDERS,
      .lines = finders,
      .line_count = 2,
      .through = {UINT64_MAX, RANGES_MAX}},
     {.number = 8,
-     .kind = ASK_EVENTS,
+     .kind = SCATTER_EVENTS,
      .ranges = RANGES,
      .events = events,
      .event_count = sizeof events / sizeof events[0],
@@ -310,7 +314,8 @@ static const struct message samples[] = {
                   .bytes = 33}},
     {.kind = MESSAGE_REMARKS, .remarks = {.list = remarks, .count = 3}},
     {.kind = MESSAGE_LEVEL,
-     .level = {.node = 1, .boot = 2, .known = 2, .marked = 1, .asks = true, .command = &no_order}},
+     .level =
+         {.node = 1, .boot = 2, .known = 2, .marked = 1, .requests = true, .command = &no_order}},
     {.kind = MESSAGE_LEVEL,
      .level = {.node = 1, .known = 3, .left_out = true, .mark = 3, .command = &an_order}},
     {.kind = MESSAGE_WATERMARK,
@@ -740,16 +745,16 @@ static void assert_within_limits(const struct message *message, size_t bytes)
         assert_in_range(message->snapshot.bytes, 1, SNAPSHOT_CHUNK_BYTES_MAX);
         break;
     case MESSAGE_QUERY:
-        assert_in_range(message->query->limit, 1, ASK_LIMIT_MAX);
+        assert_in_range(message->query->limit, 1, SCATTER_LIMIT_MAX);
         assert_true(message->query->hunt < HUNTS_MAX);
         break;
     case MESSAGE_QUERY_REPLY:
-        assert_true(message->query_reply->winner_count <= ASK_LIMIT_MAX);
-        assert_true(message->query_reply->above_count <= ASK_LIMIT_MAX);
-        assert_true(message->query_reply->below_count <= ASK_LIMIT_MAX);
+        assert_true(message->query_reply->winner_count <= SCATTER_LIMIT_MAX);
+        assert_true(message->query_reply->above_count <= SCATTER_LIMIT_MAX);
+        assert_true(message->query_reply->below_count <= SCATTER_LIMIT_MAX);
         for (uint32_t i = 0; i < message->query_reply->treasure_count; i++)
             assert_true(message->query_reply->treasures[i].treasure < TREASURE_NUMBERS_MAX);
-        assert_true(message->query_reply->line_count <= ASK_LIMIT_MAX);
+        assert_true(message->query_reply->line_count <= SCATTER_LIMIT_MAX);
         break;
     default:
         break;

@@ -9,51 +9,53 @@
 #include "tests/lib/test.h"
 
 static struct treasure_report treasures[TREASURE_NUMBERS_MAX];
-static struct award_winner winners[ASK_LIMIT_MAX];
-static struct neighbour neighbours[ASK_LIMIT_MAX];
+static struct award_winner winners[SCATTER_LIMIT_MAX];
+static struct neighbour neighbours[SCATTER_LIMIT_MAX];
 
-static const struct query_reply_message awards = {.kind = ASK_AWARDS,
+static const struct query_reply_message awards = {.kind = SCATTER_AWARDS,
                                                   .treasures = treasures,
                                                   .treasure_count = TREASURE_NUMBERS_MAX,
                                                   .winners = winners,
-                                                  .winner_count = ASK_LIMIT_MAX};
-static const struct query_reply_message around = {.kind = ASK_AROUND,
+                                                  .winner_count = SCATTER_LIMIT_MAX};
+static const struct query_reply_message around = {.kind = SCATTER_AROUND,
                                                   .above = neighbours,
-                                                  .above_count = ASK_LIMIT_MAX,
+                                                  .above_count = SCATTER_LIMIT_MAX,
                                                   .below = neighbours,
-                                                  .below_count = ASK_LIMIT_MAX};
+                                                  .below_count = SCATTER_LIMIT_MAX};
 
 static uint16_t numbers[LIST_TREASURES_MAX];
-static struct list_line lines[ASK_LIMIT_MAX];
-static struct query_reply_message players = {.kind = ASK_PLAYERS, .lines = lines};
+static struct list_line lines[SCATTER_LIMIT_MAX];
+static struct query_reply_message players = {.kind = SCATTER_PLAYERS, .lines = lines};
 static const struct query_reply_message finders = {
-    .kind = ASK_FINDERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
+    .kind = SCATTER_FINDERS, .lines = lines, .line_count = SCATTER_LIMIT_MAX};
 static const struct query_reply_message wrong_answers = {
-    .kind = ASK_WRONG_ANSWERS, .lines = lines, .line_count = ASK_LIMIT_MAX};
+    .kind = SCATTER_WRONG_ANSWERS, .lines = lines, .line_count = SCATTER_LIMIT_MAX};
 
 static struct hunt_event events[QUERY_LIMIT_MAX];
 static const struct event_positions positions;
-static struct query_reply_message happened = {
-    .kind = ASK_EVENTS, .events = events, .event_count = QUERY_LIMIT_MAX, .reached = &positions};
+static struct query_reply_message happened = {.kind = SCATTER_EVENTS,
+                                              .events = events,
+                                              .event_count = QUERY_LIMIT_MAX,
+                                              .reached = &positions};
 
 /* Enough players to reach a reply's limit of treasures. */
 static int fill_lines(void **state)
 {
     (void)state;
-    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++)
+    for (uint32_t i = 0; i < SCATTER_LIMIT_MAX; i++)
         lines[i] = (struct list_line){.position = {.hlc = i},
                                       .outcome = OUTCOME_WON,
                                       .treasures = numbers,
                                       .counted = true,
                                       .seen_s = 1,
                                       .generation = 1};
-    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
+    for (uint32_t i = 0; i < SCATTER_LIMIT_MAX; i++) {
         memset(lines[i].name.text, 'n', PLAYER_NAME_BYTES_MAX);
         answer_text_set(&lines[i].answer, lines[i].name.text, PLAYER_NAME_BYTES_MAX);
     }
     for (uint32_t i = 0; i < LIST_TREASURES_MAX / TREASURE_NUMBERS_MAX; i++)
         lines[i].won = TREASURE_NUMBERS_MAX;
-    players.line_count = ASK_LIMIT_MAX;
+    players.line_count = SCATTER_LIMIT_MAX;
     /* All ranges, and as many names as fit into a reply. */
     memset(&happened.ranges, 0xff, sizeof happened.ranges);
     for (uint32_t i = 0; i < QUERY_LIMIT_MAX; i++) {
@@ -171,7 +173,7 @@ TEST(the_cutoff_of_awards_is_optional)
 {
     size_t sizes[2];
     for (uint64_t before = 0; before < 2; before++) {
-        struct query_message query = {.kind = ASK_AWARDS, .limit = 1, .before = before};
+        struct query_message query = {.kind = SCATTER_AWARDS, .limit = 1, .before = before};
         sizes[before] = pass_query(&query, NULL);
         assert_int_equal(query.before, before);
     }
@@ -180,7 +182,7 @@ TEST(the_cutoff_of_awards_is_optional)
 
 TEST(the_order_of_players_is_optional)
 {
-    struct query_message query = {.kind = ASK_PLAYERS, .limit = 1};
+    struct query_message query = {.kind = SCATTER_PLAYERS, .limit = 1};
     const size_t plain = pass_query(&query, NULL);
     assert_int_equal(query.order, PLAYERS_PLAIN);
     for (enum players_order order = PLAYERS_JOINED; order <= PLAYERS_WRONG_CODES; order++) {
@@ -195,11 +197,11 @@ TEST(the_order_of_players_is_optional)
 TEST(a_query_for_wrong_answers_may_name_a_player_and_select_late_ones)
 {
     const size_t plain =
-        pass_query(&(struct query_message){.kind = ASK_WRONG_ANSWERS, .limit = 1}, NULL);
+        pass_query(&(struct query_message){.kind = SCATTER_WRONG_ANSWERS, .limit = 1}, NULL);
     for (unsigned flags = 0; flags < 4; flags++) {
         const bool late = flags % 2 == 1, one_player = flags >= 2;
         struct query_message query = {
-            .kind = ASK_WRONG_ANSWERS, .limit = 1, .late = late, .one_player = one_player};
+            .kind = SCATTER_WRONG_ANSWERS, .limit = 1, .late = late, .one_player = one_player};
         assert_int_equal(pass_query(&query, NULL), plain + late + one_player * sizeof query.player);
         assert_int_equal(query.late, late);
         assert_int_equal(query.one_player, one_player);
@@ -208,7 +210,7 @@ TEST(a_query_for_wrong_answers_may_name_a_player_and_select_late_ones)
 
 TEST(a_query_for_finders_may_select_the_sold_out_claims)
 {
-    struct query_message query = {.kind = ASK_FINDERS, .limit = 1};
+    struct query_message query = {.kind = SCATTER_FINDERS, .limit = 1};
     const size_t plain = pass_query(&query, NULL);
     assert_false(query.sold_out);
     query.sold_out = true;
@@ -228,7 +230,8 @@ TEST(a_player_has_counts_only_if_they_were_requested)
                                        .joined = UINT64_MAX,
                                        .misses = 2,
                                        .wrong_codes = UINT32_MAX};
-        struct query_reply_message reply = {.kind = ASK_PLAYERS, .lines = &line, .line_count = 1};
+        struct query_reply_message reply = {
+            .kind = SCATTER_PLAYERS, .lines = &line, .line_count = 1};
         struct writer written = write_answer(&reply);
         struct arena arena;
         arena_init(&arena);
@@ -256,7 +259,8 @@ TEST(only_a_find_or_a_gift_has_a_how)
                                        .erased = i % 3 == 1,
                                        .as_of = i % 5,
                                        .outcome = i % 4 < 2 ? OUTCOME_FOUND : OUTCOME_WON};
-        struct query_reply_message reply = {.kind = ASK_FINDERS, .lines = &line, .line_count = 1};
+        struct query_reply_message reply = {
+            .kind = SCATTER_FINDERS, .lines = &line, .line_count = 1};
         struct writer written = write_answer(&reply);
         struct arena arena;
         arena_init(&arena);
@@ -280,8 +284,8 @@ TEST(events_keep_their_options_marks_and_hashes)
         {.type = HUNT_EVENT_ERASED, .hlc = 2, .texts = &hash}};
     const uint32_t types = HUNT_EVENTS_ALL | HUNT_EVENTS_SKIP_BANNED | HUNT_EVENTS_MARK_BANNED;
     struct query_message query = {
-        .kind = ASK_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
-    struct query_reply_message reply = {.kind = ASK_EVENTS,
+        .kind = SCATTER_EVENTS, .limit = 1, .types = types, .until = 1, .cursor = &positions};
+    struct query_reply_message reply = {.kind = SCATTER_EVENTS,
                                         .ranges = {{1}},
                                         .events = sent,
                                         .event_count = 2,
@@ -307,7 +311,7 @@ TEST(only_a_void_or_an_adjustment_arrives_with_a_shown_reason)
     static const struct hunt_event_texts shown = {.reason.shown = true};
     for (enum hunt_event_type type = HUNT_EVENT_VOIDED; type < HUNT_EVENT_TYPES; type++) {
         const struct hunt_event sent = {.type = type, .hlc = 1, .texts = &shown};
-        struct query_reply_message reply = {.kind = ASK_EVENTS,
+        struct query_reply_message reply = {.kind = SCATTER_EVENTS,
                                             .ranges = {{1}},
                                             .events = &sent,
                                             .event_count = 1,
@@ -327,7 +331,7 @@ TEST(usage_is_bounded_by_the_number_of_hunts)
 {
     const struct hunt_usage usage[HUNTS_MAX] = {[HUNTS_MAX - 1] = {1, 2, 3, UINT64_MAX, 0, {0}}};
     struct query_reply_message reply = {
-        .kind = ASK_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
+        .kind = SCATTER_USAGE, .usage = usage, .usage_count = HUNTS_MAX, .has_throttled = true};
     struct writer written = write_answer(&reply);
     struct arena arena;
     arena_init(&arena);
@@ -347,14 +351,15 @@ TEST(the_attempts_of_usage_and_the_full_flag_of_wrong_answers_round_trip)
 {
     const struct hunt_usage usage = {.players = 1, .attempts = 5};
     struct query_reply_message reply = {
-        .kind = ASK_USAGE, .usage = &usage, .usage_count = 1, .has_attempts = true};
+        .kind = SCATTER_USAGE, .usage = &usage, .usage_count = 1, .has_attempts = true};
     struct writer written = write_answer(&reply);
     struct arena arena;
     arena_init(&arena);
     assert_true(read_answer(&written, &reply, &arena));
     assert_memory_equal(reply.usage, &usage, sizeof usage);
     free(written.data);
-    written = write_answer(&(struct query_reply_message){.kind = ASK_WRONG_ANSWERS, .full = true});
+    written =
+        write_answer(&(struct query_reply_message){.kind = SCATTER_WRONG_ANSWERS, .full = true});
     assert_true(read_answer(&written, &reply, &arena));
     assert_true(reply.full && !reply.final);
     arena_fini(&arena);
@@ -365,7 +370,7 @@ TEST(a_query_for_photos_may_name_a_player_or_every_hunt)
 {
     for (unsigned flags = 0; flags < 4; flags++) {
         const struct player_id player = {{flags >= 2}};
-        struct query_message query = {.kind = ASK_PHOTOS,
+        struct query_message query = {.kind = SCATTER_PHOTOS,
                                       .limit = 1,
                                       .every_hunt = flags % 2 == 1,
                                       .one_player = flags >= 2,
@@ -379,8 +384,8 @@ TEST(a_query_for_photos_may_name_a_player_or_every_hunt)
 
 TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
 {
-    static struct list_line photos[ASK_LIMIT_MAX];
-    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
+    static struct list_line photos[SCATTER_LIMIT_MAX];
+    for (uint32_t i = 0; i < SCATTER_LIMIT_MAX; i++) {
         photos[i].position.hlc = i;
         photos[i].name = lines[i].name;
         photos[i].banned = i % 2 == 1;
@@ -390,9 +395,9 @@ TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
         photos[i].photo_days = 365;
         photos[i].instance = UINT64_MAX - i;
     }
-    const struct query_reply_message sent = {.kind = ASK_PHOTOS,
+    const struct query_reply_message sent = {.kind = SCATTER_PHOTOS,
                                              .lines = photos,
-                                             .line_count = ASK_LIMIT_MAX,
+                                             .line_count = SCATTER_LIMIT_MAX,
                                              .applied = UINT64_MAX - 1};
     struct writer written = write_answer(&sent);
     struct query_reply_message read;
@@ -401,8 +406,8 @@ TEST(the_longest_list_of_photos_keeps_its_rows_and_its_bound)
     assert_in_range(written.used, 0, SNAPSHOT_CHUNK_BYTES_MAX - 1);
     assert_true(read_answer(&written, &read, &arena));
     assert_int_equal(read.applied, sent.applied);
-    assert_int_equal(read.line_count, ASK_LIMIT_MAX);
-    for (uint32_t i = 0; i < ASK_LIMIT_MAX; i++) {
+    assert_int_equal(read.line_count, SCATTER_LIMIT_MAX);
+    for (uint32_t i = 0; i < SCATTER_LIMIT_MAX; i++) {
         const struct list_line *line = &read.lines[i];
         assert_string_equal(line->name.text, photos[i].name.text);
         assert_int_equal(line->banned, photos[i].banned);
@@ -424,7 +429,7 @@ TEST(usage_has_photos_only_with_their_flag)
     const struct hunt_usage usage[HUNTS_MAX] = {
         [HUNTS_MAX - 1] = {.attempts = 5, .photos = {6, UINT64_MAX, 8}}};
     for (unsigned has_photos = 0; has_photos < 2; has_photos++) {
-        struct query_reply_message reply = {.kind = ASK_USAGE,
+        struct query_reply_message reply = {.kind = SCATTER_USAGE,
                                             .usage = usage,
                                             .usage_count = HUNTS_MAX,
                                             .has_attempts = true,

@@ -209,7 +209,7 @@ static void play_one(struct world *world, struct seen *seen)
     struct result result, other, expected;
     engine_judge(world->engines[0][range], &action, &moment, &result);
     engine_judge(world->engines[1][range], &action, &moment, &other);
-    const struct model_place position = {
+    const struct model_position position = {
         .range = range, .log_index = moment.log_index, .hlc = moment.hlc};
     (void)model_judge(world->model, &position, &action, &result, &expected);
     compare(&expected, &result);

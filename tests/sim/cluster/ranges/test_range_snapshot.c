@@ -563,7 +563,7 @@ static void apply(struct range_state *made, struct record *record)
 {
     record->stamp = range_state_last_hlc(made);
     const struct log_entry entry = sample_entry(record, 3);
-    (void)range_takes(made, 1 << 20, &entry);
+    (void)range_accepts(made, 1 << 20, &entry);
     sample_entry_free(&entry);
 }
 

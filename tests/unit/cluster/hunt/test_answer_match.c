@@ -64,7 +64,7 @@ static const char *verdict_of(const struct answer_rule *rule, const char *key, c
     struct normal_answer normal;
     answer_normalise(&normal, typed);
     const enum answer_comparison compared = answer_compare(rule, key, &normal);
-    if (compared == COMPARED_NO_NUMBER && question_asks_number(rule->edition, &treasure))
+    if (compared == COMPARED_NO_NUMBER && question_is_numeric(rule->edition, &treasure))
         return "no_number";
     return compared == COMPARED_RIGHT ? "right" : "wrong";
 }

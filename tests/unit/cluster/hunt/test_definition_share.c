@@ -48,7 +48,7 @@ static bool apply(struct range_state *range, struct record record)
     record.hunt = HUNT;
     record.stamp = epoch_start(FIRST_EPOCH, EPOCH_MS);
     const struct log_entry entry = sample_entry(&record, 1);
-    const bool applied = range_takes(range, 1, &entry);
+    const bool applied = range_accepts(range, 1, &entry);
     sample_entry_free(&entry);
     return applied;
 }

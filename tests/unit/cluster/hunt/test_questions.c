@@ -260,7 +260,7 @@ TEST(tips_come_in_order_cost_once_and_are_no_misses)
     assert_int_equal(offer(1, 0).tips, 2);
     assert_find(quiz_answer(&quiz, 1, 0, "50"), HOW_CLAIMED, 3);
     const struct misses *misses = &quiz.stage.engine->players.misses[0];
-    assert_int_equal(misses->places + misses->codes, 0);
+    assert_int_equal(misses->without_code + misses->codes, 0);
     assert_string_equal(listed(quiz.stage.engine, NULL), "");
     stage_fini(&quiz.stage);
 }
@@ -665,7 +665,7 @@ TEST(a_key_of_more_than_32_bytes_does_not_require_a_numeric_answer)
     const struct action claim = {.answer = {.text = "five"}};
     for (int bytes = 32; bytes <= 33; bytes++) {
         assert_int_equal(bytes, snprintf(key, sizeof key, "5%*s", bytes - 1, "km"));
-        assert_int_equal(bytes == 32, question_asks_number(MATCHER_SECOND, &treasure));
+        assert_int_equal(bytes == 32, question_is_numeric(MATCHER_SECOND, &treasure));
         assert_int_equal(bytes == 32 ? ANSWER_NO_NUMBER : ANSWER_WRONG,
                          question_judge(MATCHER_SECOND, &treasure, &claim));
     }

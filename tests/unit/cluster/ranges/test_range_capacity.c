@@ -218,7 +218,7 @@ static bool apply(struct range_state *range, struct record record, uint8_t level
     data[0] = level;
     const struct log_entry entry = {
         .term = 1, .type = ENTRY_COMMAND, .data = data, .bytes = (uint32_t)record_bytes(&record)};
-    return range_takes(range, ++index, &entry);
+    return range_accepts(range, ++index, &entry);
 }
 
 static bool raise_to(struct range_state *range, uint32_t players_max, uint8_t level)

@@ -119,8 +119,8 @@ static struct what_if_range begin_range(const struct settings *of, uint32_t rang
     };
     struct memory_log *log = &played->log;
     for (log->at = 0; log->at < first; log->at++) {
-        (void)range_takes(begin.played, log->at + 1, &log->entries[log->at]);
-        (void)range_takes(begin.changed, log->at + 1, &log->entries[log->at]);
+        (void)range_accepts(begin.played, log->at + 1, &log->entries[log->at]);
+        (void)range_accepts(begin.changed, log->at + 1, &log->entries[log->at]);
     }
     return begin;
 }

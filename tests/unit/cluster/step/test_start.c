@@ -11,17 +11,17 @@
 
 /* --- Peer responses --------------------------------------------------------------------------- */
 
-#define SILENT            {.says = START_SAYS_NOTHING}
-#define EMPTY(who)        {.says = START_SAYS_EMPTY, .node = (who)}
-#define FOUNDS(who)       {.says = START_SAYS_EMPTY, .node = (who), .founds = true}
-#define OURSELVES         {.says = START_SAYS_OURSELVES, .node = US, .founds = true}
-#define HEARD(who, write) {.says = START_SAYS_MEMBER, .node = (who), .heard = (write)}
-#define FORGOT(who)       {.says = START_SAYS_MEMBER, .node = (who), .forgot = true}
+#define SILENT            {.response = START_RESPONSE_NONE}
+#define EMPTY(who)        {.response = START_RESPONSE_EMPTY, .node = (who)}
+#define FOUNDS(who)       {.response = START_RESPONSE_EMPTY, .node = (who), .founds = true}
+#define OURSELVES         {.response = START_RESPONSE_OURSELVES, .node = US, .founds = true}
+#define HEARD(who, write) {.response = START_RESPONSE_MEMBER, .node = (who), .heard = (write)}
+#define FORGOT(who)       {.response = START_RESPONSE_MEMBER, .node = (who), .forgot = true}
 #define HEARS_US(who, write)                                                                       \
-    {.says = START_SAYS_MEMBER, .node = (who), .heard = (write), .hears_us = true}
+    {.response = START_RESPONSE_MEMBER, .node = (who), .heard = (write), .hears_us = true}
 
 #define VOTES(who, write)                                                                          \
-    {.says = START_SAYS_MEMBER, .node = (who), .heard = (write), .votes = true}
+    {.response = START_RESPONSE_MEMBER, .node = (who), .heard = (write), .votes = true}
 
 struct story {
     const char *name;
@@ -123,7 +123,7 @@ TEST(a_node_that_joins_by_host_name_founds_only_with_the_expected_nodes)
     one.expect = 1;
     two.expect = 2;
     three.expect = 3;
-    const struct start_peer unused = {.says = START_SAYS_NOTHING, .optional = true};
+    const struct start_peer unused = {.response = START_RESPONSE_NONE, .optional = true};
     const struct story stories[] = {
         {"it has heard only itself", named, {OURSELVES, OURSELVES, unused}, START_WAITS, NOBODY, 0},
         {"it is to be alone", one, {OURSELVES, unused, unused}, START_FOUNDS, 0, 0},

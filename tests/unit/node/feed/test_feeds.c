@@ -263,10 +263,10 @@ static int set_up_with(void **state, unsigned threads, http_handler *handler)
     scene->settings = (struct feeds_settings){.base = scene->base,
                                               .priority = LOOP_REQUESTS,
                                               .readers_max = 64,
-                                              .ask_ms = 1,
+                                              .poll_ms = 1,
                                               .look = look,
                                               .write_state = write_state,
-                                              .ask = send_query,
+                                              .query = send_query,
                                               .context = scene};
     *state = scene;
     return 0;

@@ -124,7 +124,7 @@ static void open_side(struct world *world, struct side *side, uint64_t node, uin
 {
     *side = (struct side){.world = world, .node = node, .boot = boot};
     const struct rpc_settings settings = {
-        .send = send_packet, .asked = count_notification, .context = side};
+        .send = send_packet, .requested = count_notification, .context = side};
     side->rpc = rpc_new(&settings);
     assert_non_null(side->rpc);
 }
@@ -240,7 +240,7 @@ static void assert_nothing_is_held(const struct world *world)
 {
     const struct rpc_stats one = rpc_get_stats(world->one.rpc);
     const struct rpc_stats two = rpc_get_stats(world->two.rpc);
-    assert_int_equal(one.asking + one.answering + two.asking + two.answering, 0);
+    assert_int_equal(one.outgoing + one.answering + two.outgoing + two.answering, 0);
     assert_int_equal(one.held_bytes + two.held_bytes, 0);
 }
 

@@ -223,7 +223,7 @@ TEST(a_flood_of_requests_is_served_over_many_ticks_and_the_smallest_first)
     sim->fate = count_served;
     for (uint32_t i = 0; i < FLOOD; i++) {
         struct query_message request = {
-            .kind = ASK_FINDERS, .hunt = PLAY_HUNT, .treasure = PLAY_OWN, .limit = 100};
+            .kind = SCATTER_FINDERS, .hunt = PLAY_HUNT, .treasure = PLAY_OWN, .limit = 100};
         request.limit = i == SERVING_WAITING_MAX ? 1 : request.limit;
         range_set_add(&request.ranges, 0);
         const struct message message = {.kind = MESSAGE_QUERY, .query = &request};

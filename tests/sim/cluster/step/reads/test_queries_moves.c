@@ -241,12 +241,12 @@ TEST(a_lagging_range_does_not_answer)
     sim->fate = note_reply;
     const struct range_state *range = cluster_range_state(core(sim_leader(sim, 0)), 0);
     const uint64_t settled = range_state_settle_next(range), open = range_state_open_epoch(range);
-    assert_true(range_answers(0, (struct query_message){.kind = ASK_SETTLED}));
+    assert_true(range_answers(0, (struct query_message){.kind = SCATTER_SETTLED}));
     assert_true(
-        range_answers(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled}));
-    assert_false(
-        range_answers(0, (struct query_message){.kind = ASK_AWARDS, .settled_next = settled + 1}));
-    for (enum ask_kind kind = ASK_BOARD_ENTRY; kind <= ASK_FINDERS; kind++) {
+        range_answers(0, (struct query_message){.kind = SCATTER_AWARDS, .settled_next = settled}));
+    assert_false(range_answers(
+        0, (struct query_message){.kind = SCATTER_AWARDS, .settled_next = settled + 1}));
+    for (enum scatter_kind kind = SCATTER_BOARD_ENTRY; kind <= SCATTER_FINDERS; kind++) {
         struct query_message request = {.kind = kind, .before = epoch_start(open, EPOCH_MS)};
         assert_true(range_answers(0, request));
         request.before = epoch_start(open + 1, EPOCH_MS);

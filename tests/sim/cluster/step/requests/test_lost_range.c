@@ -253,7 +253,7 @@ static void assert_never_chosen(uint32_t dead)
             assert_false(is_among(system, dead));
             for (uint32_t range = 0; range < RANGES; range++) {
                 assert_false(is_among(cluster_range_holder(core(node), range, 0), dead));
-                assert_false(is_among(leaders_to_ask(core(node), range), dead));
+                assert_false(is_among(leaders_target(core(node), range), dead));
             }
         }
         sim_run(sim, LEADERS_TURN_MS);
