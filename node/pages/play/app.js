@@ -1,4 +1,7 @@
-/** The whole of /play: it chooses the view and its header, and moves the focus to each new view. */
+/**
+ * The whole of /play: it chooses the view and its header, and moves the focus to each new view. A station shows its
+ * task while it is open to the player, and its verdict otherwise, so no verdict outlives a correction.
+ */
 import { Icon } from "../shared/icons.js";
 import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
 import { CodeView } from "./code.js";
