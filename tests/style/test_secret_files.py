@@ -20,6 +20,7 @@ PUBLIC = {
     ("clients/csharp/README.md", "packages"),  # the built library
     ("docs/durability.md", "park.proof"),  # made to be published
     ("docs/getting-started.md", "park.yaml"),  # the page itself has its contents
+    ("README.md", "park.yaml"),  # likewise
 }
 
 # Files that the manual or a program names without a command that writes them, or only through a variable.
