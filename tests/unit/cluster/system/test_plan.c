@@ -741,14 +741,14 @@ TEST(a_group_of_four_voters_without_a_fifth_node_shrinks_to_three)
     replicas = 5;
     (void)carry_out();
     lose(nodes.list[4].id, true);
-    for (uint32_t place = 0; place < placement.group_count; place++) {
-        struct placed *placed = &placement.groups[place];
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++) {
+        struct placed *placed = &placement.groups[group_index];
         for (uint32_t i = 0; i < placed->count; i++)
             placed->list[i].votes = placed->list[i].node != nodes.list[4].id;
     }
     (void)carry_out();
-    for (uint32_t place = 0; place < placement.group_count; place++)
-        assert_int_equal(placement_staying(&placement, place), 3);
+    for (uint32_t group_index = 0; group_index < placement.group_count; group_index++)
+        assert_int_equal(placement_staying(&placement, group_index), 3);
 }
 
 TEST(a_guessed_voter_is_stored_as_such_until_its_leader_confirms_it)

@@ -45,8 +45,8 @@ static bool have_voters(uint32_t voters)
 
 static bool votes_among_five(uint32_t node)
 {
-    for (uint32_t place = 0; place <= RANGES; place++) {
-        if (cluster_voters(core(node), group_at(place)) != 5)
+    for (uint32_t group_index = 0; group_index <= RANGES; group_index++) {
+        if (cluster_voters(core(node), group_at(group_index)) != 5)
             return false;
     }
     return true;

@@ -594,16 +594,16 @@ TEST(of_two_simultaneous_drains_only_the_possible_one_is_accepted)
 TEST(a_voter_and_the_learner_that_replaces_it_cannot_both_be_excluded)
 {
     memset(&play, 0, sizeof play);
-    rig_init_beside(rig, 3, 1, EPOCH_MS);
-    rig_settle(rig);
-    rig_join(rig, 3, 0);
-    rig_run(rig, 5000);
-    const uint32_t leader = rig_leader(rig, GROUP_SYSTEM), old = (leader + 1) % 3;
+    sim_init_beside(sim, 3, 1, EPOCH_MS);
+    sim_settle(sim);
+    sim_join(sim, 3, 0);
+    sim_run(sim, 5000);
+    const uint32_t leader = sim_leader(sim, GROUP_SYSTEM), old = (leader + 1) % 3;
     const struct placed *placed = &system_state_placement(cluster_system(core(leader)))->groups[0];
     assert_int_equal(STATUS_OK, roster_order(&play, old, MEMBER_STATE_DRAINING, false));
-    RIG_AWAIT(rig, placed->count == 4, 5000);
-    rig_off(rig, 3);
-    const uint64_t both[] = {rig->members[old].id, rig->members[3].id};
+    SIM_AWAIT(sim, placed->count == 4, 5000);
+    sim_off(sim, 3);
+    const uint64_t both[] = {sim->members[old].id, sim->members[3].id};
     assert_int_equal(STATUS_OK, cluster_check_spare(core(leader), &both[0], 1));
     assert_int_equal(STATUS_OK, cluster_check_spare(core(leader), &both[1], 1));
     assert_int_equal(STATUS_FULL, cluster_check_spare(core(leader), both, 2));
