@@ -139,18 +139,19 @@ static void bring_back(struct world *world)
 
 /* The planner would take such a fourth voter away again, so the final state does not show it. A
  * group that also moves a replica passes through four voters anyway, and is not checked. */
-static void check_promotions(struct world *world, uint32_t place, const struct cluster *core)
+static void check_promotions(struct world *world, uint32_t group_index, const struct cluster *core)
 {
     const struct node *planner = world_system_leader(world); /* the range's may not be up to date */
     if (planner == NULL)
         return;
     const struct placement *placement = system_state_placement(cluster_system(planner->core));
     struct group_view view;
-    group_view(replicas_group(core, group_at(world, place)), &view);
+    group_view(replicas_group(core, group_at(world, group_index)), &view);
     uint32_t staying_voters = 0, old_voters = 0, dead_learners = 0;
     for (uint32_t i = 0; i < view.replica_count; i++) {
         const struct replica *replica = &view.replicas[i];
-        const struct placed_replica *placed = placement_replica(placement, place, replica->number);
+        const struct placed_replica *placed =
+            placement_replica(placement, group_index, replica->number);
         const struct node *node = find_node(world, replica->node);
         const bool votes = replica->role == REPLICA_VOTER;
         const bool stays = votes && placed != NULL && !placed->leaving;
@@ -175,7 +176,7 @@ static const char *why_unrepaired(struct world *world)
             if (core == NULL || !cluster_leads(core, group, &term))
                 continue;
             voters = cluster_voters(core, group);
-            check_promotions(world, place, core);
+            check_promotions(world, group_index, core);
         }
         if (voters != AFTER && (voters != BEFORE || running != BEFORE))
             return "a group has neither five voters nor three that run";
