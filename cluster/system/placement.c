@@ -155,8 +155,9 @@ bool placement_remove(struct placement *placement, uint32_t group_index, uint64_
 
 bool placement_mark_voter(struct placement *placement, uint32_t group_index, uint64_t number)
 {
-    const struct placed_replica *replica =
-        group_index < placement->group_count ? placement_replica(placement, group_index, number) : NULL;
+    const struct placed_replica *replica = group_index < placement->group_count
+                                               ? placement_replica(placement, group_index, number)
+                                               : NULL;
     if (replica == NULL || placement_is_known_voter(replica))
         return false;
     struct placed *placed = &placement->groups[group_index];
@@ -309,7 +310,7 @@ static bool decode_placed(struct placed *placed, uint64_t next_number, uint32_t 
                           struct reader *reader)
 {
     const unsigned flags_max =
-        FLAG_LEAVING | (rules >= LEVEL_MORE_REPLICAS ? FLAG_VOTES | FLAG_GUESSED : 0);
+        FLAG_LEAVING | (level >= LEVEL_MORE_REPLICAS ? FLAG_VOTES | FLAG_GUESSED : 0);
     placed->count = take_u8(reader);
     if (placed->count < 1 || placed->count > (level >= LEVEL_MOVES ? PLACED_MAX : REPLICAS_MAX))
         return false;

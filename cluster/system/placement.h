@@ -79,7 +79,8 @@ MUST_USE bool placement_mark_voter(struct placement *placement, uint32_t group_i
 /* Returns the group's voters, as bits by position in `list`. If none is recorded, it guesses the
  * oldest replicas: a leaving one votes until the others can do without it, which may be never.
  */
-uint32_t placement_voter_bits(const struct placement *placement, uint32_t group_index, uint32_t replicas);
+uint32_t placement_voter_bits(const struct placement *placement, uint32_t group_index,
+                              uint32_t replicas);
 /* Records those guesses, where the record begins. They are `certain` in a new cluster. */
 void placement_guess_voters(struct placement *placement, uint32_t replicas, bool certain);
 

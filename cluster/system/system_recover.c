@@ -242,7 +242,7 @@ void system_recover_bootstrap(struct system_state *state, const struct settings 
     for (uint32_t group_index = 0; group_index < state->placement.group_count; group_index++)
         state->placement.groups[group_index].list[0].number += above;
     state->placement.next_number += above;
-    if (state->rules >= LEVEL_MORE_REPLICAS)
+    if (state->level >= LEVEL_MORE_REPLICAS)
         placement_guess_voters(&state->placement, state->live.replicas, true);
     state->digest = hash_chain(state->digest, &settings->cluster_id, sizeof(uint64_t));
 }

@@ -131,7 +131,7 @@ static bool apply_found(struct system_state *state, const struct record *record)
         nodes[i] = state->members[i].id;
     placement_bootstrap(&state->placement, state->settings.ranges, nodes, state->member_count);
     state->live = live;
-    if (state->rules >= LEVEL_MORE_REPLICAS)
+    if (state->level >= LEVEL_MORE_REPLICAS)
         placement_guess_voters(&state->placement, live.replicas, true);
     state->founded = true;
     return true;
@@ -409,9 +409,9 @@ void system_state_apply(struct system_state *state, const void *data, size_t siz
         state->level = record.level;
     if (level_before < LEVEL_VERSIONS && state->level >= LEVEL_VERSIONS)
         system_hunts_rise(state);
-    if (rules_before < LEVEL_MORE_REPLICAS && state->rules >= LEVEL_MORE_REPLICAS)
+    if (level_before < LEVEL_MORE_REPLICAS && state->level >= LEVEL_MORE_REPLICAS)
         placement_guess_voters(&state->placement, state->live.replicas, false);
-    const enum status status = apply_record(state, &record, rules_before, ret_change);
+    const enum status status = apply_record(state, &record, level_before, ret_change);
     if (status == STATUS_UNSUPPORTED)
         return;
     ret_change->status = status;

@@ -82,11 +82,11 @@ static void look_at_range(const struct cluster *cluster, uint32_t range,
 
 /* A guessed voter may still be a learner, so it does not count towards the tolerance that a rise of
  * `replicas` has added. */
-static uint32_t placed_spare(const struct cluster *cluster, uint32_t place)
+static uint32_t placed_spare(const struct cluster *cluster, uint32_t group_index)
 {
-    const struct placed *placed = &system_state_placement(cluster->system)->groups[place];
+    const struct placed *placed = &system_state_placement(cluster->system)->groups[group_index];
     const bool risen = cluster_replicas(cluster) > cluster_settings(cluster)->founding_replicas;
-    uint32_t voters = (uint32_t)__builtin_popcount(placed_voters(cluster, place));
+    uint32_t voters = (uint32_t)__builtin_popcount(placed_voters(cluster, group_index));
     for (uint32_t i = 0; risen && i < placed->count && voters > 1; i++)
         voters -= placed->list[i].guessed;
     return (voters - 1) / 2;

@@ -156,10 +156,12 @@ static void check_promotions(struct world *world, uint32_t group_index, const st
         const bool votes = replica->role == REPLICA_VOTER;
         const bool stays = votes && placed != NULL && !placed->leaving;
         staying_voters += stays;
-        old_voters += stays && placement_replica(&world->raise.before, place, replica->number);
+        old_voters +=
+            stays && placement_replica(&world->raise.before, group_index, replica->number);
         dead_learners += !votes && node != NULL && stays_down(node);
     }
-    const bool rested = world->raise.before.groups[place].count == BEFORE && old_voters == BEFORE;
+    const bool rested =
+        world->raise.before.groups[group_index].count == BEFORE && old_voters == BEFORE;
     if (rested && view.replica_count == AFTER && staying_voters > BEFORE && dead_learners == 1)
         world_fail(world, "a group got a fourth voter, although the fifth is down");
 }
@@ -211,7 +213,7 @@ static void raise_with_node_down(struct world *world)
     const struct node *leader = world_system_leader(world);
     if (leader != NULL)
         placement_copy(&world->raise.before, system_state_placement(cluster_system(leader->core)));
-    take_down(world, &world->nodes[victim]);
+    power_off(world, &world->nodes[victim]);
     world->raise.next_us = world->now_us;
     overtime_await(world, why_unrepaired, GROWN_US);
     bring_back(world);
