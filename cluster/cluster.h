@@ -396,7 +396,7 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
 /* Return a new reference to the newest published board (complete or partial), to the newest
  * complete one, or to the board of `epoch`; NULL if there is none. */
 struct global_board *cluster_newest_board(const struct cluster *cluster);
-struct global_board *cluster_last_complete_board(const struct cluster *cluster);
+struct global_board *cluster_newest_complete_board(const struct cluster *cluster);
 struct global_board *cluster_board(const struct cluster *cluster, uint64_t epoch);
 
 /* Returns true if the board, which must not be a frozen one, has the hunt's result. The ranges'

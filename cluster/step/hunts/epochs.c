@@ -304,7 +304,7 @@ bool cluster_board_final(const struct cluster *cluster, const struct global_boar
            !hunt_goes_on(hunt, board->ended[number], epoch_ms, board->from + 1);
 }
 
-struct global_board *cluster_last_complete_board(const struct cluster *cluster)
+struct global_board *cluster_newest_complete_board(const struct cluster *cluster)
 {
     const uint64_t next = cluster->boards.published_next;
     return next > 0 ? cluster_board(cluster, next - 1) : NULL;
@@ -313,7 +313,7 @@ struct global_board *cluster_last_complete_board(const struct cluster *cluster)
 struct global_board *cluster_newest_board(const struct cluster *cluster)
 {
     struct global_board *partial = cluster->boards.partial;
-    return partial != NULL ? global_board_hold(partial) : cluster_last_complete_board(cluster);
+    return partial != NULL ? global_board_hold(partial) : cluster_newest_complete_board(cluster);
 }
 
 const struct merge *cluster_merge(const struct cluster *cluster)

@@ -85,7 +85,7 @@ static bool may_have_players_on(struct global_board *board, const struct hunt *h
 static bool may_have_players(const struct cluster *cluster, const struct hunt *hunt)
 {
     return may_have_players_on(cluster_newest_board(cluster), hunt) ||
-           may_have_players_on(cluster_last_complete_board(cluster), hunt);
+           may_have_players_on(cluster_newest_complete_board(cluster), hunt);
 }
 
 /* Warns if the change lets a hunt that has ended with a result go on. `before` may be NULL. */
