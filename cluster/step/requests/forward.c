@@ -260,8 +260,9 @@ static bool may_have_overdue(struct cluster *cluster, uint32_t ranges)
     if (now_ms >= forwards->sent_due_ms)
         return true;
     for (uint32_t range = 0; range < ranges; range++) {
-        if (forwards->sent_to[range] != 0 &&
-            leader_retry_due(cluster, range, forwards->sent_to[range], now_ms))
+        const uint64_t node = forwards->sent_to[range];
+        if (node != 0 && (leader_retry_overdue(cluster, node, now_ms) ||
+                          leader_retry_moved(cluster, range, node)))
             return true;
     }
     return false;

@@ -22,8 +22,11 @@ uint64_t leader_retry_peer(const struct cluster *cluster, uint32_t range);
 /* Returns true if the attempt sent to `node` at `sent_ms` has timed out or the node is dead. */
 bool leader_retry_overdue(const struct cluster *cluster, uint64_t node, uint64_t sent_ms);
 
-/* Returns true if the attempt is overdue, in which case the route is forgotten, or if the range
- * has another live leader. */
+/* Returns true if the range has a live leader other than `node`. */
+bool leader_retry_moved(const struct cluster *cluster, uint32_t range, uint64_t node);
+
+/* Returns true if the attempt is overdue, in which case the route is forgotten, or if the leader
+ * has moved and `node` has had the time to say so. */
 bool leader_retry_due(struct cluster *cluster, uint32_t range, uint64_t node, uint64_t sent_ms);
 
 /* Records that `node` rejected a request and named `leader` (0: none) for `term`. */

@@ -28,8 +28,7 @@ struct waiting_player_command {
     uint64_t since_ms, not_before_ms;
     uint64_t node, sent_ms, sent_number; /* the current attempt; node 0: none */
     struct proposal proposal;
-    bool in_doubt;           /* an earlier attempt may have taken effect, or may still */
-    uint64_t doubted_number; /* that attempt, if it was forwarded and is the only one; else 0 */
+    bool in_doubt; /* an earlier attempt may have taken effect, or may still */
 };
 
 static bool may_resend(const struct player_command *command)
@@ -282,10 +281,7 @@ static void check_proposal(const struct cluster *cluster, struct waiting_player_
     const bool overwritten = term > proposal->term;
     if (!overwritten && applied < proposal->index)
         return;
-    if (!overwritten) {
-        waiting->in_doubt = true;
-        waiting->doubted_number = 0;
-    }
+    waiting->in_doubt |= !overwritten;
     proposal->index = 0;
 }
 
@@ -328,7 +324,6 @@ static void requeue_if_due(struct cluster *cluster, struct waiting_player_comman
     if (leader_retry_due(cluster, waiting->range, waiting->node, waiting->sent_ms) &&
         may_resend(&waiting->command)) {
         waiting->node = 0;
-        waiting->doubted_number = waiting->in_doubt ? 0 : waiting->sent_number;
         waiting->in_doubt = true;
     }
 }
@@ -358,17 +353,6 @@ void player_commands_tick(struct cluster *cluster)
     }
 }
 
-/* A node that had to guess the leader can learn who it is, and resend, just before the redirect
- * arrives. The first copy is then known to have had no effect after all. */
-static void handle_late_redirect(struct cluster *cluster, uint64_t number)
-{
-    struct waiting_player_command *waiting = cluster->player_commands.first;
-    while (waiting != NULL && waiting->doubted_number != number)
-        waiting = waiting->next;
-    if (waiting != NULL && number != 0)
-        waiting->in_doubt = false;
-}
-
 void player_commands_answered(struct cluster *cluster, uint64_t node,
                               const struct player_command_result_message *message)
 {
@@ -376,11 +360,8 @@ void player_commands_answered(struct cluster *cluster, uint64_t node,
     while (waiting != NULL &&
            (waiting->node != node || node == 0 || waiting->sent_number != message->number))
         waiting = waiting->next;
-    if (waiting == NULL) {
-        if (!message->known)
-            handle_late_redirect(cluster, message->number);
+    if (waiting == NULL)
         return;
-    }
     if (message->known) {
         finish(cluster, waiting, &message->done);
         return;

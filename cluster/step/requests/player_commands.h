@@ -5,8 +5,7 @@
  *                           -- another node leads -> [ sent ] ----- response --> replied
  *
  * A command returns to waiting if it is known to have had no effect: its entry was overwritten or
- * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h), unless a late redirect
- * arrives for its only other copy:
+ * ignored, or it was redirected. Otherwise it is in doubt (leader_retry.h):
  *
  *   NAME, DIVISION,       are never sent again, since a second copy could undo a later write. They
  *   BAN_JOINED            wait for the first copy's response

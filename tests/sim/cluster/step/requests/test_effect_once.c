@@ -2,6 +2,7 @@
  * late, a request takes effect at most once, and no refusal is returned that another copy of it
  * could contradict. */
 #include "cluster/step/requests/leaders.h"
+#include "cluster/step/state.h"
 #include "tests/lib/test.h"
 #include "tests/sim/lib/wire_message.h"
 #include "tests/sim/lib/roster.h"
@@ -23,7 +24,7 @@
 static struct {
     enum message_kind kind;
     uint32_t count;
-    bool withholds, loses_second;
+    bool withholds;
     struct wire_message withheld;
     struct group_message ack; /* the last acknowledgement that the range's leader was sent */
 } net;
@@ -33,10 +34,8 @@ static enum sim_fate intercept(const struct message *message)
     if (message->kind == MESSAGE_GROUP && message->group.group == RANGE &&
         message->group.type == GROUP_APPEND_RESULT)
         net.ack = message->group;
-    if (message->kind != net.kind)
+    if (message->kind != net.kind || ++net.count > 1 || !net.withholds)
         return SIM_ARRIVES;
-    if (++net.count > 1 || !net.withholds)
-        return net.count == 2 && net.loses_second ? SIM_LOST : SIM_ARRIVES;
     wire_message_init(&net.withheld, message);
     return SIM_LOST;
 }
@@ -362,30 +361,6 @@ TEST(the_refusal_of_a_resent_command_is_not_passed_on)
     assert_int_equal(net.count, 2);
 }
 
-/* Returns the status of an erasure that the leader refuses. Just as copy number `copies` is sent,
- * the first reaches a node that does not lead, and is redirected. */
-static enum status redirect_first_copy_late(uint32_t copies)
-{
-    const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
-    assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
-    withhold_first(MESSAGE_PLAYER_COMMAND);
-    const uint64_t request_id = send_command(follower(), &command);
-    SIM_AWAIT(sim, net.count == copies, HELD_MS);
-    deliver(follower(), OUTSIDER, &net.withheld.message);
-    return await_status(request_id);
-}
-
-TEST(a_refusal_is_passed_on_after_a_late_redirect_of_the_only_other_copy)
-{
-    assert_int_equal(redirect_first_copy_late(2), STATUS_CONFLICT);
-}
-
-TEST(a_late_redirect_does_not_clear_the_doubt_about_another_copy)
-{
-    net.loses_second = true;
-    assert_int_equal(redirect_first_copy_late(3), STATUS_NOT_LEADER);
-}
-
 /* --- Claims ----------------------------------------------------------------------------------- */
 
 TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count)
@@ -400,6 +375,41 @@ TEST(a_resent_claim_is_not_refused_while_a_copy_can_still_count)
     deliver(follower(), leader(), &net.withheld.message);
     sim_run(sim, SOON_MS);
     assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_ALREADY);
+}
+
+/* The outsider takes a follower for the leader, and learns better before that one can say so. */
+static void misroute(void)
+{
+    router_learn(&core(OUTSIDER)->router, RANGE, sim->members[follower()].id, 1000);
+}
+
+static void redirect_late(void)
+{
+    SIM_AWAIT(sim, net.count == 1, SOON_MS);
+    router_learn(&core(OUTSIDER)->router, RANGE, sim->members[leader()].id, 1001);
+    sim_run(sim, 2 * SOON_MS);
+    deliver(OUTSIDER, follower(), &net.withheld.message);
+}
+
+TEST(a_misrouted_claim_gets_its_refusal_although_the_redirect_is_slow)
+{
+    correct(CORRECTION_BAN);
+    misroute();
+    withhold_first(MESSAGE_FORWARD);
+    const struct play_sent *sent = send_claim(OUTSIDER, 0);
+    redirect_late();
+    assert_int_equal(await_outcome(sent), OUTCOME_ENDED);
+}
+
+TEST(a_misrouted_command_gets_its_refusal_although_the_redirect_is_slow)
+{
+    const struct player_command command = play_erasure(player(), &play.players[RANGE][59]);
+    assert_int_equal(play_now(&play, RANGE, 0, PLAY_RARE).outcome, OUTCOME_PENDING);
+    misroute();
+    withhold_first(MESSAGE_PLAYER_COMMAND);
+    const uint64_t request_id = send_command(OUTSIDER, &command);
+    redirect_late();
+    assert_int_equal(await_status(request_id), STATUS_CONFLICT);
 }
 
 TEST(a_resent_claim_is_not_refused_for_a_pause)
