@@ -4,6 +4,7 @@
 #ifndef CAIRN_CLUSTER_PURGE_H
 #define CAIRN_CLUSTER_PURGE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;
@@ -15,6 +16,8 @@ struct cluster_purge {
     /* Counts the deletions of entries that may have held such data. Their writes belong to this
      * turn or an earlier one. */
     uint64_t deletions;
+    /* Some replica has yet to apply its stored log, so `replicas` misses the removals in that. */
+    bool replaying;
 };
 struct cluster_purge cluster_purge(const struct cluster *cluster);
 

@@ -66,7 +66,7 @@ static bool needs_rewrite(const struct node_purge *purge, const struct cluster_p
 /* Returns true if the snapshots or the log store may hold removed data. */
 static bool stores_removed(const struct node_purge *purge, const struct cluster_purge *core)
 {
-    return core->replicas > 0 || needs_rewrite(purge, core);
+    return core->replicas > 0 || needs_rewrite(purge, core) || (purge->marked && core->replaying);
 }
 
 bool node_purge_pending(const struct node *node)
@@ -169,9 +169,9 @@ void node_purge_tick(struct node *node, uint64_t now_us)
     else
         begin(node, &core, now_us);
     const bool stored = stores_removed(purge, &core);
-    if (purge->marked && !stored) {
-        identity_put_purging(node->store, false); /* with the next write */
-        purge->marked = false;
+    if (purge->marked != stored) {
+        identity_put_purging(node->store, stored); /* with the next write */
+        purge->marked = stored;
     }
     const bool pending = stored || purge->has_aside;
     if (pending != purge->announced)

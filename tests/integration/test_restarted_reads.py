@@ -142,5 +142,12 @@ def test_reads_fail_once_every_survivor_has_restarted(outage: Outage) -> None:
         assert (answer.status, answer.value.get("code")) == (503, "no_leader"), (node.name, answer.body)
 
 
+@needs(test_reads_go_to_the_replica_that_has_not_restarted)
+def test_the_purge_stays_pending_while_the_erasure_is_only_in_the_log(outage: Outage) -> None:
+    node = outage.oldest
+    wait_until("a rewrite of the store", lambda: metric(node, "cairn_purges_total") > 0)
+    assert (pending := metric(node, "cairn_purge_pending")) == 1, pending
+
+
 if __name__ == "__main__":
     main()

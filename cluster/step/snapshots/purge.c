@@ -239,6 +239,7 @@ struct cluster_purge cluster_purge(const struct cluster *cluster)
         const struct local_replica *replica = replicas_at(cluster, position);
         progress.replicas +=
             replica != NULL && (replica->purge.oldest != 0 || replica->purge.trim_index != 0);
+        progress.replaying |= replica != NULL && !replica->readable;
     }
     return progress;
 }

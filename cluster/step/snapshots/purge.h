@@ -15,7 +15,7 @@
  *
  * A restart forgets the progress. Replaying the log finds the removals after the snapshot, and the
  * state shows what it still retains of earlier ones, also in a snapshot from the leader. Only the
- * need to trim is stored, as cluster_directory.purging. */
+ * fact that a purge is pending is stored, as cluster_directory.purging. */
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
 
