@@ -72,6 +72,7 @@ struct collector {
     uint64_t applied, swept; /* of the last complete pass, and of the last that could delete */
     uint64_t kept;           /* photos from gaps in the log, at the last complete pass */
     uint64_t reminder_due_us;
+    bool reported_complete; /* the last report said that everything is copied */
 };
 
 static uint64_t now_ms(const struct collector *collector)
@@ -187,22 +188,39 @@ static void on_job_done(void *context, bool ran)
         continue_with(collector, PHASE_DONE);
 }
 
+/* Returns true if this outcome is new, or was last logged an hour ago. */
+static bool is_report_due(struct collector *collector, bool complete)
+{
+    const uint64_t now_us = clock_monotonic_us();
+    if (now_us < collector->reminder_due_us && complete == collector->reported_complete)
+        return false;
+    collector->reminder_due_us = now_us + REMINDER_US;
+    collector->reported_complete = complete;
+    return true;
+}
+
 /* The operator deletes the source on reading `photos copied`, so nothing may be left only there:
  * not even an upload whose claim is still to come. */
 static void report_source(struct collector *collector)
 {
-    const uint64_t now_us = clock_monotonic_us();
-    if (now_us < collector->reminder_due_us)
+    const bool is_read = !collector->source_is_store && collector->source_error.text[0] == '\0';
+    if ((is_read && !is_past(collector->applied, collector->unshared_ms)) ||
+        !is_report_due(collector, is_read && collector->pass.missing == 0))
         return;
     if (collector->source_is_store)
         log_write(LOG_LEVEL_WARNING,
                   "photos.copy_from is the photo store itself: do not delete it; set photos.store "
                   "to the new location, or unset photos.copy_from",
                   NULL);
-    else if (collector->source_error.text[0] != '\0')
+    else if (!is_read)
         log_write(LOG_LEVEL_WARNING, "cannot read photos.copy_from",
                   LOG_FIELDS(log_text("why", collector->source_error.text)));
-    else if (collector->pass.missing == 0 && is_past(collector->applied, collector->unshared_ms))
+    else if (collector->pass.missing > 0)
+        log_write(LOG_LEVEL_WARNING,
+                  "photos.copy_from lacks some photos too, and all others are copied: set it to "
+                  "another folder that may have them, or unset it",
+                  LOG_FIELDS(log_number("missing", collector->pass.missing)));
+    else
         log_write(LOG_LEVEL_INFO,
                   collector->source_orphans == 0
                       ? "photos copied: unset photos.copy_from, and delete that folder unless its "
@@ -211,9 +229,6 @@ static void report_source(struct collector *collector)
                         "this cluster does not know; save any that you need before you delete it",
                   LOG_FIELDS(log_number("photos", collector->pass.count),
                              log_number("only_there", collector->source_orphans)));
-    else
-        return;
-    collector->reminder_due_us = now_us + REMINDER_US;
 }
 
 static void end_pass(struct collector *collector)
@@ -384,11 +399,12 @@ static void raise_alarms(struct collector *collector, const struct photos_status
     if (why[0] != '\0' && (collector->in_use || unknown))
         (void)snprintf(down, sizeof down, "photos cannot be stored or deleted: %s", why);
     if (missing > 0)
-        (void)snprintf(lost, sizeof lost, "the photo store lacks %" PRIu64 " photo%s: %s",
-                       COUNTED(missing),
-                       collector->source != NULL
-                           ? "check photos.copy_from, from which they could not be copied"
-                           : "set photos.copy_from to a mirror, or to the previous store");
+        (void)snprintf(
+            lost, sizeof lost, "the photo store lacks %" PRIu64 " photo%s: %s", COUNTED(missing),
+            collector->source != NULL
+                ? "check photos.copy_from, from which they could not be copied"
+                : "set photos.copy_from to a backup or the previous store, unless they are "
+                  "lost for good");
     raise_if_lasting(collector, ALARM_PHOTO_STORE_DOWN, down, &collector->up_us);
     raise_if_lasting(collector, ALARM_PHOTO_STORE_SPLIT,
                      status->markers.copy[0] != '\0' || !collector->in_use ? status->markers.copy

@@ -57,8 +57,7 @@ static enum alarm_kind find_cause(const struct alarms *alarms)
 static enum alarm_kind find_lesser_cause(const struct alarms *alarms)
 {
     static const enum alarm_kind causes[] = {ALARM_COPIES, ALARM_PHOTO_STORE_DOWN,
-                                             ALARM_PHOTO_STORE_SPLIT, ALARM_PHOTOS_MISSING,
-                                             ALARM_SHORT_TOKEN};
+                                             ALARM_PHOTO_STORE_SPLIT, ALARM_SHORT_TOKEN};
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         if (is_active(alarms, causes[i]))
             return causes[i];

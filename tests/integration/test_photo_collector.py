@@ -299,7 +299,10 @@ def test_a_restored_cluster_copies_the_live_photos_and_deletes_only_its_own(stac
     restored.restart()
     await_warning(restored, "photos_missing", "the photo store lacks 1 photo: check photos.copy_from")
     pass_after(clock, [restored], PERIOD_S)
+    restored.wait_logged("photos.copy_from lacks some photos too")
     assert "photos copied" not in restored.recent_log() and stored(own) == ids(first)
+    health = restored.get("/v1/cluster")[1]["health"]
+    assert health["state"] == "healthy", health
     damaged.write_bytes(intact)
     pass_after(clock, [restored], PERIOD_S)
     restored.wait_logged("photos copied")
