@@ -508,8 +508,12 @@ uint64_t cluster_all_behind_since_ms(const struct cluster *cluster);
  * failover takes. Requests for it then fail at once. */
 bool cluster_range_lost(const struct cluster *cluster, uint32_t range);
 
-/* Returns true if this node serves the range, and is not about to give up its leadership. */
-bool cluster_keeps_leading(const struct cluster *cluster, uint32_t range);
+/* Returns true if a majority of the system group's voters seem to be alive. */
+bool cluster_system_has_quorum(const struct cluster *cluster);
+
+/* Returns true if this node serves the range, or leads GROUP_SYSTEM, and is not about to give up
+ * its leadership. */
+bool cluster_keeps_leading(const struct cluster *cluster, uint32_t group);
 
 /* The number of forwarded actions that are in flight or waiting for a leader. */
 uint32_t cluster_forwards(const struct cluster *cluster);
@@ -541,6 +545,7 @@ struct cluster_member {
     const char *public;              /* the URL for browsers; "": none */
     const char *release;             /* its program's version; "": unknown */
     uint32_t players, actions_per_s; /* of the ranges it leads, self-reported */
+    bool disconnected;               /* our connection to it was lost or refused */
     bool skewed;                     /* it reports that its clock is skewed */
     bool measured;                   /* the offset has been measured by pings */
     int64_t clock_offset_us;         /* from our clock; for this node, from the majority's */

@@ -166,6 +166,7 @@ void routes_start(struct routes *routes)
 
 void routes_stop(struct routes *routes)
 {
+    routes->stopping = true;
     usage_cache_stop(routes->usage);
     feeds_stop(routes->feeds);
     hunt_queue_stop(routes->imports);

@@ -135,6 +135,7 @@ cairn_python_test(integration_saved_hunts integration 240 integration/test_saved
 cairn_python_test(integration_import_route integration 240 integration/test_import_route.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leader_change integration 240 integration/test_leader_change.py NEEDS cairnd)
 cairn_python_test(integration_outage_restarts integration 240 integration/test_outage_restarts.py NEEDS cairnd cairnctl)
+cairn_python_test(integration_rolling_changes integration 240 integration/test_rolling_changes.py NEEDS cairnd)
 cairn_python_test(integration_restarted_reads integration 240 integration/test_restarted_reads.py NEEDS cairnd)
 cairn_python_test(integration_system_group integration 240 integration/test_system_group.py NEEDS cairnd cairnctl)
 cairn_python_test(integration_leftovers integration 240 integration/test_leftovers.py NEEDS cairnd)

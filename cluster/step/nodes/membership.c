@@ -415,15 +415,19 @@ bool membership_gone(const struct cluster *cluster, uint64_t node)
            (is_gone(&view) || is_missing(&cluster->membership, &view));
 }
 
+static bool is_disconnected(const struct membership *membership, uint64_t node)
+{
+    const uint32_t at = find_dialled(membership, node);
+    return at < NODES_MAX && membership->dialled[at].disconnected;
+}
+
 bool membership_suspected(const struct cluster *cluster, uint64_t node)
 {
     const struct membership *membership = &cluster->membership;
     if (node == cluster->config.node)
         return false;
-    const uint32_t at = find_dialled(membership, node);
     struct members_view view;
-    return (at < NODES_MAX && membership->dialled[at].disconnected) ||
-           membership_gone(cluster, node) ||
+    return is_disconnected(membership, node) || membership_gone(cluster, node) ||
            (members_find(membership->members, node, &view) &&
             view.life.liveness == LIVENESS_SUSPECT);
 }
@@ -493,6 +497,7 @@ static void describe(const struct cluster *cluster, const struct member *member,
         .zone = member->zone.text,
         .public = member->public,
         .release = "",
+        .disconnected = is_disconnected(&cluster->membership, member->id),
     };
     struct members_view view;
     if (!members_find(cluster->membership.members, member->id, &view))

@@ -160,7 +160,7 @@ static void tick_system_duties(struct cluster *cluster)
     rollout_tick(cluster);
     secret_tick(cluster);
     grow_tick_group(cluster, cluster->system_replica);
-    if (cluster->stopping || clocks_skewed(cluster))
+    if (grow_system_hand_over_due(cluster) || clocks_skewed(cluster))
         grow_transfer_leadership(cluster, cluster->system_replica->group);
 }
 

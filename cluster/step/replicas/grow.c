@@ -360,12 +360,21 @@ static uint32_t hand_over_ms(const struct cluster *cluster)
     return timeouts_extend(&cluster->timeouts, HAND_OVER_MS, 4);
 }
 
+static bool has_waited_for_work(const struct cluster *cluster)
+{
+    return cluster_now_ms(cluster) - cluster->stopping_ms >= hand_over_ms(cluster) / 2;
+}
+
+bool grow_system_hand_over_due(const struct cluster *cluster)
+{
+    return cluster->stopping && (rollout_finished(cluster) || has_waited_for_work(cluster));
+}
+
 bool grow_hand_over_due(const struct cluster *cluster, const struct range_replica *local)
 {
     if (!cluster->stopping || local->actions.in_flight > 0)
         return false;
-    return actions_batched(&local->actions) == 0 ||
-           cluster_now_ms(cluster) - cluster->stopping_ms >= hand_over_ms(cluster) / 2;
+    return actions_batched(&local->actions) == 0 || has_waited_for_work(cluster);
 }
 
 bool grow_gives_up(const struct cluster *cluster, uint32_t number)

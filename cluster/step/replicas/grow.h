@@ -41,6 +41,8 @@ void grow_transfer_leadership(struct cluster *cluster, struct group *group);
 /* Returns true once a stopping node should transfer the range's leadership. It finishes accepted
  * actions first, but waits only briefly for those that it cannot propose, as during a rollout. */
 bool grow_hand_over_due(const struct cluster *cluster, const struct range_replica *local);
+/* The same for the system group. A change that is under way would end with an unknown outcome. */
+bool grow_system_hand_over_due(const struct cluster *cluster);
 /* Returns true if a stopping node has led the group for too long, as when its only live follower
  * needs a snapshot. It must then ignore the group's messages, so that it steps down and answers the
  * requests that wait for a commit. */

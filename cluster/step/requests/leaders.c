@@ -1,8 +1,10 @@
 #include "cluster/step/requests/leaders.h"
 
 #include "cluster/step/replicas/replicas.h"
+#include "cluster/step/nodes/health.h"
 #include "cluster/step/nodes/join.h"
 #include "cluster/step/nodes/membership.h"
+#include "cluster/step/nodes/system.h"
 #include "cluster/step/requests/router.h"
 #include "cluster/step/state.h"
 
@@ -110,12 +112,18 @@ uint64_t cluster_range_holder(const struct cluster *cluster, uint32_t range, uin
     return hinted != 0 ? hinted : find_holder(cluster, range);
 }
 
-bool cluster_keeps_leading(const struct cluster *cluster, uint32_t range)
+bool cluster_system_has_quorum(const struct cluster *cluster)
 {
-    if (cluster->stopping || !cluster_serves(cluster, range))
+    return cluster_settings(cluster) != NULL && health_has_quorum(cluster, GROUP_SYSTEM);
+}
+
+bool cluster_keeps_leading(const struct cluster *cluster, uint32_t group)
+{
+    if (cluster->stopping ||
+        !(group == GROUP_SYSTEM ? system_leads(cluster) : cluster_serves(cluster, group)))
         return false;
     struct group_view view;
-    group_view(replicas_group(cluster, range), &view);
+    group_view(replicas_group(cluster, group), &view);
     return !view.transferring;
 }
 

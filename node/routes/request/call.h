@@ -23,6 +23,7 @@ struct routes {
     struct wire_scratch *scratch;        /* buffers for POST /hunt */
     struct wire_scratch *worker_scratch; /* the same for each HTTP worker thread */
     unsigned workers;
+    bool stopping;
     struct origins *origins;           /* of the members' pages */
     struct body_reader *body_reader;   /* parses large bodies */
     struct feeds *feeds;               /* event streams and long polls */

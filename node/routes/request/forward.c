@@ -33,6 +33,9 @@
 #define RETRY_MS   1000
 #define BACKOFF_MS 10
 
+/* A stopping leader of the system group first finishes the changes that it has accepted. */
+#define SYSTEM_RETRY_MS 2000
+
 /* The detail by which the forwarding node recognises a declined correction. */
 #define DECLINED "the player's range is changing leaders, and nothing was changed; retry shortly"
 
@@ -59,6 +62,7 @@ struct forwarded_request {
     struct confirmation confirmation;
     bool reads_lost;     /* it went to a replica of a lost range, and the next may serve it */
     bool corrects;       /* it is retried only if it was declined */
+    bool repeatable;     /* it is retried even if its RPC is lost */
     bool changes_system; /* its record may commit although the RPC is lost */
     bool checks_token;   /* the RPC carries only the token; a retry means that it was accepted */
 };
@@ -83,6 +87,11 @@ static bool is_read(const struct http_request *request)
 static bool is_correction(const struct call *call)
 {
     return call->method != NULL && call->method->owner == OWNER_PLAYER && !is_read(call->request);
+}
+
+static bool is_system_write(const struct call *call)
+{
+    return call->method != NULL && call->method->owner == OWNER_SYSTEM && !is_read(call->request);
 }
 
 /* Gets the range of the path's player. Returns false if the id is malformed, or the number of
@@ -169,13 +178,21 @@ static void on_released(void *state)
     free_forwarded(forwarded);
 }
 
+static uint32_t retry_duration_ms(const struct call *call)
+{
+    if (is_read(call->request) || is_correction(call))
+        return RETRY_MS;
+    if (call->method != NULL && call->method->retry_ms != 0)
+        return call->method->retry_ms;
+    return is_system_write(call) && cluster_system_has_quorum(core_of(call)) ? SYSTEM_RETRY_MS : 0;
+}
+
 uint64_t routes_retry_deadline_ms(const struct call *call)
 {
     const struct forwarder *forwarder = call->routes->forwarder;
     if (forwarder->again == call->request)
         return forwarder->retry_until_ms;
-    const uint32_t write_ms = call->method != NULL ? call->method->retry_ms : 0;
-    const uint32_t retry_ms = is_read(call->request) || is_correction(call) ? RETRY_MS : write_ms;
+    const uint32_t retry_ms = retry_duration_ms(call);
     if (retry_ms == 0 || http_request_is_inside(call->request) || is_for_lost_range(call))
         return 0;
     return forwarder_now_ms(call->routes) +
@@ -227,6 +244,17 @@ static bool decline_correction(const struct call *call)
         routes_refuse(call->request, 503, "no_leader", NULL, DECLINED);
     else
         routes_retry_leaderless(call, routes_retry_deadline_ms(call));
+    return true;
+}
+
+/* Returns false if this node can propose the write, or there is no time left to find a leader. */
+static bool await_system_leader(const struct call *call)
+{
+    const uint64_t until_ms = routes_retry_deadline_ms(call);
+    if (!is_system_write(call) || cluster_keeps_leading(core_of(call), GROUP_SYSTEM) ||
+        forwarder_now_ms(call->routes) >= until_ms)
+        return false;
+    routes_retry_leaderless(call, until_ms);
     return true;
 }
 
@@ -370,7 +398,7 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
     }
     const bool may_retry = end == RPC_ANSWERED
                                ? is_leaderless(answer, bytes, forwarded->corrects ? DECLINED : NULL)
-                               : end == RPC_LOST && !forwarded->corrects;
+                               : end == RPC_LOST && forwarded->repeatable;
     if (may_retry && forwarded->reads_lost) {
         forwarded->declined++;
         queue_retry(forwarded, 0);
@@ -381,11 +409,6 @@ static void ended(void *context, enum rpc_outcome end, const char *answer, size_
         return;
     }
     relay(forwarded, end, answer, bytes);
-}
-
-static bool is_system_write(const struct call *call)
-{
-    return call->method != NULL && call->method->owner == OWNER_SYSTEM && !is_read(call->request);
 }
 
 /* These two functions return the head, which the caller frees, or NULL if out of memory. */
@@ -441,6 +464,7 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
         .declined = count_declined(call),
         .reads_lost = is_read(request) && is_for_lost_range(call) && node == player_node(call),
         .corrects = is_correction(call),
+        .repeatable = is_read(request) || (call->method != NULL && call->method->retry_ms != 0),
         .changes_system = is_system_write(call),
         .checks_token = checks_token};
     outgoing.text.head = head;
@@ -459,7 +483,8 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
 }
 
 /* Allows a second hop to the system group's leader: a node without a replica of that group knows
- * its holders, but not its leader. */
+ * its holders, but not its leader. A stopping node makes none, because it could exit before the
+ * response has been sent on. */
 static bool may_forward(const struct call *call, uint64_t node)
 {
     if (!rpc_supported(call->routes->forwarder->rpc, node) ||
@@ -467,7 +492,7 @@ static bool may_forward(const struct call *call, uint64_t node)
         return false;
     if (!http_request_is_inside(call->request))
         return true;
-    return node == routes_system_node(call) &&
+    return node == routes_system_node(call) && !call->routes->stopping &&
            http_request_header(call->request, RPC_SECOND_HOP) == NULL;
 }
 
@@ -508,7 +533,7 @@ bool routes_forward_to_owner(const struct call *call)
     case OWNER_PLAYER:
         return routes_forward(call, player_node(call)) || decline_correction(call);
     case OWNER_SYSTEM:
-        return routes_forward(call, routes_system_node(call));
+        return routes_forward(call, routes_system_node(call)) || await_system_leader(call);
     case OWNER_ALL_RANGES:
         return routes_forward(call, whole_node(call));
     }

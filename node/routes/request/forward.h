@@ -17,9 +17,10 @@
  * A read that finds no leader, here or on the other node, has usually met a leadership transfer.
  * The node that has the client's connection retries it with a backoff until a second after the
  * first attempt. The read keeps its unit of the client's SHARE_FORWARDS meanwhile. So does a
- * correction that a node has declined, because that has certainly had no effect. A request for a
- * lost range (cluster_range_lost()) does not wait, and only a read of it is forwarded: to each node
- * with a replica in turn, until one serves it. */
+ * correction that a node has declined, and for two seconds a write to the system group that got
+ * 503, because those have had no effect. A request for a lost range (cluster_range_lost()) does not
+ * wait, and only a read of it is forwarded: to each node with a replica in turn, until one serves
+ * it. */
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 #define CAIRN_NODE_ROUTES_REQUEST_FORWARD_H
 
@@ -34,7 +35,7 @@ bool routes_forward(const struct call *call, uint64_t node);
  */
 bool routes_forward_unknown_token(const struct call *call, uint64_t node);
 /* Forwards to the owner that the call's method names. Returns false if it is this node, which
- * then has to handle the call. A correction waits for a second if its range changes leaders. */
+ * then has to handle the call. A write waits briefly if its group changes leaders. */
 bool routes_forward_to_owner(const struct call *call);
 /* Likewise to the leader of a player whom the path does not name. */
 bool routes_forward_to_player(const struct call *call, const struct player_id *player);
@@ -54,8 +55,7 @@ bool routes_require_system_leader(const struct call *call);
 void routes_refuse_unknown_hunt(const struct call *call);
 
 /* Returns the monotonic time until which the call is retried if it finds no leader. That is 0 for a
- * write without `retry_ms` that is no correction, and for a request from another node, which
- * retries it itself. */
+ * write that is not retried, and for a request from another node, which retries it itself. */
 uint64_t routes_retry_deadline_ms(const struct call *call);
 /* Handles a call that the core rejected for lack of a leader: dispatches it again after a backoff,
  * or replies 503 once the deadline from routes_retry_deadline_ms() has passed. */

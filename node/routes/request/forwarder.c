@@ -105,9 +105,11 @@ static void check_peers(struct forwarder *forwarder)
     for (uint32_t i = 0; i < count; i++) {
         if (members[i].id == node_id(node))
             continue;
-        if (members[i].liveness == LIVENESS_FAILED || members[i].liveness == LIVENESS_LEFT)
+        /* A node that has left still responds to the requests that it has accepted. */
+        if (members[i].liveness == LIVENESS_FAILED ||
+            (members[i].liveness == LIVENESS_LEFT && members[i].disconnected))
             rpc_peer_gone(forwarder->rpc, members[i].id);
-        else
+        else if (members[i].liveness != LIVENESS_LEFT)
             rpc_greet(forwarder->rpc, members[i].id);
     }
 }
