@@ -25,8 +25,9 @@ struct saved_hunt {
 
 void saved_hunt_fini(struct saved_hunt *hunt);
 
-/* Returns the archive, or NULL if out of memory. It leaves out `solutions`, which names a run. */
-struct blob *saved_hunt_write(const struct saved_hunt *hunt);
+/* Returns the archive, or NULL if out of memory or if the hunt would be too large to read again. It
+ * leaves out `solutions`, which names a run. */
+struct blob *saved_hunt_write(const struct saved_hunt *hunt, bool *ret_too_large);
 
 /* The reason why an archive cannot be read. */
 struct saved_hunt_fault {

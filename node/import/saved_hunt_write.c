@@ -83,11 +83,13 @@ static struct blob *copy_source(zip_source_t *source)
     return copy;
 }
 
-struct blob *saved_hunt_write(const struct saved_hunt *hunt)
+struct blob *saved_hunt_write(const struct saved_hunt *hunt, bool *ret_too_large)
 {
     char *text = print_hunt(hunt->definition);
+    *ret_too_large = text != NULL && strlen(text) > HUNT_FILE_BYTES_MAX;
     zip_source_t *target = zip_source_buffer_create(NULL, 0, 0, NULL);
-    const bool packed = text != NULL && target != NULL && pack(target, text, &hunt->files);
+    const bool packed =
+        text != NULL && !*ret_too_large && target != NULL && pack(target, text, &hunt->files);
     struct blob *archive = packed ? copy_source(target) : NULL;
     zip_source_free(target);
     free(text);

@@ -2342,6 +2342,12 @@ paths:
             application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "413": { $ref: "#/components/responses/TooLarge" }
         "417": { $ref: "#/components/responses/ExpectationFailed" }
+        "422":
+          description: As JSON the hunt exceeds 1 MiB, so the file could not be opened again (`too_large`).
+          headers:
+            Vary: { $ref: "#/components/headers/vary_origin" }
+          content:
+            application/problem+json: { schema: { $ref: "#/components/schemas/Problem" } }
         "429": { $ref: "#/components/responses/TooManyWrongTokens" }
         "431": { $ref: "#/components/responses/HeadersTooLarge" }
         "503": { $ref: "#/components/responses/Unavailable" }

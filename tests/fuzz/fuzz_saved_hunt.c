@@ -28,7 +28,10 @@ static void check_round_trip(const struct saved_hunt *hunt)
 {
     struct saved_hunt again = {0};
     struct saved_hunt_fault fault = {0};
-    struct blob *archive = saved_hunt_write(hunt);
+    bool too_large;
+    struct blob *archive = saved_hunt_write(hunt, &too_large);
+    if (too_large)
+        return;
     CHECK(archive != NULL);
     const enum status status = saved_hunt_read(&again, (const char *)blob_data(archive),
                                                blob_size(archive), false, &fault);

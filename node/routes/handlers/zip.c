@@ -26,6 +26,7 @@ struct zip_job {
     uint8_t *encoded; /* the definition */
     size_t encoded_bytes;
     struct pause_delays delays;
+    bool too_large;
 
     /* To open. */
     const char *body;
@@ -92,11 +93,18 @@ static void pack(struct reading *reading)
     job->hunt.definition = hunt_rerun_definition(played, &job->delays);
     definition_free(played);
     if (job->hunt.definition != NULL)
-        job->response = saved_hunt_write(&job->hunt);
+        job->response = saved_hunt_write(&job->hunt, &job->too_large);
 }
 
 static void reply_packed(const struct call *call, struct reading *reading)
 {
+    if (((struct zip_job *)reading)->too_large) {
+        routes_refuse(
+            call->request, 422, "too_large", NULL,
+            "as JSON this hunt exceeds 1 MiB, so its file could not be opened again: keep "
+            "the file that it was published from, or shorten it");
+        return;
+    }
     char value[sizeof "attachment; filename=\".zip\"" + NAME_LENGTH_MAX];
     (void)snprintf(value, sizeof value, "attachment; filename=\"%s.zip\"", reading->hunt.text);
     reply(call->request, (struct zip_job *)reading, "application/zip",

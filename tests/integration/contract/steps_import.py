@@ -81,4 +81,8 @@ def a_hunt_is_saved_and_unpacked(contract):
     for method, body in (("GET", None), ("POST", saved)):
         contract.refused(method, target, 401, "unauthorized", body=body, node=contract.small)
         contract.refused(method, target, 403, "admin_only", [bearer(BACKEND)], body, contract.small)
+    quotes = 'a"' * 200  # which JSON escapes, so that the file could not be opened again
+    contract.put("hunt: kept\nplane: flat\ntreasures:\n" + "".join(
+        f"  - {{id: t{n}, points: 1, answers: [x], question: {quotes}, hint: {quotes}}}\n" for n in range(1000)))
+    contract.refused("GET", target, 422, "too_large")
     contract.ask("DELETE", "/v1/hunts/kept", 200)

@@ -38,7 +38,7 @@ export default {
     damaged: "Die Datei ist beschädigt oder unvollständig. Lade sie erneut herunter.",
     unsupported: "Die Datei hat ein Passwort oder eine unübliche Komprimierung. Packe sie als einfache .zip-Datei.",
     duplicate: "Die Datei enthält mehrere Suchen oder ein Bild doppelt. Packe nur den Ordner einer Suche.",
-    too_large: "Die Datei ist größer, als eine gespeicherte Suche sein kann: 10 MB mit bis zu 256 Bildern.",
+    too_large: "Die Datei ist größer, als eine gespeicherte Suche sein kann: 10 MB, mit 1 MB Text und 256 Bildern.",
     wrong_picture: "Ein Bild in der Datei wurde verändert. Entferne es aus der Datei und füge es im Editor hinzu.",
     invalid_hunt: "Die hunt.json der Datei hat Fehler oder stammt aus einer neueren Version von Cairn:",
     unknown_path:

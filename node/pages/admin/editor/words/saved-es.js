@@ -40,7 +40,7 @@ export default {
     damaged: "El archivo está dañado o incompleto. Vuelve a descargarlo.",
     unsupported: "El archivo tiene contraseña o una compresión poco habitual. Comprímelo como un .zip normal.",
     duplicate: "El archivo contiene varias búsquedas o una imagen repetida. Comprime solo la carpeta de una búsqueda.",
-    too_large: "El archivo supera el tamaño de una búsqueda guardada: 10 MB, con un máximo de 256 imágenes.",
+    too_large: "El archivo supera el tamaño de una búsqueda guardada: 10 MB, con 1 MB de texto y 256 imágenes.",
     wrong_picture: "Se ha modificado una imagen del archivo. Quítala del archivo y añádela en el editor.",
     invalid_hunt: "El hunt.json del archivo tiene errores o es de una versión más reciente de Cairn:",
     unknown_path:

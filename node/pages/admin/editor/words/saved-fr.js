@@ -42,7 +42,7 @@ export default {
     unsupported: "Le fichier a un mot de passe ou une compression inhabituelle. Refaites-en un fichier .zip ordinaire.",
     duplicate:
       "Le fichier contient plusieurs chasses, ou une image en double. Ne compressez que le dossier d’une chasse.",
-    too_large: "Le fichier dépasse la taille d’une chasse enregistrée\u00a0: 10 Mo, avec 256 images au plus.",
+    too_large: "Le fichier dépasse la taille d’une chasse enregistrée\u00a0: 10 Mo, dont 1 Mo de texte et 256 images.",
     wrong_picture: "Une image du fichier a été modifiée. Retirez-la du fichier, puis ajoutez-la dans l’éditeur.",
     invalid_hunt: "Le fichier hunt.json contient des erreurs, ou provient d’une version plus récente de Cairn\u00a0:",
     unknown_path:
