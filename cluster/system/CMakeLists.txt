@@ -8,6 +8,7 @@ cairn_sources(cairn_cluster
     move_graph.c
     placement.c
     plan.c
+    plan_leaders.c
     reshape.c
     system_hunts.c
     system_recover.c

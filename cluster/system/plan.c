@@ -4,35 +4,7 @@
 
 #include "cluster/base/check.h"
 #include "cluster/system/move_graph.h"
-
-#define SWAP_STEPS 2
-
-/* The planner's derived view of the cluster. Nodes are indices into the node list. */
-struct plan {
-    const struct placement *placement;
-    const struct plan_nodes *nodes;
-    uint64_t usable;                        /* nodes that are neither absent nor draining */
-    uint64_t living;                        /* nodes that are not absent */
-    uint64_t there;                         /* nodes that are up */
-    uint64_t returns;                       /* nodes that are down but may return */
-    uint64_t able;                          /* usable nodes that are not passive */
-    uint64_t home;                          /* able nodes in the preferred zone */
-    uint64_t steady;                        /* nodes that are not unsteady */
-    uint32_t wanted;                        /* desired replicas per group */
-    uint32_t whole;                         /* the same if all nodes were usable */
-    uint32_t present;                       /* the same without the nodes that are away */
-    uint32_t zone_most;                     /* limit of a group's replicas per zone */
-    uint64_t zones[NODES_MAX];              /* the nodes in each node's zone */
-    uint32_t load[NODES_MAX];               /* staying range replicas per node */
-    uint64_t staying[PLACEMENT_GROUPS_MAX]; /* nodes with a staying replica of the group */
-    uint64_t placed[PLACEMENT_GROUPS_MAX];  /* nodes with any replica of the group */
-    uint8_t leader[PLACEMENT_GROUPS_MAX];   /* the preferred leader's node; NODES_MAX: none */
-    uint64_t moving_bytes;                  /* the weights of the groups that are moving */
-
-    struct placement *changed; /* `placement`, if steps are to be applied to it */
-    struct plan_step *steps;
-    uint32_t step_count, steps_max;
-};
+#include "cluster/system/plan_internal.h"
 
 /* Returns NODES_MAX if the node is not listed. */
 static uint32_t find_node(const struct plan_nodes *nodes, uint64_t id)
@@ -63,23 +35,9 @@ static void index_zones(struct plan *plan)
     plan->zone_most = (plan->wanted + zones - 1) / zones;
 }
 
-static bool is_range(const struct plan *plan, uint32_t group_index)
-{
-    return group_index + 1 < plan->placement->group_count;
-}
-
 static bool has_leaving(const struct placement *placement, uint32_t group_index)
 {
     return placement_staying(placement, group_index) < placement->groups[group_index].count;
-}
-
-/* Returns the share of PLAN_MOVING_BYTES_MAX that a move of the group takes. */
-static uint64_t weight_of(const struct plan *plan, uint32_t group_index)
-{
-    const uint64_t least = PLAN_MOVING_BYTES_MAX / PLAN_MOVES_MAX;
-    const uint64_t most = PLAN_MOVING_BYTES_MAX / PLAN_LARGE_MOVES_MAX;
-    const uint64_t bytes = plan->nodes->bytes[group_index];
-    return bytes == 0 || bytes > most ? most : bytes < least ? least : bytes;
 }
 
 static uint64_t moving_bytes(const struct plan *plan, uint32_t group_index)
@@ -116,12 +74,6 @@ static void unindex_group(struct plan *plan, uint32_t group_index)
         plan->load[node_first(rest)] -= is_range(plan, group_index);
 }
 
-/* Returns true if another group may move just to rebalance. */
-static bool may_move(const struct plan *plan)
-{
-    return plan->returns == 0 && plan->moving_bytes < PLAN_MOVING_BYTES_MAX;
-}
-
 /* Returns false if no node is usable. */
 static bool plan_init(struct plan *plan, const struct placement *placement,
                       const struct plan_nodes *nodes, uint32_t replicas)
@@ -154,11 +106,6 @@ static bool plan_init(struct plan *plan, const struct placement *placement,
 
 /* --- Adding steps ----------------------------------------------------------------------------- */
 
-static bool is_full(const struct plan *plan)
-{
-    return plan->step_count == plan->steps_max;
-}
-
 static bool apply(struct placement *placement, const struct plan_step *step)
 {
     uint64_t number;
@@ -175,7 +122,7 @@ static bool apply(struct placement *placement, const struct plan_step *step)
     UNREACHABLE();
 }
 
-static void add_step(struct plan *plan, const struct plan_step *step)
+void plan_add_step(struct plan *plan, const struct plan_step *step)
 {
     CHECK(!is_full(plan));
     plan->steps[plan->step_count++] = *step;
@@ -328,22 +275,6 @@ static bool next_leave(const struct plan *plan, uint32_t group_index, struct pla
 
 /* --- Rebalancing ------------------------------------------------------------------------------ */
 
-/* Returns true if the group is led and has just the desired staying replicas, on usable nodes. */
-static bool is_whole(const struct plan *plan, uint32_t group_index)
-{
-    return !plan->nodes->leaderless[group_index] &&
-           (plan->staying[group_index] & ~plan->usable) == 0 &&
-           node_count(plan->staying[group_index]) == plan->wanted &&
-           placement_staying(plan->placement, group_index) == plan->wanted;
-}
-
-/* Like is_whole(), and no replica is leaving. */
-static bool is_at_rest(const struct plan *plan, uint32_t group_index)
-{
-    return is_whole(plan, group_index) &&
-           plan->placement->groups[group_index].count == plan->wanted;
-}
-
 /* Returns the nodes to which the group's replica on `from` could move. */
 static uint64_t other_nodes(const struct plan *plan, uint32_t group_index, uint32_t from)
 {
@@ -358,8 +289,8 @@ static uint64_t other_nodes(const struct plan *plan, uint32_t group_index, uint3
     return free;
 }
 
-static void move(const struct plan *plan, uint32_t group_index, uint32_t from, uint32_t to,
-                 struct plan_step *ret_step)
+void plan_move(const struct plan *plan, uint32_t group_index, uint32_t from, uint32_t to,
+               struct plan_step *ret_step)
 {
     uint64_t leaves = 0;
     const struct placed *placed = &plan->placement->groups[group_index];
@@ -390,7 +321,7 @@ static bool next_between(const struct plan *plan, uint32_t group_index, uint64_t
     if (chosen == NODES_MAX)
         return false;
     const uint64_t free = other_nodes(plan, group_index, chosen) & to;
-    move(plan, group_index, chosen, node_least_loaded(free, plan->load), ret_step);
+    plan_move(plan, group_index, chosen, node_least_loaded(free, plan->load), ret_step);
     return true;
 }
 
@@ -468,153 +399,11 @@ static void balance_replicas(struct plan *plan, bool resting)
             (resting && plan->load[to] + 2 > plan->load[from]))
             return;
         struct plan_step step;
-        move(plan, group_index, from, to, &step);
+        plan_move(plan, group_index, from, to, &step);
         update_replica_moves(plan, group_index, resting, &graph, move_graph_remove);
-        add_step(plan, &step);
+        plan_add_step(plan, &step);
         update_replica_moves(plan, group_index, resting, &graph, move_graph_add);
     }
-}
-
-/* --- Leaders ---------------------------------------------------------------------------------- */
-
-struct leading {
-    uint32_t load[NODES_MAX]; /* ranges for which each is the preferred leader */
-    struct move_graph graph;
-};
-
-/* Returns the nodes among which the range's leader is chosen, whether or not they hold it. */
-static uint64_t peers_of(const struct plan *plan, uint32_t group_index)
-{
-    const uint64_t able = plan->able & plan->steady, home = able & plan->home;
-    return (plan->staying[group_index] & home) != 0 ? home : able & ~home;
-}
-
-/* Returns NODES_MAX if there is no preferred leader, or its node should not lead the range. */
-static uint32_t leader_of(const struct plan *plan, uint32_t group_index)
-{
-    const uint32_t at = plan->leader[group_index];
-    return at < NODES_MAX && (peers_of(plan, group_index) & node_bit(at)) != 0 ? at : NODES_MAX;
-}
-
-static void count_leader(const struct plan *plan, struct leading *leading, uint32_t group_index)
-{
-    const uint32_t leader = leader_of(plan, group_index);
-    if (leader == NODES_MAX)
-        return;
-    leading->load[leader]++;
-    move_graph_add(&leading->graph, leader,
-                   plan->staying[group_index] & peers_of(plan, group_index));
-}
-
-static void lead(struct plan *plan, struct leading *leading, uint32_t group_index, uint32_t node)
-{
-    const uint32_t before = leader_of(plan, group_index);
-    if (before < NODES_MAX) {
-        leading->load[before]--;
-        move_graph_remove(&leading->graph, before,
-                          plan->staying[group_index] & peers_of(plan, group_index));
-    }
-    uint64_t number;
-    const bool there =
-        placement_find(plan->placement, group_index, plan->nodes->list[node].id, &number);
-    CHECK(there);
-    add_step(plan,
-             &(struct plan_step){.kind = PLAN_LEAD, .group_index = group_index, .what = number});
-    count_leader(plan, leading, group_index);
-}
-
-/* Returns true if the node would lead the range if each node led a contiguous share. */
-static bool is_in_share(const struct plan *plan, uint32_t group_index, uint32_t node)
-{
-    const uint64_t peers = peers_of(plan, group_index);
-    const uint32_t turn = group_index * node_count(peers) / (plan->placement->group_count - 1);
-    return (peers & node_bit(node)) != 0 && node_count(peers & (node_bit(node) - 1)) == turn;
-}
-
-/* Prefers the node whose contiguous share includes the range, or else the one that leads fewest. */
-static uint32_t choose_leader(const struct plan *plan, const struct leading *leading,
-                              uint32_t group_index)
-{
-    const uint64_t able = peers_of(plan, group_index) & plan->staying[group_index];
-    for (uint64_t rest = able; rest != 0; rest &= rest - 1) {
-        if (is_in_share(plan, group_index, node_first(rest)))
-            return node_first(rest);
-    }
-    return node_least_loaded(able, leading->load);
-}
-
-/* Picks a range whose leadership can move between these nodes, preferably in the share of `to`. */
-static uint32_t choose_led(const struct plan *plan, uint32_t from, uint32_t to)
-{
-    uint32_t chosen = plan->placement->group_count;
-    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++) {
-        if ((plan->staying[group_index] & node_bit(to)) == 0 ||
-            leader_of(plan, group_index) != from)
-            continue;
-        if (is_in_share(plan, group_index, to))
-            return group_index;
-        if (chosen == plan->placement->group_count || is_in_share(plan, chosen, from))
-            chosen = group_index;
-    }
-    CHECK(chosen < plan->placement->group_count);
-    return chosen;
-}
-
-/* Returns a resting range that `holder` holds and `other` does not, and that `holder` does or does
- * not lead. Returns group_count if there is none. */
-static uint32_t find_swappable(const struct plan *plan, uint32_t holder, uint32_t other, bool leads)
-{
-    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++) {
-        if ((plan->staying[group_index] & (node_bit(holder) | node_bit(other))) ==
-                node_bit(holder) &&
-            (plan->leader[group_index] == holder) == leads && is_at_rest(plan, group_index))
-            return group_index;
-    }
-    return plan->placement->group_count;
-}
-
-/* With few zones, some ranges have one replica at home and others several, so a node may have to
- * lead all that it holds. It then swaps one for a replica that another home node does not lead,
- * which changes no node's or zone's count of replicas. Returns false if there is no such swap. */
-static bool swap_at_home(struct plan *plan, const uint32_t leads[NODES_MAX])
-{
-    const uint64_t home = plan->home & plan->steady;
-    if (home == 0 || plan->steps_max - plan->step_count < SWAP_STEPS || !may_move(plan))
-        return false;
-    const uint32_t busy = node_first(node_most_loaded(home, leads));
-    const uint32_t idle = node_least_loaded(home, leads);
-    if (leads[idle] + 2 > leads[busy])
-        return false;
-    const uint32_t led = find_swappable(plan, busy, idle, true);
-    const uint32_t followed = find_swappable(plan, idle, busy, false);
-    if (led == plan->placement->group_count || followed == plan->placement->group_count ||
-        plan->moving_bytes + weight_of(plan, led) >= PLAN_MOVING_BYTES_MAX)
-        return false;
-    struct plan_step step;
-    move(plan, led, busy, idle, &step);
-    add_step(plan, &step);
-    move(plan, followed, idle, busy, &step);
-    add_step(plan, &step);
-    return true;
-}
-
-/* Returns true if it has swapped replicas, which need leaders in turn. */
-static bool balance_leaders(struct plan *plan)
-{
-    struct leading leading = {0};
-    for (uint32_t group_index = 0; is_range(plan, group_index); group_index++)
-        count_leader(plan, &leading, group_index);
-    for (uint32_t group_index = 0; is_range(plan, group_index) && !is_full(plan); group_index++) {
-        const uint32_t node = leader_of(plan, group_index) == NODES_MAX
-                                  ? choose_leader(plan, &leading, group_index)
-                                  : NODES_MAX;
-        if (node < NODES_MAX)
-            lead(plan, &leading, group_index, node);
-    }
-    uint32_t from, to;
-    while (!is_full(plan) && move_graph_find(&leading.graph, plan->able, leading.load, &from, &to))
-        lead(plan, &leading, choose_led(plan, from, to), to);
-    return swap_at_home(plan, leading.load);
 }
 
 /* --- A round ---------------------------------------------------------------------------------- */
@@ -628,7 +417,7 @@ static void plan_each_group(struct plan *plan, next_fn *next)
     struct plan_step step;
     for (uint32_t i = 0; i < groups; i++) {
         while (!is_full(plan) && next(plan, (i + groups - 1) % groups, &step))
-            add_step(plan, &step);
+            plan_add_step(plan, &step);
     }
 }
 
@@ -645,7 +434,7 @@ static uint32_t plan_steps(struct plan *plan, struct plan_step *ret_steps, uint3
     if (plan->moving_bytes > 0)
         balance_replicas(plan, true);
     for (bool swapped = true; swapped && !is_full(plan);)
-        swapped = balance_leaders(plan);
+        swapped = plan_balance_leaders(plan);
     return plan->step_count;
 }
 
