@@ -108,12 +108,29 @@ static void mark_directory(struct node *node, uint32_t level)
     node->wrote = true;
 }
 
-static void execute(struct node *node, const struct effect *effect)
+static void execute_on_peers(struct node *node, const struct effect *effect)
 {
     switch (effect->kind) {
     case EFFECT_SEND:
         node_peers_send(node, effect);
         return;
+    case EFFECT_DIAL:
+        node_peers_dial(node, effect);
+        return;
+    case EFFECT_HANG_UP:
+        node_peers_hang_up(node, effect->hang_up.node);
+        return;
+    case EFFECT_PROBE:
+        peers_probe(node->peers, effect->probe.node, effect->probe.boot, effect->probe.redial);
+        return;
+    default:
+        UNREACHABLE();
+    }
+}
+
+static void execute_on_store(struct node *node, const struct effect *effect)
+{
+    switch (effect->kind) {
     case EFFECT_HARD_STATE:
         store_hard_state(node->store, effect->group, effect->hard_state.term,
                          effect->hard_state.vote, effect->hard_state.replica);
@@ -126,6 +143,34 @@ static void execute(struct node *node, const struct effect *effect)
     case EFFECT_TRUNCATE:
         store_truncate(node->store, effect->group, effect->truncate.from);
         node->wrote = true;
+        return;
+    case EFFECT_MARK:
+        mark_directory(node, effect->mark.level);
+        return;
+    case EFFECT_REMEMBER:
+        identity_remember(node->store, effect);
+        node->wrote |= !effect->remember.deferred;
+        return;
+    default:
+        UNREACHABLE();
+    }
+}
+
+static void execute(struct node *node, const struct effect *effect)
+{
+    switch (effect->kind) {
+    case EFFECT_SEND:
+    case EFFECT_DIAL:
+    case EFFECT_HANG_UP:
+    case EFFECT_PROBE:
+        execute_on_peers(node, effect);
+        return;
+    case EFFECT_HARD_STATE:
+    case EFFECT_APPEND:
+    case EFFECT_TRUNCATE:
+    case EFFECT_MARK:
+    case EFFECT_REMEMBER:
+        execute_on_store(node, effect);
         return;
     case EFFECT_READ_LOG:
         request_log(&node->readings, effect);
@@ -152,18 +197,6 @@ static void execute(struct node *node, const struct effect *effect)
     case EFFECT_DROP:
         node_snapshots_effect(node, effect);
         return;
-    case EFFECT_MARK:
-        mark_directory(node, effect->mark.level);
-        return;
-    case EFFECT_DIAL:
-        node_peers_dial(node, effect);
-        return;
-    case EFFECT_HANG_UP:
-        node_peers_hang_up(node, effect->hang_up.node);
-        return;
-    case EFFECT_PROBE:
-        peers_probe(node->peers, effect->probe.node, effect->probe.boot, effect->probe.redial);
-        return;
     case EFFECT_NOTE:
         note(effect);
         return;
@@ -172,10 +205,6 @@ static void execute(struct node *node, const struct effect *effect)
         return;
     case EFFECT_REFUSE:
         node_refuse(node, effect->refuse.cluster);
-    case EFFECT_REMEMBER:
-        identity_remember(node->store, effect);
-        node->wrote |= !effect->remember.deferred;
-        return;
     }
     UNREACHABLE();
 }
