@@ -3,6 +3,7 @@
 #ifndef CAIRN_NODE_CTL_BACKUP_PARTS_H
 #define CAIRN_NODE_CTL_BACKUP_PARTS_H
 
+#include <string.h>
 #include <time.h>
 
 #include "node/ctl/backup_download.h"
