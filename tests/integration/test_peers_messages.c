@@ -45,7 +45,6 @@ struct side {
     struct received *inbox, **inbox_end;
     struct peer_conn *to_us;
     uint32_t refusals; /* number of times that `ready` returns false */
-    uint32_t ready_calls;
     uint32_t delivered, delivered_to_us;
     uint32_t ups, works; /* link notifications */
     uint32_t progressed; /* reports */
@@ -56,7 +55,6 @@ struct side {
 static bool is_ready(void *context)
 {
     struct side *side = context;
-    side->ready_calls++;
     if (side->refusals == 0)
         return true;
     side->refusals--;

@@ -55,7 +55,7 @@ export async function saved({ owner, title }) {
 }
 
 /** Goes on from a verdict or the overview until the main button has this name, and presses it. */
-export async function pressMain(page, name) {
+async function pressMain(page, name) {
   const button = page.locator(".dock").getByRole("button", { name, exact: true });
   await waitUntil(`the button ${name}`, async () => {
     if (await button.isVisible()) return true;

@@ -226,7 +226,7 @@ static void check_node(struct members_world *world, uint32_t node)
     }
 }
 
-static void note_changes(struct members_world *world, uint32_t node)
+static void note_changes(struct members_world *world)
 {
     for (uint32_t i = 0; i < world->output.change_count; i++) {
         const struct members_change *change = &world->output.changes[i];
@@ -239,7 +239,6 @@ static void note_changes(struct members_world *world, uint32_t node)
         }
         world->changes[world->change_count++] = (struct world_change){
             .at_us = world->now_us,
-            .observer = node,
             .about = find_node(world, change->id),
             .before = change->before,
             .after = change->after,
@@ -297,9 +296,7 @@ static void send(struct members_world *world, uint32_t from, uint32_t to,
                  const struct gossip *message)
 {
     const struct gossip_bytes bytes = gossip_write(&world->arena, message);
-    world->nodes[from].messages++;
     world->nodes[from].bytes += bytes.bytes;
-    world->by_kind[message->kind]++;
     const uint64_t due_us = arrival(world);
     const bool lost = rng_chance(&world->rng, world->options.loss_permille, 1000);
     const bool twice = rng_chance(&world->rng, world->options.duplicate_permille, 1000);
@@ -334,7 +331,7 @@ static bool routes_changed(const struct members_output *output)
 static void carry_out(struct members_world *world, uint32_t node)
 {
     check_node(world, node);
-    note_changes(world, node);
+    note_changes(world);
     for (uint32_t i = 0; i < world->output.send_count; i++) {
         const struct members_send *out = &world->output.sends[i];
         const uint32_t to = find_node(world, out->to);

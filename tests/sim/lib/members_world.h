@@ -36,13 +36,13 @@ struct world_member {
     uint64_t paused_until_us;
     int64_t clock_us;  /* clock offset */
     struct life truth; /* the highest that it has announced */
-    uint64_t messages, bytes;
+    uint64_t bytes;
 };
 
 /* A change of liveness that a node reported. All are recorded, in order. */
 struct world_change {
     uint64_t at_us;
-    uint32_t observer, about;
+    uint32_t about;
     struct life before, after;
 };
 
@@ -64,7 +64,6 @@ struct members_world {
     uint64_t event_number;
     struct arena arena;
     struct members_output output;
-    uint64_t by_kind[GOSSIP_VIEW + 1];
     uint64_t digest; /* of all events */
 };
 

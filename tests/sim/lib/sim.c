@@ -388,10 +388,8 @@ static void step(struct sim *sim, uint32_t node, const struct cluster_event *eve
     struct sim_node *it = &sim->nodes[node];
     struct cluster_event next = *event;
     do {
-        if (next.kind == EVENT_CONTINUE) {
+        if (next.kind == EVENT_CONTINUE)
             end_turn(sim, node);
-            it->continued++;
-        }
         const struct now now = now_of(sim, node);
         CHECK(cluster_step(it->core, &now, &next, &sim->effects) == STATUS_OK);
         if (sim->settings.ranges <= CHECKED_RANGES_MAX || next.kind == EVENT_TICK)

@@ -51,9 +51,8 @@ struct sim_node {
     uint64_t refused;                  /* the node because of which it refused to found */
     uint32_t clock_notes;              /* warnings about clocks */
     uint32_t suspicions;               /* of other nodes */
-    uint32_t knows;     /* highest level supported from its next boot; 0: the newest */
-    uint64_t ticks;     /* received */
-    uint64_t continued; /* steps that overflowed one effect list */
+    uint32_t knows; /* highest level supported from its next boot; 0: the newest */
+    uint64_t ticks; /* received */
     /* The address dialled for each node since boot. A message arrives only if the node is there. */
     char dialled[SIM_NODES_MAX][ADDRESS_LENGTH_MAX + 1];
     uint64_t links[LINKS_MAX]; /* ids dialled and not hung up */

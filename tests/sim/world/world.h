@@ -117,7 +117,6 @@ struct world_report {
     uint64_t backups;    /* recorded */
     uint64_t admitted;   /* joins under faults of the hunt with `join.max` */
     uint64_t organisers; /* appointed or revoked */
-    uint64_t put_back;   /* disks rolled back to an older copy */
     uint64_t disks_lost;
     uint64_t retired;       /* machines replaced under a new name and address */
     uint64_t left_out;      /* nodes excluded from a level upgrade */

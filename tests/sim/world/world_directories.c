@@ -106,7 +106,6 @@ static void put_back(struct world *world, struct node *node)
     node->restart_us = world->now_us + LOOK_US;
     directories->phase = DIRECTORIES_PUT_BACK;
     directories->next_us = world->now_us + LOOK_US + regions_extend_us(world, JUDGED_US, 3);
-    world->report->put_back++;
 }
 
 static void judge(struct world *world, const struct node *node)

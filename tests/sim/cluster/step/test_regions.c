@@ -19,7 +19,7 @@
 
 static struct load {
     uint32_t node; /* receives the claims */
-    uint32_t rounds, judged, unavailable;
+    uint32_t rounds, unavailable;
     uint64_t first_request_id; /* earlier claims do not count for `answered` */
     bool answered[RANGES];     /* the range has judged a claim */
 } load;
@@ -30,7 +30,6 @@ static void count_reply(const struct reply *reply)
         load.unavailable++;
         return;
     }
-    load.judged++;
     if (reply->request_id >= load.first_request_id)
         load.answered[reply->index] = true;
 }
