@@ -132,10 +132,34 @@ void ctl_help(const char *const *words)
         (void)fprintf(stderr, "cairnctl: %s\n", message);
 }
 
+/* Returns false if the first word is not that of a command with subcommands. */
+static bool describe_subcommands(const char *const *words, char *ret_message, size_t size)
+{
+    char names[100] = "";
+    struct suggestion nearest = {.unknown = words[1] != NULL ? words[1] : ""};
+    for (const struct ctl_command_info *command = ctl_commands; command->name != NULL; command++) {
+        const char *name = ctl_subcommand(command, words[0]);
+        if (name == NULL)
+            continue;
+        const size_t used = strlen(names);
+        (void)snprintf(names + used, sizeof names - used, "%s%s",
+                       used > 0 ? ", " : "; expected one of: ", name);
+        suggestion_offer(&nearest, name, strlen(name));
+    }
+    if (words[1] == NULL)
+        (void)snprintf(ret_message, size, "missing subcommand%s", names);
+    else
+        (void)snprintf(ret_message, size, "unknown subcommand `%.70s`%s", words[1],
+                       nearest.text[0] != '\0' ? nearest.text : names);
+    return names[0] != '\0';
+}
+
 bool ctl_unknown_command(const char *const *words, char *ret_message, size_t size)
 {
     int matched;
     const bool known = ctl_find_command(words, &matched) != NULL;
+    if (!known && describe_subcommands(words, ret_message, size))
+        return true;
     if (known && (matched == 2 || words[1] == NULL))
         return false;
     struct suggestion nearest = {.unknown = words[matched]};
