@@ -210,6 +210,25 @@ export const tests = {
     assert.equal(await resultTime(page).textContent(), shown);
   },
 
+  async "a prize that has gone to others is not a station that is left at the finish"(stage) {
+    const hunt = huntOf("gone");
+    hunt.treasures[3].supply = 1;
+    await stage.cluster.play(hunt);
+    const rival = await Player.join(stage.cluster.nodes[0], "gone", "Bea");
+    for (const code of ["GO", "POND"]) await rival.claim({ code });
+    const { page } = await phoneIn(stage, "gone", "Anna");
+    await scanStart(page, "GO");
+    await openTab(page);
+    await eventually(page, rowOf(page, "Pond").getByText("All gone"));
+    await scanFinish(page, "HOME");
+    assert.match(await page.getByText(/ left\. After the finish/).textContent(), /^1 station is left/);
+    await press(page, "Not yet");
+    await scanCard(page, "HILL");
+    await scoreIs(page, "100");
+    await scanFinish(page, "HOME");
+    await resultTime(page).waitFor();
+  },
+
   async "a lent phone forgets each visitor, and warns of finds that it has not sent"(stage) {
     const { treasures } = huntOf("trail");
     await stage.cluster.play(huntOf("trail", { timer: { finish: "home" }, treasures: treasures.slice(1, 3) }));

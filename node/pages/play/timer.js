@@ -13,7 +13,17 @@ import { DAY_MS, useNow } from "./schedule.js";
 import { game, phase, sayBriefly, view, words } from "./session.js";
 import { elapsedMs, urgencyOf } from "./timing-rules.js";
 import { knownStation, memory, w } from "./timing-state.js";
-import { distanceTo, findable, isFinished, savedFor, signed, tally, unsaved, worth } from "./treasures.js";
+import {
+  distanceTo,
+  findable,
+  isFinished,
+  missedPrizes,
+  savedFor,
+  signed,
+  tally,
+  unsaved,
+  worth,
+} from "./treasures.js";
 
 /** @typedef {import("./rules.js").Draft} Draft */
 /** @typedef {import("./types").TimerRole} Role */
@@ -155,7 +165,8 @@ export function timerNotice(route) {
 function stationsLeft() {
   const { all, done } = tally();
   const saved = findable().filter((open) => !open.timer && savedFor(open)).length;
-  return isFinished() || phase() === "over" ? 0 : Math.max(0, all - done - saved - (game.page?.missed ?? 0));
+  const missed = (game.page?.missed ?? 0) + missedPrizes();
+  return isFinished() || phase() === "over" ? 0 : Math.max(0, all - done - saved - missed);
 }
 
 /** @param {Api.OpenTreasure} open the start or the finish */
