@@ -165,6 +165,22 @@ export const tests = {
     assert.match(lines[4], /"Bees".*(,""){6}$/);
   },
 
+  async "Progress does not say that a team is looking for a prize that is gone"(stage) {
+    const [home] = stage.cluster.nodes;
+    const hunt = courseOf("gone");
+    hunt.treasures[2].supply = 1;
+    await stage.cluster.play(hunt);
+    const foxes = await addTeam(home, "gone", "Foxes", { finds: ["go"] });
+    await foxes.claim({ code: CODES.pond });
+    const owls = await addTeam(home, "gone", "Owls", { finds: ["go"] });
+    await addTeam(home, "gone", "Hares", { finds: ["go", "hill"] });
+    const isGone = ({ supply_left }) => supply_left === 0;
+    await waitUntil("the award", async () => (await home.ask("GET", owls.path)).open.some(isGone));
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "gone"), "/hunt/gone", PHONE);
+    await reads(rowOf(page, "Owls"), /Looking for: Hill$/);
+    await reads(rowOf(page, "Hares"), /Looking for: Hut$/);
+  },
+
   async "an answer at the finish counts as of its time, and an earlier finish stays"(stage) {
     const [home] = stage.cluster.nodes;
     const hunt = courseOf("asked", { question: "Which tree?", answers: ["oak"] });

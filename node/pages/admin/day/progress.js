@@ -38,11 +38,13 @@ const UNRANKED = Number.MAX_SAFE_INTEGER;
  */
 function describeOpen({ open, remaining }, file) {
   if (open === undefined || remaining === 0) return "";
-  if (open.length === 0) return t.nothingOpen;
-  const stations = open.filter((one) => !roleOf(file, one.id));
+  // A player's page lists a sold-out prize as open.
+  const findable = open.filter((one) => one.supply_left !== 0);
+  if (findable.length === 0) return t.nothingOpen;
+  const stations = findable.filter((one) => !roleOf(file, one.id));
   if (stations.length > NAMED) return t.manyOpen(stations.length);
   return t.lookingFor(
-    (stations.length > 0 ? stations : open).map((one) => stationTitle(one.id, one.title, file)).join(" · "),
+    (stations.length > 0 ? stations : findable).map((one) => stationTitle(one.id, one.title, file)).join(" · "),
   );
 }
 
