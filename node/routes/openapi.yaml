@@ -4560,7 +4560,7 @@ components:
         lost: { $ref: "#/components/schemas/Treasures", description: Excludes treasures that the player has claimed again and that are pending or won. }
         titles:
           type: object
-          description: The titles of the treasures in those four lists, by ID. Absent if none has a title.
+          description: The titles of the treasures in those four lists and of the voided ones in `decisions`, by ID. Absent if none has a title.
           minProperties: 1
           propertyNames: { $ref: "#/components/schemas/Id" }
           additionalProperties: { $ref: "#/components/schemas/TreasureTitle" }

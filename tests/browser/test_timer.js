@@ -299,6 +299,23 @@ export const longTests = {
     assert.deepEqual([listed.rank, await text(page, "rank so far").count()], [1, 0]);
   },
 
+  async "a find that is voided after the finish is named by its title"(stage) {
+    const hunt = huntOf("voided");
+    hunt.treasures[2].title = "Windmill";
+    await stage.cluster.play(hunt);
+    const { page } = await phoneIn(stage, "voided", "Anna");
+    await scanStart(page, "GO");
+    await scanCard(page, "HILL");
+    await scoreIs(page, "100");
+    const { node, path } = await asPlayer(stage, page, "voided");
+    const { last_seq } = await node.ask("GET", `${path}?consistent=true`);
+    await finishWith(page, "HOME");
+    await node.ask("PUT", `${path}/actions/${last_seq}/void`, {});
+    const note = page.getByText("The organiser has taken this find back");
+    await eventually(page, note);
+    assert.match(await note.textContent(), /Windmill/);
+  },
+
   async "a guest's link skips the form only if it names a division, and the next visitor is a guest too"(stage) {
     const divisions = [
       { id: "a", title: "Adults" },

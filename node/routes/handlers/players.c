@@ -74,12 +74,16 @@ static void reply_page(const struct call *call, const struct page_read *read,
                        const struct query_reply *reply)
 {
     const struct hunt *hunt = routes_hunt(call, read->hunt);
+    const struct player_page_options options = {
+        .hide_open = hides_open(call, &reply->player),
+        .voided_titles = read->trusted,
+    };
     struct json_text text = {0};
     json_text_object(&text);
     if (read->brief)
         player_page_write_brief(&text, &read->player, reply);
     else
-        player_page_write(&text, hunt, &read->player, reply, hides_open(call, &reply->player));
+        player_page_write(&text, hunt, &read->player, reply, options);
     const struct player_keys *keys = read->trusted ? routes_player_keys(call) : NULL;
     const bool has_vouchers =
         keys != NULL && player_page_write_vouchers(&text, keys, &read->player, &reply->player);

@@ -146,7 +146,7 @@ void json_preview_answer(struct json_text *text, const struct json_preview *requ
         json_text_object(text);
         json_results_member(text, results, actions->count);
         json_text_add_object(text, "player");
-        player_page_write(text, hunt, &request->player, page, false);
+        player_page_write(text, hunt, &request->player, page, (struct player_page_options){0});
         /* Without the cluster's key, no desk accepts these codes. */
         (void)player_page_write_vouchers(text, &(struct player_keys){0}, &request->player,
                                          &page->player);

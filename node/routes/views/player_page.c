@@ -179,6 +179,40 @@ static void add_titles(struct claimed_map *map, const uint16_t *numbers, uint16_
     }
 }
 
+static bool includes(const uint16_t *numbers, uint16_t count, uint16_t number)
+{
+    for (uint16_t i = 0; i < count; i++)
+        if (numbers[i] == number)
+            return true;
+    return false;
+}
+
+static bool is_claimed(const struct player_page *page, uint16_t number)
+{
+    return includes(page->found, page->found_count, number) ||
+           includes(page->pending, page->pending_count, number) ||
+           includes(page->won, page->won_count, number) ||
+           includes(page->lost, page->lost_count, number);
+}
+
+static bool is_first_void(const struct engine_audit *notices, uint32_t index)
+{
+    for (uint32_t i = 0; i < index; i++)
+        if (notices[i].kind == CORRECTION_VOID && notices[i].treasure == notices[index].treasure)
+            return false;
+    return notices[index].kind == CORRECTION_VOID;
+}
+
+/* After the player's finish or the hunt's end, `open` does not name a voided treasure either. */
+static void add_voided_titles(struct claimed_map *map, const struct player_answer *answer)
+{
+    for (uint32_t i = 0; i < answer->notice_count; i++) {
+        const uint16_t *number = &answer->notices[i].treasure;
+        if (is_first_void(answer->notices, i) && !is_claimed(&answer->page, *number))
+            add_titles(map, number, 1);
+    }
+}
+
 static void add_afters(struct claimed_map *map, const uint16_t *numbers, uint16_t count)
 {
     for (uint16_t i = 0; i < count; i++) {
@@ -224,7 +258,7 @@ static void add_points(struct claimed_map *map, const struct player_answer *answ
 }
 
 static void write_claimed(struct json_text *text, const struct hunt *hunt,
-                          const struct player_answer *answer)
+                          const struct player_answer *answer, bool voided_titles)
 {
     const struct player_page *page = &answer->page;
     struct display_index index;
@@ -240,6 +274,8 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
     add_titles(&map, page->pending, page->pending_count);
     add_titles(&map, page->won, page->won_count);
     add_titles(&map, page->lost, page->lost_count);
+    if (voided_titles)
+        add_voided_titles(&map, answer);
     map_end(&map);
     map.key = "places";
     add_places(&map, page->found, page->found_count);
@@ -269,7 +305,7 @@ static void write_claimed(struct json_text *text, const struct hunt *hunt,
 }
 
 static void write_treasures(struct json_text *text, const struct hunt *hunt,
-                            const struct player_answer *answer, bool hide_open)
+                            const struct player_answer *answer, struct player_page_options options)
 {
     const struct player_page *page = &answer->page;
     /* A page as of a freeze has no definition, open treasures, count of the others or `after`. */
@@ -278,12 +314,12 @@ static void write_treasures(struct json_text *text, const struct hunt *hunt,
     routes_write_treasures(text, "pending", hunt, page->pending, page->pending_count);
     routes_write_treasures(text, "won", hunt, page->won, page->won_count);
     routes_write_treasures(text, "lost", hunt, page->lost, page->lost_count);
-    write_claimed(text, hunt, answer);
-    write_open(text, answer, hide_open);
+    write_claimed(text, hunt, answer, options.voided_titles);
+    write_open(text, answer, options.hide_open);
     if (current)
         json_text_add_number(text, "remaining", page->remaining);
     routes_write_nonzero(text, "missed", page->missed);
-    if (page->upcoming_count == 0 || hide_open)
+    if (page->upcoming_count == 0 || options.hide_open)
         return;
     json_text_add_array(text, "upcoming_ms");
     for (uint16_t i = 0; i < page->upcoming_count; i++)
@@ -326,11 +362,11 @@ void player_page_write_brief(struct json_text *text, const struct player_id *pla
 
 void player_page_write(struct json_text *text, const struct hunt *hunt,
                        const struct player_id *player, const struct query_reply *reply,
-                       bool hide_open)
+                       struct player_page_options options)
 {
     const struct player_answer *answer = &reply->player;
     write_head(text, player, reply);
-    write_treasures(text, hunt, answer, hide_open);
+    write_treasures(text, hunt, answer, options);
     routes_write_timer(text, &answer->page.timer);
     json_text_add_quoted(text, "last_seq", answer->page.last_seq);
     write_reactions(text, answer);

@@ -8,10 +8,15 @@
 #include "node/base/json_text.h"
 #include "proto/player_token.h"
 
-/* Only for callers who may see the player's hints. `hide_open` leaves `open` empty. */
+struct player_page_options {
+    bool hide_open;     /* leaves `open` empty */
+    bool voided_titles; /* for callers who get the decisions, since a title reveals the void */
+};
+
+/* Only for callers who may see the player's hints. */
 void player_page_write(struct json_text *text, const struct hunt *hunt,
                        const struct player_id *player, const struct query_reply *reply,
-                       bool hide_open);
+                       struct player_page_options options);
 /* These are only for the player and trusted callers. They return false if there is none, and write
  * nothing. */
 bool player_page_write_decisions(struct json_text *text, const struct hunt *hunt,

@@ -73,7 +73,7 @@ namespace Cairn.Client
         /// <summary>The ids of the limited treasures that went to others.</summary>
         public IReadOnlyList<string> Lost { get; }
 
-        /// <summary>The titles of the treasures in those four lists, by id.</summary>
+        /// <summary>The titles of the treasures in those four lists and of voided ones, by id.</summary>
         public IReadOnlyDictionary<string, string> Titles { get; }
 
         /// <summary>The positions of the shown treasures that the player holds, by id.</summary>

@@ -239,6 +239,23 @@ TEST(a_page_that_is_public_has_points_but_no_decisions)
     assert_member(PUBLICLY, "decisions", "");
 }
 
+TEST(a_voided_treasure_keeps_its_title_once_and_only_beside_the_decisions)
+{
+    play_harbour(&stage, "hunt: harbour\nplane: flat\n"
+                         "treasures: [{ id: gate, title: Old gate, code: GATE, points: 10 }]\n");
+    team = (struct caller){.player = PLAYER};
+    for (unsigned seq = 1; seq <= 2; seq++) {
+        claim(seq, "\"code\":\"GATE\"");
+        correct("PUT", TEXT("actions/%u/void", seq), "");
+    }
+    assert_member(PUBLICLY, "titles", "");
+    json_decref(read_page(NULL));
+    assert_true(body_has("\"titles\":{\"gate\":\"Old gate\"}"));
+    claim(3, "\"code\":\"GATE\"");
+    json_decref(read_page(NULL));
+    assert_true(body_has("\"titles\":{\"gate\":\"Old gate\"}"));
+}
+
 TEST(an_erased_player_has_no_decisions_under_either_id)
 {
     correct("PUT", "adjustments/dog", "\"points\":5," SHOWN("Well done, Anna"));
