@@ -342,7 +342,8 @@ export const longTests = {
       { id: "a", title: "Adults" },
       { id: "c", title: "Children" },
     ];
-    const hunt = huntOf("draft", { divisions, opens_at: "2090-06-01T10:00:00Z" });
+    const byCard = { look: { teams: true }, join: { code: "TENT", closed: true } };
+    const hunt = huntOf("draft", { divisions, opens_at: "2090-06-01T10:00:00Z", ...byCard });
     hunt.treasures[3].window = { from: "2090-06-01T10:20:00Z" };
     await stage.cluster.play(hunt);
     const page = await visitAdmin(stage, "/edit/draft/stations", { reducedMotion: "reduce" });
@@ -353,6 +354,7 @@ export const longTests = {
       await page.locator(".preview-place button").click();
     };
     await phone.getByLabel("Division").selectOption("c");
+    assert.deepEqual(await phone.locator("main h2").allTextContents(), ["Join the hunt"]);
     await press(phone, "Start");
     await stationOf(phone, "Start").waitFor();
     await scanAt("go");

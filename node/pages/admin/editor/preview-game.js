@@ -134,13 +134,14 @@ export class PreviewGame {
     this.phone?.refresh();
   }
 
-  /** The player's page with the hunt's description. A lone player is in the lead. */
+  /** The player's page with the hunt's description. A lone player is in the lead, and joins without a team card. */
   async page() {
     const { played } = this;
     const isFresh = played && this.now() < Math.min(played.now_ms + FRESH_MS, played.next_ms ?? Infinity);
     const { player, info } = isFresh ? played : await this.play();
     const neighbours = { players: 1, entries: [], final: true, epoch: info.active_from_epoch };
-    return { ...player, name: this.name, rank: 1, neighbours, info: { title: titleOf(this.id), ...info } };
+    const described = { title: titleOf(this.id), ...info, join_closed: undefined };
+    return { ...player, name: this.name, rank: 1, neighbours, info: described };
   }
 
   /**
