@@ -294,6 +294,20 @@ export const tests = {
     assert.deepEqual({ ...rest, join: original.join }, { ...original, hunt: "guest", listed: false });
   },
 
+  async "publishing a saved hunt that has ended does not say that players can start"(stage) {
+    const treasures = [{ id: "gate", code: "K7QXM2PL", points: 10 }];
+    await stage.cluster.play(huntOf("past", { plane: "geo", treasures, closes_at: "2020-06-01T12:00:00Z" }));
+    const page = await visitAdmin(stage, "/edit/past", CALM);
+    await press(page, "Download a copy…");
+    const saved = await download(stage, page, /\.zip$/);
+    const guest = await visitOrganiser(stage, await prepare(stage, "next-year", 30), CALM);
+    await choose(guest, saved);
+    await confirm(guest, "Open as a draft");
+    await publishFirst(guest);
+    assert.equal(await guest.getByText(/^Published\./).textContent(), "Published.");
+    await guest.getByText("so nobody can play").waitFor();
+  },
+
   async "the hunt list warns from 80% of a limit, and a file that cannot be opened says why"(stage) {
     const page = await visitAdmin(stage, "/cluster", { ...CALM, locale: "de-DE", viewport: SMALL });
     const limits = {

@@ -115,7 +115,9 @@ async function finish(tree, unfinished, teams, report) {
  * @param {Definition} [before] The earlier version, if this one's new end applies already.
  */
 function outcomeOf({ version, merged }, first, seconds, before) {
-  const { lobby, opens_at = "" } = merged;
+  const { lobby, opens_at = "", closes_at = "" } = merged;
+  // A saved hunt keeps its end. Invite, which opens next, says what to do about that.
+  if (first && Date.parse(closes_at) <= Date.now()) return e.isPublished;
   const start = lobby ? e.startsOnCue : Date.parse(opens_at) > Date.now() ? e.startsAt(moment(opens_at)) : "";
   if (first) return `${e.isPublished} ${start || e.startsIn(seconds)}`;
   if (start) return `${e.versionPublished(version)} ${start}`;
