@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 project(cairn LANGUAGES C CXX)
 
 # The suffix -dev marks the builds between two releases. project(VERSION) accepts no suffix.
-set(CAIRN_VERSION 0.6.0-dev CACHE INTERNAL "")
+set(CAIRN_VERSION 0.6.0 CACHE INTERNAL "")
 
 set(CMAKE_C_STANDARD 17)
 set(CMAKE_C_STANDARD_REQUIRED ON)
