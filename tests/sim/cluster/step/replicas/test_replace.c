@@ -664,3 +664,31 @@ TEST(the_only_copy_is_not_replaced_by_an_empty_namesake)
     assert_non_null(strstr(sim->error, "does not take this node in"));
     play_fini(&play);
 }
+
+/* The members support LEVEL_JOIN_REASONS but have not risen to it, so the namesake's level decides
+ * which refusal it gets. */
+static void namesake_is_refused(uint32_t level, const char *reason)
+{
+    lose_the_only_copy(LEVEL_JOIN_REASONS - 1);
+    for (uint32_t node = 1; node <= 2; node++) {
+        sim->nodes[node].knows = LEVEL_JOIN_REASONS;
+        sim_restart(sim, node);
+    }
+    sim_replace_disk(sim, 0);
+    sim->nodes[0].knows = level;
+    sim_join(sim, 0, 1);
+    sim_run(sim, REPLACED_MS); /* until the founder counts as dead, the name is merely taken */
+    assert_non_null(strstr(sim->error, reason));
+    play_fini(&play);
+}
+
+TEST(a_namesake_is_told_that_ranges_need_the_old_data)
+{
+    namesake_is_refused(LEVEL_JOIN_REASONS, "ranges have no quorum without the old data");
+}
+
+/* Its program would report the newer status as the member limit. */
+TEST(a_namesake_of_level_13_is_told_that_its_name_is_taken)
+{
+    namesake_is_refused(LEVEL_JOIN_REASONS - 1, "another member has the same name");
+}
