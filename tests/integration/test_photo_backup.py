@@ -8,13 +8,15 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from harness import BIN, Node, cairnctl, insist
+from clients.proxy import Exchange, Proxy, Response, html_response
+from harness import BIN, Endpoint, Node, cairnctl, insist
 from harness.cases import main, skip, unshared_fixture
 from harness.photos import Phone, body_of, join, jpeg, photo_id
 from harness.s3 import start_s3
 from stored.make import put
 
 CODE = "SAFA-R7QX-M2PL"
+TRIES = 3  # of node/ctl/backup_mirror.c
 
 
 def take_photos(node: Node, count: int) -> tuple[Phone, dict[str, bytes]]:
@@ -37,7 +39,7 @@ def node(stack: ExitStack) -> Node:
     return made
 
 
-def back_up(node: Node, folder: str) -> Any:
+def back_up(node: Endpoint, folder: str) -> Any:
     return json.loads(cairnctl(node, "--json", "backup", "--now", "--keep", "2", "--with-photos", folder).stdout)
 
 
@@ -118,6 +120,23 @@ def test_a_store_that_is_down_fails_the_command_but_leaves_the_backup(node: Node
     assert "its photos are not" in said and "its directory does not exist" in said, said
     cairnctl(node, "backup", "--verify", str(*Path(folder).glob("*.cairn")))
     assert "requires --keep" in cairnctl(node, "backup", "--with-photos", folder + "/file", code=2).stderr
+
+
+def test_a_photo_is_tried_three_times_and_then_left_to_the_next_backup(node: Node, folder: str) -> None:
+    _, pictures = take_photos(node, 1)
+    target, = ("/v1/hunts/park/photos/" + name for name in pictures)
+    failures = [html_response(503) for _ in range(2 * TRIES - 1)]  # the next backup's last try succeeds
+
+    def fail_the_photo(exchange: Exchange) -> Response:
+        return failures.pop() if exchange.target == target and failures else proxy.forward(exchange)
+
+    with Proxy(node) as proxy:
+        proxy.handler = fail_the_photo
+        said = cairnctl(proxy, "backup", "--now", "--keep", "2", "--with-photos", folder, code=1).stderr
+        assert "its photos are not" in said and not stored(folder), said
+        assert (tries := sum(one.target == target for one in proxy.exchanges)) == TRIES, tries
+        assert (got := back_up(proxy, folder)["photos"]) == {"copied": 1, "deleted": 0, "missing": 0}, got
+    assert stored(folder) == set(pictures) and not failures
 
 
 def test_photos_do_not_fill_the_disk(node: Node, folder: str) -> None:
