@@ -30,7 +30,6 @@ from stored.directory import player, stored_cluster
 from stored.make import PRIZES, put
 
 LATEST = "thirteenth_level"
-PHOTOS = "thirteenth_level"
 LONG = "--long" in ARGUMENTS
 
 # It is a long time since the newest entry in the log.
@@ -128,19 +127,32 @@ def test_the_third_release_rises_to_the_newest_level():
         play_on(node, answers)
 
 
-def test_photos_and_a_desk_link_are_kept_until_they_expire(stack):
+def keeps_photos_and_desk_links_until_they_expire(stack, release, holds_expiry):
     """An hour after the sample was made, and then after its photos' year."""
-    folder, lasting = stack.enter_context(unpacked(PHOTOS))
-    expiring = read_answers(PHOTOS, "expiring.json")
+    folder, lasting = stack.enter_context(unpacked(release))
+    expiring = read_answers(release, "expiring.json")
     made_s = expiring["/v1/hunts/fair-photos/photos"][1]["photos"][-1]["time_ms"] // 1000
     clock = FakeTime(stack, made_s + 3600 - int(time.time()))
     with stored_cluster(folder, arguments=LATE, new_node=clock.new_node) as (node, *_):
         compare(node, expiring, "before they expire,", retry=True)
     clock.advance(366 * 86400)
+    if holds_expiry:
+        with stored_cluster(folder, arguments=LATE, new_node=clock.new_node) as (node, *_):
+            photos = {question: old for question, old in expiring.items() if "/photos" in question}
+            compare(node, photos, "just after a jump,", retry=True)
+        clock.advance(2 * 3600)
     with stored_cluster(folder, arguments=LATE, new_node=clock.new_node) as (node, *_):
         gone = {question: [401, "unauthorized"] for question in expiring if " as " in question}
         gone |= {question: [200, {"photos": []}] for question in expiring if question.endswith("/photos")}
         compare(node, gone | lasting, "after they expired,", retry=True)
+
+
+def test_level_13_keeps_photos_and_desk_links_until_they_expire(stack):
+    keeps_photos_and_desk_links_until_they_expire(stack, "thirteenth_level", holds_expiry=False)
+
+
+def test_level_14_also_keeps_photos_for_an_hour_after_a_jump_of_the_time(stack):
+    keeps_photos_and_desk_links_until_they_expire(stack, "fourteenth_level", holds_expiry=True)
 
 
 def every_level_has_a_sample(samples):

@@ -55,14 +55,26 @@ static void count_keys(bool *seen, const struct hunt_key *keys, const void *owne
                                                           : hunt_key_is_set(&keys[i], owner));
 }
 
+/* The members of a list have no field that hunt_key_is_set() could read. */
+static void count_tip_delays(bool *seen, const struct treasure *treasure)
+{
+    size_t key = 0;
+    while (strcmp(treasure_keys[key].path, "tips.delay_ms") != 0)
+        key++;
+    for (uint16_t i = 0; i < treasure->tip_count; i++)
+        seen[key] |= treasure->tips[i].delay_ms != 0;
+}
+
 static void count_definition(struct census *census, const uint8_t *data, size_t bytes)
 {
     struct definition *definition = NULL;
     assert_int_equal(definition_decode(&definition, data, bytes), STATUS_OK);
     count_keys(census->hunt_keys, hunt_keys, definition, definition->display);
-    for (uint16_t i = 0; i < definition->treasure_count; i++)
+    for (uint16_t i = 0; i < definition->treasure_count; i++) {
         count_keys(census->treasure_keys, treasure_keys, &definition->treasures[i],
                    definition->treasures[i].display);
+        count_tip_delays(census->treasure_keys, &definition->treasures[i]);
+    }
     definition_free(definition);
 }
 

@@ -5,7 +5,7 @@ import re
 import time
 
 from harness import SOURCE, WAIT_S
-from stored import club, festival, members, park, quiz, school
+from stored import club, festival, members, park, quiz, regatta, school
 from stored.directory import everything, wait_for_boards
 
 STORED = str(SOURCE / "tests/stored")
@@ -74,5 +74,8 @@ def play_on(node, answers):
     for hunt in ("fete", "fair"):
         if "/v1/hunts/" + hunt in answers:
             festival.play_on(node, hunt)
+    for hunt in ("regatta", "derby"):
+        if "/v1/hunts/" + hunt in answers:
+            regatta.play_on(node, hunt)
     if "/v1/hunts/fete" in answers:
         members.answer_by_the_first_edition(node, 10)

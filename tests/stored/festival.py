@@ -58,23 +58,28 @@ def play_prizes(node, publish, hunt):
 
 
 def play_end(node, publish, hunt):
-    """Bo's right answer and Cleo's wrong one arrive after the end. Bo's is credited, and the solutions are released."""
+    """Bo's right answer and Cleo's wrong one arrive after the end. Bo's is credited.
+
+    The solutions are then released, so Dora's late answer is not kept."""
     base = "/v1/hunts/" + hunt
     treasures = [{**FIVE, "question": "How many?", "scan": "K7QXM2PLRA", "picture": LOGO, "alt": "A hand"}]
     publish(node, hunt, hunt_file(hunt))
     insist(node, "PUT", f"{base}/files/{LOGO}", PICTURES[0], headers=[("Content-Type", "image/png")], status=200)
     publish(node, hunt, hunt_file(hunt, treasures, keep_answers=True))
-    anna, bo, cleo = members = [Member(node, hunt, name) for name in ("Anna", "Bo", "Cleo")]
+    anna, bo, cleo, dora = members = [Member(node, hunt, name) for name in ("Anna", "Bo", "Cleo", "Dora")]
     for outcome, answer in (("nothing", "5 million"), ("nothing", "6"), ("found", "5.0")):
         anna.finds(outcome, treasure="five", answer=answer)
     closes_ms = int(time.time() * 1000) + 100
     closing = datetime.datetime.fromtimestamp(closes_ms / 1000, datetime.timezone.utc)
-    publish(node, hunt, hunt_file(hunt, treasures, keep_answers=True, closes_at=closing.isoformat("T", "milliseconds"),
-                                  solutions=succeed(node, "GET", base + "/info")["instance"]))
+    ended = {"keep_answers": True, "closes_at": closing.isoformat("T", "milliseconds")}
+    publish(node, hunt, hunt_file(hunt, treasures, **ended))
     for one, answer in ((bo, "5"), (cleo, "4")):
         one.finds("ended", treasure="five", answer=answer, time_ms=closes_ms - 1)
     late, = succeed(node, "GET", f"{base}/wrong-answers?late=true&player={bo.player}")["wrong_answers"]
     assert succeed(node, "PUT", bo.page + "/finds/five", as_of=late["hlc"])["score"] == "5"
+    publish(node, hunt, hunt_file(hunt, treasures, **ended, solutions=succeed(node, "GET", base + "/info")["instance"]))
+    dora.finds("ended", treasure="five", answer="5", time_ms=closes_ms - 1)
+    assert not succeed(node, "GET", f"{base}/wrong-answers?late=true&player={dora.player}")["wrong_answers"]
     wait_for_boards(node)
     wait_until("the solutions", lambda: ask(node, cleo.page + "/solutions")[0] == 200)
     stranger = join(hunt, "Stranger")

@@ -7,7 +7,7 @@ It is run once for a release, with that release's cairnd, and its cairnctl and c
 build, tests/integration/test_stored_data.py opens the directories and test_backup.py restores the backup, and both
 compare the answers. test_replay.py replays the archive, and test_stored_records.c checks that nothing is missing.
 
-answers.json holds for ever. expiring.json is about photos and a desk's link, and is asked with the clock set back.
+answers.json holds for ever. expiring.json is about photos and desk links, and is asked with the clock set back.
 """
 
 import itertools
@@ -20,7 +20,7 @@ import tempfile
 import time
 
 from harness import Cluster, insist, metric, send, wait_until
-from stored import club, crowded, festival, island, members, park, quiz, school, teams
+from stored import club, crowded, festival, island, members, park, quiz, regatta, school, teams
 from stored.directory import (CORRECTED, CORRECTED_PLAYERS, PLAYERS, everything, player, stored_node, targets,
                               wait_for_boards)
 
@@ -227,13 +227,18 @@ def play_everything(cluster, back_up, level):
     park.succeed(node, "PATCH", "/v1/cluster/settings", players_max=3000, round_trip_ms=60)
     questions += [*play_levels_1_to_11(node), *quiz.play_dusk(node, put, "dusk"), *quiz.play(node, put, "quiz")]
     lasting, expiring = festival.play_photos(node, put, "fete-photos")
-    questions += [*festival.play(node, put, "fete"), *lasting]
+    questions += [*festival.play(node, put, "fete"), *lasting, *regatta.play(cluster.nodes[:3], put, "regatta")]
+    expiring += regatta.play_desks(node, put, "regatta-desks")
     take_snapshots(cluster.nodes[:3])
-    members.remove(node, drained)
+    grown = members.grow(cluster, drained)
     questions += quiz.play_dusk(node, put, "dawn")
+    questions += regatta.play(grown, put, "derby")
+    expiring += regatta.play_desks(node, put, "derby-desks")
+    # Erasures and new runs come last, because the snapshots that purge them would empty the logs.
     back_up("first.cairn")  # which also defers the next purge
+    questions += [*festival.play(node, put, "fair"), *quiz.play(node, put, "pub")]
     lasting, more = festival.play_photos(node, put, "fair-photos")
-    questions += [*quiz.play(node, put, "pub"), *festival.play(node, put, "fair"), *lasting]
+    questions += lasting
     wait_for_boards(node)
     questions += [target for target in targets() if CORRECTED in target or "/actions/" not in target]
     return questions, [*expiring, *more, "/v1/usage"]
@@ -284,7 +289,7 @@ def make(program, out, level):
                 store_answers(f"{out}/{name}.json", everything(cluster.nodes[0], questions))
             back_up("backup.cairn")
         shutil.copyfile(folder + "/backup.cairn", os.path.join(out, "backup.cairn"))
-        pack(folder, os.path.join(out, "data.tar.xz"), "n1/data", "n2/data", "n3/data", "photos")
+        pack(folder, os.path.join(out, "data.tar.xz"), *(name + "/data" for name in members.FINAL), "photos")
         store_archive(programs + "/cairn-replay", folder, out)
 
 

@@ -1,4 +1,4 @@
-"""The history of a sample's cluster: it rises from level 11, and two more nodes come and go."""
+"""The history of a sample's cluster: it rises from level 11, a node comes and goes, and it grows to five replicas."""
 
 import json
 
@@ -9,6 +9,7 @@ from stored.park import succeed
 from stored.quiz import OAK
 
 FOUNDING_LEVEL = 11  # the last at which LEARN, RESOLVE and CANCEL are logged
+FINAL = ("n1", "n2", "n3", "n5", "n6")  # the members whose directories are stored
 BASE = "/v1/hunts/relic"
 
 
@@ -48,6 +49,16 @@ def remove(founder, node):
 def rise(founder, level):
     succeed(founder, "POST", "/v1/cluster/level/raise")
     wait_until(f"level {level}", lambda: founder.get("/v1/cluster/level")[1]["level"] == level)
+
+
+def grow(cluster, drained):
+    """Takes the drained node back, adds another, and raises `replicas`. Returns the five members."""
+    founder = cluster.nodes[0]
+    succeed(founder, "DELETE", f"/v1/cluster/nodes/{drained.name}/drain")
+    nodes = [*cluster.nodes[:3], drained, cluster.add()]
+    succeed(founder, "PATCH", "/v1/cluster/settings", replicas=len(nodes))
+    wait_until("five voters in each group", lambda: founder.get("/v1/cluster")[1]["health"]["survives"] == 2)
+    return nodes
 
 
 def play(cluster, publish, level):
