@@ -312,7 +312,8 @@ def test_each_player_walks_their_own_route(nodes):
 def test_a_void_reopens_its_station_and_later_finds_stay(nodes):
     nodes[1].ctl("void", "rotated", VECTOR, "12", "--yes")
     page = nodes[2].page("rotated", VECTOR)
-    assert sorted(page["titles"]) == sorted(page["found"]) == ["finish", "gate", "pond", "zoo"], page
+    assert sorted(page["found"]) == ["finish", "gate", "pond", "zoo"], page
+    assert page["titles"].keys() == {"elm", *page["found"]}, page
     assert nodes[0].read("rotated/players/%s/corrections" % VECTOR)["corrections"][0]["title"] == "Title of elm"
     walk(nodes, "rotated", VECTOR, ["elm"], seq=21)
 

@@ -199,6 +199,7 @@ static void fail_proposal(struct stage *stage, const struct client_request *requ
     stage->node.withholds = false;
     if (stage->node.last_request_id != request_id)
         fail_msg("%s %s proposed nothing", request->method, request->path);
+    stage_pass(&stage->node, 2500 * UINT64_C(1000)); /* or it would be retried */
     stage_carry_out(&stage->node,
                     &(struct effect){.kind = EFFECT_DEFINED,
                                      .defined = {.request_id = request_id, .status = status}});

@@ -327,6 +327,7 @@ TEST(only_alarms_about_service_or_redundancy_change_the_state)
         ALARM_MEMORY,
         ALARM_DISK_SLOW,
         ALARM_ZONE_QUORUM,
+        ALARM_PHOTOS_MISSING,
         ALARM_PHOTOS_UNKNOWN,
         ALARM_PHOTO_STORE_VERSIONED,
     };
