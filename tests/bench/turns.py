@@ -29,7 +29,7 @@ from bench.rows import Row
 from bench.running import BenchCluster
 from bench.turn_cases import CASES, FULL, LONG_KEYS, SHORT, Case, Game, Member, at, encode, question
 
-TURN_MS_MAX = 30
+TURN_MS_MAX = 50  # a sixth of the election timeout
 QUIET_MS = 8  # a preparation's turns that are shorter may stay in the gauge
 GAUGE_S = 16
 WATCH_S = 4
