@@ -220,8 +220,9 @@ class Requests(unittest.TestCase):
                     target = urllib.parse.urljoin(proxy.prefix + page, link)
                     self.assertTrue(target.startswith(proxy.prefix + "/pages/"), target)
                     file = exchange(connection, "GET", target)[0]
-                    # The service worker caches files only if they have the same tag.
-                    self.assertEqual((file.status, file.headers["ETag"]), (200, response.headers["ETag"]))
+                    # The service worker caches files only if they have the same tag. site.c explains the icon's own.
+                    self.assertEqual((file.status, file.headers["ETag"] == response.headers["ETag"]),
+                                     (200, not target.endswith("/icon.svg")), target)
             [server] = yaml.safe_load(exchange(connection, "GET", proxy.prefix + "/v1/openapi.yaml")[1])["servers"]
             self.assertEqual(urllib.parse.urljoin(proxy.url + "/v1/openapi.yaml", server["url"]), proxy.url + "/")
             if proxy.prefix:
