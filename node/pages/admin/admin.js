@@ -116,7 +116,7 @@ function Header({ signedIn, leave }) {
 
 /**
  * Tries the token of a link that has just been opened, and then the stored one.
- * @returns {ReturnType<checkAccess>}
+ * @returns {ReturnType<typeof checkAccess>}
  */
 async function checkTokens() {
   const tried = token();

@@ -88,7 +88,9 @@ export async function send(method, path, body, headers = {}, patienceMs = undefi
   }
 }
 
-/** @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<send>} */
+/**
+ * @type {(method: string, path: string, file?: string, headers?: Record<string, string>) => ReturnType<typeof send>}
+ */
 export const changeHunt = (method, path, file, headers) => send(method, path, file, headers, CHANGE_PATIENCE_MS);
 
 /** @returns {Promise<number>} */

@@ -180,7 +180,7 @@ async function createTeam(id, secret, name, division) {
       return { player: value.player, name: value.name, division, found: [], won: [] };
     } catch (error) {
       const { code, message } = /** @type {Refusal} */ (error);
-      if (code === "invalid_name") throw new Error(`${name}: ${message}`);
+      if (code === "invalid_name") throw new Error(`${name}: ${message}`, { cause: error });
       // The key of a team that has been removed cannot be used again.
       if (code !== "full" && code !== "unknown_player") throw error;
     }

@@ -7,7 +7,8 @@ import { describeEvent, symbolOf } from "./timeline.js";
 import { formatTime } from "../../shared/words.js";
 
 /**
- * @typedef {ReturnType<scalesOf> & { width: number, x: (time: number) => number, y: (rate: number) => number }} Frame
+ * @typedef {ReturnType<typeof scalesOf> & { width: number, x: (time: number) => number,
+ *   y: (rate: number) => number }} Frame
  */
 
 const LANE_PX = 17;

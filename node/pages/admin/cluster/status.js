@@ -81,7 +81,7 @@ export function Verdict({ view, blocked }) {
   const { state, cluster, stale, failures } = view;
   const health = stale ? undefined : cluster?.health;
   const silence = failures.some(({ reasons }) => reasons.length > 0) ? t.noneReady : t.noneResponds;
-  /** @type {ReturnType<describeVerdict>} */
+  /** @type {ReturnType<typeof describeVerdict>} */
   const detail = health ? describeVerdict(health) : { text: state === "unknown" ? silence : "" };
   return html`<section class="cluster-verdict" data-state=${state}>
     <svg viewBox="0 0 48 48" aria-hidden="true">

@@ -63,7 +63,7 @@ export function Accept(props) {
   const [opened] = useState({ station, group, remedies: props.remedies, right: groups.filter((one) => one.right) });
   const [remedy, choose] = useState(opened.remedies[0]);
   const [waiting, setWaiting] = useState(false);
-  const published = useRef(/** @type {Awaited<ReturnType<addAnswer>> | undefined} */ (undefined));
+  const published = useRef(/** @type {Awaited<ReturnType<typeof addAnswer>> | undefined} */ (undefined));
   const alsoRight = useAlsoRight(props);
   const affected = [group, ...(remedy === "count" ? [] : alsoRight)];
   const credited = earliestOf(affected.flatMap(credits.lackingIn));

@@ -9,7 +9,7 @@ import { datedClock, treasureName, w, whatHappened } from "../words.js";
 import { durationText } from "../../shared/duration.js";
 import { wordsOf } from "../../shared/words.js";
 
-/** @typedef {Parameters<whatHappened>[0] & { key?: string, points?: number, show_reason?: boolean,
+/** @typedef {Parameters<typeof whatHappened>[0] & { key?: string, points?: number, show_reason?: boolean,
  *   start_ms?: number, finish_ms?: number, elapsed_ms?: number }} Line */
 
 /**

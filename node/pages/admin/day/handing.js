@@ -8,7 +8,7 @@ import { wordsOf } from "../../shared/words.js";
  * @typedef {import("./handovers.js").Handover} Handover
  * @typedef {import("./handovers.js").Win & { key: string, prize: string, label: string, supply?: number }} Win
  * @typedef {{ win: Win, text: string, kind: "twice" | "doubt" | "undo" }} Question
- * @typedef {ReturnType<useHanding>} Handing
+ * @typedef {ReturnType<typeof useHanding>} Handing
  */
 
 /** @type {typeof import("./words/finale-en.js").default} */

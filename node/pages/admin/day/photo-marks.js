@@ -6,7 +6,7 @@ import { storageName } from "../../shared/base.js";
 
 /**
  * @typedef {import("./photo-requests.js").Photo} Photo
- * @typedef {ReturnType<useMarks>} Marks
+ * @typedef {ReturnType<typeof useMarks>} Marks
  */
 
 const BONUSES_MS = 3000;

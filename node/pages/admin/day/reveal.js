@@ -21,7 +21,7 @@ import { isFrozen, isLate, phaseOf } from "../../shared/hunt-model.js";
 import { wordsOf } from "../../shared/words.js";
 
 /**
- * @typedef {(keysFor: (file: Definition, now: number) => Partial<Definition>) => ReturnType<amend>} AmendNow
+ * @typedef {(keysFor: (file: Definition, now: number) => Partial<Definition>) => ReturnType<typeof amend>} AmendNow
  * @typedef {Day & { level: number, close: () => void, amendNow: AmendNow }} Asked
  */
 

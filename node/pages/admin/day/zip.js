@@ -33,7 +33,7 @@ const dosTime = (date) => [
  * It keeps the content as a Blob, which the browser may move to its disk.
  *
  * @param {string} path
- * @param {string | Uint8Array} content
+ * @param {string | Uint8Array<ArrayBuffer>} content
  * @returns {ZipEntry}
  */
 export function zipEntry(path, content, modified = new Date(1980, 0, 1)) {

@@ -51,7 +51,7 @@ export async function readPosition(id, text) {
 
 /**
  * @param {string} id
- * @param {Awaited<ReturnType<pack>>} packed
+ * @param {Awaited<ReturnType<typeof pack>>} packed
  * @param {Plan} plan
  * @returns {Promise<Imported>} without treasures if the file has none
  */

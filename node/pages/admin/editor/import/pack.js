@@ -14,7 +14,7 @@ const CENTRAL = { signature: 0x02014b50, bytes: 46 };
 const END = { signature: 0x06054b50, bytes: 22 };
 const COMMENT_BYTES_MAX = 0xffff;
 
-/** @type {(blob: Blob, from: number, to?: number) => Promise<DataView>} */
+/** @type {(blob: Blob, from: number, to?: number) => Promise<DataView<ArrayBuffer>>} */
 const viewOf = async (blob, from, to) => new DataView(await blob.slice(from, to).arrayBuffer());
 
 /**

@@ -41,7 +41,7 @@ export const ordinaryStations = (/** @type {Definition} */ tree) =>
  *
  * @template {object} T
  * @param {T | undefined} object
- * @param {Patch<T & {}>} members
+ * @param {NoInfer<Patch<T>>} members
  */
 export const merged = (object, members) =>
   /** @type {T} */ (

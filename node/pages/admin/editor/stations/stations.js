@@ -78,7 +78,7 @@ function Card({ station, index, isLast, isOpen, isExample, role, fault, actions,
 /**
  * A closed card is rendered only when it changes, as there may be a thousand.
  *
- * @param {Parameters<Card>[0]} props
+ * @param {Parameters<typeof Card>[0]} props
  */
 function Row(props) {
   const { station, index, isLast, isOpen, isExample, role, fault, children } = props;
