@@ -12,9 +12,8 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import process from "node:process";
-import { fileURLToPath } from "node:url";
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const ROOT = join(import.meta.dirname, "..");
 const HUNT = join(ROOT, "configs/hunts/island.yaml");
 const PICTURES = join(ROOT, "configs/hunts/island");
 const SOURCES = join(PICTURES, "sources");

@@ -20,8 +20,17 @@ const config = await createConfig({
     "no-invalid-media-type-examples": { severity: "error", allowAdditionalProperties: true },
     // The responses to an unknown path or method belong to no operation.
     "no-unused-components": "off",
+    // It does not look for a property outside an `if`, `then` or `else`, so it rejects every conditional requirement.
+    "no-required-schema-properties-undefined": "off",
   },
 });
-const problems = await lint({ ref: process.argv[2], config });
+
+/** The alternatives of a Correction differ in `type`, and the rule overlooks that their parent requires it. */
+const isFalseOverlap = ({ ruleId, location, message }) =>
+  ruleId === "no-illogical-composition-keywords" &&
+  location[0].pointer === "#/components/schemas/Correction/oneOf" &&
+  message.includes("Add `type` to `required`");
+
+const problems = (await lint({ ref: process.argv[2], config })).filter((problem) => !isFalseOverlap(problem));
 for (const { location, message, ruleId } of problems) console.log(`${location[0].pointer}: ${message} (${ruleId})`);
 process.exit(problems.length > 0 ? 1 : 0);

@@ -27,6 +27,7 @@ const types = await generator.default(new URL("node/routes/openapi.yaml", root),
 mkdirSync(new URL("build/pages", root), { recursive: true });
 writeFileSync(new URL("build/pages/openapi.d.ts", root), `export as namespace Api;\n${generator.astToString(types)}`);
 
-const { status, error } = spawnSync("tsc", ["-p", "node/pages"], { cwd: root, stdio: "inherit" });
+const compiler = "build/browser/node_modules/typescript-7/bin/tsc";
+const { status, error } = spawnSync(process.execPath, [compiler, "-p", "node/pages"], { cwd: root, stdio: "inherit" });
 if (error) throw error;
 process.exit(status ?? 1);

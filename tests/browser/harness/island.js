@@ -2,12 +2,11 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { show, stationOf } from "./play_steps.js";
 import { press } from "./steps.js";
 
-const FOLDER = fileURLToPath(new URL("../../../configs/hunts/island", import.meta.url));
+const FOLDER = join(import.meta.dirname, "../../../configs/hunts/island");
 
 const ISLAND = readFileSync(`${FOLDER}.yaml`, "utf8");
 export const ISLAND_CODE = /^join: { code: ([\w-]+)/m.exec(ISLAND)[1];

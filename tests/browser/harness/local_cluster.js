@@ -3,12 +3,11 @@ import { execFile, execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
 import { programOf } from "./nodes.js";
 
-const CHECKOUT = fileURLToPath(new URL("../../..", import.meta.url));
+const CHECKOUT = join(import.meta.dirname, "../../..");
 
 /** This machine's address on the network that `serveLan` creates. */
 export const LAN = "192.168.77.1";

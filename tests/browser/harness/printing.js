@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 /** The texts of the QR codes on each page of a PDF. */
 function readQrCodes(input) {
-  const python = fileURLToPath(new URL("../../python", import.meta.url));
-  const reader = fileURLToPath(new URL("read_pdf.py", import.meta.url));
+  const python = join(import.meta.dirname, "../../python");
+  const reader = join(import.meta.dirname, "read_pdf.py");
   const { status, stdout, stderr } = spawnSync(python, [reader], { input });
   assert.equal(status, 0, `${stderr}`);
   return JSON.parse(stdout);

@@ -1,7 +1,7 @@
 /** Zip archives and Excel workbooks, written and read by another program than the pages. */
 import { execFileSync } from "node:child_process";
 import { statSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 const MAIN = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
 const LINKS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -46,7 +46,7 @@ export function xlsx(rows, others = []) {
 
 /** The rows of each sheet of an .xlsx file, by its name. An empty cell is null, and a date is `{ date: ISO text }`. */
 export function readWorkbook(input) {
-  const reader = fileURLToPath(new URL("read_workbook.py", import.meta.url));
+  const reader = join(import.meta.dirname, "read_workbook.py");
   return JSON.parse(execFileSync("python3", [reader], { input, maxBuffer: 1 << 26 }));
 }
 

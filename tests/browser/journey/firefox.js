@@ -1,14 +1,11 @@
 /** Headless Firefox, driven over WebDriver BiDi, which also emulates the position and reports the page's errors. */
 import { EventEmitter, once } from "node:events";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { COMMAND_TIMEOUT_MS, freshEnvironment, Program, VIEWPORT } from "./driver.js";
 
 const FIREFOX = "/usr/bin/firefox-esr";
-const WS = fileURLToPath(new URL("../../../build/browser/node_modules/ws", import.meta.url));
 
 /** Remote control itself turns off updates, telemetry and captive-portal checks. */
 const PREFERENCES = {
@@ -23,19 +20,20 @@ const UNREACHABLE = /Reason: CORS request did not succeed/;
 class Connection extends EventEmitter {
   /** @param {string} url */
   static async open(url) {
-    const WebSocket = createRequire(import.meta.url)(WS);
-    const socket = new WebSocket(url, { handshakeTimeout: COMMAND_TIMEOUT_MS });
-    await once(socket, "open");
+    const socket = new WebSocket(url);
+    await once(socket, "open", { signal: AbortSignal.timeout(COMMAND_TIMEOUT_MS) }).catch(() => {
+      throw new Error(`cannot connect to ${url}`);
+    });
     return new Connection(socket);
   }
 
-  /** @param {EventEmitter & { send: (text: string) => void }} socket */
+  /** @param {WebSocket} socket */
   constructor(socket) {
     super();
     this.socket = socket;
     this.lastId = 0;
-    socket.on("message", (text) => {
-      const message = JSON.parse(text);
+    socket.addEventListener("message", ({ data }) => {
+      const message = JSON.parse(data);
       this.emit(message.method ?? String(message.id), message);
     });
   }
@@ -82,7 +80,7 @@ async function collectErrors(bidi) {
 
 /** @type {import("./driver.js").Engine["missing"]} */
 export function missing() {
-  return [FIREFOX, WS].find((path) => !existsSync(path));
+  return existsSync(FIREFOX) ? undefined : FIREFOX;
 }
 
 /** @type {import("./driver.js").Engine["launch"]} */

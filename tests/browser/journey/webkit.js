@@ -4,7 +4,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 import { COMMAND_TIMEOUT_MS, freshEnvironment, Program, VIEWPORT } from "./driver.js";
 import { waitUntil } from "../harness/nodes.js";
@@ -12,7 +12,7 @@ import { waitUntil } from "../harness/nodes.js";
 const XVFB = "/usr/bin/Xvfb";
 const WEBDRIVER = "/usr/bin/WebKitWebDriver";
 const PYTHON = "/usr/bin/python3";
-const BROWSER = fileURLToPath(new URL("webkit.py", import.meta.url));
+const BROWSER = join(import.meta.dirname, "webkit.py");
 const WEBDRIVER_PORT = 4444;
 const INSPECTOR = "127.0.0.1:4445";
 

@@ -1,6 +1,5 @@
 /** Checks every table of texts of the pages against its English one. */
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
@@ -8,7 +7,6 @@ const PAGES = new URL("../../../node/pages/", import.meta.url);
 
 Object.defineProperty(globalThis, "navigator", { value: { languages: ["en"] } });
 globalThis.document = { documentElement: {} };
-globalThis.crypto ??= webcrypto; // Node.js 18 lacks it
 const { chooseLanguage, counted, LANGUAGES, timeOf } = await import(new URL("shared/words.js", PAGES));
 const { stationTitle } = await import(new URL("shared/names.js", PAGES));
 const { randomId } = await import(new URL("admin/tree.js", PAGES));
