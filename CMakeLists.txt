@@ -1,16 +1,26 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(cairn LANGUAGES C CXX)
 
 # The suffix -dev marks the builds between two releases. project(VERSION) accepts no suffix.
 set(CAIRN_VERSION 0.6.0 CACHE INTERNAL "")
 
-set(CMAKE_C_STANDARD 17)
+foreach(language IN ITEMS C CXX)
+    set(compiler "${CMAKE_${language}_COMPILER_ID} ${CMAKE_${language}_COMPILER_VERSION}")
+    if(NOT (compiler MATCHES "^GNU ([0-9]+)" AND CMAKE_MATCH_1 GREATER_EQUAL 16) AND
+       NOT (compiler MATCHES "^Clang ([0-9]+)" AND CMAKE_MATCH_1 GREATER_EQUAL 22))
+        message(FATAL_ERROR "Cairn needs GCC 16 or Clang 22, but ${PROJECT_BINARY_DIR} uses ${compiler}.\n"
+                            "Delete that folder, and build with ./dev, which installs GCC 16 if it is missing.")
+    endif()
+endforeach()
+
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 # C++ is only for two interfaces: node/base/json_scan.cpp to simdjson, and node/store/store_env.cpp to RocksDB.
-set(CMAKE_CXX_STANDARD 17)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
@@ -28,7 +38,8 @@ if(NOT DEFINED CAIRN_CCACHE)
 endif()
 foreach(language IN ITEMS C CXX)
     if(CAIRN_CCACHE AND NOT CMAKE_${language}_COMPILER_LAUNCHER)
-        set(CMAKE_${language}_COMPILER_LAUNCHER "${CAIRN_CCACHE}")
+        # In its other modes, ccache misses a change to a file of #embed.
+        set(CMAKE_${language}_COMPILER_LAUNCHER env CCACHE_DEPEND=1 "${CAIRN_CCACHE}")
     endif()
 endforeach()
 
@@ -128,6 +139,8 @@ target_compile_options(cairn_flags INTERFACE
     "$<$<COMPILE_LANGUAGE:CXX>:-Wmissing-declarations;-fno-exceptions>"
     -fno-common -fno-omit-frame-pointer
     "-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=")
+# By default, gcc's initialisers clear only one member of a union, and leave the rest of a larger one undefined.
+target_compile_options(cairn_flags INTERFACE "$<$<COMPILE_LANG_AND_ID:C,GNU>:-fzero-init-padding-bits=unions>")
 target_link_options(cairn_flags INTERFACE -Wl,--as-needed)
 target_compile_options(cairn_flags INTERFACE
     "$<$<CONFIG:Release>:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=3;-fstack-protector-strong;-fstack-clash-protection>")
@@ -141,10 +154,11 @@ target_compile_options(cairn_flags INTERFACE "$<${CAIRN_LTO}:-flto=auto;-ffat-lt
 if(CAIRN_SANITIZE)
     add_compile_options(-O${CAIRN_SANITIZE_OPTIMISE} -g1)
     target_compile_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" -fno-sanitize-recover=all)
-    target_link_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}")
+    # The system's shared runtime may be that of an older gcc.
+    target_link_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" "$<$<C_COMPILER_ID:GNU>:-static-libtsan>")
 endif()
 
-# The core and the codecs are plain C17; whatever touches the machine gets its interfaces.
+# The core and the codecs are plain C23; whatever touches the machine gets its interfaces.
 set(CAIRN_SYSTEM_DEFINITIONS _GNU_SOURCE "CAIRN_VERSION=\"${CAIRN_VERSION}\"")
 
 # cairn_listed(FILES...): records source files, relative to the current folder, as accounted for.

@@ -1,7 +1,8 @@
 # docker build -t cairn . && docker run -e CAIRN_ADMIN_TOKEN -p 127.0.0.1:7801:7801 -v cairn:/var/lib/cairn cairn
 # /admin needs that token; see docs/docker.md. Set CAIRN_BACKEND_TOKEN too before you publish the port beyond loopback.
 # For three nodes, see compose.yaml.
-FROM debian:trixie-slim AS build
+FROM mambaorg/micromamba:2-debian13 AS build
+USER root
 WORKDIR /src
 COPY dev .
 COPY scripts/ scripts/

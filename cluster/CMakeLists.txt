@@ -1,4 +1,4 @@
-# The core: pure C17, without I/O, clocks or threads.
+# The core: pure C23, without I/O, clocks or threads.
 cairn_library(cairn_cluster LINKS raft PkgConfig::SODIUM)
 
 add_subdirectory(base)

@@ -19,7 +19,6 @@
 #ifndef CAIRN_CLUSTER_CLUSTER_H
 #define CAIRN_CLUSTER_CLUSTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"
@@ -292,7 +291,7 @@ struct cluster_event {
 };
 
 /* Every request and peer message zeroes one event, so large arguments are passed by pointer. */
-_Static_assert(sizeof(struct cluster_event) <= 144, "an event is small");
+static_assert(sizeof(struct cluster_event) <= 144, "an event is small");
 
 struct cluster;
 

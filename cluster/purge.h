@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_PURGE_H
 #define CAIRN_CLUSTER_PURGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

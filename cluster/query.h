@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_QUERY_H
 #define CAIRN_CLUSTER_QUERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/ids.h"

@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_QUERY_MESSAGE_H
 #define CAIRN_CLUSTER_QUERY_MESSAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_STALLS_H
 #define CAIRN_CLUSTER_STALLS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -2,7 +2,7 @@
 # Writes C that defines site_files[]: those files below the folder that browsers are given. What else
 # lies there, such as types for a checker, stays out. The organiser's guide and the operator's help are added as help/.
 # Each file is also compressed here, which would otherwise take most of the CPU time of a node's start.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include("${CMAKE_CURRENT_LIST_DIR}/guide.cmake")
 set(given "\\.(html|css|js|svg|png|txt)$")
 file(GLOB_RECURSE paths RELATIVE "${FOLDER}" "${FOLDER}/*")
@@ -99,21 +99,21 @@ set(table "")
 set(number 0)
 set(site_digest "")
 
-# The assembler includes the files: writing their bytes as C, and compiling that, would take a quarter of a minute.
-# The digest is for the compiler cache, which does not see included bytes.
+macro(embed_array array source)
+    string(APPEND arrays "static const unsigned char ${array}[] = {\n#embed \"${source}\"\n};\n")
+endmacro()
+
 macro(embed name source)
-    file(SIZE "${source}" bytes)
     file(SHA256 "${source}" digest)
-    string(APPEND arrays "EMBED(file_${number}, \"${source}\"); /* ${digest} */\n")
+    embed_array(file_${number} "${source}")
     set(compressed "NULL, 0")
     if(NOT "${name}" MATCHES "[.]png$")
         set(gzip "${generated}/${number}.gz")
         execute_process(COMMAND gzip -9n INPUT_FILE "${source}" OUTPUT_FILE "${gzip}" COMMAND_ERROR_IS_FATAL ANY)
-        file(SIZE "${gzip}" gzip_bytes)
-        string(APPEND arrays "EMBED(gzip_${number}, \"${gzip}\");\n")
-        set(compressed "gzip_${number}, ${gzip_bytes}")
+        embed_array(gzip_${number} "${gzip}")
+        set(compressed "gzip_${number}, sizeof gzip_${number}")
     endif()
-    string(APPEND table "    {\"${name}\", file_${number}, ${bytes}, ${compressed}},\n")
+    string(APPEND table "    {\"${name}\", file_${number}, sizeof file_${number}, ${compressed}},\n")
     string(SHA256 site_digest "${site_digest} ${name} ${digest}")
     math(EXPR number "${number} + 1")
 endmacro()
@@ -152,14 +152,7 @@ foreach(file IN LISTS GUIDE OPERATOR_HELP checklists)
     endforeach()
 endforeach()
 string(SUBSTRING "${site_digest}" 0 16 site_digest)
-file(WRITE "${OUT}" [[
-#include "node/routes/handlers/site_files.h"
-
-#define EMBED(name, path) \
-    __asm__(".pushsection .rodata\n" #name ": .incbin \"" path "\"\n.popsection"); \
-    extern const unsigned char name[] __attribute__((visibility("hidden")))
-
-]] "${arrays}\n"
+file(WRITE "${OUT}" "#include \"node/routes/handlers/site_files.h\"\n\n${arrays}\n"
     "const struct site_file site_files[] = {\n${table}};\n"
     "const size_t site_files_count = ${number};\n"
     "const uint64_t site_digest = UINT64_C(0x${site_digest});\n")

@@ -5,7 +5,7 @@ endif()
 
 # Everything that cairnd does beside the core. The folders of the first group add their sources to it.
 cairn_library(cairn_node SYSTEM
-    LINKS cairn_proto cairn_description cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
+    LINKS cairn_proto cairn_site PkgConfig::JANSSON PkgConfig::ROCKSDB PkgConfig::LIBEVENT
           PkgConfig::OPENSSL PkgConfig::YAML PkgConfig::UTF8PROC PkgConfig::ZLIB http_parser nng::nng
           csv PkgConfig::CURL PkgConfig::EXPAT PkgConfig::LIBZIP Threads::Threads m)
 

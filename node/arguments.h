@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_ARGUMENTS_H
 #define CAIRN_NODE_ARGUMENTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/config/config.h"

@@ -9,7 +9,6 @@
 #ifndef CAIRN_PROTO_ACTIONS_H
 #define CAIRN_PROTO_ACTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_PROTO_ACTIONS_SCAN_H
 #define CAIRN_PROTO_ACTIONS_SCAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/bounds.h"

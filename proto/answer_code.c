@@ -8,7 +8,7 @@
 
 #define BASE32_BITS 5
 #define CODE_DIGITS 24
-_Static_assert(CODE_DIGITS <= CODE_LENGTH_MAX, "an answer's code is an ordinary code");
+static_assert(CODE_DIGITS <= CODE_LENGTH_MAX, "an answer's code is an ordinary code");
 
 /* RFC 4648, section 6. */
 static struct code base32(const uint8_t digest[crypto_hash_sha256_BYTES])

@@ -2,7 +2,6 @@
 #ifndef CAIRN_PROTO_BASE64_H
 #define CAIRN_PROTO_BASE64_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Decodes the whole text, in one of libsodium's variants. Returns false if it is invalid or exceeds

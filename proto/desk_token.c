@@ -11,8 +11,8 @@
 #define RAW_BYTES     (8 + 16)
 #define VARIANT       sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
-_Static_assert(PREFIX_LENGTH + RAW_BYTES * 4 / 3 + 1 == DESK_TOKEN_BYTES,
-               "no bits are left over, so each token has one text");
+static_assert(PREFIX_LENGTH + RAW_BYTES * 4 / 3 + 1 == DESK_TOKEN_BYTES,
+              "no bits are left over, so each token has one text");
 
 void desk_token_write(char text[DESK_TOKEN_BYTES], const struct player_keys *keys,
                       const struct desk_scope *scope, uint64_t expires_ms)

@@ -14,9 +14,9 @@
 
 #define HEAD_BYTES 80 /* covered by the checksum or tag, with the body */
 
-_Static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == ENVELOPE_KEY_BYTES, "libsodium's");
-_Static_assert(crypto_aead_xchacha20poly1305_ietf_ABYTES == ENVELOPE_AEAD_BYTES, "libsodium's");
-_Static_assert(ENVELOPE_BODY_MAX <= LZ4_MAX_INPUT_SIZE, "LZ4's");
+static_assert(crypto_aead_xchacha20poly1305_ietf_KEYBYTES == ENVELOPE_KEY_BYTES, "libsodium's");
+static_assert(crypto_aead_xchacha20poly1305_ietf_ABYTES == ENVELOPE_AEAD_BYTES, "libsodium's");
+static_assert(ENVELOPE_BODY_MAX <= LZ4_MAX_INPUT_SIZE, "LZ4's");
 
 static const uint8_t magic[3] = {'C', 'R', 'N'};
 

@@ -28,7 +28,6 @@
 #ifndef CAIRN_PROTO_ENVELOPE_H
 #define CAIRN_PROTO_ENVELOPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

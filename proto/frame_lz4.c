@@ -1,6 +1,5 @@
 #include "proto/frame_lz4.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <lz4frame.h>

@@ -6,7 +6,6 @@
 #ifndef CAIRN_PROTO_GOSSIP_SCAN_H
 #define CAIRN_PROTO_GOSSIP_SCAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Returns false if the message is rejected. */

@@ -7,7 +7,7 @@
 #define PREFIX_LENGTH (sizeof ORGANISER_TOKEN_PREFIX - 1)
 #define VARIANT       sodium_base64_VARIANT_URLSAFE_NO_PADDING
 
-_Static_assert(crypto_hash_sha256_BYTES == ORGANISER_HASH_BYTES, "the hash is a SHA-256");
+static_assert(crypto_hash_sha256_BYTES == ORGANISER_HASH_BYTES, "the hash is a SHA-256");
 
 void organiser_token_write(char ret_text[ORGANISER_TOKEN_BYTES],
                            const uint8_t random[ORGANISER_TOKEN_RANDOM_BYTES])

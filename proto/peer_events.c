@@ -18,11 +18,11 @@
 /* From level 14, the bit below them says that a correction's reason is shown, or that a find ends
  * with u32 elapsed seconds. */
 #define TYPE_MARKED 16
-_Static_assert(HUNT_EVENT_TYPES <= TYPE_MARKED && HOW_COUNT == 4, "they share a byte");
+static_assert(HUNT_EVENT_TYPES <= TYPE_MARKED && HOW_COUNT == 4, "they share a byte");
 
-_Static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "an events reply must fit into one frame");
+static_assert(HEAD_BYTES + QUERY_LIMIT_MAX * EVENT_BYTES + HUNT_EVENT_TEXTS_MAX <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "an events reply must fit into one frame");
 
 size_t peer_events_bytes(const struct query_reply_message *reply)
 {

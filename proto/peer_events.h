@@ -15,7 +15,6 @@
 #ifndef CAIRN_PROTO_PEER_EVENTS_H
 #define CAIRN_PROTO_PEER_EVENTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/arena.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_PROTO_PEER_GROUP_H
 #define CAIRN_PROTO_PEER_GROUP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/arena.h"

@@ -10,10 +10,10 @@
 
 #define WINNER_BYTES_MIN 60
 
-_Static_assert(REPLY_HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
-                       SCATTER_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "an awards reply must fit into one frame (a tagged winner has no name)");
+static_assert(REPLY_HEAD_BYTES + TREASURE_NUMBERS_MAX * TREASURE_BYTES +
+                      SCATTER_LIMIT_MAX * (WINNER_BYTES_MIN + PLAYER_NAME_BYTES_MAX) <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "an awards reply must fit into one frame (a tagged winner has no name)");
 
 void peer_treasures_write(const struct query_reply_message *reply, struct writer *writer)
 {

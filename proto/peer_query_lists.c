@@ -21,17 +21,17 @@
 #define LINE_BYTES_MIN   32                         /* a wrong answer, without its texts */
 #define PHOTO_LINE_BYTES (46 + PHOTO_ENCODED_BYTES) /* without the name */
 
-_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
-                       2 * LIST_TREASURES_MAX <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "a list reply must fit into one frame");
-_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX +
-                                                       ANSWER_TEXT_BYTES_MAX) <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "so must one of wrong answers");
-_Static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "and one of photos");
+static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * LINE_BYTES + LIST_EXTRA_BYTES_MAX +
+                      2 * LIST_TREASURES_MAX <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "a list reply must fit into one frame");
+static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (LINE_BYTES_MIN + PLAYER_NAME_BYTES_MAX +
+                                                      ANSWER_TEXT_BYTES_MAX) <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "so must one of wrong answers");
+static_assert(REPLY_HEAD_BYTES + SCATTER_LIMIT_MAX * (PHOTO_LINE_BYTES + PLAYER_NAME_BYTES_MAX) <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "and one of photos");
 
 static uint32_t treasures_of(const struct list_line *line)
 {

@@ -11,9 +11,9 @@
 #define MEMBER_STATE_BYTES 36
 #define NEIGHBOUR_BYTES    (MEMBER_STATE_BYTES + 9) /* without the name */
 
-_Static_assert(REPLY_HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
-                   SNAPSHOT_CHUNK_BYTES_MAX,
-               "a neighbours reply must fit into one frame");
+static_assert(REPLY_HEAD_BYTES + NEIGHBOURS_MAX * (NEIGHBOUR_BYTES + 1 + PLAYER_NAME_BYTES_MAX) <
+                  SNAPSHOT_CHUNK_BYTES_MAX,
+              "a neighbours reply must fit into one frame");
 
 size_t peer_neighbours_bytes(const struct neighbour *list, uint32_t count)
 {

@@ -18,8 +18,8 @@
 #define FLAG_VOIDED   8
 #define WHY_SHIFT     4
 #define HOW_SHIFT     6
-_Static_assert(WHY_NOT_A_NUMBER == 4 && WHY_CUTOFF == 7 && WHY_COUNT == 9 && HOW_COUNT == 4,
-               "the other reasons fill two bits, and so does `how`");
+static_assert(WHY_NOT_A_NUMBER == 4 && WHY_CUTOFF == 7 && WHY_COUNT == 9 && HOW_COUNT == 4,
+              "the other reasons fill two bits, and so does `how`");
 
 /* From level 13. With `ended`: a stranger. With `nothing`: WHY_NOT_A_NUMBER. With `expired`:
  * WHY_UPLOAD. From level 14, with `ended` and a `why` of 1 or 2: WHY_FINISHED or WHY_CUTOFF. */

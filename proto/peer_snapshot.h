@@ -3,8 +3,6 @@
 #ifndef CAIRN_PROTO_PEER_SNAPSHOT_H
 #define CAIRN_PROTO_PEER_SNAPSHOT_H
 
-#include <stdbool.h>
-
 #include "cluster/base/bytes.h"
 #include "cluster/values/message.h"
 

@@ -8,8 +8,6 @@
 #ifndef CAIRN_PROTO_PEER_SUMMARY_H
 #define CAIRN_PROTO_PEER_SUMMARY_H
 
-#include <stdbool.h>
-
 #include "cluster/base/bytes.h"
 #include "cluster/values/message.h"
 

@@ -13,7 +13,6 @@
 #ifndef CAIRN_PROTO_PEER_SYSTEM_H
 #define CAIRN_PROTO_PEER_SYSTEM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/arena.h"

@@ -14,9 +14,9 @@
  * no MAC. */
 #define MAC_OFFSET (offsetof(struct action, photo) + sizeof(struct photo))
 
-_Static_assert(sizeof(struct photo) + MAC_BYTES <= sizeof(struct answer_text), "the MAC fits");
-_Static_assert(RAW_BYTES % 3 == 0 && RAW_BYTES / 3 * 4 + 1 == PHOTO_TICKET_BYTES,
-               "no bits are left over, so each ticket has one text");
+static_assert(sizeof(struct photo) + MAC_BYTES <= sizeof(struct answer_text), "the MAC fits");
+static_assert(RAW_BYTES % 3 == 0 && RAW_BYTES / 3 * 4 + 1 == PHOTO_TICKET_BYTES,
+              "no bits are left over, so each ticket has one text");
 
 static void compute_mac(uint8_t mac[MAC_BYTES], const struct player_keys *keys,
                         const struct ticket_scope *scope, const struct action *claim)

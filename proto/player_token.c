@@ -15,12 +15,12 @@
 
 /* The longest data under a MAC: a voucher's instance, player and treasure. */
 #define DATA_BYTES_MAX (8 + 16 + NAME_LENGTH_MAX)
-_Static_assert(PLAYER_KEY_MAX <= DATA_BYTES_MAX, "a device's key fits");
+static_assert(PLAYER_KEY_MAX <= DATA_BYTES_MAX, "a device's key fits");
 
-_Static_assert(SECRET_BYTES == crypto_kdf_KEYBYTES, "libsodium's");
-_Static_assert(sizeof CONTEXT - 1 == crypto_kdf_CONTEXTBYTES, "libsodium's");
-_Static_assert(sizeof PLAYER_TOKEN_PREFIX - 1 + (HEAD_BYTES + 16) * 4 / 3 + 1 == PLAYER_TOKEN_BYTES,
-               "no bits are left over, so each token has one text");
+static_assert(SECRET_BYTES == crypto_kdf_KEYBYTES, "libsodium's");
+static_assert(sizeof CONTEXT - 1 == crypto_kdf_CONTEXTBYTES, "libsodium's");
+static_assert(sizeof PLAYER_TOKEN_PREFIX - 1 + (HEAD_BYTES + 16) * 4 / 3 + 1 == PLAYER_TOKEN_BYTES,
+              "no bits are left over, so each token has one text");
 
 void player_keys_derive(struct player_keys *ret_keys, const uint8_t secret[SECRET_BYTES])
 {

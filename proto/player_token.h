@@ -20,7 +20,6 @@
 #ifndef CAIRN_PROTO_PLAYER_TOKEN_H
 #define CAIRN_PROTO_PLAYER_TOKEN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CAIRN_PROTO_PROOF_CHECK_H
 #define CAIRN_PROTO_PROOF_CHECK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/proof_read.h"

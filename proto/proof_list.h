@@ -6,7 +6,6 @@
 #ifndef CAIRN_PROTO_PROOF_LIST_H
 #define CAIRN_PROTO_PROOF_LIST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

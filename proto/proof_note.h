@@ -8,7 +8,6 @@
 #ifndef CAIRN_PROTO_PROOF_NOTE_H
 #define CAIRN_PROTO_PROOF_NOTE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef CAIRN_PROTO_PROOF_READ_H
 #define CAIRN_PROTO_PROOF_READ_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

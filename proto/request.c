@@ -208,7 +208,7 @@ bool request_check_any(const struct request_reading *reading, size_t count)
 
 /* A power of two, so that the table is at most half full. */
 #define COUNTS_SIZE 2048
-_Static_assert(COUNTS_SIZE >= 2 * ACTIONS_PER_REQUEST_MAX, "the table is at most half full");
+static_assert(COUNTS_SIZE >= 2 * ACTIONS_PER_REQUEST_MAX, "the table is at most half full");
 
 /* Counts actions per player in an open-addressed table. *ret_at is the first one over the limit. */
 static bool players_within_limit(const struct request_actions *actions, uint32_t *ret_at)

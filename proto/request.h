@@ -7,7 +7,6 @@
 #ifndef CAIRN_PROTO_REQUEST_H
 #define CAIRN_PROTO_REQUEST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,8 +3,6 @@
 #ifndef CAIRN_PROTO_RESULT_FIELDS_H
 #define CAIRN_PROTO_RESULT_FIELDS_H
 
-#include <stdbool.h>
-
 #include "cluster/values/result.h"
 
 struct result_fields {

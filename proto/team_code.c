@@ -9,7 +9,7 @@
 #define TEAM_BITS 50
 #define GROUP     4
 
-_Static_assert(HUNT_BITS + TEAM_BITS == 5 * TEAM_CODE_LENGTH, "a character has five bits");
+static_assert(HUNT_BITS + TEAM_BITS == 5 * TEAM_CODE_LENGTH, "a character has five bits");
 
 static uint64_t mac_of(const struct player_keys *keys, const struct name *hunt, const void *data,
                        size_t bytes)

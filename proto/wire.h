@@ -5,7 +5,6 @@
 #ifndef CAIRN_PROTO_WIRE_H
 #define CAIRN_PROTO_WIRE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

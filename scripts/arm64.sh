@@ -56,7 +56,7 @@ make_arm64_sysroot() {
 dev_arm64() {
     (($# == 0)) || die "arm64 takes nothing"
     command -v apt-get >/dev/null || die "the cross-build takes its libraries from Debian, and needs apt"
-    install_missing "${BUILD_PACKAGES[@]}" g++-aarch64-linux-gnu
+    install_build_tools clang-22 g++-aarch64-linux-gnu # for its linker and C++ library
     make_arm64_sysroot
     cmake --preset release -B "$ARM64" --toolchain "$PWD/cmake/arm64.cmake" --log-level=WARNING
     cmake --build "$ARM64" --target cairnd cairnctl

@@ -1,23 +1,21 @@
 # shellcheck shell=bash
 # Installs dependencies on Debian 12 or later. Sourced by ./dev.
 
-BUILD_PACKAGES=(gcc g++ libc6-dev binutils cmake ninja-build pkg-config
+BUILD_PACKAGES=(libc6-dev binutils ninja-build pkg-config ca-certificates
     libraft-dev librocksdb-dev libnng-dev libevent-dev libhttp-parser-dev libjansson-dev
     libyaml-dev liblz4-dev libxxhash-dev libprotobuf-c-dev protobuf-c-compiler
     libsodium-dev libssl-dev zlib1g-dev libcsv-dev libexpat1-dev libutf8proc-dev libcmocka-dev
     libzip-dev libqrencode-dev libcurl4-openssl-dev libpq-dev libnats-dev libsimdjson-dev
     cmark-gfm help2man dpkg-dev file python3)
 
-# Versions of clang-format disagree, and 19 is the one that both Debian 12 and 13 have.
-LINT_PACKAGES=(clang-format-19 clang-tidy flake8 mypy node-typescript nodejs shellcheck python3 python3-yaml
-    git)
+LINT_PACKAGES=(clang-format-22 clang-tidy-22 flake8 mypy shellcheck python3 python3-yaml git)
 
 # Fault injection by cairn-chaos.
 CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs mount util-linux)
 
 # libcyaml-dev builds the first release, which the tests upgrade. redis-tools contains the server
-# too, and unlike redis-server does not start it.
-TEST_PACKAGES=(ccache clang libclang-rt-dev lld curl libcyaml-dev libjemalloc2 protobuf-compiler
+# too, and unlike redis-server does not start it. node-typescript is an old compiler, for the client.
+TEST_PACKAGES=(ccache clang-22 libclang-rt-22-dev lld curl libcyaml-dev libjemalloc2 protobuf-compiler node-typescript
     python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
     python3-pip python3-setuptools python3-wheel protoc-gen-go
     chromium-headless-shell poppler-utils openssl lua5.1 redis-tools age imagemagick)
@@ -224,8 +222,8 @@ extract_program() { # program folder package
 # pages' vendored files. The build needs none of them.
 get_browser_tools() {
     local tools=build/browser
+    get_nodejs
     if cmp -s tests/browser/package-lock.json $tools/installed; then return; fi
-    if ! command -v npm >/dev/null; then install_missing npm; fi
     say "installing the packages of tests/browser/package-lock.json"
     mkdir -p $tools
     cp tests/browser/package.json tests/browser/package-lock.json $tools/
@@ -238,7 +236,7 @@ get_browser_tools() {
 
 dev_pages() {
     [[ "$*" == update ]] || die "pages takes 'update'"
-    command -v npm >/dev/null || install_missing nodejs npm
+    get_nodejs
     # Keep the registry's address out of the lock file.
     (cd tests/browser && npm update --package-lock-only --omit-lockfile-registry-resolved \
         --ignore-scripts --no-audit --no-fund)
@@ -272,24 +270,19 @@ install_kubernetes_tools() {
     install_missing bubblewrap procps
     extract_program etcd /usr/bin etcd-server
     if [[ -x build/tools/kubernetes/bin/helm ]]; then return; fi
-    command -v micromamba >/dev/null || die "Helm and Kubernetes come from conda-forge: install micromamba first"
-    say "installing Helm and Kubernetes from conda-forge"
-    micromamba create --yes --quiet --prefix "$PWD/build/tools/kubernetes" --override-channels --channel conda-forge \
+    from_conda_forge 'Kubernetes with Helm' "$PWD/build/tools/kubernetes" \
         'kubernetes-helm=4.2' 'kubernetes-server=1.34' 'kubernetes-client=1.34'
 }
 
 # Debian does not package .NET. Version 8 bundles the references of .NET Standard, so nothing comes from NuGet.
 install_dotnet() {
     if [[ -x build/tools/dotnet/lib/dotnet/dotnet ]]; then return; fi
-    command -v micromamba >/dev/null || die "the .NET SDK comes from conda-forge: install micromamba first"
-    say "installing the .NET SDK from conda-forge"
-    micromamba create --yes --quiet --prefix "$PWD/build/tools/dotnet" --override-channels --channel conda-forge \
-        'dotnet-sdk=8.0'
+    from_conda_forge 'the .NET SDK' "$PWD/build/tools/dotnet" 'dotnet-sdk=8.0'
 }
 
 # The runtime of Cloudflare Workers. Its 150 MB are too much for tests/browser/package.json.
 install_workerd() {
-    npm install --prefix build/tools/workerd --ignore-scripts --no-audit --no-fund --loglevel=error workerd@1.20261217.1
+    npm install --prefix build/tools/workerd --ignore-scripts --no-audit --no-fund --loglevel=error workerd@1.20270101.1
 }
 
 # The S3 service of the photo store's tests. Debian packages none.
@@ -299,9 +292,8 @@ get_seaweedfs() {
         say "SeaweedFS comes from conda-forge: without micromamba, the tests of S3 will be skipped"
         return
     fi
-    say "installing SeaweedFS from conda-forge"
-    micromamba create --yes --quiet --prefix "$PWD/build/tools/seaweedfs" --override-channels --channel conda-forge \
-        'seaweedfs=4.18' || say "micromamba failed: the tests of S3 will be skipped"
+    from_conda_forge SeaweedFS "$PWD/build/tools/seaweedfs" 'seaweedfs=4.18' ||
+        say "micromamba failed: the tests of S3 will be skipped"
 }
 
 # The upgrade tests build earlier releases from the history, which a shallow clone lacks.
@@ -311,15 +303,19 @@ get_history() {
     git fetch --quiet --unshallow || say "git failed: the upgrade tests will be skipped"
 }
 
-install_build_tools() { install_missing "${BUILD_PACKAGES[@]}"; }
+install_build_tools() { # [package...]
+    install_missing "${BUILD_PACKAGES[@]}" "$@"
+    get_gcc
+    get_cmake
+}
 
 install_lint_tools() {
-    install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}"
+    install_build_tools "${LINT_PACKAGES[@]}"
     get_browser_tools
 }
 
 install_test_tools() {
-    install_missing "${BUILD_PACKAGES[@]}" "${LINT_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${CHAOS_PACKAGES[@]}"
+    install_build_tools "${LINT_PACKAGES[@]}" "${TEST_PACKAGES[@]}" "${CHAOS_PACKAGES[@]}"
     get_browser_tools
     get_seaweedfs
     if command -v dpkg-query >/dev/null; then

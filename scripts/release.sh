@@ -32,7 +32,7 @@ release_packages() {
 }
 
 release_clients() {
-    install_missing python3 python3-pip python3-setuptools python3-wheel nodejs
+    install_missing python3 python3-pip python3-setuptools python3-wheel
     get_browser_tools
     install_dotnet
     tests/python scripts/client_packages.py "$DIST"
@@ -91,9 +91,6 @@ dev_release() {
 # Debian does not package actionlint. It also runs ShellCheck on the workflows' commands.
 soak_workflows() {
     local prefix=$PWD/build/tools/actionlint
-    if [[ ! -x $prefix/bin/actionlint ]]; then
-        command -v micromamba >/dev/null || die "actionlint comes from conda-forge: install micromamba first"
-        micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge 'actionlint=1.7'
-    fi
+    [[ -x $prefix/bin/actionlint ]] || from_conda_forge actionlint "$prefix" 'actionlint=1.7'
     tally_command "$prefix/bin/actionlint"
 }

@@ -267,7 +267,7 @@ dev_test() {
     parts) printf '%s\n' "${GATE_PARTS[@]}" ;;
     durations) record_durations ;;
     list)
-        install_missing "${BUILD_PACKAGES[@]}" >&2
+        install_build_tools >&2
         configure "${2-release}"
         test_names "${2-release}"
         ;;

@@ -36,6 +36,9 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prepare
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: ./dev release packages
       - uses: actions/upload-artifact@v7
         with:

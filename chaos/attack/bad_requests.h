@@ -11,7 +11,6 @@
 #ifndef CAIRN_CHAOS_ATTACK_BAD_REQUESTS_H
 #define CAIRN_CHAOS_ATTACK_BAD_REQUESTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define BAD_FLAT_HUNT "bad-flat"

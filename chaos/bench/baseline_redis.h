@@ -6,7 +6,6 @@
 #ifndef CAIRN_CHAOS_BENCH_BASELINE_REDIS_H
 #define CAIRN_CHAOS_BENCH_BASELINE_REDIS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_CHAOS_BENCH_BENCH_H
 #define CAIRN_CHAOS_BENCH_BENCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

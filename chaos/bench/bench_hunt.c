@@ -11,7 +11,7 @@
 #define JITTER     300
 #define RADIUS_LOW 25
 #define RADIUS_TOP 75
-_Static_assert(CELL - 2 * JITTER > 2 * RADIUS_TOP, "no two treasures overlap");
+static_assert(CELL - 2 * JITTER > 2 * RADIUS_TOP, "no two treasures overlap");
 
 #define GROUP_EVERY   4
 #define GROUP_MEMBERS 3

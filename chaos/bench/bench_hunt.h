@@ -5,7 +5,6 @@
 #ifndef CAIRN_CHAOS_BENCH_BENCH_HUNT_H
 #define CAIRN_CHAOS_BENCH_BENCH_HUNT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/rng.h"

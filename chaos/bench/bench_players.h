@@ -3,7 +3,6 @@
 #ifndef CAIRN_CHAOS_BENCH_BENCH_PLAYERS_H
 #define CAIRN_CHAOS_BENCH_BENCH_PLAYERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "chaos/bench/bench_hunt.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_H
 #define CAIRN_CHAOS_LOAD_LOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "chaos/load/load_reads.h"

@@ -8,7 +8,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_INTERNAL_H
 #define CAIRN_CHAOS_LOAD_LOAD_INTERNAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_ITINERARY_H
 #define CAIRN_CHAOS_LOAD_LOAD_ITINERARY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/stations.h"

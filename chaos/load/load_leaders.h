@@ -6,7 +6,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_LEADERS_H
 #define CAIRN_CHAOS_LOAD_LOAD_LEADERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

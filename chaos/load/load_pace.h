@@ -9,7 +9,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_PACE_H
 #define CAIRN_CHAOS_LOAD_LOAD_PACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

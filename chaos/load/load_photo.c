@@ -16,7 +16,7 @@
 
 /* The photo, its thumbnail, and the thumbnail's length. */
 static const char body[] = PIXEL PIXEL "\0\x8d";
-_Static_assert(sizeof PIXEL - 1 == 0x8d, "the thumbnail's length");
+static_assert(sizeof PIXEL - 1 == 0x8d, "the thumbnail's length");
 
 void load_photo_upload(struct http_client *client, const char *hunt, const char *treasure,
                        const char *token, http_response_fn *fn, void *context)

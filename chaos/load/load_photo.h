@@ -3,8 +3,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_PHOTO_H
 #define CAIRN_CHAOS_LOAD_LOAD_PHOTO_H
 
-#include <stdbool.h>
-
 #include "node/http/http_client.h"
 
 #define LOAD_TICKET_BYTES 256

@@ -23,7 +23,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_PLAYERS_H
 #define CAIRN_CHAOS_LOAD_LOAD_PLAYERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

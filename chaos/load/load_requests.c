@@ -96,7 +96,7 @@ static void on_pause_over(evutil_socket_t fd, short what, void *context)
     load_pump(request->load);
 }
 
-_Static_assert(LOAD_TARGETS_MAX <= 64, "failed_at has one bit per target");
+static_assert(LOAD_TARGETS_MAX <= 64, "failed_at has one bit per target");
 
 /* `lane` made the attempt that failed. */
 static void request_retry(struct load_request *request, const struct load_lane *lane)

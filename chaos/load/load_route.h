@@ -3,7 +3,6 @@
 #ifndef CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 #define CAIRN_CHAOS_LOAD_LOAD_ROUTE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "chaos/load/load.h"

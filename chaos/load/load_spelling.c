@@ -1,6 +1,5 @@
 #include "chaos/load/load_spelling.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

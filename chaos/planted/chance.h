@@ -2,7 +2,6 @@
 #ifndef CAIRN_CHAOS_PLANTED_CHANCE_H
 #define CAIRN_CHAOS_PLANTED_CHANCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 

@@ -3,8 +3,6 @@
 #ifndef CAIRN_CHAOS_PLANTED_POINTS_H
 #define CAIRN_CHAOS_PLANTED_POINTS_H
 
-#include <stdbool.h>
-
 enum point {
     BEFORE_APPEND, /* entries are handed to the store */
     AFTER_APPEND,

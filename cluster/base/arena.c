@@ -1,6 +1,5 @@
 #include "cluster/base/arena.h"
 
-#include <stdalign.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_BASE_BLOB_H
 #define CAIRN_CLUSTER_BASE_BLOB_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_BASE_BYTES_H
 #define CAIRN_CLUSTER_BASE_BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

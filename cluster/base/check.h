@@ -6,7 +6,7 @@
 #define CAIRN_CLUSTER_BASE_CHECK_H
 
 /* Prints the condition and its location to stderr, and aborts. */
-_Noreturn void check_failed(const char *condition, const char *file, int line);
+[[noreturn]] void check_failed(const char *condition, const char *file, int line);
 
 #define CHECK(condition) ((condition) ? (void)0 : check_failed(#condition, __FILE__, __LINE__))
 

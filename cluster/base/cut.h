@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_BASE_CUT_H
 #define CAIRN_CLUSTER_BASE_CUT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -39,7 +39,7 @@ FLATTEN uint64_t hash_32(uint64_t seed, const void *data)
 
 uint64_t hash_player(const struct player_id *player)
 {
-    _Static_assert(sizeof player->bytes == 16, "a player's id is 16 bytes");
+    static_assert(sizeof player->bytes == 16, "a player's id is 16 bytes");
     return hash_16(0, player->bytes); /* seed 0 is XXH3_64bits */
 }
 

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_BASE_IDS_H
 #define CAIRN_CLUSTER_BASE_IDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

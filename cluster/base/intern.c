@@ -1,6 +1,5 @@
 #include "cluster/base/intern.h"
 
-#include <stdalign.h>
 #include <stdlib.h>
 #include <string.h>
 

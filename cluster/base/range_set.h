@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_BASE_RANGE_SET_H
 #define CAIRN_CLUSTER_BASE_RANGE_SET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_BASE_RNG_H
 #define CAIRN_CLUSTER_BASE_RNG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct rng {

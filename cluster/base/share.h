@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_BASE_SHARE_H
 #define CAIRN_CLUSTER_BASE_SHARE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -1,6 +1,5 @@
 #include "cluster/base/table.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_BASE_WIDE_H
 #define CAIRN_CLUSTER_BASE_WIDE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct wide {

@@ -7,7 +7,7 @@
 
 #define HUNT_NUMBERS (UINT16_MAX + 1)
 
-_Static_assert(HUNTS_MAX <= 64, "the frozen hunts fit into one word");
+static_assert(HUNTS_MAX <= 64, "the frozen hunts fit into one word");
 
 struct global_build {
     struct global_board *board, *base;

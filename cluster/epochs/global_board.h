@@ -22,7 +22,6 @@
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_BOARD_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,8 +8,8 @@
 #include "cluster/base/little_endian.h"
 #include "cluster/epochs/digest.h"
 
-_Static_assert(GLOBAL_SLOTS >= 2 * BOARD_TOP, "the map of players must stay half empty");
-_Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
+static_assert(GLOBAL_SLOTS >= 2 * BOARD_TOP, "the map of players must stay half empty");
+static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "scores are kept in 32 bits");
 
 /* The cost of listing an entry, relative to that of one pass over a bucket. */
 #define ENTRY_WORK 32

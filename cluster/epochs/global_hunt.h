@@ -6,7 +6,6 @@
 #define CAIRN_CLUSTER_EPOCHS_GLOBAL_HUNT_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -438,17 +438,17 @@ size_t ledger_memory(const struct ledger_outline *outline)
            outline->supply_rows * sizeof(struct supply_row);
 }
 
-_Static_assert(sizeof(struct ledger) % _Alignof(struct ledger_hunt) == 0, "hunts follow");
-_Static_assert(sizeof(struct ledger_hunt) % _Alignof(struct ledger_claim) == 0, "claims follow");
-_Static_assert(sizeof(struct ledger) % _Alignof(struct ledger_claim) == 0, "claims follow");
-_Static_assert(sizeof(struct ledger_claim) % _Alignof(struct ledger_treasure) == 0,
-               "treasures follow");
-_Static_assert(sizeof(struct ledger_treasure) % _Alignof(struct ledger_reaction) == 0,
-               "reactions follow");
-_Static_assert(sizeof(struct ledger_reaction) % _Alignof(struct ledger_return) == 0 &&
-                   _Alignof(struct ledger_treasure) % _Alignof(struct ledger_return) == 0,
-               "returns follow");
-_Static_assert(_Alignof(struct ledger_return) % _Alignof(struct supply_row) == 0, "rows follow");
+static_assert(sizeof(struct ledger) % alignof(struct ledger_hunt) == 0, "hunts follow");
+static_assert(sizeof(struct ledger_hunt) % alignof(struct ledger_claim) == 0, "claims follow");
+static_assert(sizeof(struct ledger) % alignof(struct ledger_claim) == 0, "claims follow");
+static_assert(sizeof(struct ledger_claim) % alignof(struct ledger_treasure) == 0,
+              "treasures follow");
+static_assert(sizeof(struct ledger_treasure) % alignof(struct ledger_reaction) == 0,
+              "reactions follow");
+static_assert(sizeof(struct ledger_reaction) % alignof(struct ledger_return) == 0 &&
+                  alignof(struct ledger_treasure) % alignof(struct ledger_return) == 0,
+              "returns follow");
+static_assert(alignof(struct ledger_return) % alignof(struct supply_row) == 0, "rows follow");
 
 enum status ledger_decode(struct ledger **ret_ledger, const void *data, size_t size)
 {

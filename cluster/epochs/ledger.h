@@ -34,7 +34,6 @@
 #ifndef CAIRN_CLUSTER_EPOCHS_LEDGER_H
 #define CAIRN_CLUSTER_EPOCHS_LEDGER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -16,7 +16,6 @@
 #ifndef CAIRN_CLUSTER_EPOCHS_LEDGERS_H
 #define CAIRN_CLUSTER_EPOCHS_LEDGERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

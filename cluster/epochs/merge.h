@@ -16,7 +16,6 @@
 #ifndef CAIRN_CLUSTER_EPOCHS_MERGE_H
 #define CAIRN_CLUSTER_EPOCHS_MERGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

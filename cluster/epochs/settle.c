@@ -400,12 +400,12 @@ static struct settlement *settlement_new(const struct scratch *scratch)
     return settlement;
 }
 
-_Static_assert(sizeof(struct settlement) % _Alignof(struct settle_winner) == 0, "winners follow");
-_Static_assert(_Alignof(struct settle_winner) % _Alignof(struct engine_awarded) == 0,
-               "awarded follow");
-_Static_assert(_Alignof(struct engine_awarded) % _Alignof(struct settle_reaction) == 0,
-               "reactions follow");
-_Static_assert(_Alignof(struct settle_reaction) % _Alignof(uint32_t) == 0, "ranges follow");
+static_assert(sizeof(struct settlement) % alignof(struct settle_winner) == 0, "winners follow");
+static_assert(alignof(struct settle_winner) % alignof(struct engine_awarded) == 0,
+              "awarded follow");
+static_assert(alignof(struct engine_awarded) % alignof(struct settle_reaction) == 0,
+              "reactions follow");
+static_assert(alignof(struct settle_reaction) % alignof(uint32_t) == 0, "ranges follow");
 
 static void fill_winners(struct settlement *settlement, const struct scratch *scratch)
 {

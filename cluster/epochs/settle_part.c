@@ -255,11 +255,11 @@ static struct settle_part *part_new(const struct settle_part *header, size_t siz
     return part;
 }
 
-_Static_assert(sizeof(struct settle_part) % _Alignof(struct engine_winner) == 0, "winners follow");
-_Static_assert(_Alignof(struct engine_winner) % _Alignof(struct engine_awarded) == 0,
-               "awarded follow");
-_Static_assert(_Alignof(struct engine_awarded) % _Alignof(struct settle_reaction) == 0,
-               "reactions follow");
+static_assert(sizeof(struct settle_part) % alignof(struct engine_winner) == 0, "winners follow");
+static_assert(alignof(struct engine_winner) % alignof(struct engine_awarded) == 0,
+              "awarded follow");
+static_assert(alignof(struct engine_awarded) % alignof(struct settle_reaction) == 0,
+              "reactions follow");
 
 static bool read_awarded(struct reader *reader, struct settle_part *part)
 {

@@ -48,7 +48,6 @@
 #define CAIRN_CLUSTER_EPOCHS_SUMMARY_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -18,7 +18,6 @@
 #ifndef CAIRN_CLUSTER_EPOCHS_SUMMARY_CODEC_H
 #define CAIRN_CLUSTER_EPOCHS_SUMMARY_CODEC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

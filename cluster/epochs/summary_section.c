@@ -17,7 +17,7 @@
 #define BUCKET_BYTES_MOST  (2 * VARINT32_BYTES_MAX)
 #define AWARDS_BYTES_MOST  (VARINT32_BYTES_MAX + TREASURE_NUMBERS_MAX * (2 + VARINT32_BYTES_MAX))
 
-_Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a score must fit a varint of five bytes");
+static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a score must fit a varint of five bytes");
 
 /* Returns a copy of `outline` with its bytes and one reference, or NULL. */
 static struct summary_section *section_new(const struct summary_section *outline,
@@ -190,7 +190,7 @@ struct top {
     uint16_t slots[4096]; /* hash table by player: index + 1; 0: free */
 };
 
-_Static_assert(4096 >= 2 * BOARD_TOP, "the map of players must stay half empty");
+static_assert(4096 >= 2 * BOARD_TOP, "the map of players must stay half empty");
 
 /* Returns false if the player is already listed. */
 static bool top_enter(struct top *top, const struct board_entry *entry, const uint8_t *player)

@@ -7,7 +7,6 @@
 #define CAIRN_CLUSTER_EPOCHS_SUMMARY_SECTION_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -68,8 +68,8 @@ bool supply_table_take(struct supply_table *table, struct supply_row *rows, stru
     return true;
 }
 
-_Static_assert(sizeof(struct supply_table) % 8 == 0 && sizeof(struct supply_row) % 8 == 0,
-               "what follows a copy is aligned");
+static_assert(sizeof(struct supply_table) % 8 == 0 && sizeof(struct supply_row) % 8 == 0,
+              "what follows a copy is aligned");
 
 size_t supply_tables_memory(const struct supply_table *tables, uint32_t count)
 {

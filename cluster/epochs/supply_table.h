@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_EPOCHS_SUPPLY_TABLE_H
 #define CAIRN_CLUSTER_EPOCHS_SUPPLY_TABLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_AMENDMENT_H
 #define CAIRN_CLUSTER_HUNT_AMENDMENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bytes.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_MATCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/answer_normal.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_NORMAL_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_NORMAL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/bounds.h"

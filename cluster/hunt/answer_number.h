@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_NUMBER_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_NUMBER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

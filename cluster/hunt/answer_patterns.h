@@ -4,8 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_PATTERNS_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_PATTERNS_H
 
-#include <stdbool.h>
-
 /* Returns true if the key is a time such as 14:30, and the answer is that time. With
  * `twelve_hours`, either may have am or pm. */
 bool answer_time_matches(const char *key, const char *typed, bool twelve_hours);

@@ -3,8 +3,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ANSWER_WORDS_H
 #define CAIRN_CLUSTER_HUNT_ANSWER_WORDS_H
 
-#include <stdbool.h>
-
 #include "cluster/hunt/answer_match.h"
 
 /* Both texts are in the normal form of answer_normal.h. */

@@ -6,7 +6,7 @@
 #include "cluster/hunt/answer_normal.h"
 #include "cluster/hunt/list.h"
 
-_Static_assert(sizeof(struct attempt) == 88, "the manual gives a row's size");
+static_assert(sizeof(struct attempt) == 88, "the manual gives a row's size");
 
 /* The capacity is eight rows per player, plus a reserve for small ranges. */
 #define FOR_EACH_PLAYER 8

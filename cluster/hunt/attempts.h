@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ATTEMPTS_H
 #define CAIRN_CLUSTER_HUNT_ATTEMPTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

@@ -18,8 +18,8 @@ struct board_candidate {
     struct player_id player;
 };
 
-_Static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a candidate's score fits 32 bits");
-_Static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cache line");
+static_assert(BOARD_SCORE_MAX <= UINT32_MAX, "a candidate's score fits 32 bits");
+static_assert(sizeof(struct board_candidate) == 32, "two candidates share a cache line");
 
 struct board {
     struct score_tree scores;

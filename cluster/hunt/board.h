@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_BOARD_H
 #define CAIRN_CLUSTER_HUNT_BOARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

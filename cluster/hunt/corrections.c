@@ -9,7 +9,7 @@
 #include "cluster/hunt/list.h"
 #include "cluster/values/levels.h"
 
-_Static_assert(sizeof(struct corrected) == 40, "a correction is small and has no hidden padding");
+static_assert(sizeof(struct corrected) == 40, "a correction is small and has no hidden padding");
 
 /* The capacity is two corrections per player, plus a reserve for small ranges. */
 #define FOR_EACH_PLAYER 2

@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 #define CAIRN_CLUSTER_HUNT_CORRECTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"
@@ -29,7 +28,7 @@
 /* Two more bits say that `as_of` follows, and that the reason is shown. */
 #define CORRECTED_AS_OF_BIT 64
 #define CORRECTED_SHOWN_BIT 8
-_Static_assert(CORRECTION_KINDS <= CORRECTED_SHOWN_BIT, "they share a byte");
+static_assert(CORRECTION_KINDS <= CORRECTED_SHOWN_BIT, "they share a byte");
 
 /* The limits of the representation, reserves included. */
 #define CORRECTIONS_STORED_MAX (UINT32_C(1) << 30)

@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/list.h"
 
-_Static_assert(sizeof(struct decision) == 24, "a decision is small and has no hidden padding");
+static_assert(sizeof(struct decision) == 24, "a decision is small and has no hidden padding");
 
 static void reserve(struct decisions *decisions)
 {

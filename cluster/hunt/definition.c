@@ -19,7 +19,7 @@ struct definition_texts {
     struct definition_texts *before;
     size_t capacity;
     size_t used;
-    _Alignas(max_align_t) char bytes[];
+    alignas(max_align_t) char bytes[];
 };
 
 struct definition *definition_new(uint16_t treasures)
@@ -85,7 +85,7 @@ const char *definition_text(struct definition *definition, const char *text, siz
 
 void *definition_array(struct definition *definition, uint16_t count, size_t item_bytes)
 {
-    const size_t alignment = _Alignof(max_align_t);
+    const size_t alignment = alignof(max_align_t);
     const size_t size = count * item_bytes;
     struct definition_texts *block = text_block(definition, size + alignment);
     if (block == NULL)

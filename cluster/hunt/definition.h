@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_DEFINITION_H
 #define CAIRN_CLUSTER_HUNT_DEFINITION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

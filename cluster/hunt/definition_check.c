@@ -197,7 +197,7 @@ static void check_treasure(const struct definition *definition, uint16_t at,
  * zeros). Expects at most TREASURES_MAX treasures. */
 static void check_distinct(const struct definition *definition, struct definition_faults *faults)
 {
-    _Static_assert(TREASURES_MAX <= TREASURE_NUMBERS_MAX, "the index holds every treasure");
+    static_assert(TREASURES_MAX <= TREASURE_NUMBERS_MAX, "the index holds every treasure");
     struct name_index index;
     bool numbered = false;
     uint8_t used[TREASURE_NUMBERS_MAX / 8] = {0};
@@ -302,9 +302,9 @@ static size_t treasure_text_bytes(const struct treasure *treasure)
  * which hunt commands lengthen. */
 static void check_size(const struct definition *definition, struct definition_faults *faults)
 {
-    _Static_assert(HEAD_BYTES + HUNT_FILE_BYTES_MAX + TREASURES_MAX * TREASURE_REST_BYTES <
-                       ENTRY_BYTES_MAX,
-                   "the texts leave enough space for everything else");
+    static_assert(HEAD_BYTES + HUNT_FILE_BYTES_MAX + TREASURES_MAX * TREASURE_REST_BYTES <
+                      ENTRY_BYTES_MAX,
+                  "the texts leave enough space for everything else");
     size_t bytes = 0;
     for (uint16_t i = 0; i < definition->treasure_count; i++)
         bytes += treasure_text_bytes(&definition->treasures[i]);

@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -88,7 +87,7 @@ struct moment {
     int64_t paused_at_ms; /* for a correction or a page: when its hunt's pause began; 0: none */
     bool roster_closed;   /* for a player command: its hunt has ended (LEVEL_CLOSED_ROSTER) */
 };
-_Static_assert(HUNTS_MAX <= 64, "a bit for each hunt");
+static_assert(HUNTS_MAX <= 64, "a bit for each hunt");
 
 static inline bool moment_pauses(const struct moment *moment, uint16_t hunt)
 {

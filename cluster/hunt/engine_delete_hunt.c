@@ -8,8 +8,8 @@
 #include "cluster/hunt/engine_snapshot.h"
 
 /* A new list must be copied here too. */
-_Static_assert(ENGINE_LISTS == 10, "players, receipts, claims, awards, received, given, decisions, "
-                                   "corrections, texts, attempts");
+static_assert(ENGINE_LISTS == 10, "players, receipts, claims, awards, received, given, decisions, "
+                                  "corrections, texts, attempts");
 
 struct engine_deletion {
     struct engine *from, *to;

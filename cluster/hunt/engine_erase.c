@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/engine_internal.h"
 
-_Static_assert(ERASURE_KEY_LENGTH == 2 * PLAYER_DIGEST_BYTES, "a digest in hex");
+static_assert(ERASURE_KEY_LENGTH == 2 * PLAYER_DIGEST_BYTES, "a digest in hex");
 
 static struct name erasure_key(const struct player_id *player)
 {

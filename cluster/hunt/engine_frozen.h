@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_FROZEN_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_FROZEN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/board.h"

@@ -14,7 +14,7 @@
 
 /* A key holds the hunt in the bits above the score. */
 #define HUNT_SHIFT 48
-_Static_assert(BOARD_SCORE_MAX < INT64_C(1) << HUNT_SHIFT, "a score fits below");
+static_assert(BOARD_SCORE_MAX < INT64_C(1) << HUNT_SHIFT, "a score fits below");
 
 struct engine_rank {
     struct rank_index ranks;

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SCAN_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_SCAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/engine.h"

@@ -55,7 +55,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H
 #define CAIRN_CLUSTER_HUNT_ENGINE_SNAPSHOT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

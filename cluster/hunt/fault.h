@@ -12,7 +12,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_FAULT_H
 #define CAIRN_CLUSTER_HUNT_FAULT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

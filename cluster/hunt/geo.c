@@ -30,9 +30,9 @@
 #define INVERSE_TWO_R  UINT64_C(1591773786566710630) /* 2^104 / (2 R in micrometres) */
 #define DIAMETER_STEPS UINT64_C(25484035200)         /* 2 R in half millimetres */
 
-_Static_assert(UINT64_C(3) * (UINT64_C(2000) * RADIUS_MAX) * (UINT64_C(2000) * RADIUS_MAX) <
-                   UINT64_MAX,
-               "the squares of three coordinates within a radius fit");
+static_assert(UINT64_C(3) * (UINT64_C(2000) * RADIUS_MAX) * (UINT64_C(2000) * RADIUS_MAX) <
+                  UINT64_MAX,
+              "the squares of three coordinates within a radius fit");
 
 /* Returns the rounded product of an integer and a fixed-point number. */
 static uint64_t scale(uint64_t number, uint64_t fraction)

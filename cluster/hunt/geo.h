@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_GEO_H
 #define CAIRN_CLUSTER_HUNT_GEO_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -7,7 +7,7 @@
 #include "cluster/base/hash.h"
 
 #define CELLS (UINT32_C(2) * GIVEN_MAX)
-_Static_assert((CELLS & (CELLS - 1)) == 0, "the index size is a power of two");
+static_assert((CELLS & (CELLS - 1)) == 0, "the index size is a power of two");
 
 enum status given_init(struct given *given)
 {

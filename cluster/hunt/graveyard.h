@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_GRAVEYARD_H
 #define CAIRN_CLUSTER_HUNT_GRAVEYARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

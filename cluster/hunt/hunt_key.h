@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_HUNT_KEY_H
 #define CAIRN_CLUSTER_HUNT_HUNT_KEY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,7 @@
 #define MARKER(name)    .marker = {offsetof(OWNER, name), sizeof((OWNER *)0)->name}
 #define RANGE(from, to) .min = (from), .max = (to)
 
-_Static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
+static_assert(TOLERANCE_KEY_MAX <= TOLERANCE_MAX, "the matcher takes every tolerance");
 
 /* The core does not parse `display`, so in a level error the row with MARKER(display) stands for
  * all display keys of its level. The node that receives an upload checks those of later levels. */
@@ -292,6 +292,6 @@ const struct hunt_key treasure_keys[] = {
     {0},
 };
 
-_Static_assert(sizeof hunt_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0] &&
-                   sizeof treasure_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0],
-               "raise HUNT_KEYS_MAX");
+static_assert(sizeof hunt_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0] &&
+                  sizeof treasure_keys <= HUNT_KEYS_MAX * sizeof hunt_keys[0],
+              "raise HUNT_KEYS_MAX");

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_HUNTS_H
 #define CAIRN_CLUSTER_HUNT_HUNTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/intern.h"

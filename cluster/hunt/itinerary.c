@@ -3,7 +3,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/route_starts.h"
 
-_Static_assert(STATIONS_MAX <= 64, "a set of stations is one word");
+static_assert(STATIONS_MAX <= 64, "a set of stations is one word");
 
 /* The finaliser of SplitMix64 (Steele, Lea and Flood, 2014). */
 static uint64_t mix(uint64_t z)

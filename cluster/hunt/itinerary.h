@@ -14,7 +14,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_ITINERARY_H
 #define CAIRN_CLUSTER_HUNT_ITINERARY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -6,8 +6,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_LIST_H
 #define CAIRN_CLUSTER_HUNT_LIST_H
 
-#include <stdbool.h>
-
 #include "cluster/base/array.h"
 #include "cluster/base/check.h"
 #include "cluster/base/cut.h"

@@ -6,7 +6,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/list.h"
 
-_Static_assert(sizeof(struct name_cell) == 32, "two names share a cache line");
+static_assert(sizeof(struct name_cell) == 32, "two names share a cache line");
 
 void names_fini(struct names *names)
 {

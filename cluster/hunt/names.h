@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_NAMES_H
 #define CAIRN_CLUSTER_HUNT_NAMES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

@@ -1,7 +1,5 @@
 #include "cluster/hunt/nearest.h"
 
-#include <stdbool.h>
-
 #include "cluster/base/check.h"
 
 /* Above the centre the nearer of two entries is the later one, below it the earlier one. */

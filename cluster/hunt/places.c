@@ -13,7 +13,7 @@ struct places_site {
 };
 
 #define BUCKETS 512
-_Static_assert(TREASURES_MAX <= UINT16_MAX, "a bucket's start fits 16 bits");
+static_assert(TREASURES_MAX <= UINT16_MAX, "a bucket's start fits 16 bits");
 
 struct places {
     const void *interned; /* its key, if it is shared */

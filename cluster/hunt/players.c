@@ -9,13 +9,13 @@
 
 #define CACHE_LINE 64
 
-_Static_assert(offsetof(struct player, window) + offsetof(struct window, entries) == CACHE_LINE,
-               "the hot fields fill the first cache line");
-_Static_assert(offsetof(struct player, bucket) % CACHE_LINE == 0,
-               "the cold fields start on the last cache line");
-_Static_assert(sizeof(struct player) == 448, "a player's record matches the memory budget");
+static_assert(offsetof(struct player, window) + offsetof(struct window, entries) == CACHE_LINE,
+              "the hot fields fill the first cache line");
+static_assert(offsetof(struct player, bucket) % CACHE_LINE == 0,
+              "the cold fields start on the last cache line");
+static_assert(sizeof(struct player) == 448, "a player's record matches the memory budget");
 
-_Static_assert(HUNTS_MAX <= 64, "a word has a bit for each hunt");
+static_assert(HUNTS_MAX <= 64, "a word has a bit for each hunt");
 
 uint64_t player_bit(uint16_t treasure)
 {

@@ -9,8 +9,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_PLAYERS_H
 #define CAIRN_CLUSTER_HUNT_PLAYERS_H
 
-#include <stdalign.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

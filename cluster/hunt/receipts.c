@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/list.h"
 
-_Static_assert(sizeof(struct receipt) == 48, "a receipt is small and has no hidden padding");
+static_assert(sizeof(struct receipt) == 48, "a receipt is small and has no hidden padding");
 
 bool receipt_counts(const struct receipt *receipt)
 {

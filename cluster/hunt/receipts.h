@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_RECEIPTS_H
 #define CAIRN_CLUSTER_HUNT_RECEIPTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_RECEIVED_H
 #define CAIRN_CLUSTER_HUNT_RECEIVED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/cut.h"

@@ -73,8 +73,8 @@ static uint64_t pace_us(const struct trial *trial)
 /* Rule 3: a token bucket. An action costs per_ms x 1000 units, each microsecond adds `claims`
  * units, and a full bucket pays for `claims` actions. When a version changes the rate, the units
  * are kept, up to the new maximum. */
-_Static_assert(UINT64_C(1000) * RATE_CLAIMS_MAX * RATE_PER_MS_MAX < UINT64_MAX / 2,
-               "a full bucket and as much again fit in 64 bits");
+static_assert(UINT64_C(1000) * RATE_CLAIMS_MAX * RATE_PER_MS_MAX < UINT64_MAX / 2,
+              "a full bucket and as much again fit in 64 bits");
 
 static bool spend_allowance(const struct trial *trial, uint64_t now_us, struct bucket *ret_bucket)
 {

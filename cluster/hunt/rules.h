@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_RULES_H
 #define CAIRN_CLUSTER_HUNT_RULES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/attempts.h"

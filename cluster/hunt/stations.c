@@ -5,7 +5,7 @@
 #include "cluster/base/check.h"
 #include "cluster/hunt/definition_index.h"
 
-_Static_assert(STATIONS_NONE == NAME_INDEX_NONE, "results of name_index_find are stored as is");
+static_assert(STATIONS_NONE == NAME_INDEX_NONE, "results of name_index_find are stored as is");
 
 bool stations_needed(const struct definition *definition)
 {

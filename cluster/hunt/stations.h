@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_STATIONS_H
 #define CAIRN_CLUSTER_HUNT_STATIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/intern.h"

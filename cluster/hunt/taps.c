@@ -6,7 +6,7 @@
 
 /* Older taps cannot count under any version of the hunt, so they are dropped. */
 #define KEPT_US (UINT64_C(1000) * TAPS_WITHIN_MS_MAX)
-_Static_assert(KEPT_US <= UINT32_MAX, "a click's distance from the last one fits 32 bits");
+static_assert(KEPT_US <= UINT32_MAX, "a click's distance from the last one fits 32 bits");
 
 static uint64_t since(uint64_t now_us, uint64_t then_us)
 {

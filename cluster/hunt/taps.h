@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_TAPS_H
 #define CAIRN_CLUSTER_HUNT_TAPS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_TIMER_H
 #define CAIRN_CLUSTER_HUNT_TIMER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -5,8 +5,8 @@
 #include "cluster/base/check.h"
 #include "cluster/values/levels.h"
 
-_Static_assert((WINDOW_SEQS & (WINDOW_SEQS - 1)) == 0, "the ring's size is a power of two");
-_Static_assert(sizeof(struct window_entry) == 20, "the entry is packed");
+static_assert((WINDOW_SEQS & (WINDOW_SEQS - 1)) == 0, "the ring's size is a power of two");
+static_assert(sizeof(struct window_entry) == 20, "the entry is packed");
 
 uint32_t window_content(const struct action *action)
 {

@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_HUNT_WINDOW_H
 #define CAIRN_CLUSTER_HUNT_WINDOW_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

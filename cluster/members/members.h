@@ -50,7 +50,6 @@
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 #define CAIRN_CLUSTER_MEMBERS_MEMBERS_INTERNAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/rng.h"

@@ -173,9 +173,9 @@ struct members_bundle news_for(struct members *members, uint64_t to, struct memb
     return (struct members_bundle){&output->rumours[first], output->rumour_count - first};
 }
 
-_Static_assert(PINGS_MAX + HELPERS + 1 + TOUCHES + FANOUT + MESSAGE_NEWS_MAX <= MEMBERS_SENDS_MAX,
-               "a tick's nacks, ping requests, probe, touches and news fit");
-_Static_assert(MEMBERS_MAX / GOSSIP_RUMOURS_MAX + 1 <= MEMBERS_SENDS_MAX, "a whole view fits");
+static_assert(PINGS_MAX + HELPERS + 1 + TOUCHES + FANOUT + MESSAGE_NEWS_MAX <= MEMBERS_SENDS_MAX,
+              "a tick's nacks, ping requests, probe, touches and news fit");
+static_assert(MEMBERS_MAX / GOSSIP_RUMOURS_MAX + 1 <= MEMBERS_SENDS_MAX, "a whole view fits");
 
 void news_send(struct members_output *output, uint64_t to, const struct gossip *message)
 {

@@ -163,8 +163,9 @@ void roster_drop(struct members *members, uint32_t index)
 
 /* Transitions allowed within one incarnation. A higher incarnation allows any. */
 static const bool moves[LIVENESS_COUNT][LIVENESS_COUNT] = {
-    [LIVENESS_ALIVE] =
-        {[LIVENESS_SUSPECT] = true, [LIVENESS_FAILED] = true, [LIVENESS_LEFT] = true},
+    [LIVENESS_ALIVE] = {[LIVENESS_SUSPECT] = true,
+                        [LIVENESS_FAILED] = true,
+                        [LIVENESS_LEFT] = true},
     [LIVENESS_SUSPECT] = {[LIVENESS_FAILED] = true, [LIVENESS_LEFT] = true},
     [LIVENESS_FAILED] = {[LIVENESS_LEFT] = true},
 };

@@ -17,7 +17,6 @@
 #ifndef CAIRN_CLUSTER_MEMBERS_SKEW_H
 #define CAIRN_CLUSTER_MEMBERS_SKEW_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define SKEW_OUT_US   250000

@@ -1,7 +1,5 @@
 #include "cluster/raft/flow.h"
 
-#include <stdbool.h>
-
 #include "cluster/base/check.h"
 
 static bool has_expired(uint64_t sent_ms, uint64_t now_ms)

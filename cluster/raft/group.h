@@ -71,7 +71,6 @@
 #ifndef CAIRN_CLUSTER_RAFT_GROUP_H
 #define CAIRN_CLUSTER_RAFT_GROUP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/arena.h"

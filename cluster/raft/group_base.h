@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_RAFT_GROUP_BASE_H
 #define CAIRN_CLUSTER_RAFT_GROUP_BASE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bytes.h"

@@ -10,11 +10,11 @@
 #define VOTE_VERSION   2
 #define RESULT_VERSION 2
 
-_Static_assert((int)ENTRY_COMMAND == (int)RAFT_COMMAND, "stored numbers");
-_Static_assert((int)ENTRY_BARRIER == (int)RAFT_BARRIER, "stored numbers");
-_Static_assert((int)ENTRY_CHANGE == (int)RAFT_CHANGE, "stored numbers");
-_Static_assert((int)REPLICA_LEARNER == (int)RAFT_STANDBY, "stored numbers");
-_Static_assert((int)REPLICA_VOTER == (int)RAFT_VOTER, "stored numbers");
+static_assert((int)ENTRY_COMMAND == (int)RAFT_COMMAND, "stored numbers");
+static_assert((int)ENTRY_BARRIER == (int)RAFT_BARRIER, "stored numbers");
+static_assert((int)ENTRY_CHANGE == (int)RAFT_CHANGE, "stored numbers");
+static_assert((int)REPLICA_LEARNER == (int)RAFT_STANDBY, "stored numbers");
+static_assert((int)REPLICA_VOTER == (int)RAFT_VOTER, "stored numbers");
 
 void libraft_set_timeouts(struct group *group)
 {

@@ -9,9 +9,9 @@
 
 #define LAYOUT_VERSION 1
 
-_Static_assert((REPLICA_SET_MAX * (8 + REPLICA_ADDRESS_BYTES + 1) + 9 + 7) / 8 * 8 + 8 <=
-                   REPLICA_SET_BYTES_MAX,
-               "the largest set fits");
+static_assert((REPLICA_SET_MAX * (8 + REPLICA_ADDRESS_BYTES + 1) + 9 + 7) / 8 * 8 + 8 <=
+                  REPLICA_SET_BYTES_MAX,
+              "the largest set fits");
 
 enum status replica_set_make(struct replica_set *set, const struct replica *replicas,
                              uint32_t count)

@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_RAFT_REPLICA_SET_H
 #define CAIRN_CLUSTER_RAFT_REPLICA_SET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_RAFT_TAIL_H
 #define CAIRN_CLUSTER_RAFT_TAIL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

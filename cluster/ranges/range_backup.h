@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_BACKUP_H
 #define CAIRN_CLUSTER_RANGES_RANGE_BACKUP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/ranges/range_state.h"

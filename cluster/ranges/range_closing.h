@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
 #define CAIRN_CLUSTER_RANGES_RANGE_CLOSING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/ranges/range_state.h"

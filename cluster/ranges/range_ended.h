@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 #define CAIRN_CLUSTER_RANGES_RANGE_ENDED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

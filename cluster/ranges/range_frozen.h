@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 #define CAIRN_CLUSTER_RANGES_RANGE_FROZEN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/epochs/summary.h"

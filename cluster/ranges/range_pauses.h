@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_PAUSES_H
 #define CAIRN_CLUSTER_RANGES_RANGE_PAUSES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_PURGE_H
 #define CAIRN_CLUSTER_RANGES_RANGE_PURGE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

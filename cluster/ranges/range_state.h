@@ -20,7 +20,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_STATE_H
 #define CAIRN_CLUSTER_RANGES_RANGE_STATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 #define CAIRN_CLUSTER_RANGES_RANGE_VERSIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/ranges/range_state.h"

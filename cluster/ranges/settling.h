@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_SETTLING_H
 #define CAIRN_CLUSTER_RANGES_SETTLING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/arena.h"

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_RANGES_VERSION_RECORD_H
 #define CAIRN_CLUSTER_RANGES_VERSION_RECORD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -22,7 +22,6 @@
 #ifndef CAIRN_CLUSTER_RECOVERY_RECOVERY_H
 #define CAIRN_CLUSTER_RECOVERY_RECOVERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -12,7 +12,6 @@
 #ifndef CAIRN_CLUSTER_RECOVERY_RECOVERY_SUPPLIES_H
 #define CAIRN_CLUSTER_RECOVERY_RECOVERY_SUPPLIES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/epochs/settle.h"

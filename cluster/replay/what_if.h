@@ -27,7 +27,6 @@
 #ifndef CAIRN_CLUSTER_REPLAY_WHAT_IF_H
 #define CAIRN_CLUSTER_REPLAY_WHAT_IF_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/engine.h"

@@ -25,7 +25,6 @@
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

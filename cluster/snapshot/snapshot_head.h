@@ -8,7 +8,6 @@
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_HEAD_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_HEAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bytes.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_INFO_H
 #define CAIRN_CLUSTER_SNAPSHOT_SNAPSHOT_INFO_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/snapshot/snapshot.h"

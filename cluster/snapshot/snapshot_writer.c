@@ -8,7 +8,7 @@
 #include "cluster/snapshot/snapshot.h"
 
 #define PAYLOAD_BYTES_MAX (SNAPSHOT_CHUNK_BYTES_MAX - SNAPSHOT_HEADER_BYTES)
-_Static_assert(ENGINE_BLOCK_BYTES_MAX <= PAYLOAD_BYTES_MAX, "a block fits into a chunk");
+static_assert(ENGINE_BLOCK_BYTES_MAX <= PAYLOAD_BYTES_MAX, "a block fits into a chunk");
 
 struct item {
     enum snapshot_section section;

@@ -12,7 +12,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_ORGANISER_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_ORGANISER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

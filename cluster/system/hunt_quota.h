@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_QUOTA_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_QUOTA_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

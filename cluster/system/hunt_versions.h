@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_HUNT_VERSIONS_H
 #define CAIRN_CLUSTER_SYSTEM_HUNT_VERSIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/system/system_state.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/base/check.h"
 
-_Static_assert(RANGES_MAX <= UINT16_MAX, "an edge's count fits");
+static_assert(RANGES_MAX <= UINT16_MAX, "an edge's count fits");
 
 uint32_t node_least_loaded(uint64_t set, const uint32_t load[NODES_MAX])
 {

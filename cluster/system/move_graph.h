@@ -11,13 +11,12 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_MOVE_GRAPH_H
 #define CAIRN_CLUSTER_SYSTEM_MOVE_GRAPH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/check.h"
 
-_Static_assert(NODES_MAX <= 64, "a set of nodes fits into a word");
+static_assert(NODES_MAX <= 64, "a set of nodes fits into a word");
 
 static inline uint64_t node_bit(uint32_t node)
 {

@@ -17,7 +17,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_PLACEMENT_H
 #define CAIRN_CLUSTER_SYSTEM_PLACEMENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -26,7 +26,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_PLAN_H
 #define CAIRN_CLUSTER_SYSTEM_PLAN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

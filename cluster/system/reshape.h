@@ -29,7 +29,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_RESHAPE_H
 #define CAIRN_CLUSTER_SYSTEM_RESHAPE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/raft/group.h"

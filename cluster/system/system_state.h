@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_H
 #define CAIRN_CLUSTER_SYSTEM_SYSTEM_STATE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

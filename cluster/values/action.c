@@ -31,12 +31,12 @@
 #define FORM_CODE      3
 #define FORM_CODE_ONLY 4
 #define FORM_NAMED     5
-_Static_assert(HEADER_BYTES + 8 + 1 + 1 + CLAIM_BYTES + 1 + CODE_LENGTH_MAX + 1 +
-                       ANSWER_TEXT_BYTES_MAX <=
-                   ACTION_BYTES_MAX,
-               "an answer fits");
-_Static_assert(PHOTO_ENCODED_BYTES <= ANSWER_TEXT_BYTES_MAX, "a photo fits");
-_Static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
+static_assert(HEADER_BYTES + 8 + 1 + 1 + CLAIM_BYTES + 1 + CODE_LENGTH_MAX + 1 +
+                      ANSWER_TEXT_BYTES_MAX <=
+                  ACTION_BYTES_MAX,
+              "an answer fits");
+static_assert(PHOTO_ENCODED_BYTES <= ANSWER_TEXT_BYTES_MAX, "a photo fits");
+static_assert(HEADER_BYTES + 16 + 1 + EMOJI_BYTES_MAX <= ACTION_BYTES_MAX, "a reaction fits");
 
 bool emoji_equal(const struct emoji *a, const struct emoji *b)
 {

@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_ACTION_H
 #define CAIRN_CLUSTER_VALUES_ACTION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -6,7 +6,7 @@
 #include "cluster/base/utf8.h"
 
 #define FLAG_CUT 128
-_Static_assert(ANSWER_TEXT_BYTES_MAX < FLAG_CUT, "the length shares a byte with the flag");
+static_assert(ANSWER_TEXT_BYTES_MAX < FLAG_CUT, "the length shares a byte with the flag");
 
 /* Returns the length of the control character at the start of the text, or 0. */
 static size_t control_bytes(const uint8_t *text, size_t left)

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_ANSWER_TEXT_H
 #define CAIRN_CLUSTER_VALUES_ANSWER_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_CODE_H
 #define CAIRN_CLUSTER_VALUES_CODE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -17,7 +17,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_CORRECTION_H
 #define CAIRN_CLUSTER_VALUES_CORRECTION_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_EFFECTS_H
 #define CAIRN_CLUSTER_VALUES_EFFECTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_FILE_H
 #define CAIRN_CLUSTER_VALUES_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_MESSAGE_H
 #define CAIRN_CLUSTER_VALUES_MESSAGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

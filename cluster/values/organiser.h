@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_ORGANISER_H
 #define CAIRN_CLUSTER_VALUES_ORGANISER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bytes.h"

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_PHOTO_H
 #define CAIRN_CLUSTER_VALUES_PHOTO_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

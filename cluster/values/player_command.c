@@ -4,7 +4,7 @@
 
 #include "cluster/values/correction.h"
 
-_Static_assert(BAN_JOINED_BYTES_MAX <= PLAYER_COMMAND_BYTES_MAX, "every body fits");
+static_assert(BAN_JOINED_BYTES_MAX <= PLAYER_COMMAND_BYTES_MAX, "every body fits");
 
 bool is_player_command(unsigned kind)
 {

@@ -22,7 +22,6 @@
 #ifndef CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 #define CAIRN_CLUSTER_VALUES_PLAYER_COMMAND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/ids.h"

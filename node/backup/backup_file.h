@@ -24,7 +24,6 @@
 #ifndef CAIRN_NODE_BACKUP_BACKUP_FILE_H
 #define CAIRN_NODE_BACKUP_BACKUP_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -13,8 +13,7 @@
 /* LZ4's maximum compression ratio. */
 #define EXPANSION_MAX 255
 
-_Static_assert(ENTRY_BYTES_MAX + ENTRY_HEAD_BYTES <= BACKUP_LOG_BYTES_MAX,
-               "the largest entry fits");
+static_assert(ENTRY_BYTES_MAX + ENTRY_HEAD_BYTES <= BACKUP_LOG_BYTES_MAX, "the largest entry fits");
 
 static size_t padded(size_t bytes)
 {

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_BASE_ADDRESS_H
 #define CAIRN_NODE_BASE_ADDRESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

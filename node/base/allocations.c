@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 static atomic_uint_fast64_t total;
-static _Thread_local uint32_t unflushed;
+static thread_local uint32_t unflushed;
 
 uint64_t allocations_count(void)
 {

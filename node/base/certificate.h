@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_BASE_CERTIFICATE_H
 #define CAIRN_NODE_BASE_CERTIFICATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_BASE_CGROUP_H
 #define CAIRN_NODE_BASE_CGROUP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CGROUP_UNLIMITED UINT64_MAX

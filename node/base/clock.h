@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_BASE_CLOCK_H
 #define CAIRN_NODE_BASE_CLOCK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <time.h>
 

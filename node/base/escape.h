@@ -8,7 +8,6 @@
 #ifndef CAIRN_NODE_BASE_ESCAPE_H
 #define CAIRN_NODE_BASE_ESCAPE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct escaped_character {

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_BASE_EXIF_H
 #define CAIRN_NODE_BASE_EXIF_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Returns true if a JPEG, PNG or WebP file has an EXIF block, or a location in XMP or IPTC. The

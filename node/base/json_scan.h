@@ -10,7 +10,6 @@
 #ifndef CAIRN_NODE_BASE_JSON_SCAN_H
 #define CAIRN_NODE_BASE_JSON_SCAN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

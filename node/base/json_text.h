@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_BASE_JSON_TEXT_H
 #define CAIRN_NODE_BASE_JSON_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

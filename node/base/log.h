@@ -9,7 +9,6 @@
 #ifndef CAIRN_NODE_BASE_LOG_H
 #define CAIRN_NODE_BASE_LOG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_NODE_BASE_LOG_WRITER_H
 #define CAIRN_NODE_BASE_LOG_WRITER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

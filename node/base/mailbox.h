@@ -9,7 +9,6 @@
 #ifndef CAIRN_NODE_BASE_MAILBOX_H
 #define CAIRN_NODE_BASE_MAILBOX_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

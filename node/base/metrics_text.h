@@ -12,7 +12,6 @@
 #ifndef CAIRN_NODE_BASE_METRICS_TEXT_H
 #define CAIRN_NODE_BASE_METRICS_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_BASE_SECRET_H
 #define CAIRN_NODE_BASE_SECRET_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "cluster/base/status.h"

@@ -1,6 +1,5 @@
 #include "node/base/suggest.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>

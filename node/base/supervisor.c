@@ -1,7 +1,6 @@
 #include "node/base/supervisor.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>

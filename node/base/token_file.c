@@ -162,7 +162,7 @@ enum status token_file_read(char ret_token[TOKEN_BYTES], const char *path)
 
 const char *token_file_refusal(enum status status)
 {
-    _Static_assert(TOKENS_MAX == 8, "update the message");
+    static_assert(TOKENS_MAX == 8, "update the message");
     switch (status) {
     case STATUS_INVALID:
         return "does not begin with a line of printable characters";

@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_BASE_TOKEN_SET_H
 #define CAIRN_NODE_BASE_TOKEN_SET_H
 
-#include <stdbool.h>
-
 #include "node/base/token_file.h"
 
 struct token_set;

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_BASE_TREE_H
 #define CAIRN_NODE_BASE_TREE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

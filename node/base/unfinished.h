@@ -7,7 +7,6 @@
 #define CAIRN_NODE_BASE_UNFINISHED_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <sys/types.h>
 

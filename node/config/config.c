@@ -26,8 +26,8 @@
      (default_value), 1,    UINT64_C(1000000000000000)}
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-_Static_assert(LEVEL_NEWEST == 14,
-               "update the default of cluster.level, which must be the newest level");
+static_assert(LEVEL_NEWEST == 14,
+              "update the default of cluster.level, which must be the newest level");
 
 /* Grouped by section. docs/configuration.md has a row for each key, in this order. */
 const struct config_field config_fields[CONFIG_FIELDS] = {

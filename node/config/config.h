@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_CONFIG_CONFIG_H
 #define CAIRN_NODE_CONFIG_CONFIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

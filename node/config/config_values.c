@@ -242,7 +242,7 @@ static void add_items(struct config_loader *loader, size_t field, const char *te
     }
 }
 
-_Static_assert(CONFIG_FIELDS <= 64, "config.given has a bit for each");
+static_assert(CONFIG_FIELDS <= 64, "config.given has a bit for each");
 
 /* --- Defaults, the file, variables and --set -------------------------------------------------- */
 

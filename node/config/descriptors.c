@@ -12,10 +12,10 @@
 /* Snapshot and archive files, directories, listeners, and each thread's event loop. */
 #define OTHERS 128
 
-_Static_assert(STORE_OPEN_FILES_MAX + PEER_LISTENER_CONNS_MAX + PEERS_OUTGOING + HTTP_CLOSING_MAX +
-                       OTHERS <=
-                   DESCRIPTORS_SPARE,
-               "the spare descriptors cover the largest cluster");
+static_assert(STORE_OPEN_FILES_MAX + PEER_LISTENER_CONNS_MAX + PEERS_OUTGOING + HTTP_CLOSING_MAX +
+                      OTHERS <=
+                  DESCRIPTORS_SPARE,
+              "the spare descriptors cover the largest cluster");
 
 static uint64_t smaller(uint64_t a, uint64_t b)
 {

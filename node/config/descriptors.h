@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_CONFIG_DESCRIPTORS_H
 #define CAIRN_NODE_CONFIG_DESCRIPTORS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/config/config.h"

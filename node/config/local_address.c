@@ -1,7 +1,6 @@
 #include "node/config/local_address.h"
 
 #include <netdb.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>

@@ -9,7 +9,6 @@
 #ifndef CAIRN_NODE_CTL_BACKUP_DOWNLOAD_H
 #define CAIRN_NODE_CTL_BACKUP_DOWNLOAD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/backup/backup_file.h"

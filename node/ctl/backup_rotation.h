@@ -7,7 +7,6 @@
 #define CAIRN_NODE_CTL_BACKUP_ROTATION_H
 
 #include <limits.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include <jansson.h>

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_CTL_BACKUP_STREAM_H
 #define CAIRN_NODE_CTL_BACKUP_STREAM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/status.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_CTL_CLIENT_H
 #define CAIRN_NODE_CTL_CLIENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <jansson.h>

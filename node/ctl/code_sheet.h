@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_CTL_CODE_SHEET_H
 #define CAIRN_NODE_CTL_CODE_SHEET_H
 
-#include <stdbool.h>
-
 #include <jansson.h>
 
 #define DRAWN_CODE_LENGTH 10

@@ -5,7 +5,7 @@
 #include "node/http/http_option.h"
 
 #define SHORT(option, key, name, value, doc) [CTL_##option] = {name, key, value, 0, doc, 0}
-#define LONG(option, name, value, doc)       SHORT(option, CTL_LONG_KEY + CTL_##option, name, value, doc)
+#define LONG(option, name, value, doc) SHORT(option, CTL_LONG_KEY + CTL_##option, name, value, doc)
 
 const struct argp_option ctl_options[] = {
     SHORT(NODE, 'n', "node", "URL",

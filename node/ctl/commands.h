@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_CTL_COMMANDS_H
 #define CAIRN_NODE_CTL_COMMANDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_CTL_CSV_FILE_H
 #define CAIRN_NODE_CTL_CSV_FILE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_CTL_DEFAULTS_H
 #define CAIRN_NODE_CTL_DEFAULTS_H
 
-#include <stdbool.h>
-
 #include "node/base/secret.h"
 
 #define DEFAULTS_FILE          "/etc/cairn/cairnctl.conf"

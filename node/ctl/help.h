@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_CTL_HELP_H
 #define CAIRN_NODE_CTL_HELP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Prints the help for the command that `words` begin with, for every command if they are "all", and

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_CTL_INPUT_H
 #define CAIRN_NODE_CTL_INPUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Returns the file's name for messages. */

@@ -83,7 +83,7 @@ static bool begins_with_help(const struct options *options)
     return options->words_count > 0 && strcmp(options->words[0], "help") == 0;
 }
 
-static _Noreturn void exit_with_help(const struct options *options)
+[[noreturn]] static void exit_with_help(const struct options *options)
 {
     ctl_help(options->words + begins_with_help(options));
     exit(EXIT_SUCCESS);

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_CTL_OUTPUT_H
 #define CAIRN_NODE_CTL_OUTPUT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

@@ -2,8 +2,6 @@
 #ifndef CAIRN_NODE_CTL_PAGES_H
 #define CAIRN_NODE_CTL_PAGES_H
 
-#include <stdbool.h>
-
 #include "node/ctl/client.h"
 
 /* Receives one page. Returns false to stop. */

@@ -1,5 +1,4 @@
 /* The `pause`, `resume`, `message` and `hunts delete` commands. */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

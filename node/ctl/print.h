@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_CTL_PRINT_H
 #define CAIRN_NODE_CTL_PRINT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

@@ -108,7 +108,7 @@ static void show_duplicate(const json_t *object)
 static bool make_duplicate(json_t *hunt, const char *id)
 {
     char code[2 * DRAWN_CODE_LENGTH + 1];
-    _Static_assert(sizeof code > JOIN_CODE_SAFE_LENGTH, "two treasure codes make a join code");
+    static_assert(sizeof code > JOIN_CODE_SAFE_LENGTH, "two treasure codes make a join code");
     json_t *join = json_object_get(hunt, "join");
     code_generate(code);
     code_generate(code + DRAWN_CODE_LENGTH);

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_CTL_ROSTER_H
 #define CAIRN_NODE_CTL_ROSTER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

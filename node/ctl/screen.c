@@ -1,6 +1,5 @@
 #include "node/ctl/screen.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

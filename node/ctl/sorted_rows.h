@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_CTL_SORTED_ROWS_H
 #define CAIRN_NODE_CTL_SORTED_ROWS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_CTL_TRAFFIC_H
 #define CAIRN_NODE_CTL_TRAFFIC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/base/bounds.h"

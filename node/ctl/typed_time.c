@@ -1,6 +1,5 @@
 #include "node/ctl/typed_time.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_FEED_BUNDLE_H
 #define CAIRN_NODE_FEED_BUNDLE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct bundle;

@@ -17,7 +17,6 @@
 #ifndef CAIRN_NODE_FEED_FEEDS_H
 #define CAIRN_NODE_FEED_FEEDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/query.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_FEED_POSITION_H
 #define CAIRN_NODE_FEED_POSITION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/query.h"

@@ -4,7 +4,6 @@
 #define CAIRN_NODE_FEED_READER_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>

@@ -11,7 +11,6 @@
 #ifndef CAIRN_NODE_FEED_READERS_H
 #define CAIRN_NODE_FEED_READERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

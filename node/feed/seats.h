@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_FEED_SEATS_H
 #define CAIRN_NODE_FEED_SEATS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

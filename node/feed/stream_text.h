@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_FEED_STREAM_TEXT_H
 #define CAIRN_NODE_FEED_STREAM_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

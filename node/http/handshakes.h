@@ -10,7 +10,6 @@
 #ifndef CAIRN_NODE_HTTP_HANDSHAKES_H
 #define CAIRN_NODE_HTTP_HANDSHAKES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -29,7 +29,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_H
 #define CAIRN_NODE_HTTP_HTTP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -46,8 +45,8 @@ struct http_request;
 /* Settings. */
 
 #define HTTP_HEADER_BYTES_LIMIT 65000 /* upper limit of `header_bytes_max` */
-#define HTTP_CLOSING_MAX        32 /* descriptors of evicted TLS handshakes that may still be open */
-#define HTTP_THREADS_MAX        64
+#define HTTP_CLOSING_MAX 32 /* descriptors of evicted TLS handshakes that may still be open */
+#define HTTP_THREADS_MAX 64
 #define HTTP_THREAD_DESCRIPTORS 16 /* of a worker thread and its handshake thread */
 #define HTTP_ARRIVING_MAX       64 /* descriptors of sockets on their way to a worker thread */
 #define HTTP_ADDRESS_BYTES      64 /* fits "[IPv6]:port" and a zero */

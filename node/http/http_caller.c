@@ -6,7 +6,7 @@
 
 #define PREFIX_BYTES_V6 8
 
-_Static_assert(sizeof(struct http_slot_key) == crypto_shorthash_KEYBYTES, "a SipHash key");
+static_assert(sizeof(struct http_slot_key) == crypto_shorthash_KEYBYTES, "a SipHash key");
 
 struct http_caller http_caller_of(const struct ip_address *address, const struct http_slot_key *key)
 {

@@ -16,7 +16,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_CLIENT_H
 #define CAIRN_NODE_HTTP_HTTP_CLIENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

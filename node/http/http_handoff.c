@@ -167,8 +167,8 @@ static size_t copy_bytes(const struct http_answer *answer, size_t body_bytes)
 /* Returns NULL if out of memory. */
 static struct http_copy *copy_answer(const struct http_answer *answer)
 {
-    _Static_assert(offsetof(struct http_copy, data) % _Alignof(struct http_header) == 0,
-                   "the headers come first in `data`");
+    static_assert(offsetof(struct http_copy, data) % alignof(struct http_header) == 0,
+                  "the headers come first in `data`");
     const size_t body_bytes = answer->shared == NULL ? answer->body_bytes : 0;
     const size_t bytes = copy_bytes(answer, body_bytes);
     struct http_copy *copy = malloc(bytes);

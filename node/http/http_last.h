@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_LAST_H
 #define CAIRN_NODE_HTTP_HTTP_LAST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 #define CAIRN_NODE_HTTP_HTTP_RECEIVED_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* All zero: empty. */

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_RESPONSE_READER_H
 #define CAIRN_NODE_HTTP_HTTP_RESPONSE_READER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

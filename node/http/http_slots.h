@@ -11,7 +11,6 @@
 #define CAIRN_NODE_HTTP_HTTP_SLOTS_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/queue.h>

@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_STREAM_H
 #define CAIRN_NODE_HTTP_HTTP_STREAM_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct http_answer;

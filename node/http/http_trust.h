@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_TRUST_H
 #define CAIRN_NODE_HTTP_HTTP_TRUST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

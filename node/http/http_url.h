@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_HTTP_HTTP_URL_H
 #define CAIRN_NODE_HTTP_HTTP_URL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/socket.h>
 

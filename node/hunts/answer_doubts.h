@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_HUNTS_ANSWER_DOUBTS_H
 #define CAIRN_NODE_HUNTS_ANSWER_DOUBTS_H
 
-#include <stdbool.h>
-
 #include "cluster/hunt/definition.h"
 
 /* Returns true if the text looks like several answers: `8, eight`, `oak / oak tree`, `oak or elm`

@@ -15,7 +15,6 @@
 #ifndef CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 #define CAIRN_NODE_HUNTS_EVENT_CURSOR_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -14,7 +14,7 @@
 #define US_BITS      (64 - HLC_COUNTER_BITS)
 #define COUNTER_MAX  ((UINT64_C(1) << HLC_COUNTER_BITS) - 1)
 
-_Static_assert(RANGES_MAX == 1 << RANGE_BITS, "every value of the field must be a range");
+static_assert(RANGES_MAX == 1 << RANGE_BITS, "every value of the field must be a range");
 
 static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 

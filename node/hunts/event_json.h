@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_HUNTS_EVENT_JSON_H
 #define CAIRN_NODE_HUNTS_EVENT_JSON_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -6,7 +6,6 @@
 #define CAIRN_NODE_HUNTS_HUNT_DISPLAY_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_EXTENT_H
 #define CAIRN_NODE_HUNTS_HUNT_EXTENT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/definition.h"

@@ -18,7 +18,6 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

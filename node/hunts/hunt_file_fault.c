@@ -1,6 +1,5 @@
 #include "node/hunts/hunt_file_fault.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 

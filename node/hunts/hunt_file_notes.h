@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_NOTES_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_NOTES_H
 
-#include <stdbool.h>
-
 #include "cluster/hunt/definition.h"
 #include "node/base/tree.h"
 #include "node/hunts/hunt_file_fault.h"

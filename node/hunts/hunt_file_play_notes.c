@@ -1,7 +1,6 @@
 #include "node/hunts/hunt_file_notes.h"
 
 #include <math.h>
-#include <stdbool.h>
 
 #include "cluster/base/check.h"
 #include "node/hunts/hunt_display.h"

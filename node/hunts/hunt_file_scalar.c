@@ -1,6 +1,5 @@
 #include "node/hunts/hunt_file_scalar.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>

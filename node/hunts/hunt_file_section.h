@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_HUNTS_HUNT_FILE_SECTION_H
 #define CAIRN_NODE_HUNTS_HUNT_FILE_SECTION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/ids.h"

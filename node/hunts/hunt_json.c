@@ -1,6 +1,5 @@
 #include "node/hunts/hunt_json.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #include "node/hunts/hunt_display.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_NODE_HUNTS_JOINERS_H
 #define CAIRN_NODE_HUNTS_JOINERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 bool joiner_is(int32_t character);

@@ -1,7 +1,6 @@
 #include "node/hunts/player_name.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_IMPORT_ANGLE_H
 #define CAIRN_NODE_IMPORT_ANGLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

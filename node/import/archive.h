@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_IMPORT_ARCHIVE_H
 #define CAIRN_NODE_IMPORT_ARCHIVE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "node/import/places.h"

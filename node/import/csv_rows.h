@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_IMPORT_CSV_ROWS_H
 #define CAIRN_NODE_IMPORT_CSV_ROWS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

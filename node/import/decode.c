@@ -1,7 +1,6 @@
 #include "node/import/decode.h"
 
 #include <iconv.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_ENTITIES_H
 #define CAIRN_NODE_IMPORT_ENTITIES_H
 
-#include <stdbool.h>
-
 /* Replaces the numeric references, the five of XML and &nbsp; in place. */
 void entities_decode(char *text);
 

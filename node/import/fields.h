@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_IMPORT_FIELDS_H
 #define CAIRN_NODE_IMPORT_FIELDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/import/heading.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_HEADING_H
 #define CAIRN_NODE_IMPORT_HEADING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/hunts/hunt_file_section.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_IGNORED_H
 #define CAIRN_NODE_IMPORT_IGNORED_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 #include "node/hunts/hunt_file_section.h"

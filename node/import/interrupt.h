@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_INTERRUPT_H
 #define CAIRN_NODE_IMPORT_INTERRUPT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* CSV and XML are parsed in chunks of at most this size. */

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_IMPORT_LABELS_H
 #define CAIRN_NODE_IMPORT_LABELS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define LABEL_MAX 30

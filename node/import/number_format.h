@@ -4,8 +4,6 @@
 #ifndef CAIRN_NODE_IMPORT_NUMBER_FORMAT_H
 #define CAIRN_NODE_IMPORT_NUMBER_FORMAT_H
 
-#include <stdbool.h>
-
 /* Excel's limit. A longer code is not supported. */
 #define NUMBER_FORMAT_CODE_MAX 255
 

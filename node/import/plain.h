@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_PLAIN_H
 #define CAIRN_NODE_IMPORT_PLAIN_H
 
-#include <stdbool.h>
-
 /* The replacement for any degree sign, which ASCII lacks. */
 #define PLAIN_DEGREE 'd'
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_IMPORT_QUANTITY_H
 #define CAIRN_NODE_IMPORT_QUANTITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

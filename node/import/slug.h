@@ -2,8 +2,6 @@
 #ifndef CAIRN_NODE_IMPORT_SLUG_H
 #define CAIRN_NODE_IMPORT_SLUG_H
 
-#include <stdbool.h>
-
 #include "cluster/base/ids.h"
 
 /* Writes the text's letters and digits as a-z 0-9, with one hyphen for each gap, truncated to fit.

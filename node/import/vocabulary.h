@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_VOCABULARY_H
 #define CAIRN_NODE_IMPORT_VOCABULARY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum term {

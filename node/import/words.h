@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_WORDS_H
 #define CAIRN_NODE_IMPORT_WORDS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define WORDS_MAX  16

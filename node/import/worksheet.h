@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_IMPORT_WORKSHEET_H
 #define CAIRN_NODE_IMPORT_WORKSHEET_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 /* expat passes no context to its allocator. */
-static _Thread_local size_t used_bytes;
+static thread_local size_t used_bytes;
 
 static void *resize(void *block, size_t bytes)
 {

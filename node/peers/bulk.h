@@ -15,7 +15,6 @@
 #ifndef CAIRN_NODE_PEERS_BULK_H
 #define CAIRN_NODE_PEERS_BULK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

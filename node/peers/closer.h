@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_PEERS_CLOSER_H
 #define CAIRN_NODE_PEERS_CLOSER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CLOSER_MAX 1024 /* capacity of the queue */

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_PEERS_ENDPOINT_H
 #define CAIRN_NODE_PEERS_ENDPOINT_H
 
-#include <stdbool.h>
 #include <sys/socket.h>
 
 /* TCP keepalive, to detect a peer that vanished, as after a power cut: idle time, probe interval

@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_PEERS_LOOKUP_H
 #define CAIRN_NODE_PEERS_LOOKUP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

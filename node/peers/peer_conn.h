@@ -14,7 +14,6 @@
 #ifndef CAIRN_NODE_PEERS_PEER_CONN_H
 #define CAIRN_NODE_PEERS_PEER_CONN_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

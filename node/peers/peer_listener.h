@@ -19,7 +19,6 @@
 #ifndef CAIRN_NODE_PEERS_PEER_LISTENER_H
 #define CAIRN_NODE_PEERS_PEER_LISTENER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -35,7 +35,6 @@
 #ifndef CAIRN_NODE_PEERS_PEERS_H
 #define CAIRN_NODE_PEERS_PEERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -30,7 +30,6 @@
 #ifndef CAIRN_NODE_PEERS_RPC_H
 #define CAIRN_NODE_PEERS_RPC_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_PEERS_RPC_HTTP_H
 #define CAIRN_NODE_PEERS_RPC_HTTP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_NODE_PEERS_SEEDS_H
 #define CAIRN_NODE_PEERS_SEEDS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -10,7 +10,6 @@
 #ifndef CAIRN_NODE_PEERS_SP_H
 #define CAIRN_NODE_PEERS_SP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -34,8 +34,6 @@
 #ifndef CAIRN_NODE_PHOTOS_COLLECTOR_H
 #define CAIRN_NODE_PHOTOS_COLLECTOR_H
 
-#include <stdbool.h>
-
 struct collector;
 struct node;
 struct photos;

@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_PHOTOS_JOB_POOL_H
 #define CAIRN_NODE_PHOTOS_JOB_POOL_H
 
-#include <stdbool.h>
 #include <sys/queue.h>
 
 #define JOB_POOL_THREADS 4

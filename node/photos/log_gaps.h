@@ -9,7 +9,6 @@
 #ifndef CAIRN_NODE_PHOTOS_LOG_GAPS_H
 #define CAIRN_NODE_PHOTOS_LOG_GAPS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_PHOTOS_S3_XML_H
 #define CAIRN_NODE_PHOTOS_S3_XML_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define S3_TEXT_BYTES 2048 /* of any element; S3's keys have at most 1024 */

@@ -18,7 +18,6 @@
 #ifndef CAIRN_NODE_RELAY_DELIVERY_H
 #define CAIRN_NODE_RELAY_DELIVERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/relay/event.h"

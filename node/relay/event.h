@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_RELAY_EVENT_H
 #define CAIRN_NODE_RELAY_EVENT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #define CAIRN_NODE_RELAY_POSITION_FILE_H
 
 #include <limits.h>
-#include <stdbool.h>
 
 #include "cluster/base/status.h"
 #include "node/relay/position.h"

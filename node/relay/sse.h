@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_RELAY_SSE_H
 #define CAIRN_NODE_RELAY_SSE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

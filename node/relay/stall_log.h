@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_RELAY_STALL_LOG_H
 #define CAIRN_NODE_RELAY_STALL_LOG_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define STALL_LOG_BACKOFF_MIN_MS 250

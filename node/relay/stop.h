@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_RELAY_STOP_H
 #define CAIRN_NODE_RELAY_STOP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

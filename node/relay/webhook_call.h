@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 #define CAIRN_NODE_RELAY_WEBHOOK_CALL_H
 
-#include <stdbool.h>
-
 #include <curl/curl.h>
 
 #include "node/relay/webhook_sign.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_REPLAY_AGAINST_H
 #define CAIRN_NODE_REPLAY_AGAINST_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

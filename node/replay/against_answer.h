@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_REPLAY_AGAINST_ANSWER_H
 #define CAIRN_NODE_REPLAY_AGAINST_ANSWER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/values/action.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_NODE_REPLAY_AGAINST_CLAIMS_H
 #define CAIRN_NODE_REPLAY_AGAINST_CLAIMS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

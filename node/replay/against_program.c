@@ -19,7 +19,7 @@
 /* --- Starting and stopping -------------------------------------------------------------------- */
 
 /* Runs in the child. It inherits only stderr, and dies if the parent is killed. */
-_Noreturn static void become(const char *command, int input, int output, pid_t parent)
+[[noreturn]] static void become(const char *command, int input, int output, pid_t parent)
 {
     const struct sigaction usual = {.sa_handler = SIG_DFL};
     (void)sigaction(SIGPIPE, &usual, NULL);

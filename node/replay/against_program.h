@@ -9,7 +9,6 @@
 #define CAIRN_NODE_REPLAY_AGAINST_PROGRAM_H
 
 #include <signal.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <sys/types.h>
 

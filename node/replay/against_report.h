@@ -4,7 +4,6 @@
 #ifndef CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 #define CAIRN_NODE_REPLAY_AGAINST_REPORT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

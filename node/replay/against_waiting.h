@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 #define CAIRN_NODE_REPLAY_AGAINST_WAITING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/ids.h"

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_REPLAY_JOINED_H
 #define CAIRN_NODE_REPLAY_JOINED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -4,7 +4,6 @@
 #define CAIRN_NODE_REPLAY_MODE_H
 
 #include <argp.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/replay/joined.h"

@@ -3,8 +3,6 @@
 #ifndef CAIRN_NODE_REPLAY_WHAT_IF_SHOW_H
 #define CAIRN_NODE_REPLAY_WHAT_IF_SHOW_H
 
-#include <stdbool.h>
-
 #include "cluster/base/status.h"
 #include "cluster/replay/what_if.h"
 

@@ -11,19 +11,8 @@ add_subdirectory(proof)
 add_subdirectory(metrics)
 add_subdirectory(handlers)
 
-# The API description and the web pages are embedded in the program.
+# The web pages are embedded in the program.
 set(embedded "${CMAKE_CURRENT_BINARY_DIR}")
-add_custom_command(
-    OUTPUT "${embedded}/description.c"
-    COMMAND "${CMAKE_COMMAND}" -D "IN=${PROJECT_SOURCE_DIR}/node/routes/openapi.yaml"
-            -D "OUT=${embedded}/description.c" -D HEADER=node/routes/handlers/openapi_file.h -D NAME=description
-            -P "${PROJECT_SOURCE_DIR}/cmake/embed.cmake"
-    DEPENDS "${PROJECT_SOURCE_DIR}/node/routes/openapi.yaml" "${PROJECT_SOURCE_DIR}/cmake/embed.cmake"
-    VERBATIM)
-add_library(cairn_description STATIC "${embedded}/description.c")
-target_link_libraries(cairn_description PRIVATE cairn_flags)
-set_target_properties(cairn_description PROPERTIES EXPORT_COMPILE_COMMANDS OFF)
-
 file(GLOB_RECURSE site CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/node/pages/*" "${PROJECT_SOURCE_DIR}/docs/*.png")
 set(guide event-day.md special-cases.md editor.md import.md answers.md player-page.md)
 list(TRANSFORM guide PREPEND "${PROJECT_SOURCE_DIR}/docs/")
@@ -39,6 +28,6 @@ add_custom_command(
     VERBATIM)
 add_library(cairn_site STATIC "${embedded}/site.c")
 target_link_libraries(cairn_site PRIVATE cairn_flags)
-# LTO could separate the table from the assembler's labels, which are local to the file.
+# With LTO, the object would hold every file twice.
 set_source_files_properties("${embedded}/site.c" PROPERTIES COMPILE_OPTIONS -fno-lto)
 set_target_properties(cairn_site PROPERTIES EXPORT_COMPILE_COMMANDS OFF)

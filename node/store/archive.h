@@ -25,7 +25,6 @@
 #ifndef CAIRN_NODE_STORE_ARCHIVE_H
 #define CAIRN_NODE_STORE_ARCHIVE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -16,7 +16,6 @@
 #ifndef CAIRN_NODE_STORE_ARCHIVE_FOLDER_H
 #define CAIRN_NODE_STORE_ARCHIVE_FOLDER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -10,7 +10,6 @@
 #ifndef CAIRN_NODE_STORE_DISK_SPACE_H
 #define CAIRN_NODE_STORE_DISK_SPACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -20,7 +20,6 @@
 #ifndef CAIRN_NODE_STORE_STORE_H
 #define CAIRN_NODE_STORE_STORE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

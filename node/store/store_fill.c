@@ -27,8 +27,8 @@
 #define FOUR_WORDS WORD WORD WORD WORD
 #define SECTOR                                                                                     \
     FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS FOUR_WORDS
-_Static_assert(sizeof WORD - 1 == WORD_BYTES && sizeof SECTOR - 1 == SECTOR_BYTES,
-               "a fill byte depends only on its offset in the sector");
+static_assert(sizeof WORD - 1 == WORD_BYTES && sizeof SECTOR - 1 == SECTOR_BYTES,
+              "a fill byte depends only on its offset in the sector");
 
 /* Returns one sector of fill, as it appears at offset `at`. */
 static const char *fill_at(size_t at)

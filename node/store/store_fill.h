@@ -15,7 +15,6 @@
 
 #include "cluster/values/levels.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -12,7 +12,6 @@
 #ifndef CAIRN_NODE_STORE_STORE_FRAMING_H
 #define CAIRN_NODE_STORE_STORE_FRAMING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -160,7 +160,7 @@ static void set_options(struct store *store, size_t memtable_bytes)
 #else
 #define INSERT_HINT ""
 #endif
-_Static_assert(STORE_GROUP_KEY_BYTES == 5, "the prefix names the group");
+static_assert(STORE_GROUP_KEY_BYTES == 5, "the prefix names the group");
 
 /* Sets the options for which the C API has no function. */
 static enum status set_named_options(struct store *store, struct store_error *error)

@@ -76,7 +76,7 @@
 #define EMPTY_BATCH     12 /* size of the empty batch that RocksDB itself writes */
 #define BYTES_READ_ONCE (UINT32_C(1) << 20)
 
-_Static_assert(FRAMING_TAIL_BYTES == STORE_MARKER_BYTES, "a record's tail is its marker");
+static_assert(FRAMING_TAIL_BYTES == STORE_MARKER_BYTES, "a record's tail is its marker");
 
 struct log_file {
     uint64_t number;

@@ -8,7 +8,6 @@
 #ifndef CAIRN_NODE_STORE_WRITE_BUDGET_H
 #define CAIRN_NODE_STORE_WRITE_BUDGET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* What a writer should hand to the disk at a time. A log write may have to wait behind it. */

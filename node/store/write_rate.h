@@ -11,7 +11,6 @@
 #ifndef CAIRN_NODE_STORE_WRITE_RATE_H
 #define CAIRN_NODE_STORE_WRITE_RATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* In bytes per second. */

@@ -15,7 +15,6 @@
 #ifndef CAIRN_NODE_TURN_ADMISSION_H
 #define CAIRN_NODE_TURN_ADMISSION_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Limit on bytes queued for the disk. A turn writes at most 8 MiB and the store holds 32 MiB, so

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_TURN_CONTACTS_H
 #define CAIRN_NODE_TURN_CONTACTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

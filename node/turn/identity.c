@@ -81,8 +81,8 @@ uint64_t identity_next_boot(uint64_t last, uint64_t now_us, uint64_t random)
 #define HEARD       "heard"
 #define HEARD_BYTES 16
 
-_Static_assert((NODES_MAX - 1) * HEARD_BYTES <= STORE_META_BYTES_MAX,
-               "all watermarks fit in one value");
+static_assert((NODES_MAX - 1) * HEARD_BYTES <= STORE_META_BYTES_MAX,
+              "all watermarks fit in one value");
 
 uint64_t identity_last_write(const struct store *store)
 {

@@ -3,7 +3,6 @@
 #define CAIRN_NODE_TURN_INBOX_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

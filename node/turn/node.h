@@ -12,7 +12,6 @@
 #ifndef CAIRN_NODE_TURN_NODE_H
 #define CAIRN_NODE_TURN_NODE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/cluster.h"

@@ -197,7 +197,7 @@ void node_follow_clock(struct node *node);
 /* Handles EFFECT_FOUND: bootstraps a new cluster. */
 void node_bootstrap(struct node *node);
 /* Handles EFFECT_REFUSE: exits instead of founding a second cluster. */
-_Noreturn void node_refuse(const struct node *node, uint64_t cluster);
+[[noreturn]] void node_refuse(const struct node *node, uint64_t cluster);
 
 /* node_peers.c */
 
@@ -267,7 +267,7 @@ void turn_drain_inbox(struct node *node);
 void turn_deliver(struct node *node);
 
 /* Logs the message and exits at once, without answering or writing anything more. */
-_Noreturn void node_die(int exit_code, const char *message, const struct log_field *fields);
+[[noreturn]] void node_die(int exit_code, const char *message, const struct log_field *fields);
 
 /* node_snapshots.c */
 

@@ -14,8 +14,8 @@
 #include "node/turn/node_parts.h"
 #include "proto/peer_message.h"
 
-_Static_assert(CONTACTS_MAX >= SEEDS_MAX + CONTACTS_REMEMBERED, "every address is dialled");
-_Static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits");
+static_assert(CONTACTS_MAX >= SEEDS_MAX + CONTACTS_REMEMBERED, "every address is dialled");
+static_assert(SEEDS_MAX >= CONFIG_LIST_MAX, "every entry of cluster.join fits");
 
 /* Oversized messages are logged at most this often. */
 #define OVERSIZED_AGAIN_US UINT64_C(60000000)

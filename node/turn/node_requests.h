@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_TURN_NODE_REQUESTS_H
 #define CAIRN_NODE_TURN_NODE_REQUESTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/values/effects.h"

@@ -212,7 +212,7 @@ static void execute(struct node *node, const struct effect *effect)
 /* --- Steps and turns -------------------------------------------------------------------------- */
 
 /* RocksDB accepts no more writes after it has failed to open a file, but the disk is sound. */
-static _Noreturn void die_of_descriptors(void)
+[[noreturn]] static void die_of_descriptors(void)
 {
     struct vitals vitals;
     vitals_read(&vitals);
@@ -221,7 +221,7 @@ static _Noreturn void die_of_descriptors(void)
 }
 
 /* The error arrives with the write's completion, or from the next submission if that is earlier. */
-static _Noreturn void die_of_refused_write(const struct node *node, enum status status)
+[[noreturn]] static void die_of_refused_write(const struct node *node, enum status status)
 {
     if (store_lacked_descriptors(node->store))
         die_of_descriptors();

@@ -20,7 +20,6 @@
 #ifndef CAIRN_NODE_TURN_PACE_H
 #define CAIRN_NODE_TURN_PACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A node is loaded with this many actions in flight, and then has this interval. */

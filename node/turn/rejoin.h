@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_TURN_REJOIN_H
 #define CAIRN_NODE_TURN_REJOIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -7,8 +7,6 @@
 #ifndef CAIRN_NODE_TURN_RESTORE_MARKER_H
 #define CAIRN_NODE_TURN_RESTORE_MARKER_H
 
-#include <stdbool.h>
-
 #include "cluster/base/status.h"
 
 /* Creates the marker in the data directory `data`, durably. STATUS_IO: see errno. */

@@ -19,9 +19,9 @@ const char *verdict_state_name(enum verdict_state state)
 
 const char *verdict_step_name(enum verdict_step step)
 {
-    static const char *const names[] = {
-        [STEP_START] = "start",   [STEP_REBUILD] = "rebuild", [STEP_MOVE] = "move",
-        [STEP_REMOVE] = "remove", [STEP_ADD] = "add",         [STEP_NETWORK] = "network"};
+    static const char *const names[] = {[STEP_START] = "start", [STEP_REBUILD] = "rebuild",
+                                        [STEP_MOVE] = "move",   [STEP_REMOVE] = "remove",
+                                        [STEP_ADD] = "add",     [STEP_NETWORK] = "network"};
     CHECK(step != STEP_NONE);
     return names[step];
 }

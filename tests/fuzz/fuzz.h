@@ -46,7 +46,7 @@ static inline uint64_t fuzz_number(struct fuzz_input *input, size_t bytes)
 
 /* Compilers order two reads in one initialiser, argument list or expression as they like, and a
  * seed then misses its path. The increment makes clang reject such reads (-Wunsequenced). */
-static unsigned fuzz_reads __attribute__((unused));
+[[maybe_unused]] static unsigned fuzz_reads;
 #define fuzz_u8(input)  (fuzz_reads++, (uint8_t)fuzz_number(input, 1))
 #define fuzz_u16(input) (fuzz_reads++, (uint16_t)fuzz_number(input, 2))
 #define fuzz_u64(input) (fuzz_reads++, fuzz_number(input, 8))

@@ -3,7 +3,6 @@
  * runs must dispatch and reject the same requests. Responses must be well-formed, one per request
  * and in order; a rejection must be last, be problem+json, and close the connection. */
 #include <errno.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 #include <unistd.h>
 

@@ -4,7 +4,6 @@
  *
  * Missing folders are skipped; finding no file at all is a failure. */
 #include <dirent.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -85,7 +85,7 @@ static void put_chunks(struct snapshots *snapshots, struct storing *outcome, boo
 
 /* Stores one snapshot and exits with its status. Exit handlers are skipped, because the sanitizers'
  * final checks do not work under strace. */
-static _Noreturn void store_one(const char *path, bool large)
+[[noreturn]] static void store_one(const char *path, bool large)
 {
     static struct storing outcome = {.mutex = PTHREAD_MUTEX_INITIALIZER,
                                      .changed = PTHREAD_COND_INITIALIZER};
@@ -224,7 +224,7 @@ TEST(a_snapshot_succeeds_where_sync_file_range_is_unsupported)
 }
 
 /* Logs a large entry, moves it into a table, and exits with the status. */
-static _Noreturn void write_table(const char *path)
+[[noreturn]] static void write_table(const char *path)
 {
     static const char data[4 << 20];
     struct store *store = NULL;
@@ -268,7 +268,7 @@ TEST(a_writeback_error_fails_the_flush_and_keeps_the_log)
 /* --- A log with a torn end -------------------------------------------------------------------- */
 
 /* Opens the store, writes some turns, and exits with the status. */
-static _Noreturn void write_log(const char *path, uint64_t turns)
+[[noreturn]] static void write_log(const char *path, uint64_t turns)
 {
     struct store *store = NULL;
     const struct store_settings settings = scratch_settings(path);
@@ -455,7 +455,7 @@ static bool may_trace(void)
 }
 
 /* The entry point when this program runs itself under strace. */
-static _Noreturn void be_child(const char *what, const char *path)
+[[noreturn]] static void be_child(const char *what, const char *path)
 {
     if (strcmp(what, WRITE_LOG) == 0)
         write_log(path, 20);

@@ -2,7 +2,6 @@
  *
  * No test reaches a node: CAIRN_NODE is an invalid URL, which cairnctl reports only after it has
  * accepted the command line. */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,7 +2,6 @@
  * kill. Uses real processes, sockets and files, and port 0 throughout. */
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,5 @@
 /* Delivery of peer messages: which are accepted, when, and from whom. The other node is a bare
  * connection and listener, which send exactly what a test specifies. */
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <stdlib.h>

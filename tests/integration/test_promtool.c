@@ -1,6 +1,5 @@
 /* Validates /metrics with promtool, from build/tools or the PATH. Skipped without it, but ./dev
  * test always provides it. */
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/wait.h>

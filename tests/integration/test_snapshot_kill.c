@@ -62,7 +62,7 @@ static bool ends_with(const char *name, const char *ending)
 /* Reads the pending inotify events. Returns true if one is the awaited moment. */
 static bool has_come(const struct killer *killer)
 {
-    _Alignas(struct inotify_event) char bytes[4096];
+    alignas(struct inotify_event) char bytes[4096];
     const ssize_t got = read(killer->watch, bytes, sizeof bytes);
     for (ssize_t at = 0; at < got;) {
         struct inotify_event event;

@@ -3,7 +3,6 @@
 #ifndef CAIRN_TESTS_LIB_FAKE_NODE_H
 #define CAIRN_TESTS_LIB_FAKE_NODE_H
 
-#include <stdbool.h>
 #include <sys/types.h>
 
 #include <event2/event.h>

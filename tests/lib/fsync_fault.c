@@ -8,7 +8,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-static _Thread_local char pattern[PATH_MAX];
+static thread_local char pattern[PATH_MAX];
 
 void fsync_fault_set(const char *format, ...)
 {

@@ -6,7 +6,6 @@
 #define CAIRN_TESTS_LIB_METRICS_PAGE_H
 
 #include <math.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -6,7 +6,6 @@
 #ifndef CAIRN_TESTS_LIB_PROCESS_H
 #define CAIRN_TESTS_LIB_PROCESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/types.h>
 

@@ -5,7 +5,6 @@
 #ifndef CAIRN_TESTS_LIB_PROCESS_AGED_H
 #define CAIRN_TESTS_LIB_PROCESS_AGED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "tests/lib/process_fleet.h"

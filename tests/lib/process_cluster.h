@@ -6,7 +6,6 @@
 #ifndef CAIRN_TESTS_LIB_PROCESS_CLUSTER_H
 #define CAIRN_TESTS_LIB_PROCESS_CLUSTER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_TESTS_LIB_PROCESS_LOAD_H
 #define CAIRN_TESTS_LIB_PROCESS_LOAD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

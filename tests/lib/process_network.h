@@ -5,8 +5,6 @@
 #ifndef CAIRN_TESTS_LIB_PROCESS_NETWORK_H
 #define CAIRN_TESTS_LIB_PROCESS_NETWORK_H
 
-#include <stdbool.h>
-
 /* Creates a namespace with loopback up, and enters it. Returns -1 if that is not permitted. */
 int network_new(void);
 

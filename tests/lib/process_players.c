@@ -134,8 +134,8 @@ size_t players_write_claim(const struct player *player, const struct claim *clai
 
 /* --- Responses -------------------------------------------------------------------------------- */
 
-_Noreturn void players_fail(const struct player *player, uint32_t seq, const char *what,
-                            const json_t *got)
+[[noreturn]] void players_fail(const struct player *player, uint32_t seq, const char *what,
+                               const json_t *got)
 {
     char *text = got != NULL ? json_dumps(got, JSON_ENCODE_ANY | JSON_COMPACT) : NULL;
     fail_msg("player %s, seq %u: %s; got %s", player->id, seq, what,

@@ -11,7 +11,6 @@
 #define CAIRN_TESTS_LIB_PROCESS_PLAYERS_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -79,8 +78,8 @@ bool players_check_result(struct players *players, uint32_t player, uint32_t cla
                           const json_t *result);
 
 /* Fails the test and prints `got`. `seq` is 0 if no single claim is at fault. */
-_Noreturn void players_fail(const struct player *player, uint32_t seq, const char *what,
-                            const json_t *got);
+[[noreturn]] void players_fail(const struct player *player, uint32_t seq, const char *what,
+                               const json_t *got);
 
 /* Returns a member that is a number or a string of digits; fails if it is missing. */
 uint64_t json_u64(const json_t *object, const char *name);

@@ -20,7 +20,7 @@ static inline struct file_info sample_file(uint32_t number, uint32_t bytes)
  * large for a file. */
 static inline const uint8_t *sample_content(const struct file_info *info)
 {
-    static _Thread_local uint8_t content[FILE_BYTES_MAX + FILE_HASH_BYTES];
+    static thread_local uint8_t content[FILE_BYTES_MAX + FILE_HASH_BYTES];
     for (uint32_t at = 0; at < info->bytes; at += FILE_HASH_BYTES) {
         memcpy(content + at, info->hash.bytes, FILE_HASH_BYTES);
         memcpy(content + at, &at, sizeof at);

@@ -15,7 +15,6 @@
 
 #include <setjmp.h>
 #include <stdarg.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -75,6 +74,6 @@ extern struct test_fixture test_fixture, test_group_fixture;
 #define TEST_DEFINE(name, fixture, condition)                                                      \
     static void name(void **state);                                                                \
     TEST_REGISTER(name, name, fixture, condition);                                                 \
-    static void name(void **state __attribute__((unused)))
+    static void name([[maybe_unused]] void **state)
 
 #endif

@@ -2,8 +2,9 @@
 
     test_podman.py FOLDER EARLIER    FOLDER: for trees of tests/package/tree; EARLIER: the latest release's packages
 
-The base image is a bare tree of Debian 13, so that no registry is needed. Podman keeps its state in a temporary folder.
-Only installations use this machine's network. Nodes run in a network namespace of the test."""
+The base images are a bare tree of Debian 13, with and without micromamba, so that no registry is needed. Podman keeps
+its state in a temporary folder. Only installations use this machine's network. Nodes run in a network namespace of the
+test."""
 
 import os
 import re
@@ -74,8 +75,8 @@ def own_network() -> Iterator[None]:
 
 @fixture
 def laptop(stack: ExitStack, folder: str) -> Laptop:
-    if os.getuid() != 0 or not (podman := shutil.which("podman")):
-        skip("this needs root, and podman from ./dev install")
+    if os.getuid() != 0 or not (podman := shutil.which("podman")) or not (mamba := shutil.which("micromamba")):
+        skip("this needs root, micromamba, and podman from ./dev install")
     made = Laptop(Path(folder))
     made.folder.chmod(0o755)
     (made.folder / "bin").mkdir()
@@ -94,9 +95,10 @@ def laptop(stack: ExitStack, folder: str) -> Laptop:
     stack.callback(made.type, "podman rm --all --force --time 0; podman rmi --all --force; umount ~/storage/* || true")
     subprocess.run([SOURCE / "tests/package/tree", FOLDER / "trixie", "trixie"], check=True)
     # This machine may reach its mirrors through a proxy with a certificate of its own.
-    made.type(f"tar -cC {FOLDER}/trixie/bare . -C / usr/local/share/ca-certificates |"
-              " podman import - debian:trixie\n"
-              "podman tag debian:trixie debian:trixie-slim")
+    bare = f"tar -cC {FOLDER}/trixie/bare . -C / usr/local/share/ca-certificates"
+    made.type(f"{bare} | podman import - debian:trixie-slim\n"
+              f"{bare} -C {Path(mamba).resolve().parent} --transform s,^micromamba,usr/bin/micromamba, micromamba |"
+              " podman import --change USER=nobody - mambaorg/micromamba:2-debian13")
     return made
 
 

@@ -8,7 +8,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_EPOCHS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

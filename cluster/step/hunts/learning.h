@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_LEARNING_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -20,7 +20,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ORGANISER_LIMITS_H
 #define CAIRN_CLUSTER_STEP_HUNTS_ORGANISER_LIMITS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/system/system_state.h"

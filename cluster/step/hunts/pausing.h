@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 #define CAIRN_CLUSTER_STEP_HUNTS_PAUSING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

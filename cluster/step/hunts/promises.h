@@ -17,7 +17,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_PROMISES_H
 #define CAIRN_CLUSTER_STEP_HUNTS_PROMISES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -22,7 +22,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 #define CAIRN_CLUSTER_STEP_HUNTS_ROLLOUT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -14,15 +14,15 @@
  * replicas and are pulled later (exchange.c). */
 #define LEDGER_BYTES_SHARED ((size_t)64 << 20)
 #define LEDGER_BYTES_RANGE  ((size_t)4 << 20)
-_Static_assert(GIVEN_MAX * sizeof(struct ledger_reaction) < LEDGER_BYTES_RANGE,
-               "the reactions of an epoch fit");
+static_assert(GIVEN_MAX * sizeof(struct ledger_reaction) < LEDGER_BYTES_RANGE,
+              "the reactions of an epoch fit");
 
 /* The budget for the ledgers that a range retains until all ranges have settled them: its share of
  * BACKLOG_BYTES_ALL, but between LEDGER_BYTES_RANGE and BACKLOG_BYTES_RANGE_MAX. */
 #define BACKLOG_BYTES_ALL       ((size_t)256 << 20)
 #define BACKLOG_BYTES_RANGE_MAX ((size_t)64 << 20)
-_Static_assert(SUPPLY_MAX * sizeof(struct ledger_claim) < BACKLOG_BYTES_RANGE_MAX,
-               "a single range can award the largest supply in one epoch");
+static_assert(SUPPLY_MAX * sizeof(struct ledger_claim) < BACKLOG_BYTES_RANGE_MAX,
+              "a single range can award the largest supply in one epoch");
 
 /* A full budget is logged at most this often. */
 #define NOTE_MS 60000

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 #define CAIRN_CLUSTER_STEP_HUNTS_SETTLE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

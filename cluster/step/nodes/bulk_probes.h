@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_BULK_PROBES_H
 #define CAIRN_CLUSTER_STEP_NODES_BULK_PROBES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

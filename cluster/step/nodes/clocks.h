@@ -13,7 +13,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_CLOCKS_H
 #define CAIRN_CLUSTER_STEP_NODES_CLOCKS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/members/skew.h"

@@ -337,7 +337,7 @@ static void mark(const struct cluster *cluster, uint64_t a, uint64_t b, uint64_t
 
 void cluster_broken_links(const struct cluster *cluster, uint64_t ret_rows[NODES_MAX])
 {
-    _Static_assert(NODES_MAX <= 64, "a row has a bit for each member");
+    static_assert(NODES_MAX <= 64, "a row has a bit for each member");
     memset(ret_rows, 0, NODES_MAX * sizeof *ret_rows);
     for (uint32_t i = 0; i < cluster->links.count; i++) {
         const struct node_link *link = &cluster->links.list[i];

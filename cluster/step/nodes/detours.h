@@ -17,7 +17,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_DETOURS_H
 #define CAIRN_CLUSTER_STEP_NODES_DETOURS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/cluster.h"

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_HEALTH_H
 #define CAIRN_CLUSTER_STEP_NODES_HEALTH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/raft/replica_set.h"

@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_INQUIRY_H
 #define CAIRN_CLUSTER_STEP_NODES_INQUIRY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/step/nodes/start.h"

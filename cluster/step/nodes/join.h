@@ -12,7 +12,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_JOIN_H
 #define CAIRN_CLUSTER_STEP_NODES_JOIN_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 #define CAIRN_CLUSTER_STEP_NODES_LAST_ADDRESSES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

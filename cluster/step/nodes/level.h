@@ -19,7 +19,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 #define CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -11,7 +11,7 @@
 
 #define SEARCH_MS 1000
 
-_Static_assert(LINKS_MAX > NODES_MAX, "a full table has a link to a non-member");
+static_assert(LINKS_MAX > NODES_MAX, "a full table has a link to a non-member");
 
 static bool is_member(const struct cluster *cluster, uint64_t node)
 {

@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 #define CAIRN_CLUSTER_STEP_NODES_MEMBER_STATES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

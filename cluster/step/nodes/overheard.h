@@ -8,7 +8,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_OVERHEARD_H
 #define CAIRN_CLUSTER_STEP_NODES_OVERHEARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

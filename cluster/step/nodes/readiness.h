@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_READINESS_H
 #define CAIRN_CLUSTER_STEP_NODES_READINESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

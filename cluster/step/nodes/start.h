@@ -41,7 +41,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_START_H
 #define CAIRN_CLUSTER_STEP_NODES_START_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

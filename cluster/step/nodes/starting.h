@@ -5,7 +5,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_STARTING_H
 #define CAIRN_CLUSTER_STEP_NODES_STARTING_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_CHANGES_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_CHANGES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/raft/tail.h"

@@ -10,7 +10,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -15,7 +15,6 @@
 #ifndef CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
 #define CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/step/nodes/start.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/epochs/global_board.h"

@@ -8,7 +8,7 @@
 #include "cluster/step/reads/query_merge.h"
 #include "cluster/step/state.h"
 
-_Static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
+static_assert(LIST_TREASURES_MAX >= TREASURE_NUMBERS_MAX, "a single row always fits");
 
 size_t lines_bytes(uint32_t capacity)
 {
@@ -110,7 +110,7 @@ struct list_answer lines_page(const struct lines *lines, uint32_t limit)
 
 /* The limit on records scanned per response, so that a scan takes under a millisecond. */
 #define LOOKS_MAX (UINT32_C(1) << 16)
-_Static_assert(LOOKS_MAX >= RANGES_MAX, "each range scans at least one record");
+static_assert(LOOKS_MAX >= RANGES_MAX, "each range scans at least one record");
 
 static const struct engine *engine_of(const struct cluster *cluster, uint32_t range)
 {

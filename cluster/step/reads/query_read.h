@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 #define CAIRN_CLUSTER_STEP_READS_QUERY_READ_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/query_message.h"

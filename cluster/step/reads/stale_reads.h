@@ -7,7 +7,6 @@
 #ifndef CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 #define CAIRN_CLUSTER_STEP_READS_STALE_READS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_APPLY_BUDGET_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_APPLY_BUDGET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

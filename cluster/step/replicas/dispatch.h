@@ -9,7 +9,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_DISPATCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/range_set.h"

@@ -12,8 +12,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_GROW_H
 
-#include <stdbool.h>
-
 #include "cluster/base/status.h"
 #include "cluster/raft/group.h"
 

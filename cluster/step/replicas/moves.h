@@ -14,7 +14,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_MOVES_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_MOVES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/step/replicas/replicas.h"

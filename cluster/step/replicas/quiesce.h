@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_QUIESCE_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_QUIESCE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

@@ -2,7 +2,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REPLICAS_REPLICAS_H
 #define CAIRN_CLUSTER_STEP_REPLICAS_REPLICAS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/hunt/engine_desk.h"

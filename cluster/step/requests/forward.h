@@ -15,7 +15,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_FORWARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/bounds.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_HUNT_NUMBERS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_HUNT_NUMBERS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/range_set.h"

@@ -15,7 +15,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_HUNT_SHARES_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_HUNT_SHARES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/values/action.h"

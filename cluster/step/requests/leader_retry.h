@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LEADER_RETRY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

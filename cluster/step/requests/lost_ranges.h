@@ -8,7 +8,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_LOST_RANGES_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_LOST_RANGES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/range_set.h"

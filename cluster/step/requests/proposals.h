@@ -12,7 +12,6 @@
 #ifndef CAIRN_CLUSTER_STEP_REQUESTS_PROPOSALS_H
 #define CAIRN_CLUSTER_STEP_REQUESTS_PROPOSALS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

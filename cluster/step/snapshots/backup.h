@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_BACKUP_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct cluster;

@@ -19,7 +19,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_PURGE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/step/snapshots/snapshot_policy.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_FILE_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_FILE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -6,7 +6,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_RECV_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

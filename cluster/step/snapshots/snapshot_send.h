@@ -14,7 +14,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOT_SEND_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/raft/group_base.h"

@@ -4,7 +4,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_SNAPSHOTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/snapshot/snapshot.h"

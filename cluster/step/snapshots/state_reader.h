@@ -3,7 +3,6 @@
 #ifndef CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_READER_H
 #define CAIRN_CLUSTER_STEP_SNAPSHOTS_STATE_READER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/status.h"

@@ -1,6 +1,5 @@
 #include "node/routes/cache/page_cache.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 
 #include "cluster/base/check.h"

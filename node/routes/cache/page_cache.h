@@ -6,7 +6,6 @@
 #ifndef CAIRN_NODE_ROUTES_CACHE_PAGE_CACHE_H
 #define CAIRN_NODE_ROUTES_CACHE_PAGE_CACHE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

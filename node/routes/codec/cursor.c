@@ -1,6 +1,5 @@
 #include "node/routes/codec/cursor.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 
@@ -21,7 +20,7 @@
 #define FIELDS_MAX     6
 #define RAW_BYTES_MAX  24
 #define BASE64         sodium_base64_VARIANT_URLSAFE_NO_PADDING
-_Static_assert(RANGES_MAX <= UINT16_MAX, "a range's number fits");
+static_assert(RANGES_MAX <= UINT16_MAX, "a range's number fits");
 
 struct cursor_layout {
     size_t text_bytes;          /* including the NUL */

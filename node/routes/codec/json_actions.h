@@ -17,7 +17,6 @@
 #ifndef CAIRN_NODE_ROUTES_CODEC_JSON_ACTIONS_H
 #define CAIRN_NODE_ROUTES_CODEC_JSON_ACTIONS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_ROUTES_CODEC_JSON_BODY_H
 #define CAIRN_NODE_ROUTES_CODEC_JSON_BODY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include <jansson.h>

@@ -7,8 +7,8 @@
 #include "node/base/json_scan.h"
 #include "node/routes/codec/json_members.h"
 
-_Static_assert(JSON_SCAN_VALUES_MAX >= 4 + (1 + JSON_MEMBERS_MAX) * ACTIONS_PER_REQUEST_MAX,
-               "the root, its three members, and the most claims, each with all members");
+static_assert(JSON_SCAN_VALUES_MAX >= 4 + (1 + JSON_MEMBERS_MAX) * ACTIONS_PER_REQUEST_MAX,
+              "the root, its three members, and the most claims, each with all members");
 
 /* Puts each member at its name's index in `values`, which must be all NULL. Returns false for an
  * unknown or repeated member, or if it is not an object. */

@@ -5,7 +5,6 @@
 #ifndef CAIRN_NODE_ROUTES_CODEC_JSON_FAST_H
 #define CAIRN_NODE_ROUTES_CODEC_JSON_FAST_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

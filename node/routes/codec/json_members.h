@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_ROUTES_CODEC_JSON_MEMBERS_H
 #define CAIRN_NODE_ROUTES_CODEC_JSON_MEMBERS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #include "cluster/values/action.h"

@@ -12,7 +12,7 @@
 #include "proto/player_token.h"
 #include "proto/typed_code.h"
 
-_Static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
+static_assert(ROUTES_LIMIT_MAX <= QUERY_LIMIT_MAX, "a page fits in one query");
 
 struct awards_read {
     uint16_t hunt;

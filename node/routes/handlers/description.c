@@ -3,6 +3,11 @@
 #include "node/routes/handlers/handlers.h"
 #include "node/routes/handlers/openapi_file.h"
 
+const unsigned char description[] = {
+#embed "../openapi.yaml"
+};
+const size_t description_bytes = sizeof description;
+
 void routes_get_description(const struct call *call)
 {
     routes_reply_body(call->request,

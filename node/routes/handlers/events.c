@@ -225,7 +225,7 @@ static bool can_name_all(const struct hunt *hunt, const struct events_answer *an
 /* Space in a request's head for everything but the cursor. */
 #define HEAD_RESERVE_BYTES 2048
 
-_Static_assert(EVENT_CURSOR_BYTES <= HTTP_PARAMETER_VALUE_BYTES, "a cursor must fit into a query");
+static_assert(EVENT_CURSOR_BYTES <= HTTP_PARAMETER_VALUE_BYTES, "a cursor must fit into a query");
 
 /* Advances `cursor`, as far as every node can read it and the reader's request can carry it. */
 static void advance_cursor(struct event_cursor *cursor, const struct routes *routes,

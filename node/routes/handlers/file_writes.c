@@ -19,7 +19,7 @@
 #include "node/routes/request/reading.h"
 #include "node/routes/request/throttling.h"
 
-_Static_assert(crypto_hash_sha256_BYTES == FILE_HASH_BYTES, "files are named by SHA-256");
+static_assert(crypto_hash_sha256_BYTES == FILE_HASH_BYTES, "files are named by SHA-256");
 
 /* A PUT or DELETE whose request is valid. */
 struct file_change {

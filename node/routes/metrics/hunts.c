@@ -39,8 +39,8 @@ static const struct {
 };
 
 /* Each hunt takes at most a name, a label and a number in every family. */
-_Static_assert(HUNTS_MAX *HUNT_METRICS * (30 + 10 + NAME_LENGTH_MAX + 22) <= METRICS_TEXT_BYTES / 2,
-               "the other metrics take less than half of the page");
+static_assert(HUNTS_MAX * HUNT_METRICS * (30 + 10 + NAME_LENGTH_MAX + 22) <= METRICS_TEXT_BYTES / 2,
+              "the other metrics take less than half of the page");
 
 /* The metrics are public, and must reveal neither an unlisted hunt nor a frozen one's progress. */
 static bool is_shown(const struct call *call, const struct hunt *hunt)

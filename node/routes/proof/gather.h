@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_ROUTES_PROOF_GATHER_H
 #define CAIRN_NODE_ROUTES_PROOF_GATHER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/query.h"

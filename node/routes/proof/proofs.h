@@ -8,7 +8,6 @@
 #ifndef CAIRN_NODE_ROUTES_PROOF_PROOFS_H
 #define CAIRN_NODE_ROUTES_PROOF_PROOFS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "proto/proof_list.h"

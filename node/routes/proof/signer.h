@@ -5,8 +5,6 @@
 #ifndef CAIRN_NODE_ROUTES_PROOF_SIGNER_H
 #define CAIRN_NODE_ROUTES_PROOF_SIGNER_H
 
-#include <stdbool.h>
-
 #include "proto/proof_list.h"
 
 struct event_base;

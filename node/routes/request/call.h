@@ -4,7 +4,6 @@
 #define CAIRN_NODE_ROUTES_REQUEST_CALL_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_FORWARD_INTERNAL_H
 #define CAIRN_NODE_ROUTES_REQUEST_FORWARD_INTERNAL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/queue.h>
 

@@ -9,7 +9,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_HELD_RESPONSES_H
 #define CAIRN_NODE_ROUTES_REQUEST_HELD_RESPONSES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -15,7 +15,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 #define CAIRN_NODE_ROUTES_REQUEST_METHOD_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -13,7 +13,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_SHARES_H
 #define CAIRN_NODE_ROUTES_REQUEST_SHARES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -7,7 +7,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_TOKEN_BUDGET_H
 #define CAIRN_NODE_ROUTES_REQUEST_TOKEN_BUDGET_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "node/http/http_caller.h"

@@ -3,7 +3,6 @@
 #ifndef CAIRN_NODE_ROUTES_REQUEST_WIRE_H
 #define CAIRN_NODE_ROUTES_REQUEST_WIRE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

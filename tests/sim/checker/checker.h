@@ -10,7 +10,6 @@
 #ifndef CAIRN_TESTS_SIM_CHECKER_CHECKER_H
 #define CAIRN_TESTS_SIM_CHECKER_CHECKER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CHECKER_NEVER UINT64_MAX

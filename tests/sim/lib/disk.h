@@ -9,7 +9,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_DISK_H
 #define CAIRN_TESTS_SIM_LIB_DISK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_GENERATE_H
 #define CAIRN_TESTS_SIM_LIB_GENERATE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/ids.h"

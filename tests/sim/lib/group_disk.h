@@ -5,7 +5,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_GROUP_DISK_H
 #define CAIRN_TESTS_SIM_LIB_GROUP_DISK_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/values/effects.h"

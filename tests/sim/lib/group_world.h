@@ -10,7 +10,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_GROUP_WORLD_H
 #define CAIRN_TESTS_SIM_LIB_GROUP_WORLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/rng.h"

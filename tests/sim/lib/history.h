@@ -76,8 +76,8 @@ struct history {
 
 #define HISTORY_EXPECT(history, condition)                                                         \
     ((condition) ? (void)0 : history_fail(history, __FILE__, __LINE__, #condition))
-_Noreturn void history_fail(const struct history *history, const char *file, int line,
-                            const char *what);
+[[noreturn]] void history_fail(const struct history *history, const char *file, int line,
+                               const char *what);
 
 /* Founds a cluster whose size and settings follow from the seed, and lets all nodes join. */
 struct history *history_new(uint64_t seed);

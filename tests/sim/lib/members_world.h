@@ -13,7 +13,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_MEMBERS_WORLD_H
 #define CAIRN_TESTS_SIM_LIB_MEMBERS_WORLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/base/arena.h"

@@ -11,7 +11,6 @@
 #ifndef CAIRN_TESTS_SIM_LIB_SIM_H
 #define CAIRN_TESTS_SIM_LIB_SIM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/cluster.h"

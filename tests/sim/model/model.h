@@ -17,7 +17,6 @@
 #ifndef CAIRN_TESTS_SIM_MODEL_MODEL_H
 #define CAIRN_TESTS_SIM_MODEL_MODEL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

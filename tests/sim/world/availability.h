@@ -3,7 +3,6 @@
 #ifndef CAIRN_TESTS_SIM_WORLD_AVAILABILITY_H
 #define CAIRN_TESTS_SIM_WORLD_AVAILABILITY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The table's columns. */

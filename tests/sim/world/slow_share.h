@@ -3,7 +3,6 @@
 #ifndef CAIRN_TESTS_SIM_WORLD_SLOW_SHARE_H
 #define CAIRN_TESTS_SIM_WORLD_SLOW_SHARE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The recorded share of slow seeds; docs/figures.md has the measurement. */

@@ -13,7 +13,6 @@
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #include "cluster/values/action.h"

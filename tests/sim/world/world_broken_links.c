@@ -85,7 +85,7 @@ static void break_link(struct world *world, uint32_t a, uint32_t b)
     const bool one_way = fault.heals || rng_chance(&lasting->rng, 1, 3);
     if (a == b || is_faulty(world, a, b))
         return;
-    lasting->links[a][b] = fault;
+    world->lasting.links[a][b] = fault;
     if (!all_have_ways(world)) {
         lasting->links[a][b] = (struct link_fault){0};
         return;

@@ -107,7 +107,7 @@ struct player_id call_new_player(struct world *world, uint32_t range)
     struct player_id player;
     do {
         const uint64_t halves[2] = {world->options.seed, ++world->players_made};
-        _Static_assert(sizeof halves == sizeof player.bytes, "an id has 16 bytes");
+        static_assert(sizeof halves == sizeof player.bytes, "an id has 16 bytes");
         memcpy(player.bytes, halves, sizeof halves);
     } while (hash_range(hash_player(&player), world->settings.ranges) != range);
     return player;

@@ -21,7 +21,7 @@
 #define RECENT      200 /* the results among which the organiser looks */
 #define STAMPEDE    (3 * REQUEST_ACTIONS_MAX)
 
-_Static_assert(STAMPEDE > SOLD_OUT_KEPT_MAX, "a range cannot keep them all");
+static_assert(STAMPEDE > SOLD_OUT_KEPT_MAX, "a range cannot keep them all");
 
 struct finder_listing {
     struct model_prize prize;

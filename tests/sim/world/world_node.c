@@ -110,7 +110,7 @@ static void carry_out_one(struct world *world, struct node *node, const struct e
         break;
     case EFFECT_APPEND:
         versions_appended(world, node, effect);
-        __attribute__((fallthrough));
+        [[fallthrough]];
     case EFFECT_HARD_STATE:
     case EFFECT_TRUNCATE:
     case EFFECT_COMPACT:

@@ -157,7 +157,7 @@ bool photos_answered(struct world *world, const struct effect *effect)
     if (effect->queried.request_id != REQUEST_IDS + photos->requests)
         return effect->queried.request_id > REQUEST_IDS;
     photos->next_us = world->now_us + (reply->status != STATUS_OK ? EVERY_US
-                                       : world->quiet             ? 1
+                                       : world->quiet ? 1
                                                       : rng_between(&photos->rng, 1, 2 * PAGE_US));
     if (reply->status != STATUS_OK)
         return true;

@@ -7,7 +7,6 @@
 #ifndef CAIRN_TESTS_SIM_WORLD_WORLD_PLAY_H
 #define CAIRN_TESTS_SIM_WORLD_WORLD_PLAY_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -544,9 +544,9 @@ TEST(a_result_omits_inapplicable_fields_and_the_rest_round_trips)
 
 TEST(how_has_the_numbers_of_the_schema_and_reads_back)
 {
-    static const char *const names[HOW_COUNT] = {
-        "HOW_UNSPECIFIED", [HOW_SKIPPED] = "SKIPPED", [HOW_FAILED] = "FAILED",
-        [HOW_GRANTED] = "GRANTED"};
+    static const char *const names[HOW_COUNT] = {"HOW_UNSPECIFIED", [HOW_SKIPPED] = "SKIPPED",
+                                                 [HOW_FAILED] = "FAILED",
+                                                 [HOW_GRANTED] = "GRANTED"};
     for (int how = 0; how < HOW_COUNT; how++) {
         const struct result found = {.outcome = OUTCOME_FOUND, .how = (uint8_t)how};
         struct actions_results read;

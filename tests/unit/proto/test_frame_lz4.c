@@ -1,5 +1,4 @@
 /* tests/unit/proto/test_frame_lz4.c -- Untrusted LZ4 frames are decoded only if they fit. */
-#include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
 

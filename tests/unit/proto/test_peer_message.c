@@ -9,7 +9,7 @@
 #include "proto/peer_message.h"
 #include "tests/lib/test.h"
 
-static uint8_t blob[64] = "eight by eight bytes that nobody looks into, but which must come";
+static uint8_t blob[64] = "eight by eight bytes that nobody looks into, but that must come";
 
 static const struct log_entry entries[] = {
     {.term = 7, .type = ENTRY_COMMAND, .data = blob, .bytes = 16},

@@ -1,6 +1,5 @@
 /* tests/unit/cluster/base/test_arena.c -- Arena memory is aligned, stable until the reset, and
  * reused between turns. */
-#include <stdalign.h>
 #include <string.h>
 
 #include "cluster/base/arena.h"

@@ -1,6 +1,5 @@
 /* tests/unit/cluster/base/test_cut.c -- A cut returns an array's original contents, whatever
  * changes meanwhile. */
-#include <stdbool.h>
 #include <string.h>
 
 #include "cluster/base/cut.h"

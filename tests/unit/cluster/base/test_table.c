@@ -1,6 +1,5 @@
 /* tests/unit/cluster/base/test_table.c -- The index must find every number again, whatever the
  * hashes. */
-#include <stdbool.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/base/table.h"

@@ -107,8 +107,11 @@ static void assert_limit(const struct limit *limit, uint32_t value, bool good)
 
 TEST(every_number_is_held_to_its_limits)
 {
-#define HUNT(field, member, ...)     {field, offsetof(struct definition, member), false, __VA_ARGS__}
-#define TREASURE(field, member, ...) {field, offsetof(struct treasure, member), true, __VA_ARGS__}
+#define HUNT(field, member, ...) {field, offsetof(struct definition, member), false, __VA_ARGS__}
+#define TREASURE(field, member, ...)                                                               \
+    {                                                                                              \
+        field, offsetof(struct treasure, member), true, __VA_ARGS__                                \
+    }
     static const struct limit limits[] = {
         HUNT("claim_ttl_ms", claim_ttl_ms, 0, CLAIM_TTL_MS_MAX, true),
         HUNT("clock_tolerance_ms", clock_tolerance_ms, 0, CLOCK_TOLERANCE_MS_MAX, true),

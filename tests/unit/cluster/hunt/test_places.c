@@ -1,6 +1,5 @@
 /* tests/unit/cluster/hunt/test_places.c -- The spatial index finds the same treasures as a full
  * scan, wherever they are. */
-#include <stdbool.h>
 
 #include "cluster/base/rng.h"
 #include "cluster/hunt/places.h"

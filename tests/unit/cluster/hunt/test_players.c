@@ -1,5 +1,4 @@
 /* tests/unit/cluster/hunt/test_players.c -- A range's player records, and the cost of lookups. */
-#include <stdbool.h>
 #include <string.h>
 
 #include "cluster/base/hash.h"

@@ -151,7 +151,7 @@ TEST(long_choices_are_distinguished_and_cost_once)
 }
 
 #define LONGEST "The longest answer that is logged whole has sixty-four bytes: 64"
-_Static_assert(sizeof LONGEST - 1 == ANSWER_TEXT_BYTES_MAX, "one more byte would be cut");
+static_assert(sizeof LONGEST - 1 == ANSWER_TEXT_BYTES_MAX, "one more byte would be cut");
 
 TEST(a_text_that_only_begins_with_a_choice_is_no_choice)
 {

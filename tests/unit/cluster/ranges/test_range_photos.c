@@ -9,7 +9,7 @@
 /* Times are in seconds from the start of the first epoch. */
 #define DAY_S        86400
 #define FIRST_HOUR_S 2800
-_Static_assert((START_US / 1000000 + FIRST_HOUR_S) % 3600 == 0, "an hour begins then");
+static_assert((START_US / 1000000 + FIRST_HOUR_S) % 3600 == 0, "an hour begins then");
 
 static struct range_fixture range;
 static uint32_t level;

@@ -1329,7 +1329,7 @@ static atomic_bool handshakes_may_run;
 /* On a handshake thread, of which each worker has one. */
 static void note_handshake(const SSL *session, int where, int value)
 {
-    static _Thread_local unsigned position;
+    static thread_local unsigned position;
     struct sockaddr_in peer = {0};
     socklen_t bytes = sizeof peer;
     (void)value;

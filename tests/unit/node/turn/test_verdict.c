@@ -316,20 +316,13 @@ TEST(nodes_are_to_be_added_only_while_copies_are_missing)
 TEST(only_alarms_about_service_or_redundancy_change_the_state)
 {
     static const enum alarm_kind notes[] = {
-        ALARM_SLOW_PINGS,
-        ALARM_MOVES,
-        ALARM_UNSYNCHRONISED,
-        ALARM_CLOCK_SET,
-        ALARM_JOINING,
-        ALARM_CAPACITY_LOW,
-        ALARM_FEW_RANGES,
-        ALARM_CERTIFICATE,
-        ALARM_MEMORY,
-        ALARM_DISK_SLOW,
-        ALARM_ZONE_QUORUM,
-        ALARM_PHOTOS_MISSING,
-        ALARM_PHOTOS_UNKNOWN,
-        ALARM_PHOTO_STORE_VERSIONED,
+        ALARM_SLOW_PINGS,     ALARM_MOVES,
+        ALARM_UNSYNCHRONISED, ALARM_CLOCK_SET,
+        ALARM_JOINING,        ALARM_CAPACITY_LOW,
+        ALARM_FEW_RANGES,     ALARM_CERTIFICATE,
+        ALARM_MEMORY,         ALARM_DISK_SLOW,
+        ALARM_ZONE_QUORUM,    ALARM_PHOTOS_MISSING,
+        ALARM_PHOTOS_UNKNOWN, ALARM_PHOTO_STORE_VERSIONED,
     };
     for (enum alarm_kind kind = 0; kind < ALARM_COUNT; kind++) {
         bool is_note = false;

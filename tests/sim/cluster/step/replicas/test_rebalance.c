@@ -100,7 +100,7 @@ TEST_FIXTURE(NULL, scenario_end);
 TEST(small_ranges_move_together_up_to_the_limit)
 {
     enum { RANGES = 150 };
-    _Static_assert(RANGES > PLAN_MOVES_MAX, "the limit is reached");
+    static_assert(RANGES > PLAN_MOVES_MAX, "the limit is reached");
     begin(RANGES, 0);
     const uint64_t before = placement()->next_number;
     grow();
