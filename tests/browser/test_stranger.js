@@ -103,7 +103,7 @@ async function atHome(stage) {
   await phone.goto(site);
   await phone.getByRole("link", { name: /^Play: The Treasure/ }).tap();
   await press(phone, "Let's go");
-  await phone.getByRole("button", { name: "Check answer" }).waitFor();
+  await phone.getByRole("button", { name: "Stations" }).waitFor();
 
   await cluster.dev("kill", "n1");
   await scoreMore(phone);
