@@ -50,7 +50,7 @@ async function awaitVersion(node, hunt) {
 function isOnDisk({ folder, name }, text) {
   const files = readdirSync(joinPath(folder, name), { recursive: true, withFileTypes: true });
   try {
-    return files.some((file) => file.isFile() && readFileSync(joinPath(file.path, file.name)).includes(text));
+    return files.some((file) => file.isFile() && readFileSync(joinPath(file.parentPath, file.name)).includes(text));
   } catch (error) {
     if (error.code !== "ENOENT") throw error;
     return isOnDisk({ folder, name }, text);
