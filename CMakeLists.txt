@@ -154,8 +154,7 @@ target_compile_options(cairn_flags INTERFACE "$<${CAIRN_LTO}:-flto=auto;-ffat-lt
 if(CAIRN_SANITIZE)
     add_compile_options(-O${CAIRN_SANITIZE_OPTIMISE} -g1)
     target_compile_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" -fno-sanitize-recover=all)
-    # The system's shared runtime may be that of an older gcc.
-    target_link_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}" "$<$<C_COMPILER_ID:GNU>:-static-libtsan>")
+    target_link_options(cairn_flags INTERFACE "-fsanitize=${CAIRN_SANITIZE}")
 endif()
 
 # The core and the codecs are plain C23; whatever touches the machine gets its interfaces.

@@ -15,8 +15,8 @@ CHAOS_PACKAGES=(python3 iproute2 nftables iptables libfaketime strace e2fsprogs 
 
 # libcyaml-dev builds the first release, which the tests upgrade. redis-tools contains the server
 # too, and unlike redis-server does not start it. node-typescript is an old compiler, for the client.
-TEST_PACKAGES=(ccache clang-22 libclang-rt-22-dev lld curl libcyaml-dev libjemalloc2 protobuf-compiler node-typescript
-    python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
+TEST_PACKAGES=(ccache clang-22 libclang-rt-22-dev llvm-22 lld curl libcyaml-dev libjemalloc2 protobuf-compiler
+    node-typescript python3-jsonschema python3-lz4 python3-protobuf python3-cryptography
     python3-pip python3-setuptools python3-wheel protoc-gen-go
     chromium-headless-shell poppler-utils openssl lua5.1 redis-tools age imagemagick)
 
