@@ -104,7 +104,7 @@ static void consume_reactions(struct range_ledger_lists *lists, struct arena *ar
     const uint32_t most = lists->reaction_count - lists->reaction_at;
     struct ledger_reaction *reactions =
         most > 0 ? arena_alloc(arena, most * sizeof *reactions) : NULL;
-    while (lists->reaction_at < lists->reaction_count &&
+    while (reactions != NULL && lists->reaction_at < lists->reaction_count &&
            lists->reactions[lists->reaction_at].hunt == hunt->hunt) {
         const struct engine_reaction *given = &lists->reactions[lists->reaction_at++];
         reactions[hunt->reaction_count++] =
@@ -118,7 +118,7 @@ static void consume_returns(struct range_ledger_lists *lists, struct arena *aren
 {
     const uint32_t most = lists->returned_count - lists->returned_at;
     struct ledger_return *returns = most > 0 ? arena_alloc(arena, most * sizeof *returns) : NULL;
-    while (lists->returned_at < lists->returned_count &&
+    while (returns != NULL && lists->returned_at < lists->returned_count &&
            lists->returned[lists->returned_at].hunt == hunt->hunt) {
         const struct engine_returned *returned = &lists->returned[lists->returned_at++];
         returns[hunt->return_count++] =

@@ -37,6 +37,7 @@ static bool add_rows(struct photo_move *move, const struct recovery *recovery)
     for (uint64_t i = 0; added && i < move->count; i++) {
         pass->wanted[pass->wanted_count++] =
             (struct photo_key){.instance = list[i].instance, .id = list[i].id};
+        /* NOLINTNEXTLINE(clang-analyzer-unix.Malloc): the pass owns `wanted` */
         added = collector_pass_add_row(pass, &pass->wanted[i]);
     }
     free(list);

@@ -41,7 +41,7 @@ cairn_test(lint_checks lint ${limit} COMMAND "${here}/test_checks" "${CMAKE_C_CO
 # The static analyzer takes most of clang-tidy's time, so lint_tidy runs it on changed files only.
 cairn_test(lint_tidy lint ${limit}
     COMMAND "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
-cairn_test(lint_analyzer lint ${limit}
+cairn_test(lint_analyzer lint 3600
     COMMAND env CAIRN_ANALYZE=all "${here}/tidy" "${root}" "${PROJECT_BINARY_DIR}" NEEDS cairn_schema cairn_commit)
 
 # Checks of what was built.
