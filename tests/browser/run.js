@@ -49,8 +49,10 @@ function launch(cluster) {
     args: [
       "--no-proxy-server",
       "--disable-gpu",
-      // Two processes fewer, as in Android's WebView. This list replaces playwright's, so it repeats its feature.
-      "--in-process-gpu",
+      // No page uses WebGL. Do not save a process with --in-process-gpu: that thread calls setenv() while others call
+      // getenv(), and a failed check in the compositor would end the whole browser.
+      "--disable-software-rasterizer",
+      // One process fewer, as in Android's WebView. This list replaces playwright's, so it repeats its feature.
       "--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface",
       `--host-resolver-rules=${[...names, "MAP * ~NOTFOUND", "EXCLUDE 127.0.0.1"].join(", ")}`,
       `--ignore-certificate-errors-spki-list=${key}`,
