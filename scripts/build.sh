@@ -1,9 +1,6 @@
 # shellcheck shell=bash
 # Configures and builds CMake's presets. Sourced by ./dev.
 
-# On a cache miss, ccache would otherwise preprocess each file twice.
-export CCACHE_DEPEND=1
-
 # Compilers spend a sixth of their time in page faults, which huge pages and a heap that grows in large steps avoid.
 COMPILER_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216
 COMPILER_TUNABLES+=:glibc.malloc.mmap_threshold=33554432:glibc.malloc.trim_threshold=268435456
