@@ -7,7 +7,8 @@ PATH=$TOOLCHAIN/bin:$PATH
 
 from_conda_forge() { # title folder package...
     command -v micromamba >/dev/null ||
-        die "$1 is needed. To have it installed from conda-forge, put micromamba on the PATH and try again"
+        die "$1 is needed. Put micromamba on the PATH to have it installed from conda-forge," \
+            "or set CAIRN_CONTAINER=docker or podman to use a container"
     say "installing $1 from conda-forge into $2"
     micromamba create --yes --quiet --prefix "$2" --override-channels --channel conda-forge "${@:3}"
 }
