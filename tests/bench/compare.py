@@ -4,12 +4,13 @@ Each ratio is the median of nine pairs of runs, in alternating order. Protobuf c
 
   one     throughput of one client in a closed loop
   eight   the same with eight clients
-  cpu     CPU time of all nodes per claim, with single claims at 8000/s
+  cpu     CPU time of all nodes per claim, with single claims at 4000/s
   batch   throughput with 100 claims per request
   memory  what a single node's resident memory grows by for each of 500 000 players with one find
 
 Each side of a pair is a new cluster, which is killed before the next starts, so that its flushes and compactions cannot
-slow the other. For throughput across many compactions, run `batch` with more --seconds.
+slow the other. For throughput across many compactions, run `batch` with more --seconds. Only `cpu` loads both clusters
+at the same time: the machine's speed drifts by more than the few per cent that this row must show.
 
 OUT/compare-table.md gets the tables, and OUT/compare-results.json every run.
 
@@ -19,6 +20,8 @@ import os
 import statistics
 import sys
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import partial
 
@@ -32,7 +35,7 @@ from harness import Failure
 
 # Regression bounds, as ratios to the baseline. They leave room for the noise between two runs of one build.
 THROUGHPUT_BOUND = (">=", 0.85)
-CPU_BOUND = ("<=", 1.15)
+CPU_BOUND = ("<=", 1.05)
 MEMORY_BOUND = ("<=", 1.03)
 
 EPOCH_MS = 1000
@@ -50,7 +53,7 @@ class Workload:
 ROWS = {
     "one": Workload("one client, closed loop", {"connections": 1}),
     "eight": Workload("eight clients, closed loop", {"connections": 8}),
-    "cpu": Workload("single claims at 8 000/s", {"connections": 192, "rate": 8000}),
+    "cpu": Workload("single claims at 4 000/s", {"connections": 96, "rate": 4000}),
     "batch": Workload("100 claims per request", {"connections": 12, "batch": 100, "players": 100000,
                                                  "format": "protobuf+lz4"}),
 }
@@ -106,13 +109,25 @@ def details(results: dict[str, Samples]) -> Table:
 def measure(run: Run, names: Sequence[str]) -> None:
     builds = dict(zip(SIDES, (run.baseline, run.bin)))
     results: dict[str, Samples] = {name: {side: [] for side in SIDES} for name in names}
-    for side in run.turns(SIDES):
+
+    def load_together(sides: Sequence[str], rows: Sequence[str]) -> None:
         os.sync()  # or the previous cluster's writeback would delay this one's fsyncs
-        with BenchCluster(builds[side], str(run.out), EPOCH_MS) as cluster:
-            for name in names:
-                found = run.note(f"{name}: {side}", sample(run, cluster.nodes, ROWS[name]))
-                results[name][side].append(found)
-                bench.say(f"{name}: {side}: {found['rate']:.0f} claims/s, {found['cpu_us']:.1f} µs per claim")
+        with ExitStack() as stack, ThreadPoolExecutor() as pool:
+            clusters = [stack.enter_context(BenchCluster(builds[side], str(run.out), EPOCH_MS)) for side in sides]
+            for name in rows:
+                samples = [pool.submit(sample, run, cluster.nodes, ROWS[name]) for cluster in clusters]
+                for side, pending in zip(sides, samples):
+                    found = run.note(f"{name}: {side}", pending.result())
+                    results[name][side].append(found)
+                    bench.say(f"{name}: {side}: {found['rate']:.0f} claims/s, {found['cpu_us']:.1f} µs per claim")
+
+    turns = list(run.turns(SIDES))
+    if closed_loops := [name for name in names if name != "cpu"]:
+        for side in turns:
+            load_together([side], closed_loops)
+    if "cpu" in names:
+        for pair in zip(turns[::2], turns[1::2]):
+            load_together(pair, ["cpu"])
     run.figures += [figure(ROWS[name], samples) for name, samples in results.items()]
     run.tables.append(details(results))
     run.notes.append(f"The baseline is {run.baseline}/cairnd.")

@@ -55,7 +55,7 @@ class Compare(unittest.TestCase):
     """The new build has twice the throughput of the old one, at half the cost."""
 
     def setUp(self):
-        self.events, self.page, self.scale, self.unsent = [], Counter(), 0, 0
+        self.events, self.pages, self.unsent = [], {"old": Counter(), "new": Counter()}, 0
         spell = SimpleNamespace(threads_s=lambda: [{1: 0.02, 2: 0.01}] * 3)
         for name, fake in (("BenchCluster", self.cluster), ("run_json", self.load), ("Spell", lambda _: spell),
                            ("os", mock.Mock())):
@@ -64,20 +64,24 @@ class Compare(unittest.TestCase):
     @contextlib.contextmanager
     def cluster(self, build, *_):
         self.events.append("start " + build)
-        self.scale = {"old": 1, "new": 2}[build]
-        yield SimpleNamespace(nodes=[mock.Mock(url="", certificate=None, metrics=self.page.copy)] * 3)
+        yield SimpleNamespace(nodes=[mock.Mock(url=build, certificate=None, metrics=self.pages[build].copy)] * 3)
         self.events.append("stop")
 
-    def load(self, *_):
-        self.page.update(cairn_log_entries_applied_total=500, cairn_peer_messages_sent_total=800,
-                         cairn_log_writes_total=100)
-        return {"acknowledged": 1000 * self.scale, "rate": 1000 * self.scale, "unsent": self.unsent, "p50_ms": 1,
-                "p99_ms": 2}
+    def load(self, command, _):
+        build, claims = ("old", 1000) if "old" in " ".join(command) else ("new", 2000)
+        self.pages[build].update(cairn_log_entries_applied_total=500, cairn_peer_messages_sent_total=800,
+                                 cairn_log_writes_total=100)
+        return {"acknowledged": claims, "rate": claims, "unsent": self.unsent, "p50_ms": 1, "p99_ms": 2}
 
     def test_one_cluster_runs_at_a_time_in_alternating_order(self):
         compare.measure(new_run(), ["one"])
         self.assertEqual(self.events[::2], ["start " + build for build in "old new new old old new".split()])
         self.assertEqual(self.events[1::2], ["stop"] * 6)
+
+    def test_cpu_is_measured_with_both_clusters_running(self):
+        compare.measure(new_run(), ["cpu"])
+        self.assertEqual(self.events[:8],
+                         ["start old", "start new", "stop", "stop", "start new", "start old", "stop", "stop"])
 
     def test_ratios_are_this_build_over_the_baseline(self):
         run = new_run()
@@ -92,7 +96,7 @@ class Compare(unittest.TestCase):
 
     def test_a_load_that_falls_behind_is_not_a_measurement(self):
         self.unsent = 1
-        with self.assertRaisesRegex(Failure, "did not keep up with 8000 claims/s"):
+        with self.assertRaisesRegex(Failure, "did not keep up with 4000 claims/s"):
             compare.measure(new_run(), ["cpu"])
 
 
