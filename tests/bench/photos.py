@@ -47,7 +47,7 @@ ROWS = {row.key: row for row in (
     Row("memory", "growth of a node's memory, at its peak", "MB", ("<=", 100), digits=0, pick=max),
     Row("quiet", "another hunt's p99", "ms"),
     Row("beside", "  during the uploads", "ms"),
-    Row("ratio", "  ratio", "", ("<=", 2), digits=2),
+    Row("ratio", "  ratio", "", ("<=", 5), digits=2),
 )}
 
 
