@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/base/check.h"
+
 const char *defaults_get(const char *name)
 {
     const char *value = getenv(name);
@@ -76,7 +78,11 @@ bool defaults_load_file(void)
         (void)fprintf(stderr, "cairnctl: %s: %s\n", path, strerror(errno));
         return false;
     }
-    const bool valid = take_lines(file, path);
+    /* The lines call setenv(), which may invalidate what getenv() has returned. */
+    char *copy = strdup(path);
+    CHECK(copy != NULL);
+    const bool valid = take_lines(file, copy);
+    free(copy);
     (void)fclose(file);
     return valid;
 }
