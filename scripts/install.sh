@@ -218,6 +218,9 @@ extract_program() { # program folder package
     rm -rf "$folder"
 }
 
+# Node.js has its own list of certificate authorities, which lacks that of a company's proxy. apt uses the system's.
+run_npm() { NODE_EXTRA_CA_CERTS=${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} npm "$@"; }
+
 # The npm packages of tests/browser/package-lock.json: test tools, ESLint, and the sources of the
 # pages' vendored files. The build needs none of them.
 get_browser_tools() {
@@ -227,7 +230,7 @@ get_browser_tools() {
     say "installing the packages of tests/browser/package-lock.json"
     mkdir -p $tools
     cp tests/browser/package.json tests/browser/package-lock.json $tools/
-    if (cd $tools && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error); then
+    if (cd $tools && run_npm ci --ignore-scripts --no-audit --no-fund --loglevel=error); then
         cp tests/browser/package-lock.json $tools/installed
     else
         say "npm failed: the browser tests will be skipped"
@@ -238,7 +241,7 @@ dev_pages() {
     [[ "$*" == update ]] || die "pages takes 'update'"
     get_nodejs
     # Keep the registry's address out of the lock file.
-    (cd tests/browser && npm update --package-lock-only --omit-lockfile-registry-resolved \
+    (cd tests/browser && run_npm update --package-lock-only --omit-lockfile-registry-resolved \
         --ignore-scripts --no-audit --no-fund)
     get_browser_tools
     cmp -s tests/browser/package-lock.json build/browser/installed || die "nothing was fetched"
@@ -282,7 +285,8 @@ install_dotnet() {
 
 # The runtime of Cloudflare Workers. Its 150 MB are too much for tests/browser/package.json.
 install_workerd() {
-    npm install --prefix build/tools/workerd --ignore-scripts --no-audit --no-fund --loglevel=error workerd@1.20270101.1
+    run_npm install --prefix build/tools/workerd --ignore-scripts --no-audit --no-fund --loglevel=error \
+        workerd@1.20270101.1
 }
 
 # The S3 service of the photo store's tests. Debian packages none.

@@ -108,7 +108,8 @@ def assert_administers() -> None:
 
 
 def test_the_readme_works_in_a_container_and_leaves_files_to_their_owner(laptop: Laptop) -> None:
-    assert "Creating the container" in laptop.type("./dev install; podman stop --all")
+    shown = laptop.type("./dev install; podman stop --all")
+    assert "Creating the container" in shown and "will be skipped" not in shown, shown[-4000:]
     (up, test), (kill, start, add, down) = FIRST_COMMANDS.splitlines(), BREAK_IT.splitlines()
     with own_network():
         assert "none of those was lost" in (shown := laptop.type(up)), shown
