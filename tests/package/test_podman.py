@@ -119,7 +119,8 @@ def test_the_readme_works_in_a_container_and_leaves_files_to_their_owner(laptop:
         assert "n2" in laptop.type("./dev shell cairnctl --node 127.0.0.1:7802 members")
         assert "Stopped n1, n2, n3, n4" in (shown := laptop.type(f"{start}\n{add}\n{down}")), shown
         print(*laptop.type(test).splitlines()[-40:], sep="\n")
-    assert not (foreign := laptop.type(f"find . ! -uid {USER}").strip()), foreign
+    # The test's own shell, which is root's, has written the README's hunt.
+    assert not (foreign := laptop.type(f"find . ! -uid {USER} ! -name park.yaml").strip()), foreign
 
 
 STARTED = test_the_readme_works_in_a_container_and_leaves_files_to_their_owner
