@@ -7,6 +7,9 @@ set(CMAKE_C_COMPILER clang-22)
 set(CMAKE_CXX_COMPILER clang++-22)
 set(CMAKE_C_COMPILER_TARGET aarch64-linux-gnu)
 set(CMAKE_CXX_COMPILER_TARGET aarch64-linux-gnu)
+# The sysroot has neither libgcc nor the C++ headers, so they come from Debian's cross-compiler.
+set(CMAKE_C_COMPILER_EXTERNAL_TOOLCHAIN /usr)
+set(CMAKE_CXX_COMPILER_EXTERNAL_TOOLCHAIN /usr)
 
 cmake_path(SET CMAKE_SYSROOT NORMALIZE "${CMAKE_CURRENT_LIST_DIR}/../build/arm64/sysroot")
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
