@@ -1,5 +1,5 @@
 /* cluster/epochs/settle_supplies.h -- The supply of each treasure in each epoch of a settlement, by
- * the rules in settle.h. Private to settlement. */
+ * the rules in settle.h. */
 #ifndef CAIRN_CLUSTER_EPOCHS_SETTLE_SUPPLIES_H
 #define CAIRN_CLUSTER_EPOCHS_SETTLE_SUPPLIES_H
 

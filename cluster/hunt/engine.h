@@ -312,6 +312,9 @@ uint32_t engine_awarded(const struct engine *engine, uint16_t hunt, uint16_t tre
 uint32_t engine_supply(const struct engine *engine, uint16_t hunt, uint16_t treasure);
 uint32_t engine_left(const struct engine *engine, uint16_t hunt, uint16_t treasure);
 
+/* Returns how many of a treasure's awards were voided in settled epochs, cluster-wide. */
+uint32_t engine_voided(const struct engine *engine, uint16_t hunt, uint16_t treasure);
+
 /* Lists all treasures with awards in settled epochs, sorted by (hunt, treasure). Returns their
  * number; writes nothing if it exceeds `capacity`. */
 uint32_t engine_awarded_list(const struct engine *engine, struct engine_awarded *list,

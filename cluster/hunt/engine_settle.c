@@ -400,6 +400,12 @@ uint32_t engine_awarded(const struct engine *engine, uint16_t hunt, uint16_t tre
     return found != NULL ? hunt_state_awards(found, treasure)->awarded : 0;
 }
 
+uint32_t engine_voided(const struct engine *engine, uint16_t hunt, uint16_t treasure)
+{
+    const struct hunt_state *found = engine_hunt(engine, hunt);
+    return found != NULL ? hunt_state_awards(found, treasure)->returned : 0;
+}
+
 uint32_t engine_supply(const struct engine *engine, uint16_t hunt, uint16_t treasure)
 {
     const struct hunt_state *found = engine_hunt(engine, hunt);

@@ -260,8 +260,14 @@ static enum status decide(struct deciding *deciding)
 {
     struct supplies *supplies = &deciding->supplies;
     enum status status = gather(deciding);
+    const struct settle_input all = {
+        .ledgers = deciding->ledgers,
+        .ledger_count = deciding->count,
+        .tables = deciding->tables,
+        .table_count = deciding->table_count,
+    };
     if (status == STATUS_OK)
-        status = supplies_init(supplies, deciding->recovery, deciding->ledgers, deciding->count);
+        status = supplies_init(supplies, deciding->recovery, &all);
     if (status == STATUS_OK)
         status = supplies_list(supplies, false);
     if (status != STATUS_OK)

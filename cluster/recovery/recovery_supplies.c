@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "cluster/epochs/settle_supplies.h"
 #include "cluster/hunt/engine.h"
 
 #define TREASURES   ((size_t)HUNTS_MAX * TREASURE_NUMBERS_MAX)
@@ -11,6 +12,7 @@ struct supply {
     uint32_t awarded; /* according to the range that has settled furthest */
     uint32_t held;    /* surviving winners */
     uint32_t waiting; /* claims that may have won the missing ranks */
+    uint32_t certain; /* those of them that must have won */
     /* Voided awards: according to that same range; in epochs that only some ranges have settled; in
      * epochs that none has. */
     uint32_t returned, returned_lately, returned_last;
@@ -102,25 +104,37 @@ static enum status look_back(struct supplies *supplies)
 
 /* --- Claims settled by another range but not by their own ------------------------------------- */
 
-static void count_waiting(struct supplies *supplies, const struct ledger_hunt *hunt)
+/* A claim has won if the awards through its epoch were fewer than the supply. Later epochs must be
+ * counted first, because their certain winners are not among those awards. */
+static void count_waiting(struct supplies *supplies, const struct settle_supplies *limits,
+                          const struct settle_ledger *from, const struct ledger_hunt *hunt)
 {
     for (uint32_t i = 0; i < hunt->treasure_count; i++) {
         const struct ledger_treasure *treasure = &hunt->treasures[i];
-        supplies->list[key_of(hunt->hunt, treasure->number)].waiting += treasure->claim_count;
+        struct supply *supply = &supplies->list[key_of(hunt->hunt, treasure->number)];
+        const uint64_t limit =
+            (uint64_t)settle_supplies_find(limits, from->epoch, hunt->hunt, treasure) +
+            engine_voided(engine_of(supplies, from->range), hunt->hunt, treasure->number);
+        supply->waiting += treasure->claim_count;
+        if (supply->awarded < limit + supply->certain)
+            supply->certain += treasure->claim_count;
     }
 }
 
-static void find_waiting(struct supplies *supplies, const struct settle_ledger *ledgers,
-                         uint32_t count)
+static enum status find_waiting(struct supplies *supplies, const struct settle_input *all)
 {
-    for (uint32_t i = 0; i < count; i++) {
-        const struct settle_ledger *from = &ledgers[i];
+    struct settle_supplies limits;
+    const enum status status = settle_supplies_init(&limits, all, all->ledgers, all->ledger_count);
+    for (uint32_t i = all->ledger_count; i-- > 0 && status == STATUS_OK;) {
+        const struct settle_ledger *from = &all->ledgers[i];
         if (from->epoch < settle_next(supplies, from->range) ||
             from->epoch >= supplies->settled_next)
             continue;
         for (uint32_t j = 0; j < from->ledger->hunt_count; j++)
-            count_waiting(supplies, &from->ledger->hunts[j]);
+            count_waiting(supplies, &limits, from, &from->ledger->hunts[j]);
     }
+    settle_supplies_fini(&limits);
+    return status;
 }
 
 /* --- Voided awards ---------------------------------------------------------------------------- */
@@ -153,7 +167,7 @@ static void find_returns(struct supplies *supplies, const struct settle_ledger *
 }
 
 enum status supplies_init(struct supplies *supplies, const struct recovery *recovery,
-                          const struct settle_ledger *ledgers, uint32_t count)
+                          const struct settle_input *all)
 {
     *supplies = (struct supplies){
         .recovery = recovery,
@@ -162,11 +176,10 @@ enum status supplies_init(struct supplies *supplies, const struct recovery *reco
     if (supplies->list == NULL)
         return STATUS_NO_MEMORY;
     const enum status status = look_back(supplies);
-    if (status == STATUS_OK) {
-        find_waiting(supplies, ledgers, count);
-        find_returns(supplies, ledgers, count);
-    }
-    return status;
+    if (status != STATUS_OK)
+        return status;
+    find_returns(supplies, all->ledgers, all->ledger_count);
+    return find_waiting(supplies, all);
 }
 
 void supplies_fini(struct supplies *supplies)
@@ -179,10 +192,11 @@ void supplies_fini(struct supplies *supplies)
 
 static uint32_t given_before(const struct supplies *supplies, const struct supply *supply)
 {
-    if (supplies->lacks || supply->held >= supply->awarded)
+    if (supply->held >= supply->awarded)
         return supply->awarded;
     const uint32_t missing = supply->awarded - supply->held;
-    return missing > supply->waiting ? supply->awarded - supply->waiting : supply->held;
+    const uint32_t claims = supplies->lacks ? supply->certain : supply->waiting;
+    return missing > claims ? supply->awarded - claims : supply->held;
 }
 
 /* Returns the voided count before the undecided claims are settled or, if `final`, after. */

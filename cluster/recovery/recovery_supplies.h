@@ -5,7 +5,7 @@
  * Ranks that they count as awarded, but that no range holds, were then won by such claims, in
  * order. If more ranks are missing than there are such claims, their winners are lost; those ranks
  * stay awarded and are not reassigned. If a whole range is lost, any missing rank may have been its
- * own, so all stay awarded.
+ * own, so only claims that must have won get one: those of epochs that did not use up the supply.
  *
  * A voided award can be won again in a later epoch. Ranges that have settled the void know the
  * count, and the ledgers, which are kept until all have, give its epoch. */
@@ -29,10 +29,10 @@ struct supplies {
     uint32_t given_count;
 };
 
-/* Reads the existing awards. `ledgers` are all surviving ledgers. Can return STATUS_NO_MEMORY; call
- * supplies_fini() in either case. */
+/* Reads the existing awards. `all` has every surviving ledger and table. Can return
+ * STATUS_NO_MEMORY; call supplies_fini() in either case. */
 MUST_USE enum status supplies_init(struct supplies *supplies, const struct recovery *recovery,
-                                   const struct settle_ledger *ledgers, uint32_t count);
+                                   const struct settle_input *all);
 void supplies_fini(struct supplies *supplies);
 
 /* Fills `given` with the totals before the undecided claims are settled or, if `final`, after. Can

@@ -220,6 +220,69 @@ TEST(a_lost_void_frees_no_unit_until_it_is_repeated)
     win(2);
 }
 
+/* A claim in range 0, whose surviving log ends before the settlement. */
+static const struct play_sent *claim_at_end_of_log(void)
+{
+    const struct play_sent *sent = play_claim(&play, 0, 0, PLAY_RARE);
+    sim_run(sim, 50);
+    note_old_ends();
+    play_settle(&play, sim_epoch(sim) + 1);
+    return sent;
+}
+
+static void recover_without_range_1(void)
+{
+    make_stale(0);
+    play_forge(&play, LEFT, &(struct effect){.kind = EFFECT_DROP, .group = 1});
+    recover();
+}
+
+static void assert_won(const struct play_sent *sent, uint32_t rank)
+{
+    struct engine_award award;
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_WON);
+    assert_true(play_award(&play, LEFT, PLAY_RARE, rank, &award));
+    assert_true(player_id_equal(&award.player, &sent->action.player));
+}
+
+TEST(a_claim_that_only_other_ranges_have_settled_takes_one_unit_beside_a_lost_range)
+{
+    play_init(&play, NODES, RANGES, EPOCH_MS, 2);
+    const struct play_sent *sent = claim_at_end_of_log();
+    recover_without_range_1();
+    assert_won(sent, 1);
+    win(2);
+    assert_int_equal(play_now(&play, 1, 1, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
+}
+
+TEST(a_voided_award_leaves_its_unit_to_such_a_claim)
+{
+    play_init(&play, NODES, RANGES, EPOCH_MS, 2);
+    win(2);
+    void_claim(2);
+    const struct play_sent *sent = claim_at_end_of_log();
+    recover_without_range_1();
+    assert_won(sent, 2);
+    win(1);
+    assert_int_equal(play_now(&play, 1, 1, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
+}
+
+/* The raised supply says nothing about a claim that was made before. */
+TEST(a_claim_that_lost_to_a_lost_range_does_not_get_its_rank)
+{
+    play_init(&play, NODES, RANGES, EPOCH_MS, 1);
+    play_run_to_epoch(&play, sim_epoch(sim) + 1);
+    (void)play_claim(&play, 1, 0, PLAY_RARE);
+    sim_run(sim, 10);
+    const struct play_sent *sent = claim_at_end_of_log();
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_LOST);
+    upload(2);
+    recover_without_range_1();
+    assert_int_equal(play_receipt(&play, sent).outcome, OUTCOME_LOST);
+    win(2);
+    assert_int_equal(play_now(&play, 1, 1, PLAY_RARE).outcome, OUTCOME_SOLD_OUT);
+}
+
 /* The treasure may come back, and all ranges must agree on how much of it is left. */
 TEST(a_lost_range_counts_awards_of_a_removed_treasure)
 {
