@@ -540,8 +540,9 @@ static void read_player(const struct engine *engine, uint16_t hunt, uint8_t who)
     CHECK(times->finish_ms == 0 || times->start_ms <= times->finish_ms);
     /* A deleted hunt keeps its scores until they are removed, but shows no times. */
     uint32_t version;
-    if (page.score > 0 && engine_definition(engine, hunt, &version) != NULL)
-        CHECK(board_stamp_seconds(page.score_hlc) == times->elapsed_s);
+    const bool exists = engine_definition(engine, hunt, &version) != NULL;
+    CHECK(page.score == 0 ||
+          times->elapsed_s == (exists ? board_stamp_seconds(page.score_hlc) : 0));
     CHECK(engine_reactions(engine, hunt, &player, received) <= RECEIVED_KINDS_MAX);
     for (uint32_t seq = 1; seq <= 20; seq++) {
         if (engine_receipt(engine, hunt, &player, seq, &receipt) == STATUS_OK)
