@@ -166,6 +166,10 @@ class Contest:
                 if board.get("final"):
                     self.final_epochs[node.name] = int(board["epoch"])
 
+    def _pending_claims(self) -> list[Json]:
+        return [line for line in self.history
+                if line.get("result", {}).get("outcome") == "pending" and not is_grant(line)]
+
     def _resend(self, lines: list[Json], phase: str) -> None:
         sender = After(wait_until("a running node", self._running), self.name, patience_s=PATIENCE_S)
         sender.send_all([body_of(line) for line in lines], phase)
@@ -216,7 +220,7 @@ class Contest:
 
     def _void_any(self) -> None:
         """Unlike the list of finders, receipts can be read while a range is unavailable."""
-        lines = [line for line in self.history if line.get("result", {}).get("outcome") == "pending"]
+        lines = self._pending_claims()
         for line in self.chance.sample(lines[:40], min(len(lines), 8)):
             path = f"{self.path}/players/{line['player']}/actions/{line['seq']}"
             receipt = next((node.page(path, 1.0) for node in self.servers if node.name == line["node"]), None)
@@ -321,8 +325,7 @@ class Contest:
         """Reads the result of every claim, and what the organiser's requests did."""
         answered = {(line["player"], line["seq"]) for line in self.history if "result" in line}
         self._resend([line for line in self.history if (line["player"], line["seq"]) not in answered], "unanswered")
-        self._resend([line for line in self.history
-                      if line.get("result", {}).get("outcome") == "pending" and not is_grant(line)], "again")
+        self._resend(self._pending_claims(), "again")
         self._read("/awards?limit=1000", "awards")
         # An attempt that got no response may have made a gift too.
         last_seq = self._read(f"/players/{self.guest}?consistent=true")["last_seq"] if self.guest else 0
