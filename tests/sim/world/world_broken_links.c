@@ -118,9 +118,8 @@ static bool has_detour(const struct world *world)
     return false;
 }
 
-void broken_links_prepare(struct world *world)
+static void await_no_detour(struct world *world)
 {
-    world_await_stable(world);
     const uint64_t until_us = world->now_us + regions_extend_us(world, REPORTED_US, REPORTED_TRIPS);
     while (!world->report->failed && has_detour(world)) {
         if (world->now_us > until_us)
@@ -129,9 +128,16 @@ void broken_links_prepare(struct world *world)
     }
 }
 
+void broken_links_prepare(struct world *world)
+{
+    world_await_stable(world);
+    await_no_detour(world);
+}
+
 /* It ends before the other faults, since the availability table does not hold on such a link. */
 static void slow_down(struct world *world, uint32_t from, uint32_t to)
 {
+    await_no_detour(world); /* a REACH that the random faults delayed may have started one since */
     struct lane *lane = &world->lanes[from][to][LANE_BULK];
     const uint64_t bytes = rng_between(&world->lasting.rng, NARROW_BYTES_MIN, NARROW_BYTES_MAX);
     world_trace(world, "the bulk connection from n%u to n%u carries %u bytes in %u ms", from + 1,
