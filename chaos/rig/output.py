@@ -1,5 +1,7 @@
 """The folders that runs are recorded in."""
 
+import itertools
+import json
 import os
 import shutil
 from collections.abc import Iterable
@@ -23,10 +25,20 @@ def is_ours(folder: Path) -> bool:
     return not folder.is_symlink() and ((folder / MARKER).exists() or all((folder / one).exists() for one in RECORD))
 
 
-def create(folder: Path) -> None:
-    """Replaces an earlier run of the same name, and nothing else."""
+def has_failed(folder: Path) -> bool:
     try:
-        if is_ours(folder):
+        return bool(json.loads((folder / "verdict.json").read_bytes())["verdict"] == "broken")
+    except (FileNotFoundError, ValueError):  # the run was interrupted
+        return False
+
+
+def create(folder: Path) -> None:
+    """Replaces an earlier run of the same name, and nothing else. A failed one is renamed, as it may not fail again."""
+    try:
+        if is_ours(folder) and has_failed(folder):
+            names = (folder.with_name(f"{folder.name}.failed-{number}") for number in itertools.count(1))
+            folder.rename(next(name for name in names if not os.path.lexists(name)))
+        elif is_ours(folder):
             shutil.rmtree(folder)
         elif os.path.lexists(folder):
             raise Failure(f"{folder} exists, and cairn-chaos did not create it; move it away, or choose another "

@@ -30,6 +30,17 @@ def test_a_run_replaces_an_earlier_one_even_if_that_was_interrupted(folder):
     assert os.listdir(run) == [output.MARKER]
 
 
+def test_repeating_a_run_keeps_every_failed_one(folder):
+    run = Path(folder, "short-1")
+    verdicts = ['{"verdict": "broken", "n": 1}', '{"verdict": "held"}', '{"verd', '{"verdict": "broken", "n": 2}']
+    for verdict in verdicts:
+        output.create(run)
+        (run / "verdict.json").write_text(verdict)
+    output.create(run)
+    kept = {path.parent.name: path.read_text() for path in Path(folder).glob("*/verdict.json")}
+    assert kept == {"short-1.failed-1": verdicts[0], "short-1.failed-2": verdicts[3]}
+
+
 def test_a_folder_a_file_or_a_link_of_the_user_is_left_alone(folder):
     with chdir(folder):
         output.create(Path("run"))
