@@ -11,6 +11,7 @@
 #include "cluster/system/reshape.h"
 #include "cluster/system/system_state_internal.h"
 #include "cluster/values/levels.h"
+#include "tests/sim/world/world_internal.h"
 
 /* Declares the real function and begins its wrapper. */
 #define WRAP(type, name, ...)                                                                      \
@@ -371,6 +372,14 @@ WRAP(bool, live_settings_decode, struct live_settings *settings, unsigned which,
     if (makes(MISTAKE_SNAPSHOT_LOSES_REPLICAS))
         settings->replicas = founding;
     return decoded;
+}
+
+/* --- Links ------------------------------------------------------------------------------------ */
+
+WRAP(void, net_report_progress, struct world *world, const struct envelope *envelope)
+{
+    if (!makes(MISTAKE_NO_PARTIAL_PROGRESS) || envelope != lanes_find(world, envelope)->queue)
+        __real_net_report_progress(world, envelope);
 }
 
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */

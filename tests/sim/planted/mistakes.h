@@ -1,6 +1,6 @@
 /* tests/sim/planted/mistakes.h -- Mistakes that an implementation of timers, divisions, timed
- * stations, gifts and a rise of `replicas` could make. mistakes.c plants them in the production
- * code with linker wrappers. */
+ * stations, gifts, detours and a rise of `replicas` could make. mistakes.c plants them in the
+ * production code with linker wrappers. */
 #ifndef CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 #define CAIRN_TESTS_SIM_PLANTED_MISTAKES_H
 
@@ -55,6 +55,9 @@ enum mistake {
     MISTAKE_DEAD_VOTER_STAYS, /* in a group that cannot grow yet */
     MISTAKE_ONE_PROMOTION,    /* without a second learner */
     MISTAKE_SNAPSHOT_LOSES_REPLICAS,
+
+    /* Links. */
+    MISTAKE_NO_PARTIAL_PROGRESS, /* a slow connection counts as silent until a message is whole */
 };
 
 /* The one that the product makes. */

@@ -14,7 +14,7 @@
 
 #define SEEDS_MAX 300
 
-enum run { GAME, CROWD, PRIZES, WORLD, GIFT_WORLD, RAISE_WORLD };
+enum run { GAME, CROWD, PRIZES, WORLD, GIFT_WORLD, RAISE_WORLD, LINK_WORLD };
 
 #define ROW(name, run) {MISTAKE_##name, #name, run}
 
@@ -58,6 +58,7 @@ static const struct row {
     ROW(DEAD_VOTER_STAYS, RAISE_WORLD),
     ROW(ONE_PROMOTION, RAISE_WORLD),
     ROW(SNAPSHOT_LOSES_REPLICAS, RAISE_WORLD),
+    ROW(NO_PARTIAL_PROGRESS, LINK_WORLD),
 };
 #define ROWS (sizeof rows / sizeof rows[0])
 
@@ -71,6 +72,12 @@ static const char *play(enum run run, uint64_t seed, enum mistake mistake)
         world_run(
             &(struct world_options){
                 .seed = seed, .nodes = 5, .seconds = 5, .strict = true, .raise = FEATURE_ALWAYS},
+            &report);
+        return report.failure;
+    }
+    if (run == LINK_WORLD) {
+        world_run(
+            &(struct world_options){.seed = seed, .nodes = 3, .seconds = 2, .outage = OUTAGE_L},
             &report);
         return report.failure;
     }
@@ -119,6 +126,8 @@ TEST(whole_worlds_catch_mistakes)
             assert_caught(&rows[i], WORLD);
         else if (all && rows[i].cheapest == PRIZES)
             assert_caught(&rows[i], GIFT_WORLD);
+        else if (all && rows[i].cheapest == LINK_WORLD)
+            assert_caught(&rows[i], LINK_WORLD);
     }
 }
 
