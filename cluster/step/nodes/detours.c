@@ -321,8 +321,16 @@ struct cluster_detour cluster_detour(const struct cluster *cluster, uint64_t nod
     if (!cluster->detours.any || kind == MESSAGE_REACH)
         return (struct cluster_detour){0};
     const uint32_t at = links_position(cluster, node);
-    return at < cluster->links.count ? cluster->links.list[at].reach.detour
-                                     : (struct cluster_detour){0};
+    if (at == cluster->links.count)
+        return (struct cluster_detour){0};
+    /* The middle node reports a restart only with its next REACH, and a new boot drops all frames
+     * for the previous one. */
+    struct cluster_detour detour = cluster->links.list[at].reach.detour;
+    struct members_view view;
+    if (detour.via != 0 && members_find(cluster->membership.members, node, &view) &&
+        view.life.boot > detour.boot)
+        detour.boot = view.life.boot;
+    return detour;
 }
 
 static void mark(const struct cluster *cluster, uint64_t a, uint64_t b, uint64_t *rows)

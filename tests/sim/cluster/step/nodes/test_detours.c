@@ -505,6 +505,29 @@ TEST(a_node_does_not_mistake_its_own_stall_for_a_silent_peer)
     sim_fini(&sim);
 }
 
+TEST(a_detour_leads_to_a_new_boot_as_soon_as_gossip_names_it)
+{
+    uint32_t checked = 0;
+    for (uint32_t phase_ms = 0; phase_ms < REACH_MS; phase_ms += PHASE_MS) {
+        begin();
+        set_cut(0, 1, true);
+        sim_run(&sim, CALM_MS + phase_ms);
+        sim_restart(&sim, 1);
+        for (uint32_t ms = 0; ms < REACH_MS; ms += 10) {
+            sim_run(&sim, 10);
+            struct cluster_member members[NODES_MAX];
+            (void)cluster_members(sim.nodes[0].core, members);
+            if (members[1].boot != sim.nodes[1].boot || via(0, 1) == 0)
+                continue;
+            assert_int_equal(sim.nodes[1].boot,
+                             cluster_detour(sim.nodes[0].core, members[1].id, MESSAGE_GROUP).boot);
+            checked++;
+        }
+        sim_fini(&sim);
+    }
+    assert_int_not_equal(0, checked);
+}
+
 TEST(a_new_boot_is_not_probed_before_it_has_advertised_its_level)
 {
     begin();
