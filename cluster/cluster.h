@@ -554,6 +554,10 @@ struct cluster_member {
 /* Lists the members in order, including this node. `list` must hold NODES_MAX. */
 uint32_t cluster_members(const struct cluster *cluster, struct cluster_member *list);
 
+/* Returns true if that boot of the node has probably ended: the node is suspected, disconnected or
+ * gone, or has started again. */
+bool cluster_boot_suspected(const struct cluster *cluster, uint64_t node, uint64_t boot);
+
 /* Returns the state of the local system replica while a newer copy is in use, or NULL. Unlike a
  * copy, it has the contents of files. */
 const struct system_state *cluster_system_behind(const struct cluster *cluster);

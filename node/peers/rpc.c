@@ -167,6 +167,12 @@ bool rpc_supported(const struct rpc *rpc, uint64_t node)
     return known != NULL && known->answers;
 }
 
+uint64_t rpc_boot(const struct rpc *rpc, uint64_t node)
+{
+    const struct rpc_node *known = rpc_find(rpc, node);
+    return known != NULL ? known->boot : 0;
+}
+
 /* --- Receiving -------------------------------------------------------------------------------- */
 
 /* Acknowledges the HELLO if the sender still needs that. */

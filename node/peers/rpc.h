@@ -114,6 +114,8 @@ void rpc_peer_gone(struct rpc *rpc, uint64_t node);
 
 /* Returns true if the node's current boot has sent HELLO. */
 bool rpc_supported(const struct rpc *rpc, uint64_t node);
+/* Returns the latest boot of the node that has sent a frame, or 0. */
+uint64_t rpc_boot(const struct rpc *rpc, uint64_t node);
 
 enum rpc_outcome {
     RPC_ANSWERED,

@@ -93,3 +93,10 @@ class Node(Process, Endpoint):
         self.config["node.data"] = tempfile.mkdtemp(dir=self.folder) + "/data"
         self.run_once("--restore", backup)
         self.restart()
+
+
+def restartable_node(**options: Any) -> Node:
+    """Nodes that all restart together find each other only at their old addresses."""
+    node = Node(**options)
+    node.reserve_ports()
+    return node

@@ -10,19 +10,13 @@ from typing import Any
 
 from harness import Cluster, Node, cairnctl, metric, run, wait_until
 from harness.cases import fixture, main
+from harness.node import restartable_node
 from integration.access import ADMIN, BACKEND, Hunt, ask
 from integration.races import (HOUR_MS, JOIN_CODE, MINUTE_MS, RULES, TREASURES, Runner, await_board, expect, moment,
                                new_race, now_ms)
 from stored.directory import player
 
 PLACES = "name rank elapsed_ms division division_rank"
-
-
-def restartable_node(**options: Any) -> Node:
-    """Nodes that all restart together find each other only at their old addresses."""
-    node = Node(**options)
-    node.reserve_ports()
-    return node
 
 
 def start_with_gateway(stack: ExitStack, holders: int, **options: Any) -> list[Node]:

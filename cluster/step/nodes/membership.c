@@ -432,6 +432,13 @@ bool membership_suspected(const struct cluster *cluster, uint64_t node)
             view.life.liveness == LIVENESS_SUSPECT);
 }
 
+bool cluster_boot_suspected(const struct cluster *cluster, uint64_t node, uint64_t boot)
+{
+    struct members_view view;
+    return membership_suspected(cluster, node) ||
+           (members_find(cluster->membership.members, node, &view) && view.life.boot > boot);
+}
+
 /* Every period brings an ack from some member, and each has its turn once per round. So a node is
  * silent after SILENT_PROBES periods without any gossip, or after a round more without its own. */
 bool membership_silent(const struct cluster *cluster, uint64_t node)

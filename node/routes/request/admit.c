@@ -76,8 +76,8 @@ const struct settings *routes_settings(const struct call *call)
 {
     const struct settings *settings = system_state_settings(routes_system_state(call->routes));
     if (settings == NULL)
-        routes_refuse(call->request, 503, "not_ready", NULL,
-                      "this node has not joined a cluster yet");
+        routes_refuse_in_restart(call->request, "not_ready",
+                                 "this node has not joined a cluster yet");
     return settings;
 }
 
@@ -91,8 +91,8 @@ static bool admit_known_level(const struct call *call)
         return false;
     if (cluster_system_current(node_cluster(call->routes->node)))
         return true;
-    routes_refuse(
-        call->request, 503, "unavailable", NULL,
+    routes_refuse_in_restart(
+        call->request, "unavailable",
         "this node's view of the cluster's level may be out of date; it is safe to retry");
     return false;
 }

@@ -482,13 +482,21 @@ static void start_rpc(const struct call *call, uint64_t node, bool checks_token)
     reject_overload(request);
 }
 
+/* A change is sent only once, so it is not spent on a process that has probably ended. */
+static bool would_lose_change(const struct call *call, uint64_t node)
+{
+    return (is_system_write(call) || is_correction(call)) &&
+           cluster_boot_suspected(core_of(call), node,
+                                  rpc_boot(call->routes->forwarder->rpc, node));
+}
+
 /* Allows a second hop to the system group's leader: a node without a replica of that group knows
  * its holders, but not its leader. A stopping node makes none, because it could exit before the
  * response has been sent on. */
 static bool may_forward(const struct call *call, uint64_t node)
 {
     if (!rpc_supported(call->routes->forwarder->rpc, node) ||
-        cluster_peer_outdated(core_of(call), node))
+        cluster_peer_outdated(core_of(call), node) || would_lose_change(call, node))
         return false;
     if (!http_request_is_inside(call->request))
         return true;
@@ -546,13 +554,17 @@ bool routes_forward_to_player(const struct call *call, const struct player_id *p
     return routes_forward(call, unless_own(call, cluster_range_holder(core_of(call), range, 0)));
 }
 
+void routes_forward_to_system(const struct call *call)
+{
+    if (!routes_forward(call, routes_system_node(call)) && !await_system_leader(call))
+        routes_refuse_leaderless(call->request);
+}
+
 bool routes_require_system_leader(const struct call *call)
 {
-    const uint64_t node = routes_system_node(call);
-    if (node == 0)
+    if (routes_system_node(call) == 0)
         return routes_confirm_system(call);
-    if (!routes_forward(call, node))
-        routes_refuse_leaderless(call->request);
+    routes_forward_to_system(call);
     return false;
 }
 

@@ -7,6 +7,7 @@
  * A read is retried once if the RPC or its response is lost. A write is not, even if it is
  * idempotent: it may have taken effect, and a second copy could undo a later write. Its client gets
  * 503 if repeating it is safe, and otherwise 504, after which they should check before retrying.
+ * So a change or correction is not sent to a suspected node, and waits for a leader instead.
  *
  * The response to a write to the system group waits until this node has applied the write too, so
  * the client's next read here reflects it (held_responses.h).
@@ -39,6 +40,9 @@ bool routes_forward_unknown_token(const struct call *call, uint64_t node);
 bool routes_forward_to_owner(const struct call *call);
 /* Likewise to the leader of a player whom the path does not name. */
 bool routes_forward_to_player(const struct call *call, const struct player_id *player);
+/* Forwards to the system group's leader. Without one, a write to that group waits briefly, and any
+ * other call gets 503. */
+void routes_forward_to_system(const struct call *call);
 /* Returns the system group's leader, or 0 if it is unknown or this node. */
 uint64_t routes_system_node(const struct call *call);
 /* Returns true if the system state is recent enough for a final answer that is not logged, such as

@@ -65,7 +65,7 @@ static void on_released(void *context)
 
 void hunt_queue_refuse_stopping(struct http_request *request)
 {
-    routes_refuse(request, 503, "unavailable", NULL, "this node is stopping; try another");
+    routes_refuse_in_restart(request, "unavailable", "this node is stopping; try another");
 }
 
 static bool admit(const struct hunt_queue *queue, struct http_request *request,

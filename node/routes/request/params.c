@@ -37,8 +37,8 @@ const struct hunt *routes_find_hunt(const struct call *call, const struct name *
         routes_refuse_unknown_hunt(call);
     else if (!cluster_hunt_outdated(node_cluster(call->routes->node), hunt))
         return hunt;
-    else if (!routes_forward(call, routes_system_node(call)))
-        routes_refuse_leaderless(call->request);
+    else
+        routes_forward_to_system(call);
     return NULL;
 }
 

@@ -305,6 +305,14 @@ void routes_refuse_leaderless(struct http_request *request)
     routes_refuse(request, 503, "no_leader", NULL, ROUTES_NO_LEADER);
 }
 
+void routes_refuse_in_restart(struct http_request *request, const char *code, const char *detail)
+{
+    if (http_request_is_inside(request))
+        routes_refuse_leaderless(request);
+    else
+        routes_refuse(request, 503, code, NULL, detail);
+}
+
 void routes_refuse_uncommitted(struct http_request *request, enum status status)
 {
     if (status == STATUS_UNKNOWN)

@@ -28,6 +28,9 @@ void routes_refuse_from(struct http_request *request, const struct refusal *tabl
                         enum status cause);
 /* 503: the range or the system group has no reachable leader. */
 void routes_refuse_leaderless(struct http_request *request);
+/* 503: this node is starting or stopping, and has done nothing. A node that forwarded the request
+ * gets `no_leader` instead, so that it tries again. */
+void routes_refuse_in_restart(struct http_request *request, const char *code, const char *detail);
 /* The same for a record of the system group that failed with this status, or 504 if it was proposed
  * and may still take effect. */
 void routes_refuse_uncommitted(struct http_request *request, enum status status);
