@@ -321,7 +321,7 @@ export const longTests = {
     await page.getByText(/^10 points · rank \d+ · 1 of 1 found$/).waitFor();
 
     await goTo(page, "/hunt/trail");
-    await reads(page.locator(".standings li").first(), /^Rank 1 \w+ 10 points 0:\d\d$/);
+    await reads(page.locator(".standings li").first(), /^Rank 1 \w+ finished 10 points 0:\d\d 1 of 1 found/);
     await page.getByLabel("Search by name or ID").fill("Wilhelmine");
     await press(page, "Search");
     await press(page, "Deutsch");
