@@ -19,21 +19,35 @@ bool model_late_in(const struct model *model, uint32_t range, uint16_t hunt, uin
 
 static bool hides(const struct version *version, int64_t ms)
 {
-    return version != NULL && version->definition.has_frozen_at &&
+    return version != NULL && !version->definition.ends && version->definition.has_frozen_at &&
            version->definition.frozen_at_ms <= ms;
 }
 
-bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
-                 uint64_t through, int64_t ms)
+/* Returns true if a later version took this one's place before it began, or is `known` to have. */
+static bool is_withdrawn(const struct model *model, const struct model_version *what,
+                         uint32_t known)
 {
-    const struct version *own = model_version_active(model, range, hunt, from);
+    for (uint32_t i = 0; i < model->version_count; i++) {
+        const struct model_version *next = &model->versions[i].what;
+        if (next->hunt == what->hunt && next->range == what->range &&
+            next->version > what->version && next->active_from_epoch <= what->active_from_epoch &&
+            (!next->late || next->version <= known))
+            return true;
+    }
+    return false;
+}
+
+bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, struct model_read read,
+                 int64_t ms)
+{
+    const struct version *own = model_version_active(model, range, hunt, read.from);
     if (!hides(own, ms))
         return false;
     for (uint32_t i = 0; i < model->version_count; i++) {
         const struct model_version *what = &model->versions[i].what;
         if (what->hunt == hunt && what->version > own->what.version &&
-            what->active_from_epoch <= through &&
-            !hides(model_version_active(model, what->range, hunt, what->active_from_epoch), ms))
+            what->active_from_epoch <= read.through && !hides(&model->versions[i], ms) &&
+            !is_withdrawn(model, what, read.known))
             return false;
     }
     return true;

@@ -13,10 +13,17 @@ uint32_t model_version_in(const struct model *model, uint32_t range, uint16_t hu
 /* Returns true if that version arrived only during the epoch. */
 bool model_late_in(const struct model *model, uint32_t range, uint16_t hunt, uint64_t epoch);
 
-/* Returns true if the play at `ms` is hidden by the range's version of epoch `from`, and by every
- * later version that was in effect in any range through epoch `through`. */
-bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, uint64_t from,
-                 uint64_t through, int64_t ms);
+/* The versions that may apply to a read. */
+struct model_read {
+    uint64_t from, through; /* epochs */
+    uint32_t known;         /* the newest version that the reading node knows */
+};
+
+/* Returns true if the play at `ms` is hidden by the range's version of the read's first epoch, and
+ * by every later version that was in effect in any range through its last. One that a late version
+ * replaced within its first epoch was in effect too, unless the late one is known. */
+bool model_hides(const struct model *model, uint32_t range, uint16_t hunt, struct model_read read,
+                 int64_t ms);
 
 /* Returns true if at the start of `epoch` every range had a later version than `number`. */
 bool model_replaced(const struct model *model, uint16_t hunt, uint32_t number, uint64_t epoch);

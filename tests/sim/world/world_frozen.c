@@ -368,9 +368,9 @@ static void check_secrecy(struct world *world, const struct model *model, const 
     const uint64_t through = sight->latest + (is_marked(world) ? 0 : SCHEDULED_EPOCHS);
     const int64_t ms = (int64_t)(hlc_us(sight->stamp) / 1000);
     const uint32_t version = model_version_in(model, range, hunt, from);
+    const struct model_read read = {.from = from, .through = through, .known = sight->version};
     if (must_know(world, sight, version, model_late_in(model, range, hunt, from)) &&
-        model_hides(model, range, hunt, from, through, ms) &&
-        !is_revealed(world, model, sight, version, ms))
+        model_hides(model, range, hunt, read, ms) && !is_revealed(world, model, sight, version, ms))
         world_fail(world,
                    "G13: at %" PRIu64 " ms, the public %s of %s at n%u showed hidden play of "
                    "epoch %" PRIu64,
