@@ -78,7 +78,8 @@ static struct sim_bulk *block_bulk(bool for_good)
 /* Delivers a REACH from the second node to the first, whatever the network does. */
 static void deliver_reach(uint64_t boot, bool hears)
 {
-    const struct message message = {.kind = MESSAGE_REACH, .reach.hears = hears};
+    const struct reach_entry none[1] = {};
+    const struct message message = {.kind = MESSAGE_REACH, .reach = {.hears = hears, .list = none}};
     sim_event(&sim, 0,
               &(struct cluster_event){
                   .kind = EVENT_MESSAGE,
