@@ -20,6 +20,10 @@ SATURATED = 0.9
 WARM_UP_S = 2
 
 
+class QueueTooLong(Failure):
+    """Reads waited for a throttled server until the load generator gave up."""
+
+
 @dataclass(frozen=True)
 class Trial:
     claims_per_s: float
@@ -70,7 +74,9 @@ def run_trial(command: Callable[[Json], list[str]], options: Json, pids: Sequenc
     require(load.returncode == 0, f"{os.path.basename(words[0])} failed: {error.decode()[-500:]}")
     report: Json = json.loads(rest.splitlines()[-1])
     check_report(report)
-    require(report["failed_reads"] == 0, f"{report['failed_reads']} reads failed: {report.get('trouble')}")
+    if report["failed_reads"] > 0:
+        trouble = report.get("trouble", "")
+        raise (QueueTooLong if "timed out" in trouble else Failure)(f"{report['failed_reads']} reads failed: {trouble}")
     took_s, claims, reads = (last[key] - first[key] for key in ("at_s", "acknowledged", "reads"))
     return Trial(claims / took_s, (claims / options["batch"] + reads) / took_s,
                  [(end - begin) / took_s for begin, end in zip(before, after)], report["p99_ms"]), report

@@ -32,7 +32,7 @@ from pathlib import Path
 
 import bench
 from bench import plot, rivals
-from bench.capacity import QUOTA, Trial, run_trial
+from bench.capacity import QUOTA, QueueTooLong, Trial, run_trial
 from bench.envelope.fleet import NODES_MAX, Fleet
 from bench.envelope.run import Run
 from bench.node import hunt, load_command
@@ -109,10 +109,15 @@ def rival(run: Run, program: str, seconds: int, size: int) -> Iterator[Measure]:
 
 def saturate(measure: Measure, load: Load, size: int, rate: int | None, short: bool = False) -> Trial:
     """A smoke test shares the machine, so it has a lighter load and need not saturate."""
-    options = {"players": PLAYERS * size, "connections": (2 if short else load.connections) * size, "batch": load.batch,
-               "rate": (rate or 0) * size, **load.reads}
+    options: Json = {"players": PLAYERS * size, "connections": (2 if short else load.connections) * size,
+                     "batch": load.batch, "rate": (rate or 0) * size, **load.reads}
     for _ in range(ATTEMPTS):
-        trial = measure(options)
+        try:
+            trial = measure(options)
+        except QueueTooLong as error:
+            # On a slower machine, fewer connections saturate a server. A second timeout is a failure.
+            bench.say(f"{error}; repeating with half of the connections")
+            trial = measure(options | {"connections": options["connections"] // 2})
         if trial.claims_per_s > 0 and (rate or short or trial.is_saturated):
             return trial
     raise Failure(f"{load.title}, {size} servers: {trial.claims_per_s:.0f} claims/s, and the busiest used "
