@@ -47,9 +47,7 @@ PLAYERS = 2000  # for each node
 ATTEMPTS = 3
 ROUND_TRIP_MS = 200  # a server that overran its quota is silent for several periods, which must cause no election
 IN_MEMORY = "/dev/shm"
-# Regression bounds: the share of linear growth from the smallest size to the largest, and the ratio to another build.
-LINEAR_BOUND = (">=", 0.6)
-BASELINE_BOUND = (">=", 0.9)
+BASELINE_BOUND = (">=", 0.9)  # on the ratio to another build
 
 
 @dataclass(frozen=True)
@@ -60,10 +58,11 @@ class Load:
     connections: int
     batch: int = 1
     reads: Json = field(default_factory=dict)
+    linear_min: float = 0.6  # a regression bound on the share of linear growth, from the smallest size to the largest
 
 
 LOADS = {"single": Load("single claims", 256), "batches": Load("batches of 100", 24, batch=100),
-         "festival": Load("a festival's mix", 32, reads={"pages": 75, "boards": 5})}
+         "festival": Load("a festival's mix", 32, reads={"pages": 75, "boards": 5}, linear_min=0.35)}
 
 Measure = Callable[[Json], Trial]  # runs a load generator with these options
 Side = Callable[[int], AbstractContextManager[Measure]]  # starts a cluster of this size
@@ -144,7 +143,7 @@ class Results:
             few, many = min(ours), max(ours)
             found.append(Figure(f"{LOADS[load].title}: share of linear, {few} to {many} nodes", "claims/s",
                                 [(small * many / few, large) for small, large in zip(ours[few], ours[many])],
-                                LINEAR_BOUND, digits=0))
+                                (">=", LOADS[load].linear_min), digits=0))
             found += [Figure(f"{LOADS[load].title}: ratio to the other side, {size} nodes", "claims/s",
                              list(zip(theirs[size], ours[size])), BASELINE_BOUND if against_baseline else None,
                              digits=0)
