@@ -1,4 +1,4 @@
-"""What a rig leaves behind that was ended by force while a disk was frozen: the next one undoes it."""
+"""A fault of a disk leaves nothing behind, for a later fault or for the next rig."""
 
 import os
 import shutil
@@ -21,6 +21,21 @@ assert disk.freeze()
 os.kill(os.getpid(), signal.SIGKILL)
 """
 
+REMOVED_BEFORE_A_FAULT = """
+import os, sys
+from pathlib import Path
+from stage.disk import Disk
+disk = Disk(Path(sys.argv[1]), Path(sys.argv[1]) / "mount")
+with open(disk.mount_point / "filler", "wb") as file:
+    os.fsync(file.fileno())
+disk.remove("filler")
+disk.refuse_writes()
+disk.unmount()
+disk.mount()
+print(*os.listdir(disk.mount_point))
+disk.close()
+"""
+
 
 def is_kept(image: Path) -> bool:
     return any(told.read_text(encoding="utf-8").rstrip("\n") == str(image)
@@ -39,6 +54,14 @@ class Leftovers(unittest.TestCase):
             self.assertTrue(is_kept(folder / IMAGE))
             thaw_leftovers()
             wait_until("the kernel to let go of the disk", lambda: not is_kept(folder / IMAGE), 20)
+
+    def test_a_removed_file_stays_removed_when_the_disk_fails(self) -> None:
+        if not can_mount():
+            skip("needs root and loop devices")
+        with tempfile.TemporaryDirectory() as name:
+            done = subprocess.run(["unshare", "--mount", "--propagation", "private", sys.executable, "-B", "-c",
+                                   REMOVED_BEFORE_A_FAULT, name], stdout=subprocess.PIPE, text=True, check=True)
+        self.assertEqual(done.stdout.split(), ["lost+found"])
 
 
 def can_mount() -> bool:

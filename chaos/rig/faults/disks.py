@@ -114,7 +114,7 @@ class DiskFull(Fault):
         told = []
         for node in self.nodes:
             said = node.wait_said("the disk is nearly full", SAYS_S)
-            (disk_of(node).mount_point / "filler").unlink(missing_ok=True)
+            disk_of(node).remove("filler")
             if exit_after_shortage(node) == REFUSED:
                 told.append(f"{node.name} exited with code {node.wait_exit()}")
                 node.start()

@@ -40,6 +40,15 @@ class Disk:
     def unmount(self) -> None:
         self._run("umount", str(self.mount_point))
 
+    def remove(self, name: str) -> None:
+        """Durably, so that a later fault of the disk does not bring the file back."""
+        (self.mount_point / name).unlink(missing_ok=True)
+        folder = os.open(self.mount_point, os.O_RDONLY | os.O_DIRECTORY)
+        try:
+            os.fsync(folder)
+        finally:
+            os.close(folder)
+
     def cut_power(self) -> None:
         """All that is in memory only is lost."""
         self._shut_down(SHUTDOWN_NO_JOURNAL)
