@@ -7,12 +7,13 @@ import tempfile
 import unittest
 from pathlib import Path
 from types import SimpleNamespace
-from unittest.mock import Mock, PropertyMock, patch
+from unittest.mock import Mock, PropertyMock, call, patch
 
 from faults import KINDS
 from faults.fault import exit_after_shortage
 from harness.cases import main
 from scenario import Step
+from stage.disk import Disk
 from stage.node import Node
 
 WRITES = "cairn_log_turns_total"
@@ -26,7 +27,7 @@ class Shortage(unittest.TestCase):
         script = f"import sys, time; print('the disk is nearly full'); time.sleep({seconds}); sys.exit({code})"
         node.command = lambda: [sys.executable, "-uc", script]
         node.metrics = Mock(return_value=[f"{WRITES} 7"])
-        node.disk = SimpleNamespace(mount_point=folder)
+        node.disk = Mock(spec=Disk)
         node.start()
         self.addCleanup(node.kill)
         return node
@@ -35,6 +36,7 @@ class Shortage(unittest.TestCase):
         fault = KINDS[kind](None, Step(0, 1, kind, "n1", 1, True))
         fault.nodes, fault.answers = [node], Mock(return_value=0)
         fault.end()
+        self.assertEqual(node.disk.mock_calls, [call.remove("filler")] if kind == "disk-full" else [])
         return fault
 
     def test_a_node_that_exits_late_is_restarted(self):
