@@ -61,7 +61,8 @@ def all_serve(nodes, files):
 
 @fixture
 def holder(stack):
-    return stack.enter_context(Node(replicas=1))
+    """With the default timeouts, fetches from it would fail once it has been stopped for a second."""
+    return stack.enter_context(Node(replicas=1, round_trip_ms=500))
 
 
 @fixture
@@ -189,7 +190,7 @@ def test_fetches_are_shared(holder, other):
 
     def expect(fetches, waiting):
         wait_until("%d fetches" % fetches, lambda: metric(other, throttled) >= before[1] + waiting)
-        assert metric(other, "cairn_file_fetches_total") == before[0] + fetches
+        assert (got := metric(other, "cairn_file_fetches_total") - before[0]) == fetches, got
 
     with contextlib.ExitStack() as stack:
         holder.signal(signal.SIGSTOP)
@@ -200,8 +201,8 @@ def test_fetches_are_shared(holder, other):
         assert send(other, "GET", target_of("album", warm)).body == warm
         holder.signal(signal.SIGCONT)
         answers = [receive(connection, "GET") for connection in connections]
-    assert all(answer.body == cold or answer.status == 503 for answer in answers)
-    assert sum(answer.status == 200 for answer in answers) >= 16
+    failed = [(answer.status, answer.body[:200]) for answer in answers if answer.body != cold]
+    assert all(status == 503 for status, _ in failed) and len(answers) - len(failed) >= 16, failed
 
 
 @only_if(not ARGUMENTS)
