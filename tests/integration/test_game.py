@@ -495,7 +495,7 @@ def test_late_claims_count_and_delay_the_final_result(nodes, kept):
 
     await_boards(nodes)
     assert [finality(node, player) for node in nodes] == [[False] * 4] * 3 and not export(nodes[1], "dusk")[0]
-    end_ms = now_ms() + 1000
+    end_ms = (now_ms() // EPOCH_MS + 10) * EPOCH_MS + 1  # an end on the boundary would belong to the previous epoch
     publish(nodes, {**dusk, "late_ms": end_ms - closes_ms})
     for target in ("dusk/leaderboard", "dusk/players"):
         first = wait_until("the final result", lambda: (value := nodes[2].read(target)).get("final") and value)
