@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 4.4)
 project(cairn LANGUAGES C CXX)
 
 # The suffix -dev marks the builds between two releases. project(VERSION) accepts no suffix.
-set(CAIRN_VERSION 0.6.0 CACHE INTERNAL "")
+set(CAIRN_VERSION 0.7.0-dev CACHE INTERNAL "")
 
 foreach(language IN ITEMS C CXX)
     set(compiler "${CMAKE_${language}_COMPILER_ID} ${CMAKE_${language}_COMPILER_VERSION}")

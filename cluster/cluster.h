@@ -367,8 +367,12 @@ const struct timeouts *cluster_timeouts(const struct cluster *cluster);
  * that record is applied (values/record.h). A request that needs a higher level is rejected with
  * that level. */
 uint32_t cluster_level(const struct cluster *cluster);
-/* Returns true if the node is known to run a program below LEVEL_PEERS_MIN. */
-bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node);
+/* Returns true while the cluster's data is below LEVEL_SERVED_MIN. The core then only replicates
+ * and raises the level. The caller must pass it no request but EVENT_LEVEL. */
+bool cluster_migrating(const struct cluster *cluster);
+/* Returns why the program must exit, or NULL: the cluster has to migrate, but a member runs an
+ * older release. The data directory is not marked for that, so the node can be downgraded. */
+const char *cluster_migration_refusal(const struct cluster *cluster);
 
 /* Why the level is not rising; the first reason that applies. */
 enum level_waits {

@@ -2,17 +2,21 @@
  *
  * A level is a cluster-wide version of the log, disk and peer formats (docs/releases.md#levels).
  * An older program skips records that it does not know, so a feature stays off until the cluster
- * has reached its level. State machines compare these values with their `level` (record.h), all
- * other code with cluster_level(). A value never changes once it has been released. */
+ * has reached its level. A value never changes once it has been released.
+ *
+ * Logs and snapshots of every level are read, so the state machines compare these values with their
+ * `level` (record.h). Only the two newest levels are served, so all other code needs to compare
+ * cluster_level() only with the features of LEVEL_NEWEST. */
 #ifndef CAIRN_CLUSTER_VALUES_LEVELS_H
 #define CAIRN_CLUSTER_VALUES_LEVELS_H
 
 /* The level at which every log starts, and the highest that this program supports. */
 #define LEVEL_FIRST  1
-#define LEVEL_NEWEST 14
+#define LEVEL_NEWEST 15
 
-/* The level that every peer must support, whatever the cluster's level: that of release 0.4.0. */
-#define LEVEL_PEERS_MIN 12
+/* The previous release's level. Every peer must support it, and a cluster whose data is older
+ * migrates to it before it serves (cluster_migrating()). */
+#define LEVEL_SERVED_MIN 14
 
 /* Level 2. */
 #define LEVEL_UPGRADES       2 /* RECORD_LEVEL; members that an upgrade left out */

@@ -26,7 +26,7 @@
      (default_value), 1,    UINT64_C(1000000000000000)}
 /* NOLINTEND(bugprone-macro-parentheses) */
 
-static_assert(LEVEL_NEWEST == 14,
+static_assert(LEVEL_NEWEST == 15,
               "update the default of cluster.level, which must be the newest level");
 
 /* Grouped by section. docs/configuration.md has a row for each key, in this order. */
@@ -62,7 +62,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(cluster, players_max, "1000000", 1, PLAYERS_MAX_LIMIT),
     NUMBER(cluster, round_trip_ms, "0", 0, ROUND_TRIP_MS_MAX),
     TEXT(cluster, preferred_zone, ""),
-    NUMBER(cluster, level, "14", LEVEL_FIRST, LEVEL_NEWEST),
+    NUMBER(cluster, level, "15", LEVEL_FIRST, LEVEL_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
     NUMBER(limits, header_bytes, "16384", 256, 65000),
     NUMBER(limits, request_ms, "10000", 1, 600000),

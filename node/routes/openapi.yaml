@@ -1,7 +1,7 @@
 openapi: 3.1.0
 info:
   title: Cairn
-  version: 0.6.0
+  version: 0.7.0-dev
   summary: A clustered treasure-hunt engine that judges claims, keeps leaderboards and proves who was first.
   license: { name: Apache-2.0, identifier: Apache-2.0 }
   description: |

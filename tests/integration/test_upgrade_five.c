@@ -200,7 +200,7 @@ static void upgrade_and_use_the_new_features(struct fleet *fleet, uint32_t level
     const bool pauses = level >= LEVEL_HUNT_COMMANDS;
     if (pauses)
         run_features_on(fleet, "pause", release);
-    if (level >= LEVEL_PEERS_MIN)
+    if (level >= LEVEL_SERVED_MIN)
         upgrade_all_but_one(fleet, holder);
     else
         upgrade_all_at_once(fleet, level);

@@ -30,7 +30,7 @@ static uint32_t known_here(const struct cluster *cluster)
 static uint32_t required_at(const struct cluster *cluster, uint32_t level)
 {
     const uint32_t least =
-        known_here(cluster) < LEVEL_PEERS_MIN ? known_here(cluster) : LEVEL_PEERS_MIN;
+        known_here(cluster) < LEVEL_SERVED_MIN ? known_here(cluster) : LEVEL_SERVED_MIN;
     return level > least ? level : least;
 }
 
@@ -209,7 +209,7 @@ static void note_older(struct cluster *cluster, const struct level_peer *peer)
     const struct member *member = system_state_find_member(cluster->system, peer->node);
     /* A peer that supports this directory's mark may be a regular member, and then this node has
      * skipped a release. Otherwise only that peer needs an upgrade. */
-    const bool skipped_release = levels->marked < LEVEL_PEERS_MIN && levels->marked <= peer->known;
+    const bool skipped_release = levels->marked < LEVEL_SERVED_MIN && levels->marked <= peer->known;
     if (skipped_release && (member != NULL || cluster_settings(cluster) == NULL))
         levels->outdated_until_ms = now_ms + OUTDATED_MS;
     if (now_ms < levels->note_ms)
@@ -292,10 +292,14 @@ static bool is_older(const struct level_peer *peer)
     return peer->known > LEVEL_FIRST || peer->active_ms >= SILENT_MS;
 }
 
-bool cluster_peer_outdated(const struct cluster *cluster, uint64_t node)
+const char *cluster_migration_refusal(const struct cluster *cluster)
 {
-    const struct level_peer *peer = find_peer(cluster, node);
-    return peer != NULL && is_older(peer) && peer->known < required_at(cluster, LEVEL_FIRST);
+    return level_outdated_reason(cluster);
+}
+
+bool cluster_migrating(const struct cluster *cluster)
+{
+    return cluster_settings(cluster) != NULL && cluster_level(cluster) < LEVEL_SERVED_MIN;
 }
 
 /* Returns true if state-changing messages may be exchanged with this node. */

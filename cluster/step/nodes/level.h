@@ -12,8 +12,8 @@
  *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
  *
  * A peer is ignored and sent no entries until its current boot has advertised the cluster's level,
- * and at least LEVEL_PEERS_MIN. This stops an older program on a copy of an old directory, and a
- * rolling upgrade that skips a release. A peer below LEVEL_PEERS_MIN holds back every level, and
+ * and at least LEVEL_SERVED_MIN. This stops an older program on a copy of an old directory, and a
+ * rolling upgrade that skips a release. A peer below LEVEL_SERVED_MIN holds back every level, and
  * its requests to mark are ignored, so the upgraded nodes can go back. Only the level in the system
  * log is authoritative; everything else here is soft state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LEVEL_H
@@ -72,7 +72,7 @@ void level_handle_command(struct cluster *cluster, const struct level_command *c
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 /* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
-/* Returns what the operator must do if a member below LEVEL_PEERS_MIN is running, or else NULL. A
+/* Returns what the operator must do if a member below LEVEL_SERVED_MIN is running, or else NULL. A
  * node that does not know the members yet counts every peer. */
 const char *level_outdated_reason(const struct cluster *cluster);
 /* Returns false if the message must be ignored because of its sender's level. */

@@ -495,8 +495,7 @@ static bool would_lose_change(const struct call *call, uint64_t node)
  * response has been sent on. */
 static bool may_forward(const struct call *call, uint64_t node)
 {
-    if (!rpc_supported(call->routes->forwarder->rpc, node) ||
-        cluster_peer_outdated(core_of(call), node) || would_lose_change(call, node))
+    if (!rpc_supported(call->routes->forwarder->rpc, node) || would_lose_change(call, node))
         return false;
     if (!http_request_is_inside(call->request))
         return true;

@@ -4,7 +4,7 @@
  * the faults end, the rest are upgraded and the level must rise to the newest. Replicas move
  * meanwhile, and hunts are published just as it rises.
  *
- * Levels below LEVEL_PEERS_MIN are not drawn. They are frozen, so fixed cases cover them: the seeds
+ * Levels below LEVEL_SERVED_MIN are not drawn. They are frozen, so fixed cases cover them: the seeds
  * with --level, scripted tests and the stored directories.
  *
  * Uses its own random stream, so that a seed's other draws are unaffected. */
@@ -22,7 +22,7 @@ void levels_draw(struct world *world)
     rng_init(&levels->rng, world->options.seed * UINT64_C(0x9e3779b97f4a7c15) + 1313);
     levels->upgrades = rng_chance(&levels->rng, 1, 3) && world->options.level == 0;
     levels->wait_ms = (uint32_t)rng_below(&levels->rng, WAIT_MS_MAX);
-    const uint32_t earlier = (uint32_t)rng_between(&levels->rng, LEVEL_PEERS_MIN, PREVIOUS);
+    const uint32_t earlier = (uint32_t)rng_between(&levels->rng, LEVEL_SERVED_MIN, PREVIOUS);
     levels->founding = levels->upgrades ? earlier : world->options.level;
     /* A cluster that stays at an earlier level has nodes of both releases. */
     const bool is_old = levels->founding != 0 && levels->founding < LEVEL_NEWEST;

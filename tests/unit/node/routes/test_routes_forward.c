@@ -374,7 +374,7 @@ TEST(an_outdated_peer_gets_no_request)
     say_to_core(stage, &(struct message){.kind = MESSAGE_LEVEL,
                                          .level = {.node = OTHER_NODE,
                                                    .boot = BOOT,
-                                                   .known = LEVEL_PEERS_MIN - 1,
+                                                   .known = LEVEL_SERVED_MIN - 1,
                                                    .marked = LEVEL_FIRST,
                                                    .command = &none}});
     end(stage, begin(stage, &(struct client_request){.method = "GET", .path = "/v1/hunts/a"}));

@@ -594,9 +594,9 @@ TEST(an_upgraded_member_that_a_quorum_needs_is_not_excluded)
     play_fini(&play);
 }
 
-/* --- Programs below LEVEL_PEERS_MIN ----------------------------------------------------------- */
+/* --- Programs below LEVEL_SERVED_MIN ----------------------------------------------------------- */
 
-#define OUTDATED (LEVEL_PEERS_MIN - 1)
+#define OUTDATED (LEVEL_SERVED_MIN - 1)
 #define ADVICE   "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
 
 static const char *why_not_ready(const struct sim *sim, uint32_t node)
