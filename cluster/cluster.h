@@ -63,13 +63,13 @@ struct cluster_config {
                              sent its state to a replica; 0: disabled */
     uint32_t spread_after_ms; /* time as leader before a transfer to the preferred leader;
                                  SPREAD_AFTER_MS; 0 (tests): never */
-    uint32_t level_known;   /* the highest level to advertise; 0: LEVEL_NEWEST. Tests imitate older
-                               programs with it; at 1, nothing is advertised */
-    uint32_t level_marked;  /* the data directory's level (EFFECT_MARK); 0: none */
-    uint32_t level_wait_ms; /* time without member restarts before the level rises; LEVEL_WAIT_MS,
-                               shorter in tests */
-    uint32_t round_trip_ms; /* applies until the cluster has a setting: cluster_round_trip_ms() */
-    bool allow_clock_jump;  /* skip the check of step/nodes/time_jump.h */
+    uint32_t level_known;     /* the highest level to advertise; 0: LEVEL_NEWEST. Tests imitate the
+                                 previous release with it */
+    uint32_t level_marked;    /* the data directory's level (EFFECT_MARK); 0: none */
+    uint32_t level_wait_ms;   /* time without member restarts before the level rises; LEVEL_WAIT_MS,
+                                 shorter in tests */
+    uint32_t round_trip_ms;   /* applies until the cluster has a setting: cluster_round_trip_ms() */
+    bool allow_clock_jump;    /* skip the check of step/nodes/time_jump.h */
     char release[RELEASE_LENGTH_MAX + 1]; /* this program's version, for gossip; may be "" */
     struct member self;                   /* this node's member record, including id and boot */
     struct cluster_directory directory;
@@ -135,9 +135,9 @@ struct restored_chunk {
 };
 
 /* An operator's command for a member, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); NOT_FOUND (no such member);
- * CONFLICT (only a dead member can be removed); or FULL (fewer nodes than the replication factor
- * would remain, or the removal would leave ranges without a quorum). */
+ * with OK; NOT_LEADER; UNKNOWN; NOT_FOUND (no such member); CONFLICT (only a dead member can be
+ * removed); or FULL (fewer nodes than the replication factor would remain, or the removal would
+ * leave ranges without a quorum). */
 struct member_command {
     uint64_t request_id;
     uint64_t node;
@@ -146,8 +146,8 @@ struct member_command {
 };
 
 /* An operator's change of settings, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); or INVALID (it would lower
- * `players_max`, or a value is above its limit). */
+ * with OK; NOT_LEADER; UNKNOWN; or INVALID (it would lower `players_max`, or a value is above its
+ * limit). */
 struct settings_command {
     uint64_t request_id;
     struct settings_change change;
@@ -157,14 +157,14 @@ struct settings_command {
 struct define_command {
     uint64_t request_id;
     const struct definition *definition; /* borrowed; numbers not yet assigned */
-    bool allow_missing; /* go ahead although ranges are lost, if the level permits */
-    bool by_organiser;  /* as in hunt_command */
+    bool allow_missing;                  /* go ahead although ranges are lost */
+    bool by_organiser;                   /* as in hunt_command */
 };
 
 /* An organiser's command for a hunt, handled by the system group's leader. The reply is DEFINED,
- * with OK; NOT_LEADER; UNKNOWN; UNSUPPORTED (the level is too low); CONFLICT (a rollout is in
- * progress); INVALID (no such hunt, or nothing to resume); or NOT_FOUND, as for DEFINE. A pause,
- * message or file that the hunt has already is not logged again. */
+ * with OK; NOT_LEADER; UNKNOWN; CONFLICT (a rollout is in progress); INVALID (no such hunt, or
+ * nothing to resume); or NOT_FOUND, as for DEFINE. A pause, message or file that the hunt has
+ * already is not logged again. */
 enum hunt_command_kind {
     HUNT_PAUSE,       /* `missing` lists the ranges that have yet to pause */
     HUNT_RESUME,      /* creates a version */
@@ -227,8 +227,7 @@ struct cluster_event {
         } log_read;
         struct query query;
         struct {
-            uint64_t request_id; /* the reply is QUERIED: OK with `corrected`, NOT_LEADER, or
-                               UNSUPPORTED if the level is too low */
+            uint64_t request_id; /* the reply is QUERIED: OK with `corrected`, or NOT_LEADER */
             const struct correction *correction;
         } correct;
         struct define_command define;
@@ -244,18 +243,17 @@ struct cluster_event {
         struct {
             uint64_t request_id;
             uint64_t epoch; /* the last epoch in the backup */
-        } backed_up; /* the reply is DEFINED: OK, NOT_LEADER, UNSUPPORTED (the level is too low) or
-                        INVALID (the epoch has not ended) */
+        } backed_up; /* the reply is DEFINED: OK, NOT_LEADER or INVALID (the epoch has not ended) */
         struct {
             uint64_t request_id;
             const struct player_command *what; /* valid only during the step */
-        } command; /* the reply is QUERIED: OK with `done`, NOT_LEADER (outcome unknown),
-                      UNSUPPORTED (the level is too low) or FULL (too many pending) */
+        } command; /* the reply is QUERIED: OK with `done`, NOT_LEADER (outcome unknown) or FULL
+                      (too many pending) */
         struct {
             const struct settings *settings;
             const struct member *members; /* the same list on every founding node */
             uint32_t count;               /* odd; each holds a voter of every group */
-            uint32_t level;               /* 0: the newest; 1 lets level-1 programs join */
+            uint32_t level;               /* 0: the newest */
             struct settings_change live;  /* initial values; ignored below LEVEL_SETTINGS */
         } found;
         struct {
@@ -365,11 +363,13 @@ const struct timeouts *cluster_timeouts(const struct cluster *cluster);
 
 /* The cluster level, which selects the record version that this node writes as a leader, and how
  * that record is applied (values/record.h). A request that needs a higher level is rejected with
- * that level. */
+ * that level. A node that has served LEVEL_SERVED_MIN never reports less, even after a restart. */
 uint32_t cluster_level(const struct cluster *cluster);
 /* Returns true while the cluster's data is below LEVEL_SERVED_MIN. The core then only replicates
  * and raises the level. The caller must pass it no request but EVENT_LEVEL. */
 bool cluster_migrating(const struct cluster *cluster);
+/* Returns the message for clients and operators meanwhile. It names a member that is missing. */
+const char *cluster_migration_reason(const struct cluster *cluster);
 /* Returns why the program must exit, or NULL: the cluster has to migrate, but a member runs an
  * older release. The data directory is not marked for that, so the node can be downgraded. */
 const char *cluster_migration_refusal(const struct cluster *cluster);
@@ -429,7 +429,7 @@ struct global_board *cluster_public_board(const struct cluster *cluster, const s
                                           uint64_t epoch, uint64_t *ret_epoch);
 
 /* The first epoch in which a version of the hunt was active. It is the same on every node, and
- * names the hunt's proofs. Returns false if there is none yet, or below level 4. */
+ * names the hunt's proofs. Returns false if there is none yet. */
 bool cluster_hunt_began(const struct cluster *cluster, uint16_t hunt, uint64_t *ret_epoch);
 
 /* How often this node, as the system group's leader, has refused a change because the hunt's
@@ -527,8 +527,8 @@ uint64_t cluster_system_leader(const struct cluster *cluster);
 /* The same for a forwarded request, which has one hop left to reach the leader itself. */
 uint64_t cluster_system_second_hop(const struct cluster *cluster);
 
-/* A live node that can serve scatter queries (below level 3, one that holds all ranges). Prefers
- * this node, and returns `but` (may be 0) only as a last resort. 0 if there is none. */
+/* A live node that can serve scatter queries. Prefers this node, and returns `but` (may be 0) only
+ * as a last resort. 0 if there is none. */
 uint64_t cluster_scatter_node(const struct cluster *cluster, uint64_t but);
 
 uint64_t cluster_applied(const struct cluster *cluster, uint32_t range);

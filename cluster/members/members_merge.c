@@ -30,22 +30,16 @@ static void refute(struct members *members, const struct life *rumoured)
     raise_incarnation(members, rumoured->incarnation);
 }
 
-/* Within one boot, the higher version wins. Older nodes relay hints without the release, which is
- * constant for a boot, so a release is kept from hints of any version. */
+/* Within one boot, the higher version wins. */
 static void merge_hints(struct members *members, uint32_t index, const struct rumour *rumour)
 {
     if (rumour->hints == NULL || index == SELF ||
         rumour->life.boot != members->entries[index].life.boot)
         return;
     struct member_hints *known = &members->hints[index];
-    struct member_hints heard = *rumour->hints;
-    if (heard.release[0] == '\0')
-        memcpy(heard.release, known->release, sizeof heard.release);
-    else
-        memcpy(known->release, heard.release, sizeof known->release);
-    if (heard.version <= known->version)
+    if (rumour->hints->version <= known->version)
         return;
-    *known = heard;
+    *known = *rumour->hints;
     news_arm_hints(members, index);
 }
 

@@ -120,11 +120,13 @@ static enum status receive_chunk(struct cluster *cluster, uint64_t from,
     return STATUS_OK;
 }
 
-/* Handles the messages that read or change replicated state. */
+/* Handles the messages that read or change replicated state. Peers may have migrated sooner,
+ * and repeat what this node drops until it has. */
 static enum status receive_work(struct cluster *cluster, const struct cluster_event *event)
 {
     const struct message *message = event->received.message;
     const uint64_t from = event->received.node;
+    const bool serves = !cluster_migrating(cluster);
     switch (message->kind) {
     case MESSAGE_GROUP:
         if (!grow_gives_up(cluster, message->group.group))
@@ -136,7 +138,7 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_PULL:
     case MESSAGE_SUMMARY_PART:
     case MESSAGE_SUMMARY_PART_PULL:
-        return receive_for_hunts(cluster, from, message);
+        return serves ? receive_for_hunts(cluster, from, message) : STATUS_OK;
     case MESSAGE_LEFT:
     case MESSAGE_PROMOTED:
         moves_received(cluster, message);
@@ -167,7 +169,8 @@ static enum status receive_work(struct cluster *cluster, const struct cluster_ev
     case MESSAGE_PLAYER_COMMAND_RESULT:
     case MESSAGE_QUOTA_REQUEST:
     case MESSAGE_ERASED_START:
-        receive_for_requests(cluster, from, message);
+        if (serves)
+            receive_for_requests(cluster, from, message);
         break;
     case MESSAGE_GOSSIP:
     case MESSAGE_LEVEL:

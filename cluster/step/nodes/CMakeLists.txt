@@ -10,6 +10,7 @@ cairn_sources(cairn_cluster
     links.c
     member_states.c
     membership.c
+    migration.c
     overheard.c
     read_index.c
     readiness.c

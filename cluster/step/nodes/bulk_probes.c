@@ -29,8 +29,6 @@ static bool has_waited(const struct cluster *cluster, const struct bulk_probes *
 void bulk_probes_wait(const struct cluster *cluster, struct bulk_probes *probes,
                       uint64_t elapsed_ms, bool stalled)
 {
-    if (!probes->supported)
-        return;
     probes->silent_ms += elapsed_ms;
     if (probes->silent || !has_waited(cluster, probes, SILENT_MS, stalled))
         return;
@@ -68,7 +66,7 @@ void bulk_probes_send(struct cluster *cluster, struct node_link *link)
 {
     struct bulk_probes *probes = &link->reach.bulk;
     const bool redial = is_redial_due(cluster, probes);
-    if (!probes->supported || (!redial && cluster_now_ms(cluster) < probes->probe_ms))
+    if (!redial && cluster_now_ms(cluster) < probes->probe_ms)
         return;
     /* Probes leave together with REACH, so that an idle node wakes up no more often. */
     probes->probe_ms = cluster_next_second_ms(cluster) + PROBE_MS - 1000;

@@ -9,7 +9,7 @@
  * After three seconds without progress, the receiver calls the connection silent, and says so in
  * REACH. That unlinks both ends, and the sender redials with a backoff. Only progress or a restart
  * of the sender ends the silence, because a connection can be dialled over a path that carries
- * nothing large. Both ends must support LEVEL_LINK_PROBES. */
+ * nothing large. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_BULK_PROBES_H
 #define CAIRN_CLUSTER_STEP_NODES_BULK_PROBES_H
 
@@ -20,7 +20,6 @@ struct node_link;
 
 /* The two bulk connections between this node and one boot of a peer; part of struct reach. */
 struct bulk_probes {
-    bool supported; /* by both ends */
     /* The peer's connection to this node. */
     bool silent;
     uint64_t

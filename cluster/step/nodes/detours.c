@@ -201,8 +201,7 @@ static struct reach_message describe(struct cluster *cluster)
         .stalled = is_recent(cluster, cluster->detours.stalled_ms), .list = list, .count = count};
 }
 
-/* A peer learns at once that it is heard again, or no longer, and gets its first REACH as soon as
- * its level is known. */
+/* A peer learns at once that it is heard again, or no longer. */
 static void send_reach(struct cluster *cluster, bool to_all)
 {
     struct message message = {.kind = MESSAGE_REACH};
@@ -215,8 +214,6 @@ static void send_reach(struct cluster *cluster, bool to_all)
         const bool news =
             !reach->sent || heard != reach->sent_heard || silent != reach->sent_silent;
         if (!news && (!to_all || (!heard && membership_gone(cluster, link->node))))
-            continue;
-        if (level_shared(cluster, link->node) < LEVEL_DETOURS)
             continue;
         if (message.reach.list == NULL)
             message.reach = describe(cluster);
@@ -244,7 +241,7 @@ static void update(struct cluster *cluster, struct node_link *link, uint64_t ela
 {
     struct reach *reach = &link->reach;
     /* A wrong MTU also interrupts the main connection, so time on a detour counts as waiting. */
-    if (hear_each_other(cluster, reach) || reach->detour.via != 0)
+    if (hear_each_other(cluster, reach) || (reach->detour.via != 0 && reach->boot != 0))
         bulk_probes_wait(cluster, &reach->bulk, elapsed_ms, has_stalled(cluster, reach));
     if (is_linked(cluster, reach))
         update_linked(cluster, link);
@@ -300,10 +297,6 @@ void detours_received(struct cluster *cluster, const struct cluster_event *event
     reach->heard_ms = cluster_now_ms(cluster);
     reach->hears_us = message->hears;
     reach->avoids_link = message->avoids;
-    /* The peer may have been downgraded, so the level must be that of this very boot. */
-    reach->bulk.supported =
-        level_heard(cluster, event->received.node, reach->boot)->boot == reach->boot &&
-        level_shared(cluster, event->received.node) >= LEVEL_LINK_PROBES;
     reach->bulk.reported_silent = message->silent;
 }
 

@@ -12,8 +12,7 @@
  * sender's other broken links.
  *
  * The driver asks cluster_detour() for every frame, and relays the frames of others without
- * stepping its core. Nothing is replicated, so any three nodes that support LEVEL_DETOURS can form
- * a detour, whatever the cluster's level. */
+ * stepping its core. Nothing is replicated. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_DETOURS_H
 #define CAIRN_CLUSTER_STEP_NODES_DETOURS_H
 

@@ -31,30 +31,25 @@
 
 #define BODY_BYTES_MAX (MEMBER_BYTES_MAX + ZONE_BYTES_MAX + PUBLIC_BYTES_MAX)
 
-/* Older programs reject a member with a zone or a public address, so the level decides whether they
- * are written. A joining node does not know the level yet, and sends these later. */
-static uint32_t write_member(const struct cluster *cluster, const struct member *member,
-                             uint8_t body[BODY_BYTES_MAX])
+static uint32_t write_member(const struct member *member, uint8_t body[BODY_BYTES_MAX])
 {
     struct writer writer;
     writer_init(&writer, body, BODY_BYTES_MAX);
     member_encode(member, &writer);
-    if (cluster_level(cluster) >= LEVEL_MOVES)
-        zone_encode(&member->zone, &writer);
-    if (cluster_level(cluster) >= LEVEL_PUBLIC_ADDRESS)
-        public_encode(member, &writer);
+    zone_encode(&member->zone, &writer);
+    public_encode(member, &writer);
     CHECK(writer_ok(&writer));
     return (uint32_t)writer.used;
 }
 
-/* From LEVEL_SYSTEM_CHANGES on, a final byte says that the member needs no copy of the state. */
+/* A final byte says that the member needs no copy of the state. */
 static void send_member(struct cluster *cluster, uint64_t node, const struct member *member,
                         bool needs_copy)
 {
     level_advertise_member(cluster, node, member);
     uint8_t *body = arena_alloc(&cluster->arena, BODY_BYTES_MAX + 1);
-    uint32_t bytes = write_member(cluster, member, body);
-    if (!needs_copy && cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES)
+    uint32_t bytes = write_member(member, body);
+    if (!needs_copy)
         body[bytes++] = 1;
     const struct message message = {
         .kind = MESSAGE_JOIN,
@@ -75,10 +70,8 @@ static bool is_listed(const struct cluster *cluster, const struct member *member
 {
     const struct member *known = system_state_find_member(cluster->system, member->id);
     return known != NULL && known->boot == member->boot && strcmp(known->http, member->http) == 0 &&
-           strcmp(known->peer, member->peer) == 0 &&
-           (cluster_level(cluster) < LEVEL_MOVES || name_equal(&known->zone, &member->zone)) &&
-           (cluster_level(cluster) < LEVEL_PUBLIC_ADDRESS ||
-            strcmp(known->public, member->public) == 0);
+           strcmp(known->peer, member->peer) == 0 && name_equal(&known->zone, &member->zone) &&
+           strcmp(known->public, member->public) == 0;
 }
 
 bool join_lists_this_boot(const struct cluster *cluster)
@@ -91,7 +84,7 @@ bool join_lacks_zone(const struct cluster *cluster)
 {
     const struct member *known = system_state_find_member(cluster->system, cluster->config.node);
     return known != NULL && known->zone.text[0] == '\0' &&
-           cluster->config.self.zone.text[0] != '\0' && cluster_level(cluster) >= LEVEL_MOVES;
+           cluster->config.self.zone.text[0] != '\0';
 }
 
 /* Returns true if the system leader and its address are known, or the state is a peer's copy. */
@@ -267,11 +260,6 @@ void join_tick(struct cluster *cluster)
     }
     announce(cluster);
     pull(cluster);
-    /* Below this level pull() does not help a system replica that missed its leader's JOIN, so dial
-     * the nodes that only gossip names. */
-    if (cluster->levels.marked < LEVEL_MOVES && cluster_settings(cluster) != NULL &&
-        !is_in_touch(cluster))
-        membership_dial_unlisted(cluster);
 }
 
 /* --- Handling join requests ------------------------------------------------------------------- */
@@ -299,7 +287,7 @@ static void log_member(struct cluster *cluster, const struct member *member, enu
     const struct record record = {
         .kind = kind,
         .body = body,
-        .body_bytes = write_member(cluster, member, body),
+        .body_bytes = write_member(member, body),
     };
     if (replicas_propose(cluster, cluster->system_replica->group, &record, &joining->index) ==
         STATUS_OK)
@@ -323,13 +311,11 @@ static enum status replace_dead(struct cluster *cluster, const struct member *me
     const uint64_t applied = group_applied(cluster->system_replica->group);
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct member *known = system_state_member(cluster->system, i);
-        if (!name_equal(&known->name, &member->name) || cluster_level(cluster) < LEVEL_MOVES ||
-            !is_dead(cluster, known, member))
+        if (!name_equal(&known->name, &member->name) || !is_dead(cluster, known, member))
             continue;
         const enum status spare = cluster_check_spare(cluster, &known->id, 1);
         if (spare == STATUS_FULL)
-            return level_shared(cluster, member->id) >= LEVEL_JOIN_REASONS ? STATUS_NOT_LEADER
-                                                                           : STATUS_CONFLICT;
+            return STATUS_NOT_LEADER;
         if (spare == STATUS_OK && cluster->joining.index <= applied)
             (void)member_states_log(cluster, known->id, MEMBER_STATE_REMOVED,
                                     &cluster->joining.index);
@@ -375,8 +361,7 @@ static bool may_receive_copy(struct cluster *cluster, const struct member *membe
 {
     if (is_listed(cluster, member))
         return true;
-    if (system_state_find_member(cluster->system, member->id) == NULL ||
-        level_shared(cluster, member->id) < LEVEL_UNLISTED_COPY)
+    if (system_state_find_member(cluster->system, member->id) == NULL)
         return false;
     const uint64_t since_ms = level_heard(cluster, member->id, member->boot)->since_ms;
     return !health_has_quorum(cluster, GROUP_SYSTEM) ||
@@ -426,7 +411,8 @@ void join_pulled(struct cluster *cluster, uint64_t from, const struct system_pul
         system_copy_send(cluster, from, wanted);
 }
 
-/* Fields that the sender omitted, not knowing the level yet, keep their values. */
+/* A node of the previous release omits the zone and the public address until it knows the level.
+ * They then keep their values. */
 static bool read_member(const struct cluster *cluster, const struct join_message *message,
                         struct member *ret_member, bool *ret_needs_copy)
 {

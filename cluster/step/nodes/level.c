@@ -9,34 +9,23 @@
 /* The rate limit for advertisements to an ignored peer. */
 #define ADVERTISE_SOON_MS 50
 
-/* A peer active this long without advertising a level is taken for an older program. A gap between
- * messages counts for at most GAP_MS, as either side may have been paused or disconnected. */
-#define SILENT_MS 2000
-#define GAP_MS    500
-
 /* The repeat interval of warnings. */
 #define NOTE_MS 60000
-
-/* How long after its last message an outdated peer is the reason for not being ready. */
-#define OUTDATED_MS 3000
 
 static uint32_t known_here(const struct cluster *cluster)
 {
     return cluster->config.level_known != 0 ? cluster->config.level_known : LEVEL_NEWEST;
 }
 
-/* Returns what a peer must support to take part at this level. An older program that a test
- * imitates accepts its equals. */
-static uint32_t required_at(const struct cluster *cluster, uint32_t level)
+/* Returns what a peer must support to take part at this level. */
+static uint32_t required_at(uint32_t level)
 {
-    const uint32_t least =
-        known_here(cluster) < LEVEL_SERVED_MIN ? known_here(cluster) : LEVEL_SERVED_MIN;
-    return level > least ? level : least;
+    return level > LEVEL_SERVED_MIN ? level : LEVEL_SERVED_MIN;
 }
 
 static uint32_t required_now(const struct cluster *cluster)
 {
-    return required_at(cluster, cluster_level(cluster));
+    return required_at(cluster_level(cluster));
 }
 
 /* --- Peer levels ------------------------------------------------------------------------------ */
@@ -96,9 +85,7 @@ struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t 
 static struct level_peer *note_active(struct cluster *cluster, uint64_t node, uint64_t boot)
 {
     struct level_peer *peer = level_heard(cluster, node, boot);
-    const uint64_t gap_ms = cluster_now_ms(cluster) - peer->heard_ms;
-    peer->active_ms += gap_ms < GAP_MS ? gap_ms : GAP_MS;
-    peer->heard_ms += gap_ms;
+    peer->heard_ms = cluster_now_ms(cluster);
     return peer;
 }
 
@@ -129,8 +116,6 @@ static struct level_peer advertised_by(const struct cluster *cluster, const stru
 
 static void send(struct cluster *cluster, uint64_t to, const struct level_message *level)
 {
-    if (known_here(cluster) == LEVEL_FIRST)
-        return;
     struct level_command *command = arena_alloc(&cluster->arena, sizeof *command);
     *command = cluster->levels.command;
     struct message message = {.kind = MESSAGE_LEVEL, .level = *level};
@@ -152,7 +137,7 @@ void level_advertise(struct cluster *cluster, uint64_t to)
              .marked = cluster->levels.marked,
              .requests = known == LEVEL_FIRST,
              .left_out = system_state_left_out(cluster->system, to),
-             .mark = known >= required_at(cluster, mark) && marked < mark ? mark : 0,
+             .mark = known >= required_at(mark) && marked < mark ? mark : 0,
          });
 }
 
@@ -205,29 +190,15 @@ static void advertise_to_all(struct cluster *cluster)
 static void note_older(struct cluster *cluster, const struct level_peer *peer)
 {
     struct levels *levels = &cluster->levels;
-    const uint64_t now_ms = cluster_now_ms(cluster);
-    const struct member *member = system_state_find_member(cluster->system, peer->node);
-    /* A peer that supports this directory's mark may be a regular member, and then this node has
-     * skipped a release. Otherwise only that peer needs an upgrade. */
-    const bool skipped_release = levels->marked < LEVEL_SERVED_MIN && levels->marked <= peer->known;
-    if (skipped_release && (member != NULL || cluster_settings(cluster) == NULL))
-        levels->outdated_until_ms = now_ms + OUTDATED_MS;
-    if (now_ms < levels->note_ms)
+    if (cluster_now_ms(cluster) < levels->note_ms)
         return;
-    levels->note_ms = now_ms + NOTE_MS;
+    levels->note_ms = cluster_now_ms(cluster) + NOTE_MS;
+    const struct member *member = system_state_find_member(cluster->system, peer->node);
     cluster_note(cluster, NOTE_WARNING,
                  "node %s (%016llx) is not listened to: its program knows level %u, and this node "
-                 "needs level %u: %s",
+                 "needs level %u: upgrade that node",
                  member != NULL ? member->name.text : "(unlisted)", (unsigned long long)peer->node,
-                 peer->known, required_now(cluster),
-                 skipped_release ? LEVEL_UPGRADE_ADVICE : "upgrade that node");
-}
-
-const char *level_outdated_reason(const struct cluster *cluster)
-{
-    return cluster_now_ms(cluster) < cluster->levels.outdated_until_ms
-               ? "another node runs a release before 0.4.0, and is ignored: " LEVEL_UPGRADE_ADVICE
-               : NULL;
+                 peer->known, required_now(cluster));
 }
 
 static void hear_left_out(struct cluster *cluster)
@@ -250,7 +221,6 @@ static void hear_command(struct cluster *cluster, const struct level_command *co
     if (command->stamp <= cluster->levels.command.stamp)
         return;
     cluster->levels.command = *command;
-    cluster->levels.continues = false;
     cluster->levels.advertise_ms = 0;
 }
 
@@ -261,19 +231,20 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
     if (level->node == cluster->config.node || from == 0)
         return;
     struct level_peer *peer = level_heard(cluster, level->node, level->boot);
-    if (peer->boot == level->boot) {
+    const bool current = peer->boot == level->boot;
+    if (current) {
         peer->known = level->known > peer->known ? level->known : peer->known;
         peer->marked = level->marked > peer->marked ? level->marked : peer->marked;
     }
-    if (level->node != from)
+    if (level->node != from || (current && !migration_accepts(cluster, peer)))
         return;
     if (level->requests)
         advertise_soon(cluster, peer);
-    if (peer->known < required_at(cluster, LEVEL_FIRST)) {
-        if (peer->boot == level->boot && !system_state_left_out(cluster->system, from))
-            note_older(cluster, peer);
+    if (current && peer->known < required_now(cluster) &&
+        !system_state_left_out(cluster->system, from))
+        note_older(cluster, peer);
+    if (peer->known < LEVEL_SERVED_MIN)
         return;
-    }
     hear_command(cluster, level->command);
     /* A restarted node knows no members until an entry is committed, so it believes any peer. */
     const bool starting = cluster_settings(cluster) == NULL;
@@ -285,22 +256,6 @@ void level_received(struct cluster *cluster, const struct cluster_event *event)
 }
 
 /* --- Filtering peers -------------------------------------------------------------------------- */
-
-/* Returns true if the peer has advertised its level or had time to, so that a low level is real. */
-static bool is_older(const struct level_peer *peer)
-{
-    return peer->known > LEVEL_FIRST || peer->active_ms >= SILENT_MS;
-}
-
-const char *cluster_migration_refusal(const struct cluster *cluster)
-{
-    return level_outdated_reason(cluster);
-}
-
-bool cluster_migrating(const struct cluster *cluster)
-{
-    return cluster_settings(cluster) != NULL && cluster_level(cluster) < LEVEL_SERVED_MIN;
-}
 
 /* Returns true if state-changing messages may be exchanged with this node. */
 static bool is_heard(const struct cluster *cluster, uint64_t node)
@@ -319,10 +274,6 @@ bool level_accepts_message(struct cluster *cluster, const struct cluster_event *
     if (is_heard(cluster, peer->node))
         return true;
     advertise_soon(cluster, peer);
-    /* A contact's address may be this node's own, which must cause no warning. */
-    if (is_older(peer) && peer->node != cluster->config.node &&
-        !system_state_left_out(cluster->system, peer->node))
-        note_older(cluster, peer);
     return kind == MESSAGE_JOIN || kind == MESSAGE_REFUSED;
 }
 
@@ -335,11 +286,7 @@ enum status level_admits(struct cluster *cluster, const struct member *member)
     const struct level_peer *peer = note_active(cluster, member->id, member->boot);
     if (peer->known >= required_now(cluster))
         return STATUS_OK;
-    if (!is_older(peer))
-        return STATUS_NOT_FOUND;
-    note_older(cluster, peer);
-    /* Level-1 programs understand no other status. */
-    return peer->known > LEVEL_FIRST ? STATUS_UNSUPPORTED : STATUS_CONFLICT;
+    return peer->known == LEVEL_FIRST ? STATUS_NOT_FOUND : STATUS_UNSUPPORTED;
 }
 
 /* Returns the level that an append or snapshot of a range needs. It exceeds the cluster's if this
@@ -456,7 +403,7 @@ static bool is_named(const struct level_command *command, uint64_t node)
 static bool holds_back(const struct cluster *cluster, const struct level_peer *advert,
                        uint32_t next)
 {
-    return advert->known < required_at(cluster, next) ||
+    return advert->known < required_at(next) ||
            (advert->marked < next && membership_gone(cluster, advert->node));
 }
 
@@ -508,7 +455,7 @@ static uint32_t list_lacking(const struct cluster *cluster, uint32_t next, bool 
     for (uint32_t i = 0; i < system_state_members(cluster->system); i++) {
         const struct level_peer advert =
             advertised_by(cluster, system_state_member(cluster->system, i));
-        const bool lacks = marks ? advert.marked < next : advert.known < required_at(cluster, next);
+        const bool lacks = marks ? advert.marked < next : advert.known < required_at(next);
         if (lacks && counts(cluster, &advert, next))
             nodes[count++] = advert.node;
     }
@@ -525,7 +472,8 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
         .next = cluster_level(cluster) + 1,
         .left_out = cluster->levels.left_out,
     };
-    const bool raised = command->mode == LEVEL_RAISE && command->level == view.next;
+    const bool migrates = view.level < LEVEL_SERVED_MIN;
+    const bool raised = migrates || (command->mode == LEVEL_RAISE && command->level == view.next);
     const uint64_t rest_ms = raised ? 0 : rest_ends_ms(cluster, view.next);
     if (command->mode == LEVEL_HOLD && command->until_us > cluster->now.physical_us)
         view.held_until_us = command->until_us;
@@ -534,7 +482,7 @@ void cluster_level_view(const struct cluster *cluster, struct cluster_level_view
         view.waits = LEVEL_WAITS_FOR_NOTHING;
     } else if ((view.count = list_lacking(cluster, view.next, false, view.nodes)) > 0) {
         view.waits = LEVEL_WAITS_FOR_NODES;
-    } else if (view.held_until_us != 0) {
+    } else if (view.held_until_us != 0 && !migrates) {
         view.waits = LEVEL_WAITS_FOR_OPERATOR;
     } else if (now_ms < rest_ms) {
         view.waits = LEVEL_WAITS_FOR_REST;
@@ -591,7 +539,10 @@ static void lead(struct cluster *cluster)
 {
     struct levels *levels = &cluster->levels;
     struct cluster_level_view view = {.waits = LEVEL_WAITS_FOR_NOTHING};
-    if (system_leads(cluster))
+    /* Only this directory's mark says that the migration has ended (migration.h). */
+    if (system_leads(cluster) && system_state_level(cluster->system) < cluster_level(cluster))
+        log_level(cluster, cluster_level(cluster));
+    else if (system_leads(cluster) && !levels->migration.refused)
         cluster_level_view(cluster, &view);
     const uint32_t mark = view.waits == LEVEL_WAITS_FOR_MARKS ? view.next : 0;
     if (mark > levels->mark)
@@ -602,31 +553,14 @@ static void lead(struct cluster *cluster)
         log_level(cluster, mark);
 }
 
-/* A command names one level, so that it cannot rush a later upgrade. The node that accepted it
- * repeats it for each further level that all members already support. */
-static void continue_raising(struct cluster *cluster)
-{
-    struct levels *levels = &cluster->levels;
-    const uint32_t next = cluster_level(cluster) + 1;
-    uint64_t lacking[NODES_MAX];
-    if (!levels->continues || levels->command.level >= next)
-        return;
-    levels->continues = false;
-    if (next > known_here(cluster) || list_lacking(cluster, next, false, lacking) > 0)
-        return;
-    struct level_command command = levels->command;
-    command.level = next;
-    level_handle_command(cluster, &command);
-}
-
 void level_tick(struct cluster *cluster)
 {
     if (cluster->levels.started_ms == 0)
         cluster->levels.started_ms = cluster_now_ms(cluster);
     if (cluster_settings(cluster) == NULL)
         return;
-    continue_raising(cluster);
-    if (cluster_level(cluster) < known_here(cluster))
+    migration_tick(cluster);
+    if (system_state_level(cluster->system) < known_here(cluster))
         lead(cluster);
     advertise_to_all(cluster);
 }
@@ -638,7 +572,12 @@ void level_handle_command(struct cluster *cluster, const struct level_command *c
     const uint64_t before = cluster->levels.command.stamp;
     newest.stamp = now > before ? now : before + 1;
     hear_command(cluster, &newest);
-    cluster->levels.continues = newest.mode == LEVEL_RAISE;
+}
+
+uint32_t cluster_level(const struct cluster *cluster)
+{
+    const uint32_t logged = system_state_level(cluster->system);
+    return cluster->config.level_marked >= LEVEL_SERVED_MIN ? required_at(logged) : logged;
 }
 
 void level_begin(struct cluster *cluster)

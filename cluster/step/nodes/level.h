@@ -12,10 +12,9 @@
  *   4. Once LEVEL is applied, the leaders of all groups write records of that level.
  *
  * A peer is ignored and sent no entries until its current boot has advertised the cluster's level,
- * and at least LEVEL_SERVED_MIN. This stops an older program on a copy of an old directory, and a
- * rolling upgrade that skips a release. A peer below LEVEL_SERVED_MIN holds back every level, and
- * its requests to mark are ignored, so the upgraded nodes can go back. Only the level in the system
- * log is authoritative; everything else here is soft state. */
+ * and at least LEVEL_SERVED_MIN. This stops an older program on a copy of an old directory. Below
+ * LEVEL_SERVED_MIN, the same steps migrate the data (migration.h). Only the level in the system log
+ * and the marks are durable; everything else here is soft state. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 #define CAIRN_CLUSTER_STEP_NODES_LEVEL_H
 
@@ -23,6 +22,7 @@
 
 #include "cluster/base/bounds.h"
 #include "cluster/base/status.h"
+#include "cluster/step/nodes/migration.h"
 #include "cluster/values/level.h"
 #include "cluster/values/settings.h"
 
@@ -35,12 +35,8 @@ struct level_peer {
     uint32_t known, marked;
     uint64_t since_ms;     /* when this boot was first seen */
     uint64_t heard_ms;     /* its latest message, other than gossip */
-    uint64_t active_ms;    /* how long it has been sending such messages, without its pauses */
     uint64_t advertise_ms; /* the rate limit for unscheduled advertisements */
 };
-
-#define LEVEL_UPGRADE_ADVICE                                                                       \
-    "upgrade all nodes to 0.4.0 first, or stop them all and start them on this release"
 
 /* Members, plus nodes that are joining. */
 #define LEVEL_PEERS_MAX (2 * NODES_MAX)
@@ -52,12 +48,11 @@ struct levels {
     uint32_t mark;  /* on the system group's leader: the mark to request */
     uint64_t index; /* of the last LEVEL proposed */
     uint64_t started_ms;
-    uint64_t advertise_ms;      /* when to advertise to all members */
-    uint64_t note_ms;           /* the rate limit for warnings of older programs */
-    uint64_t outdated_until_ms; /* see level_outdated_reason() */
-    bool left_out;              /* peers report that this node is excluded */
+    uint64_t advertise_ms; /* when to advertise to all members */
+    uint64_t note_ms;      /* the rate limit for warnings of older programs */
+    bool left_out;         /* peers report that this node is excluded */
     struct level_command command;
-    bool continues; /* this node accepted a RAISE, and repeats it for further levels */
+    struct migration migration;
     uint32_t peer_count;
     struct level_peer peers[LEVEL_PEERS_MAX];
 };
@@ -72,9 +67,6 @@ void level_handle_command(struct cluster *cluster, const struct level_command *c
 struct level_peer *level_heard(struct cluster *cluster, uint64_t node, uint64_t boot);
 /* Returns the highest level that this program and the node's current boot are known to support. */
 uint32_t level_shared(const struct cluster *cluster, uint64_t node);
-/* Returns what the operator must do if a member below LEVEL_SERVED_MIN is running, or else NULL. A
- * node that does not know the members yet counts every peer. */
-const char *level_outdated_reason(const struct cluster *cluster);
 /* Returns false if the message must be ignored because of its sender's level. */
 bool level_accepts_message(struct cluster *cluster, const struct cluster_event *event);
 /* Removes this step's appends and snapshots for peers that are being ignored or excluded, or that

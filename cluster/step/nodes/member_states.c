@@ -66,8 +66,6 @@ static enum status judge(const struct cluster *cluster, const struct member_comm
     if (cluster->stopping || settings == NULL || !system_leads(cluster) ||
         !rollout_has_capacity(cluster))
         return STATUS_NOT_LEADER;
-    if (cluster_level(cluster) < LEVEL_MOVES)
-        return STATUS_UNSUPPORTED;
     const struct member *member = system_state_find_member(cluster->system, command->node);
     if (member == NULL)
         return STATUS_NOT_FOUND;

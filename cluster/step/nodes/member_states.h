@@ -1,6 +1,6 @@
 /* cluster/step/nodes/member_states.h -- Operator commands that drain, restore or remove a member.
- * Requires LEVEL_MOVES. A member's state is stored in the system log (RECORD_MEMBER_STATE), so any
- * leader's plan follows it (system/plan.h):
+ * A member's state is stored in the system log (RECORD_MEMBER_STATE), so any leader's plan follows
+ * it (system/plan.h):
  *
  *   FULL <--> DRAINING  its replicas move away; it can then be stopped and removed
  *   FULL <--> PASSIVE   no node can hold its replicas, so only its leaderships move

@@ -243,16 +243,6 @@ static void follow_all(struct cluster *cluster)
     }
 }
 
-void membership_dial_unlisted(struct cluster *cluster)
-{
-    const struct members *members = cluster->membership.members;
-    for (uint32_t i = 1; i < members_count(members) && cluster_has_capacity(cluster); i++) {
-        const struct members_view view = members_at(members, i);
-        if (view.routable && !view.listed)
-            links_dial(cluster, view.id, view.details->peer);
-    }
-}
-
 void membership_list(struct cluster *cluster)
 {
     struct membership *membership = &cluster->membership;

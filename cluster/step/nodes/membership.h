@@ -53,8 +53,6 @@ void membership_link(struct cluster *cluster, const struct cluster_event *event)
 /* Dials and monitors the members after the list has changed. */
 void membership_list(struct cluster *cluster);
 
-/* Dials the live nodes that gossip names and the member list lacks. */
-void membership_dial_unlisted(struct cluster *cluster);
 /* Adds to the number of actions that this node has judged. */
 void membership_count_actions(struct cluster *cluster, uint32_t count);
 

@@ -3,7 +3,6 @@
 #include "cluster/step/nodes/clocks.h"
 #include "cluster/step/nodes/health.h"
 #include "cluster/step/nodes/join.h"
-#include "cluster/step/nodes/level.h"
 #include "cluster/step/nodes/membership.h"
 #include "cluster/step/replicas/replicas.h"
 #include "cluster/step/state.h"
@@ -117,11 +116,8 @@ static const char *replicas_reason(const struct cluster *cluster, enum tolerance
 static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
                      const char **ret_reason)
 {
-    /* An outdated peer does not make a node unready, but is the likely cause if it is. */
-    const char *outdated = cluster->starting.out ? NULL : level_outdated_reason(cluster);
     *ret_reason =
         cluster->starting.reason[0] != '\0' ? cluster->starting.reason : "not in a cluster yet";
-    *ret_reason = outdated != NULL ? outdated : *ret_reason;
     /* A replica of a group without a quorum may be waiting to start, which is tolerated too. */
     const bool starts_aside = (tolerance & TOLERATE_OUTAGES) != 0 && cluster->starting.checked &&
                               cluster_settings(cluster) != NULL;
@@ -134,13 +130,16 @@ static bool is_ready(const struct cluster *cluster, enum tolerance tolerance,
     *ret_reason = cluster->clocks.skew_reason;
     if (clocks_skewed(cluster))
         return false;
-    *ret_reason = outdated != NULL ? outdated : "the cluster's settings are not known yet";
+    *ret_reason = "the cluster's settings are not known yet";
     if (cluster_settings(cluster) == NULL)
+        return false;
+    *ret_reason = cluster_migration_reason(cluster);
+    if (cluster_migrating(cluster))
         return false;
     const char *apart = cluster->clocks.apart_reason;
     const char *replicas = replicas_reason(cluster, tolerance);
     if (replicas != NULL) {
-        *ret_reason = outdated != NULL ? outdated : apart[0] != '\0' ? apart : replicas;
+        *ret_reason = apart[0] != '\0' ? apart : replicas;
         return false;
     }
     *ret_reason = "the cluster has not recorded this node's zone yet";

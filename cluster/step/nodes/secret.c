@@ -10,8 +10,8 @@ void secret_tick(struct cluster *cluster)
 {
     static const uint8_t none[SECRET_BYTES];
     const uint8_t *drawn = cluster->config.secret;
-    if (!system_leads(cluster) || cluster_level(cluster) < LEVEL_TOKENS ||
-        system_state_secret(cluster->system) != NULL || memcmp(drawn, none, sizeof none) == 0 ||
+    if (!system_leads(cluster) || system_state_secret(cluster->system) != NULL ||
+        memcmp(drawn, none, sizeof none) == 0 ||
         cluster->secret_index > group_applied(cluster->system_replica->group) ||
         !cluster_has_capacity(cluster))
         return;

@@ -6,10 +6,6 @@
 
 void settings_commands_handle(struct cluster *cluster, const struct settings_command *command)
 {
-    if (cluster_level(cluster) < settings_change_level(&command->change)) {
-        rollout_refuse(cluster, command->request_id, STATUS_UNSUPPORTED);
-        return;
-    }
     uint8_t body[SETTINGS_CHANGE_BYTES_MAX];
     struct writer writer;
     writer_init(&writer, body, sizeof body);

@@ -1,5 +1,5 @@
 /* cluster/step/nodes/settings_commands.h -- The operator's command that changes the cluster's live
- * settings (values/live_settings.h). Requires LEVEL_SETTINGS. */
+ * settings (values/live_settings.h). */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SETTINGS_COMMANDS_H
 #define CAIRN_CLUSTER_STEP_NODES_SETTINGS_COMMANDS_H
 

@@ -127,9 +127,6 @@ void start_wait_used(struct cluster *cluster, uint32_t peer_index)
     else
         start_wait_set_reason(cluster,
                               "waiting for a peer to confirm that the data directory is current: "
-                              "check that the other nodes run and have the same peer.keys%s",
-                              cluster->levels.marked == LEVEL_FIRST
-                                  ? ". Release 0.1.0 never confirms it: " LEVEL_UPGRADE_ADVICE
-                                  : "");
+                              "check that the other nodes run and have the same peer.keys");
     start_wait_log_reason(cluster);
 }

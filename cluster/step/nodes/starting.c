@@ -134,7 +134,7 @@ bool cluster_rejoins(const struct cluster *cluster)
 {
     const struct starting *starting = &cluster->starting;
     if (!starting->out || start_wait_elapsed_ms(cluster, starting->out_ms) < REJOIN_AFTER_MS ||
-        starting->replaced_by != 0 || cluster->levels.marked < LEVEL_MOVES || !was_here(cluster))
+        starting->replaced_by != 0 || !was_here(cluster))
         return false;
     const struct start_view view = view_of(cluster);
     for (uint32_t i = 0; i <= cluster->range_end; i++) {

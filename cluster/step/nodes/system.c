@@ -42,11 +42,6 @@ uint32_t cluster_round_trip_ms(const struct cluster *cluster)
     return set != 0 ? set : cluster->config.round_trip_ms;
 }
 
-uint32_t cluster_level(const struct cluster *cluster)
-{
-    return system_state_level(cluster->system);
-}
-
 bool system_is_ours(const struct cluster *cluster)
 {
     return cluster->system_replica != NULL && cluster->system_next == NULL;

@@ -1,5 +1,4 @@
-/* cluster/step/nodes/system_changes.h -- Incremental updates of a copy of the system state, from
- * LEVEL_SYSTEM_CHANGES on.
+/* cluster/step/nodes/system_changes.h -- Incremental updates of a copy of the system state.
  *
  * Every node keeps the newest system log entries that its state reflects. It answers a SYSTEM_PULL
  * with the entries after the sender's index, and the sender applies them to its copy as a replica

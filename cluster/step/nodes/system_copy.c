@@ -139,8 +139,7 @@ void system_copy_send(struct cluster *cluster, uint64_t node,
         send_chunk(cluster, node, at);
     copy->used_ms = cluster_now_ms(cluster);
     /* A repeated request does not renew the pin, so a stuck receiver cannot hold up the others. */
-    if (cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES && at < copy->chunk_count &&
-        first != copy->requested)
+    if (at < copy->chunk_count && first != copy->requested)
         copy->pinned_ms = copy->used_ms + silence_ms(cluster);
     copy->requested = first;
 }
@@ -169,8 +168,7 @@ void system_copy_request(struct cluster *cluster, uint64_t node)
                         .index = copy->reading_index,
                         .chunk = copy->reader.snapshot.chunks,
                         /* A replica's own state changes only through its log. */
-                        .changes = cluster_level(cluster) >= LEVEL_SYSTEM_CHANGES &&
-                                   !system_is_ours(cluster)},
+                        .changes = !system_is_ours(cluster)},
     };
     cluster_send(cluster, node, &message);
 }

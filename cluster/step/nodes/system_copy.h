@@ -4,9 +4,9 @@
  * contents of files (system/hunt_files.h). The receiver fetches those from a replica, and caches
  * them (node/routes/request/file_contents.h).
  *
- * A sender has one encoded state, and keeps nothing per receiver. From LEVEL_SYSTEM_CHANGES on, it
- * does not replace that state while a transfer is progressing, and the receiver stays with its
- * sender. So a transfer finishes although the log grows, and the entries since then follow. */
+ * A sender has one encoded state, and keeps nothing per receiver. It does not replace that state
+ * while a transfer is progressing, and the receiver stays with its sender. So a transfer finishes
+ * although the log grows, and the entries since then follow. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 #define CAIRN_CLUSTER_STEP_NODES_SYSTEM_COPY_H
 

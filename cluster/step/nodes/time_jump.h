@@ -10,8 +10,8 @@
  *   not count. A node without a system replica does not know the members, and waits for a voter;
  * - the kernel reports the clock as synchronised, and no running voter has another time.
  *
- * A peer's time is the stamp on its response to a start-up probe (inquiry.h), so peers of earlier
- * releases take part. Clocks that are wrong together, and a wrong time server, are not detected. */
+ * A peer's time is the stamp on its response to a start-up probe (inquiry.h). Clocks that are wrong
+ * together, and a wrong time server, are not detected. */
 #ifndef CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
 #define CAIRN_CLUSTER_STEP_NODES_TIME_JUMP_H
 

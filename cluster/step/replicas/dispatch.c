@@ -94,7 +94,8 @@ static void tick_range(struct cluster *cluster, struct range_replica *local)
     dispatch_enter_term(cluster, local);
     const bool concerned = cluster->dispatch.full_tick ||
                            range_set_has(&cluster->dispatch.active, local->replica.number);
-    if (!concerned || local->state == NULL || !group_leads(local->replica.group))
+    if (!concerned || local->state == NULL || !group_leads(local->replica.group) ||
+        cluster_migrating(cluster))
         return;
     epochs_tick_range(cluster, local);
     settle_tick_range(cluster, local);
@@ -156,10 +157,12 @@ static void tick_system_duties(struct cluster *cluster)
         return;
     system_enter_term(cluster);
     read_index_tick(cluster);
-    planning_tick(cluster);
-    rollout_tick(cluster);
-    secret_tick(cluster);
-    grow_tick_group(cluster, cluster->system_replica);
+    if (!cluster_migrating(cluster)) {
+        planning_tick(cluster);
+        rollout_tick(cluster);
+        secret_tick(cluster);
+        grow_tick_group(cluster, cluster->system_replica);
+    }
     if (grow_system_hand_over_due(cluster) || clocks_skewed(cluster))
         grow_transfer_leadership(cluster, cluster->system_replica->group);
 }
@@ -172,11 +175,16 @@ static void end_tick(struct cluster *cluster)
 
 /* The system group and the node-wide modules follow the ranges, as further items of the sweep. So
  * each begins with capacity, also if its timer is in step with the heartbeats that use it up. */
-static void (*const tick_stages[])(struct cluster *) = {
-    tick_requests,    tick_system_group, tick_system_duties, learning_tick,
-    rank_upkeep_tick, moves_tick,        join_tick,          links_tick,
-    detours_tick,     level_tick,        exchange_tick,      epochs_tick,
-    frozen_tick,      settle_tick,       tick_snapshots,     end_tick,
+static const struct tick_stage {
+    void (*tick)(struct cluster *cluster);
+    bool while_migrating;
+} tick_stages[] = {
+    {tick_requests, true},  {tick_system_group, true}, {tick_system_duties, true},
+    {learning_tick, false}, {rank_upkeep_tick, false}, {moves_tick, true},
+    {join_tick, true},      {links_tick, true},        {detours_tick, true},
+    {level_tick, true},     {exchange_tick, false},    {epochs_tick, false},
+    {frozen_tick, false},   {settle_tick, false},      {tick_snapshots, true},
+    {end_tick, true},
 };
 
 static uint64_t full_tick_ms(const struct cluster *cluster)
@@ -258,7 +266,8 @@ static void sweep_range(struct cluster *cluster, enum sweep_kind kind, uint32_t 
 static bool sweep_node(struct cluster *cluster, enum sweep_kind kind, uint32_t stage)
 {
     if (kind == SWEEP_TICK) {
-        tick_stages[stage](cluster);
+        if (tick_stages[stage].while_migrating || !cluster_migrating(cluster))
+            tick_stages[stage].tick(cluster);
         return stage + 1 < sizeof tick_stages / sizeof tick_stages[0];
     }
     if (kind == SWEEP_FLUSH)

@@ -56,6 +56,8 @@ uint32_t replicas_placement_index(const struct cluster *cluster, uint32_t group)
 enum status replicas_propose(struct cluster *cluster, struct group *group,
                              const struct record *record, uint64_t *ret_index)
 {
+    if (cluster_level(cluster) < LEVEL_SERVED_MIN && record->kind != RECORD_LEVEL)
+        return STATUS_NOT_LEADER;
     struct record logged = *record;
     if (logged.level == 0)
         logged.level = cluster_level(cluster);

@@ -87,7 +87,8 @@ MUST_USE enum status replicas_bootstrap(struct cluster *cluster, const struct cl
 MUST_USE enum status replicas_start_one(struct cluster *cluster,
                                         const struct local_replica *replica);
 
-/* Proposes a record, defaulting its level to the cluster's and its stamp to the current HLC. */
+/* Proposes a record, defaulting its level to the cluster's and its stamp to the current HLC.
+ * While the cluster migrates, all but LEVEL get STATUS_NOT_LEADER. */
 MUST_USE enum status replicas_propose(struct cluster *cluster, struct group *group,
                                       const struct record *record, uint64_t *ret_index);
 

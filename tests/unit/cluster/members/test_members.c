@@ -725,25 +725,6 @@ TEST(hints_are_piggybacked_and_the_newest_win)
     assert_int_equal(view.hints->version, 0);
 }
 
-TEST(the_release_survives_a_relay_that_drops_it)
-{
-    begin(8);
-    know(1);
-    struct member_hints hints = {.version = 2};
-    const struct rumour said = {.id = ANN, .life = {.boot = 1}, .hints = &hints};
-    receive_rumour_from(ANN, said);
-    hints = (struct member_hints){.version = 2, .release = "0.4.0"};
-    receive_rumour_from(ANN, said);
-    hints = (struct member_hints){.version = 3, .players = 7};
-    receive_rumour_from(ANN, said);
-    struct members_view view;
-    assert_true(members_find(members, ANN, &view));
-    assert_int_equal(view.hints->players, 7);
-    assert_string_equal(view.hints->release, "0.4.0");
-    receive_rumour(ANN, 2, 0, LIVENESS_ALIVE); /* a restart, perhaps of another release */
-    assert_string_equal(view.hints->release, "");
-}
-
 TEST(a_node_that_leaves_says_so_and_does_not_come_back)
 {
     begin(8);
