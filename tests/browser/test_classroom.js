@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { fits, phoneAt } from "./harness/finale_steps.js";
-import { Cluster, waitUntil } from "./harness/nodes.js";
+import { waitUntil } from "./harness/nodes.js";
 import { answer, inLobby, saved, scan, stationOf } from "./harness/play_steps.js";
 import {
   eventually,
@@ -299,33 +299,6 @@ export const longTests = {
       return outcome !== "not_open" && outcome;
     });
     assert.equal(outcome, "found");
-  },
-
-  async "nodes below level 13 get the wait for phones, and none of the controls that need that level"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
-    const old = Object.assign(Object.create(stage), { cluster });
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    try {
-      await teamsIn(old, rallyOf("old", [PLANETS]), ["Owls"]);
-      const page = await visitAdmin(old, "/hunt/old/invite");
-      const assertNoneOffered = async () =>
-        assert.doesNotMatch(await page.innerText("main"), /teams? ready|seen|solutions|failed/);
-      await page.getByRole("link", { name: "Owls" }).waitFor();
-      await assertNoneOffered();
-      await goTo(page, "/hunt/old/progress");
-      await rowOf(page, "Owls").waitFor();
-      await assertNoneOffered();
-      await goTo(page, "/hunt/old/reveal");
-      await press(page, "End now…");
-      await confirm(page, "End now");
-      await press(page, "Stop waiting…");
-      await assertNoneOffered();
-      await confirm(page, "Stop waiting");
-      await said(page, "The results are final.");
-      await page.close();
-    } finally {
-      await cluster.stop();
-    }
   },
 
   async "of 61 teams, the lobby shows those that are missing, and Stop waiting names 30"(stage) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 import { codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
-import { Cluster, waitUntil } from "./harness/nodes.js";
+import { waitUntil } from "./harness/nodes.js";
 import { showVoucher } from "./harness/play_steps.js";
 import { scanQrCode } from "./harness/printing.js";
 import { goTo, inviteOrganiser, join, open, press, recordFrames, said, setHidden, visit } from "./harness/steps.js";
@@ -394,23 +394,6 @@ export const longTests = {
       await undo(desk);
     }
     await warning(desk, "Ask the organiser, who still can.").waitFor();
-  },
-
-  async "below level 13 there is no desk link, and green in Winners still means just checked"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
-    try {
-      const [home] = cluster.nodes;
-      stage.origins.push(...cluster.nodes.map((node) => node.url));
-      const [zoe] = await winnersOf(cluster, "older", ["Zoë"]);
-      const link = await inviteOrganiser({ cluster }, "older");
-      const page = await phoneAt(stage, link, `/hunt/older/winners/${zoe.code}`, { node: home });
-      await said(page, "Valid voucher");
-      await page.context().setOffline(true);
-      await cannotCheck(page, "no connection");
-      assert.equal(await page.getByText("Desk link").count(), 0);
-    } finally {
-      await cluster.stop();
-    }
   },
 
   async "a typed code finds its winner, and of two desks that press at once, one is warned"(stage) {

@@ -185,16 +185,10 @@ export const tests = {
     await screen.getByText("Surprise Party").first().waitFor();
   },
 
-  async "a hunt is found on a node without the info route too"(stage) {
+  async "a hunt is found by its id, and an unknown or malformed id finds none"(stage) {
     await stage.cluster.play(huntOf("found", { reactions: ["⚓"] }));
     const page = await visit(stage, await stage.profile({ serviceWorkers: "block" }), "/");
     assert.deepEqual((await findHunt(page, "found")).reactions, ["⚓"]);
     for (const id of ["none", "No_Id"]) assert.equal(await findHunt(page, id), undefined);
-
-    // The node itself answers, as it does for any route that it lacks.
-    await page.route("**/info", (route) => route.continue({ url: `${route.request().url()}-of-a-later-release` }));
-    const entry = await findHunt(page, "found");
-    assert.deepEqual([entry.title, entry.reactions], ["Harbour Night", undefined]);
-    assert.equal(await findHunt(page, "none"), undefined);
   },
 };

@@ -226,31 +226,28 @@ export const longTests = {
     await eventually(page, page.getByText("Goodbye"));
   },
 
-  async "a page without the new members, or with a malformed display, can be played"(stage) {
+  async "a hunt with a malformed display can be played"(stage) {
     await stage.cluster.play(huntOf("plain"));
-    for (const display of [undefined, { language: 7, look: { colour: "red;", welcome: {}, logo: [], teams: "no" } }]) {
-      const context = await stage.profile({ serviceWorkers: "block" });
-      const page = await visit(stage, context, "/play/plain#j=TENT");
-      // Rewrites the real responses, as an older node or another writer of hunts would send them.
-      await page.evaluate((display) => {
-        const { parse } = JSON;
-        JSON.parse = (text) =>
-          parse(text, (key, value) => {
-            if (["remaining", "titles", "places"].includes(key)) return undefined;
-            return value?.plane !== undefined || value?.points !== undefined ? { ...value, display } : value;
-          });
-      }, display);
-      await joinAs(page, display ? "Odd" : "Old");
-      await press(await show(stationOf(page, "Lighthouse")), "Search here");
-      await said(page, "Found: Lighthouse. 30 points!");
-      await openTab(page);
-      await heading(page, "Your finds");
-      await rowOf(page, "Lighthouse").and(page.locator(".is-done")).waitFor();
-      assert.equal(await page.locator(".stone, .rows .is-off, .finish").count(), 0);
-      await openTab(page, "More");
-      await page.locator(".more").waitFor();
-      assert.equal(await page.locator(".greeting").count(), 0);
-    }
+    const display = { language: 7, look: { colour: "red;", welcome: {}, logo: [], teams: "no" } };
+    const context = await stage.profile({ serviceWorkers: "block" });
+    const page = await visit(stage, context, "/play/plain#j=TENT");
+    // Rewrites the real responses, as another writer of hunts would send them.
+    await page.evaluate((display) => {
+      const { parse } = JSON;
+      JSON.parse = (text) =>
+        parse(text, (_, value) =>
+          value?.plane !== undefined || value?.points !== undefined ? { ...value, display } : value,
+        );
+    }, display);
+    await joinAs(page, "Odd");
+    await press(await show(stationOf(page, "Lighthouse")), "Search here");
+    await said(page, "Found: Lighthouse. 30 points!");
+    await openTab(page);
+    await heading(page, "Your finds");
+    await rowOf(page, "Lighthouse").and(page.locator(".is-done")).waitFor();
+    await openTab(page, "More");
+    await page.locator(".more").waitFor();
+    assert.equal(await page.locator(".greeting").count(), 0);
   },
 
   async "the sample hunt fits a 360 px screen and is accessible in every language"(stage) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
-import { Cluster, waitUntil } from "./harness/nodes.js";
+import { waitUntil } from "./harness/nodes.js";
 import { drawing } from "./harness/photos.js";
 import { answer, choose, inLobby, show, stationOf } from "./harness/play_steps.js";
 import { assertPrints } from "./harness/printing.js";
@@ -330,39 +330,11 @@ export const longTests = {
     const join = () => home.ask("POST", "/v1/hunts/crowd/join", { key: randomUUID() });
     for (let batch = 0; batch < 20; batch++) await Promise.all(Array.from({ length: 50 }, join));
     await waitUntil("the board", async () => (await home.ask("GET", "/v1/hunts/crowd/leaderboard")).players === 1001);
-    await assertNoCodes(stage, "crowd", id);
-  },
-
-  async "below level 13, the pages offer neither typed codes, kept teams nor cards for questions"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    try {
-      const [home] = cluster.nodes;
-      await waitUntil("level 12", async () => (await home.ask("GET", "/v1/cluster/level")).level === 12);
-      await cluster.play(rallyOf("older", { join: { code: JOIN_CODE, max: 5 } }));
-      const { player } = await home.ask("POST", "/v1/hunts/older/join", { key: randomUUID(), name: "Owls" });
-      const page = await assertNoCodes(Object.assign(Object.create(stage), { cluster }), "older", player);
-      await goTo(page, "/hunt/older/poster");
-      await page.locator(".poster").getByText("/play/older").waitFor();
-      await goTo(page, "/edit/older");
-      await page.getByRole("button", { name: /Time How long/ }).click();
-      await page.getByText("Hint, card and place").click();
-      assert.equal(await page.getByText("Scan a card first").count(), 0);
-      await page.close();
-    } finally {
-      await cluster.stop();
-    }
+    const page = await visitAdmin(stage, `/hunt/crowd/team-cards=${id}`);
+    const link = (await page.locator(".link-text").textContent()).trim();
+    assert.match(link, /#t=p1\.[\w-]+$/);
+    await assertPrints(page, "class-crowd", "A4", [[link]]);
+    const dialog = await askToRunAgain(page, "crowd");
+    assert.equal(await dialog.getByRole("radio").count(), 0);
   },
 };
-
-/** Resolves to the organiser's page. */
-async function assertNoCodes(stage, hunt, player) {
-  const page = await visitAdmin(stage, `/hunt/${hunt}/team-cards=${player}`);
-  const link = (await page.locator(".link-text").textContent()).trim();
-  assert.match(link, /#t=p1\.[\w-]+$/);
-  await assertPrints(page, `class-${hunt}`, "A4", [[link]]);
-  const dialog = await askToRunAgain(page, hunt);
-  assert.equal(await dialog.getByRole("radio").count(), 0);
-  await press(dialog, "Cancel");
-  return page;
-}

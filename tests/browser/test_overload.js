@@ -14,12 +14,6 @@ async function failOnceEach(stage, context, path, fail) {
   for (const node of stage.cluster.nodes) await context.route(`${node.url}${path}`, fail, { times: 1 });
 }
 
-/** The next node has no `/info`, and its list lacks the hunt. */
-async function olderNodeCatchesUp(context) {
-  await context.route(/\/info$/, problem(404, "unknown_path"), { times: 1 });
-  await context.route(/\/v1\/hunts$/, (route) => route.fulfill({ json: { hunts: [] } }), { times: 1 });
-}
-
 function complaints() {
   return /No signal|No connection|not found|rejected|Too many/.exec(document.body?.textContent ?? "")?.[0] ?? "";
 }
@@ -59,7 +53,6 @@ export const tests = {
     const context = await stage.profile();
     await context.addInitScript("delete Navigator.prototype.serviceWorker"); // its requests would bypass the routes
     const framesOf = await recordFrames(context, complaints);
-    await olderNodeCatchesUp(context);
     const page = await visit(stage, context, "/play/busy");
     await page.getByRole("heading", { name: "Harbour Night" }).waitFor();
     await failOnceEach(stage, context, "/v1/hunts/busy/join", problem(503, "overloaded"));
@@ -91,7 +84,6 @@ export const tests = {
     await context.route(stream(second), (route) =>
       route.fulfill({ contentType: "text/event-stream", body: "retry: 2000\n\n" }),
     );
-    await olderNodeCatchesUp(context);
     const streaming = context.waitForEvent("response", (answer) => stream(third)(new URL(answer.url())));
     const screen = await visit(stage, context, "/screen/crowded");
     await streaming;

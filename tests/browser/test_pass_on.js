@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 
 import { codeHunt, Crowd, fits, past, phoneAt } from "./harness/finale_steps.js";
-import { Cluster, waitUntil } from "./harness/nodes.js";
+import { waitUntil } from "./harness/nodes.js";
 import { eventually, goTo, inviteOrganiser, join, open, press, said, scoreIs, storedMe } from "./harness/steps.js";
 import { visit, visitAdmin } from "./harness/steps.js";
 
@@ -86,17 +86,6 @@ async function race(cluster, hunt, count, supply) {
   const ranked = (await findersOf(crowd)).map(({ player }) => players.find(({ id }) => id === player));
   await Promise.all(ranked.map((one, at) => crowd.ask("PUT", one, "name", { name: NAMES[at] })));
   return { crowd, ranked };
-}
-
-async function atLevel(stage, level, test) {
-  const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level });
-  stage.origins.push(...cluster.nodes.map((node) => node.url));
-  try {
-    await waitUntil("the level", async () => (await cluster.nodes[0].ask("GET", "/v1/cluster/level")).level === level);
-    await test(Object.assign(Object.create(stage), { cluster }));
-  } finally {
-    await cluster.stop();
-  }
 }
 
 export const tests = {
@@ -250,37 +239,4 @@ export const longTests = {
     await said(page, /Headphones given to .Zoë/);
     assert.deepEqual(await holdersOf(crowd), ["Zoë"]);
   },
-
-  "at level 13, only lost claims are offered": (stage) =>
-    atLevel(stage, 13, async (older) => {
-      const { crowd } = await race(older.cluster, "old", 2);
-      await crowd.add(["Bystanders"]);
-      const page = await visitAdmin(older, "/hunt/old/winners");
-      const queries = [];
-      page.on("request", (request) => request.url().includes("sold_out") && queries.push(request.url()));
-      await press(page, "Void: Headphones, Anna");
-      await press(dialogOf(page), "Void");
-      await suggests(page, "Ben");
-      assert.deepEqual(await optionsOf(page), ["Ben"]);
-      await press(dialogOf(page), "Give");
-      await said(page, /Headphones given to .Ben/);
-      assert.deepEqual([await holdersOf(crowd), queries], [["Ben"], []]);
-      await press(page, "Void: Headphones, Ben");
-      await press(dialogOf(page), "Void");
-      await page.getByText("There is no runner-up").waitFor();
-      assert.ok(await dialogOf(page).getByRole("button", { name: "Give" }).isDisabled());
-      await page.close();
-    }),
-
-  "below level 13, a prize can only be voided": (stage) =>
-    atLevel(stage, 12, async (older) => {
-      const { crowd } = await race(older.cluster, "old", 2);
-      const page = await visitAdmin(older, "/hunt/old/winners");
-      await press(page, "Void: Headphones, Anna");
-      await press(dialogOf(page), "Void");
-      await page.locator(".winners li").getByText("voided").waitFor();
-      assert.equal(await dialogOf(page).or(page.getByText("Give to…")).count(), 0);
-      assert.deepEqual(await holdersOf(crowd), []);
-      await page.close();
-    }),
 };

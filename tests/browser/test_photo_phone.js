@@ -468,21 +468,3 @@ export const longTests = {
     assert.deepEqual(uploads, []);
   },
 };
-
-export const upgradeTests = {
-  async "a tab of release 0.4.0 leaves a waiting photo alone"(stage) {
-    await play(stage, "tabs", [GATE], { look: undefined });
-    const { context, page: old } = await phoneIn(stage, "tabs", "Anna", { serviceWorkers: "block" });
-    await stage.cluster.upgradeAndRise();
-    await play(stage, "tabs", [GATE, OAK]);
-    const page = await visit(stage, context, "/play/tabs");
-    await shows(await show(stationOf(page, "Oak")), "Take a photo");
-    await context.setOffline(true);
-    await sendPhoto(stationOf(page, "Oak"), await small(page));
-    await page.close();
-    await context.setOffline(false);
-    await sendCode(old, GATE.code);
-    await scoreIs(old, "4");
-    await scoreIs(await visit(stage, context, "/play/tabs"), "5");
-  },
-};

@@ -102,30 +102,6 @@ export const tests = {
     assert.equal(asked.slice(before).filter((path) => AROUND.test(path)).length, 0);
   },
 
-  async "the page polls a node of an older release with separate requests"(stage) {
-    const [home] = stage.cluster.nodes;
-    await stage.cluster.play(huntOf("older"));
-    const { context, page } = await watchedPhone(stage, "older");
-    // Without a service worker, the tab's module can only come from the page's own node.
-    await openTab(page, "Ranking");
-    await page.locator(".standing").waitFor();
-    await context.route(POLL, problem(400, "unknown_field"));
-    await context.route(`${home.url}/**`, (route) => route.abort("connectionrefused"));
-    await (await Player.join(home, "older", "Ben")).find("lighthouse");
-    await claimPin(page, "Crane");
-    await said(page, "Found: Crane.");
-    await openTab(page, "Ranking");
-    await eventually(page, page.getByText("Rank 2 of 2"));
-    await page.locator(".neighbours li", { hasText: "Ben" }).waitFor();
-
-    await context.route(AROUND, problem(503, "overloaded"));
-    await home.ask("PUT", "/v1/hunts/older/message", { text: "Rain ahead" });
-    const { player } = await storedMe(page, "older");
-    await home.ask("PUT", `/v1/hunts/older/players/${player}/adjustments/bonus`, { points: 7 });
-    await eventually(page, page.locator(".score strong").getByText("8"));
-    await eventually(page, page.getByRole("alert").getByText("Rain ahead"));
-  },
-
   async "a message arrives although the player's range has no leader"(stage) {
     await stage.cluster.play(huntOf("leaderless"));
     const { context, page } = await watchedPhone(stage, "leaderless");

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join as joinPath } from "node:path";
 
 import { assertSameExport, codeHunt, Crowd, downloadWorkbook, fits, phoneAt } from "./harness/finale_steps.js";
-import { Cluster, waitUntil } from "./harness/nodes.js";
+import { waitUntil } from "./harness/nodes.js";
 import { answer, inLobby, rowOf, skip, stationOf } from "./harness/play_steps.js";
 import {
   eventually,
@@ -167,36 +167,6 @@ async function accept(page, label, text, check = async () => {}) {
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
 
-/** Foxes give an answer that the key lacks, then Owls and Foxes the listed one. It is accepted after the decay. */
-async function acceptAfterDecay(stage, scores, order) {
-  const [home] = stage.cluster.nodes;
-  const zoo = question(ZOO, "Zoo", ["okapi"], {
-    points: 100,
-    wrong_cost: 2,
-    decay: { points: 80, per_ms: 8000, floor: 20 },
-  });
-  await stage.cluster.play(rallyOf("decay", [zoo]));
-  const teams = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "decay", name)));
-  const [foxes, owls] = teams;
-  for (const [team, text] of [
-    [foxes, "zebra"],
-    [owls, "okapi"],
-    [foxes, "okapi"],
-  ])
-    await team.claim({ treasure: ZOO, answer: text });
-  const page = await phoneAt(stage, await inviteOrganiser(stage, "decay"), "/hunt/decay/stations");
-  const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
-  await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
-  await reportOf(page, "Zoo").getByText("2 found").waitFor();
-  await accept(page, "Accept this answer", "zebra");
-  assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), scores);
-  await waitUntil(`the order ${order}`, async () => {
-    const { entries } = await home.ask("GET", "/v1/hunts/decay/leaderboard");
-    return `${entries.map(({ name }) => name)}` === `${order}`;
-  });
-  await page.close();
-}
-
 export const tests = {
   "three teams start together, a typo in the key is put right, and an erased answer is gone": (stage) =>
     playRescue(stage, "rescue"),
@@ -262,15 +232,33 @@ export const tests = {
     assert.deepEqual(tries, { Foxes: 1, Owls: 1, Hares: 2, Wrens: 2, Moles: 1 });
   },
 
-  "accepting an answer long after the find keeps the points, and wins the tie": (stage) =>
-    acceptAfterDecay(stage, ["100", "100"], ["Foxes", "Owls"]),
-
-  async "below level 13, accepting an answer leaves a later find alone"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 12 });
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    await acceptAfterDecay(Object.assign(Object.create(stage), { cluster }), ["98", "100"], ["Owls", "Foxes"]).finally(
-      () => cluster.stop(),
-    );
+  /** Foxes give an answer that the key lacks, then Owls and Foxes the listed one. It is accepted after the decay. */
+  async "accepting an answer long after the find keeps the points, and wins the tie"(stage) {
+    const [home] = stage.cluster.nodes;
+    const zoo = question(ZOO, "Zoo", ["okapi"], {
+      points: 100,
+      wrong_cost: 2,
+      decay: { points: 80, per_ms: 8000, floor: 20 },
+    });
+    await stage.cluster.play(rallyOf("decay", [zoo]));
+    const teams = await Promise.all(["Foxes", "Owls"].map((name) => Player.join(home, "decay", name)));
+    const [foxes, owls] = teams;
+    for (const [team, text] of [
+      [foxes, "zebra"],
+      [owls, "okapi"],
+      [foxes, "okapi"],
+    ])
+      await team.claim({ treasure: ZOO, answer: text });
+    const page = await phoneAt(stage, await inviteOrganiser(stage, "decay"), "/hunt/decay/stations");
+    const newcomer = `/v1/hunts/decay/players/${idOf(1)}`;
+    await waitUntil("the decay", async () => (await home.ask("GET", newcomer)).open[0].points === 20);
+    await reportOf(page, "Zoo").getByText("2 found").waitFor();
+    await accept(page, "Accept this answer", "zebra");
+    assert.deepEqual(await Promise.all(teams.map(async (team) => (await pageOf(team)).score)), ["100", "100"]);
+    await waitUntil("Foxes in the lead", async () => {
+      const { entries } = await home.ask("GET", "/v1/hunts/decay/leaderboard");
+      return `${entries.map(({ name }) => name)}` === "Foxes,Owls";
+    });
   },
 
   async "a team is moved on, a removed station keeps its name, and a team that was a mistake is removed"(stage) {
@@ -447,45 +435,6 @@ export const longTests = {
     );
     const { score, won } = await pageOf(first);
     assert.deepEqual([file.version, score, won], [4, "30", []]);
-  },
-
-  async "below level 12, nothing is offered that cannot work, and the rest works"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 11 });
-    const old = Object.assign(Object.create(stage), { cluster });
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    try {
-      const treasures = [question(ZOO, "Zoo", ["okapi"]), question("end", "End", ["x"])];
-      await cluster.play(rallyOf("old", treasures, { keep_answers: undefined }));
-      const team = await Player.join(cluster.nodes[0], "old", "Foxes");
-      await team.claim({ treasure: ZOO, answer: "okapi" });
-      const page = await visitAdmin(old, "/hunt/old/stations");
-      await reportOf(page, "Zoo").getByText("1 found").waitFor();
-      assert.equal(await page.locator("main .card").getByRole("button").or(page.getByRole("alert")).count(), 0);
-      await Promise.all([page.waitForResponse(/wrong-answers\?player/), goTo(page, `/hunt/old/${team.id}`)]);
-      await page.getByText("End?").waitFor();
-      assert.equal(await page.getByRole("button", { name: /Count as found|Skip/ }).count(), 0);
-      await page.getByLabel("to deduct").fill("-3");
-      await page.getByLabel("the team does not see it").fill("rude");
-      // The level rises while the reason is being typed.
-      const json = { ...(await cluster.nodes[0].ask("GET", "/v1/cluster")), level: { level: 14 } };
-      await page.route("**/v1/cluster", (route) => route.fulfill({ json }));
-      await page.route("**/photos?*", (route) => route.fulfill({ json: { photos: [] } }));
-      await page.getByRole("button", { name: /^Void find/ }).click();
-      await page.getByRole("dialog").getByLabel("Message to the team").waitFor();
-      await press(page, "Cancel");
-      const [request] = await Promise.all([page.waitForRequest("**/adjustments/*"), press(page, "Apply")]);
-      assert.deepEqual(request.postDataJSON(), { points: -3, reason: "rude" });
-      await page.unrouteAll();
-      await page.reload();
-      await goTo(page, "/hunt/old/export");
-      assert.deepEqual(Object.keys(await downloadWorkbook(page, "old")), ["Ranking", "Stations", "Finds"]);
-      await press(page, "Run again…");
-      await page.locator("dialog .danger:enabled").waitFor();
-      assert.equal(await page.getByLabel("lobby").count(), 0);
-      await page.close();
-    } finally {
-      await cluster.stop();
-    }
   },
 
   async "By station reads the first 5000 wrong answers, and lists their station first"(stage) {

@@ -106,7 +106,7 @@ export const tests = {
     await stage.cluster.play(smallHunt("twice"));
     const key = randomUUID();
     const card = async () => (await home.ask("POST", "/v1/hunts/twice/join", { key, name: "Foxes" })).token;
-    // As in a hunt from before level 8, or at a node that is behind.
+    // As in a hunt that was created before level 8, or at a node that is behind.
     const context = await stage.profile({ serviceWorkers: "block" });
     await context.addInitScript(dropFromJson, "instance");
     const phone = { context, page: await visit(stage, context, `/play/twice#t=${await card()}`) };

@@ -1,13 +1,11 @@
 /** A new hunt: its templates and their examples, how it starts, and who may join it. */
 import assert from "node:assert/strict";
 
-import { Cluster, waitUntil } from "./harness/nodes.js";
 import { goTo, press, said, visitAdmin } from "./harness/steps.js";
 import { publishNew, publishTemplate, TEMPLATE_NAMES } from "./harness/template_steps.js";
 import { distance } from "../../node/pages/shared/position.js";
 
 const LAPTOP = { viewport: { width: 1400, height: 900 } };
-const LEVEL_12_KEYS = /"(match|choices|tips|skip|after|voucher|keep_answers|lobby|open|retired)":|"closed":true/;
 
 const field = (page, label) => page.getByLabel(label, { exact: true });
 const section = (page, name) => page.locator(".editor-bar").getByRole("link", { name }).click();
@@ -20,12 +18,10 @@ async function checkTemplates(stage, page) {
   const made = await page.evaluate(async () => {
     const { fromTemplate, TEMPLATES } = await import("/pages/admin-templates.js");
     const { chooseLanguage } = await import("/pages/words.js");
-    const { supports } = await import("/pages/admin-support.js");
-    const offered = TEMPLATES.filter(({ needs }) => !needs || supports[needs]);
     const all = [];
     for (const language of ["de", "fr", "es", "en"]) {
       await chooseLanguage(language);
-      all.push(...offered.map((one) => ({ name: one.name, language, hunt: fromTemplate(one, "") })));
+      all.push(...TEMPLATES.map((one) => ({ name: one.name, language, hunt: fromTemplate(one, "") })));
     }
     return all;
   });
@@ -235,47 +231,5 @@ export const tests = {
     await open.check();
     await open.uncheck();
     assert.equal(await code.inputValue(), closed.code);
-  },
-};
-
-export const longTests = {
-  async "below level 12, the editor neither offers nor writes its keys"(stage) {
-    const cluster = await Cluster.start({ certificate: stage.cluster.certificate, level: 11 });
-    stage.origins.push(...cluster.nodes.map((node) => node.url));
-    try {
-      const older = Object.assign(Object.create(stage), { cluster });
-      await waitUntil("level 11", async () => (await cluster.nodes[0].ask("GET", "/v1/cluster/level")).level === 11);
-      const page = await visitAdmin(older, "/new", LAPTOP);
-      assert.doesNotMatch(JSON.stringify(await checkTemplates(older, page)), LEVEL_12_KEYS);
-      assert.equal(await page.getByText(/Photo safari|Timed rally|Advent/).count(), 0);
-      await choose(page, "School rally");
-      await press(page, "Add a station");
-      assert.equal(await page.getByRole("radio", { name: "Take a photo" }).count(), 0);
-      await field(page, "Answer 1").fill("50");
-      const offered = page.getByText(
-        /Multiple choice|Comparison|Tries|Help and story|Anyone can join|Start now|wrong answers|Scan a card|Days to keep|Emblems|Timer|Opening times/,
-      );
-      assert.equal(await offered.count(), 0);
-      for (const [name, label] of [
-        ["Times and rules", "End"],
-        ["Look", "Colour"],
-        ["Players and teams", "Hunt code"],
-      ]) {
-        await section(page, name);
-        await field(page, label).waitFor();
-        assert.equal(await offered.count(), 0);
-      }
-      await field(page, "Number of teams").fill("1");
-      const { hunt } = await publishNew(older, page);
-      await goTo(page, `/edit/${hunt}`);
-      await card(page, 3).click();
-      await press(page, "Remove this station");
-      await press(page, "Publish");
-      await press(page.getByRole("dialog"), "Publish");
-      await page.getByText("Unpublished draft.").waitFor({ state: "detached" });
-      assert.doesNotMatch(JSON.stringify(await cluster.nodes[0].ask("GET", `/v1/hunts/${hunt}`)), LEVEL_12_KEYS);
-    } finally {
-      await cluster.stop();
-    }
   },
 };

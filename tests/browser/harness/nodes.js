@@ -104,13 +104,11 @@ class Node {
           ...(!this.withoutToken && { admin_token_file: join(folder, "token") }),
         },
         peer: { listen: peer },
-        // Releases before 0.5.0 do not know the key.
-        ...((this.program === programOf("cairnd") || this.hasPhotos) && { photos: { store: join(folder, "photos") } }),
+        photos: { store: join(folder, "photos") },
         cluster: {
           ...(join_at ? { join: [join_at] } : { found: true }),
           ranges: this.ranges,
           epoch_ms: 1000,
-          level: this.level,
           replace_after_ms: this.replaceAfterMs,
         },
       }),
@@ -177,17 +175,14 @@ class Node {
 export class Cluster {
   /**
    * Three nodes: one may die, and the others go on. A test's own cluster takes the `certificate` that the browser
-   * trusts, and may have a path `prefix`. `program`: another cairnd than this build's. `level`: one below the newest.
-   * `hasPhotos`: that program gets a photo store too.
+   * trusts, and may have a path `prefix`. `program`: another cairnd than this build's.
    */
   static async start({
     certificate,
     prefix = "",
     ranges = 2,
     program = programOf("cairnd"),
-    level,
     replaceAfterMs,
-    hasPhotos = false,
     names = ["n1", "n2", "n3"],
   } = {}) {
     const cluster = new Cluster();
@@ -199,7 +194,7 @@ export class Cluster {
     cluster.nodes = [];
     for (const name of names)
       cluster.nodes.push(new Node(cluster.folder, name, await reservePort(), cluster.certificate, prefix, ranges));
-    for (const node of cluster.nodes) Object.assign(node, { program, level, replaceAfterMs, hasPhotos });
+    for (const node of cluster.nodes) Object.assign(node, { program, replaceAfterMs });
     await cluster.startNodes();
     return cluster;
   }
@@ -269,20 +264,6 @@ export class Cluster {
     node.program = programOf("cairnd");
     await node.start(this.nodes.find((other) => other !== node).peer, node.peer);
     await this.becomeWhole();
-  }
-
-  /** Stops all nodes, starts them as this build, and raises the level to the newest. */
-  async upgradeAndRise() {
-    await Promise.all(this.nodes.map((node) => node.kill()));
-    for (const node of this.nodes) node.program = programOf("cairnd");
-    await Promise.all(this.nodes.map((node) => node.start(this.nodes.find((one) => one !== node).peer, node.peer)));
-    await this.becomeWhole();
-    await this.nodes[0].ask("POST", "/v1/cluster/level/raise", "");
-    for (const node of this.nodes)
-      await waitUntil("the newest level", async () => {
-        const { level, known } = await node.ask("GET", "/v1/cluster/level");
-        return level === known;
-      });
   }
 
   /** Puts a hunt, as YAML or a value, and waits until it is active. */

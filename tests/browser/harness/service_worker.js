@@ -29,19 +29,6 @@ export async function replaceWorker(page) {
   await session.detach();
 }
 
-/** For a page that updates its worker by itself: stops the old one if a request has restarted it. */
-export async function allowTakeover(page) {
-  const session = await page.context().newCDPSession(page);
-  const known = new Map();
-  session.on("ServiceWorker.workerVersionUpdated", ({ versions }) => {
-    for (const version of versions) known.set(version.status, version);
-    const { versionId, runningStatus } = known.get("activated") ?? {};
-    if (known.has("installed") && !known.has("activating") && runningStatus === "running")
-      session.send("ServiceWorker.stopWorker", { versionId }).catch(() => {});
-  });
-  await session.send("ServiceWorker.enable");
-}
-
 export const isControlled = (page) => page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 
 export const isCached = (page, path) => page.evaluate(async (url) => (await caches.match(url)) !== undefined, path);

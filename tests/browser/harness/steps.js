@@ -4,13 +4,7 @@ import { randomUUID } from "node:crypto";
 
 import { waitUntil } from "./nodes.js";
 
-const ENGLISH = {
-  name: "Your name",
-  code: "Hunt code",
-  start: "Start",
-  haveCode: "I have a code",
-  send: "Send",
-};
+const ENGLISH = { name: "Your name", code: "Hunt code", start: "Start" };
 
 /** A small flat hunt that players join with the code TENT. */
 export function huntOf(id, more = {}) {
@@ -64,20 +58,15 @@ export class Player {
   }
 }
 
-/** The map loads on demand. On the page of an earlier release, it moves the buttons below it. */
+/** The map loads on demand. */
 const mapSettled = (page) => page.locator("section.map-to-come").waitFor({ state: "detached" });
 
-/**
- * Joins, also on the page of an earlier release. A hunt that is open to all, or a link that has the code, needs no
- * `code`. A name that is taken is confirmed.
- */
+/** Joins. A hunt that is open to all, or a link that has the code, needs no `code`. A taken name is confirmed. */
 export async function join(page, name, code, words = ENGLISH) {
   await page.getByLabel(words.name).fill(name);
   if (code !== undefined) await page.getByLabel(words.code).fill(code);
   await page.getByRole("button", { name: words.start }).tap();
-  const joined = words.open
-    ? page.getByRole("heading", { name: words.open })
-    : page.locator(".standing, .lobby, .team, .finish");
+  const joined = page.locator(".standing, .lobby, .team, .finish");
   const anyway = page.getByRole("button", { name: "Join with this name anyway" });
   await joined.or(anyway).first().waitFor();
   if (await anyway.isVisible()) await anyway.tap();
@@ -107,16 +96,8 @@ export function openTab(page, tab = 0) {
   });
 }
 
-/** Types a code, from any view. `words` are for the page of an earlier release. */
-export async function sendCode(page, code, words = ENGLISH) {
-  await page.locator(".deck, .dock").waitFor({ state: "attached" });
-  if ((await page.locator(".deck").count()) > 0) {
-    await page.getByRole("button", { name: words.haveCode }).tap();
-    await (words.treasureCode ? page.getByLabel(words.treasureCode) : page.locator(".deck input[name=code]")).fill(
-      code,
-    );
-    return page.getByRole("button", { name: words.send, exact: true }).tap();
-  }
+/** Types a code, from any view. */
+export async function sendCode(page, code) {
   await openTab(page);
   await page.locator(".dock .side").click();
   await page.locator(".code-entry input").fill(code);
