@@ -67,6 +67,14 @@ async function asPlayer(stage, page, hunt) {
 /** Moves the player's start into the past. */
 const startedAgo = ({ node, path }, ms) => node.ask("PUT", `${path}/timer`, { start_ms: Date.now() - ms });
 
+/** The page has drawn the response to one more poll, and has not finished the player. */
+async function stillAsks(page, { node, path }) {
+  await text(page, "Finish already?").or(resultTime(page)).waitFor();
+  await Promise.all([page.waitForResponse((response) => response.url().includes(path)), poll(page)]);
+  assert.equal((await node.ask("GET", `${path}?consistent=true`)).timer.finish_ms, undefined, "the page has finished");
+  await page.getByRole("button", { name: "Finish now" }).waitFor();
+}
+
 async function check(stage, page, name) {
   await stage.accessible(page);
   await stage.picture(page, name);
@@ -170,6 +178,64 @@ export const tests = {
     const award = await showResult(page);
     assert.deepEqual(await award.locator("p").allTextContents(), ["Rank 1 in Youth", "Rank 2 of 2"]);
     await check(stage, page, "timer-award");
+  },
+
+  async "an open question about the finish waits for a tap, whatever a team-mate finds"(stage) {
+    await stage.cluster.play(huntOf("asked"));
+    const { page } = await phoneIn(stage, "asked", "Owls");
+    await scanStart(page, "GO");
+    const mate = Object.assign(await asPlayer(stage, page, "asked"), { seq: 1000 });
+    await scanFinish(page, "HOME");
+    await page.getByText("2 stations are left.").waitFor();
+    for (const code of ["HILL", "POND"]) assert.equal(await mate.claim({ code }), "found");
+    await poll(page);
+    await scoreIs(page, "150");
+    await stillAsks(page, mate);
+    await page.reload();
+    await stillAsks(page, mate);
+
+    const tappedMs = Date.now();
+    await confirmFinish(page);
+    await resultTime(page).waitFor();
+    const { timer } = await mate.node.ask("GET", `${mate.path}?consistent=true`);
+    assert.ok(timer.finish_ms > tappedMs - 100, `finished ${tappedMs - timer.finish_ms} ms before the tap`);
+  },
+
+  async "a finish that was scanned before the team's card, or offline before the start, is asked about"(stage) {
+    await stage.cluster.play(huntOf("held"));
+    const [node] = stage.cluster.nodes;
+    const [owls, foxes] = await Promise.all(["Owls", "Foxes"].map((name) => Player.join(node, "held", name)));
+    const cardOf = async ({ path }) => `#t=${(await node.ask("PUT", `${path}/token`)).token}`;
+    const scan = (hash) => page.evaluate((one) => (location.hash = one), hash);
+    foxes.seq = 1000;
+    assert.equal(await owls.claim({ code: "GO" }), "found");
+    const context = await stage.profile({ reducedMotion: "reduce" });
+    const page = await visit(stage, context, "/play/held#c=HOME&finish=1");
+    await page.waitForURL(/held$/);
+    await page.reload();
+    await page.getByLabel("Your name").waitFor();
+    await scan(await cardOf(owls));
+    await stillAsks(page, owls);
+
+    page.once("dialog", (dialog) => dialog.accept());
+    await scan(await cardOf(foxes));
+    await stationOf(page, "Start").waitFor();
+    await context.setOffline(true);
+    await page.waitForFunction(() => !navigator.onLine);
+    await scanFinish(page, "HOME");
+    await text(page, "Finish already?").waitFor();
+    assert.equal(await foxes.claim({ code: "GO" }), "found");
+    await context.setOffline(false);
+    await stopwatch(page).waitFor();
+    await stillAsks(page, foxes);
+
+    // Back leads to the question, after the last find.
+    assert.equal(await foxes.claim({ code: "HILL" }), "found");
+    await scanCard(page, "POND");
+    await text(page, "Finish already?").waitFor({ state: "detached" });
+    await eventually(page, page.locator(".score strong").getByText("150"));
+    await page.goBack();
+    await stillAsks(page, foxes);
   },
 
   async "a finish without a signal keeps its time, although the phone's clock is wrong"(stage) {

@@ -38,14 +38,18 @@ const CODE_ALONE_MS = 1500;
 /** How long the main button waits for a result. On a slow network the player can then go on. */
 const BUSY_MS = 2000;
 const CODE_KEY = storageName(`cairn-play-${hunt}-code`);
+const FINISH_KEY = `${CODE_KEY} finish`;
 
 /**
  * A code that is not in the queue yet: it came before the player joined, or waits for its place. It survives a reload
  * of this tab.
  */
 let codeAtHand = "";
+/** That code is from the finish's card, and the player has not been asked about it. */
+let isFinishAtHand = false;
 try {
   codeAtHand = sessionStorage.getItem(CODE_KEY) ?? "";
+  isFinishAtHand = sessionStorage.getItem(FINISH_KEY) !== null;
 } catch {
   // Storage is blocked.
 }
@@ -58,9 +62,11 @@ export function heldCode() {
 }
 
 /** @param {string} code */
-function holdCode(code) {
-  codeAtHand = code;
+function holdCode(code, isFinish = false) {
+  [codeAtHand, isFinishAtHand] = [code, isFinish];
   try {
+    if (isFinish) sessionStorage.setItem(FINISH_KEY, "1");
+    else sessionStorage.removeItem(FINISH_KEY);
     if (code === "") sessionStorage.removeItem(CODE_KEY);
     else sessionStorage.setItem(CODE_KEY, code);
   } catch {
@@ -310,10 +316,22 @@ export async function claimCode(code, open, known) {
 /**
  * @param {string} code of a scanned card
  * @param {number} [made_ms] the time of the scan, if it is the finish's card
+ * @param {number} [left] as in a Finish
  */
-export function claimCard(code, made_ms) {
-  if (!made_ms || !game.info?.timer || !game.mayPlay() || isEarly()) return claimCode(code);
-  go({ name: "code", text: code, finish: { action: { code }, made_ms } }, isAt("code"));
+export async function claimCard(code, made_ms, left) {
+  if (!made_ms || (game.info && !game.info.timer)) return claimCode(code);
+  if (!game.info || !game.mayPlay()) {
+    holdCode(code, true);
+    return draw();
+  }
+  holdCode("");
+  if (isEarly()) {
+    if (game.online) await game.lookAtHunt().catch(() => {});
+    if (isEarly()) return say(words.scanAgain);
+    // Leaving the lobby resets the view, so that must come before the question.
+    draw();
+  }
+  go({ name: "code", text: code, finish: { action: { code }, made_ms, left } }, isAt("code"));
 }
 
 /**
@@ -372,7 +390,10 @@ export async function claimAnswer(open, answer) {
 
 /** Claims a code that came before its player did. */
 export function claimHeldCode() {
-  if (codeAtHand !== "" && placing === undefined && game.mayPlay() && knowsEnoughForCode()) claimCode(codeAtHand);
+  if (codeAtHand === "" || placing !== undefined || !game.mayPlay() || !knowsEnoughForCode()) return;
+  // Nobody knows how far the team had got at the scan, so a finish needs a tap, and gets its time.
+  if (isFinishAtHand) claimCard(codeAtHand, Date.now(), Infinity);
+  else claimCode(codeAtHand);
 }
 
 /**

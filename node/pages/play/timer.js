@@ -3,7 +3,7 @@ import { countdownText, durationText } from "../shared/duration.js";
 import { phaseOf } from "../shared/hunt-model.js";
 import { Icon } from "../shared/icons.js";
 import { count } from "../shared/words.js";
-import { html, useEffect, useLayoutEffect, useRef } from "../vendor/preact.js";
+import { html, useLayoutEffect, useRef } from "../vendor/preact.js";
 import { claim, claimCode } from "./actions.js";
 import { Heading, MainButton, Note, Placeholder, SideButton, View } from "./dock.js";
 import { go, goHome, isSeen, markSeen } from "./navigation.js";
@@ -31,6 +31,8 @@ import {
 /** How long after a finish the page polls for a board that has it, and how often. */
 const BOARD_WAIT_MS = 30000;
 const BOARD_RETRY_MS = 2000;
+/** A scan that has waited longer, for the player's page or for this module, finishes only with a tap. */
+const SCAN_MS = 30000;
 
 const rules = () => game.info?.timer ?? {};
 
@@ -209,14 +211,21 @@ export function asksFirst(draft) {
   return true;
 }
 
-/** @param {{ draft: Draft }} props Asks before a finish while stations remain. The claim keeps the time of the scan. */
-export function FinishQuestion({ draft: { action, ...context } }) {
-  const isSent = useRef(false);
+/**
+ * Asks before a finish, unless nothing is left. That is decided once for each scan and kept in the history's state, so
+ * that neither a later find, nor a reload, nor Back answers the question for the player.
+ *
+ * @param {{ draft: import("./types").Finish }} props
+ */
+export function FinishQuestion({ draft }) {
+  const { action, left: leftAtScan, made_ms = 0, ...context } = draft;
+  const [isDecided, isSent] = [useRef(leftAtScan !== undefined), useRef(false)];
+  const left = stationsLeft();
   const send = async () => {
     isSent.current = true;
-    // An effect can run within a render, which must end before the claim draws the page.
-    await Promise.resolve();
-    const [open, known] = [openAs("finish"), { ...context, finish: /** @type {const} */ (true) }];
+    // The time of the scan holds only if the team has not played on since.
+    const finishMs = left < (leftAtScan ?? left) ? Date.now() : made_ms;
+    const [open, known] = [openAs("finish"), { ...context, made_ms: finishMs, finish: /** @type {const} */ (true) }];
     await (action.code ? claimCode(action.code, open, known) : claim({ action, ...known }));
     // A finish that has not counted leaves this view too, but keeps its message.
     const { text, good } = view.said;
@@ -224,11 +233,21 @@ export function FinishQuestion({ draft: { action, ...context } }) {
     goHome(true);
     sayBriefly(text, good);
   };
-  // Before the start there is nothing to lose.
-  const left = awaitsStart() && game.outbox?.waiting().length === 0 ? 0 : stationsLeft();
-  useEffect(() => void ((game.page || !game.online) && left === 0 && !isSent.current && send()));
+  // Before the start there is nothing to lose, unless the claim has to wait: a team-mate may start meanwhile.
+  const isHarmless = left === 0 || (awaitsStart() && game.online && game.outbox?.waiting().length === 0);
+  const skipsQuestion = !isDecided.current && game.page && isHarmless && Date.now() < made_ms + SCAN_MS;
+  const isLoading = !isDecided.current && !game.page && game.online;
+  useLayoutEffect(() => {
+    if (isDecided.current || isLoading) return;
+    [isDecided.current, isSent.current] = [true, Boolean(skipsQuestion)];
+    // This render must end before the page is drawn again.
+    queueMicrotask(() => {
+      go({ name: "code", text: action.code, finish: { ...draft, left } }, true);
+      if (skipsQuestion) send();
+    });
+  });
   useLayoutEffect(() => () => void (isSent.current = false), []);
-  const isBusy = isSent.current || left === 0;
+  const isBusy = Boolean(isSent.current || isLoading || skipsQuestion);
   const side = html`<${SideButton} icon="cross" label=${w.keepPlaying} onClick=${() => goHome(true)} />`;
   const main = html`<${MainButton}
     label=${isBusy ? view.busy || words.sending : w.finishNow}
@@ -238,7 +257,9 @@ export function FinishQuestion({ draft: { action, ...context } }) {
   />`;
   return html`<${View} kind="task finish-question" side=${side} action=${main}>
     <${Heading} icon="flag" verb=${w.stops} title=${isBusy ? words.roles.finish : w.askFinish} />
-    <${Placeholder} icon="flag">${left > 0 && `${w.stationsLeft(left)} ${w.nothingAfter}`}<//>
+    <${Placeholder} icon="flag"
+      >${!isBusy && (left > 0 ? `${w.stationsLeft(left)} ${w.nothingAfter}` : w.nothingAfter)}<//
+    >
   <//>`;
 }
 

@@ -29,6 +29,9 @@ export interface Local {
 
 export type Tab = "stations" | "map" | "ranking" | "more";
 
+/** A claim for the finish. `left` is the number of stations that remained at the scan, once that is known. */
+export type Finish = Draft & { left?: number };
+
 /** A view of /play. "home" stands for the one that the player should see next. */
 export type Route =
   | { name: "home" | "lobby" | "waiting" | "search" | "prizes" | "finish" }
@@ -38,7 +41,7 @@ export type Route =
    * `id` is the station from which the player came, and `text` what the field holds at first. `finish` is a claim that
    * would stop the timer, which the player is asked to confirm instead.
    */
-  | { name: "code"; id?: string; text?: string; finish?: Draft };
+  | { name: "code"; id?: string; text?: string; finish?: Finish };
 
 export type News =
   /** A claim of this phone was accepted. */
