@@ -62,7 +62,7 @@ const struct config_field config_fields[CONFIG_FIELDS] = {
     NUMBER(cluster, players_max, "1000000", 1, PLAYERS_MAX_LIMIT),
     NUMBER(cluster, round_trip_ms, "0", 0, ROUND_TRIP_MS_MAX),
     TEXT(cluster, preferred_zone, ""),
-    NUMBER(cluster, level, "15", LEVEL_FIRST, LEVEL_NEWEST),
+    NUMBER(cluster, level, "15", LEVEL_SERVED_MIN, LEVEL_NEWEST),
     NUMBER(limits, body_bytes, "1048576", 1, 64 << 20),
     NUMBER(limits, header_bytes, "16384", 256, 65000),
     NUMBER(limits, request_ms, "10000", 1, 600000),

@@ -150,6 +150,13 @@ static void set_number(struct config_loader *loader, size_t field, const char *t
         valid = text[i] >= '0' && text[i] <= '9';
         number = number * 10 + (uint64_t)(text[i] - '0');
     }
+    if (valid && number < about->min && about->offset == offsetof(struct config, cluster.level)) {
+        config_fail(loader, field, -1,
+                    "levels below %" PRIu64
+                    " are not served: remove this key, which applies only to a new cluster",
+                    about->min);
+        return;
+    }
     if (!valid || number < about->min || number > about->max) {
         config_fail(loader, field, -1,
                     "must be %sa whole number from %" PRIu64 " to %" PRIu64 ", got '%.40s'",

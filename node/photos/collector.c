@@ -14,6 +14,7 @@
 #include "node/photos/collector_pass.h"
 #include "node/photos/photos.h"
 #include "node/turn/metrics.h"
+#include "node/turn/migration.h"
 #include "node/turn/node.h"
 
 #define SECOND_US UINT64_C(1000000)
@@ -448,14 +449,13 @@ static void note_gap(const struct collector *collector)
 static void on_tick(void *context)
 {
     struct collector *collector = context;
-    const struct cluster *cluster = node_cluster(collector->node);
     struct photos_status status;
     loop_timer_aligned(collector->tick, SECOND_US);
     photos_status(collector->photos, &status);
     observe(collector, &status);
     raise_alarms(collector, &status);
     warn_of_kept_photos(collector);
-    if (system_state_level(cluster_system(cluster)) >= LEVEL_PHOTOS)
+    if (migration_ruled_out(node_cluster(collector->node)))
         begin_if_due(collector, &status);
 }
 

@@ -12,8 +12,8 @@
  *
  * - A stale replica, a deposed leader or a range without a quorum only lowers A. No local clock
  *   enters the rule.
- * - A page fails unless every range serves it, and also on a node that has not started or is below
- *   LEVEL_PHOTOS. A failed page ends the pass before it has listed anything.
+ * - A page fails unless every range serves it, and also on a node that has not started or is
+ *   migrating. A failed page ends the pass before it has listed anything.
  * - An object that the rule condemns stays condemned. So the time of the listing is irrelevant, a
  *   partial listing only deletes less, and two collectors agree. One is chosen only to save work.
  * - A temporary file that old belongs to an upload that cannot be claimed, or to a copy, which is

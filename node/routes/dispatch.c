@@ -12,8 +12,9 @@
 #include "node/routes/table.h"
 
 /* The web pages are not part of the API, and may change with any release. */
-static const struct http_route site = {"/", .get = {routes_get_site, .access = ACCESS_PUBLIC},
-                                       .any_query = true};
+static const struct http_route site = {
+    "/", .get = {routes_get_site, .access = ACCESS_PUBLIC, .while_migrating = true},
+    .any_query = true};
 
 static size_t find_parameter(const struct route_method *method, const char *name)
 {
@@ -139,7 +140,8 @@ static bool admit(const struct call *call)
 {
     const struct route_method *method = call->method;
     const bool access_first = method->access == ACCESS_ACTIONS;
-    return check_early_flag(call) && (!access_first || routes_authorize(call, method->access)) &&
+    return routes_admit_migration(call) && check_early_flag(call) &&
+           (!access_first || routes_authorize(call, method->access)) &&
            (!method->sheds || routes_admit_load(call)) &&
            (access_first || routes_authorize(call, method->access)) &&
            (!method->needs_cluster || routes_settings(call) != NULL) &&
@@ -147,6 +149,12 @@ static bool admit(const struct call *call)
            (method->share == SHARE_NONE ||
             routes_admit_share(call, &(struct share_need){.kind = method->share})) &&
            (method->share != SHARE_COMMANDS || routes_admit_player_writes(call, 1));
+}
+
+void routes_dispatch(const struct call *call)
+{
+    if (admit(call))
+        call->method->handle(call);
 }
 
 /* Returns the row for the request's path, method and query. Otherwise it replies and returns NULL,
@@ -191,10 +199,8 @@ void routes_handle(struct http_request *request, void *context)
     CHECK(context != NULL);
     const struct prepared_actions *prepared = prepared_actions_of(request);
     if (prepared != NULL) {
-        const struct call matched = {
-            .routes = context, .request = request, .method = prepared->method};
-        if (admit(&matched))
-            matched.method->handle(&matched);
+        routes_dispatch(
+            &(struct call){.routes = context, .request = request, .method = prepared->method});
         return;
     }
     /* A page may use a node as soon as it has learnt of it. For claims, the timer is enough. */
@@ -206,8 +212,8 @@ void routes_handle(struct http_request *request, void *context)
     if (is_too_late(request))
         routes_refuse(request, 503, "overloaded", NULL,
                       "the request waited too long in the queue and was not executed; retry it");
-    else if (admit(&call))
-        call.method->handle(&call);
+    else
+        routes_dispatch(&call);
 }
 
 /* Like match(), but finds only the route, and never replies. */

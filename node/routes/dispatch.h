@@ -5,7 +5,12 @@
 
 #include "node/http/http.h"
 
-/* Runs the handler if the row admits the request. Event loop only. */
+struct call;
+
+/* Runs the handler if the call's row admits the request. Event loop only. */
+void routes_dispatch(const struct call *call);
+
+/* Finds the request's row, and dispatches it. Event loop only. */
 http_handler routes_handle;
 /* Sets a request's limits, and rejects a large body unread. It uses only the head, the route table
  * and the tokens, so it runs on any thread. */

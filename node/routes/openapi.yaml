@@ -55,6 +55,11 @@ info:
     disk, or a queueing delay of one second. It completes the requests that it has accepted, and rejects new ones with
     503 `overloaded` before parsing them. `/healthz`, `/readyz` and `/metrics` are never shed.
 
+    **Migration.** A cluster whose data was written before the previous release raises its level before it serves,
+    which normally takes seconds. Meanwhile only `/healthz`, `/readyz`, `/metrics`, `/v1/cluster`, the level's routes,
+    this description and the pages respond. Other requests get 503 `not_ready` with `why: migrating`, and are not
+    executed. If the migration waits for a member that is down, `detail` names it and the remedy.
+
     **HEAD** is supported wherever GET is. **OPTIONS** returns 204 and `Allow` on every path, plus the CORS preflight
     headers if the node's `http.cors` allows the origin (by exact match or `*`). Allowed origins can read every
     response, including errors, and the headers `ETag`, `Retry-After`, `Allow`, `Accept-Encoding` and
@@ -3219,7 +3224,7 @@ paths:
       summary: Hold the feature level at its current value
       description: |
         Until the level rises, every node can still be rolled back to its previous version. A hold is lost if all nodes
-        are stopped at the same time. Takes no body.
+        are stopped at the same time, and does not stop a migration. Takes no body.
       security: [{ admin: [] }, {}]
       parameters:
         - name: minutes
@@ -4014,9 +4019,12 @@ components:
     Problem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       unevaluatedProperties: false
+    NotReadyReason: { const: migrating, description: "With `not_ready`: the cluster is migrating its data." }
     RetryableProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       required: [retryable]
+      properties:
+        why: { $ref: "#/components/schemas/NotReadyReason" }
       unevaluatedProperties: false
     ThrottledProblem:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
@@ -4038,6 +4046,7 @@ components:
       allOf: [{ $ref: "#/components/schemas/ProblemMembers" }]
       required: [retryable]
       properties:
+        why: { $ref: "#/components/schemas/NotReadyReason" }
         missing_ranges: { $ref: "#/components/schemas/MissingRanges" }
       unevaluatedProperties: false
     UnconfirmedProblem:
@@ -6230,9 +6239,10 @@ components:
         state:
           enum: [healthy, degraded, down, unknown]
           description: |
-            `down`: some ranges have no quorum or no leader, and accept no claims. `degraded`: a member is down or
-            suspected, a link is broken, or a warning affects redundancy, service or security. `unknown`: the responding
-            node is starting, or was left out of the cluster, so its view of the members and ranges may be out of date.
+            `down`: some ranges accept no claims, because they have no quorum or no leader, or the cluster is migrating.
+            `degraded`: a member is down or suspected, a link is broken, or a warning affects redundancy, service or
+            security. `unknown`: the responding node is starting, or was left out of the cluster, so its view of the
+            members and ranges may be out of date.
         text: { type: string, description: "The verdict as an English sentence, which may change between releases." }
         survives: { $ref: "#/components/schemas/Count", description: How many more nodes can fail before some range may lose its quorum. It is 0 while a link is broken. }
         down: { type: array, items: { $ref: "#/components/schemas/Id" }, description: "The members that have failed or were stopped, except for drained ones." }
@@ -6344,10 +6354,11 @@ components:
       description: The cluster's feature level, and its progress to the next one.
       type: object
       additionalProperties: false
-      required: [level, known, held]
+      required: [level, known, migrating, held]
       properties:
         level: { type: integer, minimum: 1, description: "The current feature level, which determines the record types that are written." }
         known: { type: integer, minimum: 1, description: The highest level that the responding node supports. }
+        migrating: { type: boolean, description: "Whether `level` is too old to be served, so that the cluster is raising it and rejects other requests." }
         next: { type: integer, minimum: 2, description: Absent if the responding node supports no higher level. }
         waits_for:
           enum: [nodes, operator, rest, marks]

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "cluster/hunt/engine_capacity.h"
-#include "cluster/values/levels.h"
 #include "node/config/config.h"
 #include "node/turn/survey.h"
 #include "node/turn/zone_watch.h"
@@ -20,6 +19,7 @@ const char *alarm_cause(enum alarm_kind kind)
         [ALARM_MAJORITY] = "no_quorum",
         [ALARM_SYSTEM_MAJORITY] = "system_no_quorum",
         [ALARM_NO_LEADER] = "no_leader",
+        [ALARM_MIGRATING] = "migrating",
         [ALARM_NOT_STARTED] = "replica_not_started",
         [ALARM_REPLICA_FAILED] = "replica_failed",
         [ALARM_COPIES] = "few_copies",
@@ -94,9 +94,8 @@ static void add_groups(char text[ALARM_BYTES], const struct stall *stall)
         alarm_add(text, "%sthe system group", stall->range_count > 0 ? " and " : "");
 }
 
-/* Appends "n1, n2 or n3", where `last` is " or ". */
-static void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster,
-                            const uint64_t *nodes, uint32_t count, const char *last)
+void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
+                     uint32_t count, const char *last)
 {
     for (uint32_t i = 0; i < count; i++) {
         const char *name = cluster_node_name(cluster, nodes[i]);
@@ -228,12 +227,9 @@ static void add_capacity_remedy(char text[ALARM_BYTES], const struct system_stat
         alarm_add(text, ": players_max is at its limit, so delete a hunt");
         return;
     }
-    alarm_add(text, ": ");
-    if (system_state_level(system) < LEVEL_CAPACITY)
-        alarm_add(text, "upgrade the cluster to level %d, then ", LEVEL_CAPACITY);
     alarm_add(text,
-              "raise players_max, now %" PRIu32 ", with `cairnctl settings set players_max %" PRIu32
-              "`, or delete a hunt",
+              ": raise players_max, now %" PRIu32
+              ", with `cairnctl settings set players_max %" PRIu32 "`, or delete a hunt",
               players_max,
               players_max < PLAYERS_MAX_LIMIT / 2 ? 2 * players_max : PLAYERS_MAX_LIMIT);
 }
@@ -345,10 +341,8 @@ static void add_slow_pings(char text[ALARM_BYTES], const struct cluster *cluster
     if (wanted_ms == 0)
         alarm_add(text, "check the network, or move the node; round_trip_ms is at most %d",
                   ROUND_TRIP_MS_MAX);
-    else if (system_state_level(cluster_system(cluster)) >= LEVEL_SETTINGS)
-        alarm_add(text, "run `cairnctl settings set round_trip_ms %" PRIu32 "`", wanted_ms);
     else
-        alarm_add(text, "set cluster.round_trip_ms to %" PRIu32 " on every node", wanted_ms);
+        alarm_add(text, "run `cairnctl settings set round_trip_ms %" PRIu32 "`", wanted_ms);
 }
 
 void alarms_add_stalls(struct alarms *alarms, const struct cluster *cluster,

@@ -12,6 +12,7 @@ enum alarm_kind {
     ALARM_MAJORITY,        /* ranges have no quorum */
     ALARM_SYSTEM_MAJORITY, /* the system group has none */
     ALARM_NO_LEADER,
+    ALARM_MIGRATING,   /* the data is below LEVEL_SERVED_MIN, so nothing is served */
     ALARM_NOT_STARTED, /* local replicas await the check of the data directory */
     ALARM_REPLICA_FAILED,
     ALARM_COPIES, /* ranges are under-replicated */
@@ -59,6 +60,10 @@ const char *alarm_cause(enum alarm_kind kind);
 
 /* Appends to `text`. A truncated text ends in "...". */
 PRINTF_LIKE(2, 3) void alarm_add(char text[ALARM_BYTES], const char *format, ...);
+
+/* Appends "n1, n2 or n3", where `last` is " or ". */
+void alarm_add_nodes(char text[ALARM_BYTES], const struct cluster *cluster, const uint64_t *nodes,
+                     uint32_t count, const char *last);
 
 /* Like cluster_health(), except that a deliberate single node wants only one copy: it is the only
  * member, and its configuration expects no peers. */

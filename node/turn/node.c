@@ -6,6 +6,7 @@
 #include "cluster/base/check.h"
 #include "node/base/loop.h"
 #include "node/base/vitals.h"
+#include "node/turn/migration.h"
 #include "node/turn/node_parts.h"
 
 /* Request slots in addition to one per connection. */
@@ -35,9 +36,13 @@ static void watch_rejoin(struct node *node)
     rejoin(node->ready_context, removed ? REJOIN_ASIDE_KEPT : REJOIN_ASIDE_EXPIRING);
 }
 
-/* Calls the ready, rejoin and stopped callbacks when their conditions are met. */
+/* Exits if the core refuses to migrate, and calls the ready, rejoin and stopped callbacks when
+ * their conditions are met. */
 static void watch(struct node *node)
 {
+    const char *refusal = cluster_migration_refusal(node->cluster);
+    if (refusal != NULL)
+        node_die(EXIT_CONFIGURATION, refusal, NULL);
     if (node->ready != NULL && is_ready(node)) {
         void (*ready)(void *context) = node->ready;
         node->ready = NULL;
@@ -266,6 +271,11 @@ void node_close(struct node *node)
 
 /* --- Requests --------------------------------------------------------------------------------- */
 
+static bool accepts_requests(struct node *node)
+{
+    return turn_ready(node) && migration_ruled_out(node->cluster);
+}
+
 void node_actions(struct node *node, const struct action *actions, uint32_t count,
                   node_results_fn *fn, void *context)
 {
@@ -273,7 +283,7 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
     CHECK(count <= ACTIONS_PER_REQUEST_MAX);
     const uint64_t now_us = clock_monotonic_us();
     const uint64_t request_id =
-        turn_ready(node) ? requests_add_actions(node->requests, now_us, actions, count) : 0;
+        accepts_requests(node) ? requests_add_actions(node->requests, now_us, actions, count) : 0;
     if (request_id == 0) {
         for (uint32_t i = 0; i < count; i++)
             node->refused[i] = result_unavailable(&actions[i]);
@@ -291,10 +301,9 @@ void node_actions(struct node *node, const struct action *actions, uint32_t coun
 }
 
 /* Returns the request id, or 0 after failing it through `fn`. */
-static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *context)
+static uint64_t expect_answer(struct node *node, bool accepted, node_answer_fn *fn, void *context)
 {
-    const uint64_t request_id =
-        turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
+    const uint64_t request_id = accepted ? requests_add(node->requests, clock_monotonic_us()) : 0;
     if (request_id == 0) {
         const struct query_reply failure = {.status = STATUS_NOT_LEADER};
         fn(context, &failure);
@@ -307,7 +316,8 @@ static uint64_t expect_answer(struct node *node, node_answer_fn *fn, void *conte
 void node_query(struct node *node, const struct query *query, node_answer_fn *fn, void *context)
 {
     struct cluster_event event = {.kind = EVENT_QUERY, .query = *query};
-    event.query.request_id = expect_answer(node, fn, context);
+    const bool accepted = query->kind == QUERY_RANGES ? turn_ready(node) : accepts_requests(node);
+    event.query.request_id = expect_answer(node, accepted, fn, context);
     if (event.query.request_id == 0)
         return;
     turn_step(node, &event);
@@ -319,7 +329,8 @@ void node_player_command(struct node *node, const struct player_command *command
 {
     const struct cluster_event event = {
         .kind = EVENT_PLAYER_COMMAND,
-        .command = {.request_id = expect_answer(node, fn, context), .what = command},
+        .command = {.request_id = expect_answer(node, accepts_requests(node), fn, context),
+                    .what = command},
     };
     if (event.command.request_id == 0)
         return;
@@ -332,7 +343,8 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 {
     const struct cluster_event event = {
         .kind = EVENT_CORRECT,
-        .correct = {.request_id = expect_answer(node, fn, context), .correction = correction},
+        .correct = {.request_id = expect_answer(node, accepts_requests(node), fn, context),
+                    .correction = correction},
     };
     if (event.correct.request_id == 0)
         return;
@@ -344,7 +356,7 @@ void node_correct(struct node *node, const struct correction *correction, node_a
 static uint64_t expect_defined(struct node *node, node_defined_fn *fn, void *context)
 {
     const uint64_t request_id =
-        turn_ready(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
+        accepts_requests(node) ? requests_add(node->requests, clock_monotonic_us()) : 0;
     if (request_id == 0) {
         const struct effect failure = {
             .kind = EFFECT_DEFINED,
@@ -418,7 +430,7 @@ void node_hunt_command(struct node *node, const struct hunt_command *command, no
 /* Steps an event that has no reply. Returns false if the node is busy. */
 static bool try_step(struct node *node, const struct cluster_event *event)
 {
-    if (!turn_ready(node))
+    if (!(event->kind == EVENT_LEVEL ? turn_ready(node) : accepts_requests(node)))
         return false;
     turn_step(node, event);
     turn_schedule(node);

@@ -4,7 +4,9 @@
  * node_query() and the other calls that take a result callback) is answered exactly once, by its
  * callback, during the call or later. Pointers passed to a callback are valid only during it, and a
  * callback must not submit another request. A request that is not answered within NODE_REQUEST_MS
- * has an unknown result: actions return `unavailable`, others STATUS_NOT_LEADER.
+ * has an unknown result: actions return `unavailable`, others STATUS_NOT_LEADER. Until
+ * migration_ruled_out(), requests fail in the same way at once, and the calls that can report a
+ * busy node do so, except for node_level_command() and QUERY_RANGES.
  *
  * Event-loop thread only. That thread runs the routes, timers, peer I/O and the core, and with
  * `http.threads: 0` also the clients' connections. It never blocks on a disk or on DNS: other
@@ -50,7 +52,8 @@ struct node_settings {
 
 /* Opens the data directory, loads or founds the cluster, and starts running on `base`. On failure,
  * logs the error and sets *ret_exit_code: 74 (disk), 78 (configuration) or 1. If the disk fails
- * later, or the log proves invalid, the process exits at once with no more replies or writes. */
+ * later, the log proves invalid, or the core refuses to migrate, the process exits at once with no
+ * more replies or writes. */
 MUST_USE enum status node_start(struct node **ret_node, const struct node_settings *settings,
                                 struct event_base *base, int *ret_exit_code);
 

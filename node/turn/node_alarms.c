@@ -9,6 +9,7 @@
 #include "node/base/memory_limit.h"
 #include "node/base/token_set.h"
 #include "node/base/vitals.h"
+#include "node/turn/migration.h"
 #include "node/turn/node_parts.h"
 #include "node/turn/verdict.h"
 
@@ -164,6 +165,9 @@ static void check_zones(struct node *node)
 
 static void check_cluster(const struct node *node, struct alarms *alarms)
 {
+    const bool migrating = cluster_migrating(node->cluster);
+    if (migrating)
+        migration_describe(alarms->text[ALARM_MIGRATING], node->cluster);
     if (node->running) {
         struct cluster_health health;
         struct broken_links links;
@@ -176,6 +180,13 @@ static void check_cluster(const struct node *node, struct alarms *alarms)
         return;
     struct cluster_stalls stalls;
     cluster_stalls(node->cluster, &stalls);
+    /* A migration suspends settlement and moves, and `cairnctl settings`, which cures a shortage.
+     * Afterwards they get as long to catch up as after a start. */
+    if (migrating || clock_monotonic_us() - node->migrating_us < joining_us(node)) {
+        stalls.list[STALL_SETTLING].present = false;
+        stalls.moves = "";
+        stalls.shortages = (struct shortages){0};
+    }
     alarms_add_stalls(alarms, node->cluster, &stalls);
     check_memory(node, alarms->text[ALARM_MEMORY]);
     alarm_add(alarms->text[ALARM_ZONE_QUORUM], "%s", node->zone_alarm);
@@ -215,8 +226,8 @@ void node_alarms(const struct node *node, struct alarms *ret_alarms)
         check_cluster(node, ret_alarms);
 }
 
-/* Alarms that may last for days, or be intended, are logged only once. The disk and moves have
- * their own log messages. */
+/* Alarms that may last for days, or be intended, are logged only once. The disk, moves and
+ * migrations have their own log messages. */
 static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const char *text,
                       uint64_t now_us)
 {
@@ -227,7 +238,8 @@ static void log_alarm(struct logged_alarm *logged, enum alarm_kind kind, const c
                          kind != ALARM_MEMORY && kind != ALARM_ZONE_QUORUM &&
                          kind != ALARM_SHORT_TOKEN && kind != ALARM_PHOTOS_MISSING &&
                          kind != ALARM_PHOTOS_UNKNOWN && kind != ALARM_PHOTO_STORE_VERSIONED;
-    if (kind == ALARM_DISK || kind == ALARM_MOVES || (!active && logged->since_us == 0))
+    if (kind == ALARM_DISK || kind == ALARM_MOVES || kind == ALARM_MIGRATING ||
+        (!active && logged->since_us == 0))
         return;
     if (!active) {
         log_write(LOG_LEVEL_INFO, "this is over", LOG_FIELDS(log_text("what", logged->text)));
@@ -260,6 +272,8 @@ void node_monitor(struct node *node)
         node_sample_memory(node);
     if (cluster_settings(node->cluster) != NULL)
         check_zones(node);
+    if (cluster_migrating(node->cluster))
+        node->migrating_us = now_us;
     struct alarms alarms;
     node_alarms(node, &alarms);
     for (int kind = 0; kind < ALARM_COUNT; kind++)

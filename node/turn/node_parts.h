@@ -165,6 +165,7 @@ struct node {
     uint64_t tick_at_us;  /* when `ticks` is due */
     uint64_t ticked_us;   /* when the last tick ended */
     uint64_t alarms_due_us;
+    uint64_t migrating_us;     /* the last check of the alarms that found the cluster migrating */
     uint64_t oversized_due_us; /* earliest time to log another oversized message */
     uint64_t certificate_end_s;
     struct token_set *admin_tokens, *backend_tokens; /* may be NULL */

@@ -122,7 +122,7 @@ static void fail(struct node *node, enum status status, uint64_t now_us)
 static void begin(struct node *node, const struct cluster_purge *core, uint64_t now_us)
 {
     struct node_purge *purge = &node->purge;
-    if (now_us < purge->next_us || node->stopped != NULL)
+    if (now_us < purge->next_us || node->stopped != NULL || cluster_migrating(node->cluster))
         return;
     purge->deletes_aside = may_delete_aside(node, core, now_us);
     if ((!needs_rewrite(purge, core) && !purge->deletes_aside) || node_snapshots_deleting(node))

@@ -122,6 +122,6 @@ void survey_collect(struct survey *ret_survey, const struct cluster *cluster, ui
     ret_survey->spare_voters = health.spare_voters;
     survey_members(ret_survey, cluster);
     survey_ranges(ret_survey, cluster);
-    if (cluster_level(cluster) >= LEVEL_MOVES && cluster_replicas(cluster) >= MOVED_REPLICAS_MIN)
+    if (cluster_replicas(cluster) >= MOVED_REPLICAS_MIN)
         find_replacements(ret_survey, system_state_placement(cluster_system(cluster)));
 }

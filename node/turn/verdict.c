@@ -33,7 +33,8 @@ static bool is_active(const struct alarms *alarms, enum alarm_kind kind)
 
 bool verdict_is_down(const struct alarms *alarms)
 {
-    return is_active(alarms, ALARM_MAJORITY) || is_active(alarms, ALARM_NO_LEADER);
+    return is_active(alarms, ALARM_MAJORITY) || is_active(alarms, ALARM_NO_LEADER) ||
+           is_active(alarms, ALARM_MIGRATING);
 }
 
 /* Returns the worst alarm that rules out a healthy verdict, or ALARM_COUNT. Missing copies are left
@@ -41,9 +42,9 @@ bool verdict_is_down(const struct alarms *alarms)
 static enum alarm_kind find_cause(const struct alarms *alarms)
 {
     static const enum alarm_kind causes[] = {
-        ALARM_MAJORITY,    ALARM_NO_LEADER,     ALARM_SYSTEM_MAJORITY, ALARM_OTHER_CLUSTER,
-        ALARM_DISK,        ALARM_CAPACITY_FULL, ALARM_REPLICA_FAILED,  ALARM_NOT_STARTED,
-        ALARM_BROKEN_LINK, ALARM_SETTLING,      ALARM_VOTER_LAGS,
+        ALARM_MAJORITY,      ALARM_NO_LEADER,   ALARM_MIGRATING,     ALARM_SYSTEM_MAJORITY,
+        ALARM_OTHER_CLUSTER, ALARM_DISK,        ALARM_CAPACITY_FULL, ALARM_REPLICA_FAILED,
+        ALARM_NOT_STARTED,   ALARM_BROKEN_LINK, ALARM_SETTLING,      ALARM_VOTER_LAGS,
     };
     for (size_t i = 0; i < sizeof causes / sizeof causes[0]; i++) {
         if (is_active(alarms, causes[i]))
@@ -254,7 +255,7 @@ static void advise_repair(struct verdict_next *next, const struct survey *survey
     }
 }
 
-/* Nothing is rebuilt without a quorum, so only the missing nodes can help. */
+/* Nothing is rebuilt without a quorum or during a migration, so only the missing nodes can help. */
 static void advise_outage(struct verdict_next *next, const struct survey *survey)
 {
     const struct verdict_nodes silent = select_nodes(survey, is_silent);

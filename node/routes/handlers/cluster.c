@@ -363,6 +363,8 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
         reason = alarms->text[ALARM_MAJORITY];
     else if (alarms->text[ALARM_JOINING][0] != '\0')
         reason = alarms->text[ALARM_JOINING];
+    else if (alarms->text[ALARM_MIGRATING][0] != '\0')
+        reason = alarms->text[ALARM_MIGRATING];
     routes_refuse_problem(
         request, &(struct http_problem){503, "not_ready", reason,
                                         .members = warnings != NULL
@@ -370,7 +372,7 @@ static void refuse_not_ready(struct http_request *request, const struct alarms *
                                                        : NULL});
 }
 
-/* The query is not validated. Any other gets the stricter check, as it does from older releases. */
+/* The query is not validated. Any other gets the stricter check. */
 static bool asks_for_traffic(const struct http_request *request)
 {
     static const char traffic[] = "traffic";

@@ -7,6 +7,7 @@
 #include "node/hunts/hunt_json.h"
 #include "node/routes/request/caller.h"
 #include "node/routes/request/reply.h"
+#include "node/turn/migration.h"
 
 bool routes_admit_load(const struct call *call)
 {
@@ -82,6 +83,19 @@ const struct settings *routes_settings(const struct call *call)
 }
 
 /* --- The cluster's level ---------------------------------------------------------------------- */
+
+bool routes_admit_migration(const struct call *call)
+{
+    const struct cluster *cluster = node_cluster(call->routes->node);
+    if (call->method->while_migrating || !cluster_migrating(cluster))
+        return true;
+    char detail[ALARM_BYTES] = "";
+    migration_describe(detail, cluster);
+    routes_refuse_problem(
+        call->request, &(struct http_problem){503, "not_ready", detail,
+                                              .members = json_pack("{s:s}", "why", "migrating")});
+    return false;
+}
 
 /* Clients do not retry a 501, and a node that is behind, for example while it replays its log after
  * a restart, may have missed a rise. Returns false after replying 503. */

@@ -21,6 +21,8 @@ bool routes_admit_write(const struct call *call, const struct player_id *player)
 struct join_attempt routes_join_attempt(const struct call *call, const char *hunt, bool guessable);
 /* 429 unless the budget lets the attempt's code be compared. */
 bool routes_admit_join(const struct call *call, const struct join_attempt *attempt);
+/* 503 while the cluster is migrating, unless the route answers even then. */
+bool routes_admit_migration(const struct call *call);
 /* 501 if the cluster's level is below the route's. The problem includes the `level` object. */
 bool routes_admit_level(const struct call *call);
 /* Like routes_admit_level(), without the `level` object. `field` may be NULL. */

@@ -3,8 +3,9 @@
  * After the path, the method and the names of the query parameters have matched, the dispatcher
  * applies the row in this order, and stops at the first rejection:
  *
- *   early_flag (400), sheds (503), access (401, 403), needs_cluster (503), level (501), share,
- *   an organiser's rate of writes to players (429; rows with SHARE_COMMANDS), handle
+ *   while_migrating (503), early_flag (400), sheds (503), access (401, 403), needs_cluster (503),
+ *   level (501), share, an organiser's rate of writes to players (429; rows with SHARE_COMMANDS),
+ *   handle
  *
  * Clients can observe this order. ACCESS_ACTIONS is the exception: it is checked before `sheds`.
  *
@@ -102,6 +103,7 @@ struct route_method {
     bool upload;           /* with a query, it is handled before its body too (http.h) */
     bool large_upload;     /* likewise with a large body, which limits.body_bytes does not cap */
     bool needs_cluster;    /* rejected until this node knows the cluster's settings */
+    bool while_migrating;  /* answered although cluster_migrating() */
     const char *parameters[ROUTE_PARAMETERS_MAX]; /* the accepted query parameters */
     const char *early_flag; /* a boolean parameter that is validated before access, or NULL */
 };

@@ -497,6 +497,7 @@ void routes_write_level(struct json_text *text, const struct cluster *cluster)
     json_text_object(text);
     json_text_add_number(text, "level", view.level);
     json_text_add_number(text, "known", view.known);
+    json_text_add_bool(text, "migrating", cluster_migrating(cluster));
     if (view.next != 0)
         json_text_add_number(text, "next", view.next);
     routes_write_text(text, "waits_for", routes_level_waits[view.waits]);

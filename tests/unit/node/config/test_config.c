@@ -126,7 +126,8 @@ TEST(every_key_can_be_given)
         "  trusted_proxies: [10.0.0.0/8, '::1'], shutdown_delay_ms: 600000 }\n"
         "peer: { listen: 'tcp://127.0.0.2:1', advertise: 'tcp://host.example:9' }\n"
         "cluster: { join: ['tcp://10.0.0.1:7901', 'tcp://b:1'], found: true, ranges: 1024,\n"
-        "  replicas: 7, epoch_ms: 100, replace_after_ms: 1000, players_max: 100000000, level: 1 }\n"
+        "  replicas: 7, epoch_ms: 100, replace_after_ms: 1000, players_max: 100000000, level: 14 "
+        "}\n"
         "limits: { body_bytes: 1, header_bytes: 256, request_ms: 1, connections: 1,\n"
         "  waiting_actions: 1 }\n"
         "disk: { snapshot_bytes: 4096, reserve_bytes: 0 }\n"
@@ -144,7 +145,7 @@ TEST(every_key_can_be_given)
     assert_true(config.cluster.found);
     assert_int_equal(config.cluster.ranges, 1024);
     assert_int_equal(config.cluster.players_max, 100000000);
-    assert_int_equal(config.cluster.level, 1);
+    assert_int_equal(config.cluster.level, 14);
     assert_int_equal(config.limits.header_bytes, 256);
     assert_int_equal(config.limits.waiting_actions, 1);
     assert_int_equal(config.disk.snapshot_bytes, 4096);
@@ -174,6 +175,9 @@ TEST(a_fault_names_file_line_column_and_field)
     assert_fault(
         MINIMAL "cluster:\n  join: [\"tcp://a:1\",\n    b]\n",
         "n1.yaml:4:5: cluster.join: must list addresses such as tcp://127.0.0.1:7901, got 'b'");
+    assert_fault(MINIMAL "cluster:\n  level: 13\n",
+                 "n1.yaml:3:3: cluster.level: levels below 14 are not served: remove this key, "
+                 "which applies only to a new cluster");
     assert_fault(MINIMAL "log:\n  level: loud\n",
                  "n1.yaml:3:3: log.level: must be debug, info, warning or error, got 'loud'");
 }
